@@ -6,7 +6,10 @@
 // `npm run bench` measures it; the tables take 16 KiB.
 //
 // A platform that has a CRC32 of its own may lend it (Node does): its instructions for
-// carry-less multiplication do 4 KiB in a third of the time, but each call costs more.
+// carry-less multiplication do 4 KiB in half the time or less, but each call costs more.
+
+import { copyBytes } from './bytes.ts';
+import { u32At } from './little-endian.ts';
 
 const POLYNOMIAL_REFLECTED = 0xedb88320;
 const SLICES = 16;
@@ -22,6 +25,12 @@ for (let i = 256; i < 256 * SLICES; i++) {
   const before = tables[i - 256] as number;
   tables[i] = (before >>> 8) ^ (tables[before & 0xff] as number);
 }
+
+/** Bytes are copied here to be read four at a time: that costs less than making a view of them. */
+const piece = new Uint8Array(4096);
+const words = new DataView(piece.buffer);
+/** Fewer are read where they are. */
+const COPIED_BYTES_MIN = 96;
 
 /** The platform's own: the CRC32 of `bytes`, going on from that of what comes before. */
 type PlatformCrc32 = (bytes: Uint8Array, seed: number) => number;
@@ -41,36 +50,49 @@ export function lendCrc32(platform: PlatformCrc32 | undefined): void {
  * `seed` is the CRC32 of what comes before: `crc32(b, 0, b.length, crc32(a))` is that of a then b.
  */
 export function crc32(bytes: Uint8Array, start = 0, end = bytes.length, seed = 0): number {
-  if (end - start >= PLATFORM_BYTES_MIN && platformCrc32 !== undefined)
-    return platformCrc32(bytes.subarray(start, end), seed >>> 0);
-  const t = tables;
+  const length = end - start;
+  if (length >= PLATFORM_BYTES_MIN && platformCrc32 !== undefined)
+    return platformCrc32(length === bytes.length ? bytes : bytes.subarray(start, end), seed >>> 0);
   let crc = ~seed;
-  let i = start;
-  for (const last = end - SLICES; i <= last; i += SLICES) {
-    const w =
-      crc ^
-      ((bytes[i] as number) |
-        ((bytes[i + 1] as number) << 8) |
-        ((bytes[i + 2] as number) << 16) |
-        ((bytes[i + 3] as number) << 24));
-    crc =
-      (t[0xf00 + (w & 0xff)] as number) ^
-      (t[0xe00 + ((w >>> 8) & 0xff)] as number) ^
-      (t[0xd00 + ((w >>> 16) & 0xff)] as number) ^
-      (t[0xc00 + (w >>> 24)] as number) ^
-      (t[0xb00 + (bytes[i + 4] as number)] as number) ^
-      (t[0xa00 + (bytes[i + 5] as number)] as number) ^
-      (t[0x900 + (bytes[i + 6] as number)] as number) ^
-      (t[0x800 + (bytes[i + 7] as number)] as number) ^
-      (t[0x700 + (bytes[i + 8] as number)] as number) ^
-      (t[0x600 + (bytes[i + 9] as number)] as number) ^
-      (t[0x500 + (bytes[i + 10] as number)] as number) ^
-      (t[0x400 + (bytes[i + 11] as number)] as number) ^
-      (t[0x300 + (bytes[i + 12] as number)] as number) ^
-      (t[0x200 + (bytes[i + 13] as number)] as number) ^
-      (t[0x100 + (bytes[i + 14] as number)] as number) ^
-      (t[bytes[i + 15] as number] as number);
+  let at = start;
+  while (end - at >= COPIED_BYTES_MIN) {
+    const count = Math.min(end - at, piece.length);
+    copyBytes(bytes, at, at + count, piece, 0);
+    const sliced = count - (count % SLICES);
+    crc = ofPiece(crc, sliced);
+    at += sliced;
   }
-  for (; i < end; i++) crc = (crc >>> 8) ^ (t[(crc ^ (bytes[i] as number)) & 0xff] as number);
-  return ~crc >>> 0;
+  return ~ofFew(crc, bytes, at, end) >>> 0;
+}
+
+function ofFew(before: number, bytes: Uint8Array, start: number, end: number): number {
+  let crc = before;
+  let at = start;
+  for (; at + 8 <= end; at += 8)
+    crc = ofWord(u32At(bytes, at + 4) | 0, 0) ^ ofWord(u32At(bytes, at) ^ crc, 0x400);
+  for (; at < end; at++)
+    crc = (crc >>> 8) ^ (tables[(crc ^ (bytes[at] as number)) & 0xff] as number);
+  return crc;
+}
+
+function ofPiece(before: number, count: number): number {
+  let crc = before;
+  for (let at = 0; at < count; at += SLICES) {
+    crc =
+      ofWord(words.getInt32(at + 12, true), 0) ^
+      ofWord(words.getInt32(at + 8, true), 0x400) ^
+      ofWord(words.getInt32(at + 4, true), 0x800) ^
+      ofWord(words.getInt32(at, true) ^ crc, 0xc00);
+  }
+  return crc;
+}
+
+/** Looks four bytes up in the four tables from `first` on. */
+function ofWord(word: number, first: number): number {
+  return (
+    (tables[first + 0x300 + (word & 0xff)] as number) ^
+    (tables[first + 0x200 + ((word >>> 8) & 0xff)] as number) ^
+    (tables[first + 0x100 + ((word >>> 16) & 0xff)] as number) ^
+    (tables[first + (word >>> 24)] as number)
+  );
 }

@@ -24,6 +24,12 @@ test('it is what zlib computes, for any range and any seed', () => {
   );
 });
 
+test('so it is at every length, also where bytes are copied piece by piece', () => {
+  const bytes = new Uint8Array(8400).map((_, i) => (i * i) >> 3);
+  for (let end = 3; end <= bytes.length; end++)
+    expect(crc32(bytes, 3, end, 7)).toBe(zlibCrc32(bytes.subarray(3, end), 7));
+});
+
 test('a checksum goes on where another ended', () => {
   fc.assert(
     fc.property(fc.uint8Array(), fc.nat(), (bytes, at) => {
