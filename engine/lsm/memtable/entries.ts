@@ -43,7 +43,8 @@ const CHUNK_WORDS_MAX = 1 << WORD_BITS;
 const WORD_MASK = CHUNK_WORDS_MAX - 1;
 
 export class Entries {
-  /** The chunks, as words and as bytes. */
+  /** The chunks, as words, as bytes, and as memory: to ask the bytes for theirs is a call. */
+  readonly #memories: ArrayBuffer[] = [];
   readonly #chunks: Int32Array[] = [];
   readonly #chunkBytes: Uint8Array<ArrayBuffer>[] = [];
   /** Words of the last chunk, and how many of them are taken. */
@@ -179,6 +180,7 @@ export class Entries {
       this.#used = 0;
       const words = new Int32Array(this.#size);
       this.#chunks.push(words);
+      this.#memories.push(words.buffer);
       this.#chunkBytes.push(new Uint8Array(words.buffer));
     }
     this.#used += count;
@@ -200,6 +202,6 @@ export class Entries {
 
   #view(entry: number, word: number, length: number): Uint8Array {
     const at = ((entry & WORD_MASK) + word) * 4;
-    return new Uint8Array(this.#bytesOf(entry).buffer, at, length);
+    return new Uint8Array(this.#memories[entry >>> WORD_BITS] as ArrayBuffer, at, length);
   }
 }

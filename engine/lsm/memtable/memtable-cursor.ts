@@ -11,6 +11,8 @@ export class MemtableCursor implements Cursor {
   readonly #entries: EntryReader;
   #entry = NONE;
   #place = NONE;
+  /** Made once for an entry: a merge asks for it at every comparison. */
+  #key: Uint8Array | undefined;
   /** How many entries the list had when `#place` was right. */
   #count = 0;
 
@@ -60,7 +62,8 @@ export class MemtableCursor implements Cursor {
   }
 
   get key(): Uint8Array {
-    return this.#entries.key(this.#entry);
+    this.#key ??= this.#entries.key(this.#entry);
+    return this.#key;
   }
 
   get sequence(): number {
@@ -76,6 +79,7 @@ export class MemtableCursor implements Cursor {
   }
 
   #stand(place: number): void {
+    this.#key = undefined;
     this.#place = place;
     this.#entry = place === NONE ? NONE : this.#list.entryAt(place);
     this.#count = this.#list.count;

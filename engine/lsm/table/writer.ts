@@ -111,7 +111,7 @@ export class TableWriter {
     this.#block.add(key, shared, sequence, kind, value);
     if (!sameKey) {
       this.#bloom.add(key);
-      this.#lastKey.take(key);
+      this.#lastKey.extend(shared, key, shared, key.length - shared);
     }
     this.#lastSequence = sequence;
     this.#tally.count(key, sequence, kind, value, sameKey);
