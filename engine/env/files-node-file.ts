@@ -11,7 +11,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { FerrisError } from '../base/errors.ts';
+import { FerrisError, isFerrisError } from '../base/errors.ts';
 import type { Stored } from './directory.ts';
 import { attempt, failureOf, openForReading } from './files-node-errors.ts';
 import type { Syncable, SyncQueue } from './files-node-syncs.ts';
@@ -68,13 +68,21 @@ export class NodeFile implements Stored, Syncable {
   read(offset: number, into: Uint8Array): number {
     const want = Math.min(into.length, this.size - offset);
     let done = 0;
-    this.#attempt('read', () => {
+    // Not by `#attempt`: a lookup would wait for the words of an error that doesn't come.
+    try {
       while (done < want) {
         const count = readSync(this.#open(), into, done, want - done, offset + done);
         if (count === 0) throw shorter(this.name, offset + done, this.size);
         done += count;
       }
-    });
+    } catch (error) {
+      if (isFerrisError(error)) throw error;
+      throw failureOf(
+        `read "${this.name}"`,
+        { file: this.name, offsetBytes: offset },
+        error as Error,
+      );
+    }
     return done;
   }
 

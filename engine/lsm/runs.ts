@@ -18,10 +18,9 @@
 // 1996), as Bigtable (Chang et al., 2006) and LevelDB made it.
 
 import { assert } from '../base/assert.ts';
-import { compareBytes, sharedPrefixBytes } from '../base/bytes.ts';
 import type { Cursor, KeyCursor } from './cursor.ts';
 import type { Found } from './entry.ts';
-import { firstAtOrAfter } from './levels.ts';
+import { SortedTables } from './levels.ts';
 import type { TableRecord } from './manifest/edit.ts';
 import { levelsOf } from './manifest/version.ts';
 import type { Memtable } from './memtable/memtable.ts';
@@ -70,8 +69,6 @@ export class TableRun implements Run {
   readonly smallestKey: Uint8Array;
   readonly largestKey: Uint8Array;
   readonly handle: TableHandle;
-  /** How many leading bytes all its keys share. */
-  readonly #alikeBytes: number;
   #rangeDeletes: RangeDeletes | undefined;
 
   constructor(record: TableRecord, handle: TableHandle) {
@@ -79,17 +76,7 @@ export class TableRun implements Run {
     this.smallestKey = record.smallestKey;
     this.largestKey = record.largestKey;
     this.handle = handle;
-    this.#alikeBytes = sharedPrefixBytes(this.smallestKey, this.largestKey);
     if (!record.hasRangeDeletes) this.#rangeDeletes = RangeDeletes.EMPTY;
-  }
-
-  /** True when `key` lies within it. */
-  covers(key: Uint8Array): boolean {
-    const { smallestKey } = this;
-    const alikeBytes = this.#alikeBytes;
-    for (let i = 0; i < alikeBytes; i++) if (key[i] !== smallestKey[i]) return false;
-    if (compareBytes(smallestKey, key, alikeBytes) > 0) return false;
-    return compareBytes(key, this.largestKey, alikeBytes) <= 0;
   }
 
   find(key: Uint8Array, sequence: number, found: Found): boolean {
@@ -116,6 +103,8 @@ export class RunSet {
   readonly deepestLevel: number;
   /** Those of its tables that hold range deletes: mostly none. */
   readonly #deleting: readonly TableRun[];
+  /** Newest first: each table of level 0, then each deeper level that has tables. */
+  readonly #sorted: readonly SortedTables<TableRun>[];
   #deletedBelow: RangeDeletes | undefined;
   /** How many readers hold it: see `Runs.pin`. */
   pins = 0;
@@ -129,6 +118,10 @@ export class RunSet {
     this.frozen = frozen;
     this.levels = levels;
     this.deepestLevel = levels.findLastIndex((tables) => tables.length > 0);
+    this.#sorted = levels
+      .flatMap((tables, level) => (level === 0 ? tables.map((table) => [table]) : [tables]))
+      .filter((tables) => tables.length > 0)
+      .map((tables) => new SortedTables(tables));
     this.#deleting = levels.flat().filter(({ record }) => record.hasRangeDeletes);
   }
 
@@ -156,12 +149,7 @@ export class RunSet {
   walk(key: Uint8Array, ask: (run: Run) => boolean): void {
     if (ask(this.memtable)) return;
     if (this.frozen !== undefined && ask(this.frozen)) return;
-    for (const table of this.levels[0] as readonly TableRun[]) {
-      if (table.covers(key) && ask(table)) return;
-    }
-    for (let level = 1; level <= this.deepestLevel; level++) {
-      if (askLevel(this.levels[level] as readonly TableRun[], key, ask)) return;
-    }
+    for (const run of this.#sorted) if (run.ask(key, ask)) return;
   }
 }
 
@@ -243,21 +231,4 @@ function byLevel(runs: readonly TableRun[]): readonly (readonly TableRun[])[] {
   const levels = levelsOf(runs.map(({ record }) => record));
   const byRecord = new Map(runs.map((run) => [run.record, run]));
   return levels.map((records) => records.map((record) => byRecord.get(record) as TableRun));
-}
-
-/**
- * At most two tables of a level can hold `key`: the second if they touch there. None from the first
- * on ends before the key.
- */
-function askLevel(
-  tables: readonly TableRun[],
-  key: Uint8Array,
-  ask: (run: Run) => boolean,
-): boolean {
-  for (let i = tables.length === 1 ? 0 : firstAtOrAfter(tables, key); i < tables.length; i++) {
-    const table = tables[i] as TableRun;
-    if (!table.covers(key)) return false;
-    if (ask(table)) return true;
-  }
-  return false;
 }

@@ -11,7 +11,7 @@
 //                 [ ghost: names only ] --------------+
 //                                        is read again
 //
-// 1. small and main together never take more than the bound.
+// 1. small, main and the outlines together never take more than the bound.
 // 2. What leaves small unasked for leaves its name in ghost. Who is read again from there
 //    goes to main: it left too early. ghost remembers as many bytes' worth as main holds.
 // 3. A scan goes through small; main doesn't notice.
@@ -20,6 +20,8 @@
 // 5. The next block is read into the memory of the last one that left, unless somebody may hold a
 //    view of that (`Block.isLent`). To make a typed array of 4 KiB, and to have it collected, takes
 //    longer than to read a block that the system has in memory.
+// 6. Once it is full, up to a quarter of the bound goes to outlines (outlines.ts), which make a miss
+//    cheaper. A table keeps its own until it is forgotten.
 //
 // Each table keeps its blocks, and their slots, in arrays of its own, so a hit is an index and
 // not a hash, and forgetting a table is a walk over its slots.
@@ -29,6 +31,8 @@ import { Pieces } from '../../base/pieces.ts';
 import type { Trace } from '../../trace/events.ts';
 import type { Block } from './block.ts';
 import { Fifo, Queued } from './fifo.ts';
+import { OUTLINE_BYTES, Outlines, type Section } from './outlines.ts';
+import type { TableIndex } from './table-index.ts';
 
 /** Share of the bound that newcomers may take, as the paper has it: one in ten. */
 const SMALL_SHARE = 10;
@@ -36,6 +40,11 @@ const SMALL_SHARE = 10;
 const HITS_MAX = 3;
 /** About what a block takes beside its bytes: slot, block, typed array, buffer. */
 const OVERHEAD_BYTES = 256;
+
+/** Share of the bound that outlines may take: one in four is enough for data of nine times the bound. */
+const OUTLINES_SHARE = 4;
+/** A smaller cache lies in the processor's own, where taking a block in costs little. */
+const OUTLINES_FROM_BYTES = 1 << 20;
 
 /** Memory of blocks from this size on is rounded up, so that the next one fits in it, too. */
 const ROUNDED_FROM_BYTES = 2048;
@@ -76,10 +85,12 @@ export class BlockCache {
   /** Counted by the parts of the tables. */
   hits = 0;
   misses = 0;
+  outlinesBytes = 0;
   #evictions = 0;
   /** Memory of a block that left. */
   #spare: ArrayBufferLike | undefined;
-  readonly #values = new Pieces(VALUES_PIECE_BYTES);
+  /** Where values are copied to that can't stay where they were read. */
+  readonly values = new Pieces(VALUES_PIECE_BYTES);
 
   /** @param capacityBytes what the blocks may take; 0 keeps none. */
   constructor(capacityBytes: number, trace?: Trace) {
@@ -117,9 +128,25 @@ export class BlockCache {
    */
   handOut(value: Uint8Array, block: Block): Uint8Array {
     if (this.#evictions > 0 && value.length <= VALUES_PIECE_BYTES / 4)
-      return this.#values.copy(value);
+      return this.values.copy(value);
     block.isLent = true;
     return value;
+  }
+
+  /** True when a block of about this size would drive another out. */
+  isFullFor(size: number): boolean {
+    return this.#bytes + 2 * (size + OVERHEAD_BYTES) > this.capacityBytes;
+  }
+
+  /** Outlines for a table of so many blocks, for which blocks leave; undefined when they may take no more. */
+  newOutlines(blockCount: number): Outlines | undefined {
+    const { capacityBytes } = this;
+    const bytes = this.outlinesBytes + blockCount * OUTLINE_BYTES;
+    if (capacityBytes < OUTLINES_FROM_BYTES || bytes * OUTLINES_SHARE > capacityBytes)
+      return undefined;
+    this.outlinesBytes = bytes;
+    while (this.#bytes > capacityBytes) this.#evict();
+    return new Outlines(blockCount);
   }
 
   /** Takes a slot in whose block has just been read; evicts others until it has room. */
@@ -127,7 +154,7 @@ export class BlockCache {
     const wasGhost = slot.queue !== undefined;
     slot.queue?.remove(slot);
     slot.bytes = block.memoryBytes + OVERHEAD_BYTES;
-    if (slot.bytes > this.capacityBytes) {
+    if (slot.bytes > this.capacityBytes - this.outlinesBytes) {
       slot.owner.drop(slot);
       return;
     }
@@ -146,7 +173,7 @@ export class BlockCache {
   }
 
   get #bytes(): number {
-    return this.#small.bytes + this.#main.bytes;
+    return this.#small.bytes + this.#main.bytes + this.outlinesBytes;
   }
 
   /** One step: it moves a block on, or drops one. */
@@ -210,6 +237,7 @@ export class CachedBlocks {
   readonly #slots: (Slot | undefined)[] = [];
   /** The blocks of the slots: a hit doesn't visit the slot. */
   readonly #blocks: (Block | undefined)[] = [];
+  #outlines: Outlines | undefined;
 
   /** See `BlockCache.part`. */
   constructor(cache: BlockCache, table: number) {
@@ -244,6 +272,23 @@ export class CachedBlocks {
   /** See `BlockCache.handOut`. */
   handOut(value: Uint8Array, block: Block): Uint8Array {
     return this.#cache.handOut(value, block);
+  }
+
+  /** See `BlockCache.values`. */
+  copy(value: Uint8Array): Uint8Array {
+    return this.#cache.values.copy(value);
+  }
+
+  /** For a lookup that has missed a block of `size` bytes: the section to read in its place, if any. */
+  section(index: number, size: number, key: Uint8Array): Section | undefined {
+    return this.#cache.isFullFor(size) ? this.#outlines?.take(index, key) : undefined;
+  }
+
+  /** A lookup has read a block whole, which is on the disk as it is here. */
+  outline(index: number, block: Block, table: TableIndex): void {
+    if (!this.#cache.isFullFor(block.bytes.length)) return;
+    this.#outlines ??= this.#cache.newOutlines(table.count);
+    this.#outlines?.note(index, block, table);
   }
 
   /** Adds a block that was missing. It must have memory of its own. */
@@ -284,5 +329,7 @@ export class CachedBlocks {
     }
     this.#slots.length = 0;
     this.#blocks.length = 0;
+    this.#cache.outlinesBytes -= this.#outlines?.memoryBytes ?? 0;
+    this.#outlines = undefined;
   }
 }

@@ -30,6 +30,12 @@ import { headAt, matchedBytes, sharedHeadBytes } from './heads.ts';
 /** One for all lookups: a lookup is one synchronous call. */
 const entry = new EntryReader();
 
+/** And an integer still: with a larger number the walk would reckon in floating point. */
+const LONGER_THAN_KEYS = 1 << 29;
+
+/** A block, or a section of one (outlines.ts). */
+export type Entries = Pick<Block, 'bytes' | 'entriesEnd' | 'view' | 'corrupt'>;
+
 /** More entries than this with one head, such as versions of one key, are searched by restart points. */
 const ALIKE_MAX = 16;
 
@@ -72,8 +78,8 @@ function matchedBefore(places: BlockPlaces, index: number, head: number): number
 }
 
 /** Looks at the entries from `from` on; `matched`: how much of `key` the one before has. */
-function walk(
-  block: Block,
+export function walk(
+  block: Entries,
   from: number,
   matched: number,
   key: Uint8Array,
@@ -81,7 +87,7 @@ function walk(
   found: Found,
 ): boolean {
   const { bytes, entriesEnd } = block;
-  let keyBytes = Number.MAX_SAFE_INTEGER; // of the entry before, where that was read
+  let keyBytes = LONGER_THAN_KEYS; // of the entry before, where that was read
   for (let at = from; at < entriesEnd; at = entry.after) {
     if (!entry.read(bytes, at, entriesEnd) || entry.shared > keyBytes)
       throw block.corrupt(at, NOT_AN_ENTRY);
@@ -91,7 +97,7 @@ function walk(
     matched = shared + matchedBytes(bytes, entry.keyAt, unshared, key, shared);
     if (matched === key.length) {
       if (matched !== shared + unshared) return false; // the key and more
-      if (entry.sequence <= sequence) return take(bytes, found);
+      if (entry.sequence <= sequence) return take(block, found);
     } else if (matched < shared + unshared && isHigher(bytes, key, shared, matched)) return false;
   }
   return false;
@@ -144,10 +150,9 @@ function isHigher(bytes: Uint8Array, key: Uint8Array, shared: number, matched: n
   return (bytes[entry.keyAt + matched - shared] as number) > (key[matched] as number);
 }
 
-function take(bytes: Uint8Array, found: Found): true {
+function take(block: Entries, found: Found): true {
   found.sequence = entry.sequence;
   found.kind = entry.kind;
-  found.value =
-    entry.kind === KIND_DELETE ? EMPTY_BYTES : bytes.subarray(entry.valueAt, entry.after);
+  found.value = entry.kind === KIND_DELETE ? EMPTY_BYTES : block.view(entry.valueAt, entry.after);
   return true;
 }

@@ -33,6 +33,9 @@ let scratch = new Uint32Array(256);
 /** Longer prefixes are cut: keys are up to a mebibyte long, and so may be what they share. */
 const PREFIX_BYTES_MAX = 64;
 
+/** So many places lie in one line of the processor's cache. */
+const STRIDE = 8;
+
 const NO_WORDS = new Uint32Array(0);
 
 /** Where the entries of one block are: a part of the block, so that a search visits one object less. */
@@ -41,7 +44,7 @@ export abstract class BlockPlaces {
   count = 0;
   /** All keys begin alike for so long at least. */
   prefixBytes = 0;
-  /** The prefix, four bytes each; then all heads, then all offsets. */
+  /** The prefix, four bytes each; then head and offset by turns. */
   #words = NO_WORDS;
   #headsAt = 0;
 
@@ -51,27 +54,24 @@ export abstract class BlockPlaces {
     if (!entry.read(bytes, 0, entriesEnd)) throw block.corrupt(0, NOT_AN_ENTRY);
     const { keyAt } = entry;
     this.prefixBytes = prefixOf(block, keyAt, Math.min(entry.unshared, PREFIX_BYTES_MAX));
-    const count = collectPlaces(block, this.prefixBytes);
+    const places = placesIn(block, this.prefixBytes);
     const headsAt = Math.ceil(this.prefixBytes / HEAD_BYTES);
-    const words = new Uint32Array(headsAt + 2 * count);
+    const words = new Uint32Array(headsAt + places.length);
     for (let i = 0; i < headsAt; i++)
       words[i] = headAt(bytes, keyAt + i * HEAD_BYTES, keyAt + this.prefixBytes);
-    for (let i = 0; i < count; i++) {
-      words[headsAt + i] = scratch[2 * i] as number;
-      words[headsAt + count + i] = scratch[2 * i + 1] as number;
-    }
-    this.count = count;
+    words.set(places, headsAt);
+    this.count = places.length >>> 1;
     this.#headsAt = headsAt;
     this.#words = words;
   }
 
   head(index: number): number {
-    return this.#words[this.#headsAt + index] as number;
+    return this.#words[this.#headsAt + 2 * index] as number;
   }
 
   /** Where entry `index` begins in the block. */
   offset(index: number): number {
-    return this.#words[this.#headsAt + this.count + index] as number;
+    return this.#words[this.#headsAt + 2 * index + 1] as number;
   }
 
   /** How many bytes of a key are known from its place alone. */
@@ -101,15 +101,17 @@ export abstract class BlockPlaces {
 
   /** The first entry whose head is at or above that of `key`, which has the prefix; `count` if none is. */
   search(head: number): number {
-    const words = this.#words;
-    let low = this.#headsAt;
-    let high = low + this.count;
-    while (low < high) {
+    let low = 0;
+    let high = this.count;
+    while (high - low > STRIDE * STRIDE) {
       const middle = (low + high) >>> 1;
-      if ((words[middle] as number) < head) low = middle + 1;
+      if (this.head(middle) < head) low = middle + 1;
       else high = middle;
     }
-    return low - this.#headsAt;
+    // Halving waits for one line of memory after the other; counting asks for all at once.
+    for (let i = low + STRIDE - 1; i < high; i += STRIDE) low += STRIDE * +(this.head(i) < head);
+    while (low < high && this.head(low) < head) low++;
+    return low;
   }
 }
 
@@ -127,8 +129,8 @@ function prefixOf(block: Block, firstAt: number, firstBytes: number): number {
   return shared;
 }
 
-/** Fills `scratch` with the place of each entry; returns how many there are. */
-function collectPlaces(block: Block, prefixBytes: number): number {
+/** Head and offset of each entry by turns: a view that holds until the next call. */
+export function placesIn(block: Block, prefixBytes: number): Uint32Array {
   const { bytes, entriesEnd } = block;
   let count = 0;
   let lengthBefore = 0;
@@ -143,7 +145,7 @@ function collectPlaces(block: Block, prefixBytes: number): number {
     scratch[2 * count + 1] = at;
     count++;
   }
-  return count;
+  return scratch.subarray(0, 2 * count);
 }
 
 /** The head of `entry`, after an entry with the head `before`. */

@@ -8,13 +8,16 @@
 // a call costs as much as copying tens of kilobytes.
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
+import { crc32 } from '../../base/crc32.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { u32At } from '../../base/little-endian.ts';
 import { Pieces } from '../../base/pieces.ts';
 import type { File } from '../../env/files.ts';
 import type { Trace } from '../../trace/events.ts';
+import type { Entries } from './block-find.ts';
 import { CODEC_NONE, CODECS, inflateContents } from './codec.ts';
 import { BlockTrailer, blockCrc, corruptTable } from './format.ts';
+import type { Section } from './outlines.ts';
 
 /** Gives the contents of blocks: checked, decoded, and never written to by anyone. */
 export interface BlockSource {
@@ -26,6 +29,11 @@ export interface BlockSource {
   read(offset: number, size: number, room?: Uint8Array): Uint8Array;
   /** The same for who will go on with the blocks behind it, of which the last ends at `end`. */
   readOn(offset: number, size: number, end: number): Uint8Array;
+  /**
+   * A section of the block at `offset`, which holds until the next one is read; undefined when it
+   * is too large, or not what it was. @throws FERRIS_CORRUPTION, FERRIS_IO
+   */
+  readSection(offset: number, section: Section): Entries | undefined;
 }
 
 /** Blocks up to a quarter of this share a piece of memory. */
@@ -33,6 +41,10 @@ const PIECE_BYTES_MAX = 1 << 16;
 
 /** What is read at once for who reads on. */
 const AHEAD_BYTES = 1 << 16;
+
+/** One for all lookups: a lookup is one synchronous call. */
+const sectionMemory = new ArrayBuffer(1 << 14);
+const sectionView = (at: number, end: number) => new Uint8Array(sectionMemory, at, end - at);
 
 /** Reads blocks from the file. */
 export class FileBlocks implements BlockSource {
@@ -71,6 +83,18 @@ export class FileBlocks implements BlockSource {
     return contents;
   }
 
+  readSection(blockOffset: number, { start, end, crc }: Section): Entries | undefined {
+    const offset = blockOffset + start;
+    const size = end - start;
+    if (size > sectionMemory.byteLength) return undefined;
+    const bytes = sectionView(0, size);
+    fillFrom(this.#file, offset, bytes);
+    if (crc32(bytes) !== crc) return undefined;
+    this.#tellRead(offset, size);
+    const corrupt = (at: number, what: string) => corruptTable(this.#file.name, offset + at, what);
+    return { bytes, entriesEnd: size, view: sectionView, corrupt };
+  }
+
   /** False when the disk gives less: then it may still give the block that is wanted. */
   #readAhead(offset: number, size: number): boolean {
     this.#ahead = EMPTY_BYTES;
@@ -88,9 +112,12 @@ export class FileBlocks implements BlockSource {
 
   #open(bytes: Uint8Array, offset: number): Uint8Array {
     const contents = openBlock(bytes, this.#fileNumber, this.#file.name, offset);
-    const size = bytes.length;
-    this.#trace?.({ type: 'table.block.read', table: this.#fileNumber, offset, size });
+    this.#tellRead(offset, bytes.length);
     return contents;
+  }
+
+  #tellRead(offset: number, size: number): void {
+    this.#trace?.({ type: 'table.block.read', table: this.#fileNumber, offset, size });
   }
 }
 

@@ -10,6 +10,9 @@ import { corruptTable } from './format.ts';
 /** The contents of a data block whose checksum was right. Nobody writes to its bytes while it is in use. */
 export class Block extends BlockPlaces {
   readonly bytes: Uint8Array;
+  /** The memory below the bytes, and where in it they begin: a view made of these is the cheapest. */
+  readonly #memory: ArrayBufferLike;
+  readonly #memoryAt: number;
   /** Where the entries end and the restart offsets begin. */
   readonly entriesEnd: number;
   /**
@@ -28,6 +31,8 @@ export class Block extends BlockPlaces {
   constructor(bytes: Uint8Array, file: string, offset: number) {
     super();
     this.bytes = bytes;
+    this.#memory = bytes.buffer;
+    this.#memoryAt = bytes.byteOffset;
     this.#file = file;
     this.#offset = offset;
     const count = bytes.length < 8 ? 0 : u32At(bytes, bytes.length - 4);
@@ -50,9 +55,14 @@ export class Block extends BlockPlaces {
     return this;
   }
 
+  /** A view of its bytes from `at` up to `end`. */
+  view(at: number, end: number): Uint8Array {
+    return new Uint8Array(this.#memory, this.#memoryAt + at, end - at);
+  }
+
   /** What it takes in memory, with the places of its entries. */
   get memoryBytes(): number {
-    return this.bytes.buffer.byteLength + this.restarts.length * PLACES_BYTES_PER_RESTART;
+    return this.#memory.byteLength + this.restarts.length * PLACES_BYTES_PER_RESTART;
   }
 
   /** The error for damage at `at` in this block. */

@@ -25,7 +25,24 @@ export function headAt(bytes: Uint8Array, at: number, end: number): number {
   return head >>> 0;
 }
 
-/** How many leading bytes two heads that differ have in common. */
+/** The same of six bytes, for keys that lie further apart: a double holds them exactly. */
+export function longHeadAt(bytes: Uint8Array, at: number, end: number): number {
+  return headAt(bytes, at, end) * 0x10000 + (headAt(bytes, at + HEAD_BYTES, end) >>> 16);
+}
+
+/** How many of `heads`, which are in order, are below `head`. */
+export function countBelow(heads: Float64Array, head: number): number {
+  let count = 0;
+  // A binary search that reckons where it would branch: the processor guesses every other one wrong.
+  for (let left = heads.length + 1; left > 1; ) {
+    const half = left >>> 1;
+    count += half * +((heads[count + half - 1] as number) < head);
+    left -= half;
+  }
+  return count;
+}
+
+/** How many leading bytes two heads have in common. */
 export function sharedHeadBytes(a: number, b: number): number {
   return Math.clz32(a ^ b) >>> 3;
 }

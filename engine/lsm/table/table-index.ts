@@ -20,14 +20,14 @@
 // number right after the last one before. The first block's separator is the empty key.
 //
 // For that search, opening decodes the records into arrays of numbers, and gives each
-// separator a head (heads.ts): the four bytes after the prefix that all share.
+// separator a head (heads.ts): the six bytes after the prefix that all share.
 
 import { EMPTY_BYTES, sharedPrefixBytes } from '../../base/bytes.ts';
 import { layout, u32, u64, viewOf } from '../../base/layout.ts';
 import { HEADER_BYTES } from '../../env/header.ts';
 import { SEQUENCE_MAX } from '../entry.ts';
 import { corruptTable } from './format.ts';
-import { headAt } from './heads.ts';
+import { countBelow, longHeadAt } from './heads.ts';
 
 export const IndexRecord = layout('index record', {
   keyEnd: u32('where the separator key ends; it begins where the one before ends', 'offset'),
@@ -91,7 +91,8 @@ export class TableIndex {
   readonly #sequences: Float64Array;
   /** What all separators but the first, which is empty, begin with. */
   readonly #prefix: Uint8Array;
-  readonly #heads: Uint32Array;
+  /** Of those separators. */
+  readonly #heads: Float64Array;
 
   /**
    * @param offset of the index block in `file`; `dataEnd`: where the last data block ends
@@ -113,9 +114,10 @@ export class TableIndex {
     this.#offsets[count] = dataEnd;
     if (!this.#isInOrder(keysEnd)) throw corrupt();
     this.#prefix = count < 2 ? EMPTY_BYTES : this.#sharedPrefix();
-    this.#heads = new Uint32Array(count);
+    this.#heads = new Float64Array(Math.max(0, count - 1));
     for (let i = 1; i < count; i++) {
-      this.#heads[i] = headAt(contents, this.#keyStart(i) + this.#prefix.length, this.#keyEnd(i));
+      const at = this.#keyStart(i) + this.#prefix.length;
+      this.#heads[i - 1] = longHeadAt(contents, at, this.#keyEnd(i));
     }
   }
 
@@ -126,15 +128,13 @@ export class TableIndex {
     const shared = sharedPrefixBytes(prefix, key);
     if (shared < prefix.length)
       return (key[shared] ?? -1) < (prefix[shared] as number) ? 0 : this.count - 1;
-    const head = headAt(key, shared, key.length);
-    let low = 0;
-    let high = this.count - 1;
+    const head = longHeadAt(key, shared, key.length);
+    let low = countBelow(heads, head);
+    if (low === heads.length || heads[low] !== head) return low;
+    let high = countBelow(heads, head + 1);
     while (low < high) {
       const middle = (low + high + 1) >>> 1;
-      const headThere = heads[middle] as number;
-      const isBefore =
-        headThere === head ? this.#compare(middle, key, sequence) <= 0 : headThere < head;
-      if (isBefore) low = middle;
+      if (this.#compare(middle, key, sequence) <= 0) low = middle;
       else high = middle - 1;
     }
     return low;
@@ -148,6 +148,12 @@ export class TableIndex {
   block(index: number): BlockPlace {
     const offset = this.#offsets[index] as number;
     return { offset, size: (this.#offsets[index + 1] as number) - offset };
+  }
+
+  /** How many leading bytes all keys share that `find` leads to this block. */
+  prefixBytes(index: number): number {
+    if (index === this.count - 1) return 0;
+    return sharedPrefixBytes(this.separatorKey(index), this.separatorKey(index + 1));
   }
 
   separatorKey(index: number): Uint8Array {

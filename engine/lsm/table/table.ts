@@ -7,11 +7,13 @@
 //             block   --> restart point --> entry
 //
 // Filter and index stay in memory while the table is open; blocks are read as they are
-// needed, and kept by the block cache if there is one. A lookup reads one block at most.
+// needed, and kept by the block cache if there is one. A lookup reads one block at most, or a
+// section of one (outlines.ts).
 //
 // The filter is there to spare a read. Where the block is in memory there is none to spare, and a
 // key that was found makes it likely that the next one is here, too: then the filter is not asked.
-// Nor is it for the first look-ups in a table: to check it takes as long as reading ten blocks.
+// Nor is it after a long row of keys that were all found, or for the first look-ups in a table: to
+// check it takes as long as reading ten blocks.
 // (Who traces sees it asked every time.)
 //
 // The design is Bigtable's SSTable (Chang et al., 2006).
@@ -25,16 +27,21 @@ import type { Found } from '../entry.ts';
 import type { RangeDelete } from '../range-deletes.ts';
 import { Block } from './block.ts';
 import type { CachedBlocks } from './block-cache.ts';
-import { findInBlock } from './block-find.ts';
+import { findInBlock, walk } from './block-find.ts';
 import { type BlockSource, FileBlocks } from './block-source.ts';
 import type { Bloom } from './bloom.ts';
 import { type Directory, readDirectory } from './directory.ts';
+import type { Section } from './outlines.ts';
 import type { Properties } from './properties.ts';
 import { decodeRangeDeletes } from './range-delete-block.ts';
 import { type Blocks, type CursorOptions, TableCursor } from './table-cursor.ts';
 import type { TableIndex } from './table-index.ts';
 
-const NOWHERE = -1;
+/** After so many keys in a row were found, one read in vain costs less than asking the filter did. */
+const FOUND_IN_A_ROW_MAX = 128;
+
+/** A part of a smaller block is read no faster than all of it. */
+const SECTIONS_FROM_BYTES = 1024;
 
 /** So many look-ups do without the filter of a table that was just opened. */
 const FREE_LOOKUPS = 8;
@@ -53,8 +60,8 @@ export class Table implements Blocks {
   #freeLookups: number;
   readonly #rangeDeletesBlock: Directory['rangeDeletes'];
   #rangeDeletes: readonly RangeDelete[] | undefined;
-  /** True when the last key that was looked for was found, and nobody traces. */
-  #expects = false;
+  /** How many of the last keys that were looked for were all found; 0 for who traces. */
+  #foundInARow = 0;
 
   /**
    * Opens the table in file `fileName`; `cached` is its part of a block cache.
@@ -105,23 +112,46 @@ export class Table implements Blocks {
    * @throws FERRIS_CORRUPTION, FERRIS_UNSUPPORTED, FERRIS_IO, FERRIS_CLOSED
    */
   find(key: Uint8Array, sequence: number, found: Found): boolean {
-    const { index } = this;
-    let at = this.#expects ? index.find(key, sequence) : NOWHERE;
-    if (at === NOWHERE || this.#cached?.peek(at) === undefined) {
-      if (!this.#mayContain(key) || index.count === 0) return false;
-      at = index.find(key, sequence);
+    const inARow = this.#foundInARow;
+    if (inARow === 0 && (!this.#mayContain(key) || this.index.count === 0)) return false;
+    const at = this.index.find(key, sequence);
+    const isInDoubt = inARow > 0 && inARow < FOUND_IN_A_ROW_MAX;
+    if (isInDoubt && this.#cached?.peek(at) === undefined && !this.#mayContain(key)) {
+      this.#foundInARow = 1; // the row ends, but a block in memory is still worth a look
+      return false;
     }
     const isFound = this.#findAt(at, key, sequence, found);
-    this.#expects = isFound && this.#trace === undefined;
+    const counts = isFound && this.#trace === undefined;
+    this.#foundInARow = counts ? Math.min(inARow + 1, FOUND_IN_A_ROW_MAX) : 0;
     return isFound;
   }
 
   #findAt(index: number, key: Uint8Array, sequence: number, found: Found): boolean {
     const cached = this.#cached;
-    const block = cached?.get(index) ?? this.#read(index, true);
+    if (cached === undefined) return findInBlock(this.#read(index, true), key, sequence, found);
+    let block = cached.get(index);
+    if (block === undefined) {
+      const { offset, size } = this.index.block(index);
+      const section = cached.section(index, size, key);
+      const entries = section && this.#blocks.readSection(offset, section);
+      if (entries !== undefined) {
+        if (!walk(entries, 0, (section as Section).matched, key, sequence, found)) return false;
+        found.value = cached.copy(found.value);
+        return true;
+      }
+      block = this.#read(index, true);
+      if (this.#hasSections(block, size)) cached.outline(index, block, this.index);
+      cached.put(index, block);
+    }
     if (!findInBlock(block, key, sequence, found)) return false;
-    if (!block.isLent && cached !== undefined) found.value = cached.handOut(found.value, block);
+    if (!block.isLent) found.value = cached.handOut(found.value, block);
     return true;
+  }
+
+  /** A block that is compressed can only be read whole, and so can one of a single entry. */
+  #hasSections(block: Block, size: number): boolean {
+    const { keys, blocks } = this.properties;
+    return block.bytes.length < size && size >= SECTIONS_FROM_BYTES && keys >= 2 * blocks;
   }
 
   /** Its filter. @throws FERRIS_CORRUPTION when that is damaged */
@@ -163,19 +193,17 @@ export class Table implements Blocks {
     const held = keep ? this.#cached?.get(index) : this.#cached?.peek(index);
     const block = held ?? this.#read(index, keep);
     block.isLent = true;
+    if (keep && held === undefined) this.#cached?.put(index, block);
     return block;
   }
 
   #read(index: number, keep: boolean): Block {
     assert(index >= 0, 'a block is in the table');
     const { offset, size } = this.index.block(index);
-    const cached = keep ? this.#cached : undefined;
     const contents = keep
-      ? this.#blocks.read(offset, size, cached?.room(size))
+      ? this.#blocks.read(offset, size, this.#cached?.room(size))
       : this.#blocks.readOn(offset, size, this.index.dataEnd);
-    const block = new Block(contents, this.#file.name, offset);
-    cached?.put(index, block);
-    return block;
+    return new Block(contents, this.#file.name, offset);
   }
 
   get fileName(): string {
