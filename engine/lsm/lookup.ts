@@ -55,7 +55,9 @@ export class Lookup {
     this.#operands = undefined;
     this.#base = undefined;
     this.#run = undefined;
-    set.walk(key, this.#ask);
+    // Who traces sees an empty memtable asked, too.
+    const skipsMemtable = set.memtable.isEmpty && this.#trace === undefined;
+    if (skipsMemtable || !this.#look(set.memtable)) set.walkBelow(key, this.#ask);
     const operands = this.#operands as Uint8Array[] | undefined; // `walk` may have set it
     if (operands === undefined) return this.#base;
     return fold(key, this.#base, operands.reverse(), this.#merge);

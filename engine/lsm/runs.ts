@@ -18,6 +18,7 @@
 // 1996), as Bigtable (Chang et al., 2006) and LevelDB made it.
 
 import { assert } from '../base/assert.ts';
+import { sharedPrefixBytes } from '../base/bytes.ts';
 import type { Cursor, KeyCursor } from './cursor.ts';
 import type { Found } from './entry.ts';
 import { SortedTables } from './levels.ts';
@@ -46,6 +47,10 @@ export class MemtableRun implements Run {
     this.memtable = memtable;
   }
 
+  get isEmpty(): boolean {
+    return this.memtable.count === 0 && this.memtable.rangeDeletes.length === 0;
+  }
+
   find(key: Uint8Array, sequence: number, found: Found): boolean {
     return this.memtable.find(key, sequence, found);
   }
@@ -69,6 +74,8 @@ export class TableRun implements Run {
   readonly smallestKey: Uint8Array;
   readonly largestKey: Uint8Array;
   readonly handle: TableHandle;
+  /** How many leading bytes all its keys share. */
+  readonly #alikeBytes: number;
   #rangeDeletes: RangeDeletes | undefined;
 
   constructor(record: TableRecord, handle: TableHandle) {
@@ -76,11 +83,13 @@ export class TableRun implements Run {
     this.smallestKey = record.smallestKey;
     this.largestKey = record.largestKey;
     this.handle = handle;
+    this.#alikeBytes = sharedPrefixBytes(this.smallestKey, this.largestKey);
     if (!record.hasRangeDeletes) this.#rangeDeletes = RangeDeletes.EMPTY;
   }
 
+  /** `key` must lie between its smallest and its largest key. */
   find(key: Uint8Array, sequence: number, found: Found): boolean {
-    return this.handle.find(key, sequence, found);
+    return this.handle.find(key, sequence, found, this.#alikeBytes);
   }
 
   get rangeDeletes(): RangeDeletes {
@@ -147,7 +156,11 @@ export class RunSet {
 
   /** Calls `ask` for each run that may hold `key`, newest first, until it says true. */
   walk(key: Uint8Array, ask: (run: Run) => boolean): void {
-    if (ask(this.memtable)) return;
+    if (!ask(this.memtable)) this.walkBelow(key, ask);
+  }
+
+  /** The same without the memtable. */
+  walkBelow(key: Uint8Array, ask: (run: Run) => boolean): void {
     if (this.frozen !== undefined && ask(this.frozen)) return;
     for (const run of this.#sorted) if (run.ask(key, ask)) return;
   }

@@ -52,7 +52,6 @@ export interface ScanView {
   readonly onClose: () => void;
 }
 
-/** Moves over the visible keys of a range, one `next` at a time, in one direction. */
 /** Merges over a value that expires. */
 export interface MergedParts {
   readonly base: Uint8Array;
@@ -61,6 +60,7 @@ export interface MergedParts {
   readonly merges: readonly Uint8Array[];
 }
 
+/** Moves over the visible keys of a range, one `next` at a time, in one direction. */
 export class Scan {
   readonly #view: ScanView;
   readonly #entries: Cursor;

@@ -152,8 +152,8 @@ export class TableHandle implements Blocks {
   }
 
   /** As `Table.find`. */
-  find(key: Uint8Array, sequence: number, found: Found): boolean {
-    return this.#use().find(key, sequence, found);
+  find(key: Uint8Array, sequence: number, found: Found, alikeBytes = 0): boolean {
+    return this.#use().find(key, sequence, found, alikeBytes);
   }
 
   /** A cursor over all point entries; it holds no more than one block in memory. */

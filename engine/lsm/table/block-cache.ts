@@ -222,7 +222,7 @@ export class BlockCache {
 
   #evicted(slot: Slot): void {
     const block = slot.block as Block;
-    if (!block.isLent) this.#spare = block.bytes.buffer;
+    if (!block.isLent) this.#spare = block.memory;
     slot.block = undefined;
     slot.owner.show(slot);
     this.#evictions++;

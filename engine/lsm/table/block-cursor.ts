@@ -17,6 +17,7 @@ import { NOT_AN_ENTRY } from './block-places.ts';
 import { EntryReader } from './entry-reader.ts';
 import { headAt } from './heads.ts';
 import { KeyBuffer } from './key-buffer.ts';
+import { prefetchArray, prefetchBytes } from './prefetch.ts';
 
 const NOWHERE = -1;
 
@@ -34,6 +35,7 @@ export class BlockCursor implements Cursor {
 
   /** Stands before the first entry of `block` from now on. */
   enter(block: Block): void {
+    prefetchArray(block.bytes, block.memory);
     this.#block = block;
     this.#bytes = block.bytes;
     this.#end = block.entriesEnd;
@@ -86,6 +88,7 @@ export class BlockCursor implements Cursor {
     if (order !== 0) return;
     const first = places.search(headAt(key, places.prefixBytes, key.length));
     if (first === places.count) return;
+    prefetchBytes(block.bytes, places.offset(first));
     const restart = restartAmongAlike(block, first, key, sequence);
     if (restart >= 0) this.#read(restart, 0);
     else this.#readPlace(first);

@@ -26,6 +26,7 @@ import type { Block } from './block.ts';
 import { type BlockPlaces, NOT_AN_ENTRY } from './block-places.ts';
 import { EntryReader } from './entry-reader.ts';
 import { headAt, matchedBytes, sharedHeadBytes } from './heads.ts';
+import { prefetchArray, prefetchBytes } from './prefetch.ts';
 
 /** One for all lookups: a lookup is one synchronous call. */
 const entry = new EntryReader();
@@ -41,13 +42,15 @@ const ALIKE_MAX = 16;
 
 /**
  * Fills `found` with the newest entry of `key` at or below `sequence` in this block; false
- * when there is none. Its value is a view of the block. @throws FERRIS_CORRUPTION
+ * when there is none. Its value is a view of the block. `alikeBytes`: see `Table.find`.
+ * @throws FERRIS_CORRUPTION
  */
 export function findInBlock(
   block: Block,
   key: Uint8Array,
   sequence: number,
   found: Found,
+  alikeBytes = 0,
 ): boolean {
   // Many a block is searched once: to collect the places of its entries would take longer.
   if (block.count === 0 && block.hits === 0) {
@@ -55,21 +58,17 @@ export function findInBlock(
     if (block.bytes[restart] !== 0) throw block.corrupt(restart, NOT_AN_ENTRY); // it shares nothing
     return walk(block, restart, 0, key, sequence, found);
   }
+  prefetchArray(block.bytes, block.memory);
   const { places } = block;
-  if (places.comparePrefix(key) !== 0) return false;
+  if (places.comparePrefix(key, alikeBytes) !== 0) return false;
   const head = headAt(key, places.prefixBytes, key.length);
   const first = places.search(head);
   if (first === places.count || places.head(first) !== head) return false;
+  const at = places.offset(first);
+  prefetchBytes(block.bytes, at);
   const restart = restartAmongAlike(block, first, key, sequence);
   if (restart >= 0) return walk(block, restart, 0, key, sequence, found);
-  return walk(
-    block,
-    places.offset(first),
-    matchedBefore(places, first, head),
-    key,
-    sequence,
-    found,
-  );
+  return walk(block, at, matchedBefore(places, first, head), key, sequence, found);
 }
 
 /** How many bytes of a key with `head` the entry before `index` has. */

@@ -89,10 +89,10 @@ export abstract class BlockPlaces {
   }
 
   /** Positive when all keys are after `key`, negative when before, 0 when it has their prefix. */
-  comparePrefix(key: Uint8Array): number {
+  comparePrefix(key: Uint8Array, alikeBytes = 0): number {
     const words = this.#words;
     const end = Math.min(key.length, this.prefixBytes);
-    for (let i = 0; i < this.#headsAt; i++) {
+    for (let i = alikeBytes >>> 2; i < this.#headsAt; i++) {
       const difference = (words[i] as number) - headAt(key, i * HEAD_BYTES, end);
       if (difference !== 0) return difference;
     }

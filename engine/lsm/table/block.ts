@@ -11,7 +11,7 @@ import { corruptTable } from './format.ts';
 export class Block extends BlockPlaces {
   readonly bytes: Uint8Array;
   /** The memory below the bytes, and where in it they begin: a view made of these is the cheapest. */
-  readonly #memory: ArrayBufferLike;
+  readonly memory: ArrayBufferLike;
   readonly #memoryAt: number;
   /** Where the entries end and the restart offsets begin. */
   readonly entriesEnd: number;
@@ -31,7 +31,7 @@ export class Block extends BlockPlaces {
   constructor(bytes: Uint8Array, file: string, offset: number) {
     super();
     this.bytes = bytes;
-    this.#memory = bytes.buffer;
+    this.memory = bytes.buffer;
     this.#memoryAt = bytes.byteOffset;
     this.#file = file;
     this.#offset = offset;
@@ -57,12 +57,12 @@ export class Block extends BlockPlaces {
 
   /** A view of its bytes from `at` up to `end`. */
   view(at: number, end: number): Uint8Array {
-    return new Uint8Array(this.#memory, this.#memoryAt + at, end - at);
+    return new Uint8Array(this.memory, this.#memoryAt + at, end - at);
   }
 
   /** What it takes in memory, with the places of its entries. */
   get memoryBytes(): number {
-    return this.#memory.byteLength + this.restarts.length * PLACES_BYTES_PER_RESTART;
+    return this.memory.byteLength + this.restarts.length * PLACES_BYTES_PER_RESTART;
   }
 
   /** The error for damage at `at` in this block. */

@@ -14,20 +14,18 @@ export const HEAD_BYTES = 4;
 
 /** Four bytes of `bytes[at, end)` as a number that compares as they do; zeros where the key has ended. */
 export function headAt(bytes: Uint8Array, at: number, end: number): number {
-  if (at + HEAD_BYTES <= end) {
-    const high = ((bytes[at] as number) << 8) | (bytes[at + 1] as number);
-    const low = ((bytes[at + 2] as number) << 8) | (bytes[at + 3] as number);
-    return ((high << 16) | low) >>> 0;
-  }
-  let head = 0;
-  for (let i = at; i < at + HEAD_BYTES; i++)
-    head = (head << 8) | (i < end ? (bytes[i] as number) : 0);
-  return head >>> 0;
+  return ((threeAt(bytes, at, end) << 8) | (at + 3 < end ? (bytes[at + 3] as number) : 0)) >>> 0;
 }
 
 /** The same of six bytes, for keys that lie further apart: a double holds them exactly. */
 export function longHeadAt(bytes: Uint8Array, at: number, end: number): number {
-  return headAt(bytes, at, end) * 0x10000 + (headAt(bytes, at + HEAD_BYTES, end) >>> 16);
+  return threeAt(bytes, at, end) * 0x1000000 + threeAt(bytes, at + 3, end);
+}
+
+function threeAt(bytes: Uint8Array, at: number, end: number): number {
+  const first = at < end ? (bytes[at] as number) : 0;
+  const second = at + 1 < end ? (bytes[at + 1] as number) : 0;
+  return (first << 16) | (second << 8) | (at + 2 < end ? (bytes[at + 2] as number) : 0);
 }
 
 /** How many of `heads`, which are in order, are below `head`. */

@@ -60,7 +60,7 @@ export class KeyBuffer {
   #grow(length: number): void {
     const isFirst = this.#buffer.length === 0;
     const grown = new Uint8Array(isFirst ? length : Math.max(length * 2, BUFFER_BYTES_MIN));
-    grown.set(this.#buffer);
+    if (!isFirst) grown.set(this.#buffer);
     this.#buffer = grown;
     this.#views = undefined; // they showed the old memory
   }

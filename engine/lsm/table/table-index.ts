@@ -122,10 +122,10 @@ export class TableIndex {
   }
 
   /** The block that holds the first entry at or after (key, sequence), or the one right before it. */
-  find(key: Uint8Array, sequence: number): number {
+  find(key: Uint8Array, sequence: number, alikeBytes = 0): number {
     const heads = this.#heads;
     const prefix = this.#prefix;
-    const shared = sharedPrefixBytes(prefix, key);
+    const shared = alikeBytes >= prefix.length ? prefix.length : sharedPrefixBytes(prefix, key);
     if (shared < prefix.length)
       return (key[shared] ?? -1) < (prefix[shared] as number) ? 0 : this.count - 1;
     const head = longHeadAt(key, shared, key.length);

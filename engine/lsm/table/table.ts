@@ -31,7 +31,6 @@ import { findInBlock, walk } from './block-find.ts';
 import { type BlockSource, FileBlocks } from './block-source.ts';
 import type { Bloom } from './bloom.ts';
 import { type Directory, readDirectory } from './directory.ts';
-import type { Section } from './outlines.ts';
 import type { Properties } from './properties.ts';
 import { decodeRangeDeletes } from './range-delete-block.ts';
 import { type Blocks, type CursorOptions, TableCursor } from './table-cursor.ts';
@@ -109,42 +108,46 @@ export class Table implements Blocks {
    * Fills `found` with the newest entry of `key` at or below `sequence`; false when there is
    * none. The value is a view of a block that nobody writes to, and keeps that block in
    * memory: copy what you keep for long. Range deletes don't count here.
+   * @param alikeBytes so many leading bytes `key` is known to share with all keys of the table
    * @throws FERRIS_CORRUPTION, FERRIS_UNSUPPORTED, FERRIS_IO, FERRIS_CLOSED
    */
-  find(key: Uint8Array, sequence: number, found: Found): boolean {
+  find(key: Uint8Array, sequence: number, found: Found, alikeBytes = 0): boolean {
     const inARow = this.#foundInARow;
     if (inARow === 0 && (!this.#mayContain(key) || this.index.count === 0)) return false;
-    const at = this.index.find(key, sequence);
+    const at = this.index.find(key, sequence, alikeBytes);
     const isInDoubt = inARow > 0 && inARow < FOUND_IN_A_ROW_MAX;
     if (isInDoubt && this.#cached?.peek(at) === undefined && !this.#mayContain(key)) {
       this.#foundInARow = 1; // the row ends, but a block in memory is still worth a look
       return false;
     }
-    const isFound = this.#findAt(at, key, sequence, found);
+    const block = this.#cached?.get(at);
+    const isFound =
+      block === undefined
+        ? this.#findInFile(at, key, sequence, found)
+        : findInBlock(block, key, sequence, found, alikeBytes) && this.#handOut(found, block);
     const counts = isFound && this.#trace === undefined;
     this.#foundInARow = counts ? Math.min(inARow + 1, FOUND_IN_A_ROW_MAX) : 0;
     return isFound;
   }
 
-  #findAt(index: number, key: Uint8Array, sequence: number, found: Found): boolean {
+  #findInFile(index: number, key: Uint8Array, sequence: number, found: Found): boolean {
     const cached = this.#cached;
-    if (cached === undefined) return findInBlock(this.#read(index, true), key, sequence, found);
-    let block = cached.get(index);
-    if (block === undefined) {
-      const { offset, size } = this.index.block(index);
-      const section = cached.section(index, size, key);
-      const entries = section && this.#blocks.readSection(offset, section);
-      if (entries !== undefined) {
-        if (!walk(entries, 0, (section as Section).matched, key, sequence, found)) return false;
-        found.value = cached.copy(found.value);
-        return true;
-      }
-      block = this.#read(index, true);
-      if (this.#hasSections(block, size)) cached.outline(index, block, this.index);
-      cached.put(index, block);
+    const { offset, size } = this.index.block(index);
+    const section = cached?.section(index, size, key);
+    const entries = section && this.#blocks.readSection(offset, section);
+    if (cached && section && entries) {
+      if (!walk(entries, 0, section.matched, key, sequence, found)) return false;
+      found.value = cached.copy(found.value);
+      return true;
     }
-    if (!findInBlock(block, key, sequence, found)) return false;
-    if (!block.isLent) found.value = cached.handOut(found.value, block);
+    const block = this.#read(index, true);
+    if (this.#hasSections(block, size)) cached?.outline(index, block, this.index);
+    cached?.put(index, block);
+    return findInBlock(block, key, sequence, found) && this.#handOut(found, block);
+  }
+
+  #handOut(found: Found, block: Block): true {
+    if (!block.isLent && this.#cached) found.value = this.#cached.handOut(found.value, block);
     return true;
   }
 
