@@ -8,6 +8,8 @@ export const OURS = 'ferrisdb';
 const OURS_BY_PROMISES = ['ferrisdb (page)', 'ferrisdb (promises)'];
 /** Keeps nothing when its process ends: shown with a ratio of its own, but no rival to a store. */
 export const FORGETFUL = 'memory-level';
+/** What a workload costs by itself: peers/no-store.ts. */
+export const NO_STORE = 'no store';
 /** Shown, but never the best of the others. The rest is our own store behind another interface. */
 export const ASIDE: readonly string[] = [
   ...OURS_BY_PROMISES,
@@ -15,6 +17,7 @@ export const ASIDE: readonly string[] = [
   'ferrisdb (each write)',
   'ferrisdb (all cached)',
   FORGETFUL,
+  NO_STORE,
 ];
 
 export interface Comparison {

@@ -170,6 +170,10 @@ const SMALL_ONLY = [
 const SPACE_AND_REOPEN = ['space', 'space-half', 'reopen'];
 const without = (...names: string[]) => WORKLOADS.filter(({ name }) => !names.includes(name));
 
+/** `Peer.skips` of one that runs these workloads alone. */
+export const skipsAllBut = (names: string[], why: string): Record<string, string> =>
+  Object.fromEntries(without(...names).map(({ name }) => [name, why]));
+
 export const PLANS: readonly Plan[] = [
   {
     suite: 'browser',

@@ -10,11 +10,15 @@ import { readVarint, VARINT_BYTES_MAX, writeVarint } from '../../../engine/base/
 import { KIND_PUT } from '../../../engine/lsm/entry.ts';
 import { Memtable } from '../../../engine/lsm/memtable/memtable.ts';
 import { Data, KEY_BYTES, VALUE_BYTES } from '../data.ts';
-import { OURS } from './parts.ts';
+import { memoryWaitNs } from './memory.ts';
+import { AFTER_DELETED, MEMORY_WAIT, OURS } from './parts.ts';
 
 const BTree = (btree as unknown as { default: typeof btree }).default;
 
-function main(part: string, row: string): number {
+async function main(part: string, row: string): Promise<number> {
+  if (part === MEMORY_WAIT) return memoryWaitNs(Number(/\d+/.exec(row)?.[0]));
+  // Loaded late: the other parts need no stores.
+  if (part === AFTER_DELETED) return (await import('./deleted.ts')).scanAfterDeletedUs(row);
   if (part.startsWith('crc32')) return crcSpeed(row);
   if (part.startsWith('varints')) return varintSpeed(row);
   const count = Number(/\d+/.exec(part)?.[0]);
@@ -275,4 +279,4 @@ function orderedMap<Key>(
 }
 
 const [part = '', row = ''] = process.argv.slice(2);
-console.log(main(part, row));
+console.log(await main(part, row));

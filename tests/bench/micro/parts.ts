@@ -8,7 +8,18 @@ export const RIVALS: readonly string[] = [
   'js-sdsl OrderedMap (copies key and value)',
 ];
 
+export const MEMORY_WAIT = 'a wait for memory, at a random place';
+export const AFTER_DELETED = 'the first ten entries behind a deleted range';
+
 export const PARTS = [
+  { name: MEMORY_WAIT, unit: 'ns', rows: ['in 1 MiB', 'in 8 MiB', 'in 32 MiB', 'in 256 MiB'] },
+  {
+    name: AFTER_DELETED,
+    unit: 'µs',
+    rows: ['ferrisdb', 'classic-level'].flatMap((store) =>
+      [0, 3000, 300_000].map((count) => `${store}, ${count} deleted`),
+    ),
+  },
   {
     name: 'crc32 of 4 KiB blocks',
     unit: 'MB/s',

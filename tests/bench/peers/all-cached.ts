@@ -4,16 +4,13 @@
 
 import type { FilesSource } from '../../../engine/index.ts';
 import type { Footprint } from '../peer.ts';
-import { WORKLOADS } from '../workloads.ts';
+import { skipsAllBut } from '../workloads.ts';
 import { Ferris } from './ferris.ts';
 
 const CACHE_BYTES = 256 << 20;
 
-const READING = ['readrandom', 'seek'];
-const others = WORKLOADS.filter(({ name }) => !READING.includes(name));
-
 export class AllCached extends Ferris {
-  readonly skips = Object.fromEntries(others.map(({ name }) => [name, 'it is as without']));
+  readonly skips = skipsAllBut(['readrandom', 'seek'], 'it is as without');
 
   constructor(source: FilesSource, footprint: () => Promise<Footprint>) {
     super(source, footprint, CACHE_BYTES);

@@ -26,6 +26,10 @@ export const BROWSER_PEERS: Record<string, () => Promise<Peer>> = {
     const footprint = () => opfsFootprint(['ferrisdb', 'bench-each']);
     return new EachWrite(opfsFiles('bench-each'), footprint);
   },
+  'no store': async () => {
+    const { opfsFiles } = await import('../../../engine/index.ts');
+    return new (await import('./no-store.ts')).NoStore(opfsFiles('bench-none'));
+  },
   pglite: async () => new (await import('./pglite.ts')).Pglite(),
 };
 

@@ -32,5 +32,9 @@ export const NODE_PEERS: Record<string, (directory: string) => Promise<Peer>> = 
     const remove = async () => rmSync(directory, { recursive: true, force: true });
     return new (await import('./ferris-level.ts')).Level(directory, footprint, remove);
   },
+  'no store': async (directory) => {
+    const { nodeFiles } = await import('../../../engine/node.ts');
+    return new (await import('./no-store.ts')).NoStore(nodeFiles(directory));
+  },
   'memory-level': async () => new (await import('./memory-level.ts')).Memory(),
 };
