@@ -90,7 +90,13 @@ export class ClientDesk implements Desk<StateMachine, ClientMessage> {
     const { stateHash } = state;
     this.#trace?.({
       type: 'replica.apply',
-      ...{ index, term, client, request, duplicate, call, stateHash },
+      index,
+      term,
+      client,
+      request,
+      duplicate,
+      call,
+      stateHash,
     });
     const asked = this.#requests.applied(client, request);
     if (asked !== undefined && answer !== undefined)

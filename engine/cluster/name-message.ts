@@ -60,19 +60,22 @@ function nameReply({ term, rejected, index, conflictIndex }: AppendReply): Messa
   return rejected ? rejection(term, index, conflictIndex) : acceptance(term, index);
 }
 
+/** One text. That of a template is a tree of its pieces, and a recorder would keep them all. */
+const noteFrom = (...parts: string[]) => parts.join(', ');
+
 const heartbeat = remembered((term, commit) => ({
   name: 'heartbeat',
-  note: `term ${term}, commit ${commit}`,
+  note: noteFrom(`term ${term}`, `commit ${commit}`),
 }));
 
 const append = remembered((term, first, last, commit) => {
   const which = first === last ? `entry ${first}` : `entries ${first}..${last}`;
-  return { name: 'append', note: `term ${term}, ${which}, commit ${commit}` };
+  return { name: 'append', note: noteFrom(`term ${term}`, which, `commit ${commit}`) };
 });
 
 const acceptance = remembered((term, index) => ({
   name: 'append-reply',
-  note: `term ${term}, has ${index}`,
+  note: noteFrom(`term ${term}`, `has ${index}`),
 }));
 
 const rejection = remembered((term, index, next) => ({
@@ -80,18 +83,22 @@ const rejection = remembered((term, index, next) => ({
   note: `term ${term}, not after ${index}, try ${next}`,
 }));
 
+/** Of each kind: as many as are under way in a busy cluster. */
+const NAMES_KEPT = 16;
+
 /**
- * The same name as the last time if it is made of the same numbers. A leader says the same to
- * all its followers, and they to it: to make these few texts anew is half of what recording costs.
+ * The same name as before if it is made of the same numbers. A leader says the same to all its
+ * followers, and they to it, each in its own time: to make these few texts anew is half of what
+ * recording costs. The second number is an index of the log, and says where a name is kept.
  */
 function remembered(name: (a: number, b: number, c: number, d: number) => MessageName) {
-  let [lastA, lastB, lastC, lastD] = [-1, -1, -1, -1];
-  let last: MessageName;
+  const kept: { a: number; b: number; c: number; d: number; named: MessageName }[] = [];
   return (a: number, b: number, c = 0, d = 0): MessageName => {
-    if (a === lastA && b === lastB && c === lastC && d === lastD) return last;
-    [lastA, lastB, lastC, lastD] = [a, b, c, d];
-    last = name(a, b, c, d);
-    return last;
+    const last = kept[b % NAMES_KEPT];
+    if (last?.a === a && last.b === b && last.c === c && last.d === d) return last.named;
+    const named = name(a, b, c, d);
+    kept[b % NAMES_KEPT] = { a, b, c, d, named };
+    return named;
   };
 }
 

@@ -226,6 +226,19 @@ test('what a program sends is named without being decoded, and in the same words
   expect(nameSent(new Uint8Array(3)).name).toBe('damaged');
 });
 
+test('a name that is remembered is given to no message with other numbers', () => {
+  // Few numbers, 64 apart: names meet in one place, and differ in one number alone.
+  const number = fc.constantFrom(1, 65);
+  const named = fc.property(number, number, number, number, (term, first, more, commitIndex) => {
+    const entry: Entry = { index: first, term, kind: 'noop', data: utf8('') };
+    const entries = Array.from({ length: 1 + more }, () => entry);
+    const head = { term, previousIndex: first - 1, previousTerm: 1, commitIndex, round: 1 };
+    const { note } = nameSent(encodeMessage(1, 2, { type: 'append', ...head, entries }));
+    expect(note).toBe(`term ${term}, entries ${first}..${first + more}, commit ${commitIndex}`);
+  });
+  fc.assert(named, { seed: 7, numRuns: 300 });
+});
+
 test('golden: a message with a flipped bit', () => {
   const wire = encodeMessage(1, 2, EXAMPLES['append'] as ClusterMessage);
   wire[BODY_AT + 3]! ^= 1;
