@@ -212,7 +212,7 @@ export function writeU64(view: DataView, offset: number, value: number): void {
   assert(value >= 0, 'a u64 is not negative');
   assert(value <= Number.MAX_SAFE_INTEGER, 'a u64 is a safe integer');
   view.setUint32(offset, value >>> 0, true);
-  view.setUint32(offset + 4, Math.floor(value / 0x100000000), true);
+  view.setUint32(offset + 4, (value / 0x100000000) >>> 0, true);
 }
 
 /** A `DataView` over exactly the bytes of `bytes`. */

@@ -10,7 +10,7 @@
 // 4. What isn't there is FERRIS_CORRUPTION, never a RangeError: bytes from a disk or a
 //    network may be anything.
 
-import { copyBytes, EMPTY_BYTES } from '../base/bytes.ts';
+import { EMPTY_BYTES } from '../base/bytes.ts';
 import { crc32 } from '../base/crc32.ts';
 import { FerrisError } from '../base/errors.ts';
 import { viewOf, writeU64 } from '../base/layout.ts';
@@ -27,6 +27,8 @@ const SHARE_BYTES_MAX = BLOCK_BYTES / 8;
 export class ByteWriter {
   #bytes: Uint8Array<ArrayBuffer>;
   #view: DataView;
+  /** Of both. A view is made from it in two thirds of the time that `subarray` takes. */
+  #buffer: ArrayBuffer;
   /** What is before it was taken. */
   #start = 0;
   #end = 0;
@@ -34,6 +36,7 @@ export class ByteWriter {
   constructor(capacityBytes = 1024) {
     this.#bytes = new Uint8Array(capacityBytes);
     this.#view = viewOf(this.#bytes);
+    this.#buffer = this.#bytes.buffer;
   }
 
   get size(): number {
@@ -41,8 +44,8 @@ export class ByteWriter {
   }
 
   /** What is written so far; it holds until the next call that changes it. */
-  get written(): Uint8Array {
-    return this.#bytes.subarray(this.#start, this.#end);
+  get written(): Uint8Array<ArrayBuffer> {
+    return new Uint8Array(this.#buffer, this.#start, this.size);
   }
 
   clear(): void {
@@ -75,7 +78,7 @@ export class ByteWriter {
 
   raw(bytes: Uint8Array): void {
     this.#grow(bytes.length);
-    copyBytes(bytes, 0, bytes.length, this.#bytes, this.#end);
+    this.#bytes.set(bytes, this.#end);
     this.#end += bytes.length;
   }
 
@@ -91,11 +94,11 @@ export class ByteWriter {
 
   /** What is written, which nobody will change any more; the writer is empty afterwards. */
   take(): Uint8Array<ArrayBuffer> {
-    const [start, end] = [this.#start, this.#end];
-    this.#end = start;
-    if (end - start > SHARE_BYTES_MAX) return this.#bytes.slice(start, end);
-    this.#start = this.#end = end;
-    return this.#bytes.subarray(start, end);
+    const { written } = this;
+    const isShared = written.length <= SHARE_BYTES_MAX;
+    if (isShared) this.#start = this.#end;
+    else this.clear();
+    return isShared ? written : written.slice();
   }
 
   #grow(more: number): void {
@@ -109,6 +112,7 @@ export class ByteWriter {
     bytes.set(this.written);
     this.#bytes = bytes;
     this.#view = viewOf(bytes);
+    this.#buffer = bytes.buffer;
     this.#start = 0;
     this.#end = size;
   }

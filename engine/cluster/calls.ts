@@ -83,7 +83,10 @@ export function messageOf(call: ClientCall, client: number, request: number): Cl
   }
   const { value, expected } = viewOf(call);
   const command = encodeCommand({
-    ...{ client, request, call: call.call, key: utf8(call.key) },
+    client,
+    request,
+    call: call.call,
+    key: utf8(call.key),
     expected: expected === null ? null : utf8(expected),
     value: value === null ? null : utf8(value),
   });

@@ -44,7 +44,8 @@ class Keys implements KeyValues {
   }
 
   put(key: Uint8Array, value: Uint8Array): void {
-    this.map.set(nameOf(key), { key: copyOf(key), value: copyOf(value) });
+    const name = nameOf(key);
+    this.map.set(name, { key: this.map.get(name)?.key ?? copyOf(key), value: copyOf(value) });
   }
 
   delete(key: Uint8Array): void {

@@ -151,6 +151,8 @@ export class RaftStorage {
 
   /** Looks at the watermarks again; true if a request has become durable. @throws FERRIS_IO */
   advance(): boolean {
+    // Most steps find that all is durable, and was told.
+    if (this.#vouchedTicket === this.#tickets) return false;
     const durable = this.#durability.advance();
     if (this.#deleteAt > 0 && durable >= this.#deleteAt) this.#deleteOld();
     const before = this.#persisted;

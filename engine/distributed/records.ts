@@ -166,7 +166,12 @@ const RECORDS: { readonly [T in RecordType]: RecordBody<OfType<T>> } = {
       const [readsBytes, touchedBytes, stamps, openEnded] = [r.u32(), r.u32(), r.u32(), r.u32()];
       const [reads, touched] = [r.raw(readsBytes), r.raw(touchedBytes)];
       return {
-        ...{ type: 'commit', session, request, readVersion, reads, touched },
+        type: 'commit',
+        session,
+        request,
+        readVersion,
+        reads,
+        touched,
         stamps: readPlaces(r, stamps),
         openEnded: readPlaces(r, openEnded),
         writes: r.rest(),

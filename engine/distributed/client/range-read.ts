@@ -120,9 +120,10 @@ export class RangeRead {
   }
 
   #message(request: number): DatabaseMessage {
-    const { start, end, reverse, limit, form = 'value' } = this.#range;
-    const part = within(this.#location as Location, { start, end });
-    return { type: 'read', request, ...this.#moment, ...part, reverse, limit, form };
+    const { reverse, limit, form = 'value' } = this.#range;
+    const { start, end } = within(this.#location as Location, this.#range);
+    const { version, timeMs } = this.#moment;
+    return { type: 'read', request, version, timeMs, start, end, reverse, limit, form };
   }
 
   #answered(reply: DatabaseMessage): boolean {

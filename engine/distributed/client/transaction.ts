@@ -62,7 +62,12 @@ export class SteppedTransaction {
     const own = writes.find(key);
     if (own?.isWhole) return writes.over(key, own, undefined);
     this.draft.addReadKey(key);
-    const [entry] = yield* this.#page({ ...oneKey(key), reverse: false, limit: 1 });
+    const [entry] = yield* this.#page({
+      start: key,
+      end: successor(key),
+      reverse: false,
+      limit: 1,
+    });
     return writes.over(key, own, entry?.[1]);
   }
 
@@ -95,8 +100,12 @@ export class SteppedTransaction {
       return { outcome: 'done', version, key: NOTHING };
     }
     const body = {
-      ...{ readVersion: this.#moment?.version ?? 0, reads, touched, stamps },
-      ...{ openEnded: draft.writes.openEnded, writes: writes.bytes.slice() },
+      readVersion: this.#moment?.version ?? 0,
+      reads,
+      touched,
+      stamps,
+      openEnded: draft.writes.openEnded,
+      writes: writes.bytes.slice(),
     };
     return yield* waitFor<Decision | undefined>((resume) => this.#client.commit(body, resume));
   }
@@ -119,10 +128,6 @@ export class SteppedTransaction {
     this.onBegun?.(moment.version);
     return moment;
   }
-}
-
-function oneKey(key: Uint8Array): KeySpan {
-  return { start: key, end: successor(key) };
 }
 
 function entriesOf(batch: Uint8Array): KeyAndValue[] {

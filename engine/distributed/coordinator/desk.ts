@@ -181,9 +181,9 @@ export class CoordinatorDesk implements Desk<CoordinatorMachine, DatabaseMessage
     const asked = this.#contexts.get(answer.context);
     this.#contexts.delete(answer.context);
     if (asked === undefined) return;
-    if (answer.type === 'readable') this.#beginnings.push({ ...asked, index: answer.index });
+    if (answer.type === 'readable') this.#beginnings.push({ index: answer.index, ...asked });
     else if (answer.type === 'proposed')
-      this.#proposed.set(answer.index, { ...asked, term: answer.term });
+      this.#proposed.set(answer.index, { term: answer.term, ...asked });
     else if (answer.reason === 'no majority') this.#decided(asked, 'no effect', 0);
     else if (PASSING.includes(answer.reason)) this.#refuse(asked.from, asked.request, 'busy');
     else this.#refuse(asked.from, asked.request, 'not leader', otherLeader(raft));
@@ -193,7 +193,7 @@ export class CoordinatorDesk implements Desk<CoordinatorMachine, DatabaseMessage
     this.#machine = machine;
     this.#endChanges(raft);
     const { version, timeMs } = machine.state;
-    if (this.#beginnings.length > 0) {
+    if (this.#beginnings.some(({ index }) => index <= version)) {
       const waiting = this.#beginnings.filter(({ index }) => index > version);
       for (const { from, request, index } of this.#beginnings)
         if (index <= version) this.#outbox.send(from, { type: 'begun', request, version, timeMs });
@@ -355,7 +355,9 @@ export class CoordinatorDesk implements Desk<CoordinatorMachine, DatabaseMessage
     this.#pulls.delete(from);
     const { entries, upTo } = state.tail.after(after, server, state.version, PART_BYTES);
     const mine = entries.map(({ version, writes, roles }) => ({
-      ...{ version, writes, servers: NOBODY },
+      version,
+      writes,
+      servers: NOBODY,
       roles: roles.length === 0 ? roles : roles.filter((role) => role.server === server),
     }));
     const { timeMs } = state;
