@@ -4,6 +4,7 @@
 // is shared out, and nothing of the machine that simulates it.
 
 import { SimulatedCluster } from '../../engine/api/simulated-cluster.ts';
+import { DATABASE_CODEC } from '../../engine/distributed/codec.ts';
 import type { CoordinatorView } from '../../engine/distributed/coordinator/coordinator.ts';
 import type { ProgramCall } from '../../engine/distributed/workload/programs.ts';
 import { TICKS_PER_MS } from '../../engine/env/program.ts';
@@ -11,6 +12,8 @@ import { FIRST_CLIENT } from '../../engine/sim/cluster-world.ts';
 import { databaseNodes, databaseWorld } from '../../engine/sim/database-world.ts';
 import type { World } from '../../engine/sim/world.ts';
 import type { WorldEvent } from '../../engine/trace/events.ts';
+import { type Traffic, trafficOf, type Watching } from './floor.ts';
+import { leastOf, secondsOf } from './timing.ts';
 
 const SECOND = 1000 * TICKS_PER_MS;
 const ACCOUNTS = 60;
@@ -19,31 +22,37 @@ const STEP_TICKS = 50;
 const CLIENTS = 4;
 const CALLS_EACH = 400;
 const RANGES = 12;
-
-const cpuSeconds = (): number => {
-  const { user, system } = process.cpuUsage();
-  return (user + system) / 1e6;
-};
+const SETUP = { seed: 7, storage: 5, clients: 5 };
 
 /**
  * A load of transfers that comes at its own pace: virtual seconds for a second of the processor, the
  * best of `rounds` of so many seconds. In the first ones the code is still being compiled.
+ * @param makeWorld that of an earlier engine, to compare with
  */
-export function timesRealTime(rounds: number, seconds: number): number {
-  const world = databaseWorld({ seed: 7, storage: 5, clients: 5 });
+export function timesRealTime(rounds: number, seconds: number, makeWorld = databaseWorld): number {
+  const world = withAccounts(makeWorld(SETUP));
+  return seconds / leastOf(rounds, () => secondsOf(() => transfer(world, seconds)));
+}
+
+/** Of the same load. */
+export function databaseTraffic(): Traffic {
+  const begin = (watching: Watching) => withAccounts(databaseWorld({ ...SETUP, ...watching }));
+  return trafficOf(DATABASE_CODEC, begin, (world) => transfer(world, 1));
+}
+
+function withAccounts(world: World): World {
   world.run(SECOND);
   ask(world, FIRST_CLIENT, { run: 'open', accounts: ACCOUNTS, amount: 1000 });
   world.run(SECOND);
-  const times = Array.from({ length: rounds }, () => {
-    const before = cpuSeconds();
-    for (let i = 0; i < seconds * PER_SECOND; i++) {
-      const [from, to] = [(i * 7) % ACCOUNTS, (i * 13 + 1) % ACCOUNTS];
-      ask(world, FIRST_CLIENT + (i % 5), { run: 'transfer', from, to, amount: 1 });
-      world.run(SECOND / PER_SECOND);
-    }
-    return seconds / (cpuSeconds() - before);
-  });
-  return Math.max(...times);
+  return world;
+}
+
+function transfer(world: World, seconds: number): void {
+  for (let i = 0; i < seconds * PER_SECOND; i++) {
+    const [from, to] = [(i * 7) % ACCOUNTS, (i * 13 + 1) % ACCOUNTS];
+    ask(world, FIRST_CLIENT + (i % SETUP.clients), { run: 'transfer', from, to, amount: 1 });
+    world.run(SECOND / PER_SECOND);
+  }
 }
 
 /** Transactions a virtual second, from clients that always have some under way. */

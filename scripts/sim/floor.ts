@@ -1,53 +1,144 @@
-// What no simulator of these servers gets below: their messages, made and read again, and the same
-// number of steps in which programs do nothing. The rest of a step is Raft, its log and its disk.
+// How fast a simulation would be if its servers took no time to think.
+//
+// A second of a real run is watched. Then only that is done again which the protocol and the formats
+// prescribe: as many steps, in programs that do nothing; the same messages, made, summed, checked and
+// read; as many records of the same sizes, framed and appended to a log. Raft, state machines, stores,
+// clients, timers and syncs are left out, and each part runs alone, with the caches to itself.
 
-import { CLUSTER_CODEC } from '../../engine/cluster/codec.ts';
+import { Random } from '../../engine/base/random.ts';
+import type { AnyMessage, MessageCodec } from '../../engine/cluster/message-codec.ts';
+import { FaultyFiles } from '../../engine/env/files-faulty.ts';
 import type { Program } from '../../engine/env/program.ts';
-import { World } from '../../engine/index.ts';
+import { FRAME_BYTES, WAL_FORMAT } from '../../engine/lsm/wal/format.ts';
+import { LogWriter } from '../../engine/lsm/wal/writer.ts';
+import { STRETCHED_NETWORK } from '../../engine/sim/cluster-world.ts';
+import type { Listening } from '../../engine/sim/kernel.ts';
+import { World, type WorldOptions } from '../../engine/sim/world.ts';
+import { leastOf, secondsOf } from './timing.ts';
 
-const SECOND = 1_000_000;
 const NODES = [1, 2, 3, 4, 5];
+const LOG_NAME = /\.(rft|wal)$/;
+const ROUNDS = 25;
+/** A second alone is over too soon for the clock. */
+const SECONDS_PER_ROUND = 20;
+const CHUNK_VALUES = 1 << 16;
 
-/** What a world sends while it runs. */
-export class Messages {
-  readonly #all: Uint8Array[] = [];
-  #newest = 0;
+export type Watching = Pick<WorldOptions, 'trace' | 'stamp' | 'traceFiles' | 'onStep'>;
 
-  /** To call after each step. */
-  gather(world: World): void {
-    for (const { message, bytes } of world.inFlight())
-      if (message > this.#newest) {
-        this.#newest = message;
-        this.#all.push(bytes);
-      }
-  }
+/** What happens in a second of virtual time. */
+export interface Traffic {
+  readonly codec: MessageCodec<AnyMessage>;
+  readonly steps: number;
+  readonly messages: readonly Uint8Array[];
+  /** Zeros, as many as each payload had. */
+  readonly records: readonly Uint8Array[];
+}
 
-  get count(): number {
-    return this.#all.length;
-  }
+/** Of each part: how many there are in a second, and the speed with it and the parts before it. */
+export type Floor = Record<
+  'steps' | 'messages' | 'records',
+  { readonly count: number; readonly timesRealTime: number }
+>;
 
-  /** Reads each of them as its receiver does, and makes it as its sender did. */
-  again(): void {
-    for (const bytes of this.#all) {
-      const message = CLUSTER_CODEC.peek(bytes);
-      if (message !== undefined) CLUSTER_CODEC.encode(1, 2, message);
+/** Watches a load for a second, after one in which its clients find the leader. */
+export function trafficOf(
+  codec: Traffic['codec'],
+  begin: (watching: Watching) => World,
+  runSecond: (world: World) => void,
+): Traffic {
+  const messages = new Map<number, Uint8Array>();
+  const records: Uint8Array[] = [];
+  let fromTicks: number | undefined;
+  const world = begin({
+    traceFiles: true,
+    trace(event) {
+      if (fromTicks !== undefined && event.type === 'file.append' && LOG_NAME.test(event.file))
+        records.push(new Uint8Array(event.bytes.length - FRAME_BYTES));
+    },
+    onStep() {
+      if (fromTicks === undefined) return;
+      for (const { message, bytes, sentAtTicks } of world.inFlight())
+        if (sentAtTicks >= fromTicks) messages.set(message, bytes);
+    },
+  });
+  runSecond(world);
+  fromTicks = world.nowTicks;
+  const before = world.steps;
+  runSecond(world);
+  return { codec, steps: world.steps - before, messages: [...messages.values()], records };
+}
+
+export function floorOf({ codec, steps, messages, records }: Traffic): Floor {
+  const stepping = secondsFor(idleWorld, (world) => {
+    for (let i = 0; i < steps; i++) world.step();
+  });
+  const sending = secondsFor(
+    () => messages,
+    (all) => {
+      for (const bytes of all) codec.encode(1, 2, codec.peek(bytes) as AnyMessage);
+    },
+  );
+  const logging = secondsFor(emptyLog, (log) => {
+    for (const payload of records) log.append(payload);
+  });
+  return {
+    steps: { count: steps, timesRealTime: 1 / stepping },
+    messages: { count: messages.length, timesRealTime: 1 / (stepping + sending) },
+    records: { count: records.length, timesRealTime: 1 / (stepping + sending + logging) },
+  };
+}
+
+/**
+ * The other way to record, which leaves few objects to the garbage collector: the values of
+ * events are copied into long arrays, without names, and nobody ever makes events of them again.
+ */
+export function packing(): Listening {
+  const full: unknown[][] = [];
+  let chunk: unknown[] = [];
+  let used = 0;
+  const keep = (value: unknown) => {
+    if (used === chunk.length) {
+      full.push(chunk);
+      chunk = new Array(CHUNK_VALUES);
+      used = 0;
     }
-  }
+    chunk[used++] = value;
+  };
+  return {
+    trace(event) {
+      for (const name in event) keep(event[name as keyof typeof event]);
+    },
+    stamp(node, timeTicks) {
+      keep(node);
+      keep(timeTicks);
+    },
+  };
+}
+
+/** Seconds of the processor for one of virtual time. */
+function secondsFor<T>(prepare: () => T, runSecond: (prepared: T) => void): number {
+  const round = () => {
+    const prepared = prepare();
+    return secondsOf(() => {
+      for (let i = 0; i < SECONDS_PER_ROUND; i++) runSecond(prepared);
+    });
+  };
+  return leastOf(ROUNDS, round) / SECONDS_PER_ROUND;
 }
 
 /** A world of programs that only pass one message on, for ever: what a step costs by itself. */
-export function idleWorld(): World {
+function idleWorld(): World {
   const bytes = new Uint8Array(100);
   const program: Program = ({ id }) => {
-    const send = [{ to: (id % NODES.length) + 1, bytes }];
-    return {
-      step: (_nowTicks, { type }) => ({
-        send: type === 'start' || type === 'message' ? send : [],
-        wakeAtTicks: Number.POSITIVE_INFINITY,
-      }),
-    };
+    const effects = { send: [{ to: (id % NODES.length) + 1, bytes }], wakeAtTicks: undefined };
+    return { step: () => effects };
   };
-  const world = new World({ seed: 7, nodes: NODES.map((id) => ({ id, program })) });
-  world.run(SECOND);
-  return world;
+  const nodes = NODES.map((id) => ({ id, program }));
+  return new World({ seed: 7, nodes, network: STRETCHED_NETWORK });
+}
+
+function emptyLog(): LogWriter {
+  const log = { format: WAL_FORMAT, fileName: '000001.wal', fileNumber: 1, createdMs: 0 };
+  const files = new FaultyFiles({ random: new Random(7) });
+  return LogWriter.create(files, { ...log, previousLog: 0, previousEndBytes: 0 });
 }

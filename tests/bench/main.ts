@@ -11,8 +11,10 @@ import { judge } from './marks.ts';
 import { type Host, measure, type Step } from './measure.ts';
 import { runMicro } from './micro/run.ts';
 import { type Asked, LONG, options } from './options.ts';
-import { printBundles, printLong, printMarks, printMicro, printSuite } from './report.ts';
+import { printBundles, printLong, printMarks, printMicro, printSim, printSuite } from './report.ts';
 import type { Results } from './results.ts';
+import { judgeSim } from './sim/marks.ts';
+import { runSim } from './sim/run.ts';
 import type { Plan } from './workloads.ts';
 
 type Suite = 'browser' | 'node';
@@ -39,11 +41,14 @@ export async function main(args: string[]): Promise<number> {
     for (const suite of ['browser', 'node'] as const) await runSuite(suite, asked, folder, results);
     if (asked.parts.includes('micro')) results.micro = runMicro(asked.rounds);
     printMicro(results.micro);
+    if (asked.parts.includes('sim')) results.sim = judgeSim(runSim(asked.rounds, folder));
+    printSim(results.sim);
     results.marks = judge(results.suites, results.micro, results.bundles);
     printMarks(results.marks);
     results.machine.loadAverage = machineFacts().machine.loadAverage;
     save(asked.out, results);
-    return results.marks.every(({ passed }) => passed) ? 0 : 1;
+    const marks = [...results.marks, ...(results.sim?.marks ?? [])];
+    return marks.every(({ passed }) => passed) ? 0 : 1;
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

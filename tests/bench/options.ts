@@ -9,7 +9,7 @@ const LATEST = fileURLToPath(new URL('./results/latest.json', import.meta.url));
 /** The run that the site shows. */
 const RECORDED = fileURLToPath(new URL('./results/recorded.json', import.meta.url));
 
-const PARTS = ['browser', 'node', 'micro', 'bundle'] as const;
+const PARTS = ['browser', 'node', 'micro', 'bundle', 'sim'] as const;
 type Part = (typeof PARTS)[number];
 
 export const LONG: Record<'browser' | 'node', LongOptions> = {

@@ -6,6 +6,8 @@ import type { LongResult } from './long.ts';
 import type { Mark } from './marks.ts';
 import type { PeerResult, SuiteResult, WorkloadResult } from './measure.ts';
 import type { MicroResult } from './micro/run.ts';
+import type { SimResult } from './sim/marks.ts';
+import { floorTable, listenerTable, markTable, speedTable } from './sim/tables.ts';
 
 export function printSuite({ suite, sizes, settings, workloads }: SuiteResult): void {
   const peers = Object.keys(settings);
@@ -72,6 +74,16 @@ export function printMarks(marks: readonly Mark[]): void {
     ]),
     'left',
   );
+}
+
+export function printSim(sim: SimResult | undefined): void {
+  if (sim === undefined) return;
+  console.log('\nThe simulator');
+  for (const tableOf of [speedTable, floorTable, listenerTable, markTable]) {
+    const { head, rows } = tableOf(sim);
+    console.log();
+    table([head, ...rows], 'left');
+  }
 }
 
 export function printLong(suite: string, { samples, logicalBytes, overwrites }: LongResult): void {

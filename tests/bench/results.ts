@@ -5,6 +5,7 @@ import type { LongResult } from './long.ts';
 import type { Mark } from './marks.ts';
 import type { SuiteResult } from './measure.ts';
 import type { MicroResult } from './micro/run.ts';
+import type { SimResult } from './sim/marks.ts';
 
 export interface Results {
   /** How to repeat it. */
@@ -24,4 +25,6 @@ export interface Results {
   bundles: BundleResult[];
   long: { suite: 'browser' | 'node'; result: LongResult }[];
   marks: Mark[];
+  /** With marks of its own; absent when it wasn't asked for. */
+  sim?: SimResult;
 }

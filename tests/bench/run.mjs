@@ -1,6 +1,6 @@
 // node tests/bench/run.mjs [options]     `npm run bench`; README.md explains the figures.
 //
-//   --only browser,node,micro,bundle   parts to run              (all)
+//   --only node,sim,...                parts to run              (browser,node,micro,bundle,sim)
 //   --peers ferrisdb,idb,...           stores to run             (all)
 //   --workloads fillseq,...            workloads to run          (all)
 //   --rounds N                         rounds of each workload   (3)

@@ -43,7 +43,7 @@ test('a stopwatch knows the usual lap, the slow one, and when time is up', () =>
 
 test('without options a run is everything but the long run', () => {
   const asked = options([]);
-  expect(asked.parts).toEqual(['browser', 'node', 'micro', 'bundle']);
+  expect(asked.parts).toEqual(['browser', 'node', 'micro', 'bundle', 'sim']);
   expect(asked.plans.map(({ sizes }) => sizes.records)).toEqual([
     20_000, 200_000, 100_000, 1_000_000,
   ]);

@@ -1,0 +1,92 @@
+// Five Raft servers with disks in the simulator, from idle to busy, listened to and not.
+
+import { CLUSTER_CODEC } from '../../engine/cluster/codec.ts';
+import type { ReplicaView } from '../../engine/cluster/replica.ts';
+import { clusterWorld, FIRST_CLIENT } from '../../engine/sim/cluster-world.ts';
+import type { Listening } from '../../engine/sim/kernel.ts';
+import type { World } from '../../engine/sim/world.ts';
+import type { WorldEvent } from '../../engine/trace/events.ts';
+import { Recorder } from '../../engine/trace/recorder.ts';
+import { packing, type Traffic, trafficOf, type Watching } from './floor.ts';
+import { secondsOf } from './timing.ts';
+
+const SECOND = 1_000_000;
+const SLICES_PER_SECOND = 10;
+
+/** One client has one call under way, so a hundred writes a second take several of them. */
+export interface Load {
+  readonly clients: number;
+  readonly putsPerSlice: number;
+  /** Of virtual time. */
+  readonly seconds: number;
+}
+
+export const LOADS = {
+  idle: { clients: 5, putsPerSlice: 0, seconds: 300 },
+  '10 writes a second': { clients: 5, putsPerSlice: 1, seconds: 150 },
+  '20 writes a second': { clients: 5, putsPerSlice: 2, seconds: 120 },
+  'one client that never rests': { clients: 1, putsPerSlice: 4, seconds: 100 },
+  '100 writes a second': { clients: 5, putsPerSlice: 10, seconds: 60 },
+} satisfies Record<string, Load>;
+
+/** What becomes of events: none is made; they are dropped; their values are kept; they are kept. */
+const LISTENERS = {
+  silent: () => ({}),
+  told: () => ({ trace() {}, stamp() {} }),
+  packed: packing,
+  recorded: recording,
+} satisfies Record<string, () => Listening>;
+
+export type Listener = keyof typeof LISTENERS;
+
+/** Seconds of the processor, and writes done, for a second of virtual time. */
+export interface Cost {
+  readonly seconds: number;
+  readonly writes: number;
+}
+
+export function costOf(load: Load, listener: Listener): Cost {
+  const world = withLeader(load, LISTENERS[listener]());
+  const before = appliedIn(world);
+  const seconds = secondsOf(() => work(world, load));
+  const writes = appliedIn(world) - before;
+  return { seconds: seconds / load.seconds, writes: writes / load.seconds };
+}
+
+/** Of the busiest load. */
+export function clusterTraffic(): Traffic {
+  const load = { ...LOADS['100 writes a second'], seconds: 1 };
+  const begin = (watching: Watching) => withLeader(load, watching);
+  return trafficOf(CLUSTER_CODEC, begin, (world) => work(world, load));
+}
+
+function recording(): Listening {
+  const recorder = new Recorder<WorldEvent>();
+  const stamp = (node: number, timeTicks: number) => {
+    recorder.node = node;
+    recorder.timeTicks = timeTicks;
+  };
+  return { trace: recorder.trace, stamp };
+}
+
+function withLeader({ clients }: Load, watching: Watching): World {
+  const world = clusterWorld({ seed: 7, servers: 5, clients, ...watching });
+  world.run(2 * SECOND);
+  return world;
+}
+
+function work(world: World, { clients, putsPerSlice, seconds }: Load): void {
+  for (let slice = 0; slice < seconds * SLICES_PER_SECOND; slice++) {
+    for (let i = 0; i < putsPerSlice; i++) {
+      const command = { call: 'put', key: `key ${i}`, value: `value ${slice}` };
+      const node = FIRST_CLIENT + ((slice * putsPerSlice + i) % clients);
+      world.act({ do: 'command', node, command });
+    }
+    world.run(SECOND / SLICES_PER_SECOND);
+  }
+}
+
+/** How many entries a server has applied. */
+function appliedIn(world: World): number {
+  return (world.node(1).program as ReplicaView).machine?.appliedIndex ?? 0;
+}

@@ -1,0 +1,67 @@
+// The simulator's marks, each beside the limit that the same run measured (scripts/sim/floor.ts).
+
+import type { SimSpeeds } from './run.ts';
+
+export interface SimMark {
+  readonly what: string;
+  readonly unit: 'times real time' | '% more time' | 'times its first speed';
+  readonly bound: 'at least' | 'at most';
+  readonly wanted: number;
+  readonly reached: number;
+  /** What is reached by servers that don't think, or with events that are made and dropped. */
+  readonly limit: number;
+  readonly passed: boolean;
+}
+
+export interface SimResult extends SimSpeeds {
+  readonly marks: readonly SimMark[];
+}
+
+export function judgeSim(speeds: SimSpeeds): SimResult {
+  const { busy, database } = speeds;
+  const marks = [judgeBusy(busy), judgeRecording(busy), ...judgeDatabase(database)];
+  return { ...speeds, marks };
+}
+
+/** How many percent more time a run takes at `speed` than at `silent`. */
+export const percentMore = (silent: number, speed: number): number => (silent / speed - 1) * 100;
+
+function judgeBusy({ silent, floor }: SimSpeeds['busy']): SimMark {
+  return judged({
+    what: 'five servers, 100 writes a second',
+    unit: 'times real time',
+    bound: 'at least',
+    wanted: 800,
+    reached: silent,
+    limit: floor.records.timesRealTime,
+  });
+}
+
+function judgeRecording({ silent, told, recorded }: SimSpeeds['busy']): SimMark {
+  return judged({
+    what: 'the same, with every event kept',
+    unit: '% more time',
+    bound: 'at most',
+    wanted: 25,
+    reached: percentMore(silent, recorded),
+    limit: percentMore(silent, told),
+  });
+}
+
+function judgeDatabase({ today, first, floor }: SimSpeeds['database']): SimMark[] {
+  if (first === undefined) return [];
+  const mark = judged({
+    what: 'the distributed database',
+    unit: 'times its first speed',
+    bound: 'at least',
+    wanted: 10,
+    reached: today / first,
+    limit: floor.records.timesRealTime / first,
+  });
+  return [mark];
+}
+
+function judged(mark: Omit<SimMark, 'passed'>): SimMark {
+  const { bound, wanted, reached } = mark;
+  return { ...mark, passed: bound === 'at least' ? reached >= wanted : reached <= wanted };
+}

@@ -1,0 +1,59 @@
+// The simulator's part of the benchmark: its loads are done, its floor is of them, its marks are fair.
+
+import { expect, test } from 'vitest';
+import { clusterTraffic, costOf, LOADS } from '../../../scripts/sim/bench-cluster.ts';
+import { databaseTraffic } from '../../../scripts/sim/bench-database.ts';
+import { judgeSim } from '../../bench/sim/marks.ts';
+import type { SimSpeeds } from '../../bench/sim/run.ts';
+import { markTable, speedTable } from '../../bench/sim/tables.ts';
+
+const floor = {
+  steps: { count: 2000, timesRealTime: 4000 },
+  messages: { count: 1500, timesRealTime: 2000 },
+  records: { count: 500, timesRealTime: 1000 },
+};
+
+function speeds(silent: number, recorded: number, first?: number): SimSpeeds {
+  const busy = { silent, told: silent / 1.2, packed: silent / 1.5, recorded, floor };
+  return { calm: [], busy, database: { today: 100, first, floor } };
+}
+
+test('a mark is reached at its very number', () => {
+  const { marks } = judgeSim(speeds(800, 640, 10));
+  expect(marks.map(({ passed }) => passed)).toEqual([true, true, true]);
+});
+
+test('a mark that is missed stands beside its limit', () => {
+  const { rows } = markTable(judgeSim(speeds(300, 150, 40)));
+  expect(rows.map((row) => row.slice(1))).toEqual([
+    ['at least 800 times real time', '300 (limit: 1,000)', 'not reached'],
+    ['at most 25 % more time', '100 (limit: 20)', 'not reached'],
+    ['at least 10 times its first speed', '2.5 (limit: 25)', 'not reached'],
+  ]);
+});
+
+test('without the first commit nothing is compared with it', () => {
+  const result = judgeSim(speeds(300, 150));
+  expect(result.marks).toHaveLength(2);
+  expect(speedTable(result).rows).toHaveLength(2);
+});
+
+test('the writes that are asked for are done, whoever listens', () => {
+  const load = { ...LOADS['100 writes a second'], seconds: 3 };
+  for (const listener of ['silent', 'told', 'packed', 'recorded'] as const)
+    expect(costOf(load, listener).writes).toBeGreaterThan(95);
+});
+
+test.each([clusterTraffic, databaseTraffic])(
+  'a floor is of one second of the load: %#',
+  (watch) => {
+    const { codec, steps, messages, records } = watch();
+    expect(messages.every((bytes) => codec.peek(bytes) !== undefined)).toBe(true);
+    // Each message that arrives is a step, and most steps are that.
+    expect(messages.length).toBeLessThan(steps);
+    expect(messages.length).toBeGreaterThan(steps / 2);
+    // A hundred writes, in five logs or more; the empty records that vouch for them are fewer.
+    expect(records.length).toBeGreaterThan(500);
+    expect(records.length).toBeLessThan(1200);
+  },
+);
