@@ -9,13 +9,13 @@ import { machineFacts, peerVersions } from './facts.ts';
 import type { LongOptions, LongResult } from './long.ts';
 import { judge } from './marks.ts';
 import { type Host, measure, type Step } from './measure.ts';
-import { runMicro } from './micro/run.ts';
+import { type MicroResult, runMicro } from './micro/run.ts';
 import { type Asked, LONG, options } from './options.ts';
 import { printBundles, printLong, printMarks, printMicro, printSim, printSuite } from './report.ts';
 import type { Results } from './results.ts';
 import { judgeSim } from './sim/marks.ts';
 import { runSim } from './sim/run.ts';
-import type { Plan } from './workloads.ts';
+import type { Plan, Workload } from './workloads.ts';
 
 type Suite = 'browser' | 'node';
 
@@ -40,6 +40,7 @@ export async function main(args: string[]): Promise<number> {
     printBundles(results.bundles);
     for (const suite of ['browser', 'node'] as const) await runSuite(suite, asked, folder, results);
     if (asked.parts.includes('micro')) results.micro = runMicro(asked.rounds);
+    results.micro.push(...(await openingOf(asked)));
     printMicro(results.micro);
     if (asked.parts.includes('sim')) results.sim = judgeSim(runSim(asked.rounds, folder));
     printSim(results.sim);
@@ -80,9 +81,26 @@ async function runSuite(suite: Suite, asked: Asked, folder: string, results: Res
   printLong(suite, result);
 }
 
-/** `--rounds` rules; what is large has fewer otherwise. */
-const roundsOf = (plan: Plan, { rounds, roundsAsked }: Asked) =>
-  roundsAsked ? rounds : Math.min(rounds, plan.roundsMax ?? rounds);
+/** Where `reopen` ran in the browser: what it is made of. */
+async function openingOf({ plans }: Asked): Promise<MicroResult[]> {
+  const plan = plans.find(
+    ({ suite, workloads }) =>
+      suite === 'browser' && workloads.some(({ kind }) => kind === 'reopen'),
+  );
+  if (plan === undefined) return [];
+  return [await (await import('./opening.ts')).measureOpening(plan.sizes.records)];
+}
+
+/** Their rounds are so short that one hiccup of the machine, or a cold cache, decides a round. */
+const SHORT = ['readrandom', 'reopen'];
+const SHORT_ROUNDS = 9;
+
+/** `--rounds` and `--quick` rule; otherwise what is large has fewer, and what is short more. */
+function roundsOf(plan: Plan, { rounds, roundsAsked }: Asked) {
+  if (roundsAsked || rounds === 1) return rounds;
+  return ({ name }: Workload) =>
+    SHORT.includes(name) ? SHORT_ROUNDS : Math.min(rounds, plan.roundsMax ?? rounds);
+}
 
 /** A line for each workload, with a dot for each round. */
 function showStep(): (step: Step) => void {

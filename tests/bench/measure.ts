@@ -65,7 +65,7 @@ export interface Step {
 export async function measure(
   host: Host,
   plan: Plan,
-  rounds: number,
+  roundsOf: number | ((workload: Workload) => number),
   onStep: (step: Step) => void,
 ): Promise<SuiteResult> {
   const { suite, sizes } = plan;
@@ -73,6 +73,7 @@ export async function measure(
   for (const workload of plan.workloads) {
     const begin = (round: number, peer: string) =>
       onStep({ suite, sizes, workload: workload.name, round, peer });
+    const rounds = typeof roundsOf === 'number' ? roundsOf : roundsOf(workload);
     const measured = await measureOne(host, workload, sizes, rounds, result.settings, begin);
     result.workloads.push(measured);
   }

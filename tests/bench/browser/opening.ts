@@ -4,6 +4,7 @@
 import { startWorker } from '../../../engine/api/start-worker.ts';
 import { open, opfsFiles } from '../../../engine/index.ts';
 import { VALUE_BYTES } from '../data.ts';
+import { OPENING } from '../micro/parts.ts';
 import type { Part } from './opening-worker.ts';
 
 const NAME = 'bench-opening';
@@ -65,13 +66,12 @@ async function measureOpening(records: number, rounds: number): Promise<Record<s
   const running = new Worker(new URL('./opening-worker.ts', import.meta.url), { type: 'module' });
   const empty = () => new Worker(new URL('./empty-worker.ts', import.meta.url), { type: 'module' });
   const parts: Record<string, () => Promise<number>> = {
-    'a worker that does nothing answers': () => firstAnswer(empty, undefined),
+    [OPENING.emptyWorker]: () => firstAnswer(empty, undefined),
     // There is no open database, and it says so.
-    "a worker with the engine's code answers": () =>
-      firstAnswer(startWorker, [{ id: 1, call: 'stats' }]),
-    'all files are open, in a worker that runs': () => inWorker(running, 'bare handles'),
-    'a record is read, in a worker that runs': () => inWorker(running, 'store'),
-    'a record is read, from the page': openAndGet,
+    [OPENING.engineWorker]: () => firstAnswer(startWorker, [{ id: 1, call: 'stats' }]),
+    [OPENING.files]: () => inWorker(running, 'bare handles'),
+    [OPENING.store]: () => inWorker(running, 'store'),
+    [OPENING.whole]: openAndGet,
   };
   const tookMs: Record<string, number[]> = {};
   for (let round = 0; round < rounds; round++) {

@@ -11,6 +11,16 @@ export const RIVALS: readonly string[] = [
 export const MEMORY_WAIT = 'a wait for memory, at a random place';
 export const AFTER_DELETED = 'the first ten entries behind a deleted range';
 
+/** Measured in the browser, by ../opening.ts. */
+export const OPENING = {
+  name: 'opening a database from a page',
+  emptyWorker: 'a worker that does nothing answers',
+  engineWorker: "a worker with the engine's code answers",
+  files: 'all files are open, in a worker that runs',
+  store: 'a record is read, in a worker that runs',
+  whole: 'a record is read, from the page',
+};
+
 export const PARTS = [
   { name: MEMORY_WAIT, unit: 'ns', rows: ['in 1 MiB', 'in 8 MiB', 'in 32 MiB', 'in 256 MiB'] },
   {

@@ -83,7 +83,18 @@ test('marks in words', () => {
 
 test('each mark that the kept run missed has a reason, and no other', () => {
   const missed = kept.marks.filter(({ passed }) => !passed);
-  expect(reasons(kept.marks).map(({ mark }) => mark)).toEqual(missed);
+  expect(reasons(kept).map(({ mark }) => mark)).toEqual(missed);
+});
+
+test('a reason is made of what its run measured, or there is none', () => {
+  const why = (rounds: Record<string, number[]>) => {
+    const node = suite('node', 100_000, workload('fillrandom-100', rounds));
+    return reasons({ ...results(node), marks: judge([node], [], []) })[0]?.why;
+  };
+  expect(why({ ferrisdb: [5e5], lmdb: [1e6], 'no store': [4e6] })).toContain(
+    'A record takes 2,000 ns, and the target allows 909. With no store it takes 250.',
+  );
+  expect(() => why({ ferrisdb: [5e5], lmdb: [1e6] })).toThrow('the kept run lacks "no store"');
 });
 
 test('numbers have three digits and a unit', () => {
