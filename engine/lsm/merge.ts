@@ -5,21 +5,22 @@
 //     table 3    a1   c1        f1
 //                a9 a1 c4 c1 d7 d2 f1      key ascending, newest version first
 //
-// The runs are few (memtables, tables of level 0, deeper levels), so the first is found by
-// looking at each. The second is remembered: as long as the first stays before it, which is
-// most of the time when one level holds nearly everything, a step costs one comparison.
-// Sequence numbers are unique, so no two entries are equal.
+// The runs are few (memtables, tables of level 0, deeper levels), so they stand in a line, in the order
+// of their entries. After a step the first one falls back to its place. As long as it stays the first,
+// which is most of the time when one level holds nearly everything, a step costs one comparison.
+// Sequence numbers are unique, so only a repair meets equal entries: the earlier run's comes first.
 // Turning round in the middle repositions every other run, which costs a seek each.
 
+import { compareBytes } from '../base/bytes.ts';
 import type { Cursor } from './cursor.ts';
-import { compareEntries, type PointKind } from './entry.ts';
+import type { PointKind } from './entry.ts';
 
 /** One cursor over all entries of `runs`. */
 export class MergeCursor implements Cursor {
   readonly #runs: readonly Cursor[];
+  /** The runs that have an entry, in this direction; the current one is the last of the array. */
+  #line: Cursor[] = [];
   #current: Cursor | undefined;
-  /** The run that comes after the current one in this direction. */
-  #second: Cursor | undefined;
   #forward = true;
 
   constructor(runs: readonly Cursor[]) {
@@ -55,7 +56,8 @@ export class MergeCursor implements Cursor {
     const turned = !this.#forward;
     if (turned) this.#turn((run) => run.seek(current.key, current.sequence));
     current.next();
-    if (turned || !current.valid || this.#isOvertaken(current)) this.settle(true);
+    if (turned) this.settle(true);
+    else this.#place(current);
   }
 
   prev(): void {
@@ -63,7 +65,8 @@ export class MergeCursor implements Cursor {
     const turned = this.#forward;
     if (turned) this.#turn((run) => run.seekBefore(current.key, current.sequence));
     current.prev();
-    if (turned || !current.valid || this.#isOvertaken(current)) this.settle(false);
+    if (turned) this.settle(false);
+    else this.#place(current);
   }
 
   get key(): Uint8Array {
@@ -90,28 +93,33 @@ export class MergeCursor implements Cursor {
     for (const run of this.#runs) if (run !== this.#current) reposition(run);
   }
 
-  #isOvertaken(current: Cursor): boolean {
-    return this.#second !== undefined && comesFirst(this.#second, current, this.#forward);
-  }
-
-  /** Chooses the run that comes first in this direction, and the one after it. Call it when runs were moved. */
+  /** Puts the runs in line for this direction. Call it when runs were moved. */
   settle(forward: boolean): void {
     this.#forward = forward;
-    let best: Cursor | undefined;
-    let second: Cursor | undefined;
+    this.#line = [];
     for (const run of this.#runs) {
-      if (!run.valid) continue;
-      if (best === undefined || comesFirst(run, best, forward)) {
-        second = best;
-        best = run;
-      } else if (second === undefined || comesFirst(run, second, forward)) second = run;
+      this.#line.push(run);
+      this.#place(run);
     }
-    this.#current = best;
-    this.#second = second;
   }
-}
 
-function comesFirst(a: Cursor, b: Cursor, forward: boolean): boolean {
-  const order = compareEntries(a.key, a.sequence, b.key, b.sequence);
-  return forward ? order < 0 : order > 0;
+  /** `run`, at the head of the line, falls back to its place, or leaves if it has ended. */
+  #place(run: Cursor): void {
+    const line = this.#line;
+    if (run.valid) {
+      const { key } = run;
+      for (let at = line.length - 1; at > 0; at--) {
+        const other = line[at - 1] as Cursor;
+        const order = compareBytes(key, other.key) || this.#compareVersions(run, other);
+        if (this.#forward ? order < 0 : order > 0) break;
+        line[at] = other;
+        line[at - 1] = run;
+      }
+    } else line.pop();
+    this.#current = line.at(-1);
+  }
+
+  #compareVersions(a: Cursor, b: Cursor): number {
+    return b.sequence - a.sequence || this.#runs.indexOf(a) - this.#runs.indexOf(b);
+  }
 }

@@ -19,10 +19,13 @@
 //    00 00 00 00  01 00 00 00           one restart, at offset 0
 
 import { putU32 } from '../../base/little-endian.ts';
-import { varintSize, writeVarint } from '../../base/varint.ts';
+import { VARINT_BYTES_MAX, varintSize, writeVarint } from '../../base/varint.ts';
 import type { PointKind } from '../entry.ts';
 import { BlockTrailer } from './format.ts';
-import { tagSize, writeTag } from './tag.ts';
+import { TAG_BYTES_MAX, tagSize, writeTag } from './tag.ts';
+
+/** Of an entry's three lengths and its tag. */
+const HEADER_BYTES_MAX = 3 * VARINT_BYTES_MAX + TAG_BYTES_MAX;
 
 export class BlockBuilder {
   readonly #limitBytes: number;
@@ -52,10 +55,11 @@ export class BlockBuilder {
   /** True when an entry with these sizes may be added. `shared` is with the entry before. */
   fits(keyBytes: number, shared: number, sequence: number, valueBytes: number): boolean {
     if (this.#count === 0) return true;
+    const atMost = this.#size + HEADER_BYTES_MAX + keyBytes + valueBytes;
+    if (this.#hasRoom(atMost, this.#restarts.length + 1)) return true;
     const restart = this.#restartDue;
     const entry = entrySize(keyBytes, restart ? 0 : shared, sequence, valueBytes);
-    const restarts = this.#restarts.length + (restart ? 1 : 0);
-    return this.#size + entry + 4 * restarts + 4 + BlockTrailer.size <= this.#limitBytes;
+    return this.#hasRoom(this.#size + entry, this.#restarts.length + (restart ? 1 : 0));
   }
 
   /** Adds an entry, whose key begins with `shared` bytes of the key before. */
@@ -65,7 +69,7 @@ export class BlockBuilder {
       this.#restarts.push(this.#size);
       kept = 0;
     }
-    this.#reserve(entrySize(key.length, kept, sequence, value.length));
+    this.#reserve(HEADER_BYTES_MAX + key.length + value.length);
     const bytes = this.#bytes;
     let at = writeVarint(bytes, this.#size, kept);
     at = writeVarint(bytes, at, key.length - kept);
@@ -93,6 +97,10 @@ export class BlockBuilder {
     this.#size = 0;
     this.#count = 0;
     this.#restarts.length = 0;
+  }
+
+  #hasRoom(entriesBytes: number, restarts: number): boolean {
+    return entriesBytes + 4 * restarts + 4 + BlockTrailer.size <= this.#limitBytes;
   }
 
   get #restartDue(): boolean {

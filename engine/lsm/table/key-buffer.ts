@@ -24,7 +24,8 @@ export class KeyBuffer {
 
   /** Copies `key`. */
   take(key: Uint8Array): void {
-    this.extend(0, key, 0, key.length);
+    if (this.bytes.length !== key.length) this.resize(key.length);
+    this.bytes.set(key);
   }
 
   /**
@@ -33,15 +34,15 @@ export class KeyBuffer {
    */
   extend(kept: number, from: Uint8Array, at: number, count: number): boolean {
     const length = kept + count;
-    let isOther = this.bytes.length !== length;
-    if (isOther) this.resize(length);
+    let differences = this.bytes.length ^ length;
+    if (differences !== 0) this.resize(length);
     const { bytes } = this;
     for (let i = 0; i < count; i++) {
       const byte = from[at + i] as number;
-      if (bytes[kept + i] !== byte) isOther = true;
+      differences |= (bytes[kept + i] as number) ^ byte;
       bytes[kept + i] = byte;
     }
-    return isOther;
+    return differences !== 0;
   }
 
   /** Makes `bytes` so long: the beginning stays, and what is new is to be written by the caller. */

@@ -28,11 +28,11 @@ export function writeTag(
   kind: EntryKind,
 ): number {
   let at = offset;
-  let byte = (sequence % FIRST) * 8 + kind;
+  let byte = (sequence & (FIRST - 1)) * 8 + kind; // `&` takes the low bits of any safe integer
   let rest = Math.floor(sequence / FIRST);
   while (rest > 0) {
     into[at++] = byte | 0x80;
-    byte = rest % 128;
+    byte = rest & 0x7f;
     rest = Math.floor(rest / 128);
   }
   into[at++] = byte;
