@@ -9,11 +9,18 @@ export const CPU_CLOCK = 'BENCH_CPU_CLOCK';
 
 interface Timed {
   env?: Record<string, string | undefined>;
+  cpuUsage?: () => { user: number; system: number };
   threadCpuUsage?: () => { user: number; system: number };
 }
 
 const timed = (globalThis as { process?: Timed }).process;
 const usage = timed?.env?.[CPU_CLOCK] ? timed.threadCpuUsage : undefined;
+
+/** Processor time of all threads, in milliseconds; 0 in a browser, which doesn't tell. */
+export function allThreadsMs(): number {
+  const { user = 0, system = 0 } = timed?.cpuUsage?.() ?? {};
+  return (user + system) / 1000;
+}
 
 /** Milliseconds since some moment. */
 export const clockMs: () => number = usage

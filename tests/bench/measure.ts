@@ -5,7 +5,7 @@
 // the JSON keeps them all.
 
 import type { Answer, Request } from './answer.ts';
-import { median } from './compare.ts';
+import { median, NO_STORE } from './compare.ts';
 import type { Latencies } from './latency.ts';
 import type { Mode } from './peer.ts';
 import type { Plan, Sizes, Unit, Workload } from './workloads.ts';
@@ -28,6 +28,8 @@ export interface PeerResult {
   cut?: true;
   /** Of single transactions, in the last round. */
   latencies?: Latencies;
+  /** Of a fill in Node, in the last round: how many cores its threads kept busy. */
+  cores?: number;
 }
 
 export interface WorkloadResult {
@@ -117,7 +119,8 @@ async function measureOne(
  */
 function slowOnes({ peers, unit }: WorkloadResult, tookMs: Record<string, number>): string[] {
   if (unit !== 'ops/s') return [];
-  const best = Math.max(...Object.values(peers).map(({ value }) => value));
+  const stores = Object.entries(peers).filter(([peer]) => peer !== NO_STORE);
+  const best = Math.max(...stores.map(([, { value }]) => value));
   return Object.keys(peers).filter(
     (peer) =>
       (tookMs[peer] as number) > SLOW_MS && (peers[peer] as PeerResult).value * SLOW_TIMES < best,
@@ -131,6 +134,7 @@ function withRound(before: PeerResult | undefined, answer: Answer): PeerResult {
     rounds,
     ops: answer.ops ?? 0,
     ...((answer.cut || before?.cut) && { cut: true as const }),
+    ...(answer.cores && { cores: rounded(answer.cores) }),
     ...(answer.latencies && { latencies: answer.latencies }),
   };
 }

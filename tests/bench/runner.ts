@@ -8,6 +8,7 @@
 // A store that skips the work fails instead of winning.
 
 import { Random } from '../../engine/base/random.ts';
+import { allThreadsMs } from './clock.ts';
 import { Contents, check, same, verify } from './contents.ts';
 import { Data, KEY_BYTES, VALUE_BYTES } from './data.ts';
 import { type Latencies, Stopwatch } from './latency.ts';
@@ -36,6 +37,8 @@ export interface Outcome {
   /** Time was up before everything was done. */
   cut?: boolean;
   latencies?: Latencies;
+  /** Processor time of all threads over the time of a fill; 0 where it isn't known. */
+  cores?: number;
   /** Why this store doesn't run this workload; then nothing else counts. */
   skipped?: string;
 }
@@ -116,13 +119,15 @@ export class Runner {
     );
     await this.#peer.open(workload.mode);
     const watch = new Stopwatch(this.#sizes.cellMsMax);
+    const beforeMs = allThreadsMs();
     const ops = await write(this.#peer, data, order, workload.batch, watch);
+    const cores = (allThreadsMs() - beforeMs) / watch.ms;
     const { ms, latencies } = watch;
     await this.#reopen(workload.mode);
     await verify(this.#peer, new Contents(data), around.subarray(0, Math.min(ops, around.length)));
     await this.#peer.close();
     await this.#peer.destroy();
-    return { ...rate(ops, ms), cut: ops < order.length, latencies };
+    return { ...rate(ops, ms), cut: ops < order.length, latencies, cores };
   }
 
   async #space({ compress }: Space): Promise<Outcome> {

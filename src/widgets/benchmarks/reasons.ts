@@ -4,12 +4,12 @@ import { NO_STORE, OURS } from '../../../tests/bench/compare.ts';
 import type { Mark } from '../../../tests/bench/marks.ts';
 import { MEMORY_WAIT, OPENING } from '../../../tests/bench/micro/parts.ts';
 import type { Results } from '../../../tests/bench/results.ts';
-import { plain } from './views.ts';
+import { plain, times } from './views.ts';
 
 type Reason = (results: Results, mark: Mark) => string;
 
 const batches: Reason = (results, mark) =>
-  `${budget(results, mark, 'A record')} The rest is sorting it into the memtable, and writing and merging tables, which is done in the same thread.`;
+  `${budget(results, mark, 'A record')} The rest is sorting it into the memtable, and writing and merging tables, which is done in the same thread.${cores(results, mark)}`;
 
 /** By workload. */
 const REASONS: Readonly<Record<string, Reason>> = {
@@ -34,11 +34,23 @@ export function reasons(results: Results): { mark: Mark; why: string }[] {
 
 const workloadOf = ({ workload }: Mark) => workload.split(',')[0] as string;
 
-/** What one operation takes, what it may take, and what it takes without a store. */
-function budget({ suites }: Results, mark: Mark, one: string): string {
-  const peers = suites
+function peersAt({ suites }: Results, mark: Mark) {
+  return suites
     .find(({ suite, sizes }) => suite === mark.suite && sizes.records === mark.records)
     ?.workloads.find(({ name }) => name === workloadOf(mark))?.peers;
+}
+
+/** Where the other store has threads that help it. */
+function cores(results: Results, mark: Mark): string {
+  const peers = peersAt(results, mark);
+  const [ours, theirs] = [OURS, mark.peer ?? ''].map((store) => peers?.[store]?.cores);
+  if (!ours || !theirs || theirs <= ours) return '';
+  return ` ${mark.peer} does that in another thread: it kept ${plain(theirs)} cores busy, and FerrisDB ${plain(ours)}. For the same processor time FerrisDB runs at ${times((mark.reached * theirs) / ours)}.`;
+}
+
+/** What one operation takes, what it may take, and what it takes without a store. */
+function budget(results: Results, mark: Mark, one: string): string {
+  const peers = peersAt(results, mark);
   const ns = (store: string) => 1e9 / measured(peers?.[store], store);
   const allowedNs = (ns(OURS) * mark.reached) / mark.wanted;
   return `${one} takes ${plain(ns(OURS))} ns, and the target allows ${plain(allowedNs)}. With no store it takes ${plain(ns(NO_STORE))}.`;

@@ -19,7 +19,9 @@ const keyOf = (index: number) => String(index).padStart(KEY_BYTES, '0');
 export async function scanAfterDeletedUs(row: string): Promise<number> {
   const deleted = Number(/\d+/.exec(row)?.[0]);
   const folder = mkdtempSync(join(tmpdir(), 'ferrisdb-deleted-'));
-  const db = row.startsWith('ferrisdb') ? (new FerrisLevel(folder) as unknown as ClassicLevel) : new ClassicLevel(folder);
+  const db = row.startsWith('ferrisdb')
+    ? (new FerrisLevel(folder) as unknown as ClassicLevel)
+    : new ClassicLevel(folder);
   try {
     await db.open();
     for (let from = 0; from < deleted + LEFT; from += BATCH) {

@@ -42,7 +42,7 @@ test('each round begins with another store, and all run once in it', async () =>
 });
 
 test('who is slow and far behind is not run again; who is only one of the two is', async () => {
-  const speeds = { best: 100, hopeless: 5, slow: 50, behind: 5 };
+  const speeds = { best: 100, hopeless: 5, slow: 50, behind: 5, 'no store': 1000 };
   const { made, calls } = host(speeds, { hopeless: 2000, slow: 2000, behind: 10 });
   const { workloads } = await measure(made, plan('readseq'), 3, () => {});
   expect(calls.filter((peer) => peer === 'hopeless')).toHaveLength(1);
