@@ -1,3 +1,10 @@
+<script lang="ts" module>
+import { prepare } from '../../player/history.ts';
+import { type CrashAction, crashHero } from './scenario.ts';
+
+await prepare(crashHero);
+</script>
+
 <script lang="ts">
 // The hero of the home page. It begins to play by itself, once, because the question
 // is about any moment; it stays still for readers who asked for less motion, and
@@ -9,7 +16,6 @@ import { Player, type PlayerOf } from '../../player/player.svelte.ts';
 import Customers from './Customers.svelte';
 import Machine from './Machine.svelte';
 import Power from './Power.svelte';
-import { type CrashAction, crashHero } from './scenario.ts';
 
 const AWHILE_MS = 1500;
 
