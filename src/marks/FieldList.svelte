@@ -86,6 +86,7 @@ function namesOf(path: string): readonly [of: string, name: string] {
 <style>
   ul {
     position: relative;
+    isolation: isolate; /* its paint is kept while other things move */
     display: grid;
     align-content: start;
     max-height: var(--grid);

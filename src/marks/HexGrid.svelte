@@ -156,19 +156,22 @@ const inCurrent = (offset: number) =>
     onpointerleave={() => (pointed = undefined)}
     {onclick}
   >
-    {#key at}
-      {#if bytes.length}
-        <!-- The one byte that is said aloud: hundreds of options would say no more. -->
-        <span
-          class="sr-only"
-          id="{uid}-{at}"
-          role="option"
-          aria-selected="true"
-          aria-setsize={bytes.length}
-          aria-posinset={at + 1}>{byteText(bytes[at]!, base + at, leaves[leafAt(leaves, at)], conceptAt?.(at))}</span
-        >
-      {/if}
-    {/key}
+    <!-- The one byte that is said aloud: hundreds of options would say no more. It has a parent of
+         its own, because all that stands beside a new element is styled anew. -->
+    <div role="presentation">
+      {#key at}
+        {#if bytes.length}
+          <span
+            class="sr-only"
+            id="{uid}-{at}"
+            role="option"
+            aria-selected="true"
+            aria-setsize={bytes.length}
+            aria-posinset={at + 1}>{byteText(bytes[at]!, base + at, leaves[leafAt(leaves, at)], conceptAt?.(at))}</span
+          >
+        {/if}
+      {/key}
+    </div>
     {#if bytes.length === 0}<p>There are no bytes in it.</p>{/if}
     <div class="all" role="presentation" style:--halves={halves} style:--row="{ROW_PX}px">
       {#each indices(shown) as half (half)}
@@ -224,6 +227,7 @@ const inCurrent = (offset: number) =>
 
 <style>
   .hex {
+    container: hex / inline-size;
     font-family: var(--font-mono);
     font-size: var(--text-label);
     font-variant-ligatures: none;
@@ -231,6 +235,7 @@ const inCurrent = (offset: number) =>
   }
 
   .grid {
+    isolation: isolate; /* its paint is kept while other things move */
     overflow: auto;
     border-block: 1px solid var(--line);
   }
@@ -250,6 +255,7 @@ const inCurrent = (offset: number) =>
 
   /* Half rows stand side by side, two a row; on a phone one below the other. */
   .half {
+    --halves: 0; /* inherited, it would have every byte styled anew when the file grows */
     --x: mod(var(--half), 2);
     display: contents;
   }
@@ -352,10 +358,6 @@ const inCurrent = (offset: number) =>
     outline-offset: -1px;
   }
 
-  .hex {
-    container: hex / inline-size;
-  }
-
   @container hex (width < 640px) {
     .body[data-fields] {
       grid-template-columns: 1fr;
@@ -386,9 +388,6 @@ const inCurrent = (offset: number) =>
     }
     .characters {
       left: calc(6ch + 8 * 3ch + 0.75ch);
-    }
-    .characters span {
-      width: 1ch;
     }
   }
 </style>

@@ -49,13 +49,18 @@ let stop = $state('');
 let cutFrom: Point | undefined = $state.raw();
 let cutTo: Point | undefined = $state.raw();
 
-const servers = $derived(cluster.nodes.map(({ id }) => id));
-const places = $derived(placeNodes(servers, cluster.clients));
-const chords = $derived(chordsOf(places, servers, cluster.network.severed));
-const wall = $derived(wallOf(servers, groupsOf(servers, cluster.network.severed)));
-const flying = $derived(cluster.network.messages.filter(({ fate }) => fate === 'flying'));
+// Every event makes a new state. These parts of it seldom change, and nor does what is made of them.
+const { clients, network } = $derived(cluster);
+const severed = $derived(network.severed);
+const serversJson = $derived(JSON.stringify(cluster.nodes.map(({ id }) => id)));
+
+const servers: number[] = $derived(JSON.parse(serversJson));
+const places = $derived(placeNodes(servers, clients));
+const chords = $derived(chordsOf(places, servers, severed));
+const wall = $derived(wallOf(servers, groupsOf(servers, severed)));
+const flying = $derived(network.messages.filter(({ fate }) => fate === 'flying'));
 const lost = $derived(
-  cluster.network.messages.filter(
+  network.messages.filter(
     ({ fate, endedAtTicks = 0 }) => fate === 'dropped' && nowTicks - endedAtTicks < LOST_TICKS,
   ),
 );
@@ -107,7 +112,7 @@ function endCut(): void {
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions (drawing a line has buttons that do the same) -->
-<div class="frame">
+<div class="frame" style:aspect-ratio="{RING_WIDTH} / {RING_HEIGHT}">
 <svg
   class="ring"
   class:cuttable={onpartition}
@@ -131,7 +136,7 @@ function endCut(): void {
     <path class="wall" d="M{wall[0].x} {wall[0].y}L{wall[1].x} {wall[1].y}" />
   {/if}
 
-  {#each cluster.clients as id (id)}
+  {#each clients as id (id)}
     {@const place = places.get(id)}
     <g transform={translate(place)}>
       <rect class="client" x="-17" y="-17" width="34" height="34" />
@@ -208,6 +213,7 @@ function endCut(): void {
     max-width: 30rem;
     margin-inline: auto;
     container: ring / inline-size;
+    contain: strict; /* it is painted in every frame, and what stands beside it needn't be */
   }
 
   /* The drawing shrinks with its place, and its words don't: whatever its width, they are 11 px or more. */

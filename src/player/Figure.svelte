@@ -50,6 +50,8 @@ export interface FigureHook {
 
   /** What the page's own bars take of the window, or a little less. */
   const BARS_PX = 56;
+  /** A caption of four lines. */
+  const CAPTION_PX = 124;
 
   interface Props {
     scenario: Scenario<W, A, S, E>;
@@ -118,6 +120,11 @@ export interface FigureHook {
   let heightPx = $state(0);
   let captionPx = $state(0);
   const isTall = $derived(heightPx > windowPx - BARS_PX);
+  /** It only grows, and seldom: all of the figure inherits it, and is styled anew when it changes. */
+  let captionRoomPx = $state(CAPTION_PX);
+  $effect(() => {
+    if (isTall && captionPx > captionRoomPx) captionRoomPx = captionPx;
+  });
 
   const shownLens = $derived(lenses.find((candidate) => candidate.id === lens));
 
@@ -228,7 +235,7 @@ export interface FigureHook {
   aria-labelledby="{uid}-question"
   tabindex="-1"
   style:--stage-height={stageHeight}
-  style:--caption-height="{captionPx}px"
+  style:--caption-room="{captionRoomPx}px"
   bind:this={root}
   bind:offsetHeight={heightPx}
   {onkeydown}
@@ -290,6 +297,7 @@ export interface FigureHook {
   <!-- svelte-ignore a11y_no_static_element_interactions (only watches the scrubber inside) -->
   <div
     class="figure-controls"
+    style:bottom="{captionPx}px"
     onpointerdown={({ target }) => (scrubbing = target instanceof HTMLInputElement)}
     onpointerup={() => (scrubbing = false)}
     onpointercancel={() => (scrubbing = false)}

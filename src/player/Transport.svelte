@@ -125,7 +125,8 @@ function onfocusin({ target }: FocusEvent): void {
       player.nextMark(),
     )}
   </div>
-  <div class="scrubber" style:--at={at} bind:clientWidth={linePx}>
+  <div class="scrubber" bind:clientWidth={linePx}>
+    <span class="scrubber-past" style:width="{at * 100}%"></span>
     {#each drawnMarks(player.marks, player.length, linePx) as mark (mark.cursor)}
       <span
         class="scrubber-mark"

@@ -217,6 +217,7 @@ const tabs = $derived(
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-4);
+    isolation: isolate; /* painted once, and kept while the ring moves */
   }
 
   .gap {

@@ -37,7 +37,8 @@ const capacityBytes = $derived(Math.ceil(Math.max(1, file?.size ?? 1) / LANE_BYT
 /** The newest record, unless the reader is at another byte of the same file. */
 const newest = $derived(`${server} ${file?.id} ${spans.at(-1)?.offset ?? 0}`);
 let followed = untrack(() => newest);
-$effect(() => {
+// Before the grid is drawn, or it is drawn and laid out twice.
+$effect.pre(() => {
   if (newest === followed) return;
   followed = newest;
   selected = spans.at(-1)?.offset ?? 0;

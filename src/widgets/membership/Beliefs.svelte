@@ -8,8 +8,9 @@ import { neededText } from './members.ts';
 let { state: cluster }: { state: ClusterState } = $props();
 
 const NOBODY = { voters: [], outgoing: [], learners: [] };
+const nodes = $derived(cluster.nodes); // most events leave them as they are
 const rows = $derived(
-  cluster.nodes.map(({ id, configuration = NOBODY, role, machine }) => ({
+  nodes.map(({ id, configuration = NOBODY, role, machine }) => ({
     id,
     configuration,
     leads: role === 'leader' && machine !== 'down',
@@ -55,8 +56,7 @@ const SPOKEN = {
         {#each rows as { id } (id)}
           {@const sign = signOf(row, id)}
           <td>
-            <span class="sign" data-sign={sign} data-node={id}></span>
-            <span class="sr-only">{SPOKEN[sign]}</span>
+            <span class="sign" data-sign={sign} data-node={id} role="img" aria-label={SPOKEN[sign]}></span>
           </td>
         {/each}
         <td class="needed">{row.needed}</td>
