@@ -1,16 +1,23 @@
-// node scripts/phone.mjs [page ...]       `npm run build` first
+// node scripts/phone.mjs [--figures] [page ...]       `npm run build` first
 //
 // How the built site feels on a middling phone: a processor slowed 4 times, 150 ms to the server and
 // 1.6 Mbit/s, nothing cached, pages served gzipped. For each page, the median of three visits:
 //
 //     weight        what is fetched before the reader touches anything
+//     fonts         all that are fetched during the visit
 //     first press   from the first press in the first figure, after a few seconds of reading, until
 //                   the figure has moved
 //     longest task  for how long the page answered nothing, from the first touch until then
 //     frames        drawn in a second while the figure plays
 //
+// With --figures every figure of the site, or of the pages named, plays for a moment: its frames in a
+// second, and what each takes of the slowed processor. 50 frames leave 20 ms.
+//
 // The times are worth comparing within one run: they are those of this machine, slowed.
 
+import { globSync, readFileSync } from 'node:fs';
+import { join, sep } from 'node:path';
+import { parseArgs } from 'node:util';
 import { chromium } from 'playwright';
 import { base, outDir } from './address.mjs';
 import { launchOptions } from './browsers.mjs';
@@ -29,6 +36,8 @@ const LINE = { latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_0
 const VISITS = 3;
 const READING_MS = 4000;
 const PLAYING_MS = 4000;
+const GLANCE_MS = 1500;
+const PLAY = '[data-control="play"]';
 
 /** Runs in the page: notes tasks that took long, and when the screen was last pressed. */
 function watch() {
@@ -38,17 +47,36 @@ function watch() {
   new PerformanceObserver(note).observe({ type: 'longtask' });
 }
 
-async function visit(browser, address) {
+/** Runs in the page: keeps a figure playing, for one that stands still has all its frames. @returns frames a second */
+async function play(figure, forMs) {
+  const button = figure.querySelector('[data-control="play"]');
+  const fromMs = await new Promise(requestAnimationFrame);
+  let [count, nowMs] = [0, fromMs];
+  for (; nowMs - fromMs < forMs; count++) {
+    if (button.ariaLabel === 'Play') button.click();
+    nowMs = await new Promise(requestAnimationFrame);
+  }
+  if (button.ariaLabel === 'Pause') button.click();
+  return (count * 1000) / (nowMs - fromMs);
+}
+
+const slow = (devtools, rate) => devtools.send('Emulation.setCPUThrottlingRate', { rate });
+
+async function openPhone(browser) {
   const context = await browser.newContext({
     viewport: { width: 390, height: 844 },
     hasTouch: true,
     isMobile: true,
   });
   const page = await context.newPage();
-  const devtools = await context.newCDPSession(page);
+  return { page, devtools: await context.newCDPSession(page) };
+}
+
+async function visit(browser, address) {
+  const { page, devtools } = await openPhone(browser);
   await devtools.send('Network.enable');
   await devtools.send('Network.emulateNetworkConditions', { offline: false, ...LINE });
-  await devtools.send('Emulation.setCPUThrottlingRate', { rate: SLOWER });
+  await slow(devtools, SLOWER);
   let bytes = 0;
   devtools.on('Network.loadingFinished', ({ encodedDataLength }) => {
     bytes += encodedDataLength;
@@ -64,7 +92,7 @@ async function visit(browser, address) {
   const figure = page.locator('[data-figure]').first();
   await figure.scrollIntoViewIfNeeded();
   await page.waitForTimeout(READING_MS);
-  const button = figure.locator('[data-control="play"]');
+  const button = figure.locator(PLAY);
   await button.scrollIntoViewIfNeeded();
   // One that plays by itself is stopped by it.
   const moved = button.evaluate(
@@ -84,36 +112,97 @@ async function visit(browser, address) {
   await button.tap({ noWaitAfter: true });
   const pressMs = await moved;
   const taskMs = await page.evaluate(() => Math.max(0, ...globalThis.tasks.map((t) => t.duration)));
-  const frames = await page.evaluate(
-    (forMs) =>
-      new Promise((resolve) => {
-        const endMs = performance.now() + forMs;
-        let count = 0;
-        const frame = (nowMs) => {
-          count++;
-          if (nowMs < endMs) requestAnimationFrame(frame);
-          else resolve((count * 1000) / forMs);
-        };
-        requestAnimationFrame(frame);
-      }),
-    PLAYING_MS,
+  const frames = await figure.evaluate(play, PLAYING_MS);
+  const fontBytes = await page.evaluate(() =>
+    performance
+      .getEntriesByType('resource')
+      .filter(({ name }) => name.endsWith('.woff2'))
+      .reduce((sum, { encodedBodySize }) => sum + encodedBodySize, 0),
   );
-  await context.close();
-  return [weightBytes / 1000, pressMs, taskMs, frames];
+  await page.context().close();
+  return [weightBytes / 1000, fontBytes / 1000, pressMs, taskMs, frames];
 }
 
 const median = (values) => values.toSorted((a, b) => a - b)[values.length >> 1];
 
+async function sayVisits(browser, home, paths) {
+  for (const path of paths) {
+    const visits = [];
+    for (let i = 0; i < VISITS; i++) visits.push(await visit(browser, home + path));
+    const [weight, fonts, press, task, frames] = visits[0].map((_, i) =>
+      median(visits.map((numbers) => numbers[i])).toFixed(0),
+    );
+    console.log(
+      `${path || 'home'}: ${weight} kB (fonts ${fonts}), first press ${press} ms, longest task ${task} ms, ${frames} frames/s`,
+    );
+  }
+}
+
+/** Brings a figure's drawing into view and starts its scripts. @returns whether it has a run to play */
+async function start(figure) {
+  await figure.evaluate((root) => {
+    root.closest('details')?.setAttribute('open', '');
+    root.querySelector('.figure-stage').scrollIntoView();
+  });
+  await figure.dispatchEvent('pointerover');
+  await figure.and(figure.page().locator('[data-state="ready"]')).waitFor();
+  // Some begin with next to nothing, and wait for the reader: that is over before it could stutter.
+  return figure.evaluate(async (root, selector) => {
+    const { cursor, seek } = root.ferrisFigure;
+    const button = root.querySelector(selector);
+    seek(0);
+    button.click();
+    for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame);
+    const goesOn = button.ariaLabel === 'Pause';
+    seek(cursor);
+    return goesOn;
+  }, PLAY);
+}
+
+async function sayFigures(browser, home, paths) {
+  const { page, devtools } = await openPhone(browser);
+  await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
+  const spentMs = async () => {
+    const { metrics } = await devtools.send('Performance.getMetrics');
+    return metrics.find(({ name }) => name === 'TaskDuration').value * 1000;
+  };
+  const all = [];
+  for (const path of paths) {
+    await page.goto(home + path);
+    for (const figure of await page.locator(`[data-figure]:has(${PLAY})`).all()) {
+      const name = `${path || 'home'} ${await figure.getAttribute('data-figure')}`;
+      if (!(await start(figure))) {
+        console.log(`${name}: nothing to play yet`);
+        continue;
+      }
+      await slow(devtools, SLOWER);
+      const beforeMs = await spentMs();
+      const frames = await figure.evaluate(play, GLANCE_MS);
+      const frameMs = ((await spentMs()) - beforeMs) / ((frames * GLANCE_MS) / 1000);
+      await slow(devtools, 1);
+      console.log(`${name}: ${frames.toFixed(0)} frames/s, ${frameMs.toFixed(1)} ms each`);
+      all.push(frames);
+    }
+  }
+  if (all.length === 0) throw new Error(`No figure plays in ${paths.join(', ')}.`);
+  const [least, middle] = [Math.min(...all), median(all)].map(Math.round);
+  console.log(`${all.length} figures: at least ${least} frames/s, median ${middle}`);
+}
+
+const pagesThatPlay = () =>
+  globSync('**/index.html', { cwd: outDir })
+    .filter((file) => readFileSync(join(outDir, file), 'utf8').includes('data-control="play"'))
+    .map((file) => file.replaceAll(sep, '/').replace('index.html', ''))
+    .sort();
+
+const { values, positionals } = parseArgs({
+  options: { figures: { type: 'boolean' } },
+  allowPositionals: true,
+});
+const named = positionals.length > 0 ? positionals : undefined;
 const site = await serveBuilt(outDir, base);
 const browser = await chromium.launch(await launchOptions());
-const pages = process.argv.length > 2 ? process.argv.slice(2) : PAGES;
-for (const page of pages) {
-  const visits = [];
-  for (let i = 0; i < VISITS; i++) visits.push(await visit(browser, site.home + page));
-  const [weight, press, task, frames] = [0, 1, 2, 3].map((i) => median(visits.map((v) => v[i])));
-  console.log(
-    `${page || 'home'}: ${weight.toFixed(0)} kB, first press ${press.toFixed(0)} ms, longest task ${task.toFixed(0)} ms, ${frames.toFixed(0)} frames/s`,
-  );
-}
+if (values.figures) await sayFigures(browser, site.home, named ?? pagesThatPlay());
+else await sayVisits(browser, site.home, named ?? PAGES);
 await browser.close();
 site.stop();
