@@ -1,4 +1,4 @@
-// node scripts/phone.mjs [--figures] [page ...]       `npm run build` first
+// node scripts/phone.mjs [--figures | --tabs] [page ...]       `npm run build` first
 //
 // How the built site feels on a middling phone: a processor slowed 4 times, 150 ms to the server and
 // 1.6 Mbit/s, nothing cached, pages served gzipped. For each page, the median of three visits:
@@ -11,7 +11,8 @@
 //     frames        drawn in a second while the figure plays
 //
 // With --figures every figure of the site, or of the pages named, plays for a moment: its frames in a
-// second, and what each takes of the slowed processor. 50 frames leave 20 ms.
+// second, and what each takes of the slowed processor. 50 frames leave 20 ms. With --tabs it plays
+// under each of its tabs.
 //
 // The times are worth comparing within one run: they are those of this machine, slowed.
 
@@ -159,13 +160,25 @@ async function start(figure) {
   }, PLAY);
 }
 
-async function sayFigures(browser, home, paths) {
-  const { page, devtools } = await openPhone(browser);
-  await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
+/** Plays for a moment on the slowed processor, and goes back to where it was. */
+async function glance(figure, devtools) {
   const spentMs = async () => {
     const { metrics } = await devtools.send('Performance.getMetrics');
     return metrics.find(({ name }) => name === 'TaskDuration').value * 1000;
   };
+  const cursor = await figure.evaluate((root) => root.ferrisFigure.cursor);
+  await slow(devtools, SLOWER);
+  const beforeMs = await spentMs();
+  const frames = await figure.evaluate(play, GLANCE_MS);
+  const frameMs = ((await spentMs()) - beforeMs) / ((frames * GLANCE_MS) / 1000);
+  await slow(devtools, 1);
+  await figure.evaluate((root, to) => root.ferrisFigure.seek(to), cursor);
+  return { frames, frameMs };
+}
+
+async function sayFigures(browser, home, paths, hasAllTabs) {
+  const { page, devtools } = await openPhone(browser);
+  await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
   const all = [];
   for (const path of paths) {
     await page.goto(home + path);
@@ -175,18 +188,20 @@ async function sayFigures(browser, home, paths) {
         console.log(`${name}: nothing to play yet`);
         continue;
       }
-      await slow(devtools, SLOWER);
-      const beforeMs = await spentMs();
-      const frames = await figure.evaluate(play, GLANCE_MS);
-      const frameMs = ((await spentMs()) - beforeMs) / ((frames * GLANCE_MS) / 1000);
-      await slow(devtools, 1);
-      console.log(`${name}: ${frames.toFixed(0)} frames/s, ${frameMs.toFixed(1)} ms each`);
-      all.push(frames);
+      const tabs = await figure.locator('.figure-lens').all();
+      for (const tab of hasAllTabs ? tabs : tabs.slice(0, 1)) {
+        await tab.dispatchEvent('click');
+        await figure.getByText('Fetching this view.').first().waitFor({ state: 'detached' });
+        const { frames, frameMs } = await glance(figure, devtools);
+        const speed = `${frames.toFixed(0)} frames/s, ${frameMs.toFixed(1)} ms each`;
+        console.log(`${name}, ${await tab.textContent()}: ${speed}`);
+        all.push(frames);
+      }
     }
   }
   if (all.length === 0) throw new Error(`No figure plays in ${paths.join(', ')}.`);
   const [least, middle] = [Math.min(...all), median(all)].map(Math.round);
-  console.log(`${all.length} figures: at least ${least} frames/s, median ${middle}`);
+  console.log(`${all.length} played: at least ${least} frames/s, median ${middle}`);
 }
 
 const pagesThatPlay = () =>
@@ -196,13 +211,14 @@ const pagesThatPlay = () =>
     .sort();
 
 const { values, positionals } = parseArgs({
-  options: { figures: { type: 'boolean' } },
+  options: { figures: { type: 'boolean' }, tabs: { type: 'boolean' } },
   allowPositionals: true,
 });
 const named = positionals.length > 0 ? positionals : undefined;
 const site = await serveBuilt(outDir, base);
 const browser = await chromium.launch(await launchOptions());
-if (values.figures) await sayFigures(browser, site.home, named ?? pagesThatPlay());
+if (values.figures || values.tabs)
+  await sayFigures(browser, site.home, named ?? pagesThatPlay(), values.tabs);
 else await sayVisits(browser, site.home, named ?? PAGES);
 await browser.close();
 site.stop();
