@@ -24,12 +24,16 @@ const REASONS: Readonly<Record<string, Reason>> = {
     `At a million keys an insert waits for memory, ${memoryWait(results, 256)} each time: for the block where the key belongs, and for the key after it. The memtable of a store never grows that large; at 4 MiB it is flushed.`,
 };
 
-/** The marks that were missed and have a known reason. */
+/** The marks that were missed, each with what is known of it. */
 export function reasons(results: Results): { mark: Mark; why: string }[] {
-  return results.marks.flatMap((mark) => {
-    const reason = mark.passed ? undefined : REASONS[workloadOf(mark)];
-    return reason === undefined ? [] : [{ mark, why: reason(results, mark) }];
-  });
+  return results.marks
+    .filter(({ passed }) => !passed)
+    .map((mark) => ({ mark, why: (REASONS[workloadOf(mark)] ?? unexplained)(results, mark) }));
+}
+
+function unexplained(_results: Results, { wanted, reached }: Mark): string {
+  const percent = Math.ceil(Math.abs(1 - reached / wanted) * 100);
+  return `It is missed by ${percent} %. No limit was measured for it.`;
 }
 
 const workloadOf = ({ workload }: Mark) => workload.split(',')[0] as string;

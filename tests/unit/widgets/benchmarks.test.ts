@@ -84,6 +84,9 @@ test('marks in words', () => {
 test('each mark that the kept run missed has a reason, and no other', () => {
   const missed = kept.marks.filter(({ passed }) => !passed);
   expect(reasons(kept).map(({ mark }) => mark)).toEqual(missed);
+  const browser = suite('browser', 20_000, fill);
+  const [unexplained] = reasons({ ...results(browser), marks: judge([browser], [], []) });
+  expect(unexplained?.why).toBe('It is missed by 40 %. No limit was measured for it.');
 });
 
 test('a reason is made of what its run measured, or there is none', () => {
