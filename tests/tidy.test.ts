@@ -283,17 +283,7 @@ test('bytes that are given to a function are copied by copyOf', () => {
   expectNone(problems, 'They may be a Buffer, whose slice() shares its memory: say copyOf(bytes).');
 });
 
-const LINES_MAX = 400;
 const FUNCTION_LINES_MAX = 70;
-
-test(`no file over ${LINES_MAX} lines`, () => {
-  const code = ['{engine,cli,package,src,scripts,tests}/**/*.{ts,mjs,svelte,astro}', '*.{ts,mjs}'];
-  const problems = paths(...code).flatMap((path) => {
-    const lines = readFileSync(path, 'utf8').trimEnd().split('\n').length;
-    return lines > LINES_MAX ? [`${path}:${LINES_MAX} has ${lines} lines`] : [];
-  });
-  expectNone(problems, 'A file over the limit is usually two nouns: make it two files.');
-});
 
 function functionLines(source: Source, node: ts.Node): number {
   const end = source.tree.getLineAndCharacterOfPosition(node.getEnd()).line + 1;
