@@ -5,7 +5,7 @@ import { once } from 'node:events';
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
-const MAIN = join(import.meta.dirname, '../../cli/main.ts');
+const ROOT = join(import.meta.dirname, '../..');
 
 /** In a space of names of its own a process may mount what it likes, and nobody else sees it. */
 const MOUNT = 'mount -t tmpfs -o size="$1" tmpfs "$0" && shift && exec "$@"';
@@ -19,11 +19,14 @@ export function canMount(): boolean {
 
 export class Processes {
   readonly #directory: string;
+  readonly #main: string;
   readonly #running = new Map<number, ChildProcess>();
   /** What all of them have said. */
   readonly log: string[] = [];
 
-  constructor(directory: string) {
+  /** @param checkout the source tree that the servers run; this one by default */
+  constructor(directory: string, checkout = ROOT) {
+    this.#main = join(checkout, 'cli/main.ts');
     this.#directory = directory;
   }
 
@@ -33,7 +36,7 @@ export class Processes {
    */
   async start(port: number, words: readonly string[] = [], diskKib?: number): Promise<void> {
     const folder = join(this.#directory, `${port}`);
-    const call = [process.execPath, MAIN, 'serve', folder, '--listen', `${port}`, ...words];
+    const call = [process.execPath, this.#main, 'serve', folder, '--listen', `${port}`, ...words];
     if (diskKib !== undefined) mkdirSync(folder);
     const [program = '', ...rest] =
       diskKib === undefined ? call : [...MOUNTED, folder, `${diskKib}k`, ...call];

@@ -100,3 +100,15 @@ test('a version is brought back, and a project is taken along and loaded', async
   await expect(editor).toContainText(MINE);
   await expect(step.locator('.verdict')).toHaveAttribute('data-verdict', 'open');
 });
+
+test('a draft saved by release 11223b8 opens in the editor', async ({ page }) => {
+  const saved = JSON.parse(readFileSync('tests/fixtures/released/11223b8/workshop.json', 'utf8'));
+  await page.addInitScript(
+    (progress) => localStorage.setItem('ferrisdb.progress', progress),
+    saved.progress,
+  );
+  const step = await open(page);
+  await step.getByRole('button', { name: 'Run' }).first().click();
+  // The starter code fails this step, so only the draft can pass it.
+  await expect(step.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
+});

@@ -1,9 +1,9 @@
-// Writes what a released version stores, into tests/fixtures/released:
+// Freezes the data that a release writes, in tests/fixtures/released/NAME:
 //
-//     node tests/released/write.ts CHECKOUT
+//     node tests/released/write.ts CHECKOUT NAME
 //
-// Run it in a checkout of a release, when its formats have grown. What an earlier release wrote
-// stays in a folder of its own: it has to open for ever.
+// CHECKOUT is a checkout of the release with its packages installed. Run this once per release and
+// never regenerate a fixture: every later version must open these exact bytes.
 
 import {
   cpSync,
@@ -19,10 +19,12 @@ import type { Files, FilesSource } from '../../engine/index.ts';
 import { ownMerge } from './own-merge.ts';
 import { poolDirectory } from './pool-directory.ts';
 import { scenariosIn } from './scenarios.ts';
+import { writeCluster } from './write-cluster.ts';
 
-const checkout = resolve(process.argv[2] ?? '.');
-const { version } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
-const target = join(import.meta.dirname, '../fixtures/released', version);
+const [checkoutPath, release] = process.argv.slice(2);
+if (!checkoutPath || !release) throw new Error('usage: node tests/released/write.ts CHECKOUT NAME');
+const checkout = resolve(checkoutPath);
+const target = join(import.meta.dirname, '../fixtures/released', release);
 const from = <T>(path: string): Promise<T> => import(join(checkout, path));
 
 const engine = await from<typeof import('../../engine/node.ts')>('engine/node.ts');
@@ -34,8 +36,7 @@ const NOW_MS = Date.UTC(2026, 0, 1);
 const HOUR_MS = 3_600_000;
 const clockAt = (ms: number) => ({ nowMs: () => ms });
 
-rmSync(target, { recursive: true, force: true });
-mkdirSync(target, { recursive: true });
+mkdirSync(target); // fails if the release is already frozen
 const scratch = mkdtempSync(join(target, 'scratch-'));
 const save = (name: string, content: string | Uint8Array) =>
   writeFileSync(join(target, name), content);
@@ -228,6 +229,26 @@ async function writeProgress(): Promise<void> {
   save('progress-file.json', progress.progressFile(kept));
 }
 
+/** The browser storage of a reader who has finished the workshop. */
+async function writeWorkshop(): Promise<void> {
+  const progress = await from<typeof import('../../src/exercise/progress.ts')>(
+    'src/exercise/progress.ts',
+  );
+  const { LAYOUT } = await from<{ LAYOUT: string }>('src/workshop/work/layout-of-solution.ts');
+  const solutions = globSync(join(checkout, 'src/workshop/solutions/*.ts')).sort();
+  let drafts = progress.NO_PROGRESS;
+  for (const [index, path] of solutions.entries())
+    drafts = progress.withDraft(drafts, `workshop/step-${index + 1}`, readFileSync(path, 'utf8'));
+  const code = readFileSync(solutions[0]!, 'utf8');
+  const versions = ['failed', 'passed', 'not run'].map((outcome, index) => ({
+    step: 1,
+    code: `// ${outcome}\n${code}`,
+    outcome,
+    atMs: NOW_MS + index,
+  }));
+  saveJson('workshop.json', { progress: progress.progressText(drafts), layout: LAYOUT, versions });
+}
+
 await writeDatabase();
 await writeTree();
 await writePool();
@@ -235,4 +256,6 @@ writeServers('servers', 'map');
 writeServers('store-servers', 'store');
 await writeLinks();
 await writeProgress();
+await writeWorkshop();
+await writeCluster(checkout, scratch, target);
 rmSync(scratch, { recursive: true });

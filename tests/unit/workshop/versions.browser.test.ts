@@ -1,8 +1,9 @@
 // Versions of a reader's code in a real IndexedDB, and without one.
 
-import { deleteDB } from 'idb';
+import { deleteDB, openDB } from 'idb';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { passedOf, type Version, Versions } from '../../../src/workshop/versions.ts';
+import released from '../../fixtures/released/11223b8/workshop.json';
 
 const version = (atMs: number, fields: Partial<Version> = {}): Version => ({
   ...{ step: 1, code: `code ${atMs}`, outcome: 'failed', atMs },
@@ -74,4 +75,15 @@ test('without a storage, the page remembers', async () => {
   await versions.add(version(1, { outcome: 'passed' }));
   expect(passedOf(await versions.all(), 1)).toBe('code 1');
   expect(versions.kept).toBe(false);
+});
+
+test('versions saved by release 11223b8 still load', async () => {
+  // The released schema. Do not update it when the current schema changes.
+  const database = await openDB('ferrisdb-workshop', 1, {
+    upgrade: (db) =>
+      db.createObjectStore('versions', { autoIncrement: true }).createIndex('step', 'step'),
+  });
+  for (const saved of released.versions) await database.add('versions', saved);
+  database.close();
+  expect(await new Versions().all()).toEqual(released.versions.toReversed());
 });

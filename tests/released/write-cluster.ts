@@ -1,0 +1,100 @@
+// Freezes a release's cluster formats; write.ts calls it.
+//
+//     cluster.zip    the directories of three real servers that were stopped with SIGKILL
+//     cluster.json   their ports, and every entry that the cluster held
+//     wire.json      samples of every message and log record, and the TCP handshake
+
+import { globSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import fc from 'fast-check';
+import { zipSync } from 'fflate';
+import { concatBytes, hex } from '../../engine/base/bytes.ts';
+import { Processes } from '../cluster/processes.ts';
+import { freePorts } from '../conformance/drivers/free-ports.ts';
+import { MESSAGES, RECORDS } from '../unit/distributed/arbitraries.ts';
+import { plainJson } from './plain-json.ts';
+
+const CENTURY_MS = 100 * 365 * 86_400_000;
+
+export async function writeCluster(checkout: string, scratch: string, target: string) {
+  const save = (name: string, value: unknown) =>
+    writeFileSync(join(target, name), `${JSON.stringify(plainJson(value), null, 1)}\n`);
+  const directory = join(scratch, 'cluster');
+  save('cluster.json', await runCluster(checkout, directory));
+  writeFileSync(join(target, 'cluster.zip'), zipDirectory(directory));
+  save('wire.json', await wireSamples(checkout));
+}
+
+async function runCluster(checkout: string, directory: string) {
+  const { connect }: typeof import('../../engine/node.ts') = await import(
+    join(checkout, 'engine/node.ts')
+  );
+  const ports = await freePorts(3);
+  const servers = new Processes(directory, checkout);
+  await Promise.all(ports.map((port) => servers.start(port, ['--cluster', ports.join()])));
+  const db = await connect(ports.map(String));
+  const writeEveryKind = async (prefix: string) => {
+    for (let i = 0; i < 10; i++) await db.put(`${prefix}/${i}`, `value ${i}`);
+    await db.delete(`${prefix}/1`);
+    await db.deleteRange({ gte: `${prefix}/4`, lt: `${prefix}/7` });
+    await db.put(`${prefix}/expires`, 'in a century', { ttlMs: CENTURY_MS });
+    await db.put(`${prefix}/expired`, 'at once', { ttlMs: 1 });
+    await db.add('counter', 100);
+    await db.transact(async (tx) => tx.put(`${prefix}/copy`, (await tx.get('counter'))!));
+  };
+  await writeEveryKind('before the snapshot');
+  const snapshots = () => globSync('*/coordinator/*.snp', { cwd: directory });
+  while (snapshots().length < ports.length) await db.put('filler', 'x'.repeat(4200));
+  await db.delete('filler');
+  await sleep(1000);
+  await writeEveryKind('after the snapshot');
+  await db.put(Uint8Array.of(0, 200, 255), Uint8Array.of(255, 0));
+  await sleep(500);
+  const entries = await db.scan().all();
+  await servers.close();
+  await db.close();
+  return { ports, entries };
+}
+
+function zipDirectory(directory: string): Uint8Array {
+  const files = globSync('**/*', { cwd: directory })
+    .filter((name) => statSync(join(directory, name)).isFile() && !name.includes('=lock'))
+    .map((name) => [name, readFileSync(join(directory, name))]);
+  return zipSync(Object.fromEntries(files), { level: 9 });
+}
+
+async function wireSamples(checkout: string) {
+  const load = (path: string) => import(join(checkout, 'engine', path));
+  const { DATABASE_CODEC } = await load('distributed/codec.ts');
+  const { encodeRecord, stampRecord } = await load('distributed/records.ts');
+  const { frameHeader } = await load('drivers/tcp/frames.ts');
+  const { PROTOCOL, wordBytes } = await load('drivers/tcp/greeting.ts');
+  const samples = (kinds: readonly unknown[]) =>
+    kinds.flatMap((kind) => fc.sample(kind as fc.Arbitrary<unknown>, { numRuns: 6, seed: 1 }));
+  const book = { 1: { address: '127.0.0.1:4501', sinceMs: 1_767_225_600_000 } };
+  const coordinators = { version: 7, nodes: [1] };
+  const common = { ferrisdb: PROTOCOL, cluster: '127.0.0.1:4501', coordinators, book };
+  const handshake = [
+    { ferrisdb: PROTOCOL, asks: 'client' },
+    { ...common, id: 32771 },
+    { ...common, nodes: [32771], sinceMs: 1_767_225_601_000 },
+    { book },
+    { coordinators },
+    { refused: 'a reason', isReplaced: true },
+  ];
+  return {
+    messages: samples(MESSAGES).map((value) => ({
+      value,
+      bytes: hex(DATABASE_CODEC.encode(1, 2, value)),
+    })),
+    records: samples(RECORDS).map((record, timeMs) => ({
+      value: { record, timeMs },
+      bytes: hex(stampRecord(encodeRecord(record), timeMs)),
+    })),
+    handshake: handshake.map((value) => {
+      const body = wordBytes(value);
+      return { value, bytes: hex(concatBytes(frameHeader(0, 0, body.length), body)) };
+    }),
+  };
+}
