@@ -2,6 +2,9 @@
 //
 // FerrisDB beside etcd: three processes of each on this machine, the same values, the same election
 // timeout, both called from this process. `etcd` has to be installed (Debian: etcd-server).
+//
+// Do not publish the etcd column: it mostly measures the CPU use and the five-second circuit breaker
+// of the `etcd3` client.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
