@@ -20,7 +20,14 @@ import { closeSync, openSync, readdirSync, renameSync, unlinkSync, writeFileSync
 import { join } from 'node:path';
 import { FerrisError } from '../base/errors.ts';
 import { KernelLock } from './kernel-lock.ts';
-import { isPresent, type LockOwner, lockName, lockOwner, thisOwner } from './lock-owner.ts';
+import {
+  isPresent,
+  type LockOwner,
+  lockContent,
+  lockName,
+  lockOwner,
+  thisOwner,
+} from './lock-owner.ts';
 
 /** What the names of lock files that aren't locked yet begin with. */
 const OPENING = '=opening.';
@@ -57,7 +64,7 @@ export class DirectoryLock {
     if (owner.namespace !== undefined) this.#makeLocked(owner);
     if (this.#kernelLock === undefined) {
       this.#name = lockName(owner);
-      writeFileSync(join(this.#directory, this.#name), '', { flag: 'wx' });
+      writeFileSync(join(this.#directory, this.#name), lockContent(owner), { flag: 'wx' });
     }
     return owner;
   }
@@ -109,7 +116,9 @@ function* locksIn(directory: string): Generator<[name: string, owner: LockOwner]
 }
 
 function locked(directory: string, name: string, owner: LockOwner, self: LockOwner): FerrisError {
-  const message = `the database in ${directory} is open in ${nameOf(owner, self)}; close it there first (the lock is ${name})`;
+  let message = `the database in ${directory} is open in ${nameOf(owner, self)}; close it there first (the lock is ${name})`;
+  if (owner.startTicks === 0 && owner.pid !== self.pid)
+    message += '; if that process is an unrelated program that reused the ID, delete the lock file';
   return new FerrisError('FERRIS_LOCKED', message, { file: name });
 }
 

@@ -5,7 +5,8 @@
 //     another one             the kernel's lock on the file (kernel-lock.ts)
 //
 // 1. A process id alone would lie when the system gives it to another process. On Linux the start
-//    time, in ticks since boot, tells the two apart.
+//    time, in ticks since boot, tells the two apart. Without /proc, the lock file contains the
+//    owner's wall-clock start time, and a process that started later cannot be the owner.
 // 2. A thread has no such number that others could ask for. But Node closes its descriptors when it
 //    ends, and the one named here was opened for the lock. In a copy of the directory it is one of
 //    another directory, so the copy is free.
@@ -15,7 +16,9 @@
 
 import { type BigIntStats, fstatSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { performance } from 'node:perf_hooks'; // fake timers replace the global one
 import { isLocked } from './kernel-lock.ts';
+import { processStartMs } from './process-start.ts';
 
 export interface LockOwner {
   readonly pid: number;
@@ -53,6 +56,11 @@ export function lockName(owner: LockOwner): string {
   return `=lock.${pid}.${startTicks}.${token}_${descriptor}_${namespace}_${Number(hasKernelLock)}`;
 }
 
+/** The content of this process's lock file. It is empty if the name already has the start time. */
+export function lockContent(self: LockOwner): string {
+  return self.startTicks === 0 ? `${Math.floor(performance.timeOrigin)}\n` : '';
+}
+
 /** Reads a lock file's name; undefined for any other file's. */
 export function lockOwner(name: string): LockOwner | undefined {
   const match = LOCK.exec(name);
@@ -81,11 +89,35 @@ export function isPresent(
     if (locked !== undefined) return locked;
   }
   if (!isRunning(owner)) return false;
+  if (owner.startTicks === 0 && isPidReused(pid, join(directory, name))) return false;
   if (descriptor === undefined) return true;
   if (pid === self.pid)
     return descriptor !== self.descriptor && isOf(directory, () => fstatSync(descriptor, BIG));
   if (stateOf(pid) === undefined) return true;
   return isOf(directory, () => statSync(`/proc/${pid}/fd/${descriptor}`, BIG));
+}
+
+/** Allows for the different resolutions of Node's clock and the operating system's. */
+const START_TOLERANCE_MS = 2_000;
+
+/** True only if the process with this ID is known to have started after the lock's owner did. */
+function isPidReused(pid: number, lockPath: string): boolean {
+  const ownerStartMs = recordedStartMs(lockPath);
+  if (ownerStartMs === undefined) return false;
+  const startMs = processStartMs(pid);
+  return startMs !== undefined && startMs > ownerStartMs + START_TOLERANCE_MS;
+}
+
+/** Undefined if the lock file is unreadable, partly written, or from a release that left it empty. */
+function recordedStartMs(lockPath: string): number | undefined {
+  try {
+    // Closing a file releases this process's kernel lock on it, and such files are always empty.
+    if (statSync(lockPath).size === 0) return undefined;
+    const content = readFileSync(lockPath, 'latin1');
+    return /^\d+\n$/.test(content) ? Number(content) : undefined;
+  } catch {
+    return undefined;
+  }
 }
 
 /** Inode numbers may be too large for doubles. */
