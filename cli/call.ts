@@ -1,14 +1,14 @@
-// One command, from its words to an exit code:
+// Runs one command and returns its exit code:
 //
-//     0   done
-//     1   the answer is no: no such key, or damage was found
-//     2   it could not be done, and a line on standard error says why
+//     0   success
+//     1   a negative result: the key does not exist, or the database is damaged
+//     2   an error, described on standard error
 //
-// grep and diff count in the same way, so a script can tell "not there" from "could not look".
+// grep and diff use the same convention, so a script can tell "not found" from "could not search".
 
 import { CommanderError } from 'commander';
-import { isFerrisError } from '../package/node.ts';
 import { programOf } from './commands.ts';
+import { failureOf } from './failure.ts';
 import type { Session } from './session.ts';
 import { printable, tell } from './terminal.ts';
 
@@ -30,22 +30,12 @@ export async function call(session: Session, given: readonly string[]): Promise<
   }
 }
 
-/** Says what went wrong; who asked for JSON gets the code by itself. */
+/** Prints an error and returns the exit code for it. */
 export function explain(error: unknown, isJson = false): number {
-  // So it ends when it has shown its help, or the version.
+  // Commander also throws after it has printed the help or the version.
   if (error instanceof CommanderError && error.exitCode === 0) return DONE;
-  const { code, sentence } = causeOf(error);
-  if (isJson) tell(JSON.stringify({ error: { code, message: sentence } }));
-  else tell(`ferrisdb: ${printable(sentence)}`);
+  const { code, message, details } = failureOf(error);
+  if (isJson) tell(JSON.stringify({ error: { code, message, ...details } }));
+  else tell(`ferrisdb: ${printable(message)}`);
   return FAILED;
-}
-
-function causeOf(error: unknown): { code: string; sentence: string } {
-  const message = error instanceof Error ? error.message : String(error);
-  if (error instanceof CommanderError) {
-    const sentence = message.replace(/^error: /, '').replaceAll('\n', ' ');
-    return { code: 'FERRIS_INVALID_ARGUMENT', sentence: `${sentence}; --help lists what there is` };
-  }
-  const code = isFerrisError(error) ? error.code : 'UNKNOWN';
-  return { code, sentence: message.replace(`${code}: `, '') };
 }

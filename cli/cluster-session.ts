@@ -1,9 +1,11 @@
 // `ferrisdb --cluster ADDRESS ...`: the same commands, on a database that servers keep.
 
+import { tmpdir } from 'node:os';
 import { type ClusterDatabase, connect, type Database, FerrisError } from '../package/node.ts';
 import { Session } from './session.ts';
 
 export class ClusterSession extends Session {
+  override readonly isLocal = false;
   readonly #secret: string | undefined;
   #connected: ClusterDatabase | undefined;
 
@@ -35,13 +37,14 @@ export class ClusterSession extends Session {
     return this.files();
   }
 
-  /** Each write was when it was acknowledged. */
-  override async settle(): Promise<void> {}
-
   override async close(): Promise<void> {
     const connected = this.#connected;
     this.#connected = undefined;
     await connected?.close();
+  }
+
+  override get temporaryDirectories(): string[] {
+    return [tmpdir(), '.'];
   }
 
   override get exists(): boolean {

@@ -1,18 +1,18 @@
-// The commands and their options; what they do is in the files beside this one. What few calls need,
-// and takes long to load, is loaded when it is called.
+// Declares the commands and their options. Rarely used commands that are slow to load are imported
+// on demand.
 
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { addClusterCommands } from './commands-cluster.ts';
 import { backUp, restoreInto } from './copies.ts';
 import { count, get, put, remove, scan } from './entries.ts';
+import { FORMATS } from './formats.ts';
 import type { Session } from './session.ts';
+import { warn } from './terminal.ts';
 import { compact, repairFiles, stats, verify } from './upkeep.ts';
-import { version } from './version.ts';
+import { VERSION } from './version.ts';
 
-/** Hears whether the answer of a command was yes. */
+/** Receives whether a command's result was positive, which determines the exit code. */
 type Answer = (isYes: boolean) => void;
-
-const FORMATS = ['jsonl', 'json', 'csv', 'tsv', 'ferrisdb'];
 
 const EXAMPLES = `
 Examples:
@@ -21,23 +21,24 @@ Examples:
   ferrisdb data scan --prefix order/ --json
   ferrisdb data import customers.csv
   ferrisdb data export customers.csv
-  ferrisdb data                          a prompt: the same commands, without the folder
-  ferrisdb --cluster 4501 get order/1    a cluster in place of a folder
-  ferrisdb serve --help                  how to run one
+  ferrisdb data                          start an interactive prompt
+  ferrisdb --cluster 4501 get order/1    use a cluster instead of a directory
+  ferrisdb serve --help                  show how to run a server
 
-Exit codes: 0 done, 1 not there or damaged, 2 could not be done.`;
+Exit codes: 0 success, 1 key not found or database damaged, 2 error.`;
 
-/** The program for one call. */
+/** Builds the parser for one invocation. */
 export function programOf(session: Session, answer: Answer): Command {
   const program = new Command('ferrisdb DIR')
     .usage('[COMMAND] [OPTIONS]')
-    .description('Looks into a FerrisDB database, and changes it. DIR is its folder.')
-    .version(version(), '-V, --version')
+    .description('Reads and modifies the FerrisDB database in the directory DIR.')
+    .version(VERSION, '-V, --version')
     .helpCommand(false)
     .addHelpText('after', EXAMPLES)
-    .configureOutput({ outputError: () => {} }) // call.ts says it, as JSON where that is asked for
+    .configureOutput({ outputError: () => {} }) // call.ts prints errors, as JSON if requested
     .exitOverride();
   addEntryCommands(program, session, answer);
+  addImportCommand(program, session);
   addCopyCommands(program, session);
   addUpkeepCommands(program, session, answer);
   addClusterCommands(program, session);
@@ -50,44 +51,62 @@ export const COMMANDS: readonly string[] = programOf(undefined as never, () => {
 
 function addEntryCommands(program: Command, session: Session, answer: Answer): void {
   data(program.command('get <key>').description('print a value'))
-    .option('--raw', 'the bytes and nothing else: no escapes, no line end')
+    .option('--raw', 'print the exact bytes, without escapes or a newline')
     .action(async (key, options) => answer(await get(session, key, options)));
   data(program.command('put <key> [value]').description('set a key'))
     .usage('[options] KEY VALUE   (without VALUE it is read from standard input)')
-    .option('--ttl <seconds>', 'it is gone after so many seconds', positive)
+    .option('--ttl <seconds>', 'expire the key after this many seconds', positive)
     .action((key, value, options) => put(session, key, value, options));
-  ranged(
-    data(program.command('delete [keys...]').description('remove keys, or all of a range')),
-  ).action((keys, options) => remove(session, keys, options));
+  ranged(data(program.command('delete [keys...]').description('delete keys or a range')))
+    .addOption(new Option('--all', 'delete every key').conflicts(['prefix', 'from', 'to']))
+    .action((keys, options) => remove(session, keys, options));
   ranged(data(program.command('scan').description('list keys and values in order')))
-    .option('--limit <n>', 'at most so many', positive)
-    .option('--reverse', 'from the last key down')
-    .option('--keys', 'without the values')
+    .option('--limit <n>', 'list at most this many entries', positive)
+    .option('--reverse', 'list in descending order')
+    .option('--keys', 'omit the values')
     .action((options) => scan(session, options));
-  ranged(data(program.command('count').description('how many keys there are'))).action((options) =>
+  ranged(data(program.command('count').description('count keys'))).action((options) =>
     count(session, options),
   );
 }
 
-function addCopyCommands(program: Command, session: Session): void {
-  const format = () => new Option('--format <name>', 'default: by the name').choices(FORMATS);
+function addImportCommand(program: Command, session: Session): void {
   program
     .command('import <file>')
-    .description('put the rows of a JSON Lines, JSON, CSV or TSV file; - is standard input')
-    .addOption(format())
-    .option('--key <column>', "the column, or a text with columns: 'user/{id}'; default: the first")
-    .option('--value <column>', 'the same for the value; default: the whole row, as JSON')
-    .option('--header <line>', 'where the columns are named; 0: nowhere, they are 1, 2, 3', whole)
-    .option('--delimiter <character>', 'what is between cells; default: found out')
-    .option('--encoding <name>', 'such as windows-1252; default: UTF-8, or what the file marks')
+    .description('import JSON Lines, JSON, CSV or TSV, optionally gzipped; - is standard input')
+    .addOption(formatOption())
+    .option(
+      '--key <column>',
+      "key column, nested field (a.b) or template ('user/{id}'); default: the first column",
+    )
+    .option('--value <column>', 'value column, field or template; default: the whole row as JSON')
+    .option('--header <line>', 'line number of the header; 0 names the columns 1, 2, 3', lineNumber)
+    .option(
+      '--delimiter <character>',
+      'cell delimiter, "tab" or "none"; default: detected',
+      delimiter,
+    )
+    .option('--no-quotes', 'treat quotes in a table as ordinary characters')
+    .option('--path <field>', 'location of the rows in a JSON document, such as data.items')
+    .option('--map', 'import each field of a JSON object as a key and a value')
+    .option('--verbatim', 'do not trim, normalize, unescape formulas or reformat JSON')
+    .option('--encoding <name>', 'text encoding, such as windows-1252; default: UTF-8 or UTF-16')
     .option('--json', 'report as JSON')
     .action(async (file, options) => {
       const { importFile } = await import('./import/import.ts');
       await importFile(session, file, options);
     });
+}
+
+function addCopyCommands(program: Command, session: Session): void {
+  const layout = new Option(
+    '--layout <name>',
+    'entries: exact keys and values; rows: the fields of JSON values; default: rows if they contain the keys',
+  );
   ranged(program.command('export [file]').description('write keys and values to a file'))
-    .addOption(format())
-    .option('--delimiter <character>', 'what is between cells of CSV', ',')
+    .addOption(formatOption())
+    .addOption(layout.choices(['entries', 'rows']))
+    .option('--delimiter <character>', 'cell delimiter for CSV; default: a comma', delimiter)
     .option('--force', 'replace the file')
     .option('--json', 'report as JSON')
     .action(async (file, options) => {
@@ -102,7 +121,7 @@ function addCopyCommands(program: Command, session: Session): void {
     .action((file, options) => backUp(session, file, options));
   program
     .command('restore <file>')
-    .description('make the database of a backup, in a new folder')
+    .description('restore a backup into a new directory')
     .option('--json', 'report as JSON')
     .action((file, options) => restoreInto(session, file, options));
 }
@@ -110,49 +129,58 @@ function addCopyCommands(program: Command, session: Session): void {
 function addUpkeepCommands(program: Command, session: Session, answer: Answer): void {
   const reporting = (name: string, description: string) =>
     program.command(name).description(description).option('--json', 'report as JSON');
-  reporting('verify', 'read every checksum, and say what is damaged').action(async (options) =>
+  reporting('verify', 'verify every checksum and report damage').action(async (options) =>
     answer(await verify(session, options)),
   );
-  reporting('repair', 'make a database of what can still be read of a damaged one').action(
-    (options) => repairFiles(session, options),
+  reporting('repair', 'rebuild a damaged database from its readable data').action((options) =>
+    repairFiles(session, options),
   );
   reporting('compact', 'merge all tables into one sorted run').action((options) =>
     compact(session, options),
   );
-  reporting('stats', 'what it holds, and what that takes').action((options) =>
-    stats(session, options),
-  );
+  reporting('stats', 'show entry counts and sizes').action((options) => stats(session, options));
   reporting('dump [file]', 'list the files of the database, or the bytes of one of them')
-    .option('--blocks', 'a line for each part, without its bytes')
-    .option('--max <lines>', 'stop after so many lines', positive)
+    .option('--blocks', 'print one line per part, without its bytes')
+    .option('--max <lines>', 'stop after this many lines', positive)
     .action(async (file, options) => {
       const { dump } = await import('./dump.ts');
       await dump(session.directory, file, options);
     });
 }
 
-/** Options of commands that take and print data. */
+function formatOption(): Option {
+  return new Option('--format <name>', 'default: from the file name').choices(FORMATS);
+}
+
+/** Adds the options of commands that accept or print data. */
 function data(command: Command): Command {
   return command
-    .option('--hex', 'keys and values are hexadecimal, both ways')
+    .option('--hex', 'read and print keys and values as hexadecimal')
     .option('--json', 'print JSON');
 }
 
 function ranged(command: Command): Command {
   return command
-    .option('--prefix <text>', 'only keys that begin with this')
-    .option('--from <key>', 'from this key on')
-    .option('--to <key>', 'up to before this key');
+    .option('--prefix <text>', 'only keys with this prefix')
+    .option('--from <key>', 'start of the range (inclusive)')
+    .option('--to <key>', 'end of the range (exclusive)');
 }
 
 function positive(given: string): number {
   const number = Number(given);
   if (number > 0) return number;
-  throw new InvalidArgumentError('It has to be a number above 0.');
+  throw new InvalidArgumentError('It must be a positive number.');
 }
 
-function whole(given: string): number {
+function lineNumber(given: string): number {
   const number = Number(given);
   if (Number.isSafeInteger(number) && number >= 0) return number;
-  throw new InvalidArgumentError('It has to be a whole number.');
+  throw new InvalidArgumentError('It must be a nonnegative integer.');
+}
+
+function delimiter(given: string): string {
+  if (given === 'tab' || given === '\\t') return '\t';
+  if (given !== '' && !/["\r\n\ufeff]/.test(given)) return given;
+  warn('--delimiter cannot be empty or contain a quote or line break; using a comma');
+  return ',';
 }

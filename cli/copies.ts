@@ -1,8 +1,9 @@
-// backup and restore: the whole database as one file.
+// The backup and restore commands, which copy an entire database to and from one file.
 
 import { FerrisError, restore } from '../package/node.ts';
-import { givenFile } from './given-file.ts';
-import { writeFile } from './new-file.ts';
+import { type Input, withInput } from './input.ts';
+import { interruptible } from './interrupt.ts';
+import { isStandardOutput, writeOutput } from './output.ts';
 import type { Session } from './session.ts';
 import { counted, Progress, report } from './terminal.ts';
 
@@ -12,11 +13,15 @@ interface CopyOptions {
 }
 
 export async function backUp(session: Session, file: string, options: CopyOptions): Promise<void> {
-  await session.reading(); // a mistyped folder is no empty database
-  if (!session.mayWrite) throw needsWriting(session.directory);
+  await session.reading(); // fails on a mistyped directory, which `writing` would create
+  if (!session.mayWrite) {
+    const message = `a backup flushes the database first, but ${session.directory} is read-only; use export, or back up a copy of the directory`;
+    throw new FerrisError('FERRIS_READ_ONLY', message);
+  }
   const database = await session.writing();
-  const bytes = await writeFile(file, watched(database.backup(), 'backup'), options.force);
-  if (file !== '-') await report(options, { bytes }, `${counted(bytes, 'byte')} in ${file}`);
+  const bytes = await writeOutput(file, withProgress(database.backup(), 'backup'), options.force);
+  if (isStandardOutput(file)) return;
+  await report(options, { bytes }, `${counted(bytes, 'byte')} in ${file}`);
 }
 
 export async function restoreInto(
@@ -24,36 +29,29 @@ export async function restoreInto(
   file: string,
   options: CopyOptions,
 ): Promise<void> {
-  const backup = await givenFile(file);
-  try {
-    const chunks = watched(backup.read(), 'restore', backup.sizeBytes);
-    const made = await restore(chunks, await session.place());
-    const sentence = `${session.directory} is what was backed up: ${counted(made.bytes, 'byte')}`;
-    await report(options, made, sentence);
-  } finally {
-    backup.release();
-  }
+  const restored = await interruptible(() =>
+    withInput(file, session.isPrompt, async (input) =>
+      restore(withProgress(input.chunks, 'restore', input), await session.place()),
+    ),
+  );
+  const summary = `restored ${counted(restored.bytes, 'byte')} to ${session.directory}`;
+  await report(options, restored, summary);
 }
 
-async function* watched(
+async function* withProgress(
   chunks: AsyncIterable<Uint8Array>,
-  what: string,
-  sizeBytes?: number,
+  label: string,
+  input?: Input,
 ): AsyncGenerator<Uint8Array> {
-  const progress = new Progress(what);
+  const progress = new Progress(label, 'byte');
   let bytes = 0;
   try {
     for await (const chunk of chunks) {
       bytes += chunk.length;
-      progress.show(`${bytes >> 20} MB`, sizeBytes && bytes / sizeBytes);
+      progress.show(bytes, input?.fractionRead());
       yield chunk;
     }
   } finally {
     progress.end();
   }
-}
-
-function needsWriting(directory: string): FerrisError {
-  const message = `a backup writes the newest entries into a table first, and ${directory} may not be written; export it, or copy the folder and back that up`;
-  return new FerrisError('FERRIS_READ_ONLY', message);
 }

@@ -5,7 +5,7 @@
 
 import { hex, utf8 } from '../engine/base/bytes.ts';
 import { FerrisError, type KeyRange } from '../package/node.ts';
-import { textOf } from './terminal.ts';
+import { quoted, textOf } from './terminal.ts';
 
 export interface DataOptions {
   readonly hex?: boolean;
@@ -26,8 +26,9 @@ export function typed(text: string, isHex: boolean | undefined): Uint8Array {
 
 /** @throws FERRIS_INVALID_ARGUMENT */
 export function fromHex(digits: string): Uint8Array {
-  if (/^([0-9a-f]{2})*$/i.test(digits)) return new Uint8Array(Buffer.from(digits, 'hex'));
-  const message = `"${digits}" is not hexadecimal; write two digits for each byte, such as 00ff`;
+  if (digits.length % 2 === 0 && !/[^0-9a-f]/i.test(digits))
+    return new Uint8Array(Buffer.from(digits, 'hex'));
+  const message = `${quoted(digits)} is not hexadecimal; write two digits for each byte, such as 00ff`;
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 

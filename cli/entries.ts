@@ -1,12 +1,15 @@
-// get, put, delete, scan, count: one key, some keys, a range.
+// The get, put, delete, scan and count commands.
 
 import { hex } from '../engine/base/bytes.ts';
+import { VALUE_BYTES_MAX } from '../engine/lsm/entry.ts';
 import { FerrisError } from '../package/node.ts';
+import { confirm } from './confirm.ts';
 import { type DataOptions, jsonOf, type RangeOptions, rangeOf, typed } from './data.ts';
+import { Interrupted } from './interrupt.ts';
 import type { Session } from './session.ts';
-import { printable, tell, write } from './terminal.ts';
+import { counted, printable, tell, warn, write } from './terminal.ts';
 
-/** Resolves with whether the key is there. */
+/** Returns whether the key exists. */
 export async function get(
   session: Session,
   key: string,
@@ -38,34 +41,55 @@ export async function put(
   await database.put(typed(key, options.hex), bytes, { ttlMs });
 }
 
-/** All of standard input, for a value that is too long or too odd for a command line. */
+/** Reads a value from standard input. */
 async function standardInput(session: Session): Promise<Uint8Array> {
   if (process.stdin.isTTY || session.isPrompt) {
-    const message = 'say a value: put KEY VALUE, or put KEY < FILE';
+    const message = 'specify a value: put KEY VALUE, or put KEY < FILE';
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
-  const pieces: Uint8Array[] = [];
-  for await (const piece of process.stdin) pieces.push(piece);
-  return Buffer.concat(pieces);
+  const chunks: Uint8Array[] = [];
+  let bytes = 0;
+  for await (const chunk of process.stdin) {
+    bytes += chunk.length;
+    if (bytes > VALUE_BYTES_MAX) {
+      const message = `the value is over the limit of ${counted(VALUE_BYTES_MAX, 'byte')}; split it`;
+      throw new FerrisError('FERRIS_TOO_LARGE', message);
+    }
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks);
 }
 
 export async function remove(
   session: Session,
   keys: readonly string[],
-  options: DataOptions & RangeOptions,
+  options: DataOptions & RangeOptions & { readonly all?: boolean },
 ): Promise<void> {
-  const range = rangeOf(options);
-  const isRange = Object.values(range).some((bound) => bound !== undefined);
+  const range = rangeOf(options.all ? { prefix: '' } : options);
+  const bounds = Object.values(range).filter((bound) => bound !== undefined);
+  const isRange = bounds.length > 0;
   if (isRange === keys.length > 0) {
-    const message = 'say which keys: delete KEY ..., or a range with --prefix, --from and --to';
+    const message = 'specify either keys, a range (--prefix, --from, --to), or --all';
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
-  await session.reader(); // there is nothing to delete in a folder that has no database
+  await session.reader(); // fails on a mistyped directory, which `writing` would create
+  if (bounds.length === 1 && options.prefix === '') await confirmDeleteAll(session, '--prefix');
+  if (bounds.length === 1 && options.from === '') await confirmDeleteAll(session, '--from');
   const { transaction } = session;
   const bytes = keys.map((key) => typed(key, options.hex));
   if (isRange) await (transaction ?? (await session.writing())).deleteRange(range);
   else if (transaction !== undefined) for (const key of bytes) transaction.delete(key);
   else await (await session.writing()).batch(bytes.map((key) => ({ type: 'delete', key })));
+}
+
+/** Guards against an empty bound, which is usually an unset shell variable. */
+async function confirmDeleteAll(session: Session, flag: string): Promise<void> {
+  const effect = `an empty ${flag} deletes every key in ${printable(session.directory)}`;
+  // In a transaction, "commit" is the confirmation.
+  const canAsk = process.stdin.isTTY && process.stderr.isTTY && session.transaction === undefined;
+  if (!canAsk) warn(`${effect}; use delete --all if that is intended`);
+  else if (!(await confirm(`ferrisdb: ${effect}. Continue?`, session.prompt)))
+    throw new Interrupted('canceled; nothing was deleted');
 }
 
 interface ScanOptions extends DataOptions, RangeOptions {

@@ -14,8 +14,9 @@ import { createInterface } from 'node:readline/promises';
 import { FerrisError } from '../package/node.ts';
 import { call, DONE, explain } from './call.ts';
 import { COMMANDS } from './commands.ts';
+import { interrupt, isTerminating } from './interrupt.ts';
 import type { Session } from './session.ts';
-import { printable, tell } from './terminal.ts';
+import { printable, tell, warn } from './terminal.ts';
 import { TypedTransaction } from './typed-transaction.ts';
 
 const HISTORY_LINES = 1000;
@@ -23,7 +24,6 @@ const COMPLETIONS_MAX = 50;
 
 /** Runs lines until there are no more; resolves with the exit code of the last one that failed. */
 export async function prompt(session: Session): Promise<number> {
-  session.isPrompt = true;
   // A new one begins with the first thing that is put there.
   if (session.exists) await (session.mayWrite ? session.writing() : session.reading());
   const isTerminal = process.stdin.isTTY === true;
@@ -39,6 +39,11 @@ export async function prompt(session: Session): Promise<number> {
     historySize: HISTORY_LINES,
     completer: (line: string) => complete(session, line),
   });
+  session.prompt = lines;
+  // Ctrl+C cancels a running import, export, backup or restore. Otherwise it closes the prompt.
+  lines.on('SIGINT', () => {
+    if (!interrupt()) lines.close();
+  });
   if (isTerminal) tell(`${session.state}. "help" lists the commands, Ctrl+D ends.`);
   let code = DONE;
   // The input may end while its last command still runs.
@@ -51,10 +56,13 @@ export async function prompt(session: Session): Promise<number> {
     if (/^\s*(exit|quit|\.exit|\.quit)\s*$/.test(line)) break;
     if (isTerminal && line.trim() !== '') remember(line);
     code = (await commands.run(line)) || code;
+    if (isTerminating()) break;
     if (isTerminal) lines.setPrompt(commands.isInTransaction ? `${name}*> ` : `${name}> `);
     if (isOpen) lines.prompt();
   }
   lines.close();
+  if (commands.isInTransaction)
+    warn('the input ended before "commit"; the transaction was discarded');
   return code;
 }
 
@@ -118,12 +126,11 @@ export function wordsOf(line: string): string[] {
 async function complete(session: Session, line: string): Promise<[string[], string]> {
   const word = /\S*$/.exec(line)![0];
   if (word === line.trimStart()) return [COMMANDS.filter((name) => name.startsWith(word)), word];
-  if (!/^\s*(get|put|delete)\s/.test(line)) return [[], word];
+  if (!session.exists || !/^\s*(get|put|delete)\s/.test(line)) return [[], word];
   const database = await session.reading();
-  const options = { prefix: word, limit: COMPLETIONS_MAX, encoding: 'utf8' } as const;
-  const keys = await database.scan(options).all();
+  const entries = await database.scan({ prefix: word, limit: COMPLETIONS_MAX }).all();
   // A key with spaces would need quotes around what is typed already.
-  return [keys.map(([key]) => key).filter((key) => /^[\w./:-]+$/.test(key)), word];
+  return [entries.map(([key]) => printable(key)).filter((key) => /^[\w./:-]+$/.test(key)), word];
 }
 
 function historyFile(): string {

@@ -13,10 +13,6 @@ import { Session } from './session.ts';
 
 /** Runs the command to its end, and resolves with its exit code; see call.ts. */
 export async function run(words: readonly string[]): Promise<number> {
-  // Who reads only the head of what is printed closes the pipe: that is no error. A full disk is.
-  process.stdout.on('error', (error: NodeJS.ErrnoException) =>
-    process.exit(error.code === 'EPIPE' ? DONE : explain(error)),
-  );
   const [directory = 'help', ...rest] = words;
   let session = new Session(directory);
   try {

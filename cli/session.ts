@@ -5,6 +5,9 @@
 // 2. Only what writes begins a database. A mistyped folder is named, not made.
 
 import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname } from 'node:path';
+import type { Interface } from 'node:readline/promises';
 import { parseFileName } from '../engine/lsm/file-names.ts';
 import {
   type ClusterDatabase,
@@ -21,8 +24,10 @@ import { printable } from './terminal.ts';
 export class Session {
   /** Its folder; of a cluster what it was called by. */
   readonly directory: string;
-  /** Standard input then belongs to the prompt. */
-  isPrompt = false;
+  /** False for a cluster. */
+  readonly isLocal: boolean = true;
+  /** The prompt that is reading standard input, if there is one. */
+  prompt: Interface | undefined;
   /** What the running command is a part of. */
   transaction: Transaction | undefined;
   #database: Database | undefined;
@@ -70,15 +75,19 @@ export class Session {
     throw new FerrisError('FERRIS_UNSUPPORTED', message);
   }
 
-  /** Makes all that was written durable. */
-  async settle(): Promise<void> {
-    await this.#database?.flush();
-  }
-
   async close(): Promise<void> {
     const database = this.#database;
     this.#database = undefined;
     await database?.close();
+  }
+
+  get isPrompt(): boolean {
+    return this.prompt !== undefined;
+  }
+
+  /** Candidates for large temporary files. The system's directory is last because it may be in RAM. */
+  get temporaryDirectories(): string[] {
+    return [this.directory, dirname(this.directory), tmpdir()];
   }
 
   get exists(): boolean {

@@ -3,7 +3,7 @@
 import { verifyFiles } from '../engine/lsm/verify.ts';
 import { type Database, repair, type VerifyReport } from '../package/node.ts';
 import type { Session } from './session.ts';
-import { counted, Progress, printable, report, tell } from './terminal.ts';
+import { counted, Progress, printable, report, tell, write } from './terminal.ts';
 
 interface ReportOptions {
   readonly json?: boolean;
@@ -12,13 +12,13 @@ interface ReportOptions {
 /** Resolves with whether it is sound. Works on files that don't open any more, too. */
 export async function verify(session: Session, options: ReportOptions): Promise<boolean> {
   const volume = await (await session.files(true)).mount();
-  const progress = new Progress('verify');
+  const progress = new Progress('verify', 'step');
   try {
     const slices = verifyFiles(volume.files);
-    for (let files = 1; ; files++) {
+    for (let steps = 1; ; steps++) {
       const { done, value } = slices.next();
       if (done) return await tellVerified(value, options);
-      progress.show(counted(files, 'file'));
+      progress.show(steps);
     }
   } finally {
     progress.end();
@@ -63,12 +63,13 @@ export async function stats(session: Session, options: ReportOptions): Promise<v
   const held = await database.properties();
   if (options.json) return report(options, held, '');
   for (const { level, tables, bytes, entries } of held.levels)
-    if (tables > 0) console.log(`level ${level}\t${summary(tables, bytes, entries)}`);
+    if (tables > 0) await write(`level ${level}\t${summary(tables, bytes, entries)}\n`);
   const { memtableEntries, memtableBytes, lastSequence } = held;
-  console.log(
-    `log\t${counted(memtableEntries, 'entry', 'entries')}, ${counted(memtableBytes, 'byte')}`,
+  await write(
+    `log\t${counted(memtableEntries, 'entry', 'entries')}, ${counted(memtableBytes, 'byte')}\n`,
   );
-  console.log(`writes\t${lastSequence.toLocaleString('en')} since it was made`);
+  // This is not a count of writes, because an import skips sequence numbers.
+  await write(`sequence\t${lastSequence.toLocaleString('en')}\n`);
 }
 
 function summary(tables: number, bytes: number, entries: number): string {

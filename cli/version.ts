@@ -1,10 +1,12 @@
-// The version that package.json says, from sources and from the compiled package alike.
+// The version in package.json, located from either the sources or the compiled package.
 
 import { existsSync, readFileSync } from 'node:fs';
 
-export function version(): string {
-  let folder = new URL('..', import.meta.url);
-  // lib/ has a package.json of its own, without a version.
-  while (!existsSync(new URL('LICENSE', folder))) folder = new URL('..', folder);
-  return JSON.parse(readFileSync(new URL('package.json', folder), 'utf8')).version;
+export const VERSION: string = readVersion();
+
+function readVersion(): string {
+  let directory = new URL('..', import.meta.url);
+  // lib/ has its own package.json, which has no version.
+  while (!existsSync(new URL('LICENSE', directory))) directory = new URL('..', directory);
+  return JSON.parse(readFileSync(new URL('package.json', directory), 'utf8')).version;
 }

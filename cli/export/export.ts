@@ -1,99 +1,128 @@
-// export: keys and values, or the rows that were imported, in a file for other programs.
+// The export command.
 //
-// All of it is of one moment. A table's columns have to be known before its first line, so the values
-// are read twice; memory is bounded all the same.
+// A text export scans one snapshot twice, because the layout and the columns must be known before
+// the first line is written. Each scan holds one page of entries in memory.
 
-import { extname } from 'node:path';
-import {
-  type Database,
-  type DatabaseSnapshot,
-  FerrisError,
-  type KeyRange,
-} from '../../package/node.ts';
+import { ExportReader } from '../../engine/lsm/export-stream.ts';
+import { type Database, FerrisError } from '../../package/node.ts';
 import { type RangeOptions, rangeOf } from '../data.ts';
-import { writeFile } from '../new-file.ts';
+import { type Format, formatOfName } from '../formats.ts';
+import { checkInterrupt } from '../interrupt.ts';
+import { isStandardOutput, writeOutput } from '../output.ts';
 import type { Session } from '../session.ts';
-import { counted, Progress, printable, report } from '../terminal.ts';
-import { jsonLines, jsonList, tableLines } from './lines.ts';
-import { columnsOf } from './shape.ts';
+import { counted, Progress, report, warn } from '../terminal.ts';
+import { type Layout, type Page, planLayout } from './layout.ts';
+import { jsonArray, jsonLines, tableLines } from './lines.ts';
 
 interface ExportOptions extends RangeOptions {
-  readonly format?: string;
-  readonly delimiter: string;
+  readonly format?: Format;
+  readonly layout?: Layout;
+  readonly delimiter?: string;
   readonly force?: boolean;
   readonly json?: boolean;
 }
 
-const BY_NAME: Record<string, string> = {
-  '.jsonl': 'jsonl',
-  '.ndjson': 'jsonl',
-  '.json': 'json',
-  '.csv': 'csv',
-  '.tsv': 'tsv',
-  '.tab': 'tsv',
-  '.ferrisdb': 'ferrisdb',
-};
-/** With it spreadsheets read a file as UTF-8. Who reads a pipe would find it in the first name. */
+/** The report of an export, filled in while it is written. */
+interface Result {
+  entries: number;
+  readonly warnings: string[];
+}
+
+/** Makes spreadsheets read a file as UTF-8. Programs that read a pipe do not expect it. */
 const BYTE_ORDER_MARK = '\ufeff';
+const PAGE_BYTES = 1 << 15;
 
 export async function exportEntries(
   session: Session,
   file = '-',
   options: ExportOptions,
 ): Promise<void> {
-  const format = options.format ?? formatOf(file);
-  const database = await session.reading();
-  const progress = new Progress('export');
-  let entries = 0;
-  const count = () => progress.show(counted(++entries, 'entry', 'entries'));
-  try {
-    await writeFile(file, contents(database, format, file !== '-', options, count), options.force);
-  } finally {
-    progress.end();
+  const isFile = !isStandardOutput(file);
+  const format = options.format ?? (isFile ? formatOfName(file) : 'jsonl');
+  if (format === undefined) {
+    const message = `cannot infer a format from the name ${file}; end it with .csv, .tsv, .json, .jsonl or .ferrisdb, or pass --format`;
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
-  if (file === '-') return;
-  const facts = format === 'ferrisdb' ? {} : { entries };
-  await report(options, facts, `${counted(entries, 'entry', 'entries')} in ${printable(file)}`);
+  const result: Result = { entries: 0, warnings: [] };
+  if (options.delimiter !== undefined && format !== 'csv')
+    result.warnings.push(`--delimiter is ignored because the format is ${format}`);
+  if (options.layout === 'rows' && format === 'ferrisdb')
+    result.warnings.push(`--layout is ignored because the format is ${format}`);
+
+  const database = await session.reading();
+  const chunks =
+    format === 'ferrisdb'
+      ? binaryChunks(database, options, result)
+      : textChunks(database, format, isFile, options, result);
+  await writeOutput(file, chunks, options.force);
+  result.warnings.forEach(warn);
+  if (!isFile) return;
+  await report(options, result, `${counted(result.entries, 'entry', 'entries')} in ${file}`);
 }
 
-/** @throws FERRIS_INVALID_ARGUMENT for a name that says none, such as that of a workbook */
-function formatOf(file: string): string {
-  const format = file === '-' ? 'jsonl' : BY_NAME[extname(file).toLowerCase()];
-  if (format !== undefined) return format;
-  const message = `${file} says no format; end it with .csv, .tsv, .json or .jsonl, or say --format`;
-  throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
-}
-
-async function* contents(
+async function* binaryChunks(
   database: Database,
-  format: string,
+  options: ExportOptions,
+  result: Result,
+): AsyncGenerator<Uint8Array> {
+  const reader = new ExportReader();
+  for await (const chunk of database.export(rangeOf(options))) {
+    reader.push(chunk);
+    yield chunk;
+  }
+  result.entries = reader.finish();
+}
+
+async function* textChunks(
+  database: Database,
+  format: Format,
   isFile: boolean,
   options: ExportOptions,
-  count: () => void,
-): AsyncGenerator<string | Uint8Array> {
-  const range = rangeOf(options);
-  if (format === 'ferrisdb') return yield* database.export(range);
-  const moment = await database.snapshot();
+  result: Result,
+): AsyncGenerator<string> {
+  const snapshot = await database.snapshot();
+
+  async function* scan(label: string): AsyncGenerator<Page> {
+    const progress = new Progress(label, 'key');
+    result.entries = 0;
+    try {
+      for await (const page of pagesOf(snapshot.scan(rangeOf(options)))) {
+        await checkInterrupt();
+        result.entries += page.length;
+        // The progress line would be mixed into output that goes to the same terminal.
+        if (isFile || !process.stdout.isTTY) progress.show(result.entries);
+        yield page;
+      }
+    } finally {
+      progress.end();
+    }
+  }
+
   try {
-    const columns = await columnsOf(moment, range);
-    const entries = counting(moment, range, count);
-    if (format === 'csv' || format === 'tsv') {
-      if (isFile) yield BYTE_ORDER_MARK;
-      yield* tableLines(entries, columns, format === 'tsv' ? '\t' : options.delimiter);
-    } else if (format === 'json') yield* jsonList(entries, columns !== undefined);
-    else yield* jsonLines(entries, columns !== undefined);
+    const isTable = format === 'csv' || format === 'tsv';
+    const plan = await planLayout(scan('scanning'), isTable, options.layout);
+    if (plan.warning !== undefined) result.warnings.push(plan.warning);
+    const pages = scan('writing');
+    if (isTable && isFile) yield BYTE_ORDER_MARK;
+    if (format === 'json') yield* jsonArray(pages, plan);
+    else if (format === 'jsonl') yield* jsonLines(pages, plan);
+    else yield* tableLines(pages, plan, format === 'tsv' ? '\t' : (options.delimiter ?? ','));
   } finally {
-    await moment.release();
+    await snapshot.release();
   }
 }
 
-async function* counting(
-  moment: DatabaseSnapshot<'bytes'>,
-  range: KeyRange,
-  count: () => void,
-): AsyncGenerator<[Uint8Array, Uint8Array]> {
-  for await (const entry of moment.scan(range)) {
-    count();
-    yield entry;
+/** Groups entries into nonempty pages. */
+async function* pagesOf(entries: AsyncIterable<Page[number]>): AsyncGenerator<Page> {
+  let page: Page[number][] = [];
+  let bytes = 0;
+  for await (const entry of entries) {
+    page.push(entry);
+    bytes += entry[0].length + entry[1].length;
+    if (bytes < PAGE_BYTES) continue;
+    yield page;
+    page = [];
+    bytes = 0;
   }
+  if (page.length > 0) yield page;
 }

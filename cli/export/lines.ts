@@ -1,70 +1,68 @@
-// Entries as text, in the formats that `import` reads.
+// Formats entries as JSON Lines, JSON, CSV or TSV.
 
 import Papa from 'papaparse';
 import { FerrisError } from '../../package/node.ts';
 import { jsonOf } from '../data.ts';
-import { printable, textOf } from '../terminal.ts';
-import { rowOf } from './shape.ts';
+import { DELIMITERS, escapeFormula } from '../formats.ts';
+import { compact, membersOf, plainText } from '../json-text.ts';
+import { printable, quoted, textOf } from '../terminal.ts';
+import type { Page, Plan } from './layout.ts';
 
-export type Entries = AsyncIterable<[key: Uint8Array, value: Uint8Array]>;
-
-const ROWS_AT_ONCE = 500;
-
-/** One entry a line: a row as it is, else `{"key": ..., "value": ...}`. */
-export async function* jsonLines(entries: Entries, areRows: boolean): AsyncGenerator<string> {
-  for await (const entry of entries) yield `${jsonText(entry, areRows)}\n`;
+export async function* jsonLines(pages: AsyncIterable<Page>, plan: Plan): AsyncGenerator<string> {
+  for await (const page of pages) yield `${jsonRecords(page, plan).join('\n')}\n`;
 }
 
-/** A list, still one entry a line. */
-export async function* jsonList(entries: Entries, areRows: boolean): AsyncGenerator<string> {
-  let before = '[\n';
-  for await (const entry of entries) {
-    yield before + jsonText(entry, areRows);
-    before = ',\n';
+/** Yields a JSON array with one element per line. */
+export async function* jsonArray(pages: AsyncIterable<Page>, plan: Plan): AsyncGenerator<string> {
+  let isEmpty = true;
+  for await (const page of pages) {
+    yield (isEmpty ? '[\n' : ',\n') + jsonRecords(page, plan).join(',\n');
+    isEmpty = false;
   }
-  yield before === '[\n' ? '[]\n' : '\n]\n';
+  yield isEmpty ? '[]\n' : '\n]\n';
 }
 
-function jsonText([key, value]: [Uint8Array, Uint8Array], isRow: boolean): string {
-  return isRow ? textOf(value)! : JSON.stringify({ key: jsonOf(key), value: jsonOf(value) });
+function jsonRecords(page: Page, { layout }: Plan): string[] {
+  return page.map(([key, value]) => {
+    if (layout === 'entries') return JSON.stringify({ key: jsonOf(key), value: jsonOf(value) });
+    const json = textOf(value)!;
+    return /[\r\n]/.test(json) ? compact(json) : json;
+  });
 }
 
-/** A table with these columns, or with the columns key and value. */
+/** @throws FERRIS_INVALID_ARGUMENT for a key or value that is not UTF-8 */
 export async function* tableLines(
-  entries: Entries,
-  columns: readonly string[] | undefined,
+  pages: AsyncIterable<Page>,
+  { layout, columns }: Plan,
   delimiter: string,
 ): AsyncGenerator<string> {
-  const linesOf = (rows: readonly (readonly string[])[]) =>
-    `${Papa.unparse(rows as string[][], { delimiter })}\r\n`;
-  yield linesOf([(columns ?? ['key', 'value']).map(asText)]);
-  let rows: string[][] = [];
-  for await (const [key, value] of entries) {
-    const row = columns && rowOf(key, value);
-    const cells = row ? columns.map((column) => cellOf(row[column])) : [key, value].map(textCell);
-    rows.push(cells.map(asText));
-    if (rows.length < ROWS_AT_ONCE) continue;
-    yield linesOf(rows);
-    rows = [];
+  // Without these quotes, import would skip a blank entry or split a single column.
+  const quotes = (cell: string, index: number): boolean =>
+    (index === 0 && cell.trim() === '') ||
+    (columns.length === 1 && DELIMITERS.some((other) => cell.includes(other)));
+  const format = (rows: readonly (readonly string[])[]): string => {
+    const escaped = rows.map((cells) => cells.map(escapeFormula));
+    return `${Papa.unparse(escaped, { delimiter, quotes })}\r\n`;
+  };
+  yield format([columns]);
+  for await (const page of pages) {
+    yield format(
+      page.map(([key, value]) =>
+        layout === 'rows' ? rowCells(value, columns) : entryCells(key, value),
+      ),
+    );
   }
-  if (rows.length > 0) yield linesOf(rows);
 }
 
-function cellOf(value: unknown): string {
-  if (typeof value === 'string') return value;
-  return value === undefined || value === null ? '' : JSON.stringify(value);
+function rowCells(value: Uint8Array, columns: readonly string[]): string[] {
+  const fields = membersOf(textOf(value)!);
+  return columns.map((column) => plainText(fields.get(column) ?? 'null'));
 }
 
-function textCell(bytes: Uint8Array): string {
-  const text = textOf(bytes);
-  if (text !== undefined) return text;
-  const message = `${printable(bytes.subarray(0, 32))} is no text, which is all that a table holds; export it with --format jsonl`;
+function entryCells(key: Uint8Array, value: Uint8Array): string[] {
+  const keyText = textOf(key);
+  const valueText = textOf(value);
+  if (keyText !== undefined && valueText !== undefined) return [keyText, valueText];
+  const message = `the entry ${quoted(printable(key))} contains binary data, which a table cannot hold; pass --format jsonl`;
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
-}
-
-/** A spreadsheet would run what looks like a formula. An apostrophe says that it is text; `import` takes it off. */
-function asText(cell: string): string {
-  const isFormula =
-    /^'*[=+\-@\t\uff1d\uff0b\uff0d\uff20]/.test(cell) && !/^-\d+(\.\d+)?$/.test(cell);
-  return isFormula ? `'${cell}` : cell;
 }

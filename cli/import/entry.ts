@@ -1,63 +1,101 @@
-// From a row to a key and a value.
+// Converts rows to keys and values.
 //
-//     by default            the first column of the first row, and the row as JSON
-//     columns key, value    just these: what `export` writes comes back as it was
+//     default               the key is the first column, and the value is the row as JSON
+//     columns key, value    the literal key and value, as `export` writes them
 //     --key id              another column
-//     --key 'user/{id}'     a text with columns in it
+//     --key 'user/{id}'     a template
 
-import { type Row, Unreadable } from './row.ts';
-
-export interface EntryOptions {
-  readonly key?: string;
-  readonly value?: string;
-}
+import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '../../engine/lsm/entry.ts';
+import { areEntryColumns } from '../formats.ts';
+import { counted, quoted, quotedList } from '../terminal.ts';
+import { JsonRow } from './json-row.ts';
+import { type ImportOptions, InputError, type Interpretation, type Row } from './row.ts';
 
 export interface Entry {
   readonly key: string | Uint8Array;
   readonly value: string | Uint8Array;
 }
 
-/**
- * Makes entries of the rows of one file. Its first row settles which column is the key, because the
- * next object may have its own in another order.
- * @throws Unreadable when a row has no such column, or nothing in one that its key is made of
- */
-export function entryMaker({ key, value }: EntryOptions): (row: Row) => Entry {
-  let column = key;
-  return (row) => {
-    const isEntry = row.columns.length === 2 && ENTRY.every((name) => row.columns.includes(name));
-    if (isEntry && key === undefined && value === undefined)
+const PLACEHOLDER = /\{([^{}]+)\}/g;
+
+export class EntryBuilder {
+  readonly #options: ImportOptions;
+  readonly #interpretation: Interpretation;
+  readonly #warned = new Set<string>();
+  /** The first row fixes the default, because later objects may order their fields differently. */
+  #keyColumn: string | undefined;
+  #hasLiteralEntries = false;
+
+  constructor(options: ImportOptions, interpretation: Interpretation) {
+    this.#options = options;
+    this.#interpretation = interpretation;
+    this.#keyColumn = options.key;
+  }
+
+  /** @throws InputError if a column is missing, the key is empty, or the entry is too large */
+  build(row: Row): Entry {
+    const entry = this.#select(row);
+    this.#interpretation.key = this.#keyColumn ?? 'key';
+    if (this.#hasLiteralEntries && this.#keyColumn !== undefined) {
+      this.#warnOnce(
+        row,
+        'rows with only "key" and "value" store just the value, but other rows are stored whole; pass --key to treat all rows alike',
+      );
+    }
+    this.#check(row, 'key', entry.key, KEY_BYTES_MAX);
+    this.#check(row, 'value', entry.value, VALUE_BYTES_MAX);
+    return entry;
+  }
+
+  #select(row: Row): Entry {
+    const options = this.#options;
+    const isEntry = areEntryColumns(row.columns);
+    if (isEntry && options.key === undefined && options.value === undefined) {
+      this.#hasLiteralEntries = true;
       return { key: row.exact('key'), value: row.exact('value') };
-    column ??= row.columns[0] ?? '';
-    return {
-      key: fill(row, column, keyPart),
-      value: value === undefined ? row.json() : fill(row, value, valuePart),
-    };
-  };
+    }
+    this.#keyColumn ??= row.columns[0] ?? '';
+    const key = expand(row, this.#keyColumn, keyPart);
+    if (options.value !== undefined) return { key, value: expand(row, options.value, valuePart) };
+    return { key, value: isEntry && options.map ? row.exact('value') : row.json() };
+  }
+
+  #check(row: Row, part: string, data: string | Uint8Array, bytesMax: number): void {
+    if (typeof data === 'string' && !data.isWellFormed())
+      this.#warnOnce(row, 'UTF-8 cannot encode an unpaired surrogate, so U+FFFD replaces it');
+    const bytes = Buffer.byteLength(data);
+    if (bytes <= bytesMax) return;
+    const advice =
+      row instanceof JsonRow && !this.#options.map ? `, or ${row.containerAdvice()}` : '';
+    const message = `the ${part} is ${counted(bytes, 'byte')}, over the limit of ${counted(bytesMax, 'byte')}; shorten it${advice}`;
+    throw new InputError(row.line, message, 'FERRIS_TOO_LARGE');
+  }
+
+  #warnOnce(row: Row, warning: string): void {
+    if (this.#warned.has(warning)) return;
+    this.#warned.add(warning);
+    this.#interpretation.warnings.push(`line ${row.line}: ${warning}`);
+  }
 }
 
-const ENTRY = ['key', 'value'];
-
-/** The text of a column, or a text in which columns are named. */
-function fill(row: Row, wanted: string, part: (row: Row, column: string) => string): string {
-  const isColumn = row.columns.includes(wanted) || !/\{[^{}]+\}/.test(wanted);
-  if (isColumn) return part(row, wanted);
-  return wanted.replace(/\{([^{}]+)\}/g, (_, column: string) => part(row, column));
+/** Evaluates a column name or a template. */
+function expand(row: Row, pattern: string, part: (row: Row, column: string) => string): string {
+  if (row.columns.includes(pattern) || pattern.search(PLACEHOLDER) === -1)
+    return part(row, pattern);
+  return pattern.replace(PLACEHOLDER, (_, column: string) => part(row, column));
 }
 
 function keyPart(row: Row, column: string): string {
-  const text = row.text(column);
-  if (text !== undefined) return text;
-  const what = `there is nothing in the column "${column}", which the key is made of`;
-  throw new Unreadable(row.line, `${what}; the columns are ${list(row)}`);
+  const text = row.keyText(column);
+  if (text) return text;
+  const state = text === undefined ? 'missing' : 'empty';
+  const message = `the key column ${quoted(column)} is ${state}; fill it in, or pass --key with one of ${quotedList(row.columns)}`;
+  throw new InputError(row.line, message);
 }
 
 function valuePart(row: Row, column: string): string {
-  if (!row.columns.includes(column))
-    throw new Unreadable(row.line, `there is no column "${column}"; the columns are ${list(row)}`);
-  return row.text(column) ?? '';
-}
-
-function list({ columns }: Row): string {
-  return columns.map((name) => `"${name}"`).join(', ');
+  const text = row.text(column);
+  if (text !== undefined) return text;
+  const message = `the value column ${quoted(column)} is missing; pass --value with one of ${quotedList(row.columns)}`;
+  throw new InputError(row.line, message);
 }

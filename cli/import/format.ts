@@ -1,38 +1,50 @@
-// Which format a file has: by its first bytes where they say it, else by its name.
+// Determines the format of the input: a binary signature first, then --format, the file extension,
+// and finally the first character.
 
-import { extname } from 'node:path';
 import { FerrisError } from '../../package/node.ts';
-import type { GivenFile } from '../given-file.ts';
+import { type Format, formatOfName } from '../formats.ts';
+import type { Input } from '../input.ts';
+import type { ImportOptions } from './row.ts';
+import { previewText } from './text.ts';
 
-export type ImportFormat = 'json' | 'table' | 'ferrisdb';
+const WORKBOOK = 'is a workbook or ZIP archive; save it as "CSV UTF-8", or extract it';
 
-const BY_NAME: Record<string, ImportFormat> = {
-  '.json': 'json',
-  '.jsonl': 'json',
-  '.ndjson': 'json',
-  '.csv': 'table',
-  '.tsv': 'table',
-  '.tab': 'table',
-};
+/** Each signature is long enough that no text file starts with it. */
+const UNSUPPORTED: readonly (readonly [signature: string, problem: string])[] = [
+  ['FDB_BAK\0', 'is a backup: ferrisdb DIR restore FILE'],
+  ['PK\x03\x04', WORKBOOK],
+  ['\xd0\xcf\x11\xe0', WORKBOOK],
+  ['\xfd7zXZ\0', 'is compressed with xz; decompress it first'],
+  ['\x28\xb5\x2f\xfd', 'is compressed with zstd; decompress it first'],
+  ['BZh91AY&SY', 'is compressed with bzip2; decompress it first'],
+  ['SQLite format 3\0', 'is a SQLite database; export a table as CSV first'],
+  ['PAR1\x15', 'is a Parquet file; convert it to CSV or JSON first'],
+];
 
-/** @throws FERRIS_INVALID_ARGUMENT for an empty file, and for what has another way in */
-export async function formatOf(file: GivenFile, said?: string): Promise<ImportFormat> {
-  const start = Buffer.from(await firstBytes(file)).toString('latin1');
-  if (start.startsWith('FDB_EXP')) return 'ferrisdb';
-  if (start.startsWith('FDB_BAK')) throw refused(file, 'is a backup: ferrisdb DIR restore FILE');
-  if (start.startsWith('PK') || start.startsWith('\xd0\xcf\x11\xe0'))
-    throw refused(file, 'is a workbook; save it as "CSV UTF-8" in the spreadsheet');
-  if (start.trim() === '') throw refused(file, 'is empty; was its export cut short?');
-  const named = said === undefined ? extname(file.name).toLowerCase() : `.${said}`;
-  // Without a byte-order mark, or the zeros of UTF-16.
-  return BY_NAME[named] ?? (/^[^!-~]*[[{]/.test(start) ? 'json' : 'table');
+/** @throws FERRIS_INVALID_ARGUMENT for a recognized format that cannot be imported */
+export function detectFormat(input: Input, options: ImportOptions): Format {
+  const start = input.head.toString('latin1', 0, 16);
+  if (start.startsWith('FDB_EXP\0')) return 'ferrisdb';
+  for (const [signature, problem] of UNSUPPORTED) {
+    if (start.startsWith(signature))
+      throw new FerrisError('FERRIS_INVALID_ARGUMENT', `${input.name} ${problem}`);
+  }
+  const declared = options.format ?? formatOfName(input.name.replace(/\.gz$/i, ''));
+  if (declared !== undefined && declared !== 'ferrisdb') return declared;
+  const isTruncatedSignature = start !== '' && 'FDB_EXP'.startsWith(start);
+  if (declared === 'ferrisdb' && isTruncatedSignature) return declared;
+  return /^\s*[[{]/.test(previewText(input, options.encoding)) ? 'json' : 'csv';
 }
 
-async function firstBytes(file: GivenFile): Promise<Uint8Array> {
-  for await (const piece of file.read()) return piece.subarray(0, 64);
-  return new Uint8Array();
-}
-
-function refused(file: GivenFile, what: string): FerrisError {
-  return new FerrisError('FERRIS_INVALID_ARGUMENT', `${file.name} ${what}`);
+/** Returns the flags that were passed but have no effect on input in this format. */
+export function ignoredFlags(format: Format, options: ImportOptions): string[] {
+  const ignored: (keyof ImportOptions)[] = [];
+  const isTable = format === 'csv' || format === 'tsv';
+  if (!isTable) ignored.push('delimiter', 'header');
+  if (format !== 'json' && format !== 'jsonl') ignored.push('path', 'map');
+  if (format === 'ferrisdb') ignored.push('key', 'value', 'encoding');
+  if (format !== options.format) ignored.push('format');
+  const flags = ignored.filter((name) => options[name] !== undefined).map((name) => `--${name}`);
+  if (!isTable && options.quotes === false) flags.push('--no-quotes');
+  return flags;
 }

@@ -1,130 +1,169 @@
-// import: people's own data into the database.
+// The import command.
 //
-// 1. The file is read twice. First all of it is looked at, and only if that went well it is put: a row
-//    that can't be read leaves nothing half done.
-// 2. Memory is bounded by a batch and by the longest row, however long the file.
-// 3. It is durable when it is said to be there. Cut short before, it can be done again: the same keys
-//    get the same values.
+//     bytes      text      rows                  entries    sorted batches   database
+//     input.ts   text.ts   table.ts, objects.ts  entry.ts   sorter.ts        load.ts
+//
+// 1. The entire input is validated before anything is committed.
+// 2. Input that does not fit in the sort buffer goes to a temporary file, not to memory.
+// 3. The entries are durable when the command reports success.
+//
+// docs/decisions/0027 gives the reasons for this design.
 
-import { type Database, FerrisError } from '../../package/node.ts';
-import { type GivenFile, givenFile } from '../given-file.ts';
+import { Batch } from '../../engine/lsm/batch.ts';
+import { ExportReader } from '../../engine/lsm/export-stream.ts';
+import { FerrisError } from '../../package/node.ts';
+import { type Input, withInput } from '../input.ts';
+import { interruptible } from '../interrupt.ts';
 import type { Session } from '../session.ts';
-import { counted, Progress, printable, report, tell } from '../terminal.ts';
-import { type Entry, type EntryOptions, entryMaker } from './entry.ts';
-import { formatOf, type ImportFormat } from './format.ts';
+import { counted, Progress, quoted, report, warn } from '../terminal.ts';
+import { EntryBuilder } from './entry.ts';
+import { detectFormat, ignoredFlags } from './format.ts';
+import { type Batches, Loader } from './load.ts';
 import { objectRows } from './objects.ts';
-import { type Note, type Row, Unreadable } from './row.ts';
-import { type TableOptions, tableRows } from './table.ts';
-import { textOf } from './text.ts';
+import { type ImportOptions, InputError, type Interpretation } from './row.ts';
+import { type SortedEntry, Sorter } from './sorter.ts';
+import { SpillFile } from './spill-file.ts';
+import { tableRows } from './table.ts';
+import { decodeText } from './text.ts';
 
-interface ImportOptions extends EntryOptions, TableOptions {
-  readonly format?: string;
-  readonly encoding?: string;
-  readonly json?: boolean;
-}
-
-interface Done {
-  readonly rows: number;
-  /** Entries whose key was there already, in the database or in an earlier row. */
-  readonly replaced: number;
-}
-
+/** A batch of this size plus the largest entry stays below a cluster's commit limit. */
+const BATCH_BYTES = 1 << 20;
 const BATCH_ENTRIES = 1000;
-const BATCH_CHARACTERS = 1 << 20;
+
+/** Input that is ready to be written. */
+interface Prepared {
+  readonly batches: Batches;
+  /** The number of rows, for formats in which a key can repeat. */
+  readonly rows?: number;
+}
 
 export async function importFile(
   session: Session,
   path: string,
   options: ImportOptions,
 ): Promise<void> {
-  if (path === '-' && session.isPrompt)
-    throw new FerrisError('FERRIS_INVALID_ARGUMENT', 'standard input is the prompt; say a file');
-  const file = await givenFile(path);
-  try {
-    const format = await formatOf(file, options.format);
-    const done =
+  const interpretation: Interpretation = { warnings: [] };
+  const spill = new SpillFile(session.temporaryDirectories);
+  const loader = new Loader();
+
+  async function importInput(input: Input): Promise<void> {
+    const format = detectFormat(input, options);
+    interpretation.format = format;
+    for (const flag of ignoredFlags(format, options))
+      interpretation.warnings.push(`${flag} is ignored because the input format is ${format}`);
+    const prepared =
       format === 'ferrisdb'
-        ? { rows: await (await session.writing()).import(file.read()), replaced: 0 }
-        : await importRows(session, file, format, options);
-    const over = `; ${counted(done.replaced, 'row')} replaced what had the same key`;
-    const sentence = `${counted(done.rows, 'row')} of ${printable(file.name)} put`;
-    await report(options, done, done.replaced === 0 ? sentence : sentence + over);
+        ? await prepareBinary(input, spill, session.isLocal)
+        : await prepareText(input, spill, options, interpretation);
+    await loader.load(await session.writing(), prepared.batches, session.isLocal);
+    await reportImport(
+      input.name,
+      prepared.rows ?? loader.written,
+      loader,
+      options,
+      interpretation,
+    );
+  }
+
+  try {
+    await interruptible(() => withInput(path, session.isPrompt, importInput));
   } catch (error) {
-    if (!(error instanceof Unreadable)) throw error;
-    const message = `${file.name}, line ${error.line}: ${error.message}`;
-    throw new FerrisError('FERRIS_INVALID_ARGUMENT', `${message} (nothing was put)`);
+    // A wrong guess often explains the error, but with --json the error must be the only output.
+    if (!options.json) interpretation.warnings.forEach(warn);
+    throw loader.failure(error);
   } finally {
-    file.release();
+    spill.close();
   }
 }
 
-async function importRows(
-  session: Session,
-  file: GivenFile,
-  format: ImportFormat,
+async function prepareText(
+  input: Input,
+  spill: SpillFile,
   options: ImportOptions,
-): Promise<Done> {
+  interpretation: Interpretation,
+): Promise<Prepared> {
+  const text = decodeText(input, options.encoding);
+  const groups =
+    interpretation.format === 'csv' || interpretation.format === 'tsv'
+      ? tableRows(text, !input.isRegularFile, options, interpretation)
+      : objectRows(text, options, interpretation);
+  const builder = new EntryBuilder(options, interpretation);
+  const sorter = new Sorter(spill);
+  const progress = new Progress('reading', 'row');
   let rows = 0;
-  const looking = new Progress('read');
-  const look = entryMaker(options);
-  for await (const row of rowsOf(file, format, options, tell)) {
-    look(row);
-    looking.show(counted(++rows, 'row'));
+  try {
+    for await (const group of groups) {
+      for (const row of group) sorter.add(builder.build(row));
+      rows += group.length;
+      progress.show(rows, input.fractionRead());
+    }
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    throw new FerrisError(error.code, `${input.name}, line ${error.line}: ${error.message}`);
+  } finally {
+    progress.end();
   }
-  looking.end();
-  const database = await session.writing();
-  const putting = new Progress('put');
-  let done = 0;
-  let replaced = 0;
-  for await (const batch of batchesOf(
-    rowsOf(file, format, options, () => {}),
-    options,
-  )) {
-    replaced += await putAll(database, batch);
-    done += batch.length;
-    putting.show(counted(done, 'row'), done / rows);
-  }
-  await session.settle();
-  putting.end();
-  return { rows: done, replaced };
+  return { rows, batches: batchesOf(sorter.sorted()) };
 }
 
-function rowsOf(
-  file: GivenFile,
-  format: ImportFormat,
+function* batchesOf(entries: Iterable<SortedEntry>): Generator<Uint8Array> {
+  let batch = new Batch();
+  for (const [key, value] of entries) {
+    batch.put(key, value);
+    if (batch.count < BATCH_ENTRIES && batch.size < BATCH_BYTES) continue;
+    yield batch.bytes;
+    batch = new Batch();
+  }
+  yield batch.bytes;
+}
+
+/**
+ * A binary export is already sorted, so an ingest can read it directly. It is spooled first for a
+ * cluster, which cannot undo a commit, and for a pipe, whose writer may have the database open.
+ */
+async function prepareBinary(input: Input, spill: SpillFile, isLocal: boolean): Promise<Prepared> {
+  if (isLocal && input.isRegularFile) return { batches: readExport(input) };
+  const extents: [offset: number, length: number][] = [];
+  for await (const batch of readExport(input)) {
+    extents.push([spill.sizeBytes, batch.length]);
+    spill.append(batch);
+  }
+  function* batches(): Generator<Uint8Array> {
+    for (const [offset, length] of extents) yield spill.read(offset, length);
+  }
+  return { batches: batches() };
+}
+
+async function* readExport(input: Input): AsyncGenerator<Uint8Array> {
+  const reader = new ExportReader();
+  for await (const chunk of input.chunks) yield* reader.push(chunk);
+  reader.finish();
+}
+
+async function reportImport(
+  name: string,
+  rows: number,
+  { written, existing }: Loader,
   options: ImportOptions,
-  note: Note,
-): AsyncGenerator<Row> {
-  const text = textOf(file, options.encoding);
-  return format === 'json' ? objectRows(text) : tableRows(text, options, note);
-}
-
-async function* batchesOf(
-  rows: AsyncIterable<Row>,
-  options: EntryOptions,
-): AsyncGenerator<Entry[]> {
-  const entryOf = entryMaker(options);
-  let batch: Entry[] = [];
-  let characters = 0;
-  for await (const row of rows) {
-    const entry = entryOf(row);
-    batch.push(entry);
-    characters += entry.key.length + entry.value.length;
-    if (batch.length < BATCH_ENTRIES && characters < BATCH_CHARACTERS) continue;
-    yield batch;
-    batch = [];
-    characters = 0;
+  interpretation: Interpretation,
+): Promise<void> {
+  const { key, delimiter, header, warnings } = interpretation;
+  const duplicates = rows - written;
+  if (duplicates > 0) {
+    warnings.push(
+      `${counted(duplicates, 'row')} replaced an earlier row with the same key, leaving ${counted(written, 'entry', 'entries')}; pass --key to choose a unique key`,
+    );
   }
-  if (batch.length > 0) yield batch;
-}
+  if (rows === 0 && header)
+    warnings.push('the table has no rows; pass --header 0 if it has no header');
+  warnings.forEach(warn);
 
-/** Puts a batch; resolves with how many of its rows found their key there, or earlier in the batch. */
-async function putAll(database: Database, batch: readonly Entry[]): Promise<number> {
-  const there = await database.getMany(batch.map(({ key }) => key));
-  const isNew = (_: Entry, at: number) => there[at] === undefined;
-  const added = new Set(batch.filter(isNew).map(({ key }) => String(key)));
-  // `settle` makes all of it durable at the end.
-  const puts = batch.map((entry) => ({ type: 'put', ...entry }) as const);
-  await database.batch(puts, { sync: 'none' });
-  return batch.length - added.size;
+  const choices: string[] = [];
+  if (key !== undefined) choices.push(`key ${quoted(key)}`);
+  if (delimiter !== undefined) choices.push(`delimiter ${quoted(delimiter)}`);
+  let summary = `imported ${counted(rows, 'row')} from ${name}`;
+  if (choices.length > 0) summary += ` (${choices.join(', ')})`;
+  if (existing > 0) summary += `; replaced ${counted(existing, 'existing value')}`;
+  const result = { rows, replaced: duplicates + existing, written, ...interpretation };
+  await report(options, result, summary);
 }

@@ -1,27 +1,58 @@
-// One row of somebody's file, whichever format it came in.
+// The types that the stages of an import share.
 
+import type { ErrorCode } from '../../package/node.ts';
+import type { Format } from '../formats.ts';
+
+/** The flags of the import command; commands.ts describes each one. */
+export interface ImportOptions {
+  readonly format?: Format;
+  readonly encoding?: string;
+  readonly key?: string;
+  readonly value?: string;
+  readonly verbatim?: boolean;
+  readonly delimiter?: string;
+  readonly header?: number;
+  readonly quotes?: boolean;
+  readonly path?: string;
+  readonly map?: boolean;
+  readonly json?: boolean;
+}
+
+/** How the input was interpreted. The stages fill it in, and the command reports it. */
+export interface Interpretation {
+  format?: Format;
+  /** The key column or template. */
+  key?: string;
+  delimiter?: string;
+  /** The line number of the header, or 0 if the table has none. */
+  header?: number;
+  readonly warnings: string[];
+}
+
+/** One row of input, in any format. */
 export interface Row {
-  /** Where it begins, from 1. */
+  /** The line on which the row starts, counted from 1. */
   readonly line: number;
-  /** Names of its columns, in their order. */
+  /** The column names, in file order. */
   readonly columns: readonly string[];
-  /** What stands in a column, as text; undefined: nothing. @throws Unreadable for a list or an object */
+  /** Returns a column's trimmed and normalized text, or undefined if there is no such column. */
   text(column: string): string | undefined;
-  /** The same without any tidying, for what is a value by itself. */
+  /** Like `text`, for use in a key. @throws InputError for an array or object */
+  keyText(column: string): string | undefined;
+  /** Returns an existing column's contents without trimming or normalization. */
   exact(column: string): string | Uint8Array;
-  /** The whole row. */
+  /** Returns the entire row as a JSON object. */
   json(): string;
 }
 
-/** What is worth saying about a file that could be read. */
-export type Note = (text: string) => void;
-
-/** What keeps a file from being read, and where. */
-export class Unreadable extends Error {
+/** A problem at a specific line of the input. */
+export class InputError extends Error {
   readonly line: number;
+  readonly code: ErrorCode;
 
-  constructor(line: number, what: string) {
-    super(what);
+  constructor(line: number, message: string, code: ErrorCode = 'FERRIS_INVALID_ARGUMENT') {
+    super(message);
     this.line = line;
+    this.code = code;
   }
 }

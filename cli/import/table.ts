@@ -1,207 +1,198 @@
-// Rows of CSV and TSV, as spreadsheets and colleagues save them.
-//
-//     Orders 2024;;                 a title above the table is left out
-//     id;customer;note              the first line as wide as most of the others names the columns
-//     1;Ada;"two
-//     coffees"                      a cell in quotes may have several lines
-//     ;;                            empty rows say nothing
-//
-// Cells are text: 007 stays 007, and nobody guesses which part of 01/02/2024 is the month. Spaces around
-// a cell go, and accents are put together as keyboards do it, so that a key is found again.
+// Reads rows from CSV and TSV. Every cell is text: 007 stays 007, and dates are not interpreted.
 
-import Papa from 'papaparse';
-import { counted } from '../terminal.ts';
-import { type Note, type Row, Unreadable } from './row.ts';
+import { areEntryColumns, cleanCell, unescapeFormula } from '../formats.ts';
+import { counted, quoted } from '../terminal.ts';
+import { CsvParser, type CsvRecord, isBlank } from './csv-parser.ts';
+import { type Dialect, detectDialect, SAMPLE_CHARACTERS } from './dialect.ts';
+import { type ImportOptions, InputError, type Interpretation, type Row } from './row.ts';
 
-export interface TableOptions {
-  /** Default: what parts most lines into the same number of cells. */
-  readonly delimiter?: string;
-  /** Which line names the columns; 0: none does, and they are called 1, 2, 3. Default: found out. */
-  readonly header?: number;
-}
-
-interface Line {
-  readonly line: number;
-  readonly cells: readonly string[];
-}
-
-const DELIMITERS = [',', ';', '\t', '|'];
-const SAMPLE_LINES = 50;
-const SAMPLE_CHARACTERS = 1 << 16;
-/** A cell that is longer has lost its closing quote. */
-const ROW_CHARACTERS_MAX = 1 << 24;
-
+/** Yields the rows of a table, in groups. @throws InputError */
 export async function* tableRows(
-  text: AsyncIterable<string>,
-  options: TableOptions,
-  note: Note,
-): AsyncGenerator<Row> {
-  const pieces = text[Symbol.asyncIterator]();
-  const start = await sampleOf(pieces);
-  const delimiter = options.delimiter ?? delimiterOf(start);
-  const header = options.header ?? headerLine(linesOf(start, delimiter));
-  if (options.header === undefined && header > 1)
-    note(`line ${header} names the columns; what is above it is left out`);
-  let columns: readonly string[] | undefined = header === 0 ? [] : undefined;
-  let short = 0;
-  let first = '';
-  for await (const { line, cells } of parse(start, pieces, delimiter)) {
-    if (line < header || cells.every(isEmpty)) continue;
-    if (columns === undefined) {
-      columns = namesOf(cells, line);
-      const gap = columns.indexOf('') + 1;
-      if (gap > 0 && options.header === undefined)
-        note(`line ${line} has no name for column ${gap}; if another line names all, say --header`);
-      continue;
-    }
-    if (header > 0 && !cells.slice(columns.length).every(isEmpty))
-      throw new Unreadable(
-        line,
-        `it has ${cells.length} cells, and ${columns.length} columns are named; is a quote missing?`,
-      );
-    if (cells.length < columns.length) short++;
-    first = cells[0]!;
-    yield new TableRow(line, columns, cells);
+  text: AsyncGenerator<string>,
+  isPipe: boolean,
+  options: ImportOptions,
+  interpretation: Interpretation,
+): AsyncGenerator<Row[]> {
+  let sample = '';
+  while (sample.length < SAMPLE_CHARACTERS) {
+    const { done, value } = await text.next();
+    if (done) break;
+    sample += value;
   }
-  if (/^(grand )?totals?\b/i.test(first))
-    note(`the last row, "${first}", was put like the others; delete it if it is a sum`);
-  if (short > 0) note(`${counted(short, 'row')} had fewer cells than there are columns`);
+  const dialect = detectDialect(sample, options, interpretation);
+  interpretation.delimiter = dialect.delimiter;
+  interpretation.header = dialect.header;
+
+  const { warnings } = interpretation;
+  const parser = new CsvParser(dialect.delimiter, options.quotes);
+  const table = new Table(dialect, options, warnings);
+  let lastCharacter = sample.at(-1);
+  yield table.rowsOf(parser.push(sample));
+  for await (const chunk of text) {
+    lastCharacter = chunk.at(-1) ?? lastCharacter;
+    yield table.rowsOf(parser.push(chunk));
+  }
+  yield table.rowsOf(parser.finish());
+  table.finish();
+  if (isPipe && lastCharacter !== '\n' && lastCharacter !== '\r')
+    warnings.push('the last line has no line ending; check that the input was not truncated');
+}
+
+/** Checks records against the header and converts them to rows. */
+class Table {
+  readonly #dialect: Dialect;
+  readonly #options: ImportOptions;
+  readonly #warnings: string[];
+  #header: Header | undefined;
+  #shortRows = 0;
+  #firstShortLine = 0;
+  #lastLabel = '';
+
+  constructor(dialect: Dialect, options: ImportOptions, warnings: string[]) {
+    this.#dialect = dialect;
+    this.#options = options;
+    this.#warnings = warnings;
+    if (dialect.header === 0) this.#header = new Header([], 0);
+  }
+
+  rowsOf(records: readonly CsvRecord[]): Row[] {
+    const rows: Row[] = [];
+    for (const record of records) {
+      if (record.problem !== undefined) throw new InputError(record.line, record.problem);
+      if (record.line < this.#dialect.header || this.#isPadding(record)) continue;
+      if (this.#header === undefined) this.#header = this.#readHeader(record);
+      else rows.push(this.#readRow(record, this.#header));
+    }
+    return rows;
+  }
+
+  /** Adds the warnings that depend on the entire table. */
+  finish(): void {
+    if (/^(grand )?totals?\b/i.test(this.#lastLabel)) {
+      this.#warnings.push(
+        `the last row, ${quoted(this.#lastLabel)}, is treated as data; delete it if it is a sum`,
+      );
+    }
+    if (this.#shortRows > 0) {
+      this.#warnings.push(
+        `${counted(this.#shortRows, 'row')} had fewer cells than the header, first on line ${this.#firstShortLine}; check that the input is complete`,
+      );
+    }
+  }
+
+  /** A blank record is padding, unless it is an exported entry, whose blank key is quoted. */
+  #isPadding({ blankSource, cells }: CsvRecord): boolean {
+    if (blankSource === undefined) return false;
+    const hasEntries =
+      areEntryColumns(this.#header?.names ?? []) &&
+      this.#options.key === undefined &&
+      this.#options.value === undefined;
+    if (!hasEntries || cells.length !== 2) return true;
+    return !blankSource.startsWith('"') || blankSource === `""${this.#dialect.delimiter}""`;
+  }
+
+  #readHeader({ cells, line }: CsvRecord): Header {
+    const header = new Header(this.#options.verbatim ? cells : cells.map(cleanCell), line);
+    const unnamed = header.names.indexOf('');
+    if (unnamed !== -1 && this.#options.header === undefined) {
+      this.#warnings.push(
+        `line ${line} has no name for column ${unnamed + 1}; pass --header if another line is the header`,
+      );
+    }
+    return header;
+  }
+
+  #readRow(record: CsvRecord, header: Header): Row {
+    const { cells, line } = record;
+    const width = header.names.length;
+    if (width > 0 && cells.length > width && !cells.slice(width).every(isBlank)) {
+      const flag = width === 1 ? '--delimiter none' : '--delimiter or --header';
+      const message = `the row has ${cells.length} cells but the header has ${width}; quote cells that contain ${quoted(this.#dialect.delimiter)}, or pass ${flag}`;
+      throw new InputError(line, message);
+    }
+    if (cells.length < width) {
+      this.#shortRows++;
+      this.#firstShortLine ||= line;
+    }
+    this.#lastLabel = cells[0]!;
+    return new TableRow(record, header, this.#options.verbatim === true);
+  }
+}
+
+class Header {
+  /** The column names. An unnamed column has an empty string. */
+  readonly names: readonly string[];
+  /** The same names as JSON strings. */
+  readonly jsonNames: readonly string[];
+  readonly #taken = new Set<string>();
+
+  /** @throws InputError if a name occurs twice */
+  constructor(cells: readonly string[], line: number) {
+    this.names = cells.slice(0, cells.findLastIndex((name) => name !== '') + 1);
+    this.jsonNames = this.names.map((name) => JSON.stringify(name));
+    for (const name of this.names) {
+      if (name !== '' && this.#taken.has(name))
+        throw new InputError(line, `two columns are named ${quoted(name)}; rename one of them`);
+      this.#taken.add(name);
+    }
+  }
+
+  /** Returns the columns of one row, where an unnamed column is called by its position. */
+  columnsOf(cells: readonly string[]): readonly string[] {
+    if (this.names.length > 0 && !this.#taken.has('')) return this.names;
+    return cells.map((_, index) => this.names[index] || this.#positionalName(index));
+  }
+
+  #positionalName(index: number): string {
+    let name = String(index + 1);
+    while (this.#taken.has(name)) name = `_${name}`;
+    return name;
+  }
 }
 
 class TableRow implements Row {
   readonly line: number;
   readonly columns: readonly string[];
   readonly #cells: readonly string[];
+  readonly #header: Header;
+  readonly #isVerbatim: boolean;
 
-  constructor(line: number, names: readonly string[], cells: readonly string[]) {
+  constructor({ line, cells }: CsvRecord, header: Header, isVerbatim: boolean) {
     this.line = line;
+    this.columns = header.columnsOf(cells);
     this.#cells = cells;
-    const isNamed = cells.length <= names.length && !names.includes('');
-    // A column without a name counts where something stands in it.
-    this.columns = isNamed ? names : cells.map((cell, at) => names[at] || nameless(cell, at));
+    this.#header = header;
+    this.#isVerbatim = isVerbatim;
   }
 
   text(column: string): string | undefined {
-    return tidy(this.#cell(column)) || undefined;
+    const index = this.columns.indexOf(column);
+    return index === -1 ? undefined : this.#textAt(index);
+  }
+
+  keyText(column: string): string | undefined {
+    return this.text(column);
   }
 
   exact(column: string): string {
-    return withoutMark(this.#cell(column));
+    const cell = this.#cells[this.columns.indexOf(column)] ?? '';
+    return this.#isVerbatim ? cell : unescapeFormula(cell);
   }
 
-  /** Written by hand: an object would put columns that are called 2023 and 2024 first. */
+  /** Builds the text directly, because an object would move a column named 2023 to the front. */
   json(): string {
-    const cells = this.columns.map((name) =>
-      name === '' ? '' : `${JSON.stringify(name)}:${JSON.stringify(tidy(this.#cell(name)))}`,
-    );
-    return `{${cells.filter(Boolean).join(',')}}`;
-  }
-
-  #cell(column: string): string {
-    return this.#cells[this.columns.indexOf(column)] ?? '';
-  }
-}
-
-const nameless = (cell: string, at: number) => (isEmpty(cell) ? '' : String(at + 1));
-const isEmpty = (cell: string) => cell.trim() === '';
-const tidy = (cell: string) => withoutMark(cell.trim()).normalize('NFC');
-
-/** Spreadsheets, and our own export, keep '=1+1 from being a formula by an apostrophe. */
-function withoutMark(cell: string): string {
-  return /^'+[=+\-@\t]/.test(cell) ? cell.slice(1) : cell;
-}
-
-/** @throws Unreadable for a name that is there twice */
-function namesOf(cells: readonly string[], line: number): string[] {
-  const names = cells.map(tidy);
-  while (names.at(-1) === '') names.pop();
-  const twice = names.find((name, at) => name !== '' && names.indexOf(name) !== at);
-  if (twice === undefined) return names;
-  throw new Unreadable(line, `two columns are called "${twice}"; rename one of them`);
-}
-
-async function sampleOf(pieces: AsyncIterator<string>): Promise<string> {
-  let sample = '';
-  while (sample.length < SAMPLE_CHARACTERS) {
-    const { done, value } = await pieces.next();
-    if (done) break;
-    sample += value;
-  }
-  return sample;
-}
-
-function linesOf(sample: string, delimiter: string): readonly (readonly string[])[] {
-  const config = { delimiter, newline: '\n', preview: SAMPLE_LINES } as const;
-  return Papa.parse<string[]>(sample.slice(0, SAMPLE_CHARACTERS), config).data;
-}
-
-/** What makes the most lines equally wide. The first line may say it, as Excel reads it: `sep=;`. */
-function delimiterOf(sample: string): string {
-  const said = /^sep=(.)\n/.exec(sample)?.[1];
-  if (said !== undefined) return said;
-  const fit = (delimiter: string) =>
-    usualWidth(linesOf(sample, delimiter).map((cells) => cells.length)).lines;
-  return DELIMITERS.reduce((best, other) => (fit(other) > fit(best) ? other : best));
-}
-
-/** The first line that is as wide as most, and mostly filled: what is above it is about the table. */
-function headerLine(sample: readonly (readonly string[])[]): number {
-  const filled = sample.map((cells) => cells.findLastIndex((cell) => !isEmpty(cell)) + 1);
-  const { width } = usualWidth(filled);
-  let line = 1;
-  for (const [at, cells] of sample.entries()) {
-    const isSaid = cells[0]!.startsWith('sep=') && at === 0;
-    const names = cells.filter((cell) => !isEmpty(cell)).length;
-    if (!isSaid && filled[at]! >= width && names > width / 2) return line;
-    line += lineCount(cells);
-  }
-  return 1;
-}
-
-/** The width that most lines of a table have; of two, the smaller one. A line with one cell says nothing. */
-function usualWidth(widths: readonly number[]): { width: number; lines: number } {
-  const counts = new Map<number, number>();
-  for (const width of widths) counts.set(width, (counts.get(width) ?? 0) + 1);
-  let usual = { width: 1, lines: 0 };
-  for (const [width, lines] of [...counts].sort(([a], [b]) => a - b))
-    if (width > 1 && lines > usual.lines) usual = { width, lines };
-  return usual;
-}
-
-function lineCount(cells: readonly string[]): number {
-  let count = 1;
-  for (const cell of cells)
-    for (let at = cell.indexOf('\n'); at !== -1; at = cell.indexOf('\n', at + 1)) count++;
-  return count;
-}
-
-/** All lines, with what is in memory bounded by a piece and a row. */
-async function* parse(
-  start: string,
-  pieces: AsyncIterator<string>,
-  delimiter: string,
-): AsyncGenerator<Line> {
-  const parser = new Papa.Parser({ delimiter, newline: '\n' });
-  let rest = start;
-  let line = 1;
-  for (let isLast = false; !isLast; ) {
-    const { done = false, value } = await pieces.next();
-    isLast = done;
-    if (!done) rest += value;
-    const { data, errors, meta } = parser.parse(rest, 0, !isLast) as Papa.ParseResult<string[]>;
-    for (const [at, cells] of data.entries()) {
-      const wrong = errors.find(({ row }) => row === at);
-      if (wrong !== undefined) throw new Unreadable(line, quoteProblem(wrong.code));
-      yield { line, cells };
-      line += lineCount(cells);
+    const { names, jsonNames } = this.#header;
+    const fields: string[] = [];
+    for (let index = 0; index < this.columns.length; index++) {
+      const text = this.#textAt(index);
+      if (names[index]) fields.push(`${jsonNames[index]}:${JSON.stringify(text)}`);
+      else if (text !== '') fields.push(`"${this.columns[index]}":${JSON.stringify(text)}`);
     }
-    rest = rest.slice(meta.cursor);
-    if (rest.length > ROW_CHARACTERS_MAX) throw new Unreadable(line, quoteProblem('MissingQuotes'));
+    return `{${fields.join(',')}}`;
   }
-}
 
-function quoteProblem(code: string): string {
-  return code === 'MissingQuotes'
-    ? 'a quote begins in this row and never ends; close it, or write "" for a quote in a text'
-    : 'there is more text after a closing quote; write "" for a quote in a text';
+  #textAt(index: number): string {
+    const cell = this.#cells[index] ?? '';
+    return this.#isVerbatim ? cell : cleanCell(cell);
+  }
 }

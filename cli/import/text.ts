@@ -1,86 +1,88 @@
-// Bytes of a file as text, whoever saved it.
+// Decodes the input as text.
 //
-//     EF BB BF            UTF-8, as Excel and Notepad mark it
-//     FF FE, FE FF        UTF-16, as Excel's "Unicode text" and PowerShell write it
-//     every other byte 0  UTF-16 without its mark
-//     none of these       UTF-8
+//     EF BB BF            UTF-8 with a byte-order mark, as Excel and Notepad write it
+//     FF FE or FE FF      UTF-16, as Excel's "Unicode text" and PowerShell write it
+//     every other byte 0  UTF-16 without a byte-order mark
+//     anything else       UTF-8
 //
-// A code page has no mark, and most bytes mean something in each of them: that is never guessed.
-// Line ends become \n, those inside of quotes too.
+// Legacy code pages are never guessed, because most byte sequences are valid in all of them.
 
 import { FerrisError } from '../../package/node.ts';
-import type { GivenFile } from '../given-file.ts';
-import { Unreadable } from './row.ts';
+import type { Input } from '../input.ts';
+import { InputError } from './row.ts';
 
-/** The file's text, piece by piece. @throws Unreadable where it is none, FERRIS_INVALID_ARGUMENT for an encoding that isn't known */
-export async function* textOf(file: GivenFile, encoding?: string): AsyncGenerator<string> {
-  let decoder: TextDecoder | undefined;
-  let lines = 1;
-  let endsInReturn = false;
-  for await (const piece of file.read()) {
-    decoder ??= decoderFor(encoding ?? encodingOf(piece));
-    const text = decode(decoder, piece, lines);
-    // A \r\n may be cut in two by the pieces.
-    const whole: string = endsInReturn ? `\r${text}` : text;
-    endsInReturn = whole.endsWith('\r');
-    const normal = (endsInReturn ? whole.slice(0, -1) : whole).replace(/\r\n?/g, '\n');
-    lines += normal.split('\n').length - 1;
-    yield normal;
+export const LINE_ENDING = /\r\n?|\n/g;
+
+/**
+ * Yields the text in chunks. Line endings are unchanged, and no CRLF is split between chunks.
+ * @throws InputError for invalid bytes, FERRIS_INVALID_ARGUMENT for empty input
+ */
+export async function* decodeText(input: Input, encoding?: string): AsyncGenerator<string> {
+  const decoder = createDecoder(encoding ?? detectEncoding(input.head), true);
+  let line = 1;
+  let carry = '';
+  let isEmpty = true;
+  for await (const chunk of input.chunks) {
+    const decoded: string = carry + decode(decoder, chunk, line);
+    carry = decoded.endsWith('\r') ? '\r' : '';
+    const text = decoded.slice(0, decoded.length - carry.length);
+    line += countLineEndings(text);
+    isEmpty &&= Buffer.from(chunk).toString('latin1').trim() === '';
+    yield text;
   }
-  if (decoder !== undefined) decode(decoder, undefined, lines);
-  if (endsInReturn) yield '\n';
+  if (isEmpty) {
+    const message = `${input.name} is empty; check the program that produced it`;
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  }
+  yield carry + decode(decoder, undefined, line);
 }
 
-function encodingOf(start: Uint8Array): string {
-  if (start[0] === 0xff && start[1] === 0xfe) return 'utf-16le';
-  if (start[0] === 0xfe && start[1] === 0xff) return 'utf-16be';
-  const head = start.subarray(0, 64);
-  const zeros = (parity: number) => head.filter((byte, at) => at % 2 === parity && byte === 0);
-  if (head.length >= 4 && zeros(1).length > head.length / 4) return 'utf-16le';
-  if (head.length >= 4 && zeros(0).length > head.length / 4) return 'utf-16be';
+/** Returns the start of the text, replacing invalid bytes. */
+export function previewText({ head }: Input, encoding?: string): string {
+  return createDecoder(encoding ?? detectEncoding(head), false).decode(head);
+}
+
+function detectEncoding(head: Buffer): string {
+  if (head[0] === 0xff && head[1] === 0xfe) return 'utf-16le';
+  if (head[0] === 0xfe && head[1] === 0xff) return 'utf-16be';
+  const sample = head.subarray(0, 64);
+  // An exported table is UTF-8 even if its values are full of zero bytes, as counters are.
+  if (sample.length < 4 || /^(\ufeff|key.value)/.test(sample.toString())) return 'utf-8';
+  const countZeros = (parity: number): number =>
+    sample.filter((byte, at) => at % 2 === parity && byte === 0).length;
+  if (countZeros(1) > sample.length / 4) return 'utf-16le';
+  if (countZeros(0) > sample.length / 4) return 'utf-16be';
   return 'utf-8';
 }
 
-function decoderFor(encoding: string): TextDecoder {
+function createDecoder(encoding: string, fatal: boolean): TextDecoder {
   try {
-    return new TextDecoder(encoding, { fatal: true });
+    return new TextDecoder(encoding, { fatal });
   } catch (error) {
-    const message = `no encoding is called ${encoding}; say one such as windows-1252, gbk or shift_jis`;
+    const message = `unknown encoding ${encoding}; use a name such as windows-1252, gbk or shift_jis`;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message, {}, error);
   }
 }
 
-function decode(decoder: TextDecoder, piece: Uint8Array | undefined, line: number): string {
+/** Decodes a chunk that starts on `line`, or flushes the decoder if `chunk` is undefined. */
+function decode(decoder: TextDecoder, chunk: Uint8Array | undefined, line: number): string {
   try {
-    return decoder.decode(piece, { stream: piece !== undefined });
+    return decoder.decode(chunk, { stream: chunk !== undefined });
   } catch {
-    const what = `this is no ${decoder.encoding.toUpperCase()}; if Windows or an older spreadsheet saved it, say --encoding windows-1252, or save it again as UTF-8`;
-    throw new Unreadable(line + linesBefore(decoder.encoding, piece), what);
+    const name = decoder.encoding.toUpperCase();
+    const cause = chunk === undefined ? 'is truncated or not' : 'is not';
+    const message = `the text ${cause} valid ${name}; if Windows or an older spreadsheet saved it, pass --encoding windows-1252`;
+    throw new InputError(line + validLines(decoder.encoding, chunk), message);
   }
 }
 
-/** How many lines of the piece can be read. */
-function linesBefore(encoding: string, piece: Uint8Array | undefined): number {
-  if (piece === undefined || encoding !== 'utf-8') return 0;
-  const decoder = new TextDecoder(encoding, { fatal: true });
-  let lines = 0;
-  for (let from = 0; from < piece.length; ) {
-    const end = piece.indexOf(0x0a, from);
-    const line = piece.subarray(from, end === -1 ? piece.length : end + 1);
-    try {
-      // A character that the piece before has begun is no error here.
-      decoder.decode(from === 0 ? line.subarray(continued(line)) : line);
-    } catch {
-      return lines;
-    }
-    lines++;
-    from += line.length;
-  }
-  return lines;
+/** Counts the lines of a chunk that precede its first invalid byte. */
+function validLines(encoding: string, chunk: Uint8Array | undefined): number {
+  // The chunk may start with the end of a character from the previous chunk.
+  const text = new TextDecoder(encoding).decode(chunk).replace(/^\ufffd+/, '');
+  return countLineEndings(text.slice(0, text.indexOf('\ufffd') + 1));
 }
 
-function continued(bytes: Uint8Array): number {
-  let count = 0;
-  while (count < 3 && (bytes[count]! & 0xc0) === 0x80) count++;
-  return count;
+function countLineEndings(text: string): number {
+  return text.match(LINE_ENDING)?.length ?? 0;
 }

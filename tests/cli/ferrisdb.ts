@@ -1,4 +1,4 @@
-// The command as a shell calls it.
+// Runs the command in a child process, as a shell does. See also in-process.ts.
 
 import { type SpawnSyncOptions, spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync } from 'node:fs';
@@ -19,7 +19,7 @@ export function ferrisdb(words: readonly string[], options: SpawnSyncOptions = {
   return { status, stdout: String(stdout), stderr: String(stderr) };
 }
 
-/** A new folder that goes with the test. */
+/** Creates a directory that is removed when the test finishes. */
 export function scratch(): string {
   const folder = mkdtempSync(join(tmpdir(), 'ferrisdb-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));

@@ -1,9 +1,26 @@
-// People's own data, in the forms in which editors and spreadsheets save it.
+// Import of files in the forms that editors, spreadsheets and other programs produce.
 
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, test } from 'vitest';
-import { ferrisdb, scratch } from './ferrisdb.ts';
+import { gzipSync } from 'node:zlib';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { type Ended, scratch } from './ferrisdb.ts';
+import { cli, contentsOf, databaseWith, fileWith, numberedRows } from './in-process.ts';
+
+interface Imported extends Ended {
+  readonly data: string;
+  readonly entries: Record<string, string>;
+}
+
+/** Imports into a new database. `command` is a file name followed by flags. */
+async function imported(command: string, contents: string | Buffer): Promise<Imported> {
+  const [name = '', ...flags] = command.split(' ');
+  const data = join(scratch(), 'data');
+  const result = await cli([data, 'import', fileWith(name, contents), ...flags]);
+  const lines = (await contentsOf(data)).split('\n').filter(Boolean);
+  const entries = Object.fromEntries(lines.map((line) => Object.values(JSON.parse(line))));
+  return { ...result, data, entries };
+}
 
 const CLEAN = 'id,name,note\n007,José,"two\ncoffees"\n8,"Müller, Zoë","said ""soon"""\n';
 const ROWS = [
@@ -25,9 +42,11 @@ const FORMS: Record<string, string | Buffer> = {
   'utf16-unmarked.csv': utf16(CLEAN),
   'semicolons.csv': withoutCommas(';'),
   'tabs.tsv': withoutCommas('\t'),
-  'said.csv': `sep=;\n${withoutCommas(';')}`,
-  'windows.csv': CLEAN.replaceAll('\n', '\r\n'),
-  'old-mac.csv': CLEAN.replaceAll('\n', '\r'),
+  'declared.csv': `sep=;\n${withoutCommas(';')}`,
+  'compressed.csv.gz': gzipSync(CLEAN),
+  compressed: gzipSync(JSON.stringify(ROWS)),
+  'misnamed.tsv': CLEAN,
+  'leading-space.json': ' '.repeat(100) + JSON.stringify(ROWS),
   'title.csv': `Customers 2024,,\n,,\n${CLEAN}`,
   'empty-rows.csv': `${CLEAN.replace('8,', ',,\n8,')},,\n\n`,
   'spaces.csv': CLEAN.replace('name', ' name ').replace('José', '\u00a0José '),
@@ -38,123 +57,196 @@ const FORMS: Record<string, string | Buffer> = {
   'one-after-the-other.json': ROWS.map((row) => JSON.stringify(row, undefined, 2)).join('\n'),
 };
 
-test('every form of a table gives the same entries', () => {
-  const folder = scratch();
-  const calls = Object.entries(FORMS).map(([name, contents]) => {
-    writeFileSync(join(folder, name), contents);
-    return `import "${join(folder, name)}" --key '${name}/{id}'\n`;
-  });
-  const data = join(folder, 'data');
-  const { status, stdout, stderr } = ferrisdb([data], { input: `${calls.join('')}scan --json\n` });
-  expect(status, stderr).toBe(0);
-  const entries = stdout
-    .trimEnd()
-    .split('\n')
-    .map((line) => JSON.parse(line));
-  const wanted = Object.keys(FORMS)
-    .sort()
-    .flatMap((name) =>
-      ROWS.map((row) => ({ key: `${name}/${row.id}`, value: JSON.stringify(row) })),
-    );
-  expect(entries).toEqual(wanted);
+test.each(Object.entries(FORMS))('imports %s from a file and a pipe', async (name, contents) => {
+  const { entries, data } = await imported(name, contents);
+  expect(entries).toEqual(Object.fromEntries(ROWS.map((row) => [row.id, JSON.stringify(row)])));
+  const piped = scratch();
+  await cli([piped, 'import', '-'], { input: singleBytes(contents) });
+  expect(await contentsOf(piped)).toBe(await contentsOf(data));
 });
 
-const BROKEN: Record<string, [contents: string | Buffer, message: string]> = {
-  'endless.csv': ['id,name\n1,a\n2,"b\n3,c\n', 'line 3: a quote begins in this row and never ends'],
-  'quotes.csv': ['id,name\n1,"a" b\n', 'line 2: there is more text after a closing quote'],
-  'wide.csv': ['id,name\n1,a\n2,b,c\n3,d\n', 'line 3: it has 3 cells, and 2 columns are named'],
-  'keyless.csv': ['id,name\n1,a\n,b\n', 'line 3: there is nothing in the column "id"'],
-  'twice.csv': ['id,name,name\n1,a,b\n', 'line 1: two columns are called "name"'],
-  'windows.csv': [
-    Buffer.from('id,name\n1,José\n', 'latin1'),
-    'line 2: this is no UTF-8; if Windows',
-  ],
-  'book.xlsx': ['PK\u0003\u0004', 'is a workbook; save it as "CSV UTF-8"'],
-  'empty.csv': ['', 'is empty'],
-  'comma.jsonl': ['{"id":1}\n{"id":2 "name":"b"}\n', 'line 2: Expected'],
-  'open.jsonl': ['{"id":1}\n{"id":2\n{"id":3}\n', 'line 2: the object that begins here has no end'],
-  'text.jsonl': ['{"id":1}\n{"id":"2}\n{"id":3}\n', 'line 2: a text has no closing quote'],
-  'long.json': ['[{"id":12345678901234567890}]', 'has more digits than a number keeps'],
-  'nested.json': ['{"orders":[{"id":1}]}', 'its "orders" is a list or an object'],
-};
+function singleBytes(contents: string | Buffer): Uint8Array[] {
+  return Array.from(Buffer.from(contents), (byte) => Uint8Array.of(byte));
+}
 
-test("what can't be read is named with its line and the cause, and nothing is put", () => {
-  const folder = scratch();
-  const data = join(folder, 'data');
-  const calls = Object.entries(BROKEN).map(([name, [contents]]) => {
-    writeFileSync(join(folder, name), contents);
-    return `import "${join(folder, name)}"\n`;
-  });
-  const { status, stderr } = ferrisdb([data], { input: calls.join('') });
+test.each(['\r\n', '\r'])('%j ends a row and is preserved inside quotes', async (ending) => {
+  const { entries } = await imported('a.csv --value note', CLEAN.replaceAll('\n', ending));
+  expect(entries).toEqual({ '007': `two${ending}coffees`, 8: 'said "soon"' });
+});
+
+test.each([
+  ['csv', `key,value\n${'a,b\n'.repeat(20_000)}`, 'a,b\r"é","1\r\n""\\\r"\r\n', []],
+  [
+    'json',
+    ' '.repeat(2000),
+    '{"n":-1.5,"s":"]","r":[{"key":"é","value":"1\\r\\n\\"\\\\\\r"}]}',
+    ['--path', 'r'],
+  ],
+])('%s can be split between chunks at any byte', async (format, start, rest, flags) => {
+  const data = scratch();
+  const input = [Buffer.from(start), ...singleBytes(rest)];
+  await cli([data, 'import', '-', '--format', format, ...flags], { input });
+  expect((await cli([data, 'get', 'é', '--raw'])).stdout).toBe('1\r\n"\\\r');
+});
+
+const WRAPPED = '{"count":2,"results":[{"id":"a"},{"id":"b"}],"next":null}';
+const GEOJSON = '{"type":"FeatureCollection","features":[{"type":"F","properties":{"id":"a"}}]}';
+
+const KEYS: [command: string, contents: string, keys: string[], message: string][] = [
+  ['years.json', '[{"country":"FR","2023":10}]', ['FR'], '(key "country")'],
+  ['places.tsv', 'city, state\tn\nAustin, TX\t1\n', ['Austin, TX'], 'delimiter "\\t"'],
+  ['places --format tsv', 'a,b\tn\nc,d\t1\n', ['c,d'], 'key "a,b"'],
+  ['one --format tsv', 'a,b\nc,d\n', ['c,d'], "pass --delimiter ','"],
+  ['places --delimiter tab', 'a,b\tn\nc,d\t1\n', ['c,d'], 'delimiter "\\t"'],
+  ['prices.csv', 'Name;Preis, netto\nTee;1,50\n', ['Tee'], 'ambiguous: using ";"'],
+  ['tie.csv', 'id,a|b\n1,x|y\n', ['1'], "pass --delimiter '|'"],
+  ['ragged.csv', 'id,tags,n\n1,a;b\n2,a;b,1\n3,a;b\n', ['1', '2', '3'], 'first on line 2'],
+  ['series.csv', ',price\n0,12\n1,13\n', ['0', '1'], 'no name for column 1'],
+  ['names.csv', 'name\nA\nB\nC, Jr.\nD\n', ['A', 'B', 'C, Jr.', 'D'], 'line 4 contains ","'],
+  ['last.csv', 'name\nA\nB\nC,D\n', ['A', 'B', 'C,D'], 'read as one column'],
+  ['names.csv --delimiter none', 'a,b\nc,d\n', ['c,d'], 'key "a,b"'],
+  ['notes.csv --header 4', 'a,b\na,b\na,b\nid;n\n1;2\n', ['1'], 'delimiter ";"'],
+  ['title.csv', ',Report\nid,name\n1,a\n', ['1'], 'using line 2 as the header'],
+  ['groups.csv', 'Goods,,Money\nsku,name,price\n7,a,1\n', ['7', 'sku'], 'no name for column 2'],
+  ['dynamo.csv', 'PK,SK,name\nu1,p,tea\n', ['u1'], '(key "PK", delimiter ",")'],
+  ['units', '名前[x],n\na,1\n', ['a'], 'delimiter ","'],
+  ['quotes.tsv --no-quotes', 'title\tn\n"Best" of 2024\t1\n', ['"Best" of 2024'], '1 row'],
+  ['padding.csv', 'key,value\na,1\n,\n"",""\n', ['a'], '1 row'],
+  ['header.csv', 'id,name\n', [], 'the table has no rows'],
+  ['wrapped.json', WRAPPED, ['2'], 'pass --path results'],
+  ['wrapped.json --path results', WRAPPED, ['a', 'b'], '2 rows'],
+  ['pages.json --path d.1', '{"d":[0,[{"id":1}]]}{"d":[0,[{"id":2}]]}', ['1', '2'], '2 rows'],
+  ['a.geojson', GEOJSON, ['FeatureCollection'], 'pass --path features'],
+  ['a.geojson --path features --key properties.id', GEOJSON, ['a'], 'key "properties.id"'],
+  ['map.json', '{"crab":"orange","eel":"gray"}', ['orange'], 'pass --map'],
+  ['mongo.jsonl --key u/{_id.$oid}', '{"_id":{"$oid":"5f"}}', ['u/5f'], '1 row'],
+  ['dotted.jsonl --key a.b', '{"a":{"b":1},"a.b":2}', ['2'], '1 row'],
+  ['order.jsonl', '{"id":1,"n":"a"}\n{"n":"b","id":2}', ['1', '2'], 'key "id"'],
+  ['mixed.jsonl', '{"key":1,"value":1}\n{"key":2,"value":1,"n":1}', ['1', '2'], 'all rows alike'],
+  ['long.json', '[{"id":12345678901234567890}]', ['12345678901234567890'], '1 row'],
+  ['surrogate.jsonl', '{"id":"\\ud800"}', ['\ufffd'], 'unpaired surrogate'],
+  ['flags.jsonl --header 2', '{"id":1}', ['1'], '--header is ignored'],
+];
+
+test.each(KEYS)('chooses and reports the keys of %s', async (command, contents, keys, message) => {
+  const { status, stderr, entries } = await imported(command, contents);
+  expect(Object.keys(entries), stderr).toEqual(keys);
+  expect(status).toBe(0);
+  expect(stderr).toContain(message);
+});
+
+const NUMBERS = '{"id":"k","n":[1234567890.123456789012,1e400,1e-400,-0,12345678901234567891]}';
+
+test.each([
+  ['numbers.jsonl', NUMBERS, NUMBERS],
+  ['spelling.jsonl', '{"id": "k", "n": [1.50, 1e3, "\\u00e9"]}', '{"id":"k","n":[1.5,1000,"é"]}'],
+  ['accent.jsonl', '{"id":"k","s":"\\n\u0303"}', '{"id":"k","s":"\\n\u0303"}'],
+  ['color.jsonl', '{"key":"k","value":{"hex":"ff0000","n":1}}', '{"hex":"ff0000","n":1}'],
+  ['nested.jsonl --value doc', '{"id":"k","doc":{"b":1,"2":[]}}', '{"b":1,"2":[]}'],
+  ['map.json --map', '{"k":{"hex":"ff"}}', '{"hex":"ff"}'],
+  ['map.json --map --key value.id', '{"a":{"id":"k"}}', '{"id":"k"}'],
+  ['swapped.csv', 'value,key\norange,k\n', 'orange'],
+  ['frame.csv', ',0,1\nk,a,b\n', '{"_1":"k","0":"a","1":"b"}'],
+  ['a.csv --verbatim', "id,a,b\nk, e\u0301,'=1\n", '{"id":"k","a":" e\u0301","b":"\'=1"}'],
+  ['a.jsonl --verbatim', '{"id": "k", "n": 1.50}', '{"id": "k", "n": 1.50}'],
+])('stores the value of %s', async (command, contents, value) => {
+  expect((await imported(command, contents)).entries).toEqual({ k: value });
+});
+
+const REJECTED: [command: string, contents: string | Buffer, message: string][] = [
+  ['unclosed.csv', 'id,name\n1,a\n2,"b\n3,c\n', 'line 3: a quoted cell is never closed'],
+  ['quotes.csv', 'id,name\n1,"a" b\n', 'line 2: text follows a closing quote'],
+  ['wide.csv', 'id,name\n1,a\n2,b,c\n3,d\n', 'line 3: the row has 3 cells but the header has 2'],
+  ['keyless.csv', 'id,name\n1,a\n,b\n', 'line 3: the key column "id" is empty'],
+  ['twice.csv', 'id,name,name\n1,a,b\n', 'line 1: two columns are named "name"'],
+  ['windows.csv', Buffer.from('id,n\n1,José\n', 'latin1'), 'line 2: the text is not valid UTF-8'],
+  ['book.xlsx', 'PK\u0003\u0004', 'save it as "CSV UTF-8"'],
+  ['empty.csv', '', 'is empty'],
+  ['cut.csv.gz', gzipSync(numberedRows(5000)).subarray(0, -4), 'truncated or damaged gzip'],
+  ['comma.jsonl', '{"id":1}\n{"id":2 "name":"b"}\n', 'line 2: invalid JSON'],
+  ['open.jsonl', '{"id":1}\n{"id":2\n{"id":3}\n', 'line 2: the object that starts here is never'],
+  ['text.jsonl', '{"id":1}\n{"id":"2}\n{"id":3}\n', 'line 2: a string has no closing quote'],
+  ['nested.json', '{"orders":[{"id":1}]}', 'pass --path orders'],
+  ['mongo.jsonl', '{"_id":{"$oid":"5f"}}', "--key '_id.$oid'"],
+  ['typo.json --path rows', WRAPPED, 'the fields are "count", "results", "next"'],
+  ['inherited.jsonl --key constructor', '{"id":1}', '"constructor" is missing'],
+  ['hex.jsonl', '\n{"key":"a","value":{"hex":"f"}}', 'line 2: "f" is not hexadecimal'],
+];
+
+test.each(REJECTED)('rejects %s and creates no database', async (command, contents, message) => {
+  const { status, stderr, data } = await imported(command, contents);
   expect(status).toBe(2);
-  const messages = stderr.trimEnd().split('\n');
-  for (const [at, [name, [, message]]] of Object.entries(BROKEN).entries()) {
-    expect(messages[at]).toContain(name);
-    expect(messages[at]).toContain(message);
+  expect(stderr).toContain(command.split(' ')[0]);
+  expect(stderr).toContain(message);
+  expect(existsSync(data)).toBe(false);
+});
+
+test.each([
+  ['[{"id":1},\n{"id":2}]', []],
+  [WRAPPED, ['--path', 'results']],
+  ['{"a":12,"b":"c"}', ['--map']],
+])('rejects every truncation of %j', async (json, flags) => {
+  const data = join(scratch(), 'data');
+  for (let length = 0; length < json.length; length++) {
+    const input = json.slice(0, length);
+    const { stderr } = await cli([data, 'import', '-', '--json', ...flags], { input });
+    expect(JSON.parse(stderr).error.code, input).toBe('FERRIS_INVALID_ARGUMENT');
   }
   expect(existsSync(data)).toBe(false);
 });
 
-test('columns and templates are chosen; a code page is said; a header may be missing', () => {
-  const folder = scratch();
-  const file = join(folder, 'people');
-  writeFileSync(file, Buffer.from('1;José;Málaga\n2;Zoë;Zürich\n2;Zoë;Bern\n', 'latin1'));
-  const options = ['--header', '0', '--encoding', 'windows-1252', '--json'];
-  const columns = ['--key', 'user/{1}', '--value', '{2} ({3})'];
-  const put = ferrisdb([folder, 'import', file, ...options, ...columns]);
-  expect(JSON.parse(put.stdout)).toEqual({ rows: 3, replaced: 1 });
-  expect(ferrisdb([folder, 'scan']).stdout).toBe('user/1\tJosé (Málaga)\nuser/2\tZoë (Bern)\n');
+test('warns about a piped table that ends within a line', async () => {
+  const { stderr } = await cli([scratch(), 'import', '-'], { input: 'id,name\n1,Ad' });
+  expect(stderr).toContain('not truncated');
 });
 
-test('the first row settles which column is the key, in whatever order the others have theirs', () => {
-  const folder = scratch();
-  const [rows, entries] = [join(folder, 'rows.jsonl'), join(folder, 'entries.csv')];
-  writeFileSync(rows, '{"id":1,"name":"Ada"}\n{"name":"Zoë","id":2}\n');
-  writeFileSync(entries, 'value,key\norange,crab\n');
-  const input = `import "${rows}"\nimport "${entries}"\nscan\n`;
-  expect(ferrisdb([join(folder, 'data')], { input }).stdout).toBe(
-    '1\t{"id":1,"name":"Ada"}\n2\t{"name":"Zoë","id":2}\ncrab\torange\n',
+test.each([
+  ['the key is', 2e6, 1, 'FERRIS_TOO_LARGE'],
+  ['the value is', 1, 11e6, 'FERRIS_TOO_LARGE'],
+  ['the row exceeds the limit', 1, 25e6, 'FERRIS_INVALID_ARGUMENT'],
+])('an oversized row writes nothing: %s', async (message, keyBytes, valueBytes, code) => {
+  const table = `${numberedRows(2500)}${'k'.repeat(keyBytes)},${'v'.repeat(valueBytes)}\n`;
+  const { stderr, data } = await imported('large.csv --json', table);
+  expect(existsSync(data)).toBe(false);
+  expect(JSON.parse(stderr).error).toMatchObject({ code, written: 0, uncertain: 0 });
+  expect(stderr).toContain(`line 2502: ${message}`);
+  expect(stderr).not.toContain('quote');
+});
+
+test('supports templates, a code page and a table without a header', async () => {
+  const { stdout, entries } = await imported(
+    'people --header 0 --encoding windows-1252 --json --key user/{1} --value {2}({3})',
+    Buffer.from('1;José;Málaga\n2;Zoë;Zürich\n2;Zoë;Bern\n', 'latin1'),
   );
+  expect(entries).toEqual({ 'user/1': 'José(Málaga)', 'user/2': 'Zoë(Bern)' });
+  expect(JSON.parse(stdout)).toEqual({
+    rows: 3,
+    replaced: 1,
+    written: 2,
+    format: 'csv',
+    key: 'user/{1}',
+    delimiter: ';',
+    header: 0,
+    warnings: [expect.stringContaining('1 row replaced an earlier row')],
+  });
 });
 
-test('a line of group names above the columns is not taken for them in silence', () => {
-  const folder = scratch();
-  const file = join(folder, 'stock.csv');
-  writeFileSync(file, 'Goods,,Money\nsku,name,price\n7,Crab,1.50\n');
-  const { stderr } = ferrisdb([folder, 'import', file]);
-  expect(stderr).toContain('line 1 has no name for column 2; if another line names all');
+test('counts existing keys and repeated keys as replaced', async () => {
+  const data = await databaseWith([
+    ['7', 'old'],
+    ['70x', 'kept'],
+  ]);
+  const input = `${numberedRows(2500)}7,last\n`;
+  const { stdout } = await cli([data, 'import', '-', '--json', '--value', 'text'], { input });
+  expect(JSON.parse(stdout)).toMatchObject({ rows: 2501, replaced: 2, written: 2500 });
+  expect((await cli([data, 'get', '7'])).stdout).toBe('last\n');
+  expect((await cli([data, 'count'])).stdout).toBe('2501\n');
 });
 
-test('no format is guessed for an export', () => {
-  const folder = scratch();
-  const data = join(folder, 'data');
-  ferrisdb([data, 'put', 'a', 'b']);
-  const book = join(folder, 'book.xlsx');
-  expect(ferrisdb([data, 'export', book]).stderr).toContain('says no format; end it with .csv');
-  expect(existsSync(book)).toBe(false);
-});
-
-test('what was exported comes back as it was, and no spreadsheet runs it', () => {
-  const folder = scratch();
-  const [rows, odd] = [join(folder, 'rows'), join(folder, 'odd')];
-  const csv = join(folder, 'clean.csv');
-  writeFileSync(csv, CLEAN);
-  const again = (name: string, from: string) =>
-    ferrisdb([join(folder, name)], { input: `import "${from}"\nscan --json\n` }).stdout;
-  const calls = ['csv', 'tsv', 'json', 'jsonl'].map((format) => `export "${rows}.${format}"\n`);
-  const first = ferrisdb([rows], { input: `import "${csv}"\n${calls.join('')}scan --json\n` });
-  expect(readFileSync(`${rows}.csv`, 'utf8').startsWith('\ufeffid,name,note\r\n007,José,')).toBe(
-    true,
-  );
-  for (const format of ['csv', 'tsv', 'json', 'jsonl'])
-    expect(again(format, `${rows}.${format}`)).toBe(first.stdout);
-
-  const puts = ['=1+1 "@SUM(A1)"', 'minus -5', 'quoted "\'=x"', 'phone +49', "'  padded ' x"];
-  const lines = puts.map((put) => `put -- ${put}\n`).join('');
-  const second = ferrisdb([odd], { input: `${lines}export "${odd}.csv"\nscan --json\n` });
-  const cells = readFileSync(`${odd}.csv`, 'utf8')
-    .slice(1)
-    .split(/\r\n|,/);
-  expect(cells.filter((cell) => /^"?[=+@]/.test(cell))).toEqual([]);
-  expect(again('odd-again', `${odd}.csv`)).toBe(second.stdout);
+test('import and export do not format a progress count for each row', async () => {
+  const format = vi.spyOn(Number.prototype, 'toLocaleString');
+  onTestFinished(() => format.mockRestore());
+  const { data } = await imported('rows.csv', numberedRows(200));
+  await cli([data, 'export']);
+  expect(format.mock.calls.length).toBeLessThan(10);
 });

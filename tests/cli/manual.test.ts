@@ -1,24 +1,27 @@
-// The site's page about the command names every command, and its samples do what it says.
+// Checks the Command line page against the command.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ferrisdb, scratch } from './ferrisdb.ts';
+import { scratch } from './ferrisdb.ts';
+import { cli } from './in-process.ts';
 
 const page = readFileSync(
   join(import.meta.dirname, '../../content/docs/start/command-line.mdx'),
   'utf8',
 );
 
-test('every command has its row', () => {
-  const [, list = ''] = ferrisdb(['--help']).stdout.split(/Commands:|Examples:/);
+test('the page lists every command', async () => {
+  const [, list = ''] = (await cli(['--help'])).stdout.split(/Commands:|Examples:/);
   const commands = [...list.matchAll(/^ {2}(\w+) /gm)].map(([, name]) => name);
   expect(commands.length).toBeGreaterThan(10);
-  const rows = [...page.matchAll(/^\| `(\w+)/gm)].map(([, name]) => name);
+  const rows = [...page.slice(page.indexOf('## Commands')).matchAll(/^\| `(\w+)/gm)].map(
+    ([, name]) => name,
+  );
   expect(rows).toEqual(commands);
 });
 
-test('its samples run, one after the other', () => {
+test('the samples run in order', async () => {
   const folder = scratch();
   writeFileSync(
     join(folder, 'customers.csv'),
@@ -29,6 +32,11 @@ test('its samples run, one after the other', () => {
   for (const line of lines) {
     const words = [...line.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)];
     const call = words.map(([, double, single, plain]) => double ?? single ?? plain ?? '');
-    expect(ferrisdb(call, { cwd: folder }), line).toMatchObject({ status: 0 });
+    expect(await cli(call, { cwd: folder }), line).toMatchObject({ status: 0 });
   }
+});
+
+test.each(['import', 'export', 'delete'])('the page mentions every flag of %s', async (command) => {
+  const { stdout } = await cli(['help', command]);
+  for (const [flag] of stdout.matchAll(/--[a-z-]+/g)) expect(page).toContain(flag);
 });

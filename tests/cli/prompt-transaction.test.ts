@@ -1,16 +1,17 @@
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { ferrisdb, scratch } from './ferrisdb.ts';
+import { scratch } from './ferrisdb.ts';
+import { cli } from './in-process.ts';
 
-/** Lines of a prompt, and what it printed. */
+/** Runs lines at the prompt. */
 function typed(data: string, ...lines: string[]) {
-  return ferrisdb([data], { input: `${lines.join('\n')}\n` });
+  return cli([data], { input: `${lines.join('\n')}\n` });
 }
 
-test('transact, some lines and commit are one step; cancel leaves nothing behind', () => {
+test('commit applies a transaction atomically, and cancel discards it', async () => {
   const data = join(scratch(), 'data');
-  ferrisdb([data, 'put', 'stock', '12']);
-  const sold = typed(
+  await cli([data, 'put', 'stock', '12']);
+  const sold = await typed(
     data,
     'transact',
     'get stock',
@@ -21,7 +22,14 @@ test('transact, some lines and commit are one step; cancel leaves nothing behind
   );
   expect(sold.stdout).toBe('12\n11\n');
   expect(sold.stderr.match(/there is no key absent/g)).toHaveLength(1);
-  typed(data, 'transact', 'put stock 0', 'delete stock', 'cancel');
-  expect(ferrisdb([data, 'get', 'stock']).stdout).toBe('11\n');
-  expect(typed(data, 'transact', 'compact').stderr).toContain('can’t be part of a transaction');
+  await typed(data, 'transact', 'put stock 0', 'delete stock', 'cancel');
+  expect((await cli([data, 'get', 'stock'])).stdout).toBe('11\n');
+  expect((await typed(data, 'transact', 'compact')).stderr).toContain(
+    'can’t be part of a transaction',
+  );
+});
+
+test('input that ends inside a transaction produces a warning', async () => {
+  const { stderr } = await typed(scratch(), 'transact', 'put stock 0');
+  expect(stderr).toContain('the transaction was discarded');
 });

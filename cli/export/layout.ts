@@ -1,0 +1,130 @@
+// Chooses the layout of a text export.
+//
+//     1  {"id":"1","name":"Ada"}      rows:      id,name
+//     2  {"id":"2","name":"Grace"}               1,Ada
+//                                                2,Grace
+//
+//     crab  orange                    entries:   key,value
+//                                                crab,orange
+//
+// Entries always import back exactly. Rows are the default only if import would derive the same keys
+// from them, and they come with a warning if import would change any value.
+
+import { FerrisError } from '../../package/node.ts';
+import { areEntryColumns, cleanCell, escapeFormula } from '../formats.ts';
+import { JsonRow } from '../import/json-row.ts';
+import { isContainer, plainText } from '../json-text.ts';
+import { counted, printable, quoted, textOf } from '../terminal.ts';
+
+export type Layout = 'rows' | 'entries';
+export type Page = readonly (readonly [key: Uint8Array, value: Uint8Array])[];
+
+export interface Plan {
+  readonly layout: Layout;
+  /** The header of a table. */
+  readonly columns: readonly string[];
+  readonly warning?: string | undefined;
+}
+
+const ENTRIES: Plan = { layout: 'entries', columns: ['key', 'value'] };
+
+/** @throws FERRIS_INVALID_ARGUMENT if rows were requested and a value is not a JSON object */
+export async function planLayout(
+  pages: AsyncIterable<Page>,
+  isTable: boolean,
+  requested: Layout | undefined,
+): Promise<Plan> {
+  if (requested === 'entries') return ENTRIES;
+  const survey = new Survey(isTable);
+  for await (const page of pages) {
+    for (const [key, value] of page) {
+      const row = parseRow(value);
+      if (row === undefined && requested === 'rows') {
+        const message = `the value of ${quoted(printable(key))} is not a JSON object; narrow the range, or omit --layout rows`;
+        throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+      }
+      if (row === undefined) return ENTRIES;
+      survey.add(key, row);
+      if (survey.keepsKeys || requested === 'rows') continue;
+      const warning =
+        'wrote the columns "key" and "value" to preserve the keys; pass --layout rows for one column per JSON field';
+      return isTable ? { ...ENTRIES, warning } : ENTRIES;
+    }
+  }
+  if (isTable && survey.columns.size === 0) return ENTRIES;
+  const warning = requested === undefined ? survey.warning() : undefined;
+  return { layout: 'rows', columns: [...survey.columns.keys()], warning };
+}
+
+function parseRow(value: Uint8Array): JsonRow | undefined {
+  const text = textOf(value);
+  if (!text?.startsWith('{')) return undefined;
+  try {
+    JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+  return new JsonRow(0, text, {});
+}
+
+/** Collects the columns of a table and predicts the result of importing the rows. */
+class Survey {
+  /** Maps each column to the name that import would store, as a JSON string. */
+  readonly columns = new Map<string, string>();
+  keepsKeys = true;
+  readonly #isTable: boolean;
+  #keyColumn: string | undefined;
+  #rows = 0;
+  #changedRows = 0;
+
+  constructor(isTable: boolean) {
+    this.#isTable = isTable;
+  }
+
+  add(key: Uint8Array, row: JsonRow): void {
+    this.#keyColumn ??= row.columns[0];
+    if (this.#isTable) this.#addColumns(row);
+    this.keepsKeys &&= this.#yieldsKey(row, key);
+    const isUnchanged = this.#isTable ? this.#survivesTable(row) : row.json() === row.source;
+    if (!isUnchanged) this.#changedRows++;
+    this.#rows++;
+  }
+
+  warning(): string | undefined {
+    if (this.#changedRows === 0) return undefined;
+    const lost = this.#isTable ? 'JSON types, missing fields or formatting' : 'formatting';
+    return `importing this export will not restore the ${lost} of ${counted(this.#changedRows, 'value')}; pass --layout entries for an exact copy`;
+  }
+
+  #addColumns(row: JsonRow): void {
+    for (const column of row.columns) {
+      if (this.columns.has(column)) continue;
+      this.columns.set(column, JSON.stringify(throughTable(column)));
+      this.#changedRows = this.#rows; // every earlier row gains an empty cell
+    }
+  }
+
+  #yieldsKey(row: JsonRow, key: Uint8Array): boolean {
+    const [column] = row.columns;
+    if (column === undefined || column !== this.#keyColumn) return false;
+    const json = row.fields.get(column)!;
+    if (isContainer(json) || areEntryColumns(row.columns)) return false;
+    const imported = this.#isTable ? throughTable(plainText(json)) : row.text(column);
+    return imported !== '' && imported === textOf(key);
+  }
+
+  #survivesTable(row: JsonRow): boolean {
+    if (row.fields.size !== this.columns.size || row.fields.has('')) return false;
+    const fields: string[] = [];
+    for (const [column, name] of this.columns) {
+      const cell = throughTable(plainText(row.fields.get(column)!));
+      fields.push(`${name}:${JSON.stringify(cell)}`);
+    }
+    return `{${fields.join(',')}}` === row.source;
+  }
+}
+
+/** Returns what a cell contains after it has been exported and imported. */
+function throughTable(text: string): string {
+  return cleanCell(escapeFormula(text.toWellFormed()));
+}

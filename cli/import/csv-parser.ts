@@ -1,0 +1,102 @@
+// Splits CSV or TSV text into records.
+//
+// Papa Parse supports one line ending per file, but real files mix them. The text is therefore
+// parsed with LF endings, and the original endings are restored inside quoted cells.
+
+import Papa from 'papaparse';
+import { InputError } from './row.ts';
+import { LINE_ENDING } from './text.ts';
+
+/** The value of --delimiter for a table with a single column. */
+export const NO_DELIMITER = 'none';
+/** Unpaired surrogates cannot occur in decoded text. */
+const NEVER_MATCHES = '\udc00\udc00';
+/** Fits the largest key and value even if every character is an escaped quote. */
+const RECORD_CHARACTERS_MAX = 24_000_000;
+
+export interface CsvRecord {
+  readonly line: number;
+  readonly cells: readonly string[];
+  /** Describes a quoting error in this record. */
+  readonly problem: string | undefined;
+  /** The first line of source text if every cell is blank, otherwise undefined. */
+  readonly blankSource: string | undefined;
+}
+
+export function isBlank(cell: string): boolean {
+  return cell.trim() === '';
+}
+
+export class CsvParser {
+  readonly #parser: Papa.Parser;
+  /** Unparsed text with LF endings, its original endings, and the number of its first line. */
+  #text = '';
+  #endings: string[] = [];
+  #line = 1;
+  /** An incomplete record is parsed again only after it has doubled, to keep parsing linear. */
+  #retryLength = 0;
+
+  constructor(delimiter: string, quotes = true) {
+    this.#parser = new Papa.Parser({
+      delimiter: delimiter === NO_DELIMITER ? NEVER_MATCHES : delimiter,
+      newline: '\n',
+      fastMode: quotes ? undefined : true, // fast mode treats quotes as ordinary characters
+    });
+  }
+
+  /** Adds text and returns the next complete records. @throws InputError if a record is too long */
+  push(chunk: string): CsvRecord[] {
+    for (const ending of chunk.match(LINE_ENDING) ?? []) this.#endings.push(ending);
+    this.#text += chunk.replace(/\r\n?/g, '\n');
+    if (this.#text.length < this.#retryLength) return [];
+    const records = this.#parse(false);
+    if (this.#text.length > RECORD_CHARACTERS_MAX) {
+      const remedy = this.#endings.length > 0 ? 'split it, or close its last quote' : 'split it';
+      const limit = RECORD_CHARACTERS_MAX.toLocaleString('en');
+      throw new InputError(
+        this.#line,
+        `the row exceeds the limit of ${limit} characters; ${remedy}`,
+      );
+    }
+    this.#retryLength = Math.min(2 * this.#text.length, RECORD_CHARACTERS_MAX);
+    return records;
+  }
+
+  /** Returns the remaining records at the end of the input. */
+  finish(): CsvRecord[] {
+    return this.#parse(true);
+  }
+
+  #parse(isLast: boolean): CsvRecord[] {
+    const result = this.#parser.parse(this.#text, 0, !isLast) as Papa.ParseResult<string[]>;
+    // Reversed so that the first error of each record wins.
+    const errors = new Map(result.errors.reverse().map(({ row, code }) => [row, code]));
+    let sourceLines: string[] | undefined;
+    let lineIndex = 0;
+    const restoreEndings = (cell: string): string =>
+      cell.includes('\n') ? cell.replace(/\n/g, () => this.#endings[lineIndex++]!) : cell;
+
+    const records = result.data.map((parsed, index): CsvRecord => {
+      let blankSource: string | undefined;
+      if (parsed.every(isBlank)) {
+        sourceLines ??= this.#text.split('\n');
+        blankSource = sourceLines[lineIndex];
+      }
+      const line = this.#line + lineIndex;
+      const cells = parsed.map(restoreEndings);
+      lineIndex++;
+      return { line, cells, problem: describe(errors.get(index)), blankSource };
+    });
+    this.#text = this.#text.slice(result.meta.cursor);
+    this.#endings = this.#endings.slice(lineIndex);
+    this.#line += lineIndex;
+    return records;
+  }
+}
+
+function describe(code: string | undefined): string | undefined {
+  if (code === undefined) return undefined;
+  const problem =
+    code === 'MissingQuotes' ? 'a quoted cell is never closed' : 'text follows a closing quote';
+  return `${problem}; fix the quoting, or pass --no-quotes if quotes are ordinary characters`;
+}

@@ -1,0 +1,165 @@
+// Detects the delimiter and the header line of a table from its first records.
+//
+//     Orders 2024;;         a title above the table is skipped
+//     id;customer;note      the header is the first line that is as wide as most others
+//     1;Ada;two coffees
+//
+// A flag always overrides detection. If the sample has a second plausible reading, a warning names
+// the flag that selects it.
+
+import { areEntryColumns, DELIMITERS } from '../formats.ts';
+import { counted, quoted } from '../terminal.ts';
+import { CsvParser, type CsvRecord, isBlank, NO_DELIMITER } from './csv-parser.ts';
+import type { ImportOptions, Interpretation } from './row.ts';
+
+export const SAMPLE_CHARACTERS = 1 << 16;
+const SAMPLE_RECORDS = 50;
+
+export interface Dialect {
+  readonly delimiter: string;
+  /** The line number of the header, or 0 if the table has none. */
+  readonly header: number;
+}
+
+/** The nonblank records of the sample, parsed with one delimiter. */
+interface Candidate {
+  readonly delimiter: string;
+  readonly records: readonly CsvRecord[];
+  /** The number of records that have the most common width. */
+  readonly score: number;
+}
+
+export function detectDialect(
+  sample: string,
+  options: ImportOptions,
+  { format, warnings }: Interpretation,
+): Dialect {
+  const candidates = DELIMITERS.map((delimiter) => parseSample(sample, delimiter, options));
+  // Excel reads a first line such as "sep=;" as a declaration of the delimiter.
+  const declared =
+    options.delimiter ?? (options.format === 'tsv' ? '\t' : /^sep=(.)[\r\n]/.exec(sample)?.[1]);
+  const { delimiter, records, score } =
+    declared === undefined
+      ? chooseDelimiter(candidates, format === 'tsv', warnings)
+      : parseSample(sample, declared, options);
+  const [first] = records;
+  if (first === undefined) return { delimiter, header: options.header ?? 1 };
+
+  if (score === 0 && options.delimiter === undefined) {
+    const other = candidates.find(splitsEveryRecord);
+    if (other) warnings.push(`read as one column; to split it, pass ${flagFor(other.delimiter)}`);
+  }
+  const header = options.header === undefined ? findHeader(records) : first;
+  if (declared === undefined && score > 0 && header.cells.length === 1 && options.header !== 0) {
+    const split = records.find(isSplit)!;
+    warnings.push(
+      `read as one column, although line ${split.line} contains ${quoted(delimiter)}; to split it, pass ${flagFor(delimiter)} and --header`,
+    );
+    return { delimiter: NO_DELIMITER, header: header.line };
+  }
+  if (header !== first) {
+    warnings.push(
+      `using line ${header.line} as the header and skipping ${counted(header.line - 1, 'line')} above it; pass --header to choose another line`,
+    );
+  }
+  return { delimiter, header: options.header ?? header.line };
+}
+
+function parseSample(sample: string, delimiter: string, options: ImportOptions): Candidate {
+  const parser = new CsvParser(delimiter, options.quotes);
+  const parsed = parser.push(sample.slice(0, SAMPLE_CHARACTERS));
+  // The last record of a longer input is incomplete, so it is used only as a last resort.
+  if (sample.length < SAMPLE_CHARACTERS || parsed.length === 0) parsed.push(...parser.finish());
+  if (/^"?sep=.?"?[,;\t|]*[\r\n]/.test(sample)) parsed.shift();
+  const nonblank = parsed.filter(({ blankSource }) => blankSource === undefined);
+  const fromHeader = nonblank.filter(({ line }) => line >= (options.header ?? 0));
+  const records = (fromHeader.length > 0 ? fromHeader : nonblank).slice(0, SAMPLE_RECORDS);
+  const { count } = commonWidth(records.map(({ cells }) => cells.length));
+  return { delimiter, records, score: count };
+}
+
+function chooseDelimiter(all: readonly Candidate[], isTsv: boolean, warnings: string[]): Candidate {
+  const entries = all.find(({ records }) => areEntryColumns(records[0]?.cells ?? []));
+  if (entries) return entries;
+
+  // A delimiter that fits from the first line on beats one that occurs only in the data.
+  const candidates = all.some(splitsEveryRecord)
+    ? all.filter(({ records }) => isSplit(records[0]))
+    : all;
+  const bestScore = Math.max(...candidates.map(({ score }) => score));
+  const tied = candidates.filter(({ score }) => score === bestScore);
+  const tab = all.find(({ delimiter }) => delimiter === '\t')!;
+  const isMostlyTabs = tab.records.filter(isSplit).length > tab.records.length / 2;
+  if (isTsv && (tied.includes(tab) || isMostlyTabs)) return tab;
+  if (bestScore === 0) return tied[0]!;
+
+  const best = tied.find((candidate) => !isPunctuation(candidate)) ?? tied[0]!;
+  const other = isTsv ? tab : tied.find((candidate) => candidate !== best);
+  if (other) {
+    warnings.push(
+      `the delimiter is ambiguous: using ${quoted(best.delimiter)}; pass ${flagFor(other.delimiter)} if that is wrong`,
+    );
+  }
+  return best;
+}
+
+/** Reports whether the delimiter occurs only in text like "Austin, TX" or numbers like "1,50". */
+function isPunctuation({ delimiter, records }: Candidate): boolean {
+  const continues = (before: string, after: string): boolean =>
+    after.startsWith(' ') || (delimiter === ',' && /\d$/.test(before) && /^\d/.test(after));
+  return records.every(({ cells }) =>
+    cells.slice(1).every((cell, index) => continues(cells[index]!, cell)),
+  );
+}
+
+/** Returns the first record that is mostly filled and as wide as most others. */
+function findHeader(records: readonly CsvRecord[]): CsvRecord {
+  const { width } = commonWidth(records.map(filledWidth));
+  const index = records.findIndex((record, at) => {
+    let names = record.cells.filter((cell) => !isBlank(cell)).length;
+    // pandas and R leave the name of the index column empty.
+    const precedesData = records[at + 1]?.cells.some((cell) => /^-?\d/.test(cell));
+    if (width === 2 && isBlank(record.cells[0]!) && precedesData) names++;
+    return filledWidth(record) >= width && names > width / 2;
+  });
+  return index > 0 && startsTable(records, index) ? records[index]! : records[0]!;
+}
+
+/** Distinguishes a header below a title from a stray delimiter in a single column. */
+function startsTable(records: readonly CsvRecord[], index: number): boolean {
+  const { line, cells } = records[index]!;
+  const below = records.slice(index + 1);
+  if (below.filter(isSplit).length > below.length / 2) return true;
+  if (cells[1]?.startsWith(' ')) return false;
+  const followsTitle = index === 1 || line > records[index - 1]!.line + 1;
+  return below.length === 0 ? followsTitle : isSplit(below[0]);
+}
+
+/** Returns the most common width above 1, preferring the smaller width in a tie. */
+function commonWidth(widths: readonly number[]): { width: number; count: number } {
+  let common = { width: 1, count: 0 };
+  for (const width of new Set(widths.toSorted((a, b) => a - b))) {
+    const count = widths.filter((other) => other === width).length;
+    if (width > 1 && count > common.count) common = { width, count };
+  }
+  return common;
+}
+
+function filledWidth({ cells }: CsvRecord): number {
+  return cells.findLastIndex((cell) => !isBlank(cell)) + 1;
+}
+
+function isSplit(record: CsvRecord | undefined): boolean {
+  return record !== undefined && record.cells.length > 1;
+}
+
+function splitsEveryRecord({ records }: Candidate): boolean {
+  const width = records[0]?.cells.length ?? 0;
+  const fits = (record: CsvRecord): boolean =>
+    isSplit(record) && record.cells.length <= width && record.problem === undefined;
+  return records.length > 1 && records.every(fits);
+}
+
+function flagFor(delimiter: string): string {
+  return delimiter === '\t' ? '--delimiter tab' : `--delimiter '${delimiter}'`;
+}

@@ -1,0 +1,95 @@
+// The output of `export` and `backup`.
+//
+// A regular file is written under a temporary name and then renamed, so it is never seen incomplete.
+// A replaced file keeps its mode and, where permitted, its owner. Pipes and devices are written
+// directly, because a rename would replace the pipe or device itself.
+
+import { existsSync, realpathSync, renameSync, rmSync, type Stats, statSync } from 'node:fs';
+import { type FileHandle, open } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import { FerrisError } from '../package/node.ts';
+import { withOutcome } from './failure.ts';
+import { checkInterrupt, interruptible } from './interrupt.ts';
+import { write } from './terminal.ts';
+
+type Chunk = string | Uint8Array;
+type Chunks = AsyncIterable<Chunk>;
+
+export function isStandardOutput(path: string): boolean {
+  return path === '-' || path === '/dev/stdout' || path === '/dev/fd/1';
+}
+
+/**
+ * Writes the chunks to `path` and returns the number of bytes written.
+ * @throws FERRIS_EXISTS if a file exists and `force` is not set
+ */
+export async function writeOutput(path: string, chunks: Chunks, force = false): Promise<number> {
+  if (isStandardOutput(path)) return copy(chunks, write);
+  const existing = statSync(path, { throwIfNoEntry: false });
+  if (existing?.isFIFO() || existing?.isCharacterDevice()) return writeStream(path, chunks);
+  if (existing && !force) throw alreadyExists(path);
+  if (existing && !existing.isFile()) {
+    const message = `${path} is not a regular file; choose another name`;
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  }
+  if (!existsSync(dirname(path)))
+    throw new FerrisError('FERRIS_NOT_FOUND', `there is no directory ${dirname(path)}; create it`);
+
+  const target = existing ? realpathSync(path) : path;
+  const temporary = `${target}.${process.pid}.part`;
+  return interruptible(async () => {
+    try {
+      const bytes = await writeNewFile(temporary, chunks, existing);
+      await checkInterrupt();
+      if (!force && existsSync(target)) throw alreadyExists(path);
+      renameSync(temporary, target);
+      return bytes;
+    } catch (error) {
+      rmSync(temporary, { force: true });
+      throw withOutcome(error, `${path} was not written`);
+    }
+  });
+}
+
+async function writeStream(path: string, chunks: Chunks): Promise<number> {
+  const file = await open(path, 'w');
+  try {
+    return await copy(chunks, (chunk) => file.writeFile(chunk));
+  } finally {
+    await file.close();
+  }
+}
+
+async function writeNewFile(path: string, chunks: Chunks, replaced?: Stats): Promise<number> {
+  const file = await open(path, 'wx', replaced ? 0o600 : 0o666);
+  try {
+    if (replaced) await copyPermissions(file, replaced);
+    const bytes = await copy(chunks, (chunk) => file.writeFile(chunk));
+    await file.sync();
+    return bytes;
+  } finally {
+    await file.close();
+  }
+}
+
+/** Ignores failures: only root can change an owner, and some file systems have no modes. */
+async function copyPermissions(file: FileHandle, { uid, gid, mode }: Stats): Promise<void> {
+  await file.chown(-1, gid).catch(() => {});
+  await file.chmod(mode & 0o777).catch(() => {});
+  await file.chown(uid, -1).catch(() => {});
+}
+
+async function copy(chunks: Chunks, sink: (chunk: Chunk) => Promise<void>): Promise<number> {
+  let bytes = 0;
+  for await (const chunk of chunks) {
+    await checkInterrupt();
+    await sink(chunk);
+    bytes += Buffer.byteLength(chunk);
+  }
+  return bytes;
+}
+
+function alreadyExists(path: string): FerrisError {
+  const message = `${path} already exists; choose another name, or pass --force to replace it`;
+  return new FerrisError('FERRIS_EXISTS', message);
+}

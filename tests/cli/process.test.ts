@@ -1,0 +1,99 @@
+// Behavior that requires a real process: pipes, signals and resource limits.
+
+import { type SpawnSyncReturns, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { MAIN, scratch } from './ferrisdb.ts';
+import { cli, contentsOf, databaseWith, fileWith, numberedRows } from './in-process.ts';
+
+const TABLE = numberedRows(10_000, 'x'.repeat(200));
+
+/** Runs a command and signals it, twice as npx does, once `directory` holds 500 kB of new files. */
+function signalWhileWriting(
+  signal: string,
+  directory: string,
+  words: readonly string[],
+): SpawnSyncReturns<string> {
+  // The child polls on every event-loop tick, so the result does not depend on the machine's speed.
+  const poller = fileWith(
+    'poller.cjs',
+    `const fs = require('node:fs');
+    process.chdir(${JSON.stringify(directory)});
+    const size = () => fs.readdirSync('.').reduce((sum, name) => sum + fs.statSync(name).size, 0);
+    const limit = size() + 500_000;
+    let signals = 0;
+    (function poll() {
+      if (signals > 0 || size() > limit) signals += process.kill(process.pid, '${signal}');
+      if (signals < 2) setImmediate(poll).unref();
+    })();`,
+  );
+  return spawnSync(process.execPath, ['-r', poller, MAIN, ...words], { encoding: 'utf8' });
+}
+
+async function expectUnchanged(data: string): Promise<void> {
+  expect((await cli([data, 'count'])).stdout).toBe('1\n');
+  expect(await contentsOf(data)).toBe('{"key":"0","value":"old"}\n');
+  expect((await cli([data, 'verify'])).status).toBe(0);
+}
+
+describe.skipIf(process.platform === 'win32')('POSIX', () => {
+  test.each(['SIGINT', 'SIGKILL'])('%s during an import writes nothing', async (signal) => {
+    const data = await databaseWith([['0', 'old']]);
+    const words = [data, 'import', fileWith('rows.csv', TABLE)];
+    const child = signalWhileWriting(signal, data, words);
+    expect(child.signal).toBe(signal);
+    await expectUnchanged(data);
+    if (signal === 'SIGINT') expect(child.stderr).toContain('interrupted (nothing was written)');
+    expect((await cli(words)).stderr).toContain('imported 10,000 rows');
+  });
+
+  test('an import that runs out of space writes nothing', async () => {
+    const data = await databaseWith([['0', 'old']]);
+    const command = [process.execPath, MAIN, data, 'import', fileWith('rows.csv', TABLE)];
+    const child = spawnSync('sh', ['-c', 'ulimit -f 1000; exec "$@"', 'sh', ...command]);
+    expect(child.status).toBe(2);
+    await expectUnchanged(data);
+    expect(String(child.stderr)).toContain('nothing was written');
+  });
+
+  test('an import that is waiting for input can be interrupted and leaves no files', async () => {
+    const directory = scratch();
+    const child = spawn(process.execPath, [MAIN, join(directory, 'data'), 'import', '-'], {
+      env: { ...process.env, TMPDIR: directory },
+    });
+    // This is more than the sort buffer holds, so the child has created its temporary file.
+    child.stdin.write(numberedRows(200, 'x'.repeat(100_000)), () => child.kill('SIGINT'));
+    expect(await once(child, 'close')).toEqual([null, 'SIGINT']);
+    expect(readdirSync(directory)).toEqual([]);
+  });
+
+  test('an interrupted export keeps the previous file and leaves no other', async () => {
+    const data = scratch();
+    await cli([data, 'import', '-'], { input: TABLE });
+    const file = fileWith('out.csv', 'previous');
+    const child = signalWhileWriting('SIGTERM', dirname(file), [data, 'export', file, '--force']);
+    expect(child.signal).toBe('SIGTERM');
+    expect(readdirSync(dirname(file))).toEqual(['out.csv']);
+    expect(readFileSync(file, 'utf8')).toBe('previous');
+  });
+
+  test('imports a pipe that is given by name', async () => {
+    const data = scratch();
+    const command = [process.execPath, MAIN, data, 'import', '/dev/fd/3'];
+    spawnSync('sh', ['-c', 'cat | "$@" 3<&0', 'sh', ...command], { input: numberedRows(2) });
+    expect((await cli([data, 'count'])).stdout).toBe('2\n');
+  });
+
+  test('export writes to a named pipe instead of replacing it', async ({ onTestFinished }) => {
+    const fifo = join(scratch(), 'out.jsonl');
+    spawnSync('mkfifo', [fifo]);
+    const reader = spawn('cat', [fifo]);
+    onTestFinished(() => void reader.kill());
+    const received = once(reader.stdout, 'data');
+    await cli([await databaseWith([['a', 'b']]), 'export', fifo, '--force']);
+    expect(statSync(fifo).isFIFO()).toBe(true);
+    expect(String(await received)).toBe('{"key":"a","value":"b"}\n');
+  });
+});

@@ -1,0 +1,134 @@
+// Export followed by import is the identity, in every format.
+
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import fc from 'fast-check';
+import { describe, expect, test } from 'vitest';
+import { sampleSize } from '../suite.ts';
+import { scratch } from './ferrisdb.ts';
+import { cli, contentsOf, databaseWith, type Entries } from './in-process.ts';
+
+const RUNS = { seed: 27, numRuns: sampleSize(12, 80, 'CLI_RUNS') };
+const TEXT_FORMATS = ['jsonl', 'json', 'csv', 'tsv'];
+
+const awkward = fc.constantFrom(...',;|\t\r\n"\'\\ =+-@＝＋－＠\ufeff\u00a0\u0301\0{[a1', '\r\n');
+const text = fc.oneof(
+  fc.string({ unit: awkward, maxLength: 5 }),
+  fc.string({ unit: 'binary', maxLength: 5 }),
+  fc.constantFrom('', 'key', 'value', '2023', '__proto__', '{"hex":"00"}'),
+);
+const cleanText = text.map((cell) => cell.trim().normalize('NFC'));
+const jsonValue = fc.oneof(
+  text.map((value) => JSON.stringify(value)),
+  fc.json({ maxDepth: 1 }),
+  fc.constantFrom('12345678901234567891', '1e400', '-0', '1.50', ' [\n1]'),
+);
+
+/** Generates entries whose values are JSON objects that start with their key. */
+function tables(name: fc.Arbitrary<string>, field: fc.Arbitrary<string>): fc.Arbitrary<Entries> {
+  const header = fc.uniqueArray(name, { minLength: 1, maxLength: 4 });
+  const rows = fc.array(fc.tuple(name, field, field, field), { minLength: 1, maxLength: 4 });
+  return fc.tuple(header, rows).map(([columns, cells]) =>
+    cells.map(([key, ...rest]) => {
+      const values = [JSON.stringify(key), ...rest];
+      const fields = columns.map((column, index) => `${JSON.stringify(column)}:${values[index]}`);
+      return [key, `{${fields.join(',')}}`];
+    }),
+  );
+}
+
+interface RoundTrip {
+  readonly before: string;
+  readonly after: string;
+  readonly isWarned: boolean;
+}
+
+async function roundTrip(entries: Entries, format: string, ...flags: string[]): Promise<RoundTrip> {
+  const source = await databaseWith(entries);
+  const file = `${source}.${format}`;
+  const copy = `${source}-copy`;
+  const { status, stderr } = await cli([source, 'export', file, ...flags]);
+  expect(status, stderr).toBe(0);
+  await cli([copy, 'import', file]);
+  return {
+    before: await contentsOf(source),
+    after: await contentsOf(copy),
+    isWarned: stderr.includes('--layout entries'),
+  };
+}
+
+const REGRESSIONS: Entries[] = [
+  [['theme', '{"key":"theme","value":"dark"}']],
+  [
+    ['a\r\nb', 'x\ry'],
+    ['＋81 3', '＠home'],
+  ],
+  [
+    ['=1+1', '@SUM(A1)'],
+    ['-5', "'=x"],
+    ['  padded ', '+49'],
+  ],
+  [
+    ['', ''],
+    [' ', '\n'],
+    ['\u00a0', ''],
+  ],
+  [['zeros', '\0'.repeat(60)]],
+  [[' a', '{"id":" a"}']],
+  [['e\u0301', '{"id":"e\u0301"}']],
+  [['undefined', '{}']],
+  [['a;b', '{"x;y":"a;b"}']],
+  [['a,b', '{"x,y":"a,b"}']],
+  [
+    ['a', '{"user":"a"}'],
+    ['b', '{"order":"b"}'],
+  ],
+];
+
+describe.each([...TEXT_FORMATS, 'ferrisdb'])('%s', (format) => {
+  async function expectIdentity(entries: Entries): Promise<void> {
+    const { before, after, isWarned } = await roundTrip(entries, format);
+    expect(after).toBe(before);
+    expect(isWarned).toBe(false);
+  }
+
+  test('known awkward entries are unchanged', async () => {
+    for (const entries of REGRESSIONS) await expectIdentity(entries);
+  });
+
+  test('arbitrary entries are unchanged', async () => {
+    const data = format.endsWith('sv') ? text : fc.oneof(text, fc.uint8Array());
+    const entries = fc.array(fc.tuple(data, data), { minLength: 1, maxLength: 40, size: 'max' });
+    await fc.assert(fc.asyncProperty(entries, expectIdentity), RUNS);
+  });
+
+  test('imported tables are unchanged', async () => {
+    const cells = cleanText.map((cell) => JSON.stringify(cell));
+    const entries = tables(cleanText.filter(Boolean), cells);
+    await fc.assert(fc.asyncProperty(entries, expectIdentity), RUNS);
+  });
+
+  test('other rows are unchanged, or export names the layout that preserves them', async () => {
+    const property = fc.asyncProperty(tables(text, jsonValue), async (entries) => {
+      let result = await roundTrip(entries, format);
+      if (result.isWarned) result = await roundTrip(entries, format, '--layout', 'entries');
+      expect(result.after).toBe(result.before);
+    });
+    await fc.assert(property, RUNS);
+  });
+});
+
+// Release 11223b8 exported each file. The matching .scan file is its `scan --json` after it
+// imported that file again.
+describe.each(['entries', 'rows', 'typed'])('%s exported by release 11223b8', (name) => {
+  test.each(TEXT_FORMATS)('imports from %s with the same result', async (format) => {
+    const file = join(
+      import.meta.dirname,
+      '../fixtures/released/11223b8/text',
+      `${name}.${format}`,
+    );
+    const data = scratch();
+    expect((await cli([data, 'import', file])).status).toBe(0);
+    expect(await contentsOf(data)).toBe(readFileSync(`${file}.scan`, 'utf8'));
+  });
+});

@@ -1,0 +1,31 @@
+import { readdirSync } from 'node:fs';
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { Sorter } from '../../cli/import/sorter.ts';
+import { SpillFile } from '../../cli/import/spill-file.ts';
+import { hex, text } from '../../engine/base/bytes.ts';
+import { sampleSize } from '../suite.ts';
+import { scratch } from './ferrisdb.ts';
+
+test('sorts by bytes across runs and keeps the last value of each key', () => {
+  const directory = scratch();
+  // UTF-16 and UTF-8 order the last two characters differently.
+  const keys = fc.string({ unit: fc.constantFrom('\0', 'a', '\uffff', '\u{10000}'), maxLength: 3 });
+  const valueSizes = fc.constantFrom(0, 10, 5000, 40_000);
+  const inputs = fc.array(fc.tuple(keys, valueSizes), { maxLength: 80, size: 'max' });
+  const property = fc.property(inputs, (entries) => {
+    const file = new SpillFile([`${directory}/missing`, directory]);
+    const sorter = new Sorter(file, 100_000);
+    const model = new Map<string, string>();
+    for (const [index, [key, size]] of entries.entries()) {
+      const value = ''.padEnd(size, `${index},`);
+      sorter.add({ key, value });
+      model.set(hex(Buffer.from(key)), value);
+    }
+    const sorted = Array.from(sorter.sorted(), ([key, value]) => [hex(key), text(value)]);
+    file.close();
+    expect(sorted).toEqual([...model].sort(([a], [b]) => (a < b ? -1 : 1)));
+  });
+  fc.assert(property, { seed: 27, numRuns: sampleSize(40, 500) });
+  expect(readdirSync(directory)).toEqual([]);
+});
