@@ -47,6 +47,7 @@ export class StoreDriver {
   #sleepers: (() => void)[] = [];
   #pumping = false;
   #ended = false;
+  #hasCrashed = false;
   /** Why the last slice of work failed, if it did. */
   #workFailure: unknown;
   #quietTimer: ReturnType<typeof setTimeout> | undefined;
@@ -118,11 +119,18 @@ export class StoreDriver {
 
   /** What an import does between two steps. */
   readonly rest: Rest = async (pause) => {
+    this.#assertImportable();
     if (pause === 'slice') await new Promise<void>(later);
-    else await this.#untilDurable();
+    else await new Promise<void>((wake) => this.#sleepers.push(wake));
     await this.keepUp();
-    this.store.assertWritable();
+    this.#assertImportable();
   };
+
+  /** Closing lets an import finish its installation, which may already have taken effect. */
+  #assertImportable(): void {
+    if (this.#hasCrashed || (this.#ended && !this.#imports.holdsWrites)) throw closed();
+    this.#store.assertWritable();
+  }
 
   /** Upkeep that fails is no news yet: the call that needed it will say so itself. */
   async keepUp(): Promise<void> {
@@ -153,6 +161,7 @@ export class StoreDriver {
 
   /** Ends without a word to the store; its files are for the caller to close. */
   crash(): void {
+    this.#hasCrashed = true;
     this.#ended = true;
     clearTimeout(this.#quietTimer);
     clearTimeout(this.#firstTimer);

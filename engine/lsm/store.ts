@@ -82,6 +82,9 @@ export class Store {
   readonly #acknowledgments: Acknowledgments;
   readonly #snapshots = new Snapshots(() => this.#readable());
   #lastSequence: number;
+  /** An ingest bypasses the log, so it becomes durable with its manifest edit instead. */
+  #ingestSequence = 0;
+  #durableIngestSequence = 0;
   #closed = false;
   readonly #written = { writeGroups: 0, writtenEntries: 0, writtenBytes: 0 };
 
@@ -142,7 +145,7 @@ export class Store {
 
   /** Writes up to this sequence number survive a power cut. */
   get durableSequence(): number {
-    return this.#logs.durableSequence;
+    return Math.max(this.#logs.durableSequence, this.#durableIngestSequence);
   }
 
   /** Applies one batch; see `writeGroup`. */
@@ -209,10 +212,14 @@ export class Store {
   parts(): IngestParts {
     this.assertWritable();
     return {
-      ...{ settings: this.#settings, runs: this.#runs, garbage: this.#garbage },
+      settings: this.#settings,
+      runs: this.#runs,
+      garbage: this.#garbage,
       flusher: this.#background.flusher,
       wrote: (sequence) => {
         this.#lastSequence = sequence;
+        this.#ingestSequence = sequence;
+        this.#advanceIngest();
       },
     };
   }
@@ -374,9 +381,15 @@ export class Store {
     return sequence;
   }
 
+  #advanceIngest(): void {
+    if (this.#durableIngestSequence < this.#ingestSequence && this.#manifest.settled)
+      this.#durableIngestSequence = this.#ingestSequence;
+  }
+
   #afterDurable(): void {
     const before = this.durableSequence;
     const durable = this.#logs.advance();
+    this.#advanceIngest();
     if (!this.#closed) this.#garbage.reap();
     this.#acknowledgments.advanced(before, durable);
     this.onDurable?.();

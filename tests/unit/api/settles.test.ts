@@ -13,6 +13,7 @@ import { memoryFiles } from '../../../engine/env/files-memory.ts';
 import type { StoreOptions } from '../../../engine/lsm/options.ts';
 import { Store } from '../../../engine/lsm/store.ts';
 import type { EngineEvent } from '../../../engine/trace/events.ts';
+import { collect } from './backends.ts';
 
 const codeOf = async (promise: Promise<unknown>) => {
   const error = await promise.then(
@@ -266,4 +267,59 @@ test('what is read right after an opening comes before the work that was left', 
   }
   expect(compactions).toEqual([]);
   await again.close();
+});
+
+async function exportOfOneKey(): Promise<Uint8Array[]> {
+  const { db } = onDisk();
+  await db.put('a', '1');
+  const chunks = await collect(db.export());
+  await db.close();
+  return chunks;
+}
+
+test('a read-only transaction and an empty batch settle after an import', async () => {
+  const { db } = onDisk();
+  await db.import(await exportOfOneKey());
+  const { durableSequence, lastSequence } = await db.stats();
+  expect(durableSequence).toBe(lastSequence);
+  expect(await db.transact((tx) => tx.get('a'))).toBe('1');
+  await db.batch([]);
+  await db.close();
+});
+
+/** Runs an import until its entries are visible but its manifest edit is not yet durable. */
+async function importUntilVisible(): Promise<
+  ReturnType<typeof onDisk> & { code: Promise<unknown> }
+> {
+  const { files, db } = onDisk({ durability: 'manual' });
+  const code = codeOf(db.import(await exportOfOneKey()));
+  while (!(await db.has('a'))) {
+    files.completeSync();
+    await pause(1);
+  }
+  return { files, db, code };
+}
+
+test('an import counts as durable only when its manifest edit is', async () => {
+  const { files, db, code } = await importUntilVisible();
+  expect((await db.stats()).durableSequence).toBe(0);
+  const read = db.transact((tx) => tx.get('a'));
+  await pause(1);
+  files.completeSync();
+  expect([await code, await read]).toEqual([undefined, '1']);
+  await db.close();
+});
+
+test('close does not reject an import that has taken effect', async () => {
+  const { files, db, code } = await importUntilVisible();
+  const closing = db.close();
+  files.completeSync();
+  await closing;
+  expect(await code).toBeUndefined();
+});
+
+test('a crash rejects an import that is waiting for the disk', async () => {
+  const { db, code } = await importUntilVisible();
+  await db.crash();
+  expect(await code).toBe('FERRIS_CLOSED');
 });
