@@ -160,7 +160,7 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
   _getSync(key: Formatted, options: ReadOptions): Formatted | undefined {
     const backend = this.#backend;
     const moment = momentOf(backend, options.snapshot);
-    if (!(backend instanceof LocalBackend) || moment instanceof Promise)
+    if (!(backend instanceof LocalBackend) || typeof moment === 'object')
       throw new LevelError('LEVEL_NOT_SUPPORTED', 'the store is in a worker; await get() instead');
     try {
       return getNow(backend, key, moment, options);

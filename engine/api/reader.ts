@@ -8,10 +8,12 @@ import {
   type Encoded,
   type Encoding,
   encode,
+  mayBeLossy,
   toBytes,
 } from './encoding.ts';
 import { type Entries, EntryScan, type ScanOptions } from './entry-scan.ts';
 import { optionsOf, READ_OPTIONS, SCAN_OPTIONS } from './known-options.ts';
+import { recordLossyRead } from './lossy-reads.ts';
 import { numberOf } from './operations.ts';
 
 export interface ReadOptions<E extends Encoding> {
@@ -56,8 +58,9 @@ export class BackendReader<D extends Encoding> implements Reader<D> {
     options?: ReadOptions<E>,
   ): Promise<Encoded<E> | undefined> {
     const encoding = this.#encodingOr(optionsOf('get', options, READ_OPTIONS).encoding);
-    const value = await this.#backend.get(toBytes('key', key), this.#snapshot);
-    return value === undefined ? undefined : encode(value, encoding);
+    const keyBytes = toBytes('key', key);
+    const value = await this.#backend.get(keyBytes, this.#snapshot);
+    return value && this.#encode(keyBytes, value, encoding);
   }
 
   async getMany<E extends Encoding = D>(
@@ -67,7 +70,7 @@ export class BackendReader<D extends Encoding> implements Reader<D> {
     const encoding = this.#encodingOr(optionsOf('getMany', options, READ_OPTIONS).encoding);
     const asked = Array.from(checkIterable(keys), (key) => toBytes('key', key));
     const values = await this.#backend.getMany(asked, this.#snapshot);
-    return values.map((value) => (value === undefined ? undefined : encode(value, encoding)));
+    return values.map((value, i) => value && this.#encode(asked[i] as Uint8Array, value, encoding));
   }
 
   async getNumber(key: BytesLike): Promise<bigint | undefined> {
@@ -83,6 +86,12 @@ export class BackendReader<D extends Encoding> implements Reader<D> {
     const given: ScanOptions<E> = optionsOf('scan', options, SCAN_OPTIONS);
     const encoding = this.#encodingOr(given.encoding);
     return new EntryScan(this.#backend, this.#snapshot, given, encoding);
+  }
+
+  #encode<E extends Encoding>(key: Uint8Array, value: Uint8Array, encoding: E): Encoded<E> {
+    const encoded = encode(value, encoding);
+    if (mayBeLossy(encoded)) recordLossyRead(this.#backend, key, value);
+    return encoded;
   }
 
   #encodingOr<E extends Encoding>(given: E | undefined): E {

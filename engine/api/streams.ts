@@ -1,5 +1,6 @@
 // Streams of bytes, as programs have them, and as the engine makes and takes them.
 
+import { isBytes, plain } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 
 /** What `import` and `restore` read: a stream, or anything that gives bytes one after the other. */
@@ -33,8 +34,8 @@ export async function* piecesOf(stream: ByteStream): AsyncGenerator<Uint8Array, 
   const pieces = isReadable(stream) ? readAll(stream) : stream;
   if (typeof pieces !== 'object' || pieces === null || !isIterable(pieces)) throw notAStream();
   for await (const piece of pieces) {
-    if (!(piece instanceof Uint8Array)) throw notAStream();
-    yield piece;
+    if (!isBytes(piece)) throw notAStream();
+    yield plain(piece);
   }
 }
 

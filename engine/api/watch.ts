@@ -2,8 +2,9 @@
 
 import { copyOf } from '../base/bytes.ts';
 import type { Backend, WatchId } from './backend.ts';
-import { type BytesLike, toBytes } from './encoding.ts';
+import { type BytesLike, mayBeLossy, toBytes } from './encoding.ts';
 import { checkSignal } from './entry-scan.ts';
+import { originalBytes } from './lossy-reads.ts';
 
 export interface WatchOptions {
   /** The value that you know, undefined for none; give it, and no change since you read it is missed. Default: what is there now. */
@@ -24,9 +25,10 @@ export async function watch(
   checkSignal(signal)?.throwIfAborted();
   const keyBytes = copyOf(toBytes('key', key)); // it is needed again when the value is there
   const { seen } = options;
-  const isKnown = 'seen' in options;
-  const known = seen === undefined ? undefined : copyOf(toBytes('value', seen));
-  const baseline = isKnown ? known : await backend.get(keyBytes, undefined);
+  let baseline: Uint8Array | undefined;
+  if (!('seen' in options)) baseline = await backend.get(keyBytes, undefined);
+  else if (mayBeLossy(seen)) baseline = await originalBytes(backend, keyBytes, seen);
+  else if (seen !== undefined) baseline = copyOf(toBytes('value', seen));
   const id = ++lastId;
   await new Promise<void>((resolve, reject) => {
     const abort = (): void => {

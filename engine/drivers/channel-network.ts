@@ -3,13 +3,13 @@
 // A port loses nothing and keeps its order, so this is the kindest network there is. A
 // program that is right only here is wrong.
 
-import { copyOf } from '../base/bytes.ts';
+import { copyOf, isBytes } from '../base/bytes.ts';
 import type { NodeId } from '../env/program.ts';
 import type { Network } from './network.ts';
 
 /** What of a MessagePort is used, so that a worker or a socket can be dressed as one. */
 export interface Channel {
-  postMessage(message: unknown, transfer: Transferable[]): void;
+  postMessage(message: unknown, transfer: ArrayBuffer[]): void;
   onmessage: ((event: MessageEvent) => void) | null;
   close(): void;
 }
@@ -25,7 +25,7 @@ export function channelNetwork(channels: ReadonlyMap<NodeId, Channel>): Network 
     listen(hear) {
       for (const [from, channel] of channels)
         channel.onmessage = ({ data }) => {
-          if (data instanceof Uint8Array) hear(from, data);
+          if (isBytes(data)) hear(from, data);
         };
     },
     close() {

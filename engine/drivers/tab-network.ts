@@ -11,7 +11,7 @@
 //    that has left too much without an answer gets nothing but that question, once a second.
 // 3. Anything else that comes through a channel is ignored: other pages of the site could open it.
 
-import { copyOf } from '../base/bytes.ts';
+import { copyOf, isBytes } from '../base/bytes.ts';
 import type { NodeId } from '../env/program.ts';
 import type { Hear, Network } from './network.ts';
 
@@ -145,7 +145,7 @@ function isParcel(data: unknown): data is Parcel {
   const { from, bytes, asks, took } = data as Partial<Parcel>;
   return (
     Number.isInteger(from) &&
-    (bytes === undefined || bytes instanceof Uint8Array) &&
+    (bytes === undefined || isBytes(bytes)) &&
     (asks === undefined || Number.isFinite(asks)) &&
     (took === undefined || Number.isFinite(took))
   );

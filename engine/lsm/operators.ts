@@ -15,7 +15,7 @@
 //
 // The names and the idea of folding on read and in compaction are RocksDB's (merge operator).
 
-import { copyOf, EMPTY_BYTES, show } from '../base/bytes.ts';
+import { copyOf, EMPTY_BYTES, isBytes, show } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 
 /** The built-in operators and their numbers on the disk; 'own' is the user's function. */
@@ -189,7 +189,7 @@ function applyOwn(
     throw ownFails(key, `threw (${String(error)}); it must return a value for any input`, error);
   }
   // A copy: it may be the operand's memory, which is the store's, or some that is used again.
-  if (merged instanceof Uint8Array) return copyOf(merged);
+  if (isBytes(merged)) return copyOf(merged);
   const kind = merged === null ? 'null' : typeof merged;
   throw ownFails(key, `returned ${kind}; it must return a Uint8Array`);
 }

@@ -4,7 +4,7 @@
 // runs can be compared by one number: the same scenario, seed and actions give the
 // same trace hash in Node and in every browser.
 
-import { hex, utf8 } from '../base/bytes.ts';
+import { hex, isBytes, utf8 } from '../base/bytes.ts';
 import { crc32 } from '../base/crc32.ts';
 import type { EngineEvent } from './events.ts';
 
@@ -50,7 +50,5 @@ export class Recorder<E extends { readonly type: string } = EngineEvent> {
 
 /** One text for one event: property order as emitted, bytes in hexadecimal. */
 export function canonical(value: unknown): string {
-  return JSON.stringify(value, (_key, inner) =>
-    inner instanceof Uint8Array ? `0x${hex(inner)}` : inner,
-  );
+  return JSON.stringify(value, (_key, inner) => (isBytes(inner) ? `0x${hex(inner)}` : inner));
 }

@@ -6,6 +6,7 @@
 
 import { concatBytes, equalBytes } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
+import { assertBinaryKey } from './binary-key.ts';
 import { pack, packStamped, range, type TupleItem, unpack } from './tuple.ts';
 import { Stamped } from './versionstamp.ts';
 
@@ -41,6 +42,7 @@ export class Subspace {
   }
 
   contains(key: Uint8Array): boolean {
+    assertBinaryKey(key);
     return equalBytes(key.subarray(0, this.prefix.length), this.prefix);
   }
 

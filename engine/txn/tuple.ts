@@ -12,8 +12,9 @@
 // there and here. JavaScript has one type of number: whole ones are written as integers, others
 // as doubles, which sort behind all integers. Where a field can be both, wrap it in `Double`.
 
-import { copyOf, fromHex, hex, text, utf8 } from '../base/bytes.ts';
+import { copyOf, fromHex, hex, isBytes, text, utf8 } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
+import { assertBinaryKey } from './binary-key.ts';
 import { Stamped, VERSIONSTAMP_BYTES } from './versionstamp.ts';
 
 /** What a tuple can hold. */
@@ -89,6 +90,8 @@ const ESCAPE = 0xff;
 const UUID_BYTES = 16;
 /** More bytes than this and the length is written down. */
 const SHORT_BYTES_MAX = 8;
+/** An integer of up to this many bytes is below 2^53, so decoding it needs no bigint. */
+const SAFE_BYTES_MAX = 6;
 
 /** The key of a tuple. @throws FERRIS_INVALID_ARGUMENT for what a tuple can't hold */
 export function pack(items: readonly TupleItem[]): Uint8Array<ArrayBuffer> {
@@ -110,6 +113,7 @@ export function packStamped(items: readonly TupleItem[]): Stamped {
 
 /** The tuple of a key. Whole numbers beyond 2^53 are bigints. @throws FERRIS_INVALID_ARGUMENT when it isn't one */
 export function unpack(key: Uint8Array): TupleItem[] {
+  assertBinaryKey(key);
   const unpacker = new Unpacker(key);
   const items: TupleItem[] = [];
   while (unpacker.at < key.length) items.push(unpacker.item());
@@ -135,7 +139,7 @@ class Packer {
     if (item === null) this.bytes.push(NULL, ...(isNested ? [ESCAPE] : []));
     else if (typeof item === 'boolean') this.bytes.push(item ? TRUE : FALSE);
     else if (typeof item === 'string') this.#escaped(TEXT, utf8(item));
-    else if (item instanceof Uint8Array) this.#escaped(BYTES, item);
+    else if (isBytes(item)) this.#escaped(BYTES, item);
     else if (typeof item === 'bigint') this.#integer(item);
     else if (typeof item === 'number') this.#number(item);
     else if (item instanceof Double) this.#double(item.value);
@@ -204,9 +208,9 @@ class Unpacker {
   }
 
   item(): TupleItem {
-    const code = this.#take(1)[0] as number;
+    const code = this.#byte();
     if (code === NULL) return null;
-    if (code === BYTES) return this.#escaped();
+    if (code === BYTES) return copyOf(this.#escaped());
     if (code === TEXT) return text(this.#escaped());
     if (code === NESTED) return this.#nested();
     if (code === FALSE || code === TRUE) return code === TRUE;
@@ -229,16 +233,22 @@ class Unpacker {
     return taken;
   }
 
+  #byte(): number {
+    if (this.at >= this.#key.length) throw this.#bad('is cut short');
+    return this.#key[this.at++] as number;
+  }
+
+  /** Reads a zero-terminated string of bytes. The result may be a view of the key. */
   #escaped(): Uint8Array {
-    const bytes: number[] = [];
+    const start = this.at;
+    let hasEscapes = false;
     for (;;) {
-      const byte = this.#take(1)[0] as number;
-      if (byte === 0) {
-        if (this.#key[this.at] !== ESCAPE) return Uint8Array.from(bytes);
-        this.at++;
-      }
-      bytes.push(byte);
+      if (this.#byte() !== 0) continue;
+      if (this.#key[this.at] !== ESCAPE) break;
+      hasEscapes = true;
     }
+    const bytes = this.#key.subarray(start, this.at - 1);
+    return hasEscapes ? bytes.filter((_, i) => bytes[i - 1] !== 0) : bytes;
   }
 
   #nested(): TupleItem[] {
@@ -256,7 +266,12 @@ class Unpacker {
     const isNegative = code < ZERO;
     const flip = isNegative ? 0xff : 0;
     const isLong = code === NEGATIVE_LONG || code === POSITIVE_LONG;
-    const length = isLong ? (this.#take(1)[0] as number) ^ flip : Math.abs(code - ZERO);
+    const length = isLong ? this.#byte() ^ flip : Math.abs(code - ZERO);
+    if (length <= SAFE_BYTES_MAX) {
+      let value = 0;
+      for (let i = 0; i < length; i++) value = value * 0x100 + (this.#byte() ^ flip);
+      return isNegative ? 0 - value : value;
+    }
     let magnitude = 0n;
     for (const byte of this.#take(length)) magnitude = (magnitude << 8n) | BigInt(byte ^ flip);
     const number = isNegative ? -magnitude : magnitude;
