@@ -17,14 +17,19 @@ export type { ClusterDatabase, ClusterStatus } from '../engine/api/cluster-datab
 export type { Database, PutOptions, WriteOptions } from '../engine/api/database.ts';
 export type { BytesLike, Encoding } from '../engine/api/encoding.ts';
 export type { ScanOptions } from '../engine/api/entry-scan.ts';
+// A cluster over a network that the program provides.
+export { joinCluster } from '../engine/api/join-cluster.ts';
 // Open a database.
 export { type OpenOptions, open } from '../engine/api/open.ts';
 export type { BatchOperation, KeyRange } from '../engine/api/operations.ts';
 export type { DatabaseSnapshot, Reader, ReadOptions } from '../engine/api/reader.ts';
 export { repair } from '../engine/api/repairs.ts';
+// A cluster in virtual time, for tests.
+export { SimulatedCluster } from '../engine/api/simulated-cluster.ts';
 // Several reads and writes as one step: `db.transact`.
 export type { TransactOptions } from '../engine/api/transact.ts';
 export { type Committed, type Transaction, withVersionstamp } from '../engine/api/transaction.ts';
+export type { WatchOptions } from '../engine/api/watch.ts';
 // What goes wrong.
 export { type ErrorCode, FerrisError, isFerrisError } from '../engine/base/errors.ts';
 
@@ -37,3 +42,8 @@ export type { RestoreReport } from '../engine/lsm/backup-stream.ts';
 export type { SyncMode } from '../engine/lsm/options.ts';
 export type { RepairReport } from '../engine/lsm/repair.ts';
 export type { VerifyReport } from '../engine/lsm/verify.ts';
+export type { Isolation } from '../engine/txn/draft.ts';
+
+// Composite keys.
+export { Subspace } from '../engine/txn/subspace.ts';
+export * as tuple from '../engine/txn/tuple.ts';

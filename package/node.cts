@@ -5,7 +5,24 @@ import type * as door from './node.ts' with { 'resolution-mode': 'import' };
 
 export type * from './node.ts' with { 'resolution-mode': 'import' };
 export type FerrisError = door.FerrisError;
+export type SimulatedCluster = door.SimulatedCluster;
+export type Subspace = door.Subspace;
 
 const all: typeof door = require('./node.js');
-export const { FerrisError, idbFiles, isFerrisError, memoryFiles, nodeFiles } = all;
-export const { open, opfsFiles, repair, restore, withVersionstamp } = all;
+export const {
+  connect,
+  FerrisError,
+  idbFiles,
+  isFerrisError,
+  joinCluster,
+  memoryFiles,
+  nodeFiles,
+  open,
+  opfsFiles,
+  repair,
+  restore,
+  SimulatedCluster,
+  Subspace,
+  tuple,
+  withVersionstamp,
+} = all;
