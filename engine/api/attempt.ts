@@ -3,22 +3,26 @@
 // 1. The snapshot is taken with the first read, so a transaction that only writes holds none.
 // 2. A read sees the writes that were made before it was asked, even if others follow while it
 //    is on its way.
-// 3. When the function has ended, nothing more can be read or written, and a read that is still
-//    under way is a forgotten `await`.
+// 3. A call that throws leaves the draft unchanged, so the function may catch the error and commit.
+// 4. A missing `await` aborts the transaction: either a backend read is in flight when the function
+//    returns, or the transaction is used between that return and the commit.
 
 import { FerrisError } from '../base/errors.ts';
+import { type Batch, walkBatch } from '../lsm/batch.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
 import type { UserMerge } from '../lsm/operators.ts';
 import type { SyncMode } from '../lsm/options.ts';
 import { Draft, type Isolation } from '../txn/draft.ts';
 import type { KeyAndValue } from '../txn/own-scan.ts';
-import type { Backend, CommitAnswer, SnapshotId } from './backend.ts';
-import { EntryScan } from './entry-scan.ts';
+import { readKeySize } from '../txn/read-set.ts';
+import type { Backend, CommitAnswer, ScanPage, SnapshotId } from './backend.ts';
+import { later } from './later.ts';
 import { Nesting } from './nesting.ts';
+import { warnOnce } from './warnings.ts';
 
 /** How much a transaction may do. */
 export interface AttemptLimits {
-  /** Milliseconds that its function may take, once the database has begun it. Default 5,000. */
+  /** Milliseconds that its function may take, once the database has begun it. Default 5,000. On a cluster, reads expire after 5,000 regardless. */
   readonly ageMsMax: number;
   /** What it reads and writes, in bytes: keys, values, and the ranges it read. Default 10,000,000. */
   readonly bytesMax: number;
@@ -26,6 +30,13 @@ export interface AttemptLimits {
   readonly keyBytesMax: number;
   /** A value that it writes, in bytes. Default 100,000. */
   readonly valueBytesMax: number;
+}
+
+/** The options of a scan other than its range and encoding. */
+export interface ScanSettings {
+  readonly reverse: boolean;
+  readonly limit: number;
+  readonly signal: AbortSignal | undefined;
 }
 
 export class Attempt {
@@ -37,10 +48,15 @@ export class Attempt {
   whenBeginning: ((begun: Promise<unknown>) => void) | undefined;
   readonly #backend: Backend;
   #snapshot: SnapshotId | undefined;
-  /** Reads whose answer isn't here yet. */
+  /** Backend reads in flight. */
   #reading = 0;
+  /** Unsettled point reads, including those served from the transaction's own writes. */
+  #pendingGets = 0;
+  #openScans = 0;
+  /** The kind of read that was unfinished when the function returned, if any. */
+  #strayRead: 'get' | 'scan' | undefined;
   #isOpen = true;
-  #isForgotten = false;
+  #isAwaitMissing = false;
 
   constructor(
     backend: Backend,
@@ -60,8 +76,7 @@ export class Attempt {
     const { writes } = this.draft;
     const owns = keys.map((key) => writes.find(this.checkKey(key)));
     const asked = keys.filter((_, i) => !owns[i]?.isWhole);
-    if (counts) for (const key of asked) this.draft.addReadKey(key);
-    this.checkSize();
+    if (counts) this.#addReads(asked);
     const found = asked.length === 0 ? [] : await this.#under(this.#readBelow(asked));
     let next = 0;
     return keys.map((key, i) => {
@@ -71,72 +86,93 @@ export class Attempt {
     });
   }
 
-  /** The entries of a range; both are the caller's own. */
+  /**
+   * Yields the entries of a range one page at a time. An entry counts as read when the caller
+   * takes it from its page. The caller must copy the bytes before passing them on.
+   */
   async *scan(
     span: KeySpan,
-    {
-      reverse,
-      limit,
-      signal,
-    }: { reverse: boolean; limit: number; signal?: AbortSignal | undefined },
+    { reverse, limit, signal }: ScanSettings,
     counts: boolean,
-  ): AsyncGenerator<KeyAndValue, void, void> {
+  ): AsyncGenerator<Iterable<KeyAndValue>, void, void> {
     this.assertOpen();
-    const { writes } = this.draft;
     const scan = this.draft.scan(span, reverse, counts);
-    if (limit <= 0) return;
-    const limitBelow = writes.limitBelow(limit);
-    const range = {
-      gte: span.start,
-      lt: span.end,
-      reverse,
-      limit: limitBelow === Number.POSITIVE_INFINITY ? undefined : limitBelow,
-      signal,
-    };
-    const below = new EntryScan(this.#backend, this.#moment(), range, 'bytes');
-    const entries = below[Symbol.asyncIterator]();
-    let left = limit;
+    const progress = { remaining: limit };
+    let page: ScanPage | undefined;
+    this.#openScans++;
     try {
+      if (limit === 0) {
+        yield []; // keeps the scan open long enough to detect a missing await
+        return;
+      }
+      signal?.throwIfAborted();
+      page = await this.#under(this.#openScan(span, reverse, limit));
       for (;;) {
-        const step = await this.#under(entries.next());
-        for (const entry of scan.over(step.done ? [] : [step.value], step.done === true)) {
-          this.assertOpen();
-          yield entry;
-          if (--left <= 0) return;
-        }
-        if (step.done) return;
+        yield this.#take(scan.over(entriesOf(page), !page.more), progress, signal);
+        if (progress.remaining === 0) return;
+        signal?.throwIfAborted();
+        if (page.scan === undefined) return;
+        page = await this.#under(this.#backend.nextPage(page.scan));
       }
     } finally {
-      await entries.return();
+      if (page?.scan !== undefined) await this.#backend.closeScan(page.scan);
+      this.#openScans--;
     }
   }
 
-  /** Others that write into the span from now on are a conflict. */
+  /** Yields entries until the scan reaches its limit. */
+  *#take(
+    entries: Iterable<KeyAndValue>,
+    progress: { remaining: number },
+    signal: AbortSignal | undefined,
+  ): Generator<KeyAndValue, void, void> {
+    for (const entry of entries) {
+      this.assertOpen();
+      signal?.throwIfAborted();
+      yield entry;
+      if (--progress.remaining === 0) return;
+    }
+  }
+
+  /** Adds one write to the draft, or nothing if that would exceed `bytesMax`. @throws FERRIS_TOO_LARGE */
+  write(add: (batch: Batch, openEnded: number[]) => void): void {
+    const { batch, openEnded } = this.draft.writes;
+    const { size, count } = batch;
+    add(batch, openEnded);
+    const totalBytes = this.draft.size;
+    if (totalBytes <= this.limits.bytesMax) return;
+    batch.truncate(size, count);
+    if (openEnded.at(-1) === count) openEnded.pop();
+    throw this.#overBytesMax(totalBytes);
+  }
+
+  /** Makes any write to the span since the transaction's first read a conflict. */
   addReadConflict(span: KeySpan): void {
     this.assertOpen();
-    this.#moment();
+    this.#begin();
     this.draft.addRead(span);
   }
 
   /** The function has ended: call it at once, before any read can have its answer. */
   end(): void {
     this.#isOpen = false;
-    this.#isForgotten = this.#reading > 0;
+    this.#isAwaitMissing = this.#reading > 0;
+    if (this.#pendingGets > 0) this.#strayRead = 'get';
+    else if (this.#openScans > 0) this.#strayRead = 'scan';
   }
 
-  /** Asks for the commit, after the end. */
+  /** Requests the commit. Call `end` first. */
   async commit(sync: SyncMode | undefined): Promise<CommitAnswer> {
-    if (this.#isForgotten) {
-      this.#release();
-      const message =
-        'a read was still under way when the function of the transaction had ended; put `await` before it';
-      throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
-    }
+    if (this.#strayRead !== undefined && !this.#isAwaitMissing) await this.#settleStrayReads();
+    this.#assertAwaited();
+    const { writes, commit, isolation } = this.draft;
+    if (isolation === 'read committed' && commit.reads.length === 0) this.#release();
     const snapshot = this.#snapshot;
     this.#snapshot = undefined; // the commit lets go of it
-    const { writes, commit } = this.draft;
     const openEnded = writes.openEnded.length > 0 ? writes.openEnded : undefined;
-    return this.#backend.commit({ ...commit, snapshot, openEnded }, sync);
+    return this.#backend.commit({ ...commit, snapshot, openEnded }, sync, () =>
+      this.#assertAwaited(),
+    );
   }
 
   /** Ends it: nothing was written. */
@@ -148,6 +184,7 @@ export class Attempt {
   /** @throws FERRIS_CLOSED when the function has ended */
   assertOpen(): void {
     if (this.#isOpen) return;
+    this.#isAwaitMissing = true;
     const message =
       'this transaction has ended; read and write while its function runs, and `await` what it calls';
     throw new FerrisError('FERRIS_CLOSED', message);
@@ -167,11 +204,33 @@ export class Attempt {
     throw tooLarge(`a value of ${value.length} bytes`, valueBytesMax, 'valueBytesMax');
   }
 
-  /** @throws FERRIS_TOO_LARGE */
-  checkSize(): void {
-    const { bytesMax } = this.limits;
-    const { size } = this.draft;
-    if (size > bytesMax) throw tooLarge(`${size} bytes read and written`, bytesMax, 'bytesMax');
+  #addReads(keys: readonly Uint8Array[]): void {
+    let totalBytes = this.draft.size;
+    for (const key of keys) totalBytes += readKeySize(key);
+    if (totalBytes > this.limits.bytesMax) throw this.#overBytesMax(totalBytes);
+    for (const key of keys) this.draft.addReadKey(key);
+  }
+
+  #overBytesMax(totalBytes: number): FerrisError {
+    return tooLarge(`${totalBytes} bytes read and written`, this.limits.bytesMax, 'bytesMax');
+  }
+
+  /** Lets the code that awaits a stray read run, to find out whether it uses the transaction. */
+  async #settleStrayReads(): Promise<void> {
+    do await new Promise<void>(later);
+    while (this.#pendingGets > 0);
+    if (this.#strayRead === 'get' && !this.#isAwaitMissing)
+      warnOnce(
+        'a read in a transaction was not awaited; writes that follow it will not be committed, so add `await`',
+      );
+  }
+
+  #assertAwaited(): void {
+    if (!this.#isAwaitMissing) return;
+    this.#release();
+    const message =
+      'transaction aborted: its function returned while a call that uses tx was still running; put `await` before it';
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
 
   #release(): void {
@@ -182,14 +241,28 @@ export class Attempt {
   }
 
   #readBelow(keys: readonly Uint8Array[]): Promise<(Uint8Array | undefined)[]> {
-    const moment = this.#moment();
-    if (keys.length > 1) return this.#backend.getMany(keys, moment);
-    return this.#backend.get(keys[0] as Uint8Array, moment).then((value) => [value]);
+    // A snapshot that the first read takes is current, so read committed can use it for that read.
+    const needsLatest = this.draft.isolation === 'read committed' && this.#snapshot !== undefined;
+    const snapshot = needsLatest ? undefined : this.#begin();
+    if (keys.length > 1) return this.#backend.getMany(keys, snapshot);
+    return this.#backend.get(keys[0] as Uint8Array, snapshot).then((value) => [value]);
   }
 
-  /** What it reads as of; undefined: what is newest. */
-  #moment(): SnapshotId | undefined {
-    if (this.draft.isolation === 'read committed') return undefined;
+  #openScan(span: KeySpan, reverse: boolean, limit: number): Promise<ScanPage> {
+    const { writes, isolation } = this.draft;
+    const storedLimit = writes.limitBelow(limit);
+    const range = {
+      gte: span.start,
+      lt: span.end,
+      reverse,
+      limit: Number.isFinite(storedLimit) ? storedLimit : undefined,
+    };
+    const snapshot = this.#begin();
+    return this.#backend.openScan(range, isolation === 'read committed' ? undefined : snapshot);
+  }
+
+  /** Takes the snapshot on first use. Read committed needs one only to check `addReadConflict`. */
+  #begin(): SnapshotId {
     if (this.#snapshot === undefined) {
       this.#snapshot = this.#backend.snapshotNow();
       const begun = this.#backend.begun?.(this.#snapshot);
@@ -200,7 +273,8 @@ export class Attempt {
 
   /** The same promise; a transaction that is begun by whoever awaits it is a nested one. */
   resumed<T>(read: Promise<T>): Promise<T> {
-    return Nesting.resume(this.#backend, read);
+    this.#pendingGets++;
+    return Nesting.resume(this.#backend, read, () => this.#pendingGets--);
   }
 
   async #under<T>(read: Promise<T>): Promise<T> {
@@ -210,6 +284,18 @@ export class Attempt {
     } finally {
       this.#reading--;
     }
+  }
+}
+
+/** Yields views of a page's entries. They are created on demand, because many scans stop early. */
+function* entriesOf({ entries }: ScanPage): Generator<KeyAndValue, void, void> {
+  const offsets: number[] = [];
+  walkBatch(entries, (_kind, keyAt, keyEnd, valueAt, valueEnd) => {
+    offsets.push(keyAt, keyEnd, valueAt, valueEnd);
+  });
+  for (let i = 0; i < offsets.length; i += 4) {
+    const key = entries.subarray(offsets[i], offsets[i + 1]);
+    yield [key, entries.subarray(offsets[i + 2], offsets[i + 3])];
   }
 }
 

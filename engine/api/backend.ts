@@ -74,6 +74,8 @@ export interface BackendFacts {
   /** Where the store runs. */
   readonly runsIn: 'this thread' | 'a worker';
   readonly report: RecoveryReport;
+  /** How long a transaction's read version stays readable. Absent if there is no limit. */
+  readonly versionWindowMs?: number;
 }
 
 export interface Backend {
@@ -101,8 +103,16 @@ export interface Backend {
   openScan(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage>;
   nextPage(scan: ScanId): Promise<ScanPage>;
   closeScan(scan: ScanId): Promise<void>;
-  /** Decides about a transaction when all writes before it are in the store; resolves when it is refused, or acknowledged in its sync mode. */
-  commit(request: CommitRequest, sync: SyncMode | undefined): Promise<CommitAnswer>;
+  /**
+   * Checks a transaction for conflicts and applies it. Resolves when the transaction has aborted or
+   * is acknowledged in its sync mode.
+   * @param validate called just before the check if that runs in this thread; throws to abort
+   */
+  commit(
+    request: CommitRequest,
+    sync: SyncMode | undefined,
+    validate?: () => void,
+  ): Promise<CommitAnswer>;
   /** Resolves when `key` no longer holds what was `seen`; undefined: nothing. */
   watch(id: WatchId, key: Uint8Array, seen: Uint8Array | undefined): Promise<void>;
   /** Nobody waits for it any more: it need not resolve. */

@@ -214,7 +214,7 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
    *   limit; what `run` throws, and then nothing is written; and the errors of `put`
    */
   transact<T>(
-    run: (tx: Transaction<D>) => T | Promise<T>,
+    run: (tx: Transaction<D>) => T | PromiseLike<T>,
     options: TransactOptions = {},
   ): Promise<T> {
     const home = { backend: this.#backend, encoding: this.#encoding, clock: this.#clock };
@@ -295,7 +295,7 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
     };
   }
 
-  /** Waits for everything written, makes it durable, and lets go of files and locks. */
+  /** Waits for the writes in flight, makes them durable, and releases files, locks and connections. Watches and transactions whose function is still running fail with FERRIS_CLOSED. */
   close(): Promise<void> {
     return this.#backend.close();
   }

@@ -17,6 +17,7 @@ import {
   type ScanPage,
   type SnapshotId,
 } from './backend.ts';
+import { closed } from './store-driver.ts';
 
 /** Memory for a page that large values made larger than this is given back. */
 const PAGE_KEPT_BYTES_MAX = 4 * PAGE_BYTES;
@@ -37,6 +38,7 @@ export class HeldReads {
   readonly #snapshots = new Map<SnapshotId, Snapshot>();
   readonly #scans = new Map<ScanId, OpenScan>();
   #nextId = 1;
+  #isClosed = false;
   /** Pages are gathered in one place and copied out: most are short. */
   #page = newPage();
 
@@ -59,6 +61,7 @@ export class HeldReads {
     if (id === undefined) return undefined;
     const snapshot = this.#snapshots.get(id);
     if (snapshot !== undefined) return snapshot;
+    if (this.#isClosed) throw closed();
     throw new FerrisError('FERRIS_CLOSED', 'this snapshot was released; take a new one');
   }
 
@@ -105,6 +108,7 @@ export class HeldReads {
 
   /** Lets go of everything. */
   close(): void {
+    this.#isClosed = true;
     for (const id of this.#scans.keys()) this.closeScan(id);
     for (const id of this.#snapshots.keys()) this.releaseSnapshot(id);
   }

@@ -15,6 +15,7 @@ import type { OpenOptions } from './open.ts';
 import type { BatchOperation, KeyRange } from './operations.ts';
 import type { ReadOptions } from './reader.ts';
 import type { TransactOptions } from './transact.ts';
+import { warnOnce } from './warnings.ts';
 import type { WatchOptions } from './watch.ts';
 
 type Known<T> = Readonly<Record<keyof T, true>>;
@@ -22,34 +23,77 @@ type Known<T> = Readonly<Record<keyof T, true>>;
 export const READ_OPTIONS: Known<ReadOptions<Encoding>> = { encoding: true };
 export const WRITE_OPTIONS: Known<WriteOptions> = { sync: true };
 export const PUT_OPTIONS: Known<PutOptions> = { sync: true, ttlMs: true };
+export const TX_PUT_OPTIONS: Known<Pick<PutOptions, 'ttlMs'>> = { ttlMs: true };
 export const KEY_RANGE: Known<KeyRange> = {
-  ...{ gte: true, gt: true, lte: true, lt: true, prefix: true },
+  gte: true,
+  gt: true,
+  lte: true,
+  lt: true,
+  prefix: true,
 };
 export const SCAN_OPTIONS: Known<ScanOptions<Encoding>> = {
   ...KEY_RANGE,
-  ...{ reverse: true, limit: true, encoding: true, signal: true },
+  reverse: true,
+  limit: true,
+  encoding: true,
+  signal: true,
 };
 export const TUNING_OPTIONS: Known<TuningOptions> = {
-  ...{ sync: true, memtableBytes: true, logBytes: true, syncEveryBytes: true, blockBytes: true },
-  ...{ bloomBitsPerKey: true, codec: true, compaction: true, level0Tables: true, levelBytes: true },
-  ...{ levelFanout: true, tableBytes: true, slowdownTables: true, stopTables: true },
+  sync: true,
+  memtableBytes: true,
+  logBytes: true,
+  syncEveryBytes: true,
+  blockBytes: true,
+  bloomBitsPerKey: true,
+  codec: true,
+  compaction: true,
+  level0Tables: true,
+  levelBytes: true,
+  levelFanout: true,
+  tableBytes: true,
+  slowdownTables: true,
+  stopTables: true,
 };
 export const OPEN_OPTIONS: Known<OpenOptions> = {
-  ...{ files: true, encoding: true, fallback: true, clock: true, trace: true, seed: true },
-  ...{ recovery: true, blockCacheBytes: true, openTablesMax: true, driven: true, merge: true },
-  ...{ compactionFilter: true, ...TUNING_OPTIONS },
+  files: true,
+  encoding: true,
+  fallback: true,
+  clock: true,
+  trace: true,
+  seed: true,
+  recovery: true,
+  blockCacheBytes: true,
+  openTablesMax: true,
+  driven: true,
+  merge: true,
+  compactionFilter: true,
+  ...TUNING_OPTIONS,
 };
 
 export const CONSOLE_OPTIONS: Known<ConsoleOpenOptions> = {
-  ...{ name: true, files: true, simulate: true, sync: true, watch: true },
+  name: true,
+  files: true,
+  simulate: true,
+  sync: true,
+  watch: true,
 };
 export const CLUSTER_OPTIONS: Known<ClusterConsoleOptions> = {
-  ...{ nodes: true, seed: true, watch: true },
+  nodes: true,
+  seed: true,
+  watch: true,
 };
 export const DISTRIBUTED_OPTIONS: Known<DatabaseConsoleOptions> = { storage: true, seed: true };
 export const TRANSACT_OPTIONS: Known<TransactOptions> = {
-  ...{ isolation: true, sync: true, signal: true, seed: true, triesMax: true, retryMsMax: true },
-  ...{ ageMsMax: true, bytesMax: true, keyBytesMax: true, valueBytesMax: true },
+  isolation: true,
+  sync: true,
+  signal: true,
+  seed: true,
+  triesMax: true,
+  retryMsMax: true,
+  ageMsMax: true,
+  bytesMax: true,
+  keyBytesMax: true,
+  valueBytesMax: true,
 };
 export const WATCH_OPTIONS: Known<WatchOptions> = { seen: true, signal: true };
 
@@ -62,10 +106,10 @@ export function optionsOf<T extends object>(
   if (given === undefined || given === null) return {};
   if (typeof given !== 'object') {
     const [first] = Object.keys(known);
-    tell(`${call} takes options like { ${first}: ... }; a ${typeof given} there has no effect`);
+    warnOnce(`${call} takes options like { ${first}: ... }; a ${typeof given} there has no effect`);
     return {};
   }
-  for (const name in given) if (!(name in known)) tell(noSuch(call, name, Object.keys(known)));
+  for (const name in given) if (!(name in known)) warnOnce(noSuch(call, name, Object.keys(known)));
   return given;
 }
 
@@ -97,12 +141,4 @@ function noSuch(call: string, name: string, known: readonly string[]): string {
   const alike = known.filter((one) => one.toLowerCase().startsWith(beginning));
   const there = (alike.length > 0 ? alike : known).join(', ');
   return `${call} has no option "${name}", so it has no effect; there is ${there}`;
-}
-
-const told = new Set<string>();
-
-function tell(sentence: string): void {
-  if (told.has(sentence)) return;
-  told.add(sentence);
-  console.warn(`FerrisDB: ${sentence}`);
 }

@@ -1,5 +1,8 @@
 // Scheduling: run something after the events that are waiting now.
 
+/** The timer functions as they were on import, before a test could install fake timers. */
+const { setImmediate: initialSetImmediate, setTimeout: initialSetTimeout } = globalThis;
+
 const waiting: (() => void)[] = [];
 let channel: MessageChannel | undefined;
 
@@ -9,12 +12,35 @@ let channel: MessageChannel | undefined;
  */
 export function later(task: () => void): void {
   if (typeof setImmediate === 'function') {
-    setImmediate(task);
+    if (setImmediate === initialSetImmediate) setImmediate(task);
+    else {
+      // Either function may be a fake that never fires, so the first one to fire runs the task.
+      const run = once(task);
+      initialSetImmediate?.(run);
+      setImmediate(run);
+    }
     return;
   }
   waiting.push(task);
   channel ??= newChannel();
   channel.port2.postMessage(undefined);
+}
+
+/** Resolves after `ms` milliseconds, even if fake timers were installed after import. */
+export function sleep(ms: number): Promise<void> {
+  return new Promise((resolve) => {
+    setTimeout(resolve, ms);
+    if (setTimeout !== initialSetTimeout) initialSetTimeout(resolve, ms);
+  });
+}
+
+function once(task: () => void): () => void {
+  let hasRun = false;
+  return () => {
+    if (hasRun) return;
+    hasRun = true;
+    task();
+  };
 }
 
 /** What a program may have of the thread in one go: a page's frame has 16 ms. */

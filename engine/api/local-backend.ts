@@ -87,6 +87,7 @@ export class LocalBackend implements Backend {
   async commit(
     { snapshot, openEnded, ...commit }: CommitRequest,
     sync: SyncMode = this.#store.options.sync,
+    validate?: () => void,
   ): Promise<CommitAnswer> {
     const held = this.#held.snapshot(snapshot);
     try {
@@ -96,6 +97,7 @@ export class LocalBackend implements Backend {
         return NOTHING_WRITTEN;
       let verdict: Verdict | undefined;
       const decide = (): boolean => {
+        validate?.();
         verdict = isEmpty ? undefined : this.#committer.decide(commit, held);
         return verdict?.conflict === undefined;
       };

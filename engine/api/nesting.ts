@@ -4,7 +4,8 @@
 // outer one would meet as a conflict. JavaScript doesn't say on whose behalf a function runs. But a
 // function runs in pieces, from one `await` to the next; the first piece is begun here, and each
 // one that follows a read of `tx` is the very next thing that runs after the read has resolved. So
-// these pieces are known. One that follows another `await`, of a timer say, is not.
+// these pieces are known. One that follows another `await`, of a timer or of
+// `Promise.all`, is not.
 
 import { FerrisError } from '../base/errors.ts';
 
@@ -31,12 +32,13 @@ export const Nesting = {
   },
 
   /** The same promise, and whoever awaits it is known to run for the database. */
-  resume<T>(database: object, read: Promise<T>): Promise<T> {
+  resume<T>(database: object, read: Promise<T>, onSettled: () => void): Promise<T> {
     return new Promise((resolve, reject) => {
       const between = (settle: () => void): void => {
         queueMicrotask(() => {
           running = database;
         });
+        onSettled();
         settle();
         queueMicrotask(() => {
           running = undefined;

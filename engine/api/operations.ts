@@ -199,11 +199,12 @@ export function addRange(batch: Batch, range: KeyRange, openEnded: number[]): vo
   if ((gte ?? gt ?? lte ?? lt ?? prefix) === undefined)
     throw invalid("deleteRange needs a bound or a prefix; to delete everything say { gte: '' }");
   const { start, end } = boundsOf(range);
-  if (end === undefined) openEnded.push(batch.count);
+  const index = batch.count;
   // A range whose bounds cross has no keys, as in a scan.
   const shortest = end ?? keyAfter(start);
   if (shortest === undefined) batch.delete(start);
   else if (compareBytes(start, shortest) < 0) batch.deleteRange(start, shortest);
+  if (end === undefined) openEnded.push(index); // last, because adding the entry can throw
 }
 
 /** @throws FERRIS_INVALID_ARGUMENT unless it is a whole number above 0 */
@@ -229,6 +230,10 @@ function badOperation(operation: unknown): FerrisError {
 }
 
 function badOperand(operator: OperatorName, operand: number | bigint): FerrisError {
+  if (operand < 0 && operator !== 'add')
+    return invalid(
+      `the operand of ${operator} must not be negative, but is ${operand}; stored numbers are unsigned`,
+    );
   const what = `the operand of ${operator} must be bytes, or a whole number that fits into 8 bytes`;
   return invalid(`${what}, not ${operand}; give larger numbers as a bigint or as bytes`);
 }

@@ -13,17 +13,19 @@ import { show } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { Xoshiro } from '../base/xoshiro.ts';
 import type { UserMerge } from '../lsm/operators.ts';
-import type { SyncMode } from '../lsm/options.ts';
+import { SYNC_MODES, type SyncMode } from '../lsm/options.ts';
 import { ISOLATIONS, type Isolation } from '../txn/draft.ts';
 import { Retries, type RetryLimits } from '../txn/retries.ts';
 import { Age } from './age.ts';
 import { Attempt, type AttemptLimits } from './attempt.ts';
 import type { Backend } from './backend.ts';
 import type { Clock } from './clock.ts';
-import type { Encoding } from './encoding.ts';
+import { type Encoding, isThenable } from './encoding.ts';
 import { checkSignal } from './entry-scan.ts';
+import { sleep } from './later.ts';
 import { Nesting } from './nesting.ts';
 import { type Committed, Transaction } from './transaction.ts';
+import { warnOnce } from './warnings.ts';
 
 /** How a transaction is run. */
 export interface TransactOptions extends Partial<AttemptLimits>, Partial<RetryLimits> {
@@ -58,17 +60,23 @@ const LIMITS: AttemptLimits & RetryLimits = {
 /** See `Database.transact`. */
 export async function transact<T, D extends Encoding>(
   home: TransactionHome<D>,
-  run: (tx: Transaction<D>) => T | Promise<T>,
+  run: (tx: Transaction<D>) => T | PromiseLike<T>,
   options: TransactOptions,
 ): Promise<T> {
   if (typeof run !== 'function')
     throw invalid('transact needs a function, such as async (tx) => …');
   Nesting.check(home.backend);
-  const { isolation = 'serializable', sync, signal } = options;
+  const { isolation = 'serializable', signal } = options;
   if (!ISOLATIONS.includes(isolation))
     throw invalid(`isolation must be one of ${ISOLATIONS.join(', ')}, not ${String(isolation)}`);
   checkSignal(signal)?.throwIfAborted();
   const limits = limitsOf(options);
+  const sync = syncOf(options);
+  const { versionWindowMs = Number.POSITIVE_INFINITY } = home.backend.facts;
+  if (limits.ageMsMax > versionWindowMs)
+    warnOnce(
+      `ageMsMax cannot extend the ${versionWindowMs} ms for which a cluster keeps a transaction's read version; split the transaction, or use db.snapshot() for long reads`,
+    );
   const startedMs = performance.now();
   let retries: Retries | undefined;
   for (;;) {
@@ -90,9 +98,18 @@ export async function transact<T, D extends Encoding>(
     retries ??= new Retries(limits, new Xoshiro(options.seed ?? startedMs * 1000), startedMs);
     const pauseMs = retries.pauseMs(performance.now());
     if (pauseMs === undefined) throw givenUp(retries.tries, answer.conflict);
-    if (pauseMs > 0) await pause(pauseMs);
+    if (pauseMs > 0) await sleep(pauseMs);
     signal?.throwIfAborted();
   }
+}
+
+/** An invalid mode falls back to the database's default, so that it cannot weaken durability. */
+function syncOf({ sync }: TransactOptions): SyncMode | undefined {
+  if (sync === undefined || SYNC_MODES.includes(sync)) return sync;
+  warnOnce(
+    `sync must be one of ${SYNC_MODES.join(', ')}, not ${String(sync)}; transact uses the database's default instead`,
+  );
+  return undefined;
 }
 
 function limitsOf(options: TransactOptions): AttemptLimits & RetryLimits {
@@ -110,7 +127,7 @@ function limitsOf(options: TransactOptions): AttemptLimits & RetryLimits {
 function within<T>(
   attempt: Attempt,
   signal: AbortSignal | undefined,
-  run: () => T | Promise<T>,
+  run: () => T | PromiseLike<T>,
 ): Promise<T> {
   const { ageMsMax } = attempt.limits;
   return new Promise((resolve, reject) => {
@@ -126,7 +143,7 @@ function within<T>(
     };
     try {
       const result = run();
-      if (result instanceof Promise)
+      if (isThenable(result))
         result.then(
           (value) => settle(() => resolve(value)),
           (error) => settle(() => reject(error)),
@@ -143,12 +160,8 @@ function callLater<T>(call: (value: T) => void, value: T): void {
   queueMicrotask(() => call(value));
 }
 
-function pause(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
-}
-
 function tooOld(ageMsMax: number): FerrisError {
-  const message = `a transaction took longer than ${ageMsMax} ms; do less in it, and wait for others outside of it, or raise ageMsMax`;
+  const message = `a transaction took longer than ${ageMsMax} ms; do less in it, and wait for others outside of it, or raise ageMsMax (except on a cluster)`;
   return new FerrisError('FERRIS_TOO_OLD', message);
 }
 

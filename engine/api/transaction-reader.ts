@@ -3,13 +3,15 @@
 import { copyOf } from '../base/bytes.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
 import { boundsOf, limitOf } from '../lsm/scan.ts';
-import type { Attempt } from './attempt.ts';
+import type { KeyAndValue } from '../txn/own-scan.ts';
+import type { Attempt, ScanSettings } from './attempt.ts';
 import {
   type BytesLike,
   checkEncoding,
   type Encoded,
   type Encoding,
   encode,
+  encodeCopy,
   toBytes,
 } from './encoding.ts';
 import {
@@ -100,7 +102,7 @@ export class TransactionScan<E extends Encoding> implements Entries<E> {
   readonly #attempt: Attempt;
   readonly #counts: boolean;
   readonly #span: KeySpan;
-  readonly #how: { reverse: boolean; limit: number; signal: AbortSignal | undefined };
+  readonly #settings: ScanSettings;
   readonly #encoding: E;
 
   constructor(attempt: Attempt, counts: boolean, options: ScanOptions<E>, encoding: E) {
@@ -109,19 +111,23 @@ export class TransactionScan<E extends Encoding> implements Entries<E> {
     const range = rangeOf(options);
     const { reverse = false, signal } = options;
     this.#span = boundsOf(range);
-    this.#how = { reverse, limit: limitOf(range), signal: checkSignal(signal) };
+    this.#settings = { reverse, limit: limitOf(range), signal: checkSignal(signal) };
     this.#encoding = encoding;
   }
 
   async all(): Promise<ScanEntry<E>[]> {
     const entries: ScanEntry<E>[] = [];
-    for await (const entry of this) entries.push(entry);
+    for await (const page of this.#attempt.scan(this.#span, this.#settings, this.#counts))
+      for (const entry of page) entries.push(this.#encode(entry));
     return entries;
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<ScanEntry<E>, void, void> {
-    const encoding = this.#encoding;
-    for await (const [key, value] of this.#attempt.scan(this.#span, this.#how, this.#counts))
-      yield [encode(key, encoding), encode(value, encoding)];
+    for await (const page of this.#attempt.scan(this.#span, this.#settings, this.#counts))
+      for (const entry of page) yield this.#encode(entry);
+  }
+
+  #encode([key, value]: KeyAndValue): ScanEntry<E> {
+    return [encodeCopy(key, this.#encoding), encodeCopy(value, this.#encoding)];
   }
 }

@@ -8,18 +8,23 @@
 //     });
 //
 // Reads are promises. Writes are kept here until the function has ended, so they are done at once
-// and need no `await`, though it does no harm.
+// and need no `await`, though it does no harm. A write that throws has no effect.
+//
+// Only `put` has options. The other writes accept them in their implementation signature only, to
+// warn a JavaScript caller who passes the options of the matching `Database` method.
 
-import { copyOf } from '../base/bytes.ts';
+import { copyOf, isBytes } from '../base/bytes.ts';
+import { FerrisError } from '../base/errors.ts';
 import { varintSize } from '../base/varint.ts';
 import { EXPIRY_BYTES } from '../lsm/expiry.ts';
-import { successor } from '../lsm/key-span.ts';
+import { type KeySpan, successor } from '../lsm/key-span.ts';
 import type { OperatorName } from '../lsm/operators.ts';
 import type { Isolation } from '../txn/draft.ts';
 import { Stamped } from '../txn/versionstamp.ts';
 import type { Attempt } from './attempt.ts';
 import type { Clock } from './clock.ts';
-import { type BytesLike, type Encoding, toBytes } from './encoding.ts';
+import { type BytesLike, type Encoding, toBytes, whatIs } from './encoding.ts';
+import { KEY_RANGE, optionsOf, TX_PUT_OPTIONS } from './known-options.ts';
 import {
   addRange,
   boundsOf,
@@ -31,6 +36,7 @@ import {
 } from './operations.ts';
 import type { Reader } from './reader.ts';
 import { TransactionReader } from './transaction-reader.ts';
+import { warnOnce } from './warnings.ts';
 
 /**
  * A key or value for `tx.put` with the versionstamp of the commit in it: ten bytes that sort as commits do, and that no other commit has.
@@ -74,86 +80,103 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
   put(
     key: BytesLike | Stamped,
     value: BytesLike | Stamped,
-    options: { readonly ttlMs?: number | undefined } = {},
+    options?: { readonly ttlMs?: number | undefined },
   ): void {
-    const { ttlMs } = options;
+    const { ttlMs } = optionsOf('tx.put', options, TX_PUT_OPTIONS);
     const keyBytes = this.#key(key instanceof Stamped ? key.bytes : key);
     const valueBytes = value instanceof Stamped ? value.bytes : toBytes('value', value);
-    const { batch } = this.attempt.draft.writes;
     this.attempt.checkValue(valueBytes);
-    if (ttlMs === undefined) batch.put(keyBytes, valueBytes);
-    else batch.putExpiring(keyBytes, valueBytes, this.#clock.nowMs() + checkTtl(ttlMs));
+    this.attempt.write((batch) => {
+      if (ttlMs === undefined) batch.put(keyBytes, valueBytes);
+      else batch.putExpiring(keyBytes, valueBytes, this.#clock.nowMs() + checkTtl(ttlMs));
+    });
     if (key instanceof Stamped || value instanceof Stamped) this.#leaveRoom(key, value, ttlMs);
-    this.attempt.checkSize();
   }
 
   /** Removes `key`; removing what isn't there is fine. Errors are those of `put`. */
-  delete(key: BytesLike): void {
-    this.attempt.draft.writes.batch.delete(this.#key(key));
-    this.attempt.checkSize();
+  delete(key: BytesLike): void;
+  delete(key: BytesLike, options?: unknown): void {
+    warnOfOptions('delete', options);
+    this.attempt.write((batch) => batch.delete(this.#key(key)));
   }
 
   /** Removes every key of a range: `{ gte, gt, lte, lt, prefix }`, also those that others add meanwhile. Errors are those of `put`. */
-  deleteRange(range: KeyRange): void {
+  deleteRange(range: KeyRange): void;
+  deleteRange(range: KeyRange, options?: unknown): void {
     this.attempt.assertOpen();
-    const { batch, openEnded } = this.attempt.draft.writes;
-    addRange(batch, range, openEnded);
-    this.attempt.checkSize();
+    warnOfOptions('deleteRange', options);
+    const bounds = optionsOf('tx.deleteRange', range, KEY_RANGE);
+    this.attempt.write((batch, openEnded) => addRange(batch, bounds, openEnded));
   }
 
   /** Changes `key` by an operator without reading it, so it conflicts with no other change of that kind. Errors are those of `put`. */
-  merge(key: BytesLike, operator: OperatorName, operand: Operand): void {
-    checkOperator(operator, this.attempt.merge);
-    const bytes = this.attempt.checkValue(operandBytes(operator, operand));
-    this.attempt.draft.writes.batch.merge(this.#key(key), operator, bytes);
-    this.attempt.checkSize();
+  merge(key: BytesLike, operator: OperatorName, operand: Operand): void;
+  merge(key: BytesLike, operator: OperatorName, operand: Operand, options?: unknown): void {
+    this.#merge(key, operator, operand, options);
   }
 
   /** See `Database.add`. */
-  add(key: BytesLike, amount: Operand = 1): void {
-    this.merge(key, 'add', amount);
+  add(key: BytesLike, amount?: Operand): void;
+  add(key: BytesLike, amount: Operand = 1, options?: unknown): void {
+    this.#merge(key, 'add', amount, options);
   }
 
   /** See `Database.and`. */
-  and(key: BytesLike, bits: Operand): void {
-    this.merge(key, 'and', bits);
+  and(key: BytesLike, bits: Operand): void;
+  and(key: BytesLike, bits: Operand, options?: unknown): void {
+    this.#merge(key, 'and', bits, options);
   }
 
   /** See `Database.or`. */
-  or(key: BytesLike, bits: Operand): void {
-    this.merge(key, 'or', bits);
+  or(key: BytesLike, bits: Operand): void;
+  or(key: BytesLike, bits: Operand, options?: unknown): void {
+    this.#merge(key, 'or', bits, options);
   }
 
   /** See `Database.xor`. */
-  xor(key: BytesLike, bits: Operand): void {
-    this.merge(key, 'xor', bits);
+  xor(key: BytesLike, bits: Operand): void;
+  xor(key: BytesLike, bits: Operand, options?: unknown): void {
+    this.#merge(key, 'xor', bits, options);
   }
 
   /** See `Database.min`. */
-  min(key: BytesLike, number: Operand): void {
-    this.merge(key, 'min', number);
+  min(key: BytesLike, number: Operand): void;
+  min(key: BytesLike, number: Operand, options?: unknown): void {
+    this.#merge(key, 'min', number, options);
   }
 
   /** See `Database.max`. */
-  max(key: BytesLike, number: Operand): void {
-    this.merge(key, 'max', number);
+  max(key: BytesLike, number: Operand): void;
+  max(key: BytesLike, number: Operand, options?: unknown): void {
+    this.#merge(key, 'max', number, options);
   }
 
-  /** From now on it is a conflict when others write into the range, as if it had been read. */
+  /** Retries the transaction, at any isolation level, if the range is written between its first read and its commit. A transaction that writes nothing is never retried. */
   addReadConflict(range: KeyRange): void {
-    this.attempt.addReadConflict(boundsOf(range));
+    this.attempt.addReadConflict(conflictSpan('addReadConflict', range));
   }
 
   /** Others that have read anything of the range conflict with this transaction, as if it had written there. It counts if the transaction writes anything at all. */
   addWriteConflict(range: KeyRange): void {
     this.attempt.assertOpen();
-    this.attempt.draft.addTouched(boundsOf(range));
+    this.attempt.draft.addTouched(conflictSpan('addWriteConflict', range));
   }
 
   /** Calls `then` once, after the commit. Here is the place for what can't be taken back, since the function may run several times: sending a mail, say. */
   onCommit(then: (committed: Committed) => void): void {
     this.attempt.assertOpen();
+    if (typeof then !== 'function') {
+      const message = `onCommit needs a function, not ${whatIs(then)}; write tx.onCommit(() => ...)`;
+      throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+    }
     this.#onCommit.push(then);
+  }
+
+  #merge(key: BytesLike, operator: OperatorName, operand: Operand, options: unknown): void {
+    checkOperator(operator, this.attempt.merge);
+    const bytes = this.attempt.checkValue(operandBytes(operator, operand));
+    this.attempt.write((batch) => batch.merge(this.#key(key), operator, bytes));
+    warnOfOptions(operator === 'own' ? 'merge' : operator, options);
   }
 
   #key(key: BytesLike): Uint8Array {
@@ -181,4 +204,21 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
     if (value instanceof Stamped)
       draft.addStamp(size - valueBytes.length + value.offsetBytes, span);
   }
+}
+
+function warnOfOptions(method: string, options: unknown): void {
+  if (typeof options !== 'object' || options === null) return;
+  warnOnce(
+    `tx.${method} takes no options, so they have no effect; pass sync to transact and ttlMs to tx.put`,
+  );
+}
+
+function conflictSpan(method: string, range: KeyRange): KeySpan {
+  const usage = `${method} needs a range, such as { gte: key, lte: key }`;
+  if (range === undefined || range === null)
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', usage);
+  if (typeof range === 'object' && !isBytes(range))
+    return boundsOf(optionsOf(method, range, KEY_RANGE));
+  warnOnce(`${usage}; any other argument covers every key`);
+  return boundsOf({});
 }

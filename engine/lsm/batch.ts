@@ -143,6 +143,12 @@ export class Batch {
     return this;
   }
 
+  /** Removes the entries added since the batch had this `size` and `count`. */
+  truncate(size: number, count: number): void {
+    this.#size = size;
+    this.#count = count;
+  }
+
   /** Empties it and keeps its memory. */
   clear(): void {
     this.#size = ENTRIES_AT;

@@ -13,6 +13,8 @@
 //     serializable      all that was read must be unchanged
 //     snapshot          nobody else may have written what it writes
 //     read committed    nothing
+//
+// Ranges passed to `addRead` are checked at every level.
 
 import { copyOf } from '../base/bytes.ts';
 import { walkBatch } from '../lsm/batch.ts';
@@ -33,6 +35,7 @@ export class Draft {
   readonly isolation: Isolation;
   readonly writes: OwnWrites;
   readonly #reads = new ReadSet();
+  readonly #explicitReads: KeySpan[] = [];
   readonly #touched = new ReadSet();
   readonly #stamps: number[] = [];
 
@@ -58,9 +61,10 @@ export class Draft {
     return scan;
   }
 
-  /** Counts as read from now on. */
+  /** Makes a concurrent write to `span` a conflict, at every isolation level. */
   addRead(span: KeySpan): void {
     this.#reads.addSpan(span);
+    this.#explicitReads.push(span);
   }
 
   /** Others are to find this written, if the transaction writes anything. */
@@ -86,11 +90,13 @@ export class Draft {
 
   #checked(): Uint8Array {
     if (this.isolation === 'serializable') return this.#reads.bytes;
-    return this.isolation === 'snapshot' ? this.#overwritten() : new ReadSet().bytes;
+    const checked = this.isolation === 'snapshot' ? this.#overwritten() : new ReadSet();
+    for (const span of this.#explicitReads) checked.addSpan(span);
+    return checked.bytes;
   }
 
   /** Merges are left out: they overwrite nothing, whoever comes first. */
-  #overwritten(): Uint8Array {
+  #overwritten(): ReadSet {
     const overwritten = new ReadSet();
     const { batch, openEnded } = this.writes;
     const { bytes } = batch;
@@ -102,7 +108,7 @@ export class Draft {
       if (kind === KIND_DELETE_RANGE) overwritten.addSpan({ start, end });
       else if (kind !== KIND_MERGE) overwritten.addKey(start);
     });
-    return overwritten.bytes;
+    return overwritten;
   }
 }
 

@@ -23,6 +23,11 @@ export interface ScannedRange {
   end: Uint8Array | undefined;
 }
 
+/** Returns the number of bytes that `addKey(key)` adds to a read set. */
+export function readKeySize(key: Uint8Array): number {
+  return varintSize(key.length) + key.length + varintSize(ALONE);
+}
+
 export class ReadSet {
   #bytes = EMPTY_BYTES as Uint8Array;
   #size = 0;
@@ -37,9 +42,10 @@ export class ReadSet {
     this.#add(key, ALONE, EMPTY_BYTES);
   }
 
+  /** Ignores an empty or inverted span, which contains no keys. */
   addSpan({ start, end }: KeySpan): void {
     if (end === undefined) this.#add(start, NO_END, EMPTY_BYTES);
-    else this.#add(start, end.length + LENGTHS_FROM, end);
+    else if (compareBytes(start, end) < 0) this.#add(start, end.length + LENGTHS_FROM, end);
   }
 
   /** A range that grows while it is read: change its bounds as it does, and copy what you put there. */
@@ -49,8 +55,7 @@ export class ReadSet {
 
   /** All of it. Scans count as far as they have come. */
   get bytes(): Uint8Array {
-    for (const scan of this.#scans)
-      if (scan.end === undefined || compareBytes(scan.start, scan.end) < 0) this.addSpan(scan);
+    for (const scan of this.#scans) this.addSpan(scan);
     if (this.#scans.length > 0) this.#scans = [];
     return this.#bytes.subarray(0, this.#size);
   }
