@@ -5,15 +5,18 @@
 //     commit         one record for the log; refused, made, or FERRIS_UNKNOWN_OUTCOME
 //
 // What is a matter of one store (flush, compact, its files) has no meaning here, and says so.
+//
+// `close` rejects new calls and waits for the reads and commits in flight. Each of those ends by
+// itself, at the latest when the client's timeout expires.
 
-import { EMPTY_BYTES, hex } from '../base/bytes.ts';
+import { copyOf, EMPTY_BYTES, hex } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import type { PageResult } from '../distributed/client/range-read.ts';
 import type { Decision } from '../distributed/coordinator/state.ts';
 import type { Moment } from '../distributed/messages.ts';
 import { COMMIT_BYTES_MAX } from '../distributed/records.ts';
 import type { BackupFile } from '../lsm/backup.ts';
-import { Batch, checkBatch, readBatch } from '../lsm/batch.ts';
+import { Batch, BatchHeader, checkBatch, readBatch } from '../lsm/batch.ts';
 import { KIND_EXPIRING } from '../lsm/entry.ts';
 import { expiresMsOf, expiringValue } from '../lsm/expiry.ts';
 import { type KeySpan, successor } from '../lsm/key-span.ts';
@@ -50,6 +53,9 @@ import type { Question } from './questions.ts';
 /** Asks a client of the cluster; undefined: nobody has answered in time. */
 export type AskCluster = (question: Question, signal?: AbortSignal) => Promise<unknown>;
 
+/** The default `windowTicks` of coordinators and storage servers, in milliseconds. */
+const VERSION_WINDOW_MS = 5_000;
+
 export class ClusterBackend {
   readonly facts: BackendFacts;
   readonly #ask: AskCluster;
@@ -59,18 +65,31 @@ export class ClusterBackend {
   readonly #scans = new Map<ScanId, ClusterScan>();
   readonly #watches = new Map<WatchId, AbortController>();
   readonly #backups = new ClusterBackups();
+  readonly #inFlight = new Set<Promise<unknown>>();
   #numbers = 0;
-  #isClosed = false;
+  #closing: Promise<void> | undefined;
 
   /**
    * @param name of the cluster, for people
    * @param end lets go of the client when the database is closed
+   * @param nextHoldId must be shared by all backends that use the same client
    */
-  constructor(name: string, ask: AskCluster, end: () => Promise<void> = async () => {}) {
+  constructor(
+    name: string,
+    ask: AskCluster,
+    end: () => Promise<void> = async () => {},
+    nextHoldId?: () => number,
+  ) {
     const report = { logs: [], mode: 'absolute', vouchedLoss: false } as const;
-    this.facts = { kind: 'memory', name, runsIn: 'this thread', report: report as never };
+    this.facts = {
+      kind: 'memory',
+      name,
+      runsIn: 'this thread',
+      report: report as never,
+      versionWindowMs: VERSION_WINDOW_MS,
+    };
     this.#ask = ask;
-    this.#holds = new ClusterHolds(ask);
+    this.#holds = new ClusterHolds(ask, nextHoldId);
     this.#end = end;
   }
 
@@ -100,7 +119,7 @@ export class ClusterBackend {
     openEnded: readonly number[] | undefined,
   ): Promise<void> {
     const commit = { writes: payload, reads: EMPTY_BYTES, snapshot: undefined, openEnded };
-    await this.commit(commit);
+    await this.#track(() => this.#commit(commit));
   }
 
   async get(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<Uint8Array | undefined> {
@@ -111,8 +130,11 @@ export class ClusterBackend {
     keys: readonly Uint8Array[],
     snapshot: SnapshotId | undefined,
   ): Promise<(Uint8Array | undefined)[]> {
-    const moment = await this.#momentOf(snapshot);
-    return Promise.all(keys.map((key) => this.#getAt(key, moment)));
+    const copies = keys.map(copyOf); // the caller may reuse its buffers before the version arrives
+    return this.#track(async () => {
+      const moment = await this.#momentOf(snapshot);
+      return Promise.all(copies.map((key) => this.#getAt(key, moment)));
+    });
   }
 
   async has(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<boolean> {
@@ -120,12 +142,18 @@ export class ClusterBackend {
   }
 
   async scanPage(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
-    const page = await this.#page({ ...scanOf(range), moment: await this.#momentOf(snapshot) });
+    const page = await this.#track(async () =>
+      this.#page({ ...scanOf(range), moment: await this.#momentOf(snapshot) }),
+    );
     if (page.scan !== undefined) this.#scans.delete(page.scan);
     return { ...page, scan: undefined };
   }
 
-  async openScan(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
+  openScan(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
+    return this.#track(() => this.#openScan(range, snapshot));
+  }
+
+  async #openScan(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
     const scan = scanOf(range);
     if (snapshot !== undefined)
       return this.#page({ ...scan, moment: await this.#momentOf(snapshot) });
@@ -142,7 +170,7 @@ export class ClusterBackend {
   async nextPage(scan: ScanId): Promise<ScanPage> {
     const open = this.#scans.get(scan) as ClusterScan;
     this.#scans.delete(scan);
-    return this.#page(open);
+    return this.#track(() => this.#page(open));
   }
 
   async closeScan(scan: ScanId): Promise<void> {
@@ -151,17 +179,33 @@ export class ClusterBackend {
     this.#scans.delete(scan);
   }
 
-  async commit(request: CommitRequest): Promise<CommitAnswer> {
-    const { snapshot, writes, reads, touched = EMPTY_BYTES, stamps = [], openEnded = [] } = request;
-    const moment = snapshot === undefined ? undefined : await this.#momentOf(snapshot);
-    if (snapshot !== undefined) this.#moments.delete(snapshot);
+  commit(request: CommitRequest): Promise<CommitAnswer> {
+    const isReadOnly = request.writes.length === BatchHeader.size;
+    return isReadOnly ? this.#commit(request) : this.#track(() => this.#commit(request));
+  }
+
+  async #commit(request: CommitRequest): Promise<CommitAnswer> {
+    const { snapshot, writes, touched = EMPTY_BYTES, stamps = [], openEnded = [] } = request;
+    let readVersion = 0;
+    let reads: Uint8Array = EMPTY_BYTES; // without a read version there is nothing to conflict with
+    if (snapshot !== undefined) {
+      const moment = this.#momentOf(snapshot);
+      this.#moments.delete(snapshot);
+      readVersion = (await moment).version;
+      reads = request.reads;
+    }
     const nothing = { conflict: undefined, versionstamp: undefined };
     if (checkBatch(writes).count === 0) return nothing;
     const sizeBytes = writes.length + reads.length + touched.length;
     if (sizeBytes > COMMIT_BYTES_MAX) throw tooLarge(sizeBytes);
-    const decision = (await this.#asks({
-      ...{ ask: 'commit', readVersion: moment?.version ?? 0, stamps, openEnded },
-      ...{ reads: hex(reads), touched: hex(touched), writes: hex(writes) },
+    const decision = (await this.#ask({
+      ask: 'commit',
+      readVersion,
+      stamps,
+      openEnded,
+      reads: hex(reads),
+      touched: hex(touched),
+      writes: hex(writes),
     })) as Decision | undefined;
     if (decision === undefined) throw unknownOutcome();
     const { outcome, version, key } = decision;
@@ -171,12 +215,13 @@ export class ClusterBackend {
   }
 
   async watch(id: WatchId, key: Uint8Array, seen: Uint8Array | undefined): Promise<void> {
+    this.#assertOpen();
     const ended = new AbortController();
     this.#watches.set(id, ended);
     try {
       const moment = await this.#momentOf(undefined);
       const call = { key: hex(key), seen: seen === undefined ? null : hex(seen), moment };
-      await this.#asks({ ask: 'watch', ...call }, ended.signal);
+      await this.#ask({ ask: 'watch', ...call }, ended.signal);
     } finally {
       this.#watches.delete(id);
     }
@@ -187,6 +232,7 @@ export class ClusterBackend {
   }
 
   async beginImport(): Promise<ImportId> {
+    this.#assertOpen();
     return ++this.#numbers;
   }
 
@@ -208,7 +254,7 @@ export class ClusterBackend {
   async cancelImport(): Promise<void> {}
 
   async openBackup(): Promise<OpenBackup> {
-    const moment = await this.#hold(EVERYTHING);
+    const moment = await this.#track(() => this.#hold(EVERYTHING));
     const id = this.#backups.open(moment.version, this.#everythingAt(moment));
     try {
       return { id, files: await this.#backups.next(id) };
@@ -236,6 +282,7 @@ export class ClusterBackend {
   }
 
   snapshotNow(): SnapshotId {
+    this.#assertOpen();
     const id = ++this.#numbers;
     const moment = this.#begin();
     moment.catch(() => {}); // whoever reads as of it is told
@@ -249,7 +296,7 @@ export class ClusterBackend {
 
   /** Unlike that of a transaction, it can be read for as long as it is held. */
   async snapshot(): Promise<SnapshotId> {
-    const moment = await this.#hold(EVERYTHING);
+    const moment = await this.#track(() => this.#hold(EVERYTHING));
     const id = ++this.#numbers;
     this.#moments.set(id, Promise.resolve(moment));
     return id;
@@ -261,9 +308,14 @@ export class ClusterBackend {
     void this.#holds.release((await moment)?.hold);
   }
 
-  async close(): Promise<void> {
-    this.#isClosed = true;
+  close(): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  async #close(): Promise<void> {
     for (const ended of this.#watches.values()) ended.abort(closed());
+    await Promise.all([...this.#inFlight].map((call) => call.catch(() => {})));
     await this.#backups.closeAll();
     await this.#holds.releaseAll();
     await this.#end();
@@ -316,9 +368,15 @@ export class ClusterBackend {
     const { start, end } = span;
     const { version, timeMs, hold } = asOf;
     const moment = { version, timeMs };
-    const result = (await this.#asks({
-      ...{ ask: 'read', start: hex(start), end: end === undefined ? null : hex(end) },
-      ...{ reverse, limit, moment, ...(form && { form }), ...(hold && { hold }) },
+    const result = (await this.#ask({
+      ask: 'read',
+      start: hex(start),
+      end: end === undefined ? null : hex(end),
+      reverse,
+      limit,
+      moment,
+      ...(form && { form }),
+      ...(hold && { hold }),
     })) as PageResult;
     if (result.outcome === 'too old') throw hold === undefined ? tooOld() : heldNoMore();
     if (result.outcome !== 'ok') throw noAnswer();
@@ -327,13 +385,23 @@ export class ClusterBackend {
     return { ...result, entries };
   }
 
-  async #asks(question: Question, signal?: AbortSignal): Promise<unknown> {
-    if (this.#isClosed) throw closed();
-    return this.#ask(question, signal);
+  /** Runs a call that `close` must wait for. @throws FERRIS_CLOSED once `close` has been called */
+  async #track<T>(start: () => Promise<T>): Promise<T> {
+    this.#assertOpen();
+    const call = start();
+    this.#inFlight.add(call);
+    try {
+      return await call;
+    } finally {
+      this.#inFlight.delete(call);
+    }
+  }
+
+  #assertOpen(): void {
+    if (this.#closing !== undefined) throw closed();
   }
 
   async #hold(span: KeySpan): Promise<ReadMoment> {
-    if (this.#isClosed) throw closed();
     const moment = await this.#holds.take(span);
     if (moment === undefined) throw noAnswer();
     return moment;
@@ -347,7 +415,7 @@ export class ClusterBackend {
   }
 
   async #begin(): Promise<ReadMoment> {
-    const moment = (await this.#asks({ ask: 'begin' })) as Moment | undefined;
+    const moment = (await this.#ask({ ask: 'begin' })) as Moment | undefined;
     if (moment === undefined) throw noAnswer();
     return { ...moment, hereMs: SYSTEM_CLOCK.nowMs() };
   }

@@ -28,10 +28,10 @@ export function heldNoMore(): FerrisError {
   return new FerrisError('FERRIS_TOO_OLD', message);
 }
 
-export function unknownOutcome(): FerrisError {
+export function unknownOutcome(cause?: unknown): FerrisError {
   const message =
     'the transaction may be committed, or may yet be: the cluster stopped answering; look for what it wrote before you try again';
-  return new FerrisError('FERRIS_UNKNOWN_OUTCOME', message);
+  return new FerrisError('FERRIS_UNKNOWN_OUTCOME', message, {}, cause);
 }
 
 export function released(): FerrisError {

@@ -20,12 +20,19 @@ export interface ReadMoment extends Moment {
 
 export const EVERYTHING: KeySpan = { start: EMPTY_BYTES, end: undefined };
 
+/** Returns a source of hold IDs, which must be unique within one client. */
+export function holdIds(): () => number {
+  let last = 0;
+  return () => ++last;
+}
+
 export class ClusterHolds {
   readonly #ask: (question: Question) => Promise<unknown>;
   readonly #held = new Set<number>();
-  #last = 0;
+  readonly #nextId: () => number;
 
-  constructor(ask: (question: Question) => Promise<unknown>) {
+  constructor(ask: (question: Question) => Promise<unknown>, nextId: () => number = holdIds()) {
+    this.#nextId = nextId;
     this.#ask = ask;
   }
 
@@ -58,8 +65,9 @@ export class ClusterHolds {
   }
 
   #begin(): number {
-    this.#held.add(++this.#last);
-    return this.#last;
+    const id = this.#nextId();
+    this.#held.add(id);
+    return id;
   }
 
   /** If the client has ended, so have its holds. */

@@ -7,6 +7,7 @@ import { keyOf } from '../drivers/tcp/sockets.ts';
 import type { ClusterDatabase } from './cluster-database.ts';
 import type { Encoding } from './encoding.ts';
 import { joinCluster } from './join-cluster.ts';
+import { optionsOf } from './known-options.ts';
 
 export interface ConnectOptions<D extends Encoding = 'bytes'> {
   /** What keys and values are, as for `open`. Default 'bytes'. */
@@ -16,6 +17,8 @@ export interface ConnectOptions<D extends Encoding = 'bytes'> {
   /** After so long without an answer a call fails with FERRIS_NO_QUORUM. Default 10 s. */
   readonly patienceMs?: number | undefined;
 }
+
+const CONNECT_OPTIONS = { encoding: true, secret: true, patienceMs: true } as const;
 
 /**
  * The database that a cluster keeps. One address of any of its servers is enough; with several, one
@@ -29,7 +32,11 @@ export async function connect<D extends Encoding = 'bytes'>(
   cluster: string | readonly string[],
   options: ConnectOptions<D> = {},
 ): Promise<ClusterDatabase<D>> {
-  const { encoding = 'bytes' as D, secret, patienceMs } = options;
+  const {
+    encoding = 'bytes' as D,
+    secret,
+    patienceMs,
+  } = optionsOf('connect', options, CONNECT_OPTIONS);
   const addresses = [cluster].flat().flatMap((text) => text.split(','));
   const key = secret === undefined ? undefined : keyOf(secret);
   const spelled = addresses.map((address) => spell(addressOf(address)));

@@ -11,7 +11,7 @@ import { type Connected, drive } from '../drivers/driver.ts';
 import { memoryFiles } from '../env/files-memory.ts';
 import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
 import { ClusterDatabase } from './cluster-database.ts';
-import { closed } from './cluster-errors.ts';
+import { closed, unknownOutcome } from './cluster-errors.ts';
 import { checkEncoding, type Encoding } from './encoding.ts';
 import { type Question, Questions } from './questions.ts';
 
@@ -46,7 +46,10 @@ export async function joinCluster<D extends Encoding>(
   });
   const ask = async (question: Question, signal?: AbortSignal) => {
     if (isOver) throw closed();
-    return questions.ask(question, signal).answer;
+    const { answer } = questions.ask(question, signal);
+    if (question.ask !== 'commit') return answer;
+    // The client may have sent the commit before it stopped.
+    return answer.catch((cause: unknown) => Promise.reject(unknownOutcome(cause)));
   };
   return new ClusterDatabase(encoding, ask, () => client.stop());
 }

@@ -16,11 +16,13 @@ import { FIRST_CLIENT } from '../sim/cluster-world.ts';
 import { type DatabaseSetup, databaseWorld } from '../sim/database-world.ts';
 import type { World } from '../sim/world.ts';
 import type { WorldEvent } from '../trace/events.ts';
-import { ClusterBackend } from './cluster-backend.ts';
+import { type AskCluster, ClusterBackend } from './cluster-backend.ts';
 import { FROM_THE_COMMIT } from './cluster-database.ts';
+import { unknownOutcome } from './cluster-errors.ts';
+import { holdIds } from './cluster-holds.ts';
 import { Database } from './database.ts';
 import { checkEncoding, type Encoding } from './encoding.ts';
-import { later } from './later.ts';
+import { later, sleep } from './later.ts';
 import { type Question, Questions } from './questions.ts';
 
 /** An answer is waited for in steps of this. */
@@ -46,7 +48,8 @@ export interface SimulatedClusterOptions extends DatabaseSetup {
 export class SimulatedCluster {
   readonly world: World;
   readonly #onAct: SimulatedClusterOptions['onAct'];
-  readonly #backend: ClusterBackend;
+  readonly #backends: ClusterBackend[] = [];
+  readonly #nextHoldId = holdIds();
   readonly #questions = new Questions((command) =>
     this.act({ do: 'command', node: FIRST_CLIENT, command }),
   );
@@ -66,19 +69,19 @@ export class SimulatedCluster {
         this.#questions.hear(event);
       },
     });
-    this.#backend = new ClusterBackend('a simulated cluster', (question, signal) =>
-      this.#ask(question, signal),
-    );
   }
 
-  /** The cluster as a database. */
+  /** Returns a new handle to the database. Closing a handle does not affect the others. */
   open<D extends Encoding>(encoding: D): Database<D> {
-    return new Database(this.#backend.whole(), checkEncoding(encoding), undefined, FROM_THE_COMMIT);
+    const ask: AskCluster = (question, signal) => this.#ask(question, signal);
+    const backend = new ClusterBackend('a simulated cluster', ask, undefined, this.#nextHoldId);
+    this.#backends.push(backend);
+    return new Database(backend.whole(), checkEncoding(encoding), undefined, FROM_THE_COMMIT);
   }
 
   /** How many moments are held for transactions and snapshots. */
   get heldMoments(): number {
-    return this.#backend.heldMoments;
+    return this.#backends.reduce((sum, backend) => sum + backend.heldMoments, 0);
   }
 
   /**
@@ -99,13 +102,16 @@ export class SimulatedCluster {
   }
 
   #ask(question: Question, signal?: AbortSignal): Promise<unknown> {
+    const isClientUp = this.world.node(FIRST_CLIENT).program !== undefined;
     const { id, answer } = this.#questions.ask(question, signal);
     if (question.ask === 'watch') this.#letTimeGoBy();
     else {
       this.#urgent.set(id, this.world.nowTicks + WAIT_TICKS_MAX);
       this.#hurry();
     }
-    return answer;
+    if (question.ask !== 'commit' || !isClientUp) return answer;
+    // The client may have sent the commit before it stopped.
+    return answer.catch((cause: unknown) => Promise.reject(unknownOutcome(cause)));
   }
 
   /** Time goes by until all have their answers. Between two steps programs have a turn, and ask on. */
@@ -130,11 +136,11 @@ export class SimulatedCluster {
   #letTimeGoBy(): void {
     if (this.#isWaiting || this.#questions.count === 0) return;
     this.#isWaiting = true;
-    setTimeout(() => {
+    void sleep(PAUSE_MS).then(() => {
       this.#isWaiting = false;
       if (this.#questions.count > 0) this.act({ do: 'run', ticks: SLICE_TICKS * 10 });
       this.#letTimeGoBy();
-    }, PAUSE_MS);
+    });
   }
 }
 

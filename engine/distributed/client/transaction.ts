@@ -101,7 +101,7 @@ export class SteppedTransaction {
     }
     const body = {
       readVersion: this.#moment?.version ?? 0,
-      reads,
+      reads: this.#moment === undefined ? NOTHING : reads,
       touched,
       stamps,
       openEnded: draft.writes.openEnded,
