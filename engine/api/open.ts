@@ -22,6 +22,7 @@ import { OPEN_OPTIONS, optionsOf } from './known-options.ts';
 import { openLocal } from './open-local.ts';
 import { cannotCross, runsInWorker } from './places.ts';
 import { RemoteBackend } from './remote-backend.ts';
+import { warnOnce } from './warnings.ts';
 
 export interface OpenOptions<D extends Encoding = 'bytes'> extends Omit<StoreOptions, 'files'> {
   /** Where the database lives: `memoryFiles()`, `opfsFiles(name)`, `idbFiles(name)`, `nodeFiles(directory)`. */
@@ -50,6 +51,10 @@ export async function open<D extends Encoding = 'bytes'>(
   const { backend, notice } = await openBackend(rest);
   // A worker has its own clock, the system's.
   const clock = backend.facts.runsIn === 'a worker' ? undefined : given.clock;
+  if (clock !== given.clock)
+    warnOnce(
+      'the clock option has no effect on a store in a worker; use memoryFiles() or idbFiles()',
+    );
   return new Database(backend, encoding, notice, clock, given.merge);
 }
 
@@ -104,7 +109,9 @@ function isUnsupportedPlace(error: unknown): boolean {
 function noticeOf(refusals: readonly string[], source: FilesSource): string | undefined {
   if (refusals.length === 0) return undefined;
   const lasting =
-    source.kind === 'memory' ? 'in memory: it is gone when the page is' : 'in IndexedDB';
+    source.kind === 'memory'
+      ? 'in memory and is lost when the page or process ends'
+      : 'in IndexedDB';
   return `The database is kept ${lasting}. (${refusals.join('; ')})`;
 }
 

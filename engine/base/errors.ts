@@ -14,7 +14,7 @@ export const ERROR_CODES = {
   FERRIS_EXISTS: 'A file of that name exists already.',
   FERRIS_INVALID_ARGUMENT: 'An argument has the wrong type, range or combination.',
   FERRIS_IO: 'The file system failed to read, write or sync.',
-  FERRIS_LOCKED: 'Another tab, worker or process has this database open.',
+  FERRIS_LOCKED: 'The database is already open, in this or another tab, worker or process.',
   FERRIS_NOT_FOUND: 'There is no file of that name.',
   FERRIS_NO_QUORUM: 'Too few servers of a cluster answer.',
   FERRIS_NO_SPACE: 'The disk or the storage quota is full.',

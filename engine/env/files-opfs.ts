@@ -92,7 +92,7 @@ async function openRoot(
 ): Promise<FileSystemDirectoryHandle> {
   const storage = globalThis.navigator?.storage as StorageManager | undefined;
   if (storage?.getDirectory === undefined) {
-    throw unsupported(`this browser has no origin private file system here; ${instead}`);
+    throw unsupported(`this environment has no origin private file system; ${instead}`);
   }
   try {
     const origin = await storage.getDirectory();
