@@ -13,7 +13,17 @@ export const limits: readonly Limit[] = [
   {
     topic: 'Transactions',
     when: 'now',
-    says: 'One takes at most 5 seconds, 10 MB, keys of 10 kB and values of 100 kB, unless you raise that. A value that expires while a transaction runs is no conflict. A transaction that is begun within another one is noticed after an `await` of the outer one’s reads, and not after other awaits.',
+    says: 'By default, a transaction is limited to 5 seconds and 10 MB, with keys of 10 kB and values of 100 kB. You can raise these limits, except that a cluster keeps a read version for only 5 seconds. A value that expires during a transaction does not cause a conflict.',
+  },
+  {
+    topic: 'Mistakes in transactions',
+    when: 'now',
+    says: 'A nested `transact` is rejected only before the first `await` or directly after awaiting one `get`, `getMany`, `getNumber` or `has`. After any other `await`, including `Promise.all` and scans, it runs as an independent transaction. A missing `await` aborts the transaction only if it is detected before the commit.',
+  },
+  {
+    topic: 'Binary data read as text',
+    when: 'now',
+    says: 'One `encoding` applies to both keys and values. With `utf8`, invalid bytes are returned as U+FFFD and a warning is printed once. A watch that is given such a string can miss an earlier change to a value that decodes to the same string; pass the bytes instead.',
   },
   {
     topic: 'The distributed database',
