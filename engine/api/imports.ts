@@ -6,7 +6,7 @@
 //
 // An import that is given up, or cut short by a crash, leaves none of its entries.
 
-import { FerrisError } from '../base/errors.ts';
+import { FerrisError, isFerrisError } from '../base/errors.ts';
 import { Ingest, type Pause } from '../lsm/ingest.ts';
 import type { Store } from '../lsm/store.ts';
 import type { ImportId } from './backend.ts';
@@ -31,6 +31,7 @@ export class Imports {
 
   /** @param ahead of the store's newest entry its own will be; see Ingest */
   async begin(store: Store, rest: Rest, ahead?: number): Promise<ImportId> {
+    await relievePressure(store, rest);
     const ingest = new Ingest(store, ahead);
     while (!ingest.ready) await rest('until durable');
     const id = this.#nextId++;
@@ -66,5 +67,23 @@ export class Imports {
 
   cancelAll(): void {
     for (const id of this.#open.keys()) this.cancel(id);
+  }
+}
+
+/**
+ * Applies the back-pressure that an ingest would otherwise bypass. Without it, a program that only
+ * opens, imports and closes would add tables to level 0 without ever compacting them.
+ */
+async function relievePressure(store: Store, rest: Rest): Promise<void> {
+  // Concurrent writes drive compaction themselves, and could sustain the pressure indefinitely.
+  const { lastSequence } = store;
+  while (store.workDue && store.pressure !== 'none' && store.lastSequence === lastSequence) {
+    try {
+      store.work();
+    } catch (error) {
+      if (isFerrisError(error)) return; // a failed compaction does not block writers
+      throw error;
+    }
+    await rest('slice');
   }
 }
