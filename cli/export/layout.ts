@@ -27,6 +27,8 @@ export interface Plan {
 }
 
 const ENTRIES: Plan = { layout: 'entries', columns: ['key', 'value'] };
+const FALLBACK_WARNING =
+  'wrote "key" and "value" so that the entries import unchanged; pass --layout rows to write the fields of each value instead';
 
 /** @throws FERRIS_INVALID_ARGUMENT if rows were requested and a value is not a JSON object */
 export async function planLayout(
@@ -46,9 +48,9 @@ export async function planLayout(
       if (row === undefined) return ENTRIES;
       survey.add(key, row);
       if (survey.keepsKeys || requested === 'rows') continue;
-      const warning =
-        'wrote the columns "key" and "value" to preserve the keys; pass --layout rows for one column per JSON field';
-      return isTable ? { ...ENTRIES, warning } : ENTRIES;
+      const [firstField = ''] = row.fields.values();
+      const areRowsExpected = isTable || plainText(firstField) === textOf(key);
+      return areRowsExpected ? { ...ENTRIES, warning: FALLBACK_WARNING } : ENTRIES;
     }
   }
   if (isTable && survey.columns.size === 0) return ENTRIES;

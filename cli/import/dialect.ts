@@ -14,6 +14,7 @@ import type { ImportOptions, Interpretation } from './row.ts';
 
 export const SAMPLE_CHARACTERS = 1 << 16;
 const SAMPLE_RECORDS = 50;
+const YEAR = /^(19|20)\d\d$/;
 
 export interface Dialect {
   readonly delimiter: string;
@@ -38,10 +39,11 @@ export function detectDialect(
   // Excel reads a first line such as "sep=;" as a declaration of the delimiter.
   const declared =
     options.delimiter ?? (options.format === 'tsv' ? '\t' : /^sep=(.)[\r\n]/.exec(sample)?.[1]);
-  const { delimiter, records, score } =
+  const chosen =
     declared === undefined
       ? chooseDelimiter(candidates, format === 'tsv', warnings)
       : parseSample(sample, declared, options);
+  const { delimiter, records, score } = chosen;
   const [first] = records;
   if (first === undefined) return { delimiter, header: options.header ?? 1 };
 
@@ -50,12 +52,12 @@ export function detectDialect(
     if (other) warnings.push(`read as one column; to split it, pass ${flagFor(other.delimiter)}`);
   }
   const header = options.header === undefined ? findHeader(records) : first;
-  if (declared === undefined && score > 0 && header.cells.length === 1 && options.header !== 0) {
+  if (declared === undefined && options.header !== 0 && hasOnlyStrayDelimiters(chosen, header)) {
     const split = records.find(isSplit)!;
     warnings.push(
       `read as one column, although line ${split.line} contains ${quoted(delimiter)}; to split it, pass ${flagFor(delimiter)} and --header`,
     );
-    return { delimiter: NO_DELIMITER, header: header.line };
+    return { delimiter: NO_DELIMITER, header: first.line };
   }
   if (header !== first) {
     warnings.push(
@@ -71,10 +73,12 @@ function parseSample(sample: string, delimiter: string, options: ImportOptions):
   // The last record of a longer input is incomplete, so it is used only as a last resort.
   if (sample.length < SAMPLE_CHARACTERS || parsed.length === 0) parsed.push(...parser.finish());
   if (/^"?sep=.?"?[,;\t|]*[\r\n]/.test(sample)) parsed.shift();
-  const nonblank = parsed.filter(({ blankSource }) => blankSource === undefined);
-  const fromHeader = nonblank.filter(({ line }) => line >= (options.header ?? 0));
-  const records = (fromHeader.length > 0 ? fromHeader : nonblank).slice(0, SAMPLE_RECORDS);
-  const { count } = commonWidth(records.map(({ cells }) => cells.length));
+  const start = parsed.findIndex(
+    ({ line, blankSource }) => line >= (options.header ?? 0) && blankSource === undefined,
+  );
+  const window = parsed.slice(Math.max(start, 0)).slice(0, SAMPLE_RECORDS);
+  const records = window.filter(({ blankSource }) => blankSource === undefined);
+  const { count } = commonWidth(window.map(({ cells }) => cells.length));
   return { delimiter, records, score: count };
 }
 
@@ -93,7 +97,10 @@ function chooseDelimiter(all: readonly Candidate[], isTsv: boolean, warnings: st
   if (isTsv && (tied.includes(tab) || isMostlyTabs)) return tab;
   if (bestScore === 0) return tied[0]!;
 
-  const best = tied.find((candidate) => !isPunctuation(candidate)) ?? tied[0]!;
+  // A decimal comma or a comma in prose is the usual reason to choose a semicolon or a tab.
+  const alternative = tied.find(({ delimiter }) => delimiter === ';' || delimiter === '\t');
+  const best =
+    alternative && tied[0]!.delimiter === ',' && isPunctuation(tied[0]!) ? alternative : tied[0]!;
   const other = isTsv ? tab : tied.find((candidate) => candidate !== best);
   if (other) {
     warnings.push(
@@ -103,10 +110,10 @@ function chooseDelimiter(all: readonly Candidate[], isTsv: boolean, warnings: st
   return best;
 }
 
-/** Reports whether the delimiter occurs only in text like "Austin, TX" or numbers like "1,50". */
-function isPunctuation({ delimiter, records }: Candidate): boolean {
+/** Reports whether commas occur only in text like "Austin, TX" or numbers like "1,50". */
+function isPunctuation({ records }: Candidate): boolean {
   const continues = (before: string, after: string): boolean =>
-    after.startsWith(' ') || (delimiter === ',' && /\d$/.test(before) && /^\d/.test(after));
+    after.startsWith(' ') || (/\d$/.test(before) && /^\d/.test(after));
   return records.every(({ cells }) =>
     cells.slice(1).every((cell, index) => continues(cells[index]!, cell)),
   );
@@ -115,24 +122,35 @@ function isPunctuation({ delimiter, records }: Candidate): boolean {
 /** Returns the first record that is mostly filled and as wide as most others. */
 function findHeader(records: readonly CsvRecord[]): CsvRecord {
   const { width } = commonWidth(records.map(filledWidth));
-  const index = records.findIndex((record, at) => {
+  const header = records.find((record, at) => {
     let names = record.cells.filter((cell) => !isBlank(cell)).length;
-    // pandas and R leave the name of the index column empty.
-    const precedesData = records[at + 1]?.cells.some((cell) => /^-?\d/.test(cell));
+    // pandas and R leave the name of the index column empty. A year may be a column name.
+    const precedesData = records[at + 1]?.cells.some(
+      (cell) => /^-?\d/.test(cell) && !YEAR.test(cell),
+    );
     if (width === 2 && isBlank(record.cells[0]!) && precedesData) names++;
     return filledWidth(record) >= width && names > width / 2;
   });
-  return index > 0 && startsTable(records, index) ? records[index]! : records[0]!;
+  return header ?? records[0]!;
 }
 
-/** Distinguishes a header below a title from a stray delimiter in a single column. */
-function startsTable(records: readonly CsvRecord[], index: number): boolean {
-  const { line, cells } = records[index]!;
+/** Distinguishes a single column with a few delimiters in its text from a table below a title. */
+function hasOnlyStrayDelimiters(candidate: Candidate, header: CsvRecord): boolean {
+  const { delimiter, records } = candidate;
+  const index = records.indexOf(header);
+  const firstSplit = records.findIndex((record) => filledWidth(record) > 1);
+  if (firstSplit < index || isSplit(records[0])) return false;
+  if (!isSplit(header)) return true;
+
   const below = records.slice(index + 1);
-  if (below.filter(isSplit).length > below.length / 2) return true;
-  if (cells[1]?.startsWith(' ')) return false;
-  const followsTitle = index === 1 || line > records[index - 1]!.line + 1;
-  return below.length === 0 ? followsTitle : isSplit(below[0]);
+  const splitBelow = below.filter(isSplit).length;
+  if (splitBelow > below.length / 2) return false;
+  if (below.length === 0 && header.cells.length > 2) return false;
+  if (delimiter === ',' && isPunctuation(candidate)) return true;
+  if (below.length > 0) return !isSplit(below[0]) && splitBelow < below.length / 4;
+  // The last line is either the header of an empty table or one more value.
+  const followsTitle = index === 1 || header.line > records[index - 1]!.line + 1;
+  return !followsTitle && delimiter === ',';
 }
 
 /** Returns the most common width above 1, preferring the smaller width in a tie. */

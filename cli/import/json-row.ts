@@ -10,7 +10,7 @@ import { type ImportOptions, InputError, type Row } from './row.ts';
 
 type Members = ReadonlyMap<string, string>;
 
-/** How many levels of nesting to search for an array of rows to suggest. */
+/** The number of levels of nesting to search for an array of rows to suggest. */
 const ADVICE_DEPTH = 3;
 
 export class JsonRow implements Row {

@@ -32,9 +32,9 @@ export class Loader {
     return this.#committed.count;
   }
 
-  async load(database: Database, batches: Batches, isAtomic: boolean): Promise<void> {
-    const tracked = this.#track(database, batches);
-    if (isAtomic) await this.#commit(database, tracked, true);
+  async load(database: Database, batches: Batches, isLocal: boolean): Promise<void> {
+    const tracked = this.#track(database, batches, isLocal);
+    if (isLocal) await this.#commit(database, tracked, true);
     else for await (const batch of tracked) await this.#commit(database, [batch], false);
   }
 
@@ -59,9 +59,9 @@ export class Loader {
     });
   }
 
-  async #commit(database: Database, batches: Batches, isAtomic: boolean): Promise<void> {
+  async #commit(database: Database, batches: Batches, isLocal: boolean): Promise<void> {
     // A cluster commits as soon as it receives a batch; an ingest waits for the trailer.
-    this.#isCommitting = !isAtomic;
+    this.#isCommitting = !isLocal;
     await database.import(this.#exportStream(batches));
     this.#isCommitting = false;
     this.#committed = this.#sent;
@@ -75,14 +75,18 @@ export class Loader {
     yield writer.trailer();
   }
 
-  async *#track(database: Database, batches: Batches): AsyncGenerator<Uint8Array> {
+  async *#track(
+    database: Database,
+    batches: Batches,
+    isLocal: boolean,
+  ): AsyncGenerator<Uint8Array> {
     const progress = new Progress('writing', 'key');
     try {
       for await (const batch of batches) {
         const keys: Uint8Array[] = [];
         readBatch(batch, (_kind, key) => keys.push(key));
         if (keys.length === 0) continue;
-        this.existing += await unlessInterrupted(countExisting(database, keys));
+        this.existing += await unlessInterrupted(countExisting(database, keys, isLocal));
         await checkInterrupt();
         this.#sent = { count: this.#sent.count + keys.length, lastKey: keys.at(-1) };
         yield batch;
@@ -94,12 +98,19 @@ export class Loader {
   }
 }
 
-async function countExisting(database: Database, keys: readonly Uint8Array[]): Promise<number> {
+async function countExisting(
+  database: Database,
+  keys: readonly Uint8Array[],
+  isLocal: boolean,
+): Promise<number> {
   // Most imports fill an empty range, which one scan can establish without any lookups.
   const inRange = await database.scan({ gte: keys[0], lte: keys.at(-1), limit: 1 }).all();
   if (inRange.length === 0) return 0;
-  const values = await database.getMany(keys);
-  return values.filter((value) => value !== undefined).length;
+  // Unlike getMany, `has` does not keep every old value of a local database in memory.
+  const found = isLocal
+    ? await Promise.all(keys.map((key) => database.has(key)))
+    : await database.getMany(keys);
+  return found.filter(Boolean).length;
 }
 
 function describe(count: number, lastKey: Uint8Array): string {

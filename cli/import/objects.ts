@@ -11,7 +11,7 @@ import { JsonRow } from './json-row.ts';
 import { JsonScanner, type Scan } from './json-scanner.ts';
 import { type ImportOptions, InputError, type Interpretation, type Row } from './row.ts';
 
-/** How many field names to remember for the error about a path that does not exist. */
+/** The number of field names to remember for the error about a path that does not exist. */
 const NAMES_MAX = 100;
 
 /** Yields the rows of JSON input, in groups. @throws InputError */

@@ -18,7 +18,7 @@ export interface ImportOptions {
   readonly json?: boolean;
 }
 
-/** How the input was interpreted. The stages fill it in, and the command reports it. */
+/** The choices made while reading the input. The stages record them for the final report. */
 export interface Interpretation {
   format?: Format;
   /** The key column or template. */

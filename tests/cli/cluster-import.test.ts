@@ -16,7 +16,7 @@ const input = numberedRows(2500);
 /** Starts a single server and returns the argument that selects it. */
 async function startCluster(): Promise<string> {
   const [port] = await freePorts(1);
-  const server = await serve({ directory: scratch(), listen: `${port}` });
+  const server = await serve({ directory: scratch(), listen: `${port}`, electionTimeoutMs: 200 });
   onTestFinished(() => server.stop());
   return `--cluster=${port}`;
 }

@@ -46,6 +46,11 @@ test('--layout rows restores a table that was imported with a key template', asy
   expect((await cli([data, 'export', '--layout', 'rows'])).stderr).toContain('not a JSON object');
 });
 
+test('export explains why it did not write rows whose keys would change', async () => {
+  const { stderr } = await cli([await databaseWith([[' a', '{"id":" a"}']]), 'export']);
+  expect(stderr).toContain('--layout rows');
+});
+
 test('an unknown extension is an error', async () => {
   const file = join(scratch(), 'book.xlsx');
   const { stderr } = await cli([await databaseWith([['a', 'b']]), 'export', file]);

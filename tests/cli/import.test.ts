@@ -107,6 +107,8 @@ const KEYS: [command: string, contents: string, keys: string[], message: string]
   ['names.csv --delimiter none', 'a,b\nc,d\n', ['c,d'], 'key "a,b"'],
   ['notes.csv --header 4', 'a,b\na,b\na,b\nid;n\n1;2\n', ['1'], 'delimiter ";"'],
   ['title.csv', ',Report\nid,name\n1,a\n', ['1'], 'using line 2 as the header'],
+  ['years.csv', ',Sales\ncountry,2023\nFR,1\n', ['FR'], 'using line 2'],
+  ['short.csv', 'Title\nid,n\n1\n2,a\n3,b\n4\n', ['1', '2', '3', '4'], 'using line 2'],
   ['groups.csv', 'Goods,,Money\nsku,name,price\n7,a,1\n', ['7', 'sku'], 'no name for column 2'],
   ['dynamo.csv', 'PK,SK,name\nu1,p,tea\n', ['u1'], '(key "PK", delimiter ",")'],
   ['units', '名前[x],n\na,1\n', ['a'], 'delimiter ","'],
@@ -249,4 +251,11 @@ test('import and export do not format a progress count for each row', async () =
   const { data } = await imported('rows.csv', numberedRows(200));
   await cli([data, 'export']);
   expect(format.mock.calls.length).toBeLessThan(10);
+});
+
+test('repeated imports do not accumulate tables in level 0', async () => {
+  const data = scratch();
+  for (let run = 0; run < 24; run++) await cli([data, 'import', '-'], { input: numberedRows(2) });
+  const { levels } = JSON.parse((await cli([data, 'stats', '--json'])).stdout);
+  expect(levels[0].tables).toBeLessThan(12);
 });

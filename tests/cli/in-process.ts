@@ -67,6 +67,13 @@ export async function databaseWith(entries: Entries): Promise<string> {
   return directory;
 }
 
+export async function entriesOf(directory: string): Promise<Entries> {
+  const database = await open({ files: nodeFiles(directory, { readOnly: true }) });
+  const entries = await database.scan().all();
+  await database.close();
+  return entries;
+}
+
 /** Returns the output of `scan --json`, which identifies the contents byte for byte. */
 export async function contentsOf(directory: string): Promise<string> {
   return (await cli([directory, 'scan', '--json'])).stdout;

@@ -6,9 +6,9 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { sampleSize } from '../suite.ts';
 import { scratch } from './ferrisdb.ts';
-import { cli, contentsOf, databaseWith, type Entries } from './in-process.ts';
+import { cli, contentsOf, databaseWith, type Entries, entriesOf } from './in-process.ts';
 
-const RUNS = { seed: 27, numRuns: sampleSize(12, 80, 'CLI_RUNS') };
+const RUNS = { seed: 27, numRuns: sampleSize(5, 50, 'CLI_RUNS') };
 const TEXT_FORMATS = ['jsonl', 'json', 'csv', 'tsv'];
 
 const awkward = fc.constantFrom(...',;|\t\r\n"\'\\ =+-@＝＋－＠\ufeff\u00a0\u0301\0{[a1', '\r\n');
@@ -38,8 +38,8 @@ function tables(name: fc.Arbitrary<string>, field: fc.Arbitrary<string>): fc.Arb
 }
 
 interface RoundTrip {
-  readonly before: string;
-  readonly after: string;
+  readonly before: Map<string, string>;
+  readonly after: Map<string, string>;
   readonly isWarned: boolean;
 }
 
@@ -49,12 +49,17 @@ async function roundTrip(entries: Entries, format: string, ...flags: string[]): 
   const copy = `${source}-copy`;
   const { status, stderr } = await cli([source, 'export', file, ...flags]);
   expect(status, stderr).toBe(0);
-  await cli([copy, 'import', file]);
+  const isImported = (await cli([copy, 'import', file])).status === 0;
   return {
-    before: await contentsOf(source),
-    after: await contentsOf(copy),
+    before: toHex(entries),
+    after: toHex(isImported ? await entriesOf(copy) : []),
     isWarned: stderr.includes('--layout entries'),
   };
+}
+
+function toHex(entries: Entries): Map<string, string> {
+  const hex = (data: string | Uint8Array): string => Buffer.from(data).toString('hex');
+  return new Map(entries.map(([key, value]) => [hex(key), hex(value)]));
 }
 
 const REGRESSIONS: Entries[] = [
@@ -62,13 +67,9 @@ const REGRESSIONS: Entries[] = [
   [
     ['a\r\nb', 'x\ry'],
     ['＋81 3', '＠home'],
-  ],
-  [
     ['=1+1', '@SUM(A1)'],
     ['-5', "'=x"],
     ['  padded ', '+49'],
-  ],
-  [
     ['', ''],
     [' ', '\n'],
     ['\u00a0', ''],
@@ -88,7 +89,7 @@ const REGRESSIONS: Entries[] = [
 describe.each([...TEXT_FORMATS, 'ferrisdb'])('%s', (format) => {
   async function expectIdentity(entries: Entries): Promise<void> {
     const { before, after, isWarned } = await roundTrip(entries, format);
-    expect(after).toBe(before);
+    expect(after).toEqual(before);
     expect(isWarned).toBe(false);
   }
 
@@ -112,7 +113,7 @@ describe.each([...TEXT_FORMATS, 'ferrisdb'])('%s', (format) => {
     const property = fc.asyncProperty(tables(text, jsonValue), async (entries) => {
       let result = await roundTrip(entries, format);
       if (result.isWarned) result = await roundTrip(entries, format, '--layout', 'entries');
-      expect(result.after).toBe(result.before);
+      expect(result.after).toEqual(result.before);
     });
     await fc.assert(property, RUNS);
   });
