@@ -108,10 +108,11 @@ test('a locked database reports the process that holds it', async () => {
 });
 
 test.skipIf(process.platform === 'win32')('a read-only directory can be read', async () => {
-  const data = await databaseWith([['crab', 'orange']]);
+  // Root's own temporary directory may be closed to other users.
+  const data = process.getuid?.() === 0 ? scratch('/tmp') : scratch();
+  await cli([data, 'put', 'crab', 'orange']);
   const files = readdirSync(data);
   for (const file of files) chmodSync(join(data, file), 0o444);
-  chmodSync(join(data, '..'), 0o755);
   chmodSync(data, 0o555);
   // Permissions do not apply to root, so the child switches to another user. It loads the command
   // first, because that user may have no access to the checkout or to the node binary.

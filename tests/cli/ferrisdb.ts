@@ -20,8 +20,8 @@ export function ferrisdb(words: readonly string[], options: SpawnSyncOptions = {
 }
 
 /** Creates a directory that is removed when the test finishes. */
-export function scratch(): string {
-  const folder = mkdtempSync(join(tmpdir(), 'ferrisdb-'));
+export function scratch(parent: string = tmpdir()): string {
+  const folder = mkdtempSync(join(parent, 'ferrisdb-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
   return folder;
 }
