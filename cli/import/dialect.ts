@@ -52,7 +52,14 @@ export function detectDialect(
     if (other) warnings.push(`read as one column; to split it, pass ${flagFor(other.delimiter)}`);
   }
   const header = options.header === undefined ? findHeader(records) : first;
-  if (declared === undefined && options.header !== 0 && hasOnlyStrayDelimiters(chosen, header)) {
+  const isOneColumn =
+    declared === undefined &&
+    options.header !== 0 &&
+    hasOnlyStrayDelimiters(chosen, header) &&
+    parseSample(sample, NO_DELIMITER, options).records.every(
+      ({ problem }) => problem === undefined,
+    );
+  if (isOneColumn) {
     const split = records.find(isSplit)!;
     warnings.push(
       `read as one column, although line ${split.line} contains ${quoted(delimiter)}; to split it, pass ${flagFor(delimiter)} and --header`,

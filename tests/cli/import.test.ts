@@ -109,6 +109,7 @@ const KEYS: [command: string, contents: string, keys: string[], message: string]
   ['title.csv', ',Report\nid,name\n1,a\n', ['1'], 'using line 2 as the header'],
   ['years.csv', ',Sales\ncountry,2023\nFR,1\n', ['FR'], 'using line 2'],
   ['short.csv', 'Title\nid,n\n1\n2,a\n3,b\n4\n', ['1', '2', '3', '4'], 'using line 2'],
+  ['report.csv', 'Title\nDate\n"id","n"\n', [], 'using line 3'],
   ['groups.csv', 'Goods,,Money\nsku,name,price\n7,a,1\n', ['7', 'sku'], 'no name for column 2'],
   ['dynamo.csv', 'PK,SK,name\nu1,p,tea\n', ['u1'], '(key "PK", delimiter ",")'],
   ['units', '名前[x],n\na,1\n', ['a'], 'delimiter ","'],
