@@ -10,7 +10,7 @@ import { gzipSync } from 'node:zlib';
 
 const ASSETS = '_astro/';
 const ENGINE = /^_astro\/engine\.\w+\/ferrisdb\.js$/;
-const NAME = /[\w.~@-]+\.(?:js|css|woff2)\b/g;
+const NAME = /(?<![\w.~@-])[\w.~@-]+\.(?:js|css|woff2)\b/g;
 /** Beside the pages themselves: what a browser asks for on each of them. */
 const ALWAYS = ['favicon.svg', 'icon.png', 'manifest.webmanifest'];
 /** Of the search, what its interface (the default one) asks for. */

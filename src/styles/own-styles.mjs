@@ -12,7 +12,7 @@ import { fileURLToPath } from 'node:url';
 
 const COMPONENT = /svelte-[0-9a-z]+/g;
 const STYLE = /<style[^>]*>([\s\S]*?)<\/style>/g;
-const SCRIPT = /[\w./@-]+\.js\b/g;
+const SCRIPT = /(?<![\w./@-])[\w./@-]+\.js\b/g;
 
 /** @returns {import('astro').AstroIntegration} */
 export function ownStyles() {
