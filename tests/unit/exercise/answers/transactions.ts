@@ -25,6 +25,7 @@ export const keepOne = answers({
     'the solution': KEEP_ONE_SOLUTION,
     'what was read is written again': leaving("tx.put(other, 'on call');"),
     'a key that is deleted by both': leaving("tx.delete('lock');"),
+    'an explicit read conflict': leaving('tx.addReadConflict({ gte: other, lte: other });'),
     'the other’s key counts as written': leaving(
       'tx.addWriteConflict({ gte: other, lte: other });',
     ),
@@ -44,10 +45,6 @@ export const keepOne = answers({
     'as it is found': [KEEP_ONE_START, 'On call in the end: nobody. The order was: ann reads bob'],
     'looks twice': [
       leaving("if ((await tx.get(other)) !== 'on call') tx.put(me, 'on call');"),
-      'On call in the end: nobody',
-    ],
-    'counts its reads as conflicts, which this level doesn’t check': [
-      leaving('tx.addReadConflict({ gte: other, lte: other });'),
       'On call in the end: nobody',
     ],
     'a counter that is added to, which is no conflict': [
