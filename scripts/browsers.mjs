@@ -100,3 +100,18 @@ export async function launchOptions() {
     args: isRoot || process.env.CI ? ['--no-sandbox'] : [],
   };
 }
+
+/** Returns the path of Debian's headless build of Chromium, or undefined. */
+export function findHeadlessShell() {
+  return onPath({ names: ['chromium-headless-shell'] });
+}
+
+/**
+ * Launch options for tests. Unless the environment names a browser, they prefer the headless shell,
+ * which has the same engine but no window UI and needs about a third less CPU time.
+ */
+export async function testLaunchOptions() {
+  const options = await launchOptions();
+  const shell = fromEnv(CHROMIUM) ? undefined : findHeadlessShell();
+  return shell ? { ...options, executablePath: shell } : options;
+}

@@ -22,6 +22,7 @@ import type { Store } from '../../engine/lsm/store.ts';
 import type { EngineEvent } from '../../engine/trace/events.ts';
 import { CountedFiles } from '../counted-files.ts';
 import type { Operation } from '../model/model.ts';
+import { sampleSize } from '../suite.ts';
 import {
   contents,
   drawBatch,
@@ -31,7 +32,7 @@ import {
   type Promised,
 } from './workload.ts';
 
-const RUNS = Number(process.env['FAULT_RUNS'] ?? 1000);
+const RUNS = sampleSize(100, 1000, 'FAULT_RUNS');
 const ONLY_SEED = process.env['FAULT_SEED'];
 const STEPS = 60;
 const CALLS = ['create', 'append', 'read', 'sync', 'delete', 'syncDirectory'] as const;

@@ -20,9 +20,10 @@ import { isFerrisError } from '../../engine/base/errors.ts';
 import { Random } from '../../engine/base/random.ts';
 import { FaultyFiles, type FaultyOptions } from '../../engine/env/files-faulty.ts';
 import { Batch } from '../../engine/lsm/batch.ts';
+import { sampleSize } from '../suite.ts';
 import { contents, live, modelAt, nothingPromised, openSmall, type Promised } from './workload.ts';
 
-const POINTS = Number(process.env['CRASH_POINTS'] ?? 10_000);
+const POINTS = sampleSize(500, 10_000, 'CRASH_POINTS');
 const ONLY_SEED = process.env['CRASH_SEED'];
 
 type Durability = NonNullable<FaultyOptions['durability']>;

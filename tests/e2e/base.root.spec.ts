@@ -1,8 +1,11 @@
 // The site under `/`: the same pages, built a second time, load without trouble there too. One of each
 // folder will do: what the base path could break is in what they share, and links are checked apart.
 
+import { existsSync } from 'node:fs';
 import { expect, test } from '@playwright/test';
 import { builtPages, readToTheEnd, watchForTrouble } from './pages.ts';
+
+test.skip(!existsSync('dist-root'), 'dist-root is missing; npm run test:extended builds it');
 
 const folders = new Map(builtPages().map((page) => [page.path.split('/')[0], page]));
 

@@ -24,6 +24,16 @@ async function started(part: Locator): Promise<Locator> {
 export const startFigure = (page: Page, id: string) =>
   started(page.locator(`[data-figure="${id}"]`));
 
+/** Starts a figure. If it opens with an empty run, presses its first action to create events. */
+export async function startWithEvents(figure: Locator): Promise<void> {
+  await start(figure);
+  const actions = figure.getByRole('group', { name: 'Actions' }).getByRole('button');
+  for (let presses = 0; presses < 3; presses++) {
+    if ((await moment(figure)).length > 5) return;
+    await actions.first().click();
+  }
+}
+
 /** What judges a figure that an exercise is done in. */
 export const verdictOf = (page: Page, exercise: string) =>
   page.locator(`[data-exercise="${exercise}"] .verdict`);

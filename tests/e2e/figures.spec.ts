@@ -1,22 +1,20 @@
-// What every figure on every page must do, whatever it shows: by mouse or touch, by keyboard
-// alone, back and forth with the same state at every event, and in a link that says it all.
+// Exhaustive checks of every figure: its state at each event, rendering, keyboard control and share
+// links. pages.spec.ts checks that figures start and respond to their buttons.
 
 import { type Browser, expect, type Locator, test } from '@playwright/test';
-import { type Hooked, moment, press, seek, share, tabTo } from './figure.ts';
+import { type Hooked, moment, seek, share, startWithEvents, tabTo } from './figure.ts';
 import { builtPages, readToTheEnd, start, watchForTrouble } from './pages.ts';
-import { nodeHashes } from './scenario-hashes.ts';
 
-/** A thumb hits what is this wide and high. */
-const TARGET_PX = 44;
 /** Moments of a figure that are drawn, spread over all of its events. */
 const MOMENTS_MAX = 75;
 /** More tab stops than this before the scrubber, and a figure is tiring: rows of things are one. */
 const TABS_MAX = 16;
 
 for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)) {
-  test(`${name}: every figure is led by its buttons, by keys, and by a link`, {
-    tag: '@phone',
-  }, async ({ page, browser, hasTouch }) => {
+  test(`${name}: every figure rewinds, renders, takes keys and shares a link`, async ({
+    page,
+    browser,
+  }) => {
     const trouble = watchForTrouble(page);
     await page.emulateMedia({ reducedMotion: 'reduce' });
     await page.goto(path);
@@ -24,40 +22,20 @@ for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)
     const links: Link[] = [];
     for (const figure of await page.locator('[data-figure]').all()) {
       const id = String(await figure.getAttribute('data-figure'));
-      const step = (what: string, body: () => Promise<unknown>) =>
-        test.step(`${id}: ${what}`, body);
-      await step('starts', () => begin(figure));
-      // A finger changes nothing but how buttons are pressed. The keys come first: the transport
-      // remembers which of its buttons had the focus last, and Tab leads there.
-      if (!hasTouch) {
-        await step('has the same state forward and back', () =>
-          isTheSameForwardAndBack(figure, id),
-        );
-        await step('draws every moment', () => drawsEveryMoment(figure, trouble));
-        await step('is led by the keyboard alone', () => isLedByKeys(figure));
-      }
-      await step('is led by its buttons', () => isLedByButtons(figure, hasTouch));
-      if (!hasTouch)
-        await step('shares its moment', async () => links.push(await linkOf(figure, id)));
+      await test.step(id, async () => {
+        await startWithEvents(figure);
+        await isTheSameForwardAndBack(figure, id);
+        await drawsEveryMoment(figure, trouble);
+        await isLedByKeys(figure);
+        links.push(await linkOf(figure, id));
+      });
     }
     if (links.length > 0) await test.step('opens links elsewhere', () => openAll(browser, links));
     expect(trouble).toEqual([]);
   });
 }
 
-/** Some exercises open with an empty run: something is done there first, with their own buttons. */
-async function begin(figure: Locator): Promise<void> {
-  await start(figure);
-  const actions = figure.getByRole('group', { name: 'Actions' }).getByRole('button');
-  for (let presses = 0; presses < 3; presses++) {
-    if ((await moment(figure)).length > 5) return;
-    await actions.first().click();
-  }
-}
-
 async function isTheSameForwardAndBack(figure: Locator, id: string): Promise<void> {
-  const { hash } = await moment(figure);
-  expect(hash, `${id}: the trace hash of Node`).toBe(nodeHashes.get(id) ?? hash);
   const differing = await figure.evaluate((root) => {
     const hook = (root as unknown as Hooked).ferrisFigure;
     const forward: string[] = [];
@@ -86,21 +64,6 @@ async function drawsEveryMoment(figure: Locator, trouble: readonly string[]): Pr
     }
   }, MOMENTS_MAX);
   expect(trouble, 'while it was stepped through').toEqual([]);
-}
-
-async function isLedByButtons(figure: Locator, hasTouch: boolean): Promise<void> {
-  const button = (label: string) => figure.getByRole('button', { name: label, exact: true });
-  const cursor = async () => (await moment(figure)).cursor;
-  await seek(figure, 0);
-  await press(button('Step forward'), hasTouch);
-  await press(button('Step forward'), hasTouch);
-  expect(await cursor()).toBe(2);
-  await press(button('Step back'), hasTouch);
-  expect(await cursor()).toBe(1);
-  await press(button('Next mark'), hasTouch);
-  expect(await cursor()).toBeGreaterThan(1);
-  const box = await button('Step forward').boundingBox();
-  expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(TARGET_PX);
 }
 
 async function isLedByKeys(figure: Locator): Promise<void> {

@@ -8,7 +8,7 @@ import { databaseSwarm } from '../../src/widgets/database-lab/swarm.ts';
 import { figureHashes } from './figure-hashes.ts';
 import { firefoxPath, launchFirefox, noFirefox } from './firefox.ts';
 import { builtPages } from './pages.ts';
-import { nodeHashes } from './scenario-hashes.ts';
+import { hashedFigures, nodeHash } from './scenario-hashes.ts';
 
 test.describe.configure({ mode: 'serial' });
 test.skip(!firefoxPath, noFirefox);
@@ -43,15 +43,15 @@ for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)
     await page.goto(`${baseURL}${path}`, { waitUntil: 'load' });
     for (const [id, hash] of await page.evaluate(figureHashes)) {
       expect(hash, `${id}: a trace hash`).toMatch(/^[0-9a-f]+$/);
-      if (!nodeHashes.has(id)) continue;
-      expect(hash, id).toBe(nodeHashes.get(id));
+      if (!hashedFigures.has(id)) continue;
+      expect(hash, id).toBe(nodeHash(id));
       compared.add(id);
     }
   });
 }
 
 test('Firefox: no figure whose trace hash is known was left out', () => {
-  expect(compared).toEqual(new Set(nodeHashes.keys()));
+  expect(compared).toEqual(hashedFigures);
 });
 
 test('Firefox: a swarm run of the database comes to the trace hash that Node comes to', async ({

@@ -51,7 +51,6 @@ test('the power is cut and comes back; what was promised is there', { tag: '@pho
   await press('Turn it on again');
   await expect(caption(figure)).toHaveText(
     'Promised: 3 orders. Recovered: all 3. Order 4 was never confirmed, and it is lost.',
-    { timeout: 15_000 },
   );
   await expect(figure.getByText('is there')).toHaveCount(3);
   expect((await moment(figure)).branches).toBe(2);
@@ -73,9 +72,7 @@ test('with the keyboard alone: forward two steps, cut, on again, and back to the
   const on = figure.getByRole('button', { name: 'Turn it on again' });
   await on.focus();
   await page.keyboard.press('Enter');
-  await expect(caption(figure)).toContainText('Order 4 was never confirmed, and yet', {
-    timeout: 15_000,
-  });
+  await expect(caption(figure)).toContainText('Order 4 was never confirmed, and yet');
   await scrubber.focus();
   await page.keyboard.press('Home');
   await expect(caption(figure)).toContainText('Customers are about to send it orders');

@@ -1,11 +1,12 @@
-// Every built page, on both screens: it loads without any trouble, says what it is about, fits the
-// screen, weighs little, and axe finds nothing in either theme. A desktop opens it dark and switches
-// to light, a phone the other way round, so that each page is loaded in each theme.
+// Visits every built page once per screen size. The page must load without errors, fit the screen,
+// meet its weight limit and pass axe in both themes, and its figures must run. A desktop opens the
+// page in the dark theme and a phone in the light one.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page, test } from '@playwright/test';
 import { outDir } from '../../scripts/address.mjs';
+import { moment, press, seek, startWithEvents } from './figure.ts';
 import {
   builtPages,
   COLOR_RULES,
@@ -13,12 +14,16 @@ import {
   readToTheEnd,
   switchTheme,
   THEMES,
+  unfold,
   useTheme,
   violations,
   watchForTrouble,
 } from './pages.ts';
-import { photograph } from './screenshots.ts';
+import { nodeHash } from './scenario-hashes.ts';
 import { LIMIT_FIGURES_BYTES, LIMIT_PLAIN_BYTES, watchWeight } from './weight.ts';
+
+/** The minimum size of a touch target. */
+const TARGET_PX = 44;
 
 /** The narrowest window that WCAG asks for, which is also a desktop's at a zoom of 400 %. */
 async function fitsSmallPhone(page: Page): Promise<void> {
@@ -28,10 +33,34 @@ async function fitsSmallPhone(page: Page): Promise<void> {
   await page.setViewportSize(size);
 }
 
+async function checkFigure(figure: Locator, id: string, hasTouch: boolean): Promise<void> {
+  await unfold(figure);
+  expect((await figure.boundingBox())?.height, 'the height of the poster').toBeGreaterThan(80);
+  await startWithEvents(figure);
+  const expectedHash = hasTouch ? undefined : nodeHash(id);
+  if (expectedHash) expect((await moment(figure)).hash, 'the trace hash').toBe(expectedHash);
+  await checkButtons(figure, hasTouch);
+}
+
+async function checkButtons(figure: Locator, hasTouch: boolean): Promise<void> {
+  const button = (label: string) => figure.getByRole('button', { name: label, exact: true });
+  const cursor = async () => (await moment(figure)).cursor;
+  await seek(figure, 0);
+  await press(button('Step forward'), hasTouch);
+  await press(button('Step forward'), hasTouch);
+  expect(await cursor()).toBe(2);
+  await press(button('Step back'), hasTouch);
+  expect(await cursor()).toBe(1);
+  await press(button('Next mark'), hasTouch);
+  expect(await cursor()).toBeGreaterThan(1);
+  const box = await button('Step forward').boundingBox();
+  expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(TARGET_PX);
+}
+
 for (const { path, name, hasFigures } of builtPages()) {
   const limitBytes = hasFigures ? LIMIT_FIGURES_BYTES : LIMIT_PLAIN_BYTES;
 
-  test(`${name}: loads cleanly, weighs under ${limitBytes / 1000} kB, and axe finds nothing`, {
+  test(`${name}: loads cleanly, weighs under ${limitBytes / 1000} kB, passes axe and runs its figures`, {
     tag: '@phone',
   }, async ({ page, hasTouch }) => {
     const [first, second] = hasTouch ? THEMES.toReversed() : THEMES;
@@ -58,7 +87,11 @@ for (const { path, name, hasFigures } of builtPages()) {
     if (!hasTouch)
       // colors are the same on a phone
       expect.soft(await violations(page, { only: COLOR_RULES }), `axe, ${second}`).toEqual([]);
-    await test.step('posters', () => photograph(page, name, second, ['poster']));
+
+    for (const figure of await page.locator('[data-figure]').all()) {
+      const id = String(await figure.getAttribute('data-figure'));
+      await test.step(id, () => checkFigure(figure, id, hasTouch));
+    }
     expect(trouble).toEqual([]);
   });
 }

@@ -154,6 +154,8 @@ export async function violations(
 ) {
   // The site has no frames, so axe may run in the page itself and needs no page of its own.
   const axe = new AxeBuilder({ page }).setLegacyMode();
+  // Building a selector for every element that passes takes longer than the checks themselves.
+  axe.options({ resultTypes: ['violations'] });
   if (about.only) axe.withRules([...about.only]);
   if (about.include) axe.include(about.include);
   const found = await axe.analyze();

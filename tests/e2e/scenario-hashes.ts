@@ -4,7 +4,13 @@ import { run, scriptOf } from '../../src/player/history.ts';
 import { labOf } from '../../src/widgets/database-lab/scenario.ts';
 import { scenarios } from '../scenarios.ts';
 
-/** Trace hash in Node of the figure whose `data-figure` is its scenario's id. */
-export const nodeHashes: ReadonlyMap<string, string> = new Map(
-  [...scenarios, labOf(5)].map((scenario) => [scenario.id, run(scenario, scriptOf(scenario)).hash]),
-);
+const byId = new Map([...scenarios, labOf(5)].map((scenario) => [scenario.id, scenario]));
+
+/** The `data-figure` values that have a known trace hash. */
+export const hashedFigures: ReadonlySet<string> = new Set(byId.keys());
+
+/** Runs a figure's scenario in Node and returns its trace hash, or undefined for other figures. */
+export function nodeHash(id: string): string | undefined {
+  const scenario = byId.get(id);
+  return scenario && run(scenario, scriptOf(scenario)).hash;
+}

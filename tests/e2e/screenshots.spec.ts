@@ -2,8 +2,6 @@
 // anyone touches it, in the middle and at the end of its run, at both widths, dark and light.
 //
 //     SCREENSHOTS=all npx playwright test screenshots
-//
-// Every run takes the posters (pages.spec.ts), in one theme for each width.
 
 import { test } from '@playwright/test';
 import { builtPages, readToTheEnd, THEMES, useTheme } from './pages.ts';

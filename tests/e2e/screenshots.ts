@@ -1,6 +1,6 @@
 // Pictures of figures to leaf through, in screenshots/ (not in git).
 
-import { expect, type Locator, type Page } from '@playwright/test';
+import type { Locator, Page } from '@playwright/test';
 import { moment, seek } from './figure.ts';
 import { start, type Theme, unfold } from './pages.ts';
 
@@ -25,8 +25,6 @@ export async function photograph(
       const file = `${name}-${figureName}-${place}-${widthPx}-${theme}.png`;
       await figure.screenshot({ path: `screenshots/${file}` });
     }
-    const box = await figure.boundingBox();
-    expect(box?.height, `${figureName} is empty`).toBeGreaterThan(80);
   }
 }
 

@@ -41,6 +41,7 @@ test('the second sample loses the write that was not promised', async ({ page })
 
 for (const [file, name, source] of [
   ['orders.mjs', "'ferrisdb'", 'package/node.ts'],
+  ['tuples.mjs', "'ferrisdb'", 'package/node.ts'],
   ['level.ts', "'ferrisdb/level'", 'engine/level.ts'],
 ] as const)
   test(`the sample ${file} prints in Node what the page says`, async ({ page }) => {

@@ -3,7 +3,7 @@
 import { expect, test } from '@playwright/test';
 import { figureHashes } from './figure-hashes.ts';
 import { builtPages } from './pages.ts';
-import { nodeHashes } from './scenario-hashes.ts';
+import { hashedFigures, nodeHash } from './scenario-hashes.ts';
 import { hasWebKit, noWebKit, WebKit } from './webkit.ts';
 
 test.describe.configure({ mode: 'serial' });
@@ -25,15 +25,15 @@ for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)
     await browser.goto(`${baseURL}${path}`);
     for (const [id, hash] of await browser.evaluate(figureHashes)) {
       expect(hash, `${id}: a trace hash`).toMatch(/^[0-9a-f]+$/);
-      if (!nodeHashes.has(id)) continue;
-      expect(hash, id).toBe(nodeHashes.get(id));
+      if (!hashedFigures.has(id)) continue;
+      expect(hash, id).toBe(nodeHash(id));
       compared.add(id);
     }
   });
 }
 
 test('WebKit: no figure whose trace hash is known was left out', () => {
-  expect(compared).toEqual(new Set(nodeHashes.keys()));
+  expect(compared).toEqual(hashedFigures);
 });
 
 test('WebKit: the first press of Share copies the link', async ({ baseURL }) => {

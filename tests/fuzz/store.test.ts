@@ -14,8 +14,9 @@ import { MemoryFiles } from '../../engine/env/files-memory.ts';
 import { Batch } from '../../engine/lsm/batch.ts';
 import { Store } from '../../engine/lsm/store.ts';
 import { RECOVERY_MODES, type RecoveryMode } from '../../engine/lsm/wal/recovery-report.ts';
+import { sampleSize } from '../suite.ts';
 
-const FUZZ_RUNS = Number(process.env['FUZZ_RUNS'] ?? 2000);
+const FUZZ_RUNS = sampleSize(400, 2000, 'FUZZ_RUNS');
 const MODES = Object.keys(RECOVERY_MODES) as RecoveryMode[];
 
 type Image = Map<string, Uint8Array>;

@@ -12,11 +12,12 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { StoreOptions } from '../../engine/lsm/options.ts';
 import { Recorder } from '../../engine/trace/recorder.ts';
+import { sampleSize } from '../suite.ts';
 import { Pair } from './pair.ts';
 import { type PlaceName, placeOf } from './places.ts';
 import { type Command, command, options } from './programs.ts';
 
-const RUNS = Number(process.env['METAMORPHIC_RUNS'] ?? 1000);
+const RUNS = sampleSize(200, 1000, 'METAMORPHIC_RUNS');
 const SEED = process.env['METAMORPHIC_SEED'];
 const PARAMETERS = SEED === undefined ? {} : { seed: Number(SEED) };
 

@@ -10,11 +10,12 @@
 
 import fc from 'fast-check';
 import { test } from 'vitest';
+import { sampleSize } from '../suite.ts';
 import { Pair } from './pair.ts';
 import { placeOf } from './places.ts';
 import { command, options } from './programs.ts';
 
-const RUNS = Number(process.env['MODEL_RUNS'] ?? 300);
+const RUNS = sampleSize(100, 300, 'MODEL_RUNS');
 const SEED = process.env['MODEL_SEED'];
 
 /** Some seconds of work, on a machine that may have others. */

@@ -4,13 +4,15 @@
 // history at the end. What fails is printed with its seed and the line that runs it again; a
 // fault that was found goes on as a named test in tests/unit, with its seed.
 
+import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
 import { SWARM_NAMES, swarmRun } from '../../engine/sim/swarms.ts';
 import type { WorldEvent } from '../../engine/trace/events.ts';
 import { Recorder } from '../../engine/trace/recorder.ts';
 import { failureText, sweep } from '../../scripts/sim/pool.ts';
+import { sampleSize } from '../suite.ts';
 
-const SEEDS = Number(process.env['SWARM_SEEDS'] ?? 7_500);
+const SEEDS = sampleSize(100, 7_500, 'SWARM_SEEDS');
 /** A slow, shared machine runs fewer, and says so. */
 const SECONDS_MAX = Number(process.env['SWARM_SECONDS'] ?? 240);
 const TIMEOUT_MS = 600_000;
@@ -31,15 +33,18 @@ function traceHash(name: string, seed: number): string {
 const shareOf = (name: string) => (name === 'database' ? 2 / 3 : 1 / 3 / (SWARM_NAMES.length - 1));
 
 test.each(SWARM_NAMES)('%s: the same seed is the same run', (scenario) => {
-  expect(traceHash(scenario, 7)).toBe(traceHash(scenario, 7));
-  expect(traceHash(scenario, 7)).not.toBe(traceHash(scenario, 8));
+  const hash = traceHash(scenario, 7);
+  expect(traceHash(scenario, 7)).toBe(hash);
+  expect(traceHash(scenario, 8)).not.toBe(hash);
 });
 
 for (const scenario of SWARM_NAMES) {
   const seedsEach = Math.ceil(SEEDS * shareOf(scenario));
   test(`${scenario}: ${seedsEach} seeds`, { timeout: TIMEOUT_MS }, async () => {
     const deadlineMs = Date.now() + SECONDS_MAX * 1000 * shareOf(scenario);
-    const reports = await sweep({ scenario, from: 1, seeds: seedsEach, deadlineMs });
+    // Starting a thread costs more than running a few seeds.
+    const threads = seedsEach < 100 ? 1 : availableParallelism();
+    const reports = await sweep({ scenario, from: 1, seeds: seedsEach, threads, deadlineMs });
     const failures = reports.filter(({ failed }) => failed).map(failureText);
     expect(failures, `\n${failures.join('\n')}\n`).toHaveLength(0);
     expect(reports.length).toBeGreaterThan(0);

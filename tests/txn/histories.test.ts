@@ -5,9 +5,10 @@
 import { expect, test } from 'vitest';
 import { type AnomalyName, checkSerializable } from '../../engine/check/serializable.ts';
 import type { Isolation } from '../../engine/txn/draft.ts';
+import { sampleSize } from '../suite.ts';
 import { randomHistory } from './history-run.ts';
 
-const SEEDS = Number(process.env['TXN_SEEDS'] ?? 400);
+const SEEDS = sampleSize(100, 400, 'TXN_SEEDS');
 const TIMEOUT_MS = 600_000;
 
 /** How often each anomaly was found. */

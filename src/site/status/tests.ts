@@ -58,17 +58,29 @@ function isTitle(node: ts.Node | undefined): boolean {
 /** `files` and `source` add a case to the conformance suite. */
 const CALLS = /^(test|it|files|source)$/;
 
-export interface Dial {
-  readonly name: string;
-  readonly value: number;
+export interface SampleSize {
+  readonly variable: string;
+  readonly defaultCount: number;
+  /** Undefined if the extended suite does not rerun the test. */
+  readonly extendedCount: number | undefined;
   readonly path: string;
 }
 
-/** Numbers that the environment can raise: `Number(process.env['NAME'] ?? 10_000)`. */
-export function dials(): Dial[] {
-  return paths('tests/**/*.ts').flatMap((path) =>
-    [...textOf(path).matchAll(/Number\(process\.env\['(\w+)'\] \?\? ([\d_]+)\)/g)].map(
-      ([, name = '', value = '']) => ({ name, value: Number(value.replaceAll('_', '')), path }),
-    ),
-  );
+const SAMPLE_SIZE_PATTERNS = [
+  /sampleSize\((?<small>[\d_]+), (?<large>[\d_]+), '(?<variable>\w+)'\)/g,
+  /Number\(process\.env\['(?<variable>\w+)'\] \?\? (?<small>[\d_]+)\)/g,
+];
+
+/** Returns the sample sizes that an environment variable can override. */
+export function sampleSizes(): SampleSize[] {
+  const parse = (literal: string): number => Number(literal.replaceAll('_', ''));
+  return paths('tests/**/*.ts').flatMap((path) => {
+    const text = textOf(path);
+    const matches = SAMPLE_SIZE_PATTERNS.flatMap((pattern) => [...text.matchAll(pattern)]);
+    return matches.map(({ groups }) => {
+      const { variable = '', small = '', large } = groups ?? {};
+      const extendedCount = large === undefined ? undefined : parse(large);
+      return { variable, defaultCount: parse(small), extendedCount, path };
+    });
+  });
 }

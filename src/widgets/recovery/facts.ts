@@ -12,8 +12,11 @@ const { entries } = run(crashAnywhere, scriptOf(crashAnywhere));
 export const POSITIONS = entries.length + 1;
 export const WRITES = entries.filter(({ event }) => event.type === 'client.write').length;
 
-/** How many crash points the engine's own test tries. */
-export const CRASH_POINTS = (/\?\? ([\d_]+)/.exec(crashTest)?.[1] ?? '').replaceAll('_', ',');
+/** The number of crash points that the extended test suite tries. */
+export const CRASH_POINTS = (/sampleSize\([\d_]+, ([\d_]+)/.exec(crashTest)?.[1] ?? '').replaceAll(
+  '_',
+  ',',
+);
 
 /** The cursor right after the first event of a kind. */
 function after(is: (event: CrashEvent) => boolean): number {

@@ -38,7 +38,7 @@ class Bank {
   /** Nothing makes it shorter on the way. */
   #valueOf(amount: number): string {
     const noise = this.#random.bytes(this.#noiseBytes);
-    return `${amount} ${String.fromCharCode(...noise.map((byte) => 32 + (byte >> 2)))}`;
+    return `${amount} ${new TextDecoder().decode(noise.map((byte) => 32 + (byte >> 2)))}`;
   }
 
   readonly #noiseBytes: number;

@@ -2,7 +2,7 @@
 
 import { once } from 'node:events';
 import { connect as dial, type Socket } from 'node:net';
-import { expect, onTestFinished, test, vi } from 'vitest';
+import { expect, onTestFinished, test } from 'vitest';
 import { addressOf, spell } from '../../../engine/drivers/tcp/address.ts';
 import { Endpoint, type EndpointOptions } from '../../../engine/drivers/tcp/endpoint.ts';
 import { FrameReader, frameHeader } from '../../../engine/drivers/tcp/frames.ts';
@@ -70,9 +70,9 @@ test('both ways over one connection, and the answer finds who has no address', a
   const client = calling(server.port);
   const [atServer, atClient] = [heardBy(server.endpoint, 1), heardBy(client, 2)];
   client.network(2).send(1, Uint8Array.of(7));
-  await vi.waitFor(() => expect(atServer).toEqual(['2: 7']));
+  await expect.poll(() => atServer).toEqual(['2: 7']);
   server.endpoint.network(1).send(2, Uint8Array.of(8, 9));
-  await vi.waitFor(() => expect(atClient).toEqual(['1: 8,9']));
+  await expect.poll(() => atClient).toEqual(['1: 8,9']);
 });
 
 test('who is of another cluster is refused, and hears why', async () => {
@@ -84,7 +84,7 @@ test('who is of another cluster is refused, and hears why', async () => {
   });
   const heard = heardBy(server.endpoint, 1);
   client.network(2).send(1, Uint8Array.of(7));
-  await vi.waitFor(() => expect(log.join()).toContain('it is of the cluster 127.0.0.1:2'));
+  await expect.poll(() => log.join()).toContain('it is of the cluster 127.0.0.1:2');
   expect(heard).toEqual([]);
 });
 
@@ -93,12 +93,12 @@ test('of two processes that are the same node the later one stays', async () => 
   const early = calling(server.port);
   const heard = heardBy(server.endpoint, 1);
   early.network(2).send(1, Uint8Array.of(1));
-  await vi.waitFor(() => expect(heard).toHaveLength(1));
+  await expect.poll(() => heard).toHaveLength(1);
   await new Promise((resolve) => setTimeout(resolve, 2));
   const late = calling(server.port);
   late.network(2).send(1, Uint8Array.of(2));
   expect(await early.replaced).toMatchObject({ code: 'FERRIS_LOCKED' });
-  await vi.waitFor(() => expect(heard).toEqual(['2: 1', '2: 2']));
+  await expect.poll(() => heard).toEqual(['2: 1', '2: 2']);
 });
 
 async function stranger(port: number, bytes: Uint8Array | string): Promise<Socket> {
@@ -121,12 +121,12 @@ test('garbage is cut off with a line in the log, and others go on', async () => 
     new Uint8Array(100).fill(255),
   ];
   for (const bytes of garbage) await once(await stranger(server.port, bytes), 'close');
-  await vi.waitFor(() => expect(server.log).toHaveLength(garbage.length));
+  await expect.poll(() => server.log).toHaveLength(garbage.length);
   expect(server.log.join('\n')).toContain('version 999 of the protocol');
   const client = calling(server.port);
   const heard = heardBy(server.endpoint, 1);
   client.network(2).send(1, Uint8Array.of(7));
-  await vi.waitFor(() => expect(heard).toEqual(['2: 7']));
+  await expect.poll(() => heard).toEqual(['2: 7']);
 });
 
 test('who has not greeted is not heard as a node', async () => {
@@ -135,7 +135,7 @@ test('who has not greeted is not heard as a node', async () => {
   const socket = await stranger(server.port, Buffer.concat([frameHeader(2, 1, 1), Buffer.of(7)]));
   const client = calling(server.port, { nodes: [3] });
   client.network(3).send(1, Uint8Array.of(8));
-  await vi.waitFor(() => expect(heard).toEqual(['3: 8']));
+  await expect.poll(() => heard).toEqual(['3: 8']);
   expect(socket.destroyed).toBe(false);
 });
 
@@ -150,7 +150,7 @@ test('a secret lets in who knows it, and nobody else', async () => {
     await expect(introduce(at, 'client', wrong)).rejects.toMatchObject({
       code: 'FERRIS_NO_QUORUM',
     });
-  await vi.waitFor(() => expect(server.log.join()).toContain('doesn’t know the secret'));
+  await expect.poll(() => server.log.join()).toContain('doesn’t know the secret');
   expect(() => keyOf('short')).toThrow('20 characters or more');
 });
 
@@ -159,9 +159,9 @@ test('who takes nothing while much waits for it is cut off', async () => {
   const client = calling(server.port);
   const heard = heardBy(server.endpoint, 1);
   client.network(2).send(1, Uint8Array.of(7));
-  await vi.waitFor(() => expect(heard).toHaveLength(1));
+  await expect.poll(() => heard).toHaveLength(1);
   // The client's thread is this one: while it is busy here, it takes nothing.
   const large = new Uint8Array(32 << 20);
   for (let i = 0; i < 6; i++) server.endpoint.network(1).send(2, large);
-  await vi.waitFor(() => expect(server.log.join()).toContain('it is too slow'));
+  await expect.poll(() => server.log.join()).toContain('it is too slow');
 });

@@ -7,6 +7,7 @@ import { BlockCache } from '../../../engine/lsm/table/block-cache.ts';
 import { useDeflate } from '../../../engine/lsm/table/deflate.ts';
 import { Table } from '../../../engine/lsm/table/table.ts';
 import { TableWriter } from '../../../engine/lsm/table/writer.ts';
+import { sampleSize } from '../../suite.ts';
 
 const CACHE_BYTES = 1 << 20;
 const KEYS = 30_000;
@@ -53,7 +54,9 @@ function outlined(options = {}) {
   return made;
 }
 
-test.each([1, 2, 3, 4, 5, 6])('sections answer as the entries say, seed %i', (seed) => {
+const SEEDS = Array.from({ length: sampleSize(3, 6) }, (_, i) => i + 1);
+
+test.each(SEEDS)('sections answer as the entries say, seed %i', (seed) => {
   const random = new Random(seed);
   // Zeros look like the end of a key in a head, and long stems make heads alike.
   const stems = [[], [0], [1, 0, 0, 0, 0, 0], [255, 255], Array(70).fill(7)];

@@ -8,6 +8,7 @@ import { isFerrisError } from '../../../engine/base/errors.ts';
 import { Random } from '../../../engine/base/random.ts';
 import { FaultyFiles } from '../../../engine/env/files-faulty.ts';
 import type { LogWriter } from '../../../engine/lsm/wal/writer.ts';
+import { sampleSize } from '../../suite.ts';
 import { createLog, logsOf, payload, recover, rotate } from './logs.ts';
 
 type Durability = 'at-once' | 'manual';
@@ -147,7 +148,7 @@ for (const durability of ['at-once', 'manual'] as const) {
         const machine = new Machine(seed, durability);
         for (let life = 0; life < 6; life++) machine.live();
       }),
-      { numRuns: 250, seed: 1 },
+      { numRuns: sampleSize(50, 250), seed: 1 },
     );
   });
 }

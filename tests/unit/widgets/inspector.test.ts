@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 import { MemoryFiles, Random, TableWriter, utf8, WAL_FORMAT } from '../../../engine/index.ts';
 import { OwnStore } from '../../../src/widgets/inspector/own-store.ts';
 import {
@@ -81,16 +81,17 @@ describe('a window of a file', () => {
 
 describe('a file of 64 MiB', () => {
   const SIZE = 64 << 20;
-  /** How long any window may take, on a slow machine; a page would stand still meanwhile. */
-  const LIMIT_MS = 2000;
 
-  function timed(name: string, bytes: Uint8Array): number {
-    const startMs = performance.now();
+  /** Describes three windows of a file, and checks that only a small part of the file is read. */
+  function expectPartialRead(name: string, bytes: Uint8Array): void {
+    const subarray = vi.spyOn(bytes, 'subarray');
     for (const share of [0, 0.5, 1]) {
       const from = windowFor(SIZE * share, bytes.length);
       expect(windowAt(name, bytes, from).bytes.length).toBeLessThanOrEqual(WINDOW_BYTES);
     }
-    return (performance.now() - startMs) / 3;
+    const readBytes = subarray.mock.results.reduce((sum, { value }) => sum + value.length, 0);
+    expect(readBytes).toBeGreaterThan(3 * WINDOW_BYTES);
+    expect(readBytes).toBeLessThan(SIZE / 8);
   }
 
   test('of a table is not read as a whole', () => {
@@ -103,7 +104,7 @@ describe('a file of 64 MiB', () => {
     const file = memory.open('000001.sst');
     const bytes = new Uint8Array(file.size);
     file.read(0, bytes);
-    expect(timed('000001.sst', bytes)).toBeLessThan(LIMIT_MS);
+    expectPartialRead('000001.sst', bytes);
   });
 
   test('of noise that begins as a log does is not walked in vain', () => {
@@ -111,6 +112,6 @@ describe('a file of 64 MiB', () => {
     const bytes = new Uint8Array(SIZE);
     for (let at = 0; at < SIZE; at += 4096) bytes[at] = random.below(256);
     bytes.set(utf8(WAL_FORMAT.magic));
-    expect(timed('000001.wal', bytes)).toBeLessThan(LIMIT_MS);
+    expectPartialRead('000001.wal', bytes);
   });
 });

@@ -50,10 +50,12 @@ describe('the same seed twice', () => {
 });
 
 describe('an engine without one of its rules', () => {
-  test('is the engine otherwise', async () => {
+  test('runs as a separate copy and leaves the real engine unchanged', async () => {
     const { swarmWorld: make } = await BUGS[1]!.load();
     expect(make).not.toBe(swarmWorld);
-    expect(String(make)).toBe(String(swarmWorld));
+    expect(runSeed(make, 'no crashes', 1).violation).toBeUndefined();
+    // The seed that exposes this bug passes on the unmodified engine.
+    expect(runSeed(swarmWorld, 'everything', 3).violation).toBeUndefined();
   });
 
   test('a seed that goes wrong is found, made short, and looks the same in the figure', async () => {

@@ -1,4 +1,4 @@
-import type { StepAnswers } from '../answers.test.ts';
+import type { StepAnswers } from '../answers.extended.test.ts';
 import { changed, solutionOf } from './solution.ts';
 import { closures, halves, versions } from './stores.ts';
 

@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import type { StepAnswers } from '../answers.test.ts';
+import type { StepAnswers } from '../answers.extended.test.ts';
 import { changed, solutionOf } from './solution.ts';
 
 const START = readFileSync('src/workshop/start.ts', 'utf8');

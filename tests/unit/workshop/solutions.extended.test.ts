@@ -23,7 +23,9 @@ describe.each(solutions)('%s', (name) => {
     expect(cases.filter(({ passed }) => !passed)).toEqual([]);
   });
 
-  test.runIf(step < STEPS)('fails the next one with a sentence', async () => {
+  if (step === STEPS) return;
+
+  test('fails the next one with a sentence', async () => {
     const { cases } = await reportOf(harnessOf(step + 1), code);
     const failed = cases.filter(({ passed }) => !passed);
     expect(failed.length).toBeGreaterThan(0);

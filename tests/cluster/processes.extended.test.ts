@@ -13,7 +13,8 @@ import { SUM, Transfers } from './transfers.ts';
 const SOON = { timeout: 60_000 };
 const DISK_KIB = 400;
 
-test('kill -9, a pause, a full disk, a machine that is gone: the sum holds', async () => {
+test('kill -9, a pause, a full disk, a machine that is gone: the sum holds', async (context) => {
+  context.skip(process.platform === 'win32', 'Windows has no SIGSTOP or SIGCONT');
   const directory = mkdtempSync(join(tmpdir(), 'ferrisdb-'));
   const [a, b, c, d, e] = (await freePorts(5)) as [number, number, number, number, number];
   const cluster = ['--cluster', [a, b, c].join()];
