@@ -1,12 +1,11 @@
 // The version in package.json, located from either the sources or the compiled package.
 
-import { existsSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 
-export const VERSION: string = readVersion();
+/** In the compiled package the nearest package.json is lib/package.json, which has no version. */
+export const VERSION: string =
+  versionIn('../package.json') ?? versionIn('../../package.json') ?? 'unknown';
 
-function readVersion(): string {
-  let directory = new URL('..', import.meta.url);
-  // lib/ has its own package.json, which has no version.
-  while (!existsSync(new URL('LICENSE', directory))) directory = new URL('..', directory);
-  return JSON.parse(readFileSync(new URL('package.json', directory), 'utf8')).version;
+function versionIn(path: string): string | undefined {
+  return JSON.parse(readFileSync(new URL(path, import.meta.url), 'utf8')).version;
 }

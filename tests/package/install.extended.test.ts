@@ -147,6 +147,13 @@ test('packed', { timeout: TIMEOUT_MS }, () => {
   expect(packages).toEqual(['commander', 'ferrisdb', 'fflate', 'idb', 'papaparse']);
   expect(existsSync(join(folder, 'node_modules/.bin/node'))).toBe(false);
   expectOtherDoors(folder);
+
+  // Tools that shrink node_modules delete license files.
+  const installed = join(folder, 'node_modules/ferrisdb');
+  rmSync(join(installed, 'LICENSE'));
+  const args = [join(installed, 'lib/cli/main.js'), '--version'];
+  const output = execFileSync(process.execPath, args, { encoding: 'utf8', timeout: 60_000 });
+  expect(output).toMatch(/^\d+\.\d+\.\d+\n$/);
 });
 
 test.skipIf(!existsSync(join(ROOT, '.git')))('from a git address', { timeout: TIMEOUT_MS }, () => {
