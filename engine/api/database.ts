@@ -255,7 +255,7 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
     return toStream(exportChunks(this.#backend, bounds, this.#clock));
   }
 
-  /** Puts everything that an export holds at once, when all of it has arrived; resolves with how many entries when that is durable. If it fails, or the power goes before, none of it was put. What is damaged is FERRIS_CORRUPTION. */
+  /** Imports an export and resolves with the number of entries once they are durable. An embedded database stores all of them or none; a cluster keeps the batches committed before a failure. Damaged input fails with FERRIS_CORRUPTION. */
   import(stream: ByteStream): Promise<number> {
     return importChunks(this.#backend, stream);
   }

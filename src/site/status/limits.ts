@@ -68,7 +68,7 @@ export const limits: readonly Limit[] = [
   {
     topic: 'Importing',
     when: 'now',
-    says: 'An import counts all at once, as of its end. It needs room for its tables beside what is there; if more than 131,072 writes are made meanwhile, for two copies of them, and writes then wait while the second is made.',
+    says: 'A local import becomes visible atomically when it finishes; an import into a cluster commits in batches. A local import needs free space for its tables, and the command line needs about as much again to sort its input. If more than 131,072 writes arrive during the import, its tables are written a second time, and writes wait until that is done.',
   },
   {
     topic: 'Exporting',
@@ -93,7 +93,7 @@ export const limits: readonly Limit[] = [
   {
     topic: 'One opener',
     when: 'now',
-    says: 'A database is open in one tab, worker or process at a time; the others get FERRIS_LOCKED. Two machines on one network disk don’t see each other: never open a directory in both.',
+    says: 'A database is open in one tab, worker or process at a time; the others get FERRIS_LOCKED. Two machines on one network disk don’t see each other: never open a directory in both. On systems other than Linux, a lock can occasionally outlive a crashed process whose ID has been reused; the error then names the lock file to delete.',
   },
   {
     topic: 'Checksums are CRC32',
