@@ -29,7 +29,7 @@ export async function takeWebLock(kind: string, name: string): Promise<Release |
 
 /** What the second opener is told. */
 export function lockedElsewhere(name: string): FerrisError {
-  const message = `the database "${name}" is already open in this page (after a hot reload, for example) or open in another tab or worker; reuse that instance, or close it there and try again`;
+  const message = `the database "${name}" is open in another tab or worker, or already in this page (after a hot reload, for example); close it there and try again, or reuse the open instance`;
   return new FerrisError('FERRIS_LOCKED', message);
 }
 
