@@ -24,7 +24,7 @@ test('a term says what it means: pointed at, focused, and until Escape', async (
 });
 
 test('a tap shows it, and its links lead on', { tag: '@phone' }, async ({ page, hasTouch }) => {
-  test.skip(!hasTouch, 'a mouse points');
+  test.skip(!hasTouch, 'needs a touch screen; the phone project runs it');
   await page.goto(PAGE);
   await page.locator('a.term').first().tap();
   await page.locator('.meaning').getByRole('link', { name: 'Glossary' }).tap();

@@ -1,5 +1,5 @@
 // The first thing a reader does here: pull the plug. By mouse, by touch and by keyboard.
-// (What every figure must do is tried in figures.spec.ts.)
+// (What every figure must do is tried in pages-in-depth.spec.ts.)
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { momentOf, stops } from '../../src/site/tour.ts';

@@ -1,6 +1,6 @@
-// Visits every built page once per screen size. The page must load without errors, fit the screen,
-// meet its weight limit and pass axe in both themes, and its figures must run. A desktop opens the
-// page in the dark theme and a phone in the light one.
+// Every built page loads without errors, fits the screen and meets its weight limit, and its figures
+// run. A desktop uses the dark theme. A phone uses the light theme and also runs axe; the slower
+// desktop checks are in pages-in-depth.spec.ts.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -9,11 +9,9 @@ import { outDir } from '../../scripts/address.mjs';
 import { moment, press, seek, startWithEvents } from './figure.ts';
 import {
   builtPages,
-  COLOR_RULES,
+  ignoreIdlePointer,
   overflowPx,
   readToTheEnd,
-  switchTheme,
-  THEMES,
   unfold,
   useTheme,
   violations,
@@ -60,18 +58,19 @@ async function checkButtons(figure: Locator, hasTouch: boolean): Promise<void> {
 for (const { path, name, hasFigures } of builtPages()) {
   const limitBytes = hasFigures ? LIMIT_FIGURES_BYTES : LIMIT_PLAIN_BYTES;
 
-  test(`${name}: loads cleanly, weighs under ${limitBytes / 1000} kB, passes axe and runs its figures`, {
+  test(`${name}: loads cleanly, weighs under ${limitBytes / 1000} kB and runs its figures`, {
     tag: '@phone',
   }, async ({ page, hasTouch }) => {
-    const [first, second] = hasTouch ? THEMES.toReversed() : THEMES;
+    const theme = hasTouch ? 'light' : 'dark';
     const trouble = watchForTrouble(page);
     const weigh = watchWeight(page);
-    await useTheme(page, first);
+    await useTheme(page, theme);
+    await ignoreIdlePointer(page);
     await page.goto(path);
     await readToTheEnd(page);
 
     await expect(page.locator('h1')).toHaveCount(1);
-    await expect(page.locator('html')).toHaveAttribute('data-theme', first);
+    await expect(page.locator('html')).toHaveAttribute('data-theme', theme);
     await test.step('weight', async () => {
       if (hasTouch) return; // the scripts are the same on a phone
       const { totalBytes, list } = await weigh();
@@ -80,13 +79,10 @@ for (const { path, name, hasFigures } of builtPages()) {
       expect.soft(totalBytes, list).toBeLessThan(limitBytes);
     });
     expect.soft(await overflowPx(page), 'nothing scrolls sideways').toBe(0);
-    if (hasTouch) await test.step('a small phone', () => fitsSmallPhone(page));
-    expect.soft(await violations(page), `axe, ${first}`).toEqual([]);
-
-    await switchTheme(page, second);
-    if (!hasTouch)
-      // colors are the same on a phone
-      expect.soft(await violations(page, { only: COLOR_RULES }), `axe, ${second}`).toEqual([]);
+    if (hasTouch) {
+      await test.step('a small phone', () => fitsSmallPhone(page));
+      expect.soft(await violations(page), 'axe').toEqual([]);
+    }
 
     for (const figure of await page.locator('[data-figure]').all()) {
       const id = String(await figure.getAttribute('data-figure'));

@@ -77,6 +77,20 @@ export function watchForTrouble(page: Page): string[] {
   return trouble;
 }
 
+/**
+ * Call before `goto` in a test that needs an untouched page. The headless shell keeps a mouse pointer
+ * at (0, 0) and reports it to the page, which would take it for a reader and prefetch its figures.
+ */
+export async function ignoreIdlePointer(page: Page): Promise<void> {
+  await page.addInitScript(() => {
+    const ignore = (event: PointerEvent) => {
+      if (event.isTrusted && event.x === 0 && event.y === 0) event.stopImmediatePropagation();
+    };
+    addEventListener('pointermove', ignore, true);
+    addEventListener('pointerover', ignore, true);
+  });
+}
+
 /** Opens what the figure is folded into, if it is. */
 export async function unfold(figure: Locator): Promise<void> {
   await figure.evaluate((element) => element.closest('details')?.setAttribute('open', ''));

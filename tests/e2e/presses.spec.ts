@@ -3,7 +3,7 @@
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { moment, press, seek, startFigure, startSweep, toTheEnd } from './figure.ts';
-import { watchForTrouble } from './pages.ts';
+import { ignoreIdlePointer, watchForTrouble } from './pages.ts';
 
 const TABLE = 'memory/key-value-store/';
 
@@ -137,6 +137,7 @@ test('who has touched the page finds a figure ready before using it', { tag: '@p
   page,
   hasTouch,
 }) => {
+  await ignoreIdlePointer(page);
   await page.goto('distribution/election/');
   const island = page.locator('astro-island', { has: page.locator('[data-figure="election"]') });
   await expect(island).toHaveAttribute('ssr');

@@ -1,24 +1,37 @@
-// Exhaustive checks of every figure: its state at each event, rendering, keyboard control and share
-// links. pages.spec.ts checks that figures start and respond to their buttons.
+// The slow checks of every page, in one visit: axe in both themes, and each figure's state at every
+// event, rendering, keyboard control and share link. The fast checks are in pages.spec.ts.
 
 import { type Browser, expect, type Locator, test } from '@playwright/test';
 import { type Hooked, moment, seek, share, startWithEvents, tabTo } from './figure.ts';
-import { builtPages, readToTheEnd, start, watchForTrouble } from './pages.ts';
+import {
+  builtPages,
+  COLOR_RULES,
+  readToTheEnd,
+  start,
+  switchTheme,
+  useTheme,
+  violations,
+  watchForTrouble,
+} from './pages.ts';
 
 /** Moments of a figure that are drawn, spread over all of its events. */
 const MOMENTS_MAX = 75;
 /** More tab stops than this before the scrubber, and a figure is tiring: rows of things are one. */
 const TABS_MAX = 16;
 
-for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)) {
-  test(`${name}: every figure rewinds, renders, takes keys and shares a link`, async ({
+for (const { path, name } of builtPages()) {
+  test(`${name}: passes axe, and its figures rewind, take keys and share links`, async ({
     page,
     browser,
   }) => {
     const trouble = watchForTrouble(page);
-    await page.emulateMedia({ reducedMotion: 'reduce' });
+    await useTheme(page, 'dark');
     await page.goto(path);
     await readToTheEnd(page);
+    expect.soft(await violations(page), 'axe, dark').toEqual([]);
+    await switchTheme(page, 'light');
+    expect.soft(await violations(page, { only: COLOR_RULES }), 'axe, light').toEqual([]);
+
     const links: Link[] = [];
     for (const figure of await page.locator('[data-figure]').all()) {
       const id = String(await figure.getAttribute('data-figure'));
