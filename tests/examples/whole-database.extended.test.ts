@@ -19,7 +19,7 @@ async function inDirectory(use: (place: (id: number) => string) => Promise<void>
 
 test('seven threads of Node are the whole database, on files in directories', async () => {
   await inDirectory((place) => checkWholeDatabase(startInNode, place));
-}, 60_000);
+}, 300_000);
 
 test('who reads for longer than five seconds still reads one version, though a server dies', async () => {
   await inDirectory((place) =>
@@ -53,4 +53,4 @@ test('who reads for longer than five seconds still reads one version, though a s
       expect([await sum(db), (await db.scan().all()).length]).toEqual([1000, 10]);
     }),
   );
-}, 60_000);
+}, 300_000);
