@@ -92,7 +92,8 @@ class Driver implements Driven {
     const { id, volume, trace, random = chance() } = this.#options;
     // A view of its own: a program that listens to its files, as a store does, must not deafen this.
     const files = prefixedFiles(volume.files, '');
-    this.#running = program({ id, files, random, trace });
+    const wallClockMs = this.#options.nowTicks === undefined ? () => Date.now() : undefined;
+    this.#running = program({ id, files, random, trace, wallClockMs });
     this.#listen();
     while (!this.#isStopping) {
       const input = this.#inputs.shift();
@@ -109,7 +110,10 @@ class Driver implements Driven {
       programs?.();
       this.#hear({ type: 'durable' });
     };
-    this.#network.listen((from, bytes) => this.#hear({ type: 'message', from, bytes }));
+    this.#network.listen(
+      (from, bytes) => this.#hear({ type: 'message', from, bytes }),
+      (node) => this.#hear({ type: 'unreachable', node }),
+    );
   }
 
   #hear(input: NodeInput): void {

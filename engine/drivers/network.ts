@@ -14,7 +14,7 @@ export interface Network {
   /** The bytes may be a view of more; nobody changes them afterwards. */
   send(to: NodeId, bytes: Uint8Array): void;
   /** Called once, before the first `send`. What has come already is heard, too. */
-  listen(hear: Hear): void;
+  listen(hear: Hear, onUnreachable?: (node: NodeId) => void): void;
   /** After this nothing is sent and nothing is heard. */
   close(): void;
 }

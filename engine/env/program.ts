@@ -44,6 +44,8 @@ export type NodeInput =
   | { readonly type: 'wake' }
   /** A watermark of the files has moved. */
   | { readonly type: 'durable' }
+  /** A connection to the node was closed or refused. This is only a hint, and may never come. */
+  | { readonly type: 'unreachable'; readonly node: NodeId }
   /** What the person or the test behind a client wants: plain JSON. */
   | { readonly type: 'command'; readonly command: unknown };
 
@@ -83,6 +85,11 @@ export interface NodeEnvironment {
   readonly files: Files;
   /** A stream of this boot's own. */
   readonly random: Random;
+  /**
+   * Milliseconds since 1970. Unlike `nowTicks`, this clock may step in either direction, so use it
+   * for expiry and never for timeouts. If absent, use `nowTicks / TICKS_PER_MS`.
+   */
+  readonly wallClockMs?: (() => number) | undefined;
   /** Hears what the program says; the driver stamps node and time. */
   readonly trace?: WorldTrace | undefined;
 }
