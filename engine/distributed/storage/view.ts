@@ -16,7 +16,7 @@ export interface StorageOptions extends DatabaseClientOptions {
   /** Between two syncs of its log. Default 100 ms. */
   readonly syncTicks?: number;
   /** Of its store. */
-  readonly store?: TuningOptions;
+  readonly store?: TuningOptions & { readonly blockCacheBytes?: number };
   /**
    * False: it answers from copies that it no longer has to keep up to date. Only there to show what
    * comes of that: clients with an old map read old values. Default true.
