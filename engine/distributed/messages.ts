@@ -163,3 +163,11 @@ export interface RangeLoad {
 }
 
 export type MessageOf<T extends DatabaseMessage['type']> = Extract<DatabaseMessage, { type: T }>;
+
+/**
+ * Reports whether a commit was refused because storage servers are too far behind. The leader marks
+ * this case by naming itself in a `busy` refusal; older clients could not decode a new reason.
+ */
+export function isBackPressure({ reason, leader }: MessageOf<'refused'>): boolean {
+  return reason === 'busy' && leader !== 0;
+}

@@ -103,6 +103,17 @@ export type LogRecord =
   /** An operator wants it empty, or no longer does. */
   | { readonly type: 'drain'; readonly server: ServerId; readonly isWanted: boolean };
 
+/** The node ID in a removal marker. No real node has this ID. */
+export const REMOVAL_NODE: NodeId = 0;
+
+/**
+ * Returns the record that marks a storage server as removed. The marker is an `enlist` record, so
+ * coordinators that predate removal apply it identically and keep it in their snapshots.
+ */
+export function removalOf(server: ServerId): LogRecord {
+  return { type: 'enlist', node: REMOVAL_NODE, nonce: server };
+}
+
 export type RecordType = LogRecord['type'];
 type OfType<T extends RecordType> = Extract<LogRecord, { type: T }>;
 

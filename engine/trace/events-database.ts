@@ -2,6 +2,14 @@
 // engine/distributed.
 
 export type DatabaseEvent =
+  /** The leader is dropping a failed storage server's replicas, so that the tail can be trimmed. */
+  | { readonly type: 'coordinator.evict'; readonly node: number; readonly ranges: number }
+  /** The leader's wall clock has jumped forward, or has fallen behind cluster time. */
+  | {
+      readonly type: 'coordinator.clock';
+      readonly change: 'jumped forward' | 'behind';
+      readonly byMs: number;
+    }
   /** A coordinator has applied an entry of its log: this is what became of it. */
   | {
       readonly type: 'coordinator.apply';

@@ -10,6 +10,8 @@ type Printers = {
 export const DATABASE_PRINTERS: Printers = {
   'coordinator.apply': (e) =>
     `version ${e.version} ${e.record}: ${e.outcome}${e.writes === undefined ? '' : ` +${e.writes.batch.length}`}`,
+  'coordinator.evict': (e) => `node ${e.node} from ${e.ranges} ranges`,
+  'coordinator.clock': (e) => `${e.change} by ${e.byMs} ms`,
   'storage.start': (e) => `server ${e.server} at version ${e.version}`,
   'storage.apply': (e) => `after ${e.after} to ${e.upTo}, ${e.versions} for it`,
   'storage.read': (e) =>

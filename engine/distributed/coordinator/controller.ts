@@ -1,92 +1,81 @@
-// The controller: it keeps three copies of every range, on servers that answer, and evens out what
-// they have to do.
+// The controller keeps three replicas of every range on healthy servers and balances their load.
 //
-//     a range has too few copies, or one on a server that is silent or shall be emptied
-//                                              -> another server joins, in that one's place
-//     a range is too large, or too busy        -> it is cut where its load is cut in two
-//     one server has much more than another    -> a range of it moves
-//     two small neighbors on the same servers  -> they become one
+//     a range has too few replicas, or one on a failed or draining server
+//                                              -> another server joins the range
+//     a range is too large or too busy         -> it is split where its load is halved
+//     one server has far more load than another -> one of its ranges moves
+//     two small neighbors on the same servers  -> they are merged
 //
-// Its rules may be wrong, and do no harm: all that it decides is a record that the log checks
-// (range-map.ts), so the worst it can do is to move data for nothing. It remembers nothing, looks
-// at the map and at what servers have said of themselves, and wants one thing at a time. What it has
-// heard nothing of, because this server leads only since a moment ago, is neither small nor idle.
+// The log validates every decision (range-map.ts), so a bad one only moves data unnecessarily. The
+// controller is stateless and proposes one change at a time. A new leader has no load reports yet,
+// and does not treat a missing report as an empty range or an idle server.
 
-import { equalBytes } from '../../base/bytes.ts';
+import { compareBytes } from '../../base/bytes.ts';
 import type { RangeLoad } from '../messages.ts';
-import type { LogRecord, ServerId } from '../records.ts';
-import type { Heard } from './duties.ts';
-import { isBeingCopied, type Range } from './range-map.ts';
-import type { CoordinatorState } from './state.ts';
+import { type LogRecord, REMOVAL_NODE, type ServerId } from '../records.ts';
+import { hasFailed, liveReplicas, type Observation } from './health.ts';
+import { hasReplica, isBeingCopied, type Range } from './range-map.ts';
 
 export interface ControllerOptions {
-  /** Of each range. Default 3. */
+  /** The replication factor. Default 3. */
   readonly copies: number;
-  /** A server that has said nothing for so long is taken for dead. Default 3 s. */
+  /** A server that sends nothing for this long is considered failed. Default 3 s. */
   readonly silentTicks: number;
-  /** A larger range is cut in two. Default 16 MiB. */
+  /** A larger range is split. Default 16 MiB. */
   readonly rangeBytesMax: number;
-  /** So is one with more reads and writes a second. Default 1,000. */
+  /** A range with more reads and writes per second is split. Default 1,000. */
   readonly rangePerSecondMax: number;
-  /** False: ranges are cut, joined and moved for their load only by hand. Default true. */
+  /** Whether ranges are split, merged and moved automatically by load. Default true. */
   readonly balances: boolean;
 }
 
-/** What it looks at. */
-export interface ControllerView {
-  readonly nowTicks: number;
-  /** Since when this server leads: nobody is silent who had no time to speak. */
-  readonly sinceTicks: number;
-  readonly heard: ReadonlyMap<ServerId, Heard>;
-  readonly state: CoordinatorState;
-}
-
-/** So many ranges are copied at once. */
+/** The number of ranges that may be copied concurrently. */
 const MOVES_MAX = 2;
-/** Ranges that together are below this part of the limit become one. */
+/** Neighbors are merged if this multiple of their combined load is below the limit. */
 const MERGE_PART = 4;
-/** A range moves if that leaves the busier server with so many times what the other then has. */
+/** A range moves if its server has this multiple of the load that the target would then have. */
 const UNEVEN = 1.5;
-/** Who has less to do than that needs no relief. */
+/** Ranges are not moved off a server with a lower burden. */
 const BURDEN_MIN = 0.5;
 
-/** The next change, or undefined when all is well. */
-export function decide(view: ControllerView, options: ControllerOptions): LogRecord | undefined {
+/** Returns the next change to the range map, or undefined if none is needed. */
+export function decide(view: Observation, options: ControllerOptions): LogRecord | undefined {
   const controller = new Controller(view, options);
-  const needed = controller.abandon() ?? controller.strikeOff() ?? controller.repair();
+  const needed = controller.abandon() ?? controller.dropSurplus() ?? controller.repair();
   if (needed !== undefined || !options.balances) return needed;
-  return controller.split() ?? controller.even() ?? controller.merge();
+  return controller.split() ?? controller.rebalance() ?? controller.merge();
 }
 
 class Controller {
-  readonly #view: ControllerView;
+  readonly #view: Observation;
   readonly #options: ControllerOptions;
   readonly #ranges: readonly Range[];
-  /** Servers that answer and may take more, and how much each has to do. */
-  readonly #open = new Map<ServerId, number>();
+  /** The servers that may hold replicas, each with its burden. */
+  readonly #eligible = new Map<ServerId, number>();
   readonly #isBusy: boolean;
 
-  constructor(view: ControllerView, options: ControllerOptions) {
+  constructor(view: Observation, options: ControllerOptions) {
     this.#view = view;
     this.#options = options;
     this.#ranges = view.state.map.ranges;
     this.#isBusy = this.#ranges.filter(isBeingCopied).length >= MOVES_MAX;
-    for (const [id, { isDraining }] of view.state.servers)
-      if (this.#answers(id) && !isDraining) this.#open.set(id, this.#burdenOf(id));
+    for (const [id, { node, isDraining }] of view.state.servers)
+      if (node !== REMOVAL_NODE && !this.#hasFailed(id) && !isDraining)
+        this.#eligible.set(id, this.#burdenOf(id));
   }
 
-  /** A copy that is being made by a server which is gone. */
+  /** Cancels a join whose server has failed. */
   abandon(): LogRecord | undefined {
     for (const { start, changed, copies } of this.#ranges) {
-      const gone = copies.find(({ serves, server }) => !serves && !this.#answers(server));
+      const gone = copies.find(({ serves, server }) => !serves && this.#hasFailed(server));
       if (gone !== undefined)
         return { type: 'leave', start, basedOn: changed, server: gone.server };
     }
     return undefined;
   }
 
-  /** More copies than needed: the worst of them goes. */
-  strikeOff(): LogRecord | undefined {
+  /** Drops the worst replica of a range that has too many. */
+  dropSurplus(): LogRecord | undefined {
     for (const range of this.#ranges) {
       const { start, changed, copies } = range;
       if (copies.length <= this.#options.copies || isBeingCopied(range)) continue;
@@ -96,13 +85,19 @@ class Controller {
     return undefined;
   }
 
-  /** Too few copies, or one where it shall not be. */
+  /** Adds a missing replica or replaces an unwanted one, starting with the ranges most at risk. */
   repair(): LogRecord | undefined {
     if (this.#isBusy) return undefined;
-    for (const range of this.#ranges) {
+    const byRisk = this.#ranges
+      .map((range) => ({ range, live: liveReplicas(this.#view, range, this.#options.silentTicks) }))
+      .sort((a, b) => a.live - b.live);
+    for (const { range, live } of byRisk) {
       const { start, changed, copies } = range;
-      if (isBeingCopied(range)) continue;
-      const unwanted = copies.find(({ server }) => !this.#open.has(server))?.server ?? 0;
+      // A join without a source would occupy one of the few move slots indefinitely.
+      if (isBeingCopied(range) || live === 0) continue;
+      const servers = copies.map(({ server }) => server);
+      const failed = servers.find((id) => this.#hasFailed(id));
+      const unwanted = failed ?? servers.find((id) => !this.#eligible.has(id)) ?? 0;
       if (copies.length >= this.#options.copies && unwanted === 0) continue;
       const server = this.#idlestWithout(range);
       if (server === undefined) continue;
@@ -126,12 +121,12 @@ class Controller {
     return undefined;
   }
 
-  /** From the busiest server to the idlest, if both are the better for it. */
-  even(): LogRecord | undefined {
+  /** Moves a range from the busiest server to the idlest if that evens out their load. */
+  rebalance(): LogRecord | undefined {
     const { heard } = this.#view;
-    const isKnown = [...this.#open.keys()].every((id) => heard.get(id)?.loads !== undefined);
+    const isKnown = [...this.#eligible.keys()].every((id) => heard.get(id)?.loads !== undefined);
     if (this.#isBusy || !isKnown) return undefined;
-    const byBurden = [...this.#open].sort(([, a], [, b]) => a - b);
+    const byBurden = [...this.#eligible].sort(([, a], [, b]) => a - b);
     const [idlest, busiest] = [byBurden[0], byBurden.at(-1)];
     if (idlest === undefined || busiest === undefined) return undefined;
     const [[server, has], [replaces, had]] = [idlest, busiest];
@@ -164,10 +159,8 @@ class Controller {
     return undefined;
   }
 
-  #answers(server: ServerId): boolean {
-    const { nowTicks, sinceTicks, heard } = this.#view;
-    const lastTicks = heard.get(server)?.atTicks ?? sinceTicks;
-    return nowTicks - lastTicks < this.#options.silentTicks;
+  #hasFailed(server: ServerId): boolean {
+    return hasFailed(this.#view, server, this.#options.silentTicks);
   }
 
   #burdenOf(server: ServerId): number {
@@ -175,34 +168,49 @@ class Controller {
     return loads.reduce((sum, load) => sum + this.#burden(load), 0);
   }
 
-  /** Size and traffic in one number: 1 for a range that has all it may of one of them. */
+  /** Combines size and traffic into one number; each contributes 1 at its limit. */
   #burden({ bytes, perSecond }: RangeLoad): number {
     const { rangeBytesMax, rangePerSecondMax } = this.#options;
     return bytes / rangeBytesMax + perSecond / rangePerSecondMax;
   }
 
-  /** What the copy that has most to do says; undefined when none has said anything yet. */
+  /** Returns the report of the busiest replica, ignoring the outdated reports of failed servers. */
   #loadOf({ start, copies }: Range): RangeLoad | undefined {
     let most: RangeLoad | undefined;
     for (const { server } of copies) {
-      const loads = this.#view.heard.get(server)?.loads ?? [];
-      const load = loads.find((one) => equalBytes(one.start, start));
+      if (this.#hasFailed(server)) continue;
+      const load = findLoad(this.#view.heard.get(server)?.loads ?? [], start);
       if (load === undefined) continue;
       if (most === undefined || this.#burden(load) > this.#burden(most)) most = load;
     }
     return most;
   }
 
-  #idlestWithout({ copies }: Range): ServerId | undefined {
-    const others = [...this.#open].filter(([id]) => !copies.some(({ server }) => server === id));
+  /** A server that has not reported to this leader may be down, so it gets no new replicas. */
+  #idlestWithout(range: Range): ServerId | undefined {
+    const { heard } = this.#view;
+    const others = [...this.#eligible].filter(([id]) => heard.has(id) && !hasReplica(range, id));
     return others.sort(([, a], [, b]) => a - b)[0]?.[0];
   }
 
-  /** One that doesn't answer, one that shall be emptied, or else the busiest. */
+  /** Picks a failed or draining server, or else the busiest. */
   #worst(servers: readonly ServerId[]): ServerId {
-    const weight = (server: ServerId) => this.#open.get(server) ?? Number.POSITIVE_INFINITY;
+    const weight = (server: ServerId) => this.#eligible.get(server) ?? Number.POSITIVE_INFINITY;
     return servers.reduce((worst, server) => (weight(server) > weight(worst) ? server : worst));
   }
+}
+
+/** A binary search, because every round looks up every range. */
+function findLoad(loads: readonly RangeLoad[], start: Uint8Array): RangeLoad | undefined {
+  let [low, high] = [0, loads.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    const order = compareBytes((loads[middle] as RangeLoad).start, start);
+    if (order === 0) return loads[middle];
+    if (order < 0) low = middle + 1;
+    else high = middle;
+  }
+  return undefined;
 }
 
 function haveSameServers(a: Range, b: Range): boolean {

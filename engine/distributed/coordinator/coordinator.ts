@@ -33,9 +33,18 @@ const DEFAULTS: DeskOptions = {
   balances: true,
 };
 
-/** Of the log since the last snapshot. */
-const SNAPSHOT_BYTES_MIN = 4 << 20;
-const UNCOMMITTED_BYTES_MAX = 32 << 20;
+const SNAPSHOT_DEFAULTS = { snapshotBytesMin: 4 << 20, logBytesMax: 16 << 20 };
+
+const RAFT_DEFAULTS = {
+  uncommittedBytesMax: 32 << 20,
+  // Large enough for a returning follower to catch up while clients keep writing.
+  chunkBytes: 1 << 20,
+  appendBytesMax: 512 << 10,
+  inFlightBytesMax: 4 << 20,
+  keptEntriesMax: 50_000,
+  // Only the leader responds to clients, so followers can learn the commit index later.
+  tellsCommits: false,
+};
 
 /** The program of a coordinator. */
 export function coordinator(
@@ -46,12 +55,8 @@ export function coordinator(
     machine: COORDINATOR_MACHINE,
     codec: DATABASE_CODEC,
     isOwn: isDatabaseMessage,
-    desk: (_environment, outbox) => new CoordinatorDesk(desk, outbox),
+    desk: (environment, outbox) => new CoordinatorDesk(desk, outbox, environment),
   };
-  // Only the leader answers, so the others needn't know at once what is committed.
-  const raft = {
-    ...{ uncommittedBytesMax: UNCOMMITTED_BYTES_MAX, tellsCommits: false },
-    ...options.raft,
-  };
-  return serverOf(service, { snapshotBytesMin: SNAPSHOT_BYTES_MIN, ...options, raft });
+  const raft = { ...RAFT_DEFAULTS, ...options.raft };
+  return serverOf(service, { ...SNAPSHOT_DEFAULTS, ...options, raft });
 }

@@ -1,24 +1,24 @@
-// Where a coordinator meets clients and storage servers.
+// The coordinator's request handler.
 //
-//     begin     ReadIndex ──> applied that far ──> the newest version applied
-//     propose   into the log ──> applied here ──> what was decided
-//     pull      answered when there is something new; held until then. A server without a copy, which
-//               nobody asks for anything, is told a few times a second how far the log is
-//     locate, inspect     answered from the state
+//     begin        ReadIndex ──> applied up to that index ──> the newest applied version
+//     propose      appended to the log ──> applied ──> the decision
+//     pull         held until there is a newer version (pulls.ts)
+//     coordinate   new voters are probed (voter-check.ts) ──> Raft membership change
+//     locate, inspect     served from the applied state
 //
-// 1. Only a leader answers, but `measure`. Another one names the leader, and has done nothing.
-// 2. A proposal is answered by the server that took it, when its entry is applied there. If another
-//    leader cuts the entry off nobody answers; the client sends the same bytes again.
-// 3. One confirmation by a majority serves all who wait for a version (raft/reads.ts). Without it a
-//    deposed leader would hide commits from transactions that only read.
-// 4. When the tail has grown long, because a server lags or is gone, `begin` is refused, and so is
-//    a commit that came without one. What has a version already is let through.
+// 1. Only the leader handles requests, except for `measure`. Other coordinators redirect.
+// 2. A proposal gets its response when its entry is applied. A leader that steps down redirects
+//    pending commits at once; they may still commit, and the session deduplicates the retry.
+// 3. One confirmation by a majority serves all pending `begin` requests (raft/reads.ts). Without
+//    it, a deposed leader would hide commits from read-only transactions.
+// 4. While the tail is over its limit, new commits are refused. Reads are not, and neither are the
+//    records that let the tail shrink.
 
-import { EMPTY_BYTES } from '../../base/bytes.ts';
+import { EMPTY_BYTES, utf8 } from '../../base/bytes.ts';
 import { isFerrisError } from '../../base/errors.ts';
 import type { Outbox } from '../../cluster/outbox.ts';
 import type { Desk } from '../../cluster/service.ts';
-import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
+import { type NodeEnvironment, type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import { isJoint } from '../../raft/configuration.ts';
 import type { Answer, RefusalReason } from '../../raft/effects.ts';
 import type { Entry, Message } from '../../raft/message.ts';
@@ -26,62 +26,61 @@ import type { Raft } from '../../raft/raft.ts';
 import type { DatabaseMessage, MessageOf, Refusal } from '../messages.ts';
 import type { CoordinatorMetrics, NodeMetrics } from '../metrics.ts';
 import {
+  type CommitRecord,
   encodeRecord,
   isCommit,
-  type LogRecord,
+  REMOVAL_NODE,
   type ServerId,
+  type SessionId,
   stampRecord,
   type Version,
 } from '../records.ts';
+import { ClusterClock } from './clock.ts';
 import { Duties, type DutyOptions } from './duties.ts';
 import type { CoordinatorMachine } from './machine.ts';
+import { Pulls } from './pulls.ts';
 import { readRecord } from './read-record.ts';
-import type { Decision } from './state.ts';
-import { viewOf } from './view.ts';
+import { CoordinatorState, type Decision } from './state.ts';
+import { controllerMetrics, type DatabaseView, removalObstacle, viewOf } from './view.ts';
+import { VoterCheck } from './voter-check.ts';
 
 export interface DeskOptions extends DutyOptions {
-  /** Above it new transactions are turned away. Default 64 MiB. */
-  readonly tailBytesMax: number;
+  /** Reports whether a node has ever joined. It only affects the wording of a rejection. */
+  readonly isKnownNode?: (node: NodeId) => boolean;
 }
 
-/** Who is to be answered; 0 for what the coordinator itself has proposed. */
-interface Asked {
+/** A request that awaits its response. `from` is 0 for the leader's own proposals. */
+interface Pending {
   readonly from: NodeId;
   readonly request: number;
-  /** Of who coordinates, and not a record. */
-  readonly isChange?: boolean;
+  readonly kind?: 'open' | 'commit' | 'membership';
+  readonly session?: SessionId;
 }
 
-/** Why a leader doesn't do now what it may do in a moment. */
-const PASSING: readonly RefusalReason[] = [
+/** Transient rejections: the client can retry the same leader. */
+const TRANSIENT: readonly RefusalReason[] = [
   'too much in flight',
   'transferring',
   'change under way',
 ];
 
-/** What storage servers get at once. */
-const PART_BYTES = 1 << 20;
-/** Who has nothing new is answered all the same, so many times before it would be taken for dead. */
-const SIGNS_OF_LIFE = 4;
-
-/** Whom else an entry is for, a server needn't know. */
-const NOBODY: readonly ServerId[] = [];
-
-interface Pull {
-  readonly from: NodeId;
-  readonly message: MessageOf<'pull'>;
-  readonly sinceTicks: number;
-}
+/** A decided commit above this size is too expensive to log again just to repeat its decision. */
+const RELOG_BYTES_MAX = 4 << 10;
 
 export class CoordinatorDesk implements Desk<CoordinatorMachine, DatabaseMessage> {
   wakeAtTicks = Number.POSITIVE_INFINITY;
   readonly #options: DeskOptions;
   readonly #outbox: Outbox<Message | DatabaseMessage>;
+  readonly #clock: ClusterClock;
   readonly #duties: Duties;
+  readonly #pulls: Pulls;
   #context = 0;
-  readonly #contexts = new Map<number, Asked>();
-  /** Proposals in the log, by their index. */
-  readonly #proposed = new Map<number, Asked & { readonly term: number }>();
+  /** Requests that Raft has not accepted or refused yet. */
+  readonly #contexts = new Map<number, Pending>();
+  /** Proposals in the log, by index. */
+  readonly #proposed = new Map<number, Pending & { readonly term: number }>();
+  /** Each session's commit that was proposed in this term and is not applied yet. */
+  readonly #inFlight = new Map<SessionId, Pending>();
   readonly #counts = {
     electionsWon: 0,
     readVersionsGiven: 0,
@@ -91,81 +90,93 @@ export class CoordinatorDesk implements Desk<CoordinatorMachine, DatabaseMessage
     committedBytes: 0,
     requestsRejected: 0,
   };
-  /** Of the newest entry that was applied. */
-  #term = 0;
-  #beginnings: (Asked & { readonly index: number })[] = [];
-  /** Changes of who coordinates that are in the log. */
-  #changes: Asked[] = [];
-  readonly #pulls = new Map<NodeId, Pull>();
-  /** Whoever waits has been told of everything up to here. */
-  #toldVersion: Version = 0;
+  #appliedTerm = 0;
+  #isLeading = false;
+  #beginnings: (Pending & { readonly index: number })[] = [];
+  /** `coordinate` requests whose new voters are being probed. */
+  readonly #checks = new Set<VoterCheck>();
+  /** `coordinate` requests whose configuration is in the log. */
+  #changes: Pending[] = [];
+  /** The version at which held pulls were last examined. */
+  #publishedVersion: Version = 0;
   #nowTicks = 0;
-  #machine: CoordinatorMachine | undefined;
+  #state = new CoordinatorState();
 
-  constructor(options: DeskOptions, outbox: Outbox<Message | DatabaseMessage>) {
+  constructor(
+    options: DeskOptions,
+    outbox: Outbox<Message | DatabaseMessage>,
+    environment: NodeEnvironment,
+  ) {
     this.#options = options;
     this.#outbox = outbox;
-    this.#duties = new Duties(options);
+    this.#clock = new ClusterClock(environment);
+    this.#duties = new Duties(options, this.#clock, environment.trace);
+    this.#pulls = new Pulls(outbox, options.silentTicks);
   }
 
   hear(raft: Raft, nowTicks: number, from: NodeId, message: DatabaseMessage): void {
     this.#nowTicks = nowTicks;
-    if (message.type === 'measure') {
-      const text = JSON.stringify(this.metrics(raft));
-      this.#outbox.send(from, { type: 'view', request: message.request, text });
-      return;
-    }
-    const { role, leader } = raft;
-    if (role !== 'leader') {
-      this.#refuse(from, message.request, 'not leader', leader);
-      return;
-    }
-    if (this.wakeAtTicks === Number.POSITIVE_INFINITY) this.wakeAtTicks = nowTicks;
+    const { request } = message;
+    if (message.type === 'measure') this.#sendJson({ from, request }, this.metrics(raft));
+    else if (message.type === 'view') this.#hearProbe(raft, from, message);
+    else if (raft.role !== 'leader') this.#refuse({ from, request }, 'not leader', raft.leader);
+    else this.#handle(raft, from, message);
+  }
+
+  #handle(raft: Raft, from: NodeId, message: DatabaseMessage): void {
+    const { request } = message;
+    if (!this.#isLeading) this.wakeAtTicks = this.#nowTicks;
+    this.#isLeading = true;
     if (message.type === 'begin') this.#begin(raft, from, message);
     else if (message.type === 'propose') this.#propose(raft, from, message);
     else if (message.type === 'locate') this.#locate(from, message);
-    else if (message.type === 'inspect') this.#inspect(raft, from, message);
-    else if (message.type === 'pull') this.#pull(from, message);
+    else if (message.type === 'inspect') this.#sendJson({ from, request }, this.view(raft));
     else if (message.type === 'coordinate') this.#coordinate(raft, from, message);
+    else if (message.type === 'pull') {
+      this.#duties.hear(this.#nowTicks, message, this.#state.version);
+      this.#pulls.add(this.#nowTicks, this.#state, from, message);
+    }
+  }
+
+  /** Returns the state of the cluster, or undefined if this coordinator is not the leader. */
+  view(raft: Raft): Required<DatabaseView> | undefined {
+    if (raft.role !== 'leader') return undefined;
+    const seen = this.#duties.observe(this.#nowTicks, this.#state);
+    return viewOf(seen, raft.status(), this.#options, this.#clock.aheadMs);
   }
 
   metrics(raft: Raft): NodeMetrics {
-    const { role, term } = raft;
-    const state = this.#machine?.state;
     const coordinator: CoordinatorMetrics = {
       ...this.#counts,
-      ...{ role, term, version: state?.version ?? 0 },
+      role: raft.role,
+      term: raft.term,
+      version: this.#state.version,
       requestsQueued: this.#contexts.size + this.#beginnings.length + this.#proposed.size,
-      ...{ tailBytes: state?.tail.bytes ?? 0, sessions: state?.sessions.size ?? 0 },
+      tailBytes: this.#state.tail.bytes,
+      sessions: this.#state.sessions.size,
     };
-    if (role !== 'leader' || state === undefined) return { coordinator };
-    return { coordinator, controller: this.#duties.metrics(this.#nowTicks, state) };
+    const view = this.view(raft);
+    if (view === undefined) return { coordinator };
+    return { coordinator, controller: controllerMetrics(view, this.#duties.changesProposed) };
   }
 
-  applied(
-    raft: Raft,
-    { index, term, data }: Entry,
-    decision: Decision | undefined,
-    machine: CoordinatorMachine,
-  ): void {
-    this.#machine = machine;
-    if (term > this.#term) {
-      this.#term = term; // a leader begins with an entry of its own
+  applied(raft: Raft, { index, term, data }: Entry, decision: Decision | undefined): void {
+    if (term > this.#appliedTerm) {
+      this.#appliedTerm = term; // Every leader starts its term with an entry.
       if (raft.role === 'leader') this.#counts.electionsWon++;
     }
-    const asked = this.#proposed.get(index);
-    if (asked === undefined) return;
+    const pending = this.#proposed.get(index);
+    if (pending === undefined) return;
     this.#proposed.delete(index);
-    if (asked.term !== term || asked.from === 0) return;
-    if (decision === undefined) {
-      if (asked.isChange) this.#changes.push(asked);
-      return;
-    }
+    if (pending.term !== term || pending.from === 0) return;
+    this.#release(pending);
+    if (pending.kind === 'membership') this.#changes.push(pending);
+    if (decision === undefined) return;
+    // A retry carries the version of the original decision, and is not counted again.
     if (decision.version === index && isCommit(data)) this.#count(decision, data.length);
-    this.#outbox.send(asked.from, { type: 'decided', request: asked.request, decision });
+    this.#respond(pending, decision);
   }
 
-  /** What is sent again is answered again, and counts once. */
   #count({ outcome }: Decision, sizeBytes: number): void {
     const counts = this.#counts;
     if (outcome === 'conflict') counts.transactionsConflicted++;
@@ -178,21 +189,23 @@ export class CoordinatorDesk implements Desk<CoordinatorMachine, DatabaseMessage
 
   answered(raft: Raft, answer: Answer): void {
     if (answer.type === 'forwarded') return;
-    const asked = this.#contexts.get(answer.context);
+    const pending = this.#contexts.get(answer.context);
     this.#contexts.delete(answer.context);
-    if (asked === undefined) return;
-    if (answer.type === 'readable') this.#beginnings.push({ index: answer.index, ...asked });
+    if (pending === undefined) return;
+    if (answer.type === 'refused') this.#release(pending);
+    if (answer.type === 'readable') this.#beginnings.push({ index: answer.index, ...pending });
     else if (answer.type === 'proposed')
-      this.#proposed.set(answer.index, { term: answer.term, ...asked });
-    else if (answer.reason === 'no majority') this.#decided(asked, 'no effect', 0);
-    else if (PASSING.includes(answer.reason)) this.#refuse(asked.from, asked.request, 'busy');
-    else this.#refuse(asked.from, asked.request, 'not leader', otherLeader(raft));
+      this.#proposed.set(answer.index, { term: answer.term, ...pending });
+    else if (answer.reason === 'no majority')
+      this.#reject(pending, 'a majority of these coordinators is not running; start them first');
+    else if (TRANSIENT.includes(answer.reason)) this.#refuse(pending, 'busy');
+    else this.#refuse(pending, 'not leader', raft.role === 'leader' ? 0 : raft.leader);
   }
 
-  settled(raft: Raft, machine: CoordinatorMachine): void {
-    this.#machine = machine;
-    this.#endChanges(raft);
-    const { version, timeMs } = machine.state;
+  settled(raft: Raft, { state }: CoordinatorMachine): void {
+    this.#state = state;
+    this.#finishChanges(raft);
+    const { version, timeMs } = state;
     if (this.#beginnings.some(({ index }) => index <= version)) {
       const waiting = this.#beginnings.filter(({ index }) => index > version);
       for (const { from, request, index } of this.#beginnings)
@@ -200,118 +213,59 @@ export class CoordinatorDesk implements Desk<CoordinatorMachine, DatabaseMessage
       this.#counts.readVersionsGiven += this.#beginnings.length - waiting.length;
       this.#beginnings = waiting;
     }
-    if (version === this.#toldVersion) return;
-    this.#toldVersion = version;
-    for (const pull of this.#pulls.values()) this.#answer(pull);
+    if (version !== this.#publishedVersion) this.#pulls.respond(this.#nowTicks, state, false);
+    this.#publishedVersion = version;
+    if (this.#isLeading && raft.role !== 'leader') this.#stepDown(raft.leader);
   }
 
-  /** What a leader does by itself. */
-  wake(raft: Raft, nowTicks: number, machine: CoordinatorMachine): void {
+  /** Runs one round of the leader's duties. */
+  wake(raft: Raft, nowTicks: number, { state }: CoordinatorMachine): void {
     this.#nowTicks = nowTicks;
-    this.#machine = machine;
-    this.#endChanges(raft);
-    if (raft.role !== 'leader') {
-      this.#duties.stop();
-      this.#pulls.clear();
-      this.wakeAtTicks = Number.POSITIVE_INFINITY;
-      return;
-    }
-    for (const record of this.#duties.due(nowTicks, machine.state))
+    if (raft.role !== 'leader') return;
+    for (const record of this.#duties.due(nowTicks, state))
       this.#append(raft, { from: 0, request: 0 }, encodeRecord(record));
-    for (const pull of this.#pulls.values()) this.#answer(pull, true);
+    this.#pulls.respond(nowTicks, state, true);
+    for (const check of this.#checks) this.#advanceCheck(raft, check);
     this.wakeAtTicks = nowTicks + this.#options.dutyTicks;
   }
 
+  /** Redirects waiting requests, so that their senders do not have to time out. */
+  #stepDown(leader: NodeId): void {
+    this.#isLeading = false;
+    this.wakeAtTicks = Number.POSITIVE_INFINITY;
+    this.#duties.stop();
+    this.#pulls.redirect(leader);
+    // Other records have no session: a retry would report "no effect" if the original commits.
+    for (const pending of this.#proposed.values())
+      if (pending.kind !== undefined) this.#refuse(pending, 'not leader', leader);
+    for (const pending of this.#beginnings.splice(0)) this.#refuse(pending, 'not leader', leader);
+    for (const { from, message } of this.#checks)
+      this.#refuse({ from, request: message.request }, 'not leader', leader);
+    this.#checks.clear();
+    this.#inFlight.clear();
+  }
+
+  // Reads.
+
   #begin(raft: Raft, from: NodeId, { request }: MessageOf<'begin'>): void {
-    const refusal = this.#turnedAway();
-    if (refusal !== undefined) {
-      this.#refuse(from, request, refusal);
+    if (this.#state.map.ranges.length === 0) {
+      this.#refuse({ from, request }, 'starting');
       return;
     }
-    const context = ++this.#context;
-    this.#contexts.set(context, { from, request });
+    const context = this.#track({ from, request });
     raft.step(this.#nowTicks, { type: 'read', context });
   }
 
-  #propose(raft: Raft, from: NodeId, { request, record: bytes }: MessageOf<'propose'>): void {
-    const record = readRecord(bytes);
-    const refusal = record === undefined ? 'unreadable' : this.#refusalOf(record);
-    if (refusal !== undefined) this.#refuse(from, request, refusal);
-    else this.#append(raft, { from, request }, bytes);
-  }
-
-  /** A new membership of the log's own group (raft/configuration.ts). Asked again, it is there. */
-  #coordinate(raft: Raft, from: NodeId, { request, nodes }: MessageOf<'coordinate'>): void {
-    const { voters } = raft.status().configuration;
-    const asked = { from, request, isChange: true };
-    if (`${voters}` === `${nodes.toSorted((a, b) => a - b)}`) {
-      this.#changes.push(asked);
-      this.#endChanges(raft);
-      return;
-    }
-    const context = ++this.#context;
-    this.#contexts.set(context, asked);
-    try {
-      raft.step(this.#nowTicks, { type: 'configure', context, change: { voters: nodes } });
-    } catch (error) {
-      if (!isFerrisError(error, 'FERRIS_INVALID_ARGUMENT')) throw error;
-      this.#contexts.delete(context);
-      this.#decided(asked, 'no effect', 0);
-    }
-  }
-
-  /**
-   * A change goes by way of joint majorities, and is done when these are left for good: until then the
-   * servers that leave are needed, too.
-   */
-  #endChanges(raft: Raft): void {
-    if (this.#changes.length === 0) return;
-    const { configuration, configurationIndex, commitIndex, role, leader } = raft.status();
-    if (role === 'leader' && (isJoint(configuration) || configurationIndex > commitIndex)) return;
-    for (const asked of this.#changes.splice(0))
-      if (role === 'leader') this.#decided(asked, 'done', commitIndex);
-      else this.#refuse(asked.from, asked.request, 'not leader', leader);
-  }
-
-  #decided({ from, request }: Asked, outcome: Decision['outcome'], version: Version): void {
-    this.#outbox.send(from, {
-      type: 'decided',
-      request,
-      decision: { outcome, version, key: EMPTY_BYTES },
-    });
-  }
-
-  #append(raft: Raft, asked: Asked, bytes: Uint8Array): void {
-    const context = ++this.#context;
-    this.#contexts.set(context, asked);
-    // Its own clock may be behind that of the leader before it, or not yet at 0.
-    const known = this.#machine?.state.timeMs ?? 0;
-    const data = stampRecord(bytes, Math.max(known, Math.floor(this.#nowTicks / TICKS_PER_MS)));
-    raft.step(this.#nowTicks, { type: 'propose', context, data });
-  }
-
-  /** Who has a version was let in already. */
-  #refusalOf(record: LogRecord): Refusal | undefined {
-    const isNew = record.type === 'open' || (record.type === 'commit' && record.readVersion === 0);
-    return isNew ? this.#turnedAway() : undefined;
-  }
-
-  #turnedAway(): Refusal | undefined {
-    const state = this.#machine?.state;
-    if (state === undefined || state.map.ranges.length === 0) return 'starting';
-    return state.tail.bytes > this.#options.tailBytesMax ? 'busy' : undefined;
-  }
-
   #locate(from: NodeId, { request, key, before }: MessageOf<'locate'>): void {
-    const state = this.#machine?.state;
-    const range = before ? state?.map.before(key) : state?.map.at(key ?? EMPTY_BYTES);
-    if (state === undefined || range === undefined) {
-      this.#refuse(from, request, 'starting');
+    const { map, servers } = this.#state;
+    const range = before ? map.before(key) : map.at(key ?? EMPTY_BYTES);
+    if (range === undefined) {
+      this.#refuse({ from, request }, 'starting');
       return;
     }
     const { start, end, changed, copies, former } = range;
-    const place = (server: number, serves: boolean) => {
-      const node = state.servers.get(server)?.node ?? 0;
+    const place = (server: ServerId, serves: boolean) => {
+      const node = servers.get(server)?.node ?? 0;
       return { server, node, serves };
     };
     const places = copies.map(({ server, serves }) => place(server, serves));
@@ -320,58 +274,141 @@ export class CoordinatorDesk implements Desk<CoordinatorMachine, DatabaseMessage
     this.#outbox.send(from, { type: 'located', request, start, end, changed, places });
   }
 
-  #inspect(raft: Raft, from: NodeId, { request }: MessageOf<'inspect'>): void {
-    const { term, id } = raft.status();
-    const state = this.#machine?.state;
-    const view = state && viewOf(state, this.#duties.heard, this.#nowTicks);
-    const text = JSON.stringify({ leader: id, term, ...view });
-    this.#outbox.send(from, { type: 'view', request, text });
+  // Proposals.
+
+  #propose(raft: Raft, from: NodeId, { request, record: bytes }: MessageOf<'propose'>): void {
+    const record = readRecord(bytes);
+    const pending = { from, request };
+    if (record === undefined) this.#refuse(pending, 'unreadable');
+    else if (record.type === 'commit') this.#commit(raft, pending, record, bytes);
+    else if (record.type === 'open') this.#admit(raft, { from, request, kind: 'open' }, bytes);
+    else if (record.type === 'enlist' && record.node === REMOVAL_NODE)
+      this.#remove(raft, pending, record.nonce, bytes);
+    else this.#append(raft, pending, bytes);
   }
 
-  #pull(from: NodeId, message: MessageOf<'pull'>): void {
-    this.#duties.hear(this.#nowTicks, message);
-    const pull = { from, message, sinceTicks: this.#nowTicks };
-    this.#pulls.set(from, pull);
-    this.#answer(pull);
+  #commit(raft: Raft, { from, request }: Pending, record: CommitRecord, bytes: Uint8Array): void {
+    const first = this.#inFlight.get(record.session);
+    if (first?.from === from && first.request === request) return;
+    const session = this.#state.sessions.get(record.session);
+    const decision = session?.request === record.request ? session.decision : undefined;
+    if (decision !== undefined && (bytes.length > RELOG_BYTES_MAX || this.#isTailFull))
+      this.#respond({ from, request }, decision);
+    else this.#admit(raft, { from, request, kind: 'commit', session: record.session }, bytes);
   }
 
-  /** Answers if there is something new, or after a while. `isRound`: those without a copy have their turn. */
-  #answer({ from, message, sinceTicks }: Pull, isRound = false): void {
-    const state = this.#machine?.state;
-    if (state === undefined) return;
-    const { request, server, after, durable } = message;
-    if (after < state.tail.trimmed) {
-      this.#pulls.delete(from);
-      const version = state.tail.trimmed;
-      const isMissed = state.map.countsOn(server, version);
-      this.#outbox.send(from, { type: 'trimmed', request, version, isMissed });
+  get #isTailFull(): boolean {
+    return this.#state.tail.bytes > this.#options.tailBytesMax;
+  }
+
+  /** Appends a record that is subject to back-pressure (see `isBackPressure`). */
+  #admit(raft: Raft, pending: Pending, bytes: Uint8Array): void {
+    if (this.#state.map.ranges.length === 0) this.#refuse(pending, 'starting');
+    else if (this.#isTailFull) this.#refuse(pending, 'busy', raft.leader);
+    else this.#append(raft, pending, bytes);
+  }
+
+  #remove(raft: Raft, pending: Pending, id: ServerId, bytes: Uint8Array): void {
+    const server = this.view(raft)?.servers.find(({ server }) => server === id);
+    const obstacle = server && removalObstacle(server);
+    if (obstacle === undefined) this.#append(raft, pending, bytes);
+    else this.#reject(pending, obstacle);
+  }
+
+  #append(raft: Raft, pending: Pending, bytes: Uint8Array): void {
+    if (pending.session !== undefined) this.#inFlight.set(pending.session, pending);
+    const clusterTicks = this.#clock.read(this.#nowTicks, this.#state.timeMs);
+    const data = stampRecord(bytes, Math.floor(clusterTicks / TICKS_PER_MS));
+    raft.step(this.#nowTicks, { type: 'propose', context: this.#track(pending), data });
+  }
+
+  /** Returns the context under which Raft reports on the request. */
+  #track(pending: Pending): number {
+    this.#contexts.set(++this.#context, pending);
+    return this.#context;
+  }
+
+  /** Records that a commit is no longer in flight. */
+  #release({ session, request }: Pending): void {
+    if (session !== undefined && this.#inFlight.get(session)?.request === request)
+      this.#inFlight.delete(session);
+  }
+
+  // Membership of the Raft group.
+
+  #coordinate(raft: Raft, from: NodeId, message: MessageOf<'coordinate'>): void {
+    for (const check of this.#checks)
+      if (check.from === from && check.message.request === message.request) return;
+    const { id, configuration } = raft.status();
+    const check = new VoterCheck(this.#nowTicks, from, message, [id, ...configuration.voters]);
+    this.#checks.add(check);
+    this.#advanceCheck(raft, check);
+  }
+
+  #hearProbe(raft: Raft, from: NodeId, message: MessageOf<'view'>): void {
+    for (const check of this.#checks) {
+      check.hear(from, message);
+      if (check.hasPassed) this.#advanceCheck(raft, check);
+    }
+  }
+
+  #advanceCheck(raft: Raft, check: VoterCheck): void {
+    const storageNodes = [...this.#state.servers.values()].map(({ node }) => node);
+    const rejection = check.rejection(this.#nowTicks, storageNodes, this.#options.isKnownNode);
+    if (rejection === undefined && !check.hasPassed) {
+      check.probe(this.#outbox);
       return;
     }
-    const isNew = state.version > after && (isRound || state.map.concerned.has(server));
-    // With its next question it says that it has all on its disk, and then the tail may go.
-    const isAwaited = isRound && durable < after;
-    const isLate = this.#nowTicks >= sinceTicks + this.#options.silentTicks / SIGNS_OF_LIFE;
-    if (!isNew && !isAwaited && !isLate) return;
-    this.#pulls.delete(from);
-    const { entries, upTo } = state.tail.after(after, server, state.version, PART_BYTES);
-    const mine = entries.map(({ version, writes, roles }) => ({
-      version,
-      writes,
-      servers: NOBODY,
-      roles: roles.length === 0 ? roles : roles.filter((role) => role.server === server),
-    }));
-    const { timeMs } = state;
-    this.#outbox.send(from, { type: 'versions', request, after, upTo, timeMs, entries: mine });
+    this.#checks.delete(check);
+    const { request, nodes } = check.message;
+    const pending: Pending = { from: check.from, request, kind: 'membership' };
+    if (rejection === undefined) this.#configure(raft, pending, nodes);
+    else this.#reject(pending, rejection);
   }
 
-  #refuse(from: NodeId, request: number, reason: Refusal, leader: NodeId = 0): void {
+  /** Starts a membership change. A request for the current voters waits for it to finish. */
+  #configure(raft: Raft, pending: Pending, voters: readonly NodeId[]): void {
+    if (`${raft.status().configuration.voters}` === `${voters.toSorted((a, b) => a - b)}`) {
+      this.#changes.push(pending);
+      return;
+    }
+    const context = this.#track(pending);
+    try {
+      raft.step(this.#nowTicks, { type: 'configure', context, change: { voters } });
+    } catch (error) {
+      if (!isFerrisError(error, 'FERRIS_INVALID_ARGUMENT')) throw error;
+      this.#contexts.delete(context);
+      this.#reject(pending, error.message);
+    }
+  }
+
+  /** The outgoing voters are needed until the entry that ends joint consensus is committed. */
+  #finishChanges(raft: Raft): void {
+    if (this.#changes.length === 0) return;
+    const { configuration, configurationIndex, commitIndex, role, leader } = raft.status();
+    if (role === 'leader' && (isJoint(configuration) || configurationIndex > commitIndex)) return;
+    for (const pending of this.#changes.splice(0))
+      if (role !== 'leader') this.#refuse(pending, 'not leader', leader);
+      else this.#respond(pending, { outcome: 'done', version: commitIndex, key: EMPTY_BYTES });
+  }
+
+  // Responses.
+
+  #respond({ from, request }: Pending, decision: Decision): void {
+    this.#outbox.send(from, { type: 'decided', request, decision });
+  }
+
+  /** Rejects an administrative request. Unlike a refusal, a rejection is final. */
+  #reject(pending: Pending, reason: string): void {
+    this.#respond(pending, { outcome: 'no effect', version: 0, key: utf8(reason) });
+  }
+
+  #refuse({ from, request }: Pending, reason: Refusal, leader: NodeId = 0): void {
     if (reason === 'busy') this.#counts.requestsRejected++;
     if (from !== 0) this.#outbox.send(from, { type: 'refused', request, reason, leader });
   }
-}
 
-/** Unless it is this one, which can't do it now. */
-function otherLeader(raft: Raft): NodeId {
-  const { role, leader } = raft;
-  return role === 'leader' ? 0 : leader;
+  #sendJson({ from, request }: Pending, value: object | undefined): void {
+    this.#outbox.send(from, { type: 'view', request, text: JSON.stringify(value) });
+  }
 }

@@ -1,114 +1,131 @@
-// What the leader of the coordinators does by itself, a few times a second:
+// The records that the leader proposes on its own, in rounds a few times per second:
 //
-//     floor    the version that was current five seconds ago: nobody reads before it any more
-//     trim     what all servers have on their disks leaves the tail
-//     time     while something is still to expire, and nobody writes: else it never would
-//     found    the first map, when enough storage servers have enlisted
-//     the rest is the controller's (controller.ts)
+//     found    the first range map, once enough storage servers have enlisted
+//     floor    the version that was current five seconds ago; older reads can no longer commit
+//     trim     drops the part of the tail that every listed server has persisted
+//     time     advances the log's time while values are waiting to expire and no client writes
+//     leave    evicts a failed server (eviction.ts)
+//     other changes to the range map (controller.ts)
 //
-// It keeps nothing that matters: a new leader begins with what it hears. All that it wants is
-// proposed like any other record, and does nothing if the state has moved on.
+// Nothing here is replicated. A new leader starts from the reports that it receives, and a record
+// based on outdated state has no effect.
 
 import { TICKS_PER_MS } from '../../env/program.ts';
-import type { MessageOf, RangeLoad } from '../messages.ts';
-import type { ControllerMetrics } from '../metrics.ts';
+import type { WorldTrace } from '../../trace/events.ts';
+import type { MessageOf } from '../messages.ts';
 import type { LogRecord, ServerId, Version } from '../records.ts';
+import type { ClusterClock } from './clock.ts';
 import { type ControllerOptions, decide } from './controller.ts';
-import { isBeingCopied } from './range-map.ts';
+import { type Eviction, type EvictionOptions, evictions } from './eviction.ts';
+import type { Heard, Observation } from './health.ts';
 import type { CoordinatorState } from './state.ts';
 
-export interface DutyOptions extends ControllerOptions {
-  /** This often. Default 100 ms. */
+export interface DutyOptions extends ControllerOptions, EvictionOptions {
+  /** The interval between rounds. Default 100 ms. */
   readonly dutyTicks: number;
-  /** For so long transactions may read as of a version. Default 5 s. */
+  /** How long transactions may read at a version. Default 5 s. */
   readonly windowTicks: number;
-  /** A session that is not used for so long is forgotten. Default 10 minutes. */
+  /** The idle timeout of a session. Default 10 minutes. */
   readonly sessionMs: number;
-  /** So many storage servers make the first map; others join them later. Default: `copies`. */
+  /** The number of storage servers needed for the first range map. Default: `copies`. */
   readonly founders?: number;
 }
 
-/** What a storage server said last. */
-export interface Heard {
-  readonly atTicks: number;
-  readonly applied: Version;
-  readonly durable: Version;
-  /** Undefined: it has said nothing of them to this leader yet. */
-  readonly loads: readonly RangeLoad[] | undefined;
-}
-
-const NOTHING: readonly LogRecord[] = [];
-
 export class Duties {
-  readonly heard = new Map<ServerId, Heard>();
+  /** The number of range map changes proposed, including those that had no effect. */
+  changesProposed = 0;
+  readonly #heard = new Map<ServerId, Heard>();
   readonly #options: DutyOptions;
-  /** Which version was current when. */
+  readonly #clock: ClusterClock;
+  readonly #trace: WorldTrace | undefined;
+  /** Samples of the current version over the last window. */
   #marks: { readonly atTicks: number; readonly version: Version }[] = [];
   #sinceTicks: number | undefined;
-  #changesProposed = 0;
+  /** The servers whose eviction was proposed in the previous round. */
+  #evicting: ReadonlySet<ServerId> = new Set();
 
-  constructor(options: DutyOptions) {
+  constructor(options: DutyOptions, clock: ClusterClock, trace: WorldTrace | undefined) {
     this.#options = options;
+    this.#clock = clock;
+    this.#trace = trace;
   }
 
-  hear(nowTicks: number, { server, after, durable, loads }: MessageOf<'pull'>): void {
-    const known = loads ?? this.heard.get(server)?.loads;
-    this.heard.set(server, { atTicks: nowTicks, applied: after, durable, loads: known });
+  /** Records the report in a pull. `version` is the newest version that the leader has applied. */
+  hear(nowTicks: number, pull: MessageOf<'pull'>, version: Version): void {
+    const { server, after, durable, loads } = pull;
+    const last = this.#heard.get(server);
+    const gapTicks = nowTicks - (last?.atTicks ?? nowTicks);
+    // Time spent unreachable does not count, so a returning server gets a chance to catch up.
+    const isStuck =
+      last !== undefined &&
+      durable <= last.durable &&
+      durable < version &&
+      gapTicks < this.#options.silentTicks;
+    this.#heard.set(server, {
+      atTicks: nowTicks,
+      applied: after,
+      durable,
+      stalledTicks: isStuck ? last.stalledTicks + gapTicks : 0,
+      loads: loads ?? last?.loads,
+    });
   }
 
-  /** It leads no more. */
+  /** Discards all reports when the leader steps down. */
   stop(): void {
-    this.heard.clear();
+    this.#heard.clear();
     this.#marks = [];
     this.#sinceTicks = undefined;
   }
 
-  /** What is to be proposed now. */
+  observe(nowTicks: number, state: CoordinatorState): Observation {
+    return { nowTicks, sinceTicks: this.#sinceTicks ?? nowTicks, heard: this.#heard, state };
+  }
+
+  /** Returns the records to propose in this round. */
   due(nowTicks: number, state: CoordinatorState): readonly LogRecord[] {
     this.#sinceTicks ??= nowTicks;
     if (state.map.ranges.length === 0) return this.#found(state);
     const records: LogRecord[] = [];
+    const idleTicks = this.#clock.read(nowTicks, state.timeMs) - state.timeMs * TICKS_PER_MS;
     const floor = this.#floorAt(nowTicks, state);
     if (floor !== undefined)
-      records.push({ type: 'floor', version: floor, idleMs: this.#options.sessionMs });
+      records.push({ type: 'floor', version: floor, idleMs: this.#sessionTimeoutMs(nowTicks) });
     const durable = this.#durableEverywhere(state);
     if ((state.tail.entries[0]?.version ?? Number.POSITIVE_INFINITY) <= durable)
       records.push({ type: 'trim', version: durable });
-    if (this.#isTimeDue(nowTicks, state)) records.push({ type: 'time' });
-    const { heard } = this;
-    const change = decide({ nowTicks, sinceTicks: this.#sinceTicks, heard, state }, this.#options);
-    if (change === undefined) return records;
-    this.#changesProposed++;
-    records.push(change);
-    return records;
+    if (state.timeMs < state.expiresMs && idleTicks >= this.#options.windowTicks / 5)
+      records.push({ type: 'time' });
+    const changes = this.#mapChanges(this.observe(nowTicks, state));
+    this.changesProposed += changes.length;
+    return [...records, ...changes];
   }
 
-  metrics(nowTicks: number, { version, map, servers }: CoordinatorState): ControllerMetrics {
-    const { copies: wanted, silentTicks } = this.#options;
-    const answering = [...servers.keys()].flatMap((id) => {
-      const said = this.heard.get(id);
-      return said !== undefined && nowTicks - said.atTicks < silentTicks ? [said] : [];
-    });
-    const serving = map.ranges.map(({ copies }) => copies.filter(({ serves }) => serves).length);
-    return {
-      changesProposed: this.#changesProposed,
-      ranges: map.ranges.length,
-      rangesShortOfCopies: serving.filter((count) => count < wanted).length,
-      copiesUnderWay: map.ranges.filter(isBeingCopied).length,
-      serversSilent: servers.size - answering.length,
-      versionsBehindMax: Math.max(0, ...answering.map(({ applied }) => version - applied)),
-    };
+  #mapChanges(seen: Observation): readonly LogRecord[] {
+    const leaves = evictions(seen, this.#options);
+    this.#traceEvictions(leaves, seen.state);
+    if (leaves.length > 0) return leaves;
+    const change = decide(seen, this.#options);
+    return change === undefined ? [] : [change];
   }
 
-  /** Of servers that have their number on their disks: they wouldn't pull without. */
+  #traceEvictions(leaves: readonly Eviction[], { servers }: CoordinatorState): void {
+    const evicting = new Set(leaves.map(({ server }) => server));
+    for (const id of evicting) {
+      if (this.#evicting.has(id)) continue;
+      const ranges = leaves.filter(({ server }) => server === id).length;
+      this.#trace?.({ type: 'coordinator.evict', node: servers.get(id)?.node ?? 0, ranges });
+    }
+    this.#evicting = evicting;
+  }
+
+  /** Only servers that have pulled count, because a pull proves that the server ID is on disk. */
   #found({ servers }: CoordinatorState): readonly LogRecord[] {
     const { copies, founders = copies } = this.#options;
-    const ids = [...servers.keys()].filter((id) => this.heard.has(id));
-    if (ids.length < founders) return NOTHING;
-    return [{ type: 'found', servers: ids.slice(0, copies) }];
+    const ids = [...servers.keys()].filter((id) => this.#heard.has(id));
+    return ids.length < founders ? [] : [{ type: 'found', servers: ids.slice(0, copies) }];
   }
 
-  /** The floor rises once a window's tenth, and only if something was written. */
+  /** The floor rises at most ten times per window, and only after writes. */
   #floorAt(nowTicks: number, { version, floor, written }: CoordinatorState): Version | undefined {
     const { windowTicks } = this.#options;
     const newest = this.#marks.at(-1);
@@ -117,26 +134,29 @@ export class Duties {
     let risen: Version | undefined;
     while ((this.#marks[0]?.atTicks ?? nowTicks) <= nowTicks - windowTicks)
       risen = this.#marks.shift()?.version;
-    const isOfUse = risen !== undefined && risen > floor && written.count > 1;
-    return isOfUse ? risen : undefined;
+    const isUseful = risen !== undefined && risen > floor && written.count > 1;
+    return isUseful ? risen : undefined;
   }
 
-  /** Values expire by the log's time, and that goes on only with its records. */
-  #isTimeDue(nowTicks: number, { timeMs, expiresMs }: CoordinatorState): boolean {
-    const idleTicks = nowTicks - timeMs * TICKS_PER_MS;
-    return timeMs < expiresMs && idleTicks >= this.#options.windowTicks / 5;
+  /**
+   * Clients measure idle time on a monotonic clock. If a jump in cluster time expired their
+   * sessions, their next commits would end with an unknown outcome.
+   */
+  #sessionTimeoutMs(nowTicks: number): number {
+    const { sessionMs } = this.#options;
+    return sessionMs + this.#clock.skippedMsSince(nowTicks - sessionMs * TICKS_PER_MS);
   }
 
-  /** What every server that is on the map has on its disk. */
+  /** Returns the newest version that every server in the range map has persisted. */
   #durableEverywhere(state: CoordinatorState): Version {
     let durable = state.version;
     for (const server of listed(state))
-      durable = Math.min(durable, this.heard.get(server)?.durable ?? 0);
+      durable = Math.min(durable, this.#heard.get(server)?.durable ?? 0);
     return durable;
   }
 }
 
-/** The servers that have, or make, a copy of anything. */
+/** Returns the servers that hold or are copying a replica. */
 function listed({ map }: CoordinatorState): ReadonlySet<ServerId> {
   const ids = new Set<ServerId>();
   for (const { copies } of map.ranges) for (const { server } of copies) ids.add(server);

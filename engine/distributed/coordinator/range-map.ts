@@ -64,8 +64,8 @@ type MapRecord = Extract<
 
 const NOTHING: readonly RoleChange[] = [];
 
-/** A copy that serves leaves a range only to so many others. */
-const SPARED_SERVING_MIN = 2;
+/** A complete replica may leave a range only if this many others remain. */
+export const SPARED_SERVING_MIN = 2;
 
 export class RangeMap {
   /** In order; together they hold every key. None: nothing was founded yet. */
@@ -163,8 +163,8 @@ export class RangeMap {
   #join(record: Extract<MapRecord, { type: 'join' }>, version: Version): readonly RoleChange[] {
     const { server, replaces } = record;
     const range = this.#based(record.start, record.basedOn);
-    if (range === undefined || has(range, server)) return NOTHING;
-    if (replaces !== 0 && !has(range, replaces)) return NOTHING;
+    if (range === undefined || hasReplica(range, server)) return NOTHING;
+    if (replaces !== 0 && !hasReplica(range, replaces)) return NOTHING;
     const copy = { server, serves: false, joined: version, replaces };
     this.#put({ ...range, changed: version, copies: [...range.copies, copy] });
     return [{ server, role: 'joins', start: range.start, end: range.end }];
@@ -181,7 +181,7 @@ export class RangeMap {
     );
     const changed = { ...range, changed: version, copies };
     const serves = { server: copy.server, role: 'serves', start, end } as const;
-    if (!has(range, copy.replaces)) {
+    if (!hasReplica(range, copy.replaces)) {
       this.#put(changed);
       return [serves];
     }
@@ -190,7 +190,7 @@ export class RangeMap {
 
   #leave(record: Extract<MapRecord, { type: 'leave' }>, version: Version): readonly RoleChange[] {
     const range = this.#based(record.start, record.basedOn);
-    if (range === undefined || !has(range, record.server) || !canSpare(range, record.server))
+    if (range === undefined || !hasReplica(range, record.server) || !canSpare(range, record.server))
       return NOTHING;
     return [this.#strike({ ...range, changed: version }, record.server, version)];
   }
@@ -229,7 +229,7 @@ export class RangeMap {
       return NOTHING;
     const isAlike =
       left.copies.length === right.copies.length &&
-      left.copies.every(({ server }) => has(right, server));
+      left.copies.every(({ server }) => hasReplica(right, server));
     if (!isAlike || isBeingCopied(left) || isBeingCopied(right)) return NOTHING;
     const former = lastTimes([...left.former, ...right.former]);
     this.#ranges.splice(index - 1, 2, { ...left, end: right.end, changed: version, former });
@@ -275,7 +275,7 @@ function lastTimes(all: readonly FormerCopy[]): FormerCopy[] {
   return [...last].map(([server, until]) => ({ server, until }));
 }
 
-function has({ copies }: Range, server: ServerId): boolean {
+export function hasReplica({ copies }: Range, server: ServerId): boolean {
   return copies.some((copy) => copy.server === server);
 }
 

@@ -35,7 +35,7 @@ export interface Decision {
   readonly outcome: 'done' | 'no effect' | 'conflict' | 'too old' | 'session expired';
   /** Of the entry that did it: where a commit stands, a session's number, a server's. */
   readonly version: Version;
-  /** A key that was written since it was read; empty unless there is a conflict. */
+  /** The conflicting key, or the reason (UTF-8) for rejecting an administrative request, or empty. */
   readonly key: Uint8Array;
 }
 

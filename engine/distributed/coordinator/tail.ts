@@ -40,19 +40,24 @@ export interface TailPart {
 const ENTRY_BYTES = 64;
 
 export class Tail {
-  #entries: TailEntry[];
+  readonly #entries: TailEntry[] = [];
+  #mapChanges: TailEntry[] = [];
   #bytes = 0;
   /** Versions up to this one are gone. */
   trimmed: Version;
 
   constructor(entries: readonly TailEntry[] = [], trimmed: Version = 0) {
-    this.#entries = [...entries];
     this.trimmed = trimmed;
-    for (const entry of entries) this.#bytes += bytesOf(entry);
+    for (const entry of entries) this.add(entry);
   }
 
   get entries(): readonly TailEntry[] {
     return this.#entries;
+  }
+
+  /** The entries that change the range map, oldest first. */
+  get mapChanges(): readonly TailEntry[] {
+    return this.#mapChanges;
   }
 
   get bytes(): number {
@@ -67,6 +72,7 @@ export class Tail {
 
   add(entry: TailEntry): void {
     this.#entries.push(entry);
+    if (entry.roles.length > 0) this.#mapChanges.push(entry);
     this.#bytes += bytesOf(entry);
   }
 
@@ -88,6 +94,7 @@ export class Tail {
   trim(version: Version): void {
     if (version <= this.trimmed) return;
     this.trimmed = version;
+    this.#mapChanges = this.#mapChanges.filter((entry) => entry.version > version);
     for (const entry of this.#entries.splice(0, this.#indexAfter(version)))
       this.#bytes -= bytesOf(entry);
   }

@@ -1,48 +1,85 @@
-// How the database is, as the leader sees it: for `/system`, `status` and pictures.
+// The leader's view of the cluster, for `/system`, `status` and figures. It is sent as JSON, and
+// the optional fields are missing when the leader runs an older release.
 
 import { show } from '../../base/bytes.ts';
-import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
-import type { ServerId, Version } from '../records.ts';
-import type { Heard } from './duties.ts';
-import type { CoordinatorState } from './state.ts';
+import type { NodeId } from '../../env/program.ts';
+import type { RaftStatus } from '../../raft/raft.ts';
+import type { ControllerMetrics } from '../metrics.ts';
+import { REMOVAL_NODE, type ServerId, type Version } from '../records.ts';
+import type { DutyOptions } from './duties.ts';
+import { currentServers, type Health, healthOf, liveReplicas, type Observation } from './health.ts';
+import { hasReplica } from './range-map.ts';
 
 export interface DatabaseView {
+  readonly leader: NodeId;
+  readonly term: number;
   readonly version: Version;
   readonly floor: Version;
-  /** Of the log, kept for storage servers. */
+  /** The size of the log that is retained for storage servers. */
   readonly tailBytes: number;
   readonly sessions: number;
   readonly ranges: readonly RangeView[];
+  /** One entry per storage node, except for removed servers. */
   readonly servers: readonly ServerView[];
+  /** Every member of the Raft configuration, whether or not it responds. */
+  readonly coordinators?: readonly MemberView[];
+  readonly replicationFactor?: number;
+  /** Ranges with fewer live replicas than the replication factor. */
+  readonly underReplicatedRanges?: number;
+  /** Ranges without a live replica. */
+  readonly unavailableRanges?: number;
+  /** Commits are being refused because `tailBytes` exceeds `tailBytesMax`. */
+  readonly backPressure?: boolean;
+  readonly tailBytesMax?: number;
+  /** How far cluster time is ahead of the leader's wall clock. */
+  readonly clockAheadMs?: number;
 }
 
 export interface RangeView {
-  /** As text, cut short. */
+  /** The first key as text, possibly truncated. */
   readonly start: string;
   readonly end: string | null;
   readonly changed: Version;
-  readonly copies: readonly { readonly server: ServerId; readonly serves: boolean }[];
+  readonly copies: readonly {
+    readonly server: ServerId;
+    readonly serves: boolean;
+    readonly node?: NodeId;
+  }[];
+  /** Complete replicas on healthy servers. */
+  readonly liveReplicas?: number;
 }
 
 export interface ServerView {
   readonly server: ServerId;
   readonly node: NodeId;
   readonly state: 'serves' | 'drains' | 'silent';
-  /** Versions that it hasn't applied. */
+  /** The number of versions that the server has not applied. */
   readonly lag: Version;
   readonly bytes: number;
   readonly perSecond: number;
+  readonly health?: Health;
+  readonly isDraining?: boolean;
+  /** The number of ranges that the server holds or is copying. */
+  readonly replicas?: number;
 }
 
-/** One fact of a view: `/system/servers/0/state` is `serves`. */
+interface MemberView {
+  readonly node: NodeId;
+  readonly role: 'leader' | 'follower' | 'learner';
+  /** The number of committed entries that the member has not acknowledged to this leader. */
+  readonly lag: number;
+  readonly health: Exclude<Health, 'stalled'>;
+}
+
+/** One field of a view: `/system/servers/0/state` is `serves`. */
 export interface SystemEntry {
   readonly key: string;
   readonly value: string | number | boolean | null;
 }
 
 /**
- * A view as keys and values. They are no part of the database: users' keys may begin with `/system`
- * too, and no transaction reads these.
+ * Flattens a view into keys and values. They are not stored in the database, so transactions cannot
+ * read them and user keys may also begin with `/system`.
  */
 export function systemEntries(view: object, path = '/system'): SystemEntry[] {
   return Object.entries(view).flatMap(([name, value]) => {
@@ -53,34 +90,104 @@ export function systemEntries(view: object, path = '/system'): SystemEntry[] {
   });
 }
 
-/** A server that was heard within this time is there. */
-const SILENT_MS = 3_000;
-
 export function viewOf(
-  state: CoordinatorState,
-  heard: ReadonlyMap<ServerId, Heard>,
-  nowTicks: number,
-): DatabaseView {
-  const { version, floor, tail, sessions, map, servers } = state;
-  const ranges = map.ranges.map(({ start, end, changed, copies }) => ({
-    start: show(start),
-    end: end === undefined ? null : show(end),
-    changed,
-    copies: copies.map(({ server, serves }) => ({ server, serves })),
+  seen: Observation,
+  raft: RaftStatus,
+  { copies: replicationFactor, silentTicks, tailBytesMax }: DutyOptions,
+  clockAheadMs: number,
+): Required<DatabaseView> {
+  const { version, floor, tail, sessions, map, servers } = seen.state;
+  const nodeOf = (server: ServerId): NodeId => servers.get(server)?.node ?? 0;
+  const ranges = map.ranges.map((range) => ({
+    start: show(range.start),
+    end: range.end === undefined ? null : show(range.end),
+    changed: range.changed,
+    copies: range.copies.map(({ server, serves }) => ({ server, serves, node: nodeOf(server) })),
+    liveReplicas: liveReplicas(seen, range, silentTicks),
   }));
-  const views = [...servers].map(([server, { node, isDraining }]): ServerView => {
-    const said = heard.get(server);
-    const isSilent = said === undefined || nowTicks - said.atTicks > SILENT_MS * TICKS_PER_MS;
-    const loads = said?.loads ?? [];
-    const sum = (of: 'bytes' | 'perSecond') => loads.reduce((all, load) => all + load[of], 0);
+  return {
+    leader: raft.id,
+    term: raft.term,
+    version,
+    floor,
+    tailBytes: tail.bytes,
+    sessions: sessions.size,
+    ranges,
+    servers: serverViews(seen, silentTicks),
+    coordinators: memberViews(raft, seen.nowTicks - silentTicks),
+    replicationFactor,
+    underReplicatedRanges: ranges.filter((range) => range.liveReplicas < replicationFactor).length,
+    unavailableRanges: ranges.filter((range) => range.liveReplicas === 0).length,
+    backPressure: tail.bytes > tailBytesMax,
+    tailBytesMax,
+    clockAheadMs,
+  };
+}
+
+/** Derives the controller's metrics from the view, so that the two always agree. */
+export function controllerMetrics(
+  { ranges, servers, underReplicatedRanges }: Required<DatabaseView>,
+  changesProposed: number,
+): ControllerMetrics {
+  const reachable = servers.filter(({ health }) => health !== 'unreachable');
+  return {
+    changesProposed,
+    ranges: ranges.length,
+    rangesShortOfCopies: underReplicatedRanges,
+    copiesUnderWay: ranges.filter(({ copies }) => copies.some(({ serves }) => !serves)).length,
+    serversSilent: servers.length - reachable.length,
+    versionsBehindMax: Math.max(0, ...reachable.map(({ lag }) => lag)),
+  };
+}
+
+/** Returns the reason why a server cannot be removed, or undefined if it can. */
+export function removalObstacle(server: ServerView): string | undefined {
+  const name = `storage server ${server.node}`;
+  if (!server.isDraining) return `${name} has not been drained; drain it first`;
+  if (server.replicas !== 0)
+    return `${name} still holds replicas; wait for the drain to finish, or add a server to take them`;
+  if (server.health !== 'unreachable')
+    return `${name} is still running; stop it and try again in a few seconds`;
+  return undefined;
+}
+
+function serverViews(seen: Observation, silentTicks: number): ServerView[] {
+  const { version, map, servers } = seen.state;
+  const current = currentServers(seen);
+  const markers = [...servers.values()].filter(({ node }) => node === REMOVAL_NODE);
+  return [...servers].flatMap(([server, { node, isDraining }]) => {
+    if (!current.has(server)) return [];
+    const { applied = 0, loads = [] } = seen.heard.get(server) ?? {};
+    const health = healthOf(seen, server, silentTicks);
+    const view: ServerView = {
+      server,
+      node,
+      state: health === 'unreachable' ? 'silent' : isDraining ? 'drains' : 'serves',
+      lag: Math.max(0, version - applied),
+      bytes: loads.reduce((sum, { bytes }) => sum + bytes, 0),
+      perSecond: loads.reduce((sum, { perSecond }) => sum + perSecond, 0),
+      health,
+      isDraining,
+      replicas: map.ranges.filter((range) => hasReplica(range, server)).length,
+    };
+    // A removal marker never hides a server that is running or holds data.
+    const isMarked = markers.some(({ nonce }) => nonce === server);
+    return isMarked && removalObstacle(view) === undefined ? [] : [view];
+  });
+}
+
+function memberViews(raft: RaftStatus, heardAfterTicks: number): MemberView[] {
+  const { voters, outgoing, learners } = raft.configuration;
+  const nodes = [...new Set([...voters, ...outgoing, ...learners])].sort((a, b) => a - b);
+  return nodes.map((node): MemberView => {
+    if (node === raft.id) return { node, role: 'leader', lag: 0, health: 'healthy' };
+    const peer = raft.peers.find(({ id }) => id === node);
+    const responds = peer !== undefined && peer.round > 0 && peer.heardTicks > heardAfterTicks;
     return {
-      ...{ server, node },
-      state: isSilent ? 'silent' : isDraining ? 'drains' : 'serves',
-      lag: version - (said?.applied ?? 0),
-      bytes: sum('bytes'),
-      perSecond: sum('perSecond'),
+      node,
+      role: learners.includes(node) ? 'learner' : 'follower',
+      lag: Math.max(0, raft.commitIndex - (peer?.matchIndex ?? 0)),
+      health: responds ? 'healthy' : 'unreachable',
     };
   });
-  const counts = { version, floor, tailBytes: tail.bytes, sessions: sessions.size };
-  return { ...counts, ranges, servers: views };
 }

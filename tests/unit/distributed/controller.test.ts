@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { equalBytes, utf8 } from '../../../engine/base/bytes.ts';
 import { Random } from '../../../engine/base/random.ts';
 import { decide } from '../../../engine/distributed/coordinator/controller.ts';
-import type { Heard } from '../../../engine/distributed/coordinator/duties.ts';
+import type { Heard } from '../../../engine/distributed/coordinator/health.ts';
 import { CoordinatorState } from '../../../engine/distributed/coordinator/state.ts';
 
 const OPTIONS = {
@@ -75,7 +75,7 @@ class Fleet {
         const bytes = keys.length * 20;
         return { start, bytes, middle, perSecond: keys.length, busyMiddle: middle };
       });
-      heard.set(server, { atTicks: 1000, applied: 0, durable: 0, loads });
+      heard.set(server, { atTicks: 1000, applied: 0, durable: 0, stalledTicks: 0, loads });
     }
     return heard;
   }

@@ -30,7 +30,7 @@ test('a coordinator that is lost for good is replaced by a new one, which then c
   world.run(1_000 * TICKS_PER_MS);
   expect(ask({ run: 'put', key: 'a', value: '1' })).toBe('committed');
   world.act({ do: 'crash', node: 1 });
-  expect(ask({ admin: 'coordinate', nodes: [2, 3, 99] })).toBe('done'); // 2 and 3 are enough
+  expect(ask({ admin: 'coordinate', nodes: [2, 3, 99] })).toBe('no effect');
   expect(ask({ admin: 'coordinate', nodes: [2, 3, 4] })).toBe('done');
   expect(ask({ admin: 'coordinate', nodes: [2, 3, 4] })).toBe('done');
   expect(ask({ admin: 'coordinate', nodes: [97, 98, 99] })).toBe('no effect');
