@@ -61,7 +61,7 @@ export class RaftStorage {
   readonly image: RaftImage;
   readonly #files: Files;
   readonly #durability = new Durability(0);
-  readonly #scratch = new ByteWriter(1 << 12);
+  #scratch = new ByteWriter();
   readonly #oldNames: string[] = [];
   /** What was recovered, until it is durable. */
   readonly #recovered: File | undefined;
@@ -195,6 +195,7 @@ export class RaftStorage {
     const log = { format: RAFT_FORMAT, fileName, fileNumber, createdMs: 0, ...links };
     const writer = LogWriter.create(this.#files, log);
     this.#write(writer, this.image.whole());
+    this.#scratch = new ByteWriter(); // release a buffer that grew to hold the whole log
     if (old !== undefined) this.#oldNames.push(old.fileName);
     this.#writer = writer;
     this.#deleteAt = this.#tickets;

@@ -5,17 +5,16 @@
 //                           │  └────── proposals, reads <── desk <── requests of clients
 //                           └──> entries ──> state ──> desk ──> answers
 //
-// What is replicated, and what its clients may ask, is the service's own matter (service.ts): the
-// replicated store of replica.ts is one, the coordinator of the distributed database another.
+// The service (service.ts) defines the replicated state and the client requests. The key-value store
+// in replica.ts is one service, and the coordinator of the distributed database is another.
 //
-// 1. It does what the core asks for in the core's order (raft/effects.ts): the log first, then
-//    messages. What must not be said before it is durable, the core holds back itself.
-// 2. It starts when all that it found on its disk is durable, and not before: the process that
-//    wrote it may have ended before its sync.
-// 3. After so many entries, or bytes, the state is frozen and written out, a piece at a time. When
-//    that is durable the log before it may go.
-// 4. What fails at its disk it doesn't survive: it throws, and its node stops; others carry on.
-//    A disk that is full is waited for (full-disk.ts).
+// 1. The server performs the core's effects in order (raft/effects.ts): log writes, then messages.
+//    The core itself holds back any message that depends on a write that is not yet durable.
+// 2. The server starts only when everything it recovered is durable, because the previous process
+//    may have exited before its last sync.
+// 3. When a snapshot is due (snapshot-policy.ts), the state is frozen and written in the background.
+//    The log is compacted once the snapshot is durable.
+// 4. A disk error is thrown and stops the node. A full disk only suspends it (full-disk.ts).
 
 import { assert } from '../base/assert.ts';
 import { isFerrisError } from '../base/errors.ts';
@@ -31,32 +30,32 @@ import type { RaftEffects, RaftOptions, ReceivedChunk } from '../raft/effects.ts
 import type { Entry, LogIndex, Message, SnapshotMeta } from '../raft/message.ts';
 import { Raft } from '../raft/raft.ts';
 import { FullDisk, type Stoppable } from './full-disk.ts';
+import { LeadershipTransfer } from './leadership-transfer.ts';
 import type { AnyMessage } from './message-codec.ts';
 import { Outbox } from './outbox.ts';
 import { RaftStorage } from './raft-storage.ts';
 import type { Desk, Service } from './service.ts';
 import { SnapshotFiles, SnapshotWriter } from './snapshot-files.ts';
+import { type SnapshotOptions, SnapshotPolicy } from './snapshot-policy.ts';
 import type { MachinePlace, ReplicatedState } from './state-machine.ts';
 
-/** What a server is told; the same on every server of a group. */
-export interface ServerOptions {
-  /** All but the server's own number, which its environment has. */
+/** Options of a server. Use the same values on every server of a group. */
+export interface ServerOptions extends SnapshotOptions {
+  /** The node ID comes from the environment. */
   readonly raft: Omit<RaftOptions, 'id'>;
-  /** A snapshot after so many entries; 0: never. Default 1,000. */
-  readonly snapshotEntries?: number | undefined;
-  /** And not before the log since the last one has outgrown that snapshot and so many bytes. Default 0. */
-  readonly snapshotBytesMin?: number | undefined;
-  /** Pause between two pieces of background work. Default 100. */
+  /** Pause between two slices of background work. Default 100. */
   readonly sliceTicks?: number | undefined;
 }
 
-/** A server, to look at. */
+/** A read-only view of a running server. */
 export interface ServerView<S extends ReplicatedState, D = unknown> extends RunningProgram {
-  /** Absent until it has started, see (2). */
+  /** Undefined until the server has started; see (2). */
   readonly raft: Raft | undefined;
   readonly machine: S | undefined;
   readonly storage: RaftStorage | undefined;
   readonly desk: D | undefined;
+  /** True from the `transfer leadership` command until the transfer completes or is abandoned. */
+  readonly isTransferringLeadership: boolean;
 }
 
 /** The program of a server of this service. */
@@ -71,17 +70,16 @@ export function serverOf<
   const pauseTicks = options.raft.electionTicksMax * FULL_PAUSE_TIMEOUTS;
   return (environment) => {
     const begin = () => new Server(service, options, environment);
-    return new PatientServer(begin, pauseTicks, environment.trace);
+    return new SuspendableServer(begin, pauseTicks, environment.trace);
   };
 }
 
-/** After so many election timeouts a server looks again whether its disk has room. */
+/** Election timeouts that a server waits before it retries a full disk. */
 const FULL_PAUSE_TIMEOUTS = 4;
 
-const SNAPSHOT_ENTRIES = 1000;
 const SLICE_TICKS = 100;
 
-class PatientServer<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, M>>
+class SuspendableServer<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, M>>
   extends FullDisk<Server<S, M, D>>
   implements ServerView<S, D>
 {
@@ -100,6 +98,10 @@ class PatientServer<S extends ReplicatedState, M extends AnyMessage, D extends D
   get desk(): D | undefined {
     return this.server?.desk;
   }
+
+  get isTransferringLeadership(): boolean {
+    return this.server?.isTransferringLeadership ?? false;
+  }
 }
 
 class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, M>>
@@ -114,18 +116,16 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
   readonly #environment: NodeEnvironment;
   readonly #outbox: Outbox<Message | M>;
   readonly #snapshots: SnapshotFiles;
-  /** What was found of the newest snapshot, while it may not be durable. */
-  #found: File | undefined;
+  readonly #policy: SnapshotPolicy;
+  readonly #transfer: LeadershipTransfer;
+  /** The snapshot found at startup, held open until it is durable. */
+  #recoveredSnapshot: File | undefined;
   #writing: SnapshotWriter | undefined;
   #received: SnapshotMeta | undefined;
-  #snapshotIndex: LogIndex = 0;
-  #snapshotBytes = 0;
-  /** Of entries, since the last snapshot was begun. */
-  #appliedBytes = 0;
-  /** Where the machine was restored to, while that may not be durable: a record of it might be sooner. */
+  /** The location of a restored state machine. The log records it only once it is durable. */
   #restored: MachinePlace | undefined;
-  /** What is to be done when a record of the Raft log is durable. */
-  readonly #afterwards: { readonly ticket: number; readonly run: () => void }[] = [];
+  /** Callbacks that wait for a record of the Raft log to become durable. */
+  readonly #durableCallbacks: { readonly ticket: number; readonly run: () => void }[] = [];
   #nowTicks = 0;
   #wakeAtTicks = Number.POSITIVE_INFINITY;
   #workAtTicks: number | undefined;
@@ -137,55 +137,66 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
     this.#outbox = new Outbox(environment.id, service.codec);
     this.desk = service.desk(environment, this.#outbox);
     this.#snapshots = new SnapshotFiles(environment.files);
+    this.#policy = new SnapshotPolicy(options);
+    this.#transfer = new LeadershipTransfer(options.raft.electionTicksMin);
+  }
+
+  get isTransferringLeadership(): boolean {
+    return this.#transfer.isPending;
   }
 
   step(nowTicks: number, input: NodeInput): NodeEffects {
     this.#nowTicks = nowTicks;
     if (input.type === 'start') this.#recover();
-    if (this.raft === undefined && !this.#begin()) return this.#outbox.take(undefined);
+    if (this.raft === undefined && !this.#start()) return this.#outbox.take(undefined);
     const raft = this.raft as unknown as Raft;
-    if (input.type === 'message') this.#hear(raft, input.from, input.bytes);
+    if (input.type === 'message') this.#onMessage(raft, input.from, input.bytes);
     if (nowTicks >= this.#wakeAtTicks) raft.step(nowTicks, { type: 'wake' });
     if (nowTicks >= this.desk.wakeAtTicks) this.desk.wake(raft, nowTicks, this.machine as S);
     if (this.#workAtTicks !== undefined && nowTicks >= this.#workAtTicks) this.#work();
     this.#settle(raft);
-    do this.#do(raft, raft.take());
+    this.#transfer.step(raft, nowTicks, input);
+    do this.#perform(raft, raft.take());
     while (this.#settle(raft));
     return this.#outbox.take(this.#nextWake());
   }
 
   close(): void {
-    this.#abandon();
-    this.#found?.close();
+    this.#abandonSnapshot();
+    this.#recoveredSnapshot?.close();
     this.#snapshots.close();
     try {
       this.machine?.close();
     } catch (error) {
-      if (!isFerrisError(error)) throw error; // what it could not write, the Raft log has
+      if (!isFerrisError(error)) throw error; // unwritten changes are still in the Raft log
     }
     this.storage?.close();
   }
 
   // Starting.
 
-  /** Reads the log, and asks that it be durable with the snapshot that it names. */
+  /** Reads the log, and syncs both the log and the snapshot that it refers to. */
   #recover(): void {
     this.storage = RaftStorage.open(this.#environment.files);
     const { snapshot } = this.storage.image;
     if (snapshot !== undefined && snapshot.index > 0)
-      this.#found = this.#snapshots.settle(snapshot.index);
+      this.#recoveredSnapshot = this.#snapshots.settle(snapshot.index);
   }
 
-  /** Begins to take part, if all that was found is durable. */
-  #begin(): boolean {
+  /** Starts the Raft core. Returns false while the recovered files are not yet durable. */
+  #start(): boolean {
     const { storage } = this;
     if (storage?.ready !== true) return false;
-    if (this.#found !== undefined && this.#found.durableBytes < this.#found.size) return false;
-    this.#found?.close();
+    if (
+      this.#recoveredSnapshot !== undefined &&
+      this.#recoveredSnapshot.durableBytes < this.#recoveredSnapshot.size
+    )
+      return false;
+    this.#recoveredSnapshot?.close();
     const { term, vote, snapshot, entries } = storage.image;
-    this.#snapshotIndex = snapshot?.index ?? 0;
-    this.#snapshots.dropOthers(this.#snapshotIndex);
-    const { appliedIndex } = this.#openMachine(storage);
+    const snapshotIndex = snapshot?.index ?? 0;
+    this.#snapshots.dropOthers(snapshotIndex);
+    const { appliedIndex } = this.#openMachine(storage, snapshotIndex);
     const { id, random, trace } = this.#environment;
     const options = { ...this.#options.raft, id };
     const recovered = { term, vote, snapshot, entries, appliedIndex };
@@ -195,16 +206,20 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
     return true;
   }
 
-  /** Opens the machine that counts, or makes it from the snapshot when it is behind. */
-  #openMachine(storage: RaftStorage): S {
+  /** Opens the current state machine, or restores it if it is behind the snapshot. */
+  #openMachine(storage: RaftStorage, snapshotIndex: LogIndex): S {
     const { machine: kind } = this.#service;
     const place = this.#placeOf(storage.image.generation);
     kind.discardOthers(place);
     const machine = kind.open(place);
     this.machine = machine;
-    if (this.#snapshotIndex > 0) this.#snapshots.offer(this.#snapshotIndex);
-    if (machine.appliedIndex >= this.#snapshotIndex) return machine;
-    return this.#restore(storage, this.#snapshotIndex);
+    if (snapshotIndex > 0) this.#publishSnapshot(snapshotIndex);
+    if (machine.appliedIndex >= snapshotIndex) return machine;
+    return this.#restore(storage, snapshotIndex);
+  }
+
+  #publishSnapshot(index: LogIndex): void {
+    this.#policy.stored(index, this.#snapshots.offer(index));
   }
 
   #placeOf(generation: number): MachinePlace {
@@ -214,7 +229,7 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
 
   // Inputs.
 
-  #hear(raft: Raft, from: NodeId, bytes: Uint8Array): void {
+  #onMessage(raft: Raft, from: NodeId, bytes: Uint8Array): void {
     const message = this.#service.codec.decode(bytes, from, this.#environment.id);
     if (message === undefined) {
       this.#environment.trace?.({ type: 'replica.drop', from, sizeBytes: bytes.length });
@@ -226,13 +241,13 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
 
   // Effects, in the core's order.
 
-  #do(raft: Raft, effects: RaftEffects): void {
+  #perform(raft: Raft, effects: RaftEffects): void {
     const storage = this.storage as RaftStorage;
     for (const request of effects.persist) {
       storage.persist(request);
       const { snapshot } = request;
       if (snapshot === undefined) continue;
-      this.#after(storage, () => this.#dropBefore(snapshot.index));
+      this.#whenDurable(storage, () => this.#dropBefore(snapshot.index));
     }
     for (const { to, message } of effects.send) this.#outbox.send(to, message);
     for (const chunk of effects.receive) this.#receive(chunk);
@@ -240,29 +255,34 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
     for (const entry of effects.apply) this.#apply(raft, entry);
     for (const answer of effects.answers) this.desk.answered(raft, answer);
     if (this.machine !== undefined) this.desk.settled(raft, this.machine);
-    this.#freeze();
+    this.#snapshotIfDue(raft);
     storage.sync();
     this.#wakeAtTicks = effects.wakeAtTicks;
   }
 
-  /** Snapshots of lower indexes are of no use any more, nor is one that is just being written. */
+  /** Deletes older snapshots, including one that is still being written. */
   #dropBefore(index: LogIndex): void {
-    if (this.#writing !== undefined && this.#writing.index < index) this.#abandon();
+    if (this.#writing !== undefined && this.#writing.index < index) this.#abandonSnapshot();
     this.#snapshots.dropBefore(index);
   }
 
-  #after(storage: RaftStorage, run: () => void): void {
-    this.#afterwards.push({ ticket: storage.ticket, run });
+  #whenDurable(storage: RaftStorage, run: () => void): void {
+    this.#durableCallbacks.push({ ticket: storage.ticket, run });
   }
 
   #receive(chunk: ReceivedChunk): void {
-    if (chunk.offsetBytes === 0) this.#received = undefined;
+    if (chunk.offsetBytes === 0) {
+      this.#received = undefined;
+      // Without a size limit, a partial file can wait for `#dropBefore`.
+      if (this.#options.logBytesMax !== undefined)
+        this.#snapshots.dropPartial((this.machine as S).appliedIndex);
+    }
     if (this.#snapshots.receive(chunk)) this.#received = chunk.meta;
   }
 
-  /** Replaces the machine by one with the state of the snapshot at `index`. */
+  /** Replaces the state machine with the contents of the snapshot at `index`. */
   #restore(storage: RaftStorage, index: LogIndex): S {
-    this.#abandon();
+    this.#abandonSnapshot();
     const { machine: kind } = this.#service;
     this.machine?.close();
     const generation = storage.image.generation + (kind.keepsFiles ? 1 : 0);
@@ -270,20 +290,20 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
     const machine = kind.restore(place, this.#snapshots.parts(index, kind.id));
     assert(machine.appliedIndex === index, 'a snapshot holds what its name says');
     this.machine = machine;
-    this.#snapshotIndex = index;
-    this.#snapshots.offer(index);
+    this.#policy.reset(machine);
+    this.#publishSnapshot(index);
     if (kind.keepsFiles) this.#restored = place;
     const { stateHash } = machine;
     this.#environment.trace?.({ type: 'replica.restore', index, stateHash });
     return machine;
   }
 
-  /** What was restored is durable: from now on it counts, and then the one before it may go. */
+  /** Makes a restored, durable state machine the current generation, then deletes the old one. */
   #switch(storage: RaftStorage, place: MachinePlace): void {
     this.#restored = undefined;
     storage.switchGeneration(place.generation);
     storage.sync();
-    this.#after(storage, () => {
+    this.#whenDurable(storage, () => {
       const isNewest = storage.image.generation === place.generation;
       if (isNewest && this.#restored === undefined) this.#service.machine.discardOthers(place);
     });
@@ -292,36 +312,35 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
   #apply(raft: Raft, entry: Entry): void {
     const machine = this.machine as S;
     const applied = machine.apply(entry) as ReturnType<S['apply']>;
-    this.#appliedBytes += entry.data.length;
+    this.#policy.applied(entry.data.length);
     this.desk.applied(raft, entry, applied, machine);
   }
 
-  // Durability, and what comes of it.
+  // Completed syncs.
 
-  /** True if the core was told something. */
+  /** Handles writes that have become durable. Returns true if the core received an input. */
   #settle(raft: Raft): boolean {
     const storage = this.storage as RaftStorage;
     const { files } = this.#environment;
     if (this.#restored !== undefined && files.directoryDurable)
       this.#switch(storage, this.#restored);
-    const hasNews = storage.advance();
-    if (hasNews)
+    const hasPersisted = storage.advance();
+    if (hasPersisted)
       raft.step(this.#nowTicks, { type: 'persisted', sequence: storage.persistedSequence });
-    while ((this.#afterwards[0]?.ticket ?? Number.POSITIVE_INFINITY) <= storage.durableTicket)
-      this.#afterwards.shift()?.run();
-    const hasWritten = this.#writing?.isDurable === true && this.#offer(raft, this.#writing);
+    while ((this.#durableCallbacks[0]?.ticket ?? Number.POSITIVE_INFINITY) <= storage.durableTicket)
+      this.#durableCallbacks.shift()?.run();
+    const hasWritten =
+      this.#writing?.isDurable === true && this.#finishSnapshot(raft, this.#writing);
     const hasReceived = this.#received !== undefined && this.#snapshots.isReceivedDurable;
     if (hasReceived) this.#acceptReceived(raft, this.#received as SnapshotMeta);
-    return hasNews || hasWritten || hasReceived;
+    return hasPersisted || hasWritten || hasReceived;
   }
 
-  #offer(raft: Raft, { index, file }: SnapshotWriter): true {
+  #finishSnapshot(raft: Raft, { index, file }: SnapshotWriter): true {
     this.#writing = undefined;
-    this.#snapshotIndex = index;
-    this.#snapshotBytes = file.size;
     this.#environment.trace?.({ type: 'replica.snapshot', index, sizeBytes: file.size });
     file.close();
-    this.#snapshots.offer(index);
+    this.#publishSnapshot(index);
     raft.step(this.#nowTicks, { type: 'compact', index });
     return true;
   }
@@ -335,21 +354,22 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
 
   // Background.
 
-  /** Begins a snapshot when it is time for one. */
-  #freeze(): void {
-    const { snapshotEntries = SNAPSHOT_ENTRIES, snapshotBytesMin = 0 } = this.#options;
+  #snapshotIfDue(raft: Raft): void {
     const { machine } = this;
-    if (snapshotEntries === 0 || machine === undefined || this.#writing !== undefined) return;
-    if (machine.appliedIndex - this.#snapshotIndex < snapshotEntries) return;
-    if (
-      snapshotBytesMin > 0 &&
-      this.#appliedBytes < Math.max(snapshotBytesMin, this.#snapshotBytes)
-    )
-      return;
+    if (machine === undefined || this.#writing !== undefined) return;
+    if (!this.#policy.isDue(machine)) return;
+    if (this.#policy.canPostpone && this.#isSendingSnapshot(raft)) return;
     const frozen = machine.freeze();
     if (frozen === undefined) return;
-    this.#appliedBytes = 0;
+    this.#policy.reset(machine);
     this.#writing = new SnapshotWriter(this.#environment.files, frozen, this.#service.machine.id);
+  }
+
+  /** True if a responsive follower is receiving the current snapshot. */
+  #isSendingSnapshot(raft: Raft): boolean {
+    const sinceTicks = this.#nowTicks - this.#options.raft.electionTicksMax;
+    const { peers } = raft.status();
+    return peers.some(({ state, heardTicks }) => state === 'snapshot' && heardTicks > sinceTicks);
   }
 
   #work(): void {
@@ -366,7 +386,7 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
     return Math.min(this.#wakeAtTicks, workAtTicks, this.desk.wakeAtTicks);
   }
 
-  #abandon(): void {
+  #abandonSnapshot(): void {
     this.#writing?.abandon();
     this.#writing = undefined;
   }

@@ -110,6 +110,8 @@ export class SnapshotFiles implements SnapshotSource {
   #newest: { readonly index: LogIndex; readonly totalBytes: number } | undefined;
   #open: File | undefined;
   #receiving: File | undefined;
+  /** The index of the snapshot being received, until its last chunk arrives; otherwise 0. */
+  #partialIndex: LogIndex = 0;
 
   constructor(files: Files) {
     this.#files = files;
@@ -132,11 +134,12 @@ export class SnapshotFiles implements SnapshotSource {
     return bytes.subarray(0, this.#open.read(offsetBytes, bytes));
   }
 
-  /** From now on this one is sent to followers. It must be durable. */
-  offer(index: LogIndex): void {
+  /** Makes a durable snapshot the one that is sent to followers, and returns its size. */
+  offer(index: LogIndex): number {
     const file = this.#files.open(serverFileName('snapshot', index));
     this.#newest = { index, totalBytes: file.size };
     file.close();
+    return this.#newest.totalBytes;
   }
 
   /** Deletes the snapshots of lower indexes. */
@@ -152,6 +155,18 @@ export class SnapshotFiles implements SnapshotSource {
       if (number !== index) this.#drop(serverFileName('snapshot', number));
   }
 
+  /**
+   * Deletes the file left by an interrupted transfer. A file at or below `appliedIndex` is kept,
+   * because this server may since have written its own snapshot under that name.
+   */
+  dropPartial(appliedIndex: LogIndex): void {
+    if (this.#partialIndex <= appliedIndex) return;
+    this.#receiving?.close();
+    this.#receiving = undefined;
+    this.#drop(serverFileName('snapshot', this.#partialIndex));
+    this.#partialIndex = 0;
+  }
+
   /** Keeps a chunk; true when it was the last one. @throws FERRIS_NO_SPACE, FERRIS_IO */
   receive({ meta, offsetBytes, totalBytes, bytes }: ReceivedChunk): boolean {
     const name = serverFileName('snapshot', meta.index);
@@ -159,6 +174,7 @@ export class SnapshotFiles implements SnapshotSource {
     const file = this.#receiving;
     if (file?.name !== name || file.size !== offsetBytes) return false;
     file.append(bytes);
+    this.#partialIndex = file.size < totalBytes ? meta.index : 0;
     if (file.size < totalBytes) return false;
     syncFile(file);
     syncNames(this.#files);
@@ -215,7 +231,6 @@ export class SnapshotFiles implements SnapshotSource {
     discard(this.#files, name);
   }
 
-  /** A handle of a deleted file is closed; the next read opens another, or finds that there is none. */
   /** Lets go of its files. What is being received is debris. */
   close(): void {
     this.#letGo();

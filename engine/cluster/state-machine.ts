@@ -55,6 +55,8 @@ export interface ReplicatedState {
   readonly appliedIndex: LogIndex;
   /** Stands for every command applied so far, and for what each was answered. */
   readonly stateHash: number;
+  /** Estimated size of a snapshot of this state. Parts of roughly constant size may be omitted. */
+  readonly sizeBytes?: number;
   /** What became of it; undefined for an entry that is no command. @throws FERRIS_CORRUPTION for one that can't be read */
   apply(entry: Entry): unknown;
   /** Undefined: not now, try again after the next `durable`. */

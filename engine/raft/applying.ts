@@ -7,9 +7,12 @@
 
 import { assert } from '../base/assert.ts';
 import type { Core } from './core.ts';
+import { entryBytes, type RaftLog } from './log.ts';
 import type { Entry, LogIndex, SnapshotMeta } from './message.ts';
 
 const NONE: readonly never[] = [];
+/** The share of `keptBytesMax` for an unresponsive follower, which may never return. */
+const UNRESPONSIVE_SHARE = 1 / 8;
 
 /** The state machine is replaced when the log on disk begins after the snapshot. */
 export function takeRestore(core: Core): SnapshotMeta | undefined {
@@ -43,12 +46,27 @@ export function onCompact(core: Core, index: LogIndex): void {
 }
 
 /**
- * A leader keeps what its slowest follower still needs, within bounds: entries are cheaper
- * than a snapshot, and one that gets a snapshot must be able to go on from its end.
+ * The number of entries up to `index` that a leader retains for lagging followers. Entries are
+ * cheaper to send than a snapshot, and a follower that receives a snapshot continues from its end.
  */
 function keptEntries(core: Core, index: LogIndex): number {
+  const { keptEntriesMax, keptBytesMax, electionTicksMax } = core.settings;
   let kept = 0;
-  for (const { sending, matchIndex } of core.leadership?.peers ?? NONE)
-    kept = Math.max(kept, index - (sending?.meta.index ?? matchIndex));
-  return Math.min(kept, core.settings.keptEntriesMax);
+  for (const { sending, matchIndex, heardTicks } of core.leadership?.peers ?? NONE) {
+    const needed = Math.min(index - (sending?.meta.index ?? matchIndex), keptEntriesMax);
+    const isResponsive = core.nowTicks - heardTicks < electionTicksMax;
+    const bytesMax = isResponsive ? keptBytesMax : keptBytesMax * UNRESPONSIVE_SHARE;
+    kept = Math.max(kept, countWithin(core.log, index, needed, bytesMax));
+  }
+  return kept;
+}
+
+/** Counts the entries, backward from `last`, that fit within both limits. */
+function countWithin(log: RaftLog, last: LogIndex, countMax: number, bytesMax: number): number {
+  let count = 0;
+  for (let bytes = 0; count < Math.min(countMax, last - log.startIndex); count++) {
+    bytes += entryBytes(log.entryAt(last - count)!);
+    if (bytes > bytesMax) break;
+  }
+  return count;
 }

@@ -163,6 +163,8 @@ export interface RaftOptions {
   readonly uncommittedBytesMax?: number;
   /** A leader keeps at most so many entries that a snapshot stands for, for followers that lag. Default 1,000. */
   readonly keptEntriesMax?: number;
+  /** Size limit of those entries; an unresponsive follower gets an eighth of it. Default 64 MiB. */
+  readonly keptBytesMax?: number;
   /**
    * True: followers hear at once what is committed, for clients that wait there. Else they hear it with
    * the next entry or heartbeat, which spares a message and its answer. Default true.

@@ -57,7 +57,7 @@ export function onHeartbeat(core: Core, leadership: Leadership): void {
   pursueTransfer(core, leadership);
   beginRound(core, leadership);
   for (const peer of leadership.peers) {
-    if (!peer.moved) peer.waits = false; // what it was sent may be lost
+    if (peer.shouldResend) peer.waits = false;
     if (peer.state !== 'probe' || peer.waits) sendHeartbeat(core, leadership, peer);
     peer.look(core.commitIndex, core.nowTicks);
   }

@@ -22,6 +22,7 @@ export function settingsOf(options: RaftOptions): Settings {
     chunkBytes: 16 * KIB,
     uncommittedBytesMax: 8192 * KIB,
     keptEntriesMax: 1000,
+    keptBytesMax: 65_536 * KIB,
     tellsCommits: true,
     ...options,
   };

@@ -67,6 +67,9 @@ export class Window {
   }
 }
 
+/** Larger probes and snapshot chunks are too expensive to resend with every heartbeat. */
+const BLIND_RESEND_BYTES_MAX = 128 << 10;
+
 /** A snapshot on its way to a follower. */
 interface SnapshotSending {
   readonly meta: SnapshotMeta;
@@ -91,6 +94,8 @@ export class Progress {
   commitTold: LogIndex = 0;
   /** Probe and snapshot: a message is out, nothing more until it is answered or a heartbeat passes. */
   waits = false;
+  /** The round that the follower must acknowledge before that message is resent. */
+  #resendRound = 0;
   /** Something was acknowledged since the last heartbeat. */
   moved = false;
   /** The last heartbeat at which that was so, or it lacked nothing of what is committed. */
@@ -103,6 +108,20 @@ export class Progress {
     this.heardTicks = heardTicks;
     this.wroteTicks = heardTicks;
     this.window = window;
+  }
+
+  /** Pauses sending after a probe or snapshot chunk of `sizeBytes` was sent in `round`. */
+  awaitReply(round: number, sizeBytes: number): void {
+    this.waits = true;
+    this.#resendRound = sizeBytes > BLIND_RESEND_BYTES_MAX ? round + 1 : 0;
+  }
+
+  /**
+   * Checked with each heartbeat. A large message counts as lost only if the follower has responded
+   * to a later heartbeat, so it is not resent to a dead follower or while it crosses a slow link.
+   */
+  get shouldResend(): boolean {
+    return !this.moved && this.round >= this.#resendRound;
   }
 
   /** Looked at with each heartbeat: a disk that hangs is not heard of otherwise. */

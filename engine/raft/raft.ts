@@ -71,7 +71,9 @@ export interface RaftStatus {
   readonly snapshot: SnapshotMeta;
   readonly log: Pick<RaftLog, 'startIndex' | 'lastIndex' | 'lastTerm' | 'termAt' | 'entryAt'>;
   /** Of a leader: the others. */
-  readonly peers: readonly Readonly<Pick<Progress, 'id' | 'state' | 'matchIndex' | 'nextIndex'>>[];
+  readonly peers: readonly Readonly<
+    Pick<Progress, 'id' | 'state' | 'matchIndex' | 'nextIndex' | 'heardTicks' | 'round'>
+  >[];
 }
 
 const NONE: readonly never[] = [];

@@ -50,7 +50,6 @@ function replicateTo(core: Core, leadership: Leadership, peer: Progress): void {
     return;
   }
   if (peer.state === 'probe') {
-    peer.waits = true;
     sendEntries(core, leadership, peer);
     return;
   }
@@ -67,7 +66,10 @@ function sendEntries(core: Core, leadership: Leadership, peer: Progress): void {
   const previousIndex = peer.nextIndex - 1;
   const entries = core.log.batch(peer.nextIndex, core.settings.appendBytesMax);
   sendAppend(core, leadership, peer, previousIndex, entries);
-  if (peer.state !== 'replicate') return;
+  if (peer.state === 'probe') {
+    peer.awaitReply(leadership.round, totalBytes(entries));
+    return;
+  }
   peer.nextIndex += entries.length;
   peer.window.add(previousIndex + entries.length, totalBytes(entries));
 }
@@ -133,7 +135,7 @@ function sendChunk(core: Core, leadership: Leadership, peer: Progress): void {
     startSnapshot(core, leadership, peer);
     return;
   }
-  peer.waits = true;
+  peer.awaitReply(leadership.round, bytes.length);
   core.trace?.({
     type: 'raft.snapshot.send',
     to: peer.id,
