@@ -3,8 +3,12 @@
 import { opfsFiles } from '../../engine/index.ts';
 import { type Invitation, serve } from './server.ts';
 
-self.onmessage = async ({ data }: MessageEvent<Invitation>) => {
-  const { ended } = await serve(data, opfsFiles(data.place));
+// The page is not told of a worker's unhandled rejections, but it is told of `reportError`.
+self.onmessage = ({ data }: MessageEvent<Invitation>) => run(data).catch(reportError);
+
+async function run(invitation: Invitation): Promise<void> {
+  const { ended } = await serve(invitation, opfsFiles(invitation.place));
+  self.postMessage('ready');
   const error = await ended;
   if (error !== undefined) throw error;
-};
+}

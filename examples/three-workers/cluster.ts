@@ -17,7 +17,19 @@ const CLIENT = 100;
 /** Starts a worker and sends it the invitation; the ports are handed over. */
 export type Start = (invitation: Invitation, ports: MessagePort[]) => Stoppable;
 export interface Stoppable {
+  /** Resolves when the server is running, or rejects with the error that prevented it. */
+  readonly ready: Promise<unknown>;
   stop(): void | Promise<void>;
+}
+
+/** Waits until every server is running. If one fails to start, stops them all and throws its error. */
+export async function allReady(workers: readonly Stoppable[]): Promise<void> {
+  try {
+    await Promise.all(workers.map(({ ready }) => ready));
+  } catch (error) {
+    await Promise.all(workers.map((worker) => worker.stop()));
+    throw error;
+  }
 }
 
 /** What became of a call. */
@@ -45,9 +57,10 @@ export class Cluster {
       const invitation = { id, ...role, ports: own, place: place(id) };
       workers.set(id, start(invitation, [...own.values()]));
     }
+    await allReady([...workers.values()]);
     const volume = await memoryFiles().mount();
     const channels = ports.get(CLIENT) as Map<number, MessagePort>;
-    const program = client({ servers: SERVERS, timeoutTicks: 200_000 });
+    const program = client({ servers: SERVERS, timeoutTicks: 200_000, giveUpTicks: 60_000_000 });
     return new Cluster(workers, (trace) => drive(program, { id: CLIENT, volume, channels, trace }));
   }
 

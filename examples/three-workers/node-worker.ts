@@ -7,6 +7,7 @@ import { type Invitation, serve } from './server.ts';
 parentPort?.once('message', async (invitation: Invitation) => {
   const driven = await serve(invitation, nodeFiles(invitation.place));
   parentPort?.once('message', () => driven.stop());
+  parentPort?.postMessage('ready');
   const error = await driven.ended;
   parentPort?.close();
   if (error !== undefined) throw error;

@@ -7,11 +7,13 @@ import type { Start } from './cluster.ts';
 export const startInNode: Start = (invitation, ports) => {
   const worker = new Worker(new URL('./node-worker.ts', import.meta.url));
   worker.postMessage(invitation, ports as never);
+  const exited = new Promise((resolve) => worker.once('exit', resolve));
   return {
+    ready: once(worker, 'message'),
     async stop() {
       // A directory is locked as long as the process lives, so a thread gives it back itself.
       worker.postMessage('stop');
-      await once(worker, 'exit');
+      await exited;
     },
   };
 };

@@ -6,10 +6,14 @@ import {
   type Driven,
   drive,
   type FilesSource,
+  isFerrisError,
   replica,
   storageServer,
   TICKS_PER_MS,
 } from '../../engine/index.ts';
+
+/** Each attempt to mount private files in a browser waits one second for their lock. */
+const MOUNT_ATTEMPTS = 30;
 
 /** Of the replicated store, or of the whole database (../whole-database). */
 export type Role = 'replica' | 'coordinator' | 'storage server';
@@ -27,18 +31,28 @@ export interface Invitation {
 
 export async function serve(invitation: Invitation, source: FilesSource): Promise<Driven> {
   const { id, ports } = invitation;
-  return drive(programOf(invitation), { id, volume: await source.mount(), channels: ports });
+  return drive(programOf(invitation), { id, volume: await mount(source), channels: ports });
+}
+
+/** A terminated worker keeps its locks until the browser has cleaned it up, which can take seconds. */
+async function mount(source: FilesSource): ReturnType<FilesSource['mount']> {
+  for (let attempt = 1; ; attempt++) {
+    try {
+      return await source.mount();
+    } catch (error) {
+      if (!isFerrisError(error, 'FERRIS_LOCKED') || attempt === MOUNT_ATTEMPTS) throw error;
+    }
+  }
 }
 
 function programOf({ role, voters }: Invitation) {
   if (role === 'storage server') return storageServer({ coordinators: voters });
   const raft = {
-    configuration: {
-      ...{ voters, outgoing: [], learners: [], learnersNext: [], autoLeave: false },
-    },
-    electionTicksMin: 150 * TICKS_PER_MS,
-    electionTicksMax: 300 * TICKS_PER_MS,
-    heartbeatTicks: 50 * TICKS_PER_MS,
+    configuration: { voters, outgoing: [], learners: [], learnersNext: [], autoLeave: false },
+    // As in `ferrisdb serve`. An election takes several syncs, which must fit into the timeout.
+    electionTicksMin: 1_000 * TICKS_PER_MS,
+    electionTicksMax: 2_000 * TICKS_PER_MS,
+    heartbeatTicks: 100 * TICKS_PER_MS,
   };
   return role === 'replica' ? replica({ raft }) : coordinator({ raft });
 }

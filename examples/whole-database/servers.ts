@@ -10,7 +10,7 @@
 
 import { type Database, joinCluster } from '../../engine/index.ts';
 import { connect } from '../three-workers/channels.ts';
-import type { Start, Stoppable } from '../three-workers/cluster.ts';
+import { allReady, type Start, type Stoppable } from '../three-workers/cluster.ts';
 
 const COORDINATORS = [1, 2, 3] as const;
 const STORAGE = [11, 12, 13, 14] as const;
@@ -34,11 +34,15 @@ export async function startServers(start: Start, place: (id: number) => string):
   };
   for (const id of COORDINATORS) invite(id, 'coordinator');
   for (const id of STORAGE) invite(id, 'storage server');
+  await allReady([...threads.values()]);
 
   const channels = ports.get(CLIENT) as Map<number, MessagePort>;
   const db = await joinCluster({
-    ...{ id: CLIENT, coordinators: COORDINATORS, channels, encoding: 'utf8' },
-    patienceMs: 60_000, // seven threads load the engine first
+    id: CLIENT,
+    coordinators: COORDINATORS,
+    channels,
+    encoding: 'utf8',
+    patienceMs: 60_000, // seven servers share one machine, which may be busy
   });
   const kill = async (id: number) => {
     const thread = threads.get(id);
