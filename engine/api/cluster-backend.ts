@@ -4,17 +4,17 @@
 //     get, scan      as of a version that `begin` gave; without a snapshot, of the newest
 //     commit         one record for the log; refused, made, or FERRIS_UNKNOWN_OUTCOME
 //
-// What is a matter of one store (flush, compact, its files) has no meaning here, and says so.
+// Methods that manage a single store's files, such as `flush` and `compact`, are rejected.
 //
 // `close` rejects new calls and waits for the reads and commits in flight. Each of those ends by
 // itself, at the latest when the client's timeout expires.
 
 import { copyOf, EMPTY_BYTES, hex } from '../base/bytes.ts';
-import { FerrisError } from '../base/errors.ts';
 import type { PageResult } from '../distributed/client/range-read.ts';
 import type { Decision } from '../distributed/coordinator/state.ts';
 import type { Moment } from '../distributed/messages.ts';
 import { COMMIT_BYTES_MAX } from '../distributed/records.ts';
+import type { Rejected } from '../distributed/workload/guest-calls.ts';
 import type { BackupFile } from '../lsm/backup.ts';
 import { Batch, BatchHeader, checkBatch, readBatch } from '../lsm/batch.ts';
 import { KIND_EXPIRING } from '../lsm/entry.ts';
@@ -41,10 +41,13 @@ import {
   closed,
   heldNoMore,
   noAnswer,
+  noReplica,
+  rejected,
   released,
   tooLarge,
   tooOld,
   unknownOutcome,
+  unsupported,
 } from './cluster-errors.ts';
 import { ClusterHolds, EVERYTHING, type ReadMoment } from './cluster-holds.ts';
 import { byThisClock, type ClusterScan, pageLimitOf, scanBehind, scanOf } from './cluster-scan.ts';
@@ -88,16 +91,15 @@ export class ClusterBackend {
       report: report as never,
       versionWindowMs: VERSION_WINDOW_MS,
     };
-    this.#ask = ask;
-    this.#holds = new ClusterHolds(ask, nextHoldId);
+    this.#ask = (question, signal) => ask(question, signal).then(throwIfRejected);
+    this.#holds = new ClusterHolds(this.#ask, nextHoldId);
     this.#end = end;
   }
 
   /** With all that a database may ask for: what makes no sense here is refused. */
   whole(): Backend {
     const refuse = (call: string) => async () => {
-      const message = `${call} is a matter of one store; a cluster does that by itself`;
-      throw new FerrisError('FERRIS_UNSUPPORTED', message);
+      throw unsupported(call);
     };
     return new Proxy(this as unknown as Backend, {
       get: (_target, name) => {
@@ -379,7 +381,7 @@ export class ClusterBackend {
       ...(hold && { hold }),
     })) as PageResult;
     if (result.outcome === 'too old') throw hold === undefined ? tooOld() : heldNoMore();
-    if (result.outcome !== 'ok') throw noAnswer();
+    if (result.outcome !== 'ok') throw result.replicas ? noReplica(result.replicas) : noAnswer();
     const entries = result.entries as Uint8Array<ArrayBuffer>;
     if (form === 'expiring') byThisClock(entries, asOf);
     return { ...result, entries };
@@ -419,6 +421,12 @@ export class ClusterBackend {
     if (moment === undefined) throw noAnswer();
     return { ...moment, hereMs: SYSTEM_CLOCK.nowMs() };
   }
+}
+
+function throwIfRejected(response: unknown): unknown {
+  const rejection = (response as Partial<Rejected> | undefined)?.rejection;
+  if (rejection !== undefined) throw rejected(rejection);
+  return response;
 }
 
 const NOTHING = new Uint8Array(12); // a batch without entries

@@ -1,4 +1,4 @@
-// The database that a cluster keeps, and what its operators ask of the cluster itself.
+// A cluster as a `Database`, with the methods that administer the cluster itself.
 
 import { FerrisError } from '../base/errors.ts';
 import type { AdminCall, AdminResult } from '../distributed/client/admin.ts';
@@ -8,34 +8,46 @@ import { type AskCluster, ClusterBackend } from './cluster-backend.ts';
 import { Database } from './database.ts';
 import type { Encoding } from './encoding.ts';
 
-/** Times of expiry count from the commit, so a transaction's clock stands at 0. */
+/** Expiry times are relative to the commit, so a transaction's clock always reads 0. */
 export const FROM_THE_COMMIT = { nowMs: () => 0 };
 
-/** What the leader of the coordinators sees. */
+/** The leader's view of the cluster. */
 export interface ClusterStatus extends DatabaseStatus {
   readonly leader: NodeId;
   readonly term: number;
+  /** The known addresses of the coordinators and storage servers, if the network has addresses. */
+  readonly addresses?: Readonly<Record<NodeId, string>>;
 }
+
+export type AddressLookup = (node: NodeId) => string | undefined;
 
 export class ClusterDatabase<D extends Encoding = 'bytes'> extends Database<D> {
   readonly #ask: AskCluster;
+  readonly #addressOf: AddressLookup | undefined;
 
-  /** @param end lets go of the cluster when the database is closed */
-  constructor(encoding: D, ask: AskCluster, end: () => Promise<void>) {
+  /** @param end stops the client when the database is closed */
+  constructor(encoding: D, ask: AskCluster, end: () => Promise<void>, addressOf?: AddressLookup) {
     super(new ClusterBackend('a cluster', ask, end).whole(), encoding, undefined, FROM_THE_COMMIT);
     this.#ask = ask;
+    this.#addressOf = addressOf;
   }
 
-  /** Its ranges and servers, as the leader sees them. @throws FERRIS_NO_QUORUM */
+  /** Returns the ranges and servers as the leader sees them. @throws FERRIS_NO_QUORUM */
   async status(): Promise<ClusterStatus> {
     const status = (await this.#ask({ ask: 'inspect' })) as ClusterStatus | undefined;
-    if (status !== undefined) return status;
-    throw noAnswer();
+    if (status === undefined) throw noAnswer();
+    if (this.#addressOf === undefined) return status;
+    const addresses: Record<NodeId, string> = {};
+    for (const { node } of [...(status.coordinators ?? []), ...status.servers]) {
+      const address = this.#addressOf(node);
+      if (address !== undefined) addresses[node] = address;
+    }
+    return { ...status, addresses };
   }
 
   /**
-   * Moves everything away from a storage server, so that it can be taken out; `isWanted` false lets
-   * it take some again. It begins at once; `status` says how far it is.
+   * Starts moving all replicas off a storage server; `status` shows the progress. With `isWanted`
+   * false, the server accepts replicas again.
    * @throws FERRIS_NOT_FOUND, FERRIS_NO_QUORUM
    */
   async drain(node: NodeId, isWanted = true): Promise<void> {
@@ -43,14 +55,24 @@ export class ClusterDatabase<D extends Encoding = 'bytes'> extends Database<D> {
   }
 
   /**
-   * From now on these nodes keep the log, and no others: by their numbers, which `status` has. Who is
-   * new has to be running.
+   * Removes a storage server from the cluster. Drain it and stop it first.
+   * @throws FERRIS_INVALID_ARGUMENT, FERRIS_NOT_FOUND, FERRIS_NO_QUORUM
+   */
+  async removeServer(node: NodeId): Promise<void> {
+    if ((await this.#administer({ admin: 'remove', node })) === 'done') return;
+    const message = `storage server ${node} was not removed; drain it and stop it first`;
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  }
+
+  /**
+   * Makes exactly these nodes the voting coordinators. `status` lists the node IDs. New coordinators
+   * must be running.
    * @throws FERRIS_INVALID_ARGUMENT, FERRIS_NO_QUORUM
    */
   async coordinate(nodes: readonly NodeId[]): Promise<void> {
     const result = await this.#administer({ admin: 'coordinate', nodes });
     if (result === 'done') return;
-    const message = `${nodes.join(', ')} can’t keep the log: a majority of them has to be running as coordinators`;
+    const message = `cannot make ${nodes.join(', ')} the voters: a majority of them must be running as coordinators`;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
 
@@ -59,11 +81,14 @@ export class ClusterDatabase<D extends Encoding = 'bytes'> extends Database<D> {
     if (result === 'no answer') throw noAnswer();
     if (result === 'no such server')
       throw new FerrisError('FERRIS_NOT_FOUND', 'there is no such server; status lists them');
+    if (typeof result === 'object')
+      throw new FerrisError('FERRIS_INVALID_ARGUMENT', result.rejected);
     return result;
   }
 }
 
 function noAnswer(): FerrisError {
-  const message = 'no coordinator has answered; look again when a majority of them is up';
+  const message =
+    'no leader completed the request in time; check that a majority of the coordinators are running, and retry';
   return new FerrisError('FERRIS_NO_QUORUM', message);
 }

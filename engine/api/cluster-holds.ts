@@ -39,7 +39,12 @@ export class ClusterHolds {
   /** The newest version, held for reads of the span; undefined: the cluster has not answered. */
   async take(span: KeySpan): Promise<ReadMoment | undefined> {
     const hold = this.#begin();
-    const moment = await this.#ask({ ask: 'hold', hold, ...inDigits(span) });
+    const moment = await this.#ask({ ask: 'hold', hold, ...inDigits(span) }).catch(
+      (error: unknown) => {
+        void this.release(hold);
+        throw error;
+      },
+    );
     if (moment !== undefined) return { ...(moment as Moment), hereMs: SYSTEM_CLOCK.nowMs(), hold };
     this.release(hold);
     return undefined;

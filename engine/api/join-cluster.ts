@@ -10,7 +10,7 @@ import { databaseClient } from '../distributed/workload/client-program.ts';
 import { type Connected, drive } from '../drivers/driver.ts';
 import { memoryFiles } from '../env/files-memory.ts';
 import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
-import { ClusterDatabase } from './cluster-database.ts';
+import { type AddressLookup, ClusterDatabase } from './cluster-database.ts';
 import { closed, unknownOutcome } from './cluster-errors.ts';
 import { checkEncoding, type Encoding } from './encoding.ts';
 import { type Question, Questions } from './questions.ts';
@@ -23,6 +23,8 @@ export type ClusterMembership<D extends Encoding> = Connected & {
   readonly encoding: D;
   /** After so long without an answer a call fails with FERRIS_NO_QUORUM. Default 10 s. */
   readonly patienceMs?: number;
+  /** Supplies the addresses that `status` reports. */
+  readonly addressOf?: AddressLookup | undefined;
 };
 
 const PATIENCE_MS = 10_000;
@@ -31,10 +33,16 @@ const PATIENCE_MS = 10_000;
 export async function joinCluster<D extends Encoding>(
   membership: ClusterMembership<D>,
 ): Promise<ClusterDatabase<D>> {
-  const { coordinators, patienceMs = PATIENCE_MS } = membership;
+  const { coordinators, network, addressOf, patienceMs = PATIENCE_MS } = membership;
   const encoding = checkEncoding(membership.encoding);
   const questions = new Questions((command) => client.command(command));
-  const client = drive(databaseClient({ coordinators, patienceTicks: patienceMs * TICKS_PER_MS }), {
+  const program = databaseClient({
+    coordinators,
+    patienceTicks: patienceMs * TICKS_PER_MS,
+    // Message channels never duplicate a message.
+    deliversAtMostOnce: network === undefined || network.deliversAtMostOnce === true,
+  });
+  const client = drive(program, {
     ...membership,
     volume: await memoryFiles().mount(),
     trace: (event) => questions.hear(event),
@@ -51,5 +59,5 @@ export async function joinCluster<D extends Encoding>(
     // The client may have sent the commit before it stopped.
     return answer.catch((cause: unknown) => Promise.reject(unknownOutcome(cause)));
   };
-  return new ClusterDatabase(encoding, ask, () => client.stop());
+  return new ClusterDatabase(encoding, ask, () => client.stop(), addressOf);
 }

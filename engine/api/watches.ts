@@ -23,8 +23,8 @@ interface Watch {
   timer?: ReturnType<typeof setTimeout> | undefined;
 }
 
-/** Node fires at once what is set for later than this. */
-const TIMER_MS_MAX = 2 ** 31 - 1;
+/** Timers ignore sleep and clock steps, so a pending expiry is checked at least this often. */
+const TIMER_MS_MAX = 10_000;
 
 export class Watches {
   readonly #store: Store;

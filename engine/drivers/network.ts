@@ -1,20 +1,25 @@
-// What carries the messages of one node to the others, and theirs to it.
+// The transport between one node and its peers.
 //
-// 1. It promises nothing (env/program.ts): a message may be lost, late, doubled or out of
-//    order. Who can't be reached now is no error, and nothing waits for it.
-// 2. What arrives is whole: all the bytes of one message, and who sent it.
-// 3. It bounds what it keeps for a peer that doesn't take it, and loses the rest.
+// 1. Delivery is not guaranteed (env/program.ts): a message may be lost, delayed, duplicated or
+//    reordered. Sending to an unreachable node neither fails nor blocks.
+// 2. A message arrives whole, with the ID of its sender.
+// 3. The buffer for a slow peer is bounded, and messages beyond the bound are dropped.
 
 import type { NodeId } from '../env/program.ts';
 
-/** Called with each message that arrives; the bytes are the receiver's own. */
+/** Receives a message. The receiver owns the bytes. */
 export type Hear = (from: NodeId, bytes: Uint8Array) => void;
 
 export interface Network {
-  /** The bytes may be a view of more; nobody changes them afterwards. */
+  /** True if messages are never duplicated, so that a rejected commit is known not to apply. */
+  readonly deliversAtMostOnce?: boolean;
+  /** The bytes may be a view of a larger buffer, and must not be modified afterwards. */
   send(to: NodeId, bytes: Uint8Array): void;
-  /** Called once, before the first `send`. What has come already is heard, too. */
+  /**
+   * Called once, before the first `send`; messages that arrived earlier are delivered too. A network
+   * that detects closed or refused connections reports them to `onUnreachable`, asynchronously.
+   */
   listen(hear: Hear, onUnreachable?: (node: NodeId) => void): void;
-  /** After this nothing is sent and nothing is heard. */
+  /** Stops sending and receiving. */
   close(): void;
 }

@@ -1,5 +1,5 @@
 // Time, as the engine sees it: a function that somebody else provides.
-// It is used for what people read (creation times), never for what is decided.
+// It supplies creation times and decides which values have expired; it never orders writes.
 
 /** Milliseconds since 1970, or any other steady count in a simulation. */
 export interface Clock {

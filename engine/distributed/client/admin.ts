@@ -1,42 +1,54 @@
-// What an operator may ask for: to cut a range, to move a copy, to empty a server.
+// Administrative changes: split a range, move a replica, drain or remove a server, set the voters.
 //
-// Each is a record for the log, based on what the map says now; if that has changed by then,
-// nothing happens, and one looks again. What would leave a range without a copy isn't done.
+// A change to a range names the version of the range map that it is based on, and has no effect if
+// the range has changed since. A change that would leave a range without a replica has no effect.
 
-import { utf8 } from '../../base/bytes.ts';
+import { text, utf8 } from '../../base/bytes.ts';
 import type { NodeId } from '../../env/program.ts';
+import type { Decision } from '../coordinator/state.ts';
 import type { DatabaseView } from '../coordinator/view.ts';
-import type { LogRecord, ServerId } from '../records.ts';
+import { type LogRecord, removalOf, type ServerId } from '../records.ts';
 import type { DatabaseClient } from './database-client.ts';
 import type { Location } from './locations.ts';
 import { type Steps, waitFor } from './steps.ts';
 
-/** Servers are named by their nodes. */
+/** Servers are identified by node ID. */
 export type AdminCall =
   | { readonly admin: 'split'; readonly at: string }
-  /** The copy of the range that holds `key` moves from one server to another. */
+  /** Moves a replica of the range that contains `key`. */
   | { readonly admin: 'move'; readonly key: string; readonly from: NodeId; readonly to: NodeId }
   | { readonly admin: 'leave'; readonly key: string; readonly from: NodeId }
-  /** These keep the log from now on. Who is new has to be running, and have nothing on its disk. */
+  /** Makes exactly these nodes the voting coordinators. New ones must be running. */
   | { readonly admin: 'coordinate'; readonly nodes: readonly NodeId[] }
-  /** All its copies move away; `isWanted` false: it may take some again. */
+  /** Removes a drained and stopped storage server from the cluster. */
+  | { readonly admin: 'remove'; readonly node: NodeId }
+  /** Moves all replicas off a server. With `isWanted` false, the server accepts replicas again. */
   | { readonly admin: 'drain'; readonly node: NodeId; readonly isWanted: boolean };
 
-/** What became of it. */
-export type AdminResult = 'done' | 'no effect' | 'no answer' | 'no such server' | 'no such copy';
+export type AdminResult =
+  | 'done'
+  | 'no effect'
+  | 'no answer'
+  | 'no such server'
+  | 'no such copy'
+  /** The change had no effect, and this sentence gives the reason and the remedy. */
+  | { readonly rejected: string };
 
 export function* administer(client: DatabaseClient, call: AdminCall): Steps<AdminResult> {
-  if (call.admin === 'drain') {
-    const server = yield* serverAt(client, call.node);
+  if (call.admin === 'drain' || call.admin === 'remove') {
+    const view = yield* inspect(client);
+    if (view === undefined) return 'no answer';
+    const server = serverAt(view, call.node);
     if (server === undefined) return 'no such server';
-    return yield* propose(client, { type: 'drain', server, isWanted: call.isWanted });
+    if (call.admin === 'drain')
+      return yield* propose(client, { type: 'drain', server, isWanted: call.isWanted });
+    // A leader that does not list the coordinators predates removal, and would not validate it.
+    if (view.coordinators === undefined)
+      return { rejected: 'the leader cannot remove servers; upgrade the coordinators first' };
+    return yield* propose(client, removalOf(server));
   }
-  if (call.admin === 'coordinate') {
-    const decision = yield* waitFor<{ readonly outcome: string } | undefined>((resume) =>
-      client.coordinate(call.nodes, resume),
-    );
-    return resultOf(decision);
-  }
+  if (call.admin === 'coordinate')
+    return resultOf(yield* waitFor((resume) => client.coordinate(call.nodes, resume)));
   const key = utf8(call.admin === 'split' ? call.at : call.key);
   const range = yield* waitFor<Location | undefined>((resume) => client.locate(key, resume));
   if (range === undefined) return 'no answer';
@@ -46,26 +58,29 @@ export function* administer(client: DatabaseClient, call: AdminCall): Steps<Admi
   if (leaves === undefined) return 'no such copy';
   if (call.admin === 'leave')
     return yield* propose(client, { type: 'leave', start, basedOn, server: leaves });
-  const server = yield* serverAt(client, call.to);
+  const view = yield* inspect(client);
+  if (view === undefined) return 'no answer';
+  const server = serverAt(view, call.to);
   if (server === undefined) return 'no such server';
   return yield* propose(client, { type: 'join', start, basedOn, server, replaces: leaves });
 }
 
 function* propose(client: DatabaseClient, record: LogRecord): Steps<AdminResult> {
-  const decision = yield* waitFor<{ readonly outcome: string } | undefined>((resume) =>
-    client.propose(record, resume),
-  );
-  return resultOf(decision);
+  return resultOf(yield* waitFor((resume) => client.propose(record, resume)));
 }
 
-function resultOf(decision: { readonly outcome: string } | undefined): AdminResult {
+function resultOf(decision: Decision | undefined): AdminResult {
   if (decision === undefined) return 'no answer';
-  return decision.outcome === 'done' ? 'done' : 'no effect';
+  if (decision.outcome === 'done') return 'done';
+  return decision.key.length === 0 ? 'no effect' : { rejected: text(decision.key) };
 }
 
-/** The newest server at a node: one whose disk was lost has come back under another number. */
-function* serverAt(client: DatabaseClient, node: NodeId): Steps<ServerId | undefined> {
-  const text = yield* waitFor<string | undefined>((resume) => client.inspect(resume));
-  const { servers } = JSON.parse(text ?? '{"servers":[]}') as DatabaseView;
+function* inspect(client: DatabaseClient): Steps<DatabaseView | undefined> {
+  const json = yield* waitFor<string | undefined>((resume) => client.inspect(resume));
+  return json === undefined ? undefined : (JSON.parse(json) as DatabaseView);
+}
+
+/** Returns the newest server at a node. A node that lost its disk enlists under a new server ID. */
+function serverAt({ servers }: DatabaseView, node: NodeId): ServerId | undefined {
   return servers.findLast((server) => server.node === node)?.server;
 }

@@ -1,53 +1,48 @@
-// Requests that are under way: each is sent until it is answered, or given up.
+// Requests in flight, with their timeouts and retries.
 //
-//     ask ──> to 1 ──x  (no answer)   ──> to 2 ──> refused: 3 leads ──> to 3 ──> answer
+//     ask ──> send ──x timeout ──> send ──> refused ──> pause ──> send ──> response
 //
-// 1. The same number each time, and for what changes a database the same bytes: whoever gets them twice
-//    can tell.
-// 2. Only an answer, or the caller's patience, ends a request. A refusal says nothing.
+// 1. Every attempt has the same request ID, so a late response to an earlier attempt still counts.
+// 2. A request ends with a response, at its deadline, or when it is canceled. A refusal does not
+//    end it.
 
 import type { Sender } from '../../cluster/outbox.ts';
 import type { NodeId } from '../../env/program.ts';
 import type { DatabaseMessage, MessageOf } from '../messages.ts';
 
-/** What is wanted, and from whom. */
+/** A request, its destination, and the handlers for its possible results. */
 export interface Call {
-  /** The message, under this number. */
+  /** Builds the message for one attempt. */
   message(request: number): DatabaseMessage;
-  /** Whom to ask this time; 0: nobody yet, try later. */
+  /** Returns the destination of the next attempt, or 0 to postpone the attempt. */
   to(): NodeId;
-  /** True when that was the answer; else it is asked again after a pause. */
+  /** Handles a response. Returns false if it is of the wrong kind, which causes a retry. */
   answer(message: DatabaseMessage, from: NodeId): boolean;
-  /** Refused: true to ask again at once, whoever `to` names then. */
-  refused(message: MessageOf<'refused'>, from: NodeId): boolean;
-  /** There was no answer in time. */
+  /** Handles a refusal. Returns true to retry immediately instead of after a pause. */
+  refused?(message: MessageOf<'refused'>, from: NodeId): boolean;
+  /** Called when an attempt times out, before the next one is sent. */
+  timedOut?(): void;
+  /** Called when the network reports that the destination of the attempt in flight is down. */
+  unreachable?(): void;
+  /** Called at the deadline. */
   giveUp(): void;
 }
 
 export interface CallOptions {
-  /** An attempt without an answer for so long is followed by another. Default 250 ms. */
+  /** How long an attempt waits for a response. Default 250 ms. */
   readonly timeoutTicks: number;
-  /** Between two attempts after a refusal. Default 20 ms. */
+  /** The pause between a refusal and the next attempt. Default 20 ms. */
   readonly pauseTicks: number;
 }
 
-/** A request that is under way. */
-class Pending {
+interface Pending {
   readonly call: Call;
-  readonly timeoutTicks: number;
-  readonly pauseTicks: number;
+  readonly options: CallOptions;
   readonly giveUpAtTicks: number;
   sendAtTicks: number;
-  /** How often it was sent. */
-  tries = 0;
-
-  constructor(call: Call, options: CallOptions, nowTicks: number, patienceTicks: number) {
-    this.call = call;
-    this.timeoutTicks = options.timeoutTicks;
-    this.pauseTicks = options.pauseTicks;
-    this.giveUpAtTicks = nowTicks + patienceTicks;
-    this.sendAtTicks = nowTicks;
-  }
+  attempts: number;
+  /** The destination of the attempt in flight, or 0 between attempts. */
+  sentTo: NodeId;
 }
 
 export class Calls {
@@ -58,18 +53,24 @@ export class Calls {
   #request: number;
   readonly counts = { requestsSent: 0, requestsRepeated: 0 };
 
-  /** @param firstRequest drawn for each boot: answers to the last one may still be on their way */
+  /** @param firstRequest random for each boot, because responses to the last boot may still arrive */
   constructor(outbox: Sender<DatabaseMessage>, options: CallOptions, firstRequest: number) {
     this.#outbox = outbox;
     this.#options = options;
     this.#request = firstRequest;
   }
 
-  /** Sends it with the next `work`. @param options what differs from the others */
+  /** Queues a request for the next `work` and returns its ID. */
   ask(nowTicks: number, patienceTicks: number, call: Call, options?: Partial<CallOptions>): number {
     const request = ++this.#request;
-    const all = options === undefined ? this.#options : { ...this.#options, ...options };
-    this.#pending.set(request, new Pending(call, all, nowTicks, patienceTicks));
+    this.#pending.set(request, {
+      call,
+      options: options === undefined ? this.#options : { ...this.#options, ...options },
+      giveUpAtTicks: nowTicks + patienceTicks,
+      sendAtTicks: nowTicks,
+      attempts: 0,
+      sentTo: 0,
+    });
     return request;
   }
 
@@ -78,35 +79,55 @@ export class Calls {
     this.#timers.push({ atTicks: nowTicks + pauseTicks, run });
   }
 
-  /** Nobody waits for it any more. */
+  /** Sets the time of the next attempt. With Infinity, the request only awaits a late response. */
+  retryAt(request: number, atTicks: number): void {
+    const pending = this.#pending.get(request);
+    if (pending === undefined) return;
+    pending.sendAtTicks = atTicks;
+    pending.sentTo = 0;
+  }
+
+  /** Ends a request without calling any of its handlers. */
   cancel(request: number): void {
     this.#pending.delete(request);
   }
 
   hear(nowTicks: number, from: NodeId, message: DatabaseMessage): void {
     if (!('request' in message)) return;
-    const pending = this.#pending.get(message.request);
+    const { request } = message;
+    const pending = this.#pending.get(request);
     if (pending === undefined) return;
-    const { call, pauseTicks } = pending;
+    const { call, options } = pending;
     if (message.type === 'refused') {
-      pending.sendAtTicks = nowTicks + (call.refused(message, from) ? 0 : pauseTicks);
+      this.retryAt(request, nowTicks + (call.refused?.(message, from) ? 0 : options.pauseTicks));
       return;
     }
-    // It may ask something else before it returns: this one must be gone by then.
-    this.#pending.delete(message.request);
+    // The handler may start other requests, and must not see this one as pending.
+    this.#pending.delete(request);
     if (call.answer(message, from)) return;
-    this.#pending.set(message.request, pending);
-    pending.sendAtTicks = nowTicks;
+    this.#pending.set(request, pending);
+    this.retryAt(request, nowTicks);
   }
 
-  /** Sends, and gives up, whatever it is time for. */
+  /** Notifies the requests that are in flight to `node`. */
+  unreachable(node: NodeId): void {
+    for (const { call, sentTo } of this.#pending.values())
+      if (sentTo === node) call.unreachable?.();
+  }
+
+  /** Runs the timers, attempts and deadlines that are due. */
   work(nowTicks: number): void {
-    if (this.#timers.length > 0) this.#ring(nowTicks);
+    if (this.#timers.length > 0) this.#runTimers(nowTicks);
     for (const [request, pending] of this.#pending) {
       if (nowTicks >= pending.giveUpAtTicks) {
         this.#pending.delete(request);
         pending.call.giveUp();
-      } else if (nowTicks >= pending.sendAtTicks) this.#send(nowTicks, request, pending);
+      } else if (nowTicks >= pending.sendAtTicks) {
+        if (pending.sentTo !== 0) pending.call.timedOut?.();
+        // The handler may have canceled or postponed the request.
+        if (nowTicks >= pending.sendAtTicks && this.#pending.has(request))
+          this.#send(nowTicks, request, pending);
+      }
     }
   }
 
@@ -122,8 +143,7 @@ export class Calls {
     return next;
   }
 
-  /** Runs what was put off until now. */
-  #ring(nowTicks: number): void {
+  #runTimers(nowTicks: number): void {
     const due = this.#timers.filter(({ atTicks }) => atTicks <= nowTicks);
     if (due.length === 0) return;
     this.#timers = this.#timers.filter(({ atTicks }) => atTicks > nowTicks);
@@ -131,11 +151,13 @@ export class Calls {
   }
 
   #send(nowTicks: number, request: number, pending: Pending): void {
-    const to = pending.call.to();
-    pending.sendAtTicks = nowTicks + (to === 0 ? pending.pauseTicks : pending.timeoutTicks);
+    const { call, options } = pending;
+    const to = call.to();
+    pending.sentTo = to;
+    pending.sendAtTicks = nowTicks + (to === 0 ? options.pauseTicks : options.timeoutTicks);
     if (to === 0) return;
     this.counts.requestsSent++;
-    if (pending.tries++ > 0) this.counts.requestsRepeated++;
-    this.#outbox.send(to, pending.call.message(request));
+    if (pending.attempts++ > 0) this.counts.requestsRepeated++;
+    this.#outbox.send(to, call.message(request));
   }
 }

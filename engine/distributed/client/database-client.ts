@@ -1,15 +1,15 @@
-// A client of the distributed database, without a promise: it asks coordinators and storage
-// servers, follows corrections, asks again, and tells its caller once how it ended.
+// The client of the distributed database. It uses callbacks instead of promises, so that it runs
+// deterministically in the simulator.
 //
-//     begin      a version to read as of
-//     read       a page of a range as of it, from any server that has a copy
-//     commit     decided once, however often it has to be sent; or nobody knows
-//     watch      until a key holds something else
+//     begin      gets a read version from the leader
+//     read       reads a page of a range at that version, from any replica
+//     commit     is applied at most once, however often it is sent
+//     watch      waits until a key's value changes
 //
-// 1. `done` is called once, in a later step than the question.
-// 2. A commit has a session and a number there, so that copies of it count once. After the caller's
-//    patience its outcome is unknown, and that is the truth: it may have been made, or may yet.
-// 3. Reads as of a version are right for ever: pages of a scan may come from different servers at
+// 1. `done` is called once, in a later step than the request.
+// 2. A commit carries a session and a sequence number, so the coordinators recognize duplicates. If
+//    it reaches its deadline without a response, it may have been applied, or may be applied later.
+// 3. The data at a version never changes, so the pages of a scan may come from different replicas at
 //    different times.
 
 import { copyOf } from '../../base/bytes.ts';
@@ -24,25 +24,30 @@ import { AtOnce } from './at-once.ts';
 import { type Call, type CallOptions, Calls } from './calls.ts';
 import { HeldRead } from './held-read.ts';
 import type { HeldVersion } from './held-version.ts';
+import { Leader } from './leader.ts';
+import { type LeaderDone, LeaderRequest, type LeaderRequestOptions } from './leader-request.ts';
 import { type Location, Locations } from './locations.ts';
 import { type PageRange, type PageResult, RangeRead } from './range-read.ts';
+import { Replicas } from './replicas.ts';
 import { type CommitBody, Sessions } from './sessions.ts';
-import { KeyWatch } from './watch.ts';
+import { KeyWatch, WatchMonitor } from './watch.ts';
 
 export interface DatabaseClientOptions extends Partial<CallOptions> {
-  /** Whom it asks first. */
+  /** The coordinators to contact first. */
   readonly coordinators: readonly NodeId[];
-  /** After so long a call is given up. Default 10 s. */
+  /** The deadline of a call, including its retries. Default 10 s. */
   readonly patienceTicks?: number;
   /** How long coordinators keep a session that isn't used. Default 10 minutes. */
   readonly sessionMs?: number;
-  /** A version that is held and isn't read from for so long is let go. Default a day. */
+  /** A held version is released if it is not read for this long. Default one day. */
   readonly heldIdleTicks?: number;
+  /** Set this if the network never duplicates a message (leader-request.ts). Default false. */
+  readonly deliversAtMostOnce?: boolean;
 }
 
 export type Done<T> = (result: T) => void;
 
-interface Beginner {
+interface VersionWaiter {
   readonly done: Done<Moment | undefined>;
   readonly sinceTicks: number;
 }
@@ -55,27 +60,38 @@ const DEFAULTS = {
   heldIdleTicks: 24 * 3_600_000 * TICKS_PER_MS,
 };
 
-/** Pages of ranges, and single values. */
+/** The limit on reads in flight. */
 const READS_AT_ONCE_MAX = 256;
+/** Servers have lower node IDs. */
+const FIRST_CLIENT_ID = 100;
+/** A range with fewer healthy replicas than this may be about to gain one. */
+const REPLICAS_EXPECTED = 3;
+/** The interval at which such a range is located again, in timeouts: 5 s by default. */
+const REFRESH_TIMEOUTS = 20;
 
 export class DatabaseClient {
   readonly calls: Calls;
   readonly locations = new Locations();
+  readonly leader: Leader;
+  readonly replicas: Replicas = new Replicas(this);
+  readonly watches: WatchMonitor = new WatchMonitor(this);
   readonly random: Random;
   readonly patienceTicks: number;
   readonly timeoutTicks: number;
+  readonly pauseTicks: number;
   readonly heldIdleTicks: number;
+  readonly deliversAtMostOnce: boolean;
   nowTicks = 0;
   readonly coordinators: readonly NodeId[];
-  /** Where there are storage servers, as somebody has last been told; none: ask. */
+  /** The cached list of storage servers; empty if it must be fetched. */
   storage: readonly NodeId[] = [];
   readonly #sessions: Sessions;
   readonly #reads = new AtOnce(this, READS_AT_ONCE_MAX);
-  #leader: NodeId = 0;
-  /** Who waits for a version that isn't asked for yet. */
-  readonly #beginners: Beginner[] = [];
+  /** When each cached location was last requested from the leader. */
+  readonly #locatedAtTicks = new WeakMap<Location, number>();
+  /** Callers of `begin` whose request has not been sent yet. */
+  readonly #versionWaiters: VersionWaiter[] = [];
   #isBeginning = false;
-  #turn: number;
 
   constructor(options: DatabaseClientOptions, random: Random, outbox: Sender<DatabaseMessage>) {
     const all = { ...DEFAULTS, ...options };
@@ -85,20 +101,22 @@ export class DatabaseClient {
     this.timeoutTicks = all.timeoutTicks;
     this.heldIdleTicks = all.heldIdleTicks;
     this.coordinators = options.coordinators;
-    this.#turn = random.below(options.coordinators.length);
+    this.pauseTicks = all.pauseTicks;
+    this.deliversAtMostOnce = options.deliversAtMostOnce ?? false;
+    this.leader = new Leader(this);
     this.#sessions = new Sessions(this, all.sessionMs);
   }
 
   /**
-   * The newest version that is sure to hold all that was acknowledged; undefined: nobody answers. One
-   * question serves all who ask before it leaves; who comes later waits for the next.
+   * Gets a version that includes every acknowledged commit, or undefined at the deadline. Callers
+   * share one request until it is sent; later callers wait for the next one.
    */
   begin(done: Done<Moment | undefined>): void {
-    this.#beginners.push({ done, sinceTicks: this.nowTicks });
-    if (!this.#isBeginning) this.#askForVersion();
+    this.#versionWaiters.push({ done, sinceTicks: this.nowTicks });
+    if (!this.#isBeginning) this.#requestVersion();
   }
 
-  /** The first entries of a range, as of a moment. @param held when that is held: it may be long ago */
+  /** Reads the first page of a range. Pass `held` if the version is held. */
   read(range: PageRange, moment: Moment, done: Done<PageResult>, held?: HeldVersion): void {
     const begin = (end: () => void) => {
       const ended = (result: PageResult) => {
@@ -111,12 +129,12 @@ export class DatabaseClient {
     this.#reads.run(begin, () => done({ outcome: 'no answer' }));
   }
 
-  /** Asks that a transaction be committed; undefined: nobody knows whether it is. */
+  /** Commits a transaction. The result is undefined if the outcome is unknown. */
   commit(body: CommitBody, done: Done<Decision | undefined>): void {
     this.#sessions.commit(body, done);
   }
 
-  /** Calls `done` when `key` no longer holds what was `seen` as of a moment; undefined: nothing. */
+  /** Calls `done` when the value of `key` differs from `seen`, its value at `moment`. */
   watch(
     key: Uint8Array,
     seen: Uint8Array | undefined,
@@ -128,42 +146,64 @@ export class DatabaseClient {
     return watch;
   }
 
-  /** Who has a copy of a key, or with `before` of what lies right before it; and remembers it. */
+  /** Fetches and caches the location of `key`, or with `before` of the keys just before it. */
   locate(key: Uint8Array | undefined, done: Done<Location | undefined>, before = false): void {
     this.ask(
       (request) => ({ type: 'locate', request, key, before }),
-      (reply) => (reply.type === 'located' ? locationOf(reply) : undefined),
+      (response) => (response.type === 'located' ? locationOf(response) : undefined),
       (location) => {
-        if (location !== undefined) this.locations.add(location);
+        if (location !== undefined) {
+          this.locations.add(location);
+          this.#locatedAtTicks.set(location, this.nowTicks);
+        }
         done(location);
       },
     );
   }
 
-  /** Puts a record into the log. */
-  propose(record: LogRecord, done: Done<Decision | undefined>): void {
+  /**
+   * Returns a location from the cache. A range that is short of healthy replicas is also refreshed in
+   * the background, because no response would tell the client that a replica has been added.
+   */
+  cachedLocation(key: Uint8Array | undefined, before: boolean): Location | undefined {
+    const location = this.locations.find(key, before);
+    if (location === undefined) return undefined;
+    const ageTicks = this.nowTicks - (this.#locatedAtTicks.get(location) ?? 0);
+    if (ageTicks < REFRESH_TIMEOUTS * this.timeoutTicks) return location;
+    const { places } = location;
+    const healthy = places.filter(({ node, serves }) => serves && !this.replicas.hasFailed(node));
+    if (healthy.length < REPLICAS_EXPECTED) {
+      this.#locatedAtTicks.set(location, this.nowTicks);
+      this.locate(key, () => {}, before);
+    }
+    return location;
+  }
+
+  /** Appends a record to the log. */
+  propose(record: LogRecord, done: LeaderDone<Decision>): void {
     const bytes = encodeRecord(record);
     this.ask(
       (request) => ({ type: 'propose', request, record: bytes }),
-      (reply) => (reply.type === 'decided' ? ownDecision(reply) : undefined),
+      (response) => (response.type === 'decided' ? copyDecision(response) : undefined),
       done,
+      { sizeBytes: bytes.length },
     );
   }
 
-  /** Asks that these nodes, and no others, keep the log; undefined: nobody has answered. */
+  /** Makes exactly these nodes the voting coordinators. */
   coordinate(nodes: readonly NodeId[], done: Done<Decision | undefined>): void {
     this.ask(
       (request) => ({ type: 'coordinate', request, nodes }),
-      (reply) => (reply.type === 'decided' ? reply.decision : undefined),
+      (response) => (response.type === 'decided' ? copyDecision(response) : undefined),
       done,
     );
   }
 
-  /** How the database is, as JSON. */
+  /** Fetches the leader's view of the cluster as JSON. */
   inspect(done: Done<string | undefined>): void {
     this.ask(
       (request) => ({ type: 'inspect', request }),
-      (reply) => (reply.type === 'view' ? reply.text : undefined),
+      (response) => (response.type === 'view' ? response.text : undefined),
       done,
     );
   }
@@ -173,16 +213,15 @@ export class DatabaseClient {
     return { ...this.#sessions.metrics, ...counts, requestsUnderWay: underWay };
   }
 
-  /** What a server says of itself, as JSON; it is asked once. */
+  /** Fetches a server's metrics as JSON, without retrying. */
   measure(node: NodeId, done: Done<string | undefined>): void {
     const call: Call = {
       message: (request) => ({ type: 'measure', request }),
       to: () => node,
-      answer(reply) {
-        done(reply.type === 'view' ? reply.text : undefined);
+      answer(response) {
+        done(response.type === 'view' ? response.text : undefined);
         return true;
       },
-      refused: () => false,
       giveUp: () => done(undefined),
     };
     this.calls.ask(this.nowTicks, this.timeoutTicks, call);
@@ -193,90 +232,60 @@ export class DatabaseClient {
     this.calls.hear(nowTicks, from, message);
   }
 
+  /** Fails over the requests in flight to a node whose connection was closed or refused. */
+  unreachable(nowTicks: number, node: NodeId): void {
+    this.nowTicks = nowTicks;
+    this.leader.unreachable(node);
+    // A storage server also gets hints about its clients, which must not accumulate.
+    if (node < FIRST_CLIENT_ID) this.replicas.markFailed(node);
+    this.calls.unreachable(node);
+  }
+
   work(nowTicks: number): void {
     this.nowTicks = nowTicks;
     this.calls.work(nowTicks);
   }
 
-  /** Asks whoever leads until `read` makes something of the answer; undefined when it is given up. */
+  /** Sends a request to the leader, and retries until `parse` accepts a response. */
   ask<T>(
     message: (request: number) => DatabaseMessage,
-    read: (reply: DatabaseMessage) => T | undefined,
-    done: Done<T | undefined>,
-    options?: Partial<CallOptions>,
+    parse: (response: DatabaseMessage) => T | undefined,
+    done: LeaderDone<T>,
+    options?: LeaderRequestOptions,
     patienceTicks = this.patienceTicks,
   ): void {
-    /** Whom it asked last, if there was no answer at all. */
-    let silent: NodeId = 0;
-    const call: Call = {
-      message,
-      to: () => {
-        silent = this.#coordinator(silent);
-        return silent;
-      },
-      answer: (reply, from) => {
-        const result = read(reply);
-        if (result === undefined) return false;
-        this.#leader = from;
-        done(result);
-        return true;
-      },
-      refused: (refusal, from) => {
-        silent = 0;
-        return this.#follow(refusal, from);
-      },
-      giveUp: () => done(undefined),
-    };
-    this.calls.ask(this.nowTicks, patienceTicks, call, options);
+    new LeaderRequest(this, message, parse, done).start(patienceTicks, options);
   }
 
-  #askForVersion(): void {
+  #requestVersion(): void {
     this.#isBeginning = true;
-    let served: readonly Beginner[] = [];
+    let served: readonly VersionWaiter[] = [];
     const takeAll = () => {
-      // Sent again, its answer may still be that to the first time: too old for who came since.
-      if (served.length === 0) served = this.#beginners.splice(0);
+      // A retry may get the response to the first attempt, which is too old for later callers.
+      if (served.length === 0) served = this.#versionWaiters.splice(0);
     };
-    const waitedTicks = this.nowTicks - (this.#beginners[0] as Beginner).sinceTicks;
+    const waitedTicks = this.nowTicks - (this.#versionWaiters[0] as VersionWaiter).sinceTicks;
     this.ask(
       (request) => {
         takeAll();
         return { type: 'begin', request };
       },
-      (reply) =>
-        reply.type === 'begun' ? { version: reply.version, timeMs: reply.timeMs } : undefined,
+      (response) =>
+        response.type === 'begun'
+          ? { version: response.version, timeMs: response.timeMs }
+          : undefined,
       (moment) => {
         takeAll();
         this.#isBeginning = false;
-        const isOver = ({ sinceTicks }: Beginner) =>
+        const isOver = ({ sinceTicks }: VersionWaiter) =>
           moment !== undefined || this.nowTicks - sinceTicks >= this.patienceTicks;
-        this.#beginners.unshift(...served.filter((one) => !isOver(one)));
-        if (this.#beginners.length > 0) this.#askForVersion();
+        this.#versionWaiters.unshift(...served.filter((one) => !isOver(one)));
+        if (this.#versionWaiters.length > 0) this.#requestVersion();
         for (const one of served) if (isOver(one)) one.done(moment);
       },
       undefined,
       this.patienceTicks - waitedTicks,
     );
-  }
-
-  /** Who leads, as far as is known; else the next one in turn, but not one that was silent. */
-  #coordinator(silent: NodeId): NodeId {
-    if (this.#leader === silent) this.#leader = 0;
-    if (this.#leader !== 0) return this.#leader;
-    const next = () => this.coordinators[this.#turn++ % this.coordinators.length] as NodeId;
-    const to = next();
-    return to === silent ? next() : to;
-  }
-
-  /** True when the refusal names another leader. */
-  #follow({ reason, leader }: MessageOf<'refused'>, from: NodeId): boolean {
-    if (reason !== 'not leader') {
-      this.#leader = from; // it leads, and has no time
-      return false;
-    }
-    const isNews = leader !== 0 && leader !== from;
-    this.#leader = isNews ? leader : 0;
-    return isNews;
   }
 }
 
@@ -284,7 +293,7 @@ function locationOf({ start, end, changed, places }: MessageOf<'located'>): Loca
   return { start: copyOf(start), end: end && copyOf(end), changed, places };
 }
 
-/** Views of a message don't outlive it. */
-function ownDecision({ decision }: MessageOf<'decided'>): Decision {
+/** Copies the key out of the message buffer. */
+function copyDecision({ decision }: MessageOf<'decided'>): Decision {
   return { ...decision, key: copyOf(decision.key) };
 }

@@ -1,16 +1,15 @@
-// One page of a range as of a version that is held: from any server that holds that part.
+// Reads one page of a range at a held version, from any server that holds that part of it.
 //
-//     a server that holds it ── ok ──> the page, and what of the range is left
-//          │  no answer: another one; after a while again the same
-//          │  it has lost it, in a crash: another one
-//          └─ nobody holds it any more: too old, for good
+//     a holder ── ok ──> the page, and the rest of the range
+//          │  no response: try another holder, or this one again after a pause
+//          │  it lost the version in a restart: try another holder
+//          └─ no holder is left: too old
 //
-// Exports and backups wait for longer than other reads: half of one is worth nothing.
+// Exports and backups have a longer deadline than other reads, because they cannot be resumed.
 
-import type { DatabaseMessage } from '../messages.ts';
 import type { DatabaseClient, Done } from './database-client.ts';
 import type { HeldPlace, HeldVersion } from './held-version.ts';
-import { type PageRange, type PageResult, resultOf, within } from './range-read.ts';
+import { type PageRange, type PageResult, requestFor, resultOf } from './range-read.ts';
 
 export class HeldRead {
   readonly #client: DatabaseClient;
@@ -18,6 +17,9 @@ export class HeldRead {
   readonly #held: HeldVersion;
   readonly #done: Done<PageResult>;
   readonly #giveUpAtTicks: number;
+  /** Every attempt so far; one that has timed out may still deliver the page. */
+  readonly #requests: number[] = [];
+  #isFinished = false;
 
   constructor(client: DatabaseClient, range: PageRange, held: HeldVersion, done: Done<PageResult>) {
     this.#client = client;
@@ -25,51 +27,49 @@ export class HeldRead {
     this.#held = held;
     this.#done = done;
     const { patienceTicks, nowTicks } = client;
-    const isCopy = range.form === 'expiring';
-    this.#giveUpAtTicks = nowTicks + Math.max(patienceTicks, isCopy ? held.lapseTicks / 2 : 0);
+    const isExport = range.form === 'expiring';
+    this.#giveUpAtTicks = nowTicks + Math.max(patienceTicks, isExport ? held.lapseTicks / 2 : 0);
   }
 
   start(): void {
+    if (this.#isFinished) return;
+    const { replicas } = this.#client;
     const { reverse, start, end } = this.#range;
-    const place = this.#held.placeOf(reverse ? end : start, reverse);
-    if (place === undefined) this.#done({ outcome: 'too old' });
-    else this.#ask(place);
+    const places = this.#held.placesOf(reverse ? end : start, reverse);
+    const preferred = replicas.preferred(places);
+    const chosen = replicas.choose(preferred);
+    if (chosen === undefined) this.#finish({ outcome: 'too old' });
+    else this.#readFrom(chosen, places);
+    for (const { node, part } of places.filter((place) => !preferred.includes(place)))
+      replicas.probe(node, requestFor(this.#range, part, this.#held.moment));
   }
 
-  #ask({ node, part }: HeldPlace): void {
-    const { calls, nowTicks, timeoutTicks } = this.#client;
-    calls.ask(nowTicks, timeoutTicks, {
-      message: (request) => this.#message(request, part),
-      to: () => node,
-      answer: (reply) => {
-        if (reply.type !== 'page') return false;
-        if (reply.outcome === 'ok') this.#done(resultOf(reply, this.#range, part));
+  #readFrom({ node, part }: HeldPlace, places: readonly HeldPlace[]): void {
+    const read = requestFor(this.#range, part, this.#held.moment);
+    const request = this.#client.replicas.read(node, read, {
+      responded: (page, isLate) => {
+        if (page.outcome === 'ok') this.#finish(resultOf(page, this.#range, part));
         else {
           this.#held.noteLost(node);
-          this.start();
+          if (!isLate) this.start();
         }
-        return true;
       },
-      refused: () => false,
-      giveUp: () => {
-        this.#held.noteSilent(node);
-        if (this.#client.nowTicks < this.#giveUpAtTicks) this.start();
-        else this.#done({ outcome: 'no answer' });
-      },
+      failed: () => this.#retry(places),
     });
+    this.#requests.push(request);
   }
 
-  #message(request: number, part: HeldPlace['part']): DatabaseMessage {
-    const { reverse, limit, form = 'value' } = this.#range;
-    const { moment } = this.#held;
-    return {
-      type: 'read',
-      request,
-      ...moment,
-      ...within(part, this.#range),
-      reverse,
-      limit,
-      form,
-    };
+  #retry(places: readonly HeldPlace[]): void {
+    const { calls, nowTicks, replicas } = this.#client;
+    const nodes = places.map(({ node }) => node);
+    if (nowTicks >= this.#giveUpAtTicks) this.#finish({ outcome: 'no answer', replicas: nodes });
+    else if (nodes.some((node) => !replicas.hasFailed(node))) this.start();
+    else calls.later(nowTicks, () => this.start());
+  }
+
+  #finish(result: PageResult): void {
+    this.#isFinished = true;
+    for (const request of this.#requests) this.#client.calls.cancel(request);
+    this.#done(result);
   }
 }

@@ -1,15 +1,15 @@
-// A version that is held: it can be read as of for as long as somebody reads, hours if need be.
+// A held version stays readable for as long as the client renews it, for hours if necessary.
 //
-//     inspect ──> which servers there are
-//     hold ─────> to each of them ──> held a..g, p..     what it can answer for
-//                                 ──> held a..p          together that is all: reading may begin
-//     every now and then: hold, again                    who has started anew has lost it
+//     inspect ──> the list of storage servers
+//     hold ─────> each server ──> held a..g, p..     the spans that it can serve
+//                             ──> held a..p          together they cover all keys: reads may start
+//     hold, periodically                             a server that restarted has lost its hold
 //
-// 1. What counts is what servers say that they hold. The map may change between any two of these
-//    messages; a part that nobody holds is noticed, and the servers are asked for anew.
-// 2. From then on the map doesn't matter: whoever holds a part answers for it, whatever became of its
-//    copy. Only when all who held a part have lost it, is the version gone.
-// 3. One that isn't read from for a day was forgotten by its reader, and is let go.
+// 1. Coverage is computed from the responses, because the range map may change between any two
+//    messages. If there is a gap, the client lists the servers again and retries.
+// 2. After that the range map is irrelevant: a holder serves its spans even if its replica moves.
+//    The version is gone only when every holder of some span has lost it.
+// 3. A version that is not read for a day is presumed leaked, and is released.
 
 import { compareBytes } from '../../base/bytes.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
@@ -22,38 +22,35 @@ import { type Steps, waitFor } from './steps.ts';
 
 export type HoldResult = 'held' | 'too old' | 'no answer';
 
-/** Of one server: what it holds. */
-interface Holder {
-  readonly node: NodeId;
-  readonly parts: readonly KeySpan[];
-  /** It has not answered lately: others are asked first. */
-  isSilent: boolean;
-}
-
-/** Where to ask for a part of a range. */
+/** A server that holds part of a range. */
 export interface HeldPlace {
   readonly node: NodeId;
-  /** As much of the key space as it answers for in one piece. */
+  /** The contiguous span that it holds. */
   readonly part: KeySpan;
 }
 
-/** So often within the time after which servers forget it. */
+/** The number of renewals per lapse period. */
 const RENEWALS = 4;
+/** The caller waits for this many attempts at each server. */
+const ATTEMPTS_AWAITED = 2;
+/** Further attempts continue in the background, so that a slow server still becomes a holder. */
+const ATTEMPTS_MAX = 12;
 
 export class HeldVersion {
   readonly moment: Moment;
   readonly #client: DatabaseClient;
   readonly #span: KeySpan;
-  /** It has one for the servers when it asks them. */
-  #number = 0;
-  readonly #holders = new Map<NodeId, Holder>();
-  /** After so long without a question the first server forgets it. */
+  /** Identifies this hold to the servers. */
+  #holdId = 0;
+  /** The spans that each server holds. */
+  readonly #holders = new Map<NodeId, readonly KeySpan[]>();
+  /** The shortest time after which a server drops a hold that is not renewed. */
   lapseTicks = Number.POSITIVE_INFINITY;
   #readAtTicks: number;
   #isHeld = false;
   #isOver = false;
 
-  /** @param span what will be read */
+  /** @param span the keys that will be read */
   constructor(client: DatabaseClient, moment: Moment, span: KeySpan) {
     this.#client = client;
     this.moment = moment;
@@ -61,25 +58,25 @@ export class HeldVersion {
     this.#readAtTicks = client.nowTicks;
   }
 
-  /** True once all of it is held, even if some of it was lost since. */
+  /** True once the whole span was held, even if part of it has been lost since. */
   get isHeld(): boolean {
     return this.#isHeld;
   }
 
-  /** Asks all servers to hold it. When that fails, nothing is held. */
+  /** Takes the hold on all servers. After a failure nothing is held. */
   *take(): Steps<HoldResult> {
     const giveUpAtTicks = this.#client.nowTicks + this.#client.patienceTicks;
-    if (!this.#isOver) this.#number = this.#client.random.u32();
+    if (!this.#isOver) this.#holdId = this.#client.random.u32();
     for (let isFirst = true; !this.#isOver; isFirst = false) {
       const nodes = yield* storageNodes(this.#client, isFirst);
-      const haveAllAnswered = yield* waitFor<boolean>((resume) => this.#ask(nodes, resume));
+      const haveAllAnswered = yield* waitFor<boolean>((resume) => this.#send(nodes, resume));
       if (this.#isOver) break;
       if (isCovered(this.#span, this.#parts)) {
         this.#isHeld = true;
         this.#renewLater();
         return 'held';
       }
-      // The first time the map may have changed in between.
+      // A gap in the first round may only mean that the range map changed meanwhile.
       const isTooOld = haveAllAnswered && nodes.length > 0 && !isFirst;
       if (isTooOld || this.#client.nowTicks >= giveUpAtTicks) {
         this.release();
@@ -90,42 +87,32 @@ export class HeldVersion {
     return 'too old';
   }
 
-  /** Nobody reads as of it any more. */
+  /** Releases the hold on all servers. */
   release(): void {
     if (this.#isOver) return;
     this.#isOver = true;
     const nodes = [...this.#holders.keys()];
-    this.#ask(nodes, () => this.#holders.clear());
+    this.#send(nodes, () => this.#holders.clear());
   }
 
-  /** Whom to ask for what lies at `key`, or with `before` right before it; undefined: it is lost. */
-  placeOf(key: Uint8Array | undefined, before: boolean): HeldPlace | undefined {
+  /** Returns the holders of `key`, or with `before` of the keys just before it. */
+  placesOf(key: Uint8Array | undefined, before: boolean): readonly HeldPlace[] {
     this.#readAtTicks = this.#client.nowTicks;
-    const places: (HeldPlace & Pick<Holder, 'isSilent'>)[] = [];
-    for (const { node, parts, isSilent } of this.#holders.values()) {
+    return [...this.#holders].flatMap(([node, parts]) => {
       const part = parts.find((span) =>
         before ? endsAtOrAfter(span, key) : key !== undefined && holds(span, key),
       );
-      if (part !== undefined) places.push({ node, part, isSilent });
-    }
-    const answering = places.filter(({ isSilent }) => !isSilent);
-    const among = answering.length > 0 ? answering : places;
-    return among[this.#client.random.below(Math.max(1, among.length))];
+      return part === undefined ? [] : [{ node, part }];
+    });
   }
 
-  /** It has been asked for a page, and said nothing. */
-  noteSilent(node: NodeId): void {
-    const holder = this.#holders.get(node);
-    if (holder !== undefined) holder.isSilent = true;
-  }
-
-  /** It doesn't hold it any more. */
+  /** Records that a server no longer holds the version. */
   noteLost(node: NodeId): void {
     this.#holders.delete(node);
   }
 
   get #parts(): readonly KeySpan[] {
-    return [...this.#holders.values()].flatMap(({ parts }) => parts);
+    return [...this.#holders.values()].flat();
   }
 
   #renewLater(): void {
@@ -137,53 +124,71 @@ export class HeldVersion {
     if (this.#isOver) return;
     const idleTicks = this.#client.nowTicks - this.#readAtTicks;
     if (idleTicks >= this.#client.heldIdleTicks || this.#holders.size === 0) this.release();
-    else this.#ask([...this.#holders.keys()], () => this.#renewLater());
+    else this.#send([...this.#holders.keys()], () => this.#renewLater());
   }
 
-  /** Calls `done` when all have answered, or had time to; true: they have. */
-  #ask(nodes: readonly NodeId[], done: (haveAllAnswered: boolean) => void): void {
-    let [left, silent] = [nodes.length, 0];
-    if (left === 0) done(true);
-    const isWanted = !this.#isOver;
-    const end = () => {
-      if (--left === 0) done(silent === 0);
+  /**
+   * Sends the hold or its release to `nodes`. Calls `done` once every node has responded or timed
+   * out, but does not wait for nodes that are known to have failed if the others cover the span.
+   */
+  #send(nodes: readonly NodeId[], done: (haveAllAnswered: boolean) => void): void {
+    const { calls, nowTicks, replicas, timeoutTicks } = this.#client;
+    const waiting = new Set(nodes);
+    let responses = 0;
+    let isDone = false;
+    const settle = (): void => {
+      if (isDone || [...waiting].some((node) => !replicas.hasFailed(node))) return;
+      if (waiting.size > 0 && !isCovered(this.#span, this.#parts)) return;
+      isDone = true;
+      done(responses === nodes.length);
     };
-    const { calls, nowTicks, timeoutTicks } = this.#client;
+    if (nodes.length === 0) settle();
     for (const node of nodes) {
-      // It may hold it even if its answer is lost.
-      if (!this.#holders.has(node)) this.#holders.set(node, { node, parts: [], isSilent: true });
-      calls.ask(nowTicks, 2 * timeoutTicks, {
+      // The server may take the hold even if its response is lost, so it must get the release.
+      if (!this.#holders.has(node)) this.#holders.set(node, []);
+      let timeouts = 0;
+      const stopWaiting = (): void => {
+        this.#client.storage = []; // the server may have been removed
+        waiting.delete(node);
+        settle();
+        if (this.#isOver) calls.cancel(id);
+      };
+      const id = calls.ask(nowTicks, ATTEMPTS_MAX * timeoutTicks, {
         message: (request) => ({
-          ...{ type: 'hold', request, ...this.moment, hold: this.#number },
-          // Repeated after the release, it would take the version anew.
-          isWanted: !this.#isOver,
+          type: 'hold',
+          request,
+          ...this.moment,
+          hold: this.#holdId,
+          isWanted: !this.#isOver, // a retry after the release must not take the hold again
         }),
         to: () => node,
-        answer: (reply) => {
-          if (isWanted && !this.#isOver) this.#note(node, reply);
-          end();
+        answer: (response) => {
+          if (!this.#isOver) this.#note(node, response);
+          responses++;
+          waiting.delete(node);
+          settle();
           return true;
         },
-        refused: () => false,
-        giveUp: () => {
-          silent++;
-          this.#client.storage = []; // perhaps it is gone for good
-          this.noteSilent(node);
-          end();
+        timedOut: () => {
+          replicas.markFailed(node);
+          if (++timeouts < ATTEMPTS_AWAITED) settle();
+          else stopWaiting();
         },
+        unreachable: settle,
+        giveUp: stopWaiting,
       });
     }
   }
 
-  #note(node: NodeId, reply: DatabaseMessage): void {
-    if (reply.type !== 'held') return;
-    this.lapseTicks = Math.min(this.lapseTicks, reply.lapseMs * TICKS_PER_MS);
-    if (reply.parts.length === 0) this.#holders.delete(node);
-    else this.#holders.set(node, { node, parts: reply.parts.map(own), isSilent: false });
+  #note(node: NodeId, response: DatabaseMessage): void {
+    if (response.type !== 'held') return;
+    this.lapseTicks = Math.min(this.lapseTicks, response.lapseMs * TICKS_PER_MS);
+    if (response.parts.length === 0) this.#holders.delete(node);
+    else this.#holders.set(node, response.parts.map(copySpan));
   }
 }
 
-/** @param isFirst those that are known to be there will do, until it turns out that they don't */
+/** Lists the storage servers. The first round uses the cached list of responsive ones. */
 function* storageNodes(client: DatabaseClient, isFirst: boolean): Steps<readonly NodeId[]> {
   if (isFirst && client.storage.length > 0) return client.storage;
   const text = yield* waitFor<string | undefined>((resume) => client.inspect(resume));
@@ -193,7 +198,7 @@ function* storageNodes(client: DatabaseClient, isFirst: boolean): Steps<readonly
   return isFirst ? client.storage : nodesOf(servers);
 }
 
-/** True when the parts have, together, every key of the span. */
+/** Reports whether the parts together contain every key of the span. */
 function isCovered({ start, end }: KeySpan, parts: readonly KeySpan[]): boolean {
   for (let at = start; isBefore(at, end); ) {
     const next = parts.filter((part) => holds(part, at)).map((part) => part.end);
@@ -204,7 +209,7 @@ function isCovered({ start, end }: KeySpan, parts: readonly KeySpan[]): boolean 
   return true;
 }
 
-/** Views of a message don't outlive it. */
-function own({ start, end }: KeySpan): KeySpan {
+/** Copies the keys out of the message buffer. */
+function copySpan({ start, end }: KeySpan): KeySpan {
   return { start: start.slice(), end: end?.slice() };
 }

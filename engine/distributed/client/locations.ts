@@ -1,7 +1,7 @@
-// What a client remembers of the map: ranges, and who has a copy of each.
+// The client's cache of the range map: ranges and their replicas.
 //
-// It may be wrong: servers that no longer have a range say so, and then it is asked for anew.
-// Correctness lives with the server that answers, speed with what is remembered here.
+// An entry may be stale. That costs time but never correctness, because a server that no longer has
+// a range responds `moved`, and the client then locates the range again.
 
 import { compareBytes } from '../../base/bytes.ts';
 import { isBefore, type KeySpan, spansMeet } from '../../lsm/key-span.ts';
@@ -14,18 +14,18 @@ export interface Location extends KeySpan {
   readonly places: readonly Place[];
 }
 
-/** So many are remembered. */
+/** The capacity of the cache. */
 const LOCATIONS_MAX = 1000;
 
 export class Locations {
   #known: readonly Location[] = [];
 
-  /** All that is remembered, in no order. */
+  /** The cached locations, in no particular order. */
   get all(): readonly Location[] {
     return this.#known;
   }
 
-  /** The range that holds `key`, or with `before` what lies right before it. */
+  /** Returns the range that contains `key`, or with `before` the keys just before it. */
   find(key: Uint8Array | undefined, before: boolean): Location | undefined {
     return this.#known.find((location) =>
       before ? endsAtOrAfter(location, key) : key !== undefined && holds(location, key),
@@ -46,7 +46,7 @@ export function holds({ start, end }: KeySpan, key: Uint8Array): boolean {
   return compareBytes(start, key) <= 0 && isBefore(key, end);
 }
 
-/** Keys right before `key` are in it. */
+/** Reports whether the span contains the keys just before `key`. */
 export function endsAtOrAfter({ start, end }: KeySpan, key: Uint8Array | undefined): boolean {
   if (key === undefined) return end === undefined;
   return isBefore(start, key) && (end === undefined || compareBytes(key, end) <= 0);

@@ -1,39 +1,43 @@
-// One page of a range: who has it, and what they answer.
+// Reads one page of a range, failing over between its replicas.
 //
-//     locate ──> a server ── ok ──────────────────────────> the page, and what of the range is left
-//       ^          │  no answer, moved, too old: the next server that has, or had, a copy
-//       └──────────┘  all of them have moved: the map has changed, ask for it again
+//     locate ──> a replica ── ok ──> the page, and the rest of the range
+//       ^          │  no response, moved or too old: try the next current or former replica
+//       └──────────┘  none is left: the range map may have changed
 //
-// "Too old" from one server is no verdict: another one may have had its copy for longer. Only when
-// all that have or had one say so, is the version gone.
+// "Too old" from one replica is not final, because another may have held the range for longer. The
+// read fails as too old only after every replica has been tried.
 
 import { copyOf } from '../../base/bytes.ts';
 import type { NodeId } from '../../env/program.ts';
 import { readBatch } from '../../lsm/batch.ts';
 import { isBefore, isOneKey, type KeySpan, successor } from '../../lsm/key-span.ts';
-import type { DatabaseMessage, EntryForm, MessageOf, Moment, Place } from '../messages.ts';
+import type { EntryForm, MessageOf, Moment, Place, ReadRequest } from '../messages.ts';
 import type { DatabaseClient, Done } from './database-client.ts';
 import type { Location } from './locations.ts';
 
 export interface PageRange extends KeySpan {
   readonly reverse: boolean;
-  /** Entries at most. */
+  /** The maximum number of entries. */
   readonly limit: number;
   /** Default 'value'. */
   readonly form?: EntryForm;
-  /** A server that isn't asked: the one that makes a copy. */
+  /** A node to skip: the storage server that is fetching the range for itself. */
   readonly without?: NodeId;
 }
 
 export type PageResult =
   | {
       readonly outcome: 'ok';
-      /** A batch of puts, in the order of the read; the caller's own. */
+      /** A batch of puts in read order, owned by the caller. */
       readonly entries: Uint8Array;
-      /** What is left of the range; undefined: nothing, or the limit is reached. */
+      /** The unread part of the range; undefined at the end of the range or the limit. */
       readonly rest: PageRange | undefined;
     }
-  | { readonly outcome: 'too old' | 'no answer' };
+  | {
+      readonly outcome: 'too old' | 'no answer';
+      /** The replicas that were tried, if the range was located but none of them served the read. */
+      readonly replicas?: readonly NodeId[];
+    };
 
 export class RangeRead {
   readonly #client: DatabaseClient;
@@ -41,12 +45,11 @@ export class RangeRead {
   readonly #moment: Moment;
   readonly #done: Done<PageResult>;
   readonly #giveUpAtTicks: number;
-  #location: Location | undefined;
-  /** Drawn anew with each location, so that reads begin with another server each time. */
-  #first = 0;
-  /** How many of the places there have had their turn. */
-  #turns = 0;
+  /** Every attempt so far; one that has timed out may still deliver the page. */
+  readonly #requests: number[] = [];
+  #untried: Place[] = [];
   #isTooOld = false;
+  #isFinished = false;
 
   constructor(client: DatabaseClient, range: PageRange, moment: Moment, done: Done<PageResult>) {
     this.#client = client;
@@ -58,106 +61,83 @@ export class RangeRead {
 
   start(): void {
     const { reverse, start, end } = this.#range;
-    const known = this.#client.locations.find(reverse ? end : start, reverse);
-    if (known !== undefined) this.#askAt(known);
+    const cached = this.#client.cachedLocation(reverse ? end : start, reverse);
+    if (cached !== undefined) this.#readFrom(cached);
     else this.#locate();
   }
 
   #locate(): void {
+    if (this.#isFinished) return;
     const { reverse, start, end } = this.#range;
-    const found = (location: Location | undefined) => {
-      if (location === undefined) this.#done({ outcome: 'no answer' });
-      else this.#askAt(location);
+    const found = (location: Location | undefined): void => {
+      if (this.#isFinished) return;
+      if (location === undefined) this.#finish({ outcome: 'no answer' });
+      else this.#readFrom(location);
     };
     this.#client.locate(reverse ? end : start, found, reverse);
   }
 
-  #askAt(location: Location): void {
-    this.#location = location;
+  /** Tries the preferred replicas from a random one on, then the avoided ones, then the rest. */
+  #readFrom(location: Location): void {
+    const { replicas } = this.#client;
+    const { places } = location;
+    const serving = places.filter(({ serves }) => serves);
+    const preferred = replicas.preferred(serving);
+    const first = Math.max(0, places.indexOf(replicas.choose(preferred) as Place));
+    const rank = (place: Place): number => (preferred.includes(place) ? 0 : place.serves ? 1 : 2);
+    this.#untried = [...places.slice(first), ...places.slice(0, first)]
+      .filter(({ node }) => node !== 0 && node !== this.#range.without)
+      .sort((a, b) => rank(a) - rank(b));
     this.#isTooOld = false;
-    this.#turns = 0;
-    this.#first = this.#drawFirst(location.places);
-    this.#askNext();
+    const read = requestFor(this.#range, location, this.#moment);
+    this.#tryNext(location, read);
+    for (const place of this.#untried) if (rank(place) === 1) replicas.probe(place.node, read);
   }
 
-  /** One of those that serve: to draw among all would favor who stands after one that doesn't. */
-  #drawFirst(places: readonly Place[]): number {
-    let serving = 0;
-    for (const { serves } of places) if (serves) serving++;
-    let skip = this.#client.random.below(Math.max(serving, 1));
-    return Math.max(
-      places.findIndex(({ serves }) => serves && skip-- === 0),
-      0,
-    );
-  }
-
-  /** Those that serve, beginning with the one drawn, then the others; undefined: all were asked. */
-  #next(): NodeId | undefined {
-    const { places } = this.#location as Location;
-    const { length } = places;
-    while (this.#turns < 2 * length) {
-      const { node, serves } = places[(this.#first + this.#turns) % length] as Place;
-      const isTurnOfServing = this.#turns++ < length;
-      if (serves === isTurnOfServing && node !== 0 && node !== this.#range.without) return node;
-    }
-    return undefined;
-  }
-
-  #askNext(): void {
-    const node = this.#next();
-    const { calls, nowTicks, timeoutTicks } = this.#client;
-    if (node === undefined) {
-      this.#askedAll();
+  #tryNext(location: Location, read: ReadRequest): void {
+    const place = this.#untried.shift();
+    if (place === undefined) {
+      this.#exhausted(location);
       return;
     }
-    calls.ask(nowTicks, timeoutTicks, {
-      message: (request) => this.#message(request),
-      to: () => node,
-      answer: (reply) => this.#answered(reply),
-      refused: () => false,
-      giveUp: () => this.#askNext(),
+    const { locations, replicas } = this.#client;
+    const request = replicas.read(place.node, read, {
+      responded: (page, isLate) => {
+        if (page.outcome === 'ok') this.#finish(resultOf(page, this.#range, location));
+        else if (!isLate) {
+          if (page.outcome === 'too old') this.#isTooOld = true;
+          else if (place.serves) locations.forget(location);
+          this.#tryNext(location, read);
+        }
+      },
+      failed: () => this.#tryNext(location, read),
     });
+    this.#requests.push(request);
   }
 
-  #message(request: number): DatabaseMessage {
-    const { reverse, limit, form = 'value' } = this.#range;
-    const { start, end } = within(this.#location as Location, this.#range);
-    const { version, timeMs } = this.#moment;
-    return { type: 'read', request, version, timeMs, start, end, reverse, limit, form };
-  }
-
-  #answered(reply: DatabaseMessage): boolean {
-    if (reply.type !== 'page') return false;
-    if (reply.outcome === 'ok') this.#finish(reply);
-    else {
-      this.#isTooOld ||= reply.outcome === 'too old';
-      if (reply.outcome === 'moved') this.#noteMoved();
-      this.#askNext();
-    }
-    return true;
-  }
-
-  /** Who was said to serve doesn't: another one does, and the next read is to find it. */
-  #noteMoved(): void {
-    const location = this.#location as Location;
-    if (this.#turns <= location.places.length) this.#client.locations.forget(location);
-  }
-
-  /** Nobody who is known to have it could answer: the map has changed, or is about to. */
-  #askedAll(): void {
+  #exhausted(location: Location): void {
     const { calls, locations, nowTicks } = this.#client;
-    locations.forget(this.#location as Location);
-    if (this.#isTooOld) this.#done({ outcome: 'too old' });
-    else if (nowTicks >= this.#giveUpAtTicks) this.#done({ outcome: 'no answer' });
-    else calls.later(nowTicks, () => this.#locate());
+    locations.forget(location);
+    if (this.#isTooOld) this.#finish({ outcome: 'too old' });
+    else if (nowTicks < this.#giveUpAtTicks) calls.later(nowTicks, () => this.#locate());
+    else this.#finish({ outcome: 'no answer', replicas: location.places.map(({ node }) => node) });
   }
 
-  #finish(page: MessageOf<'page'>): void {
-    this.#done(resultOf(page, this.#range, this.#location as Location));
+  #finish(result: PageResult): void {
+    this.#isFinished = true;
+    for (const request of this.#requests) this.#client.calls.cancel(request);
+    this.#done(result);
   }
 }
 
-/** What a server's page says of a range, of which it was asked for the part that lies in `asked`. */
+/** Returns the request for the part of `range` that lies in `span`. */
+export function requestFor(range: PageRange, span: KeySpan, moment: Moment): ReadRequest {
+  const { reverse, limit, form = 'value' } = range;
+  const { start, end } = within(span, range);
+  return { version: moment.version, timeMs: moment.timeMs, start, end, reverse, limit, form };
+}
+
+/** Converts the response for the part of `range` that lies in `asked`. */
 export function resultOf(
   { entries, more }: MessageOf<'page'>,
   range: PageRange,
@@ -189,8 +169,8 @@ function restAfter(
   return { ...range, start: from, limit };
 }
 
-/** The part of the range that lies there. */
-export function within(location: KeySpan, { start, end }: KeySpan): KeySpan {
+/** Returns the intersection of two overlapping spans. */
+function within(location: KeySpan, { start, end }: KeySpan): KeySpan {
   return {
     start: isBefore(start, location.start) ? location.start : start,
     end:

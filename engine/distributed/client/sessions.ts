@@ -50,7 +50,7 @@ export class Sessions {
         done(decision);
         end();
       });
-    this.#atOnce.run(begin, () => done({ ...NOT_SENT }));
+    this.#atOnce.run(begin, () => done({ ...NO_EFFECT }));
   }
 
   get metrics() {
@@ -74,14 +74,19 @@ export class Sessions {
       return;
     }
     this.#client.propose({ type: 'open' }, (opened) => {
-      if (opened === undefined) done({ ...NOT_SENT });
+      if (opened === undefined) done({ ...NO_EFFECT });
       else this.#commit({ id: opened.version, requests: 0, usedAtTicks: nowTicks }, body, done);
     });
   }
 
   #commit(session: Session, body: CommitBody, done: Done<Decision | undefined>): void {
     const request = ++session.requests;
-    this.#client.propose({ type: 'commit', session: session.id, request, ...body }, (decision) => {
+    const record = { type: 'commit', session: session.id, request, ...body } as const;
+    this.#client.propose(record, (decision, hadNoEffect) => {
+      if (hadNoEffect) {
+        done({ ...NO_EFFECT });
+        return;
+      }
       const isKnown = decision !== undefined && decision.outcome !== 'session expired';
       session.usedAtTicks = this.#client.nowTicks;
       // After an unknown outcome the next request of the session would be as good, but a copy of
@@ -93,5 +98,5 @@ export class Sessions {
   }
 }
 
-/** No session could be opened, so nothing was asked for. */
-const NOT_SENT: Decision = { outcome: 'no effect', version: 0, key: new Uint8Array(0) };
+/** The result of a commit that was never sent, or whose every attempt was rejected. */
+const NO_EFFECT: Decision = { outcome: 'no effect', version: 0, key: new Uint8Array(0) };

@@ -1,5 +1,5 @@
-// How the whole database is: what the leader says of map, members and health, and what every node
-// that answers says of itself.
+// Collects the status of a cluster: the leader's view of ranges, members and health, and the metrics
+// of every node that responds.
 
 import type { NodeId } from '../../env/program.ts';
 import type { DatabaseView } from '../coordinator/view.ts';
@@ -11,28 +11,45 @@ export interface DatabaseStatus extends DatabaseView {
   readonly metrics: DatabaseMetrics;
 }
 
-/** @param self the node that asks; undefined: no coordinator has answered */
+/** The metrics are undefined if the node did not respond. */
+type Measurement = readonly [NodeId, NodeMetrics | undefined];
+
+/** Returns undefined if no leader responds. @param self the node ID of the client */
 export function* statusOf(client: DatabaseClient, self: NodeId): Steps<DatabaseStatus | undefined> {
   const text = yield* waitFor<string | undefined>((resume) => client.inspect(resume));
   if (text === undefined) return undefined;
   const view = JSON.parse(text) as DatabaseView;
   const storage = view.servers.map(({ node }) => node);
   const nodes = [...new Set([...client.coordinators, ...storage])];
-  const told = yield* waitFor<readonly (readonly [NodeId, NodeMetrics | undefined])[]>((resume) =>
-    measureAll(client, nodes, resume),
-  );
-  return { ...view, metrics: metricsByPart([...told, [self, { client: client.metrics }]]) };
+  const measured = yield* waitFor<Measurement[]>((resume) => measureAll(client, nodes, resume));
+  const metrics = metricsByPart([...measured, [self, { client: client.metrics }]]);
+  const coordinators = view.coordinators ?? inferCoordinators(client.coordinators, view, metrics);
+  return { ...view, coordinators, metrics };
 }
 
 function measureAll(
   client: DatabaseClient,
   nodes: readonly NodeId[],
-  done: (told: readonly (readonly [NodeId, NodeMetrics | undefined])[]) => void,
+  done: (measured: Measurement[]) => void,
 ): void {
-  const told: [NodeId, NodeMetrics | undefined][] = [];
+  const measured: Measurement[] = [];
   for (const node of nodes)
     client.measure(node, (text) => {
-      told.push([node, text === undefined ? undefined : (JSON.parse(text) as NodeMetrics)]);
-      if (told.length === nodes.length) done(told);
+      measured.push([node, text === undefined ? undefined : (JSON.parse(text) as NodeMetrics)]);
+      if (measured.length === nodes.length) done(measured);
     });
+}
+
+/** During a rolling upgrade, the leader may run a release that does not list the coordinators. */
+function inferCoordinators(
+  nodes: readonly NodeId[],
+  view: DatabaseView,
+  { coordinator }: DatabaseMetrics,
+): NonNullable<DatabaseView['coordinators']> {
+  return nodes.map((node) => ({
+    node,
+    role: coordinator[node]?.role === 'leader' ? 'leader' : 'follower',
+    lag: Math.max(0, view.version - (coordinator[node]?.version ?? 0)),
+    health: node in coordinator ? 'healthy' : 'unreachable',
+  }));
 }

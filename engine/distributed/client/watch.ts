@@ -1,22 +1,31 @@
-// Watching a key: a server that has a copy holds the question until the key holds something else.
+// Watches: one replica holds the request until the key's value differs from the one that was seen.
 //
-// It is asked again now and then, because the server may be gone; and elsewhere, when the range has
-// moved. What was seen is compared, so a change and back may be missed.
+// 1. Values are compared, so a change that is quickly undone may be missed.
+// 2. A watch stays on one replica, and is renewed under the same request ID so that the replica
+//    holds it once. Renewal also repairs a lost message or a restart of the replica.
+// 3. A replica sends nothing while the key is unchanged, so silence does not reveal a failure. The
+//    client therefore reads the current version periodically from each replica that holds any of
+//    its watches, and moves the watches if the replica is dead or behind the log.
 
-import { TICKS_PER_MS } from '../../env/program.ts';
-import type { Moment } from '../messages.ts';
+import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
+import { successor } from '../../lsm/key-span.ts';
+import type { Moment, ReadRequest } from '../messages.ts';
+import type { Call } from './calls.ts';
 import type { DatabaseClient } from './database-client.ts';
 import type { Location } from './locations.ts';
 
-/** A server that is there has answered or still holds the question; who knows is asked anew. */
-const ASK_AGAIN_TICKS = 2_000 * TICKS_PER_MS;
+/** Must be shorter than the time after which a storage server drops a watch. */
+const RENEW_TICKS = 2_000 * TICKS_PER_MS;
+/** The interval between replica checks, in timeouts: one second by default. */
+const CHECK_TIMEOUTS = 4;
 
 export class KeyWatch {
+  readonly key: Uint8Array;
+  readonly moment: Moment;
   readonly #client: DatabaseClient;
-  readonly #key: Uint8Array;
   readonly #seen: Uint8Array | undefined;
-  readonly #moment: Moment;
   readonly #done: () => void;
+  #request = 0;
   #isOver = false;
 
   constructor(
@@ -27,60 +36,117 @@ export class KeyWatch {
     done: () => void,
   ) {
     this.#client = client;
-    this.#key = key;
+    this.key = key;
     this.#seen = seen;
-    this.#moment = moment;
+    this.moment = moment;
     this.#done = done;
   }
 
   start(): void {
     if (this.#isOver) return;
-    const known = this.#client.locations.find(this.#key, false);
-    if (known !== undefined) this.#ask(known);
+    const cached = this.#client.cachedLocation(this.key, false);
+    if (cached !== undefined) this.#register(cached);
     else
-      this.#client.locate(this.#key, (location) => {
-        if (location === undefined) this.#later();
-        else this.#ask(location);
+      this.#client.locate(this.key, (location) => {
+        if (location === undefined) this.move();
+        else this.#register(location);
       });
   }
 
-  /** Nobody waits any more. */
   cancel(): void {
     this.#isOver = true;
+    this.#unregister();
   }
 
-  #ask(location: Location): void {
-    const serving = location.places.filter(({ serves }) => serves);
-    const { node = 0 } = serving[this.#client.random.below(Math.max(1, serving.length))] ?? {};
-    const { calls, nowTicks } = this.#client;
-    const [key, seen] = [this.#key, this.#seen];
-    calls.ask(
-      nowTicks,
-      ASK_AGAIN_TICKS,
-      {
-        message: (request) => ({ type: 'watch', request, key, seen, ...this.#moment }),
-        to: () => node,
-        answer: (reply) => {
-          if (this.#isOver) return true;
-          if (reply.type === 'changed' && reply.outcome === 'changed') {
-            this.#isOver = true;
-            this.#done();
-          } else this.#askElsewhere(location);
-          return true;
-        },
-        refused: () => false,
-        giveUp: () => this.#askElsewhere(location),
-      },
-      { timeoutTicks: ASK_AGAIN_TICKS },
-    );
-  }
-
-  #askElsewhere(location: Location): void {
-    this.#client.locations.forget(location);
-    this.#later();
-  }
-
-  #later(): void {
+  /** Chooses a replica again, after a pause. */
+  move(): void {
+    this.#unregister();
     this.#client.calls.later(this.#client.nowTicks, () => this.start());
+  }
+
+  #register(location: Location): void {
+    if (this.#isOver) return;
+    const { calls, locations, nowTicks, replicas, watches } = this.#client;
+    const node = replicas.choose(location.places.filter(({ serves }) => serves))?.node ?? 0;
+    const relocate = (): void => {
+      locations.forget(location);
+      this.move();
+    };
+    if (node === 0) {
+      relocate();
+      return;
+    }
+    const { key, moment } = this;
+    const call: Call = {
+      message: (request) => ({ type: 'watch', request, key, seen: this.#seen, ...moment }),
+      to: () => node,
+      answer: (response) => {
+        if (response.type === 'changed' && response.outcome === 'changed') {
+          this.cancel();
+          this.#done();
+        } else relocate();
+        return true;
+      },
+      unreachable: () => this.move(),
+      giveUp: relocate,
+    };
+    const options = { timeoutTicks: RENEW_TICKS };
+    this.#request = calls.ask(nowTicks, Number.POSITIVE_INFINITY, call, options);
+    watches.add(this, node);
+  }
+
+  #unregister(): void {
+    this.#client.calls.cancel(this.#request);
+    this.#client.watches.delete(this);
+  }
+}
+
+/** Checks the replicas that hold a client's watches (rule 3). */
+export class WatchMonitor {
+  readonly #client: DatabaseClient;
+  readonly #nodes = new Map<KeyWatch, NodeId>();
+  #isScheduled = false;
+
+  constructor(client: DatabaseClient) {
+    this.#client = client;
+  }
+
+  add(watch: KeyWatch, node: NodeId): void {
+    this.#nodes.set(watch, node);
+    if (!this.#isScheduled) this.#schedule();
+  }
+
+  delete(watch: KeyWatch): void {
+    this.#nodes.delete(watch);
+  }
+
+  #schedule(): void {
+    const { calls, nowTicks, timeoutTicks } = this.#client;
+    this.#isScheduled = true;
+    const run = (): void => {
+      if (this.#nodes.size === 0) this.#isScheduled = false;
+      else this.#client.begin((moment) => this.#checkAll(moment));
+    };
+    calls.later(nowTicks, run, CHECK_TIMEOUTS * timeoutTicks);
+  }
+
+  /** Without a leader there is no current version, but an old one still detects a dead replica. */
+  #checkAll(current: Moment | undefined): void {
+    const samples = new Map([...this.#nodes].map(([watch, node]) => [node, watch]));
+    for (const [node, { key, moment }] of samples) this.#check(node, key, current ?? moment);
+    this.#schedule();
+  }
+
+  #check(node: NodeId, start: Uint8Array, moment: Moment): void {
+    const { calls, replicas } = this.#client;
+    const end = successor(start);
+    const read: ReadRequest = { ...moment, start, end, reverse: false, limit: 1, form: 'value' };
+    const request = replicas.read(node, read, {
+      responded: () => {},
+      failed: () => {
+        calls.cancel(request);
+        for (const [watch, holder] of this.#nodes) if (holder === node) watch.move();
+      },
+    });
   }
 }

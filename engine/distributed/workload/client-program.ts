@@ -62,6 +62,7 @@ class ClientProgram implements ClientView {
   step(nowTicks: number, input: NodeInput): NodeEffects {
     this.#client.nowTicks = nowTicks;
     if (input.type === 'command') this.#command(input.command as ClientCall);
+    else if (input.type === 'unreachable') this.#client.unreachable(nowTicks, input.node);
     else if (input.type === 'message') {
       const message = DATABASE_CODEC.decode(input.bytes, input.from, this.#environment.id);
       if (message !== undefined && isDatabaseMessage(message))
@@ -93,7 +94,10 @@ class ClientProgram implements ClientView {
     }
     runSteps(
       administer(this.#client, call),
-      (outcome) => trace?.({ type: 'database.change', change: call.admin, outcome }),
+      (result) => {
+        const outcome = typeof result === 'string' ? result : 'no effect';
+        trace?.({ type: 'database.change', change: call.admin, outcome });
+      },
       rethrow,
     );
   }

@@ -5,6 +5,7 @@ import { fromHex } from '../../base/bytes.ts';
 import type { NodeId } from '../../env/program.ts';
 import { type AdminCall, administer } from '../client/admin.ts';
 import type { DatabaseClient } from '../client/database-client.ts';
+import type { Rejection } from '../client/leader.ts';
 import { statusOf } from '../client/status.ts';
 import { rethrow, runSteps } from '../client/steps.ts';
 import type { KeyWatch } from '../client/watch.ts';
@@ -53,6 +54,11 @@ export type GuestCall =
   /** Nobody waits for the watch with this number any more. It has no answer. */
   | ({ readonly ask: 'forget' } & Numbered);
 
+/** The result of a call that had no effect because a running leader kept rejecting it. */
+export interface Rejected {
+  readonly rejection: Rejection;
+}
+
 /** Does what is asked of a client. */
 export class Guest {
   readonly #client: DatabaseClient;
@@ -72,7 +78,7 @@ export class Guest {
     const client = this.#client;
     switch (call.ask) {
       case 'begin':
-        client.begin(answer);
+        client.begin((moment) => answer(moment ?? this.#rejected()));
         break;
       case 'inspect':
         runSteps(statusOf(client, this.#node), answer, rethrow);
@@ -89,13 +95,15 @@ export class Guest {
       case 'hold':
       case 'hold later':
       case 'release':
-        this.#holds.do(call, answer);
+        this.#holds.do(call, (result) => answer(result ?? this.#rejected()));
         break;
       case 'commit': {
         const { readVersion, stamps, openEnded } = call;
         const [reads, touched, writes] = [call.reads, call.touched, call.writes].map(fromHex);
         const body = { readVersion, stamps, openEnded };
-        client.commit({ ...body, reads: reads!, touched: touched!, writes: writes! }, answer);
+        client.commit({ ...body, reads: reads!, touched: touched!, writes: writes! }, (decision) =>
+          answer(decision?.outcome === 'no effect' ? (this.#rejected() ?? decision) : decision),
+        );
         break;
       }
       case 'watch': {
@@ -111,6 +119,11 @@ export class Guest {
         this.#watches.get(call.id)?.cancel();
         this.#watches.delete(call.id);
     }
+  }
+
+  #rejected(): Rejected | undefined {
+    const { rejection } = this.#client.leader;
+    return rejection && { rejection };
   }
 }
 

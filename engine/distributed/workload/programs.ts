@@ -5,6 +5,7 @@
 //     { run: 'swap', keys: [0, 3] }                    { run: 'leave', doctor: 1, doctors: 2 }
 //     { run: 'get', key: 'a' }                         { run: 'put', key: 'a', value: '1' }
 
+import { utf8 } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import type { Steps } from '../client/steps.ts';
 import { scratch } from './scratch.ts';
@@ -28,6 +29,9 @@ export type ProgramCall =
   | { readonly run: 'leave' | 'return'; readonly doctor: number; readonly doctors: number }
   /** A few changes of all kinds, drawn from a seed, and a scan over them. */
   | { readonly run: 'scratch'; readonly seed: number }
+  /** Expiry probes. They bypass the transaction history, whose checker has no model of time. */
+  | { readonly run: 'put expiring'; readonly key: string; readonly ttlMs: number }
+  | { readonly run: 'exists'; readonly key: string }
   | { readonly run: 'get' | 'delete'; readonly key: string }
   | { readonly run: 'put'; readonly key: string; readonly value: string };
 
@@ -64,6 +68,11 @@ export function* runProgram(tx: ToldTransaction, call: ProgramCall): Steps<strin
       return 'on call';
     case 'scratch':
       return yield* scratch(tx.untold, call.seed);
+    case 'put expiring':
+      tx.untold.writes.putExpiring(utf8(call.key), utf8('expiring'), call.ttlMs);
+      return 'written';
+    case 'exists':
+      return (yield* tx.untold.get(utf8(call.key))) === undefined ? 'no' : 'yes';
     case 'get':
       return (yield* tx.get(call.key)) ?? 'nothing';
     case 'put':

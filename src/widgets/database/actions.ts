@@ -64,6 +64,8 @@ const RUNS: { readonly [T in ProgramCall['run']]: Checks<OfRun<T>> } = {
   leave: doctor,
   return: doctor,
   scratch: { seed: isUpTo(0xffffffff) },
+  'put expiring': { key: isWord, ttlMs: isAmount },
+  exists: { key: isWord },
   get: { key: isWord },
   delete: { key: isWord },
   put: { key: isWord, value: isWord },
@@ -73,6 +75,7 @@ const ADMIN: { readonly [T in AdminCall['admin']]: Checks<OfAdmin<T>> } = {
   move: { key: isWord, from: isNode, to: isNode },
   leave: { key: isWord, from: isNode },
   coordinate: { nodes: (value) => Array.isArray(value) && value.length > 0 && value.every(isNode) },
+  remove: { node: isNode },
   drain: { node: isNode, isWanted: (value) => typeof value === 'boolean' },
 };
 
@@ -154,6 +157,10 @@ function runLabel(call: ProgramCall): string {
       return `Doctor ${call.doctor} ${call.run === 'leave' ? 'goes off call' : 'is on call'}`;
     case 'scratch':
       return 'Change this and that';
+    case 'put expiring':
+      return `Put ${call.key} for ${call.ttlMs} ms`;
+    case 'exists':
+      return `Check ${call.key}`;
     case 'get':
     case 'delete':
       return `${call.run === 'get' ? 'Get' : 'Delete'} ${call.key}`;
@@ -172,6 +179,8 @@ function adminLabel(call: AdminCall): string {
       return `${letterOf(call.from)} gives up ${call.key}`;
     case 'coordinate':
       return `Coordinators: ${call.nodes.map(letterOf).join(', ')}`;
+    case 'remove':
+      return `Remove ${letterOf(call.node)}`;
     case 'drain':
       return call.isWanted ? `Drain ${letterOf(call.node)}` : `Use ${letterOf(call.node)} again`;
   }

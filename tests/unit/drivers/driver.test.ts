@@ -1,7 +1,7 @@
 // Programs on real channels and a real clock. What they do there is tested in engine/sim; here it
 // is whether they get what they are promised.
 
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import {
   drive,
   FaultyFiles,
@@ -174,4 +174,28 @@ test('a program that listens to its files still hears that they are durable', as
   volume.files.onDurable?.(); // what a backend does whose syncs take effect later
   await told;
   await driven.stop();
+});
+
+test('inputs do not restart the timer of a pending wake', async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const inputs: string[] = [];
+  const program: Program = () => ({
+    step(_nowTicks, { type }) {
+      inputs.push(type);
+      return { send: [], wakeAtTicks: inputs.includes('wake') ? undefined : 5_000 };
+    },
+  });
+  let nowTicks = 0;
+  const driven = await alone(program, () => nowTicks);
+  const setTimer = vi.spyOn(globalThis, 'setTimeout');
+  for (; nowTicks < 8_000; nowTicks += 1_000) {
+    driven.command(nowTicks);
+    await vi.advanceTimersByTimeAsync(1);
+  }
+  const timersSet = setTimer.mock.calls.length;
+  setTimer.mockRestore();
+  await driven.stop();
+  expect(inputs).toContain('wake');
+  expect(timersSet).toBeLessThanOrEqual(1);
 });

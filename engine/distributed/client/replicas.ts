@@ -1,0 +1,108 @@
+// Sends reads to storage servers, and remembers which servers to avoid.
+//
+//     node   latest read    next read
+//     11     0.4 ms         goes to 11 or 12, at random
+//     12     0.6 ms
+//     13     timed out      is also sent to 13 now and then, as a probe that no caller waits for
+//
+// 1. A replica is avoided if its latest read failed, or took much longer than another replica's.
+//    That covers servers that are dead, stopped, partitioned, overloaded or behind the log.
+// 2. A probe is a real read, because a replica that is catching up would respond to a ping at once
+//    and then stall every read of a recent version.
+// 3. Avoided replicas are tried last but never excluded, so a wrong judgment only costs time.
+// 4. A response still counts after its timeout. Otherwise no read would ever finish while all
+//    replicas are slow.
+
+import type { NodeId } from '../../env/program.ts';
+import type { MessageOf, ReadRequest } from '../messages.ts';
+import type { DatabaseClient } from './database-client.ts';
+
+const FAILED = Number.POSITIVE_INFINITY;
+/** A replica is slow if it takes this many times as long as the fastest, plus the slack. */
+const SLOW_FACTOR = 4;
+/** The slack for jitter, in timeouts: 25 ms by default. */
+const SLACK_TIMEOUTS = 0.1;
+/** The interval between probes of one node, in timeouts. */
+const PROBE_TIMEOUTS = 2;
+
+interface Replica {
+  readonly node: NodeId;
+}
+
+interface ReadHandlers {
+  /** `isLate` is true if `failed` has already been called. */
+  responded(page: MessageOf<'page'>, isLate: boolean): void;
+  /** Called at most once, after a timeout or a lost connection. */
+  failed(): void;
+}
+
+export class Replicas {
+  readonly #client: DatabaseClient;
+  readonly #latencyTicks = new Map<NodeId, number>();
+  readonly #probeAtTicks = new Map<NodeId, number>();
+
+  constructor(client: DatabaseClient) {
+    this.#client = client;
+  }
+
+  markFailed(node: NodeId): void {
+    this.#latencyTicks.set(node, FAILED);
+  }
+
+  hasFailed(node: NodeId): boolean {
+    return this.#latencyTicks.get(node) === FAILED;
+  }
+
+  /** Returns the replicas that are not avoided, or all of them if all have failed. */
+  preferred<T extends Replica>(replicas: readonly T[]): readonly T[] {
+    const latencies = this.#latencyTicks;
+    let fastestTicks = FAILED;
+    for (const { node } of replicas)
+      fastestTicks = Math.min(fastestTicks, latencies.get(node) ?? FAILED);
+    const limitTicks = SLOW_FACTOR * fastestTicks + SLACK_TIMEOUTS * this.#client.timeoutTicks;
+    const healthy = replicas.filter(({ node }) => (latencies.get(node) ?? 0) < limitTicks);
+    return healthy.length > 0 ? healthy : replicas;
+  }
+
+  /** Returns a random preferred replica. */
+  choose<T extends Replica>(replicas: readonly T[]): T | undefined {
+    const preferred = this.preferred(replicas);
+    return preferred[this.#client.random.below(Math.max(1, preferred.length))];
+  }
+
+  /** Sends a read once. Returns its request ID; cancel it when a late response is of no more use. */
+  read(node: NodeId, read: ReadRequest, handlers: ReadHandlers): number {
+    const { calls, nowTicks: sentAtTicks, patienceTicks, timeoutTicks } = this.#client;
+    let isLate = false;
+    const fail = (): void => {
+      if (isLate) return;
+      isLate = true;
+      calls.retryAt(request, Number.POSITIVE_INFINITY);
+      this.markFailed(node);
+      handlers.failed();
+    };
+    const request = calls.ask(sentAtTicks, Math.max(patienceTicks, timeoutTicks), {
+      message: (request) => ({ type: 'read', request, ...read }),
+      to: () => node,
+      answer: (response) => {
+        if (response.type !== 'page') return false;
+        this.#latencyTicks.set(node, this.#client.nowTicks - sentAtTicks);
+        handlers.responded(response, isLate);
+        return true;
+      },
+      timedOut: fail,
+      unreachable: fail,
+      giveUp: fail,
+    });
+    return request;
+  }
+
+  /** Measures an avoided replica in the background, unless it was probed recently. */
+  probe(node: NodeId, read: ReadRequest): void {
+    const { calls, nowTicks, timeoutTicks } = this.#client;
+    if (nowTicks < (this.#probeAtTicks.get(node) ?? nowTicks)) return;
+    this.#probeAtTicks.set(node, nowTicks + PROBE_TIMEOUTS * timeoutTicks);
+    const handlers = { responded: () => {}, failed: () => calls.cancel(request) };
+    const request: number = this.read(node, { ...read, limit: 1 }, handlers);
+  }
+}
