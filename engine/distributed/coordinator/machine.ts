@@ -30,6 +30,11 @@ export class CoordinatorMachine implements ReplicatedState {
     return this.state.version;
   }
 
+  /** The tail dominates the size of a snapshot. */
+  get sizeBytes(): number {
+    return this.state.tail.bytes;
+  }
+
   apply({ index, kind, data }: Entry): Decision | undefined {
     if (kind !== 'command') {
       this.state.version = index; // a version that nothing was written at

@@ -6,7 +6,7 @@
 // The tail is most of it, and comes in pieces; the state may go on meanwhile, because nothing that
 // is written out is ever changed in place.
 
-import { EMPTY_BYTES } from '../../base/bytes.ts';
+import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { layout, type Span, u64, viewOf } from '../../base/layout.ts';
 import { ByteReader, ByteWriter, readMany } from '../../cluster/byte-cursor.ts';
@@ -141,6 +141,12 @@ export function readBytes(reader: ByteReader): Uint8Array {
   return reader.raw(reader.u32());
 }
 
+/** Copies the bytes, because a long-lived view would keep the whole snapshot in memory. */
+function readKey(reader: ByteReader): Uint8Array {
+  const key = readBytes(reader);
+  return key.length === 0 ? EMPTY_BYTES : copyOf(key);
+}
+
 /** An upper end that may be missing. */
 export function writeEnd(writer: ByteWriter, end: Uint8Array | undefined): void {
   writer.u8(end === undefined ? 0 : 1);
@@ -160,7 +166,7 @@ export function writeDecision(writer: ByteWriter, { outcome, version, key }: Dec
 /** @throws FERRIS_CORRUPTION */
 export function readDecision(reader: ByteReader): Decision {
   const outcome = known(OUTCOMES[reader.u8() - 1], 'outcome');
-  return { outcome, version: reader.u64(), key: readBytes(reader) };
+  return { outcome, version: reader.u64(), key: readKey(reader) };
 }
 
 function writeSessions(writer: ByteWriter, { sessions }: CoordinatorState): void {
@@ -202,7 +208,7 @@ function writeWritten(writer: ByteWriter, { written }: CoordinatorState): void {
 }
 
 function readWritten(reader: ByteReader): [start: Uint8Array, version: Version] {
-  return [readBytes(reader), reader.u64()];
+  return [readKey(reader), reader.u64()];
 }
 
 function writeRange(writer: ByteWriter, range: Range): void {
@@ -223,13 +229,13 @@ function writeRange(writer: ByteWriter, range: Range): void {
 
 /** @throws FERRIS_CORRUPTION */
 function readRange(reader: ByteReader): Range {
-  const [start, end, changed] = [readBytes(reader), readEnd(reader), reader.u64()];
+  const [start, end, changed] = [readKey(reader), readEnd(reader), reader.u64()];
   const copies = list(reader, () => {
     const [server, joined, replaces] = [reader.u64(), reader.u64(), reader.u64()];
     return { server, joined, replaces, serves: reader.u8() === 1 };
   });
   const former = list(reader, () => ({ server: reader.u64(), until: reader.u64() }));
-  return { start, end, changed, copies, former };
+  return { start, end: end && copyOf(end), changed, copies, former };
 }
 
 export function writeTailEntry(writer: ByteWriter, entry: TailEntry): void {

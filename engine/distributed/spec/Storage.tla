@@ -16,8 +16,9 @@
 \* Run: java -cp tla2tools.jar tlc2.TLC -deadlock -config Storage.cfg Storage
 \* "Bug" removes one rule; each of these breaks an invariant (README.md): "no waiting", "no floor",
 \* "no map", "old data kept", "fetch anything", "claim before sync", "old claim", "out too early",
-\* "lost disk counts", "joining not counted", "trim before sync", "trim beyond applied", "old refusal".
-EXTENDS Naturals, Sequences, FiniteSets
+\* "lost disk counts", "joining not counted", "trim before sync", "trim beyond applied", "old refusal",
+\* "trim without eviction", "lagging leader responds".
+EXTENDS Naturals, Sequences, FiniteSets, TLC
 CONSTANTS Server, Home, Key, Moved, MaxLog, MaxTx, MaxMoves, Crashes, Trims, Forgets,
           Losses,   \* how many disks may be lost: 0 or 1
           Bug
@@ -75,6 +76,13 @@ Pull(s) ==
              IF e = <<"joins", s, k, s>> /\ Bug # "old data kept" THEN NONE ELSE @[k]]]
     /\ UNCHANGED <<log, trim, plan, claims, durable, gone>>
 
+\* A new leader may have applied less of the log than a storage server. If it responded to the pull, the
+\* server would adopt the older version number and keep the newer data.
+Rewind(s) == /\ Bug = "lagging leader responds" /\ applied[s] > durable[s]
+             /\ applied' = [applied EXCEPT ![s] = @ - 1]
+             /\ data' = [data EXCEPT ![s] = [k \in Key |-> {<<applied[s] - 1, Held(s, k, applied[s])>>}]]
+             /\ UNCHANGED <<log, trim, plan, claims, durable, from, gone>>
+
 Sync(s) == /\ s \notin gone /\ (Crashes \/ Trims \/ Forgets) /\ durable[s] < applied[s]
            /\ durable' = [durable EXCEPT ![s] = applied[s]]
            /\ UNCHANGED <<log, trim, plan, claims, applied, from, data, gone>>
@@ -117,7 +125,10 @@ Out(s, k) == /\ Count({"joins", "out"}) < MaxMoves /\ Role(s, k, Now) # "out"
 
 \* The coordinator deletes what every listed server has on its disk. Its leader proposes that, and knows
 \* the map only up to a, which it has applied; the proposal may be late as well.
-Listed(s, a) == \E k \in Key : Role(s, k, a) # "out" /\ (Bug # "joining not counted" \/ Role(s, k, a) = "serves")
+\* Eviction is Out followed by Plan and Trim; an evicted server returns through Reset and Joins. Out may
+\* pick any server at any time, so safety does not depend on the leader detecting failures correctly.
+Listed(s, a) == /\ \E k \in Key : Role(s, k, a) # "out" /\ (Bug # "joining not counted" \/ Role(s, k, a) = "serves")
+                /\ Bug # "trim without eviction" \/ \A o \in Server : durable[o] <= durable[s]
 Done(s, a) == IF ~Listed(s, a) THEN Now ELSE IF Bug = "trim before sync" THEN applied[s] ELSE durable[s]
 Plan == /\ Trims /\ \E a \in 0..Now :
               LET x == First({Done(s, a) : s \in Server} \cup (IF Bug = "trim beyond applied" THEN {} ELSE {a})) IN
@@ -132,8 +143,9 @@ Reset(s) == /\ s \notin gone /\ (applied[s] < trim \/ (Bug = "old refusal" /\ tr
             /\ UNCHANGED <<log, trim, plan, claims, gone>>
 
 Next == \/ Tx \/ Plan \/ Trim
-        \/ \E s \in Server : Pull(s) \/ Sync(s) \/ Crash(s) \/ Forget(s) \/ Reset(s) \/ Lose(s)
+        \/ \E s \in Server : Pull(s) \/ Rewind(s) \/ Sync(s) \/ Crash(s) \/ Forget(s) \/ Reset(s) \/ Lose(s)
         \/ \E s \in Server, k \in Moved : Joins(s, k) \/ Fetch(s, k) \/ Serves(s, k) \/ Out(s, k)
+Interchangeable == Permutations(Home)
 Spec == Init /\ [][Next]_vars
 
 \* Whoever may answer, answers rightly: what a replay of the log up to v gives.

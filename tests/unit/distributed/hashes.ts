@@ -1,7 +1,7 @@
 // The same seed gives the same run of the distributed database in Node and in every browser:
 // coordinators, storage servers with their stores, clients, faults, moves.
 
-import { SWARM_NAMES, swarmRun } from '../../../engine/sim/swarms.ts';
+import { swarmRun } from '../../../engine/sim/swarms.ts';
 import type { WorldEvent } from '../../../engine/trace/events.ts';
 import { Recorder } from '../../../engine/trace/recorder.ts';
 
@@ -10,7 +10,7 @@ export const SEEDS = [1, 2, 3];
 /** Stands for every event of a swarm run. */
 export function databaseHash(seed: number): string {
   const recorder = new Recorder<WorldEvent>();
-  const name = SWARM_NAMES.at(-1) as string;
+  const name = 'database';
   const { verdict } = swarmRun(name, seed).run({
     onEntry({ node, timeTicks, event }) {
       recorder.node = node;
