@@ -234,6 +234,7 @@ export {
   databaseWorld,
   FIRST_STORAGE,
 } from './sim/database-world.ts';
+export { Deployment, type DeploymentOptions } from './sim/deployment.ts';
 export type { DiskOptions } from './sim/disk.ts';
 export {
   type Choice,

@@ -1,6 +1,6 @@
 // npm run sim -- --scenario NAME --seeds N --from S
 //
-//   --scenario NAME   of engine/sim/scenarios.ts, `database`, or `all`; default all
+//   --scenario NAME   of engine/sim/scenarios.ts or operations-scenarios.ts, `database`, or `all`; default all
 //   --seeds N         so many of each; default 100
 //   --from S          the first seed; `date`: one that is made from today's date; default 1
 //   --minutes M       no new seeds after M minutes, shared out among the scenarios

@@ -38,7 +38,7 @@ export type DiskFault =
   /** It says "durable" and writes nothing. */
   | { readonly fault: 'lie' }
   /**
-   * One bit rots of what is durable, but in files whose name ends in `spares`: all those bytes in
+   * One bit rots of what is durable, but in files whose name starts or ends with `spares`: all those bytes in
    * a row, by the names of their files, and then bit `place`, counted around. Nothing on a node that is down.
    */
   | { readonly fault: 'decay'; readonly place: number; readonly spares: string }
@@ -47,6 +47,8 @@ export type DiskFault =
   /** In its place comes an empty disk, or the copy that was kept of it. Only while its node is down. */
   | { readonly fault: 'empty' }
   | { readonly fault: 'older' }
+  /** Replaces the disk with `DiskOptions.foreign`. Only while its node is down. */
+  | { readonly fault: 'foreign' }
   | {
       readonly fault: 'rot';
       readonly file: string;
@@ -66,6 +68,8 @@ export type WorldAction =
       readonly atCall?: number;
     }
   | { readonly do: 'restart'; readonly node: NodeId; readonly survive?: Survival }
+  /** Tells a node that its connection to `peer` has closed. The hint need not be true. */
+  | { readonly do: 'disconnect'; readonly node: NodeId; readonly peer: NodeId }
   | { readonly do: 'pause'; readonly node: NodeId }
   | { readonly do: 'resume'; readonly node: NodeId }
   | { readonly do: 'slow'; readonly node: NodeId; readonly stepTicks: number }
@@ -74,6 +78,8 @@ export type WorldAction =
       readonly node: NodeId;
       readonly ratePpm?: number;
       readonly jumpTicks?: number;
+      /** Steps the wall clock only; timers are not affected. */
+      readonly wallStepTicks?: number;
     }
   /** Replaces the partition before it. `flapTicks`: it comes and goes this often. */
   | {
@@ -114,10 +120,16 @@ const FIELDS: { readonly [V in Verb]: Checks } = {
   command: { ...node, command: () => true },
   crash: { ...node, survive, atCall: optional(isCount) },
   restart: { ...node, survive },
+  disconnect: { ...node, peer: isNode },
   pause: node,
   resume: node,
   slow: { ...node, stepTicks: isCount },
-  clock: { ...node, ratePpm: optional(isRate), jumpTicks: optional(isWhole) },
+  clock: {
+    ...node,
+    ratePpm: optional(isRate),
+    jumpTicks: optional(isWhole),
+    wallStepTicks: optional(isWhole),
+  },
   partition: { groups: isGroups, flapTicks },
   sever: { ...link, flapTicks },
   mend: link,
@@ -142,6 +154,7 @@ const FAULTS: { readonly [F in DiskFault['fault']]: Checks } = {
   copy: {},
   empty: {},
   older: {},
+  foreign: {},
   rot: {
     file: isName,
     offset: isCount,

@@ -13,6 +13,8 @@
 // 2. Both directions are exact: a wake for `t` comes at the first tick of the world at
 //    which the node's clock says `t` or later.
 // 3. Whole numbers only: products are split so that none is over 2^53.
+// 4. The wall clock is this monotonic clock plus an offset, which can be stepped in either
+//    direction. At boot the monotonic clock restarts from the wall clock, as in the real driver.
 
 const MILLION = 1_000_000;
 
@@ -29,6 +31,8 @@ export interface ClockOptions {
 
 /** From the world's ticks to a node's, and back. */
 export class NodeClock {
+  /** How far the wall clock is ahead of the monotonic clock. */
+  wallOffsetTicks = 0;
   #ratePpm: number;
   /** At this tick of the world ... */
   #worldBase = 0;
@@ -52,6 +56,11 @@ export class NodeClock {
     return ticks < this.#floor ? this.#floor : ticks;
   }
 
+  /** The node's wall-clock time, in ticks. */
+  readWall(worldTicks: number): number {
+    return this.read(worldTicks) + this.wallOffsetTicks;
+  }
+
   /** The first tick of the world at which the node's clock says `nodeTicks` or later. */
   worldTicksAt(nodeTicks: number): number {
     const ahead = nodeTicks - this.#nodeBase;
@@ -72,6 +81,8 @@ export class NodeClock {
 
   /** The node boots: nobody remembers what its clock has said. */
   boot(): void {
+    this.#nodeBase += this.wallOffsetTicks;
+    this.wallOffsetTicks = 0;
     this.#floor = Number.NEGATIVE_INFINITY;
   }
 

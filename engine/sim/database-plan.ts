@@ -22,6 +22,8 @@ export interface DatabasePlan {
   readonly setup: DatabaseSetup;
   readonly faults: readonly FaultPlan[];
   readonly actions: readonly TimedAction[];
+  /** Nodes that never return. The final checks expect the cluster to work without them. */
+  readonly lost?: readonly NodeId[];
   readonly healTicks: number;
   readonly endTicks: number;
 }
@@ -109,7 +111,11 @@ function drawSetup(random: Random): DatabaseSetup {
   };
 }
 
-function drawCalls(random: Random, clients: readonly NodeId[], endTicks: number): TimedAction[] {
+export function drawCalls(
+  random: Random,
+  clients: readonly NodeId[],
+  endTicks: number,
+): TimedAction[] {
   const actions: TimedAction[] = [];
   const pauseTicksMax = random.pick([60, 150, 400]) * TICKS_PER_MS;
   const [first] = clients;
@@ -151,7 +157,11 @@ function drawAdmin(
   return actions;
 }
 
-function drawWatches(random: Random, clients: readonly NodeId[], endTicks: number): TimedAction[] {
+export function drawWatches(
+  random: Random,
+  clients: readonly NodeId[],
+  endTicks: number,
+): TimedAction[] {
   return Array.from({ length: random.below(12) }, () => {
     const watched = random.pick(['k0', 'k1', 'account/0001', 'ring/2', 'scratch/']);
     const isOne = !watched.endsWith('/');

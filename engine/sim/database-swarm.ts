@@ -27,7 +27,7 @@ import { DatabaseHistory } from './database-history.ts';
 import { ACCOUNTS, AMOUNT, COPIES, type DatabasePlan } from './database-plan.ts';
 import { DatabaseTruth } from './database-truth.ts';
 import { DatabaseWatches } from './database-watches.ts';
-import { type DatabaseSetup, databaseNodes, databaseWorld } from './database-world.ts';
+import { type DatabaseSetup, databaseNodes, databaseWorld, programOf } from './database-world.ts';
 import type { TimedAction } from './nemesis.ts';
 import type { RunSwarmOptions, SwarmOutcome, SwarmVerdict } from './run-swarm.ts';
 import { play } from './swarm.ts';
@@ -37,10 +37,20 @@ const LOOK_TICKS = 50 * TICKS_PER_MS;
 /** A client that had bad luck is asked again. */
 const ASK_TICKS = 500 * TICKS_PER_MS;
 
+/** Creates the world of a run, and optionally a check to run after the planned faults. */
+export type Harness = (options: Parameters<typeof databaseWorld>[0]) => {
+  readonly world: World;
+  readonly check?: () => SwarmVerdict | undefined;
+};
+
 /** Runs a plan to its verdict. */
-export function runDatabase(plan: DatabasePlan, options: RunSwarmOptions = {}): SwarmOutcome {
+export function runDatabase(
+  plan: DatabasePlan,
+  options: RunSwarmOptions = {},
+  harness: Harness = (setup) => ({ world: databaseWorld(setup) }),
+): SwarmOutcome {
   const listener = new Listener(plan, options);
-  const world = databaseWorld({
+  const { world, check } = harness({
     ...plan.setup,
     seed: plan.seed,
     trace: listener.hear,
@@ -49,6 +59,9 @@ export function runDatabase(plan: DatabasePlan, options: RunSwarmOptions = {}): 
     onStep: () => listener.stopIfBroken(world),
   });
   const isWhole = play(world, plan, options.run);
+  const failure = isWhole && world.violation === undefined ? check?.() : undefined;
+  listener.failure ??= failure;
+  listener.stopIfBroken(world);
   const stuck =
     isWhole && world.violation === undefined ? seeProgress(world, plan, listener) : undefined;
   return {
@@ -79,7 +92,7 @@ function verdictOf(history: DatabaseHistory, stuck: string | undefined): SwarmVe
 /** Says what is missing when all has been well for long enough, or undefined. */
 function seeProgress(
   world: World,
-  { setup, healTicks, endTicks }: DatabasePlan,
+  { setup, lost = [], healTicks, endTicks }: DatabasePlan,
   listener: Listener,
 ) {
   const { clients, storage } = databaseNodes(setup);
@@ -88,8 +101,9 @@ function seeProgress(
     world.act({ do: 'command', node, command });
   let missing = 'nothing was asked for';
   let askAtTicks = 0;
+  const deadlineTicks = world.nowTicks + endTicks - healTicks;
   const before = listener.sums;
-  while (world.violation === undefined && world.nowTicks < endTicks) {
+  while (world.violation === undefined && world.nowTicks < deadlineTicks) {
     if (world.nowTicks >= askAtTicks) {
       for (const server of storage) ask({ admin: 'drain', node: server, isWanted: false });
       ask({ run: 'sum', accounts: ACCOUNTS });
@@ -100,31 +114,36 @@ function seeProgress(
     missing =
       listener.sums === before
         ? 'no transaction commits'
-        : (lacking(world, setup) ?? listener.watches.overdue() ?? listener.unsaved() ?? '');
+        : (lacking(world, setup, lost) ?? listener.watches.overdue() ?? listener.unsaved() ?? '');
     if (missing === '') return undefined;
   }
   return `${missing} ${(endTicks - healTicks) / TICKS_PER_MS} ms after all was well`;
 }
 
 /** Ranges without their copies, servers that have not followed. */
-function lacking(world: World, setup: DatabaseSetup): string | undefined {
-  const { coordinators, storage } = databaseNodes(setup);
-  const views = coordinators.map((node) => world.node(node).program as CoordinatorView | undefined);
+function lacking(world: World, setup: DatabaseSetup, lost: readonly NodeId[]): string | undefined {
+  const nodes = databaseNodes(setup);
+  const survives = (node: NodeId) => !lost.includes(node);
+  const storage = nodes.storage.filter(survives);
+  const views = nodes.coordinators
+    .filter(survives)
+    .map((node) => programOf<CoordinatorView>(world, node));
   const state = views
     .map((view) => view?.machine?.state)
     .sort((a, b) => (b?.version ?? 0) - (a?.version ?? 0))[0];
   if (state === undefined) return 'there is no coordinator';
   for (const range of state.map.ranges) {
     const there = range.copies.filter(({ server, serves }) => {
-      const { program } = world.node(state.servers.get(server)?.node ?? 0);
-      return serves && hasCopy(program as StorageView | undefined, server, range);
+      const node = state.servers.get(server)?.node ?? 0;
+      return serves && survives(node) && hasCopy(programOf(world, node), server, range);
     });
-    if (there.length < COPIES) return `the range from ${show(range.start)} has too few copies`;
+    if (there.length < Math.min(COPIES, storage.length))
+      return `the range from ${show(range.start)} has too few copies`;
   }
   for (const node of storage) {
-    const { error, program } = world.node(node);
+    const { error } = world.node(node);
     if (isFerrisError(error, 'FERRIS_CORRUPTION')) continue; // it has refused its disk
-    const { applied = 0 } = (program as StorageView | undefined) ?? {};
+    const { applied = 0 } = programOf<StorageView>(world, node) ?? {};
     if (applied < state.version - 20) return `storage server ${node} is at version ${applied}`;
   }
   return undefined;

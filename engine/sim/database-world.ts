@@ -20,7 +20,7 @@ import { nameDatabaseMessage } from '../distributed/name-message.ts';
 import { storageServer } from '../distributed/storage/storage-server.ts';
 import type { StorageOptions, StorageView } from '../distributed/storage/view.ts';
 import { type ClientView, databaseClient } from '../distributed/workload/client-program.ts';
-import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
+import { type NodeId, type Program, TICKS_PER_MS } from '../env/program.ts';
 import { FIRST_CLIENT } from './cluster-world.ts';
 import type { NetworkOptions } from './link.ts';
 import { World, type WorldOptions } from './world.ts';
@@ -32,11 +32,15 @@ export interface DatabaseSetup {
   readonly storage?: number;
   /** Default 1. */
   readonly clients?: number;
-  readonly coordinator?: Partial<CoordinatorOptions>;
+  readonly coordinator?: Partial<Omit<CoordinatorOptions, 'raft'>> & {
+    readonly raft?: Partial<CoordinatorOptions['raft']>;
+  };
   readonly server?: Partial<StorageOptions>;
   readonly client?: Partial<DatabaseClientOptions>;
   readonly network?: NetworkOptions;
   readonly disk?: WorldOptions['disk'] | undefined;
+  /** Wraps each node's program, for example in the identity checks of a real server. A wrapper exposes the program as `inner`. */
+  readonly wrap?: (program: Program, node: NodeId) => Program;
 }
 
 export const FIRST_STORAGE: NodeId = 11;
@@ -61,10 +65,18 @@ export function databaseNodes({ coordinators = 3, storage = 3, clients = 1 }: Da
   };
 }
 
+/** A node's program without the wrapper of `DatabaseSetup.wrap`; undefined while the node is down. */
+export function programOf<View>(world: World, node: NodeId): View | undefined {
+  const { program } = world.node(node);
+  return (program !== undefined && 'inner' in program ? program.inner : program) as
+    | View
+    | undefined;
+}
+
 /** What every node that is up says of itself. */
 export function databaseMetrics(world: World): DatabaseMetrics {
   const metricsOf = (node: NodeId): NodeMetrics => {
-    const { program } = world.node(node);
+    const program = programOf(world, node);
     if (program === undefined) return {};
     if (node < FIRST_STORAGE) return coordinatorMetrics(program as CoordinatorView);
     return (program as StorageView | ClientView).metrics;
@@ -85,7 +97,7 @@ export function databaseWorld(
     client,
     ...rest
   } = setup;
-  const { network, disk, ...world } = rest;
+  const { network, disk, wrap = (program) => program, ...world } = rest;
   const ids = databaseNodes(setup);
   const configuration = {
     ...{ voters: ids.coordinators, outgoing: [], learners: [], learnersNext: [], autoLeave: false },
@@ -97,9 +109,9 @@ export function databaseWorld(
     describe: nameDatabaseMessage,
     ...world,
     nodes: [
-      ...ids.coordinators.map((id) => ({ id, program: leads })),
-      ...ids.storage.map((id) => ({ id, program: stores })),
-      ...ids.clients.map((id) => ({ id, program: asks })),
+      ...ids.coordinators.map((id) => ({ id, program: wrap(leads, id) })),
+      ...ids.storage.map((id) => ({ id, program: wrap(stores, id) })),
+      ...ids.clients.map((id) => ({ id, program: wrap(asks, id) })),
     ],
     network: { ...NETWORK, ...network },
     disk: { ...DISK, ...disk },

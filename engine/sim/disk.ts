@@ -33,6 +33,8 @@ export interface DiskOptions {
   readonly syncLies?: boolean;
   /** True for a file system that keeps zeros ready behind files that grow. */
   readonly reserves?: boolean;
+  /** Supplies the same node's disk from another cluster, for the `foreign` fault. */
+  readonly foreign?: (node: NodeId) => Platter;
 }
 
 const NOT_SCHEDULED = -1;
@@ -40,6 +42,7 @@ const NOT_SCHEDULED = -1;
 export class NodeDisk {
   readonly #kernel: Kernel;
   readonly #index: number;
+  readonly #id: NodeId;
   readonly #random: Random;
   readonly #latency: Latency;
   readonly #isTraced: boolean;
@@ -58,6 +61,7 @@ export class NodeDisk {
   constructor(kernel: Kernel, index: number, id: NodeId, isTraced: boolean, options: DiskOptions) {
     this.#kernel = kernel;
     this.#index = index;
+    this.#id = id;
     this.#isTraced = isTraced;
     this.#options = options;
     this.#random = kernel.random(`node ${id}: disk`);
@@ -146,6 +150,7 @@ export class NodeDisk {
     else if (fault.fault === 'copy') this.#copy = this.#files.durableCopy();
     else if (fault.fault === 'empty') this.#replace(new Platter());
     else if (fault.fault === 'older') this.#replace(this.#copy);
+    else if (fault.fault === 'foreign') this.#replace(this.#options.foreign?.(this.#id));
     else this.#rot(fault.file, fault.offset, fault.bit);
   }
 
@@ -191,7 +196,9 @@ export class NodeDisk {
   /** What is durable of the files that aren't spared, as one row of bits. */
   #decay(place: number, spares: string): void {
     const files = this.#files;
-    const names = files.namesNow.filter((name) => !name.endsWith(spares));
+    const names = files.namesNow.filter(
+      (name) => !name.endsWith(spares) && !name.startsWith(spares),
+    );
     const totalBytes = names.reduce((sum, name) => sum + files.durableBytesOf(name), 0);
     if (totalBytes === 0) return;
     let offset = Math.floor(place / 8) % totalBytes;

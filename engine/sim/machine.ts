@@ -14,7 +14,14 @@
 // 4. A wake comes only if it is still wanted by the time of its turn.
 
 import type { FaultyFiles } from '../env/files-faulty.ts';
-import type { NodeEffects, NodeId, NodeInput, Program, RunningProgram } from '../env/program.ts';
+import {
+  type NodeEffects,
+  type NodeId,
+  type NodeInput,
+  type Program,
+  type RunningProgram,
+  TICKS_PER_MS,
+} from '../env/program.ts';
 import type { DiskFault, Survival } from './actions.ts';
 import { type ClockOptions, NodeClock } from './clock.ts';
 import type { DiskOptions, NodeDisk } from './disk.ts';
@@ -35,7 +42,8 @@ export interface NodeOptions {
 export type NodeState = 'up' | 'paused' | 'down';
 
 /** What waits at the door: a flight's index, a wake, a flush, or a command. */
-type Waiting = number | Extract<NodeInput, { type: 'command' }>;
+type Waiting = number | Injected;
+type Injected = Extract<NodeInput, { type: 'command' | 'unreachable' }>;
 const WAITING_WAKE = -1;
 const WAITING_FLUSH = -2;
 
@@ -116,9 +124,8 @@ export class Machine {
     this.#callNext();
   }
 
-  command(command: unknown): void {
+  inject(input: Injected): void {
     if (this.state === 'down') return;
-    const input = { type: 'command', command } as const;
     if (this.#isFree) this.#handle(input);
     else this.#wait(input);
   }
@@ -139,6 +146,7 @@ export class Machine {
         id: this.id,
         files: this.nodeDisk.mount(),
         random: kernel.random(`node ${this.id}: boot ${this.boots}`),
+        wallClockMs: () => this.clock.readWall(kernel.nowTicks) / TICKS_PER_MS,
         ...(kernel.trace === undefined ? {} : { trace: kernel.trace }),
       });
     });
@@ -184,11 +192,13 @@ export class Machine {
     this.#kernel.trace?.({ type: 'node.slow', stepTicks });
   }
 
-  setClock(ratePpm: number, jumpTicks: number): void {
+  setClock(ratePpm: number, jumpTicks: number, wallStepTicks = 0): void {
     const { nowTicks } = this.#kernel;
     this.clock.set(nowTicks, ratePpm, jumpTicks);
+    this.clock.wallOffsetTicks += wallStepTicks;
     this.#kernel.as(this.id);
-    this.#kernel.trace?.({ type: 'node.clock', ratePpm, jumpTicks });
+    const step = wallStepTicks === 0 ? {} : { wallStepTicks };
+    this.#kernel.trace?.({ type: 'node.clock', ratePpm, jumpTicks, ...step });
     if (this.#wakeSlot !== NOT_SCHEDULED) this.#arm(this.#wakeAtTicks);
   }
 
@@ -196,7 +206,7 @@ export class Machine {
     // What is kept of a disk without power is decided when the power is back.
     const isDown = this.state === 'down';
     if (isDown && (fault.fault === 'decay' || fault.fault === 'copy')) return;
-    if (!isDown && (fault.fault === 'empty' || fault.fault === 'older')) return;
+    if (!isDown && ['empty', 'older', 'foreign'].includes(fault.fault)) return;
     this.#kernel.as(this.id);
     this.nodeDisk.suffer(fault);
   }

@@ -33,6 +33,7 @@ function hashMachine(machine: Machine, network: Network, nowTicks: number): numb
   const door = machine.waiting.map((flight) => hashFlight(network.flight(flight)));
   const parts = [
     ...[id, state, boots, stepTicks, clock.ratePpm, clock.read(nowTicks) - nowTicks],
+    clock.wallOffsetTicks,
     ...[program?.stateHash?.() ?? machine.inputs?.value ?? 0, ...door],
     ...[nodeDisk.isStuck, nodeDisk.syncTicks, hashFiles(nodeDisk.files)],
   ];

@@ -2,6 +2,7 @@
 
 import { drawDatabase } from './database-plan.ts';
 import { runDatabase } from './database-swarm.ts';
+import { OPERATIONS_NAMES, operationsRun } from './operations-scenarios.ts';
 import { type RunSwarmOptions, runSwarm, type SwarmOutcome } from './run-swarm.ts';
 import { SWARM_SCENARIOS } from './scenarios.ts';
 import type { TimedRun } from './shrink.ts';
@@ -16,13 +17,21 @@ export interface SwarmRun {
 
 const DATABASE = 'database';
 
-export const SWARM_NAMES: readonly string[] = [...SWARM_SCENARIOS.keys(), DATABASE];
+export const SWARM_NAMES: readonly string[] = [
+  ...SWARM_SCENARIOS.keys(),
+  DATABASE,
+  ...OPERATIONS_NAMES,
+];
 
 /** @param name one of `SWARM_NAMES` */
 export function swarmRun(name: string, seed: number): SwarmRun {
   if (name === DATABASE) {
     const plan = drawDatabase(seed);
     return { whole: wholeOf(plan), run: (options) => runDatabase(plan, options) };
+  }
+  if (OPERATIONS_NAMES.includes(name)) {
+    const { plan, harness } = operationsRun(name, seed);
+    return { whole: wholeOf(plan), run: (options) => runDatabase(plan, options, harness) };
   }
   const scenario = SWARM_SCENARIOS.get(name)!;
   const plan = drawSwarm(seed, scenario);

@@ -313,14 +313,19 @@ export class World {
   #actOnNode(action: Extract<WorldAction, { node: NodeId }>): void {
     const machine = this.#machines.find(({ id }) => id === action.node);
     if (machine === undefined) return;
-    if (action.do === 'command') machine.command(action.command);
+    if (action.do === 'command') machine.inject({ type: 'command', command: action.command });
+    else if (action.do === 'disconnect') machine.inject({ type: 'unreachable', node: action.peer });
     else if (action.do === 'crash') machine.crash(action.survive ?? 'chance', action.atCall ?? 0);
     else if (action.do === 'restart') machine.restart(action.survive);
     else if (action.do === 'pause') machine.pause();
     else if (action.do === 'resume') machine.resume();
     else if (action.do === 'slow') machine.slow(action.stepTicks);
     else if (action.do === 'clock')
-      machine.setClock(action.ratePpm ?? machine.clock.ratePpm, action.jumpTicks ?? 0);
+      machine.setClock(
+        action.ratePpm ?? machine.clock.ratePpm,
+        action.jumpTicks ?? 0,
+        action.wallStepTicks,
+      );
     else machine.hurt(action);
   }
 }

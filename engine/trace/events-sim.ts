@@ -57,7 +57,13 @@ export type SimEvent =
   /** Each of its steps takes this much longer than it should; 0: none. */
   | { readonly type: 'node.slow'; readonly stepTicks: number }
   /** Its clock runs this much fast (parts in a million), and was moved by `jumpTicks`. */
-  | { readonly type: 'node.clock'; readonly ratePpm: number; readonly jumpTicks: number }
+  | {
+      readonly type: 'node.clock';
+      readonly ratePpm: number;
+      readonly jumpTicks: number;
+      /** A step of the wall clock alone. */
+      readonly wallStepTicks?: number;
+    }
   /** `lies`: it says "durable" from now on, and writes nothing. */
   | {
       readonly type: 'node.disk';

@@ -23,7 +23,8 @@ export const SIM_PRINTERS: Printers = {
   'node.pause': () => '',
   'node.resume': () => '',
   'node.slow': (e) => `${e.stepTicks} a step`,
-  'node.clock': (e) => `rate ${e.ratePpm} jump ${e.jumpTicks}`,
+  'node.clock': (e) =>
+    `rate ${e.ratePpm} jump ${e.jumpTicks}${e.wallStepTicks ? ` wall ${e.wallStepTicks}` : ''}`,
   'node.disk': (e) =>
     `${e.stuck ? 'stuck' : 'moving'}, sync ${e.syncTicks || 'as usual'}${e.lies ? ', lies' : ''}`,
   'node.disk.replace': (e) => `${e.files} files`,

@@ -6,6 +6,7 @@ import { toJsonLines } from '../../engine/check/transaction-history.ts';
 import { BEHAVIOR_VERSION } from '../../engine/sim/behavior.ts';
 import { ClientHistory } from '../../engine/sim/client-history.ts';
 import { DatabaseHistory } from '../../engine/sim/database-history.ts';
+import { OPERATIONS_NAMES } from '../../engine/sim/operations-scenarios.ts';
 import { isFailure, type SwarmVerdict } from '../../engine/sim/run-swarm.ts';
 import { SWARM_SCENARIOS } from '../../engine/sim/scenarios.ts';
 import { shrinkRun, type TimedRun } from '../../engine/sim/shrink.ts';
@@ -99,11 +100,12 @@ function pageOf(name: string): string {
   return `${site}${base}lab/${SWARM_SCENARIOS.has(name) ? 'world' : 'database'}/`;
 }
 
-/** The address that shows a run on its page: the plan of the seed, or a small history. */
+/** The URL that replays the seed's plan or a shrunk history. Empty for a scenario that has no page. */
 export function linkOf(
   { scenario: name, seed, run }: StoredRun,
   page: string = pageOf(name),
 ): string {
+  if (OPERATIONS_NAMES.includes(name)) return '';
   const actions = run
     ? historyOf(run.actions, run.endTicks)
     : [{ do: 'stage' as const, stage: 'plan' }];

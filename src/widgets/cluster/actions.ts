@@ -126,6 +126,8 @@ export function clusterLabel(action: ClusterAction): string {
       return `Part ${action.groups.map((group) => group.map(letterOf).join('')).join(' | ')}`;
     case 'isolate':
       return `Cut ${letterOf(action.node)} off`;
+    case 'disconnect':
+      return `Disconnect ${letterOf(action.node)} from ${letterOf(action.peer)}`;
     case 'clock':
       return clockLabel(letterOf(action.node), action);
     case 'disk':

@@ -145,7 +145,8 @@ function ofMachine(event: SimEvent, node: number): Caption {
   }
 }
 
-function clockText({ ratePpm, jumpTicks }: Of<'node.clock'>): string {
+function clockText({ ratePpm, jumpTicks, wallStepTicks }: Of<'node.clock'>): string {
+  if (wallStepTicks) return `changes its time of day by ${msText(wallStepTicks)}`;
   if (jumpTicks) return `jumps by ${msText(jumpTicks)}`;
   if (ratePpm === 0) return 'is right again';
   return `runs ${Math.abs(ratePpm) / 10_000} % ${ratePpm > 0 ? 'fast' : 'slow'}`;

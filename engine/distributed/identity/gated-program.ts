@@ -1,0 +1,183 @@
+// Runs a simulated node behind the same gate as a real server.
+//
+// TCP ties each message to the handshake of its connection. The simulator has only datagrams, so
+// every process draws a random session number, and a message is delivered only between the two
+// sessions that exchanged hellos.
+
+import { text, utf8 } from '../../base/bytes.ts';
+import { crc32 } from '../../base/crc32.ts';
+import { layout, u8, u32, viewOf } from '../../base/layout.ts';
+import type { Random } from '../../base/random.ts';
+import {
+  type NodeEffects,
+  type NodeEnvironment,
+  type NodeId,
+  type NodeInput,
+  type Outgoing,
+  type RunningProgram,
+  TICKS_PER_MS,
+} from '../../env/program.ts';
+import { clientGate, emptyIdentity, Gate, type GateRefusal, type GateState } from './gate.ts';
+import { IdentityFiles } from './identity-files.ts';
+import type { Hello } from './roster.ts';
+
+export interface GatedOptions {
+  readonly founders: readonly NodeId[];
+  /** A client keeps no identity on its disk. */
+  readonly role: 'server' | 'client';
+}
+
+export interface GatedProgram<Inner> extends RunningProgram {
+  /** The wrapped program. It receives no input until the node is running. */
+  readonly inner: Inner;
+  readonly state: GateState;
+  readonly refusal: GateRefusal | undefined;
+}
+
+const Header = layout('gated message', {
+  kind: u8('data, hello request or hello response'),
+  sender: u32('the session of the sender'),
+  check: u32('data: the session of the receiver; hello: CRC32 of the body'),
+});
+const [DATA, REQUEST, RESPONSE] = [0, 1, 2];
+
+/** The duration of a round of hellos, and the minimum interval between requests to one peer. */
+const ROUND_TICKS = 100 * TICKS_PER_MS;
+/** Messages kept for a peer until its handshake completes; older ones are dropped. */
+const BACKLOG_MAX = 8;
+
+/** Wraps a program. Either all nodes of a simulation are wrapped, or none. */
+export function gated<Inner extends RunningProgram>(
+  program: (environment: NodeEnvironment) => Inner,
+  options: GatedOptions,
+): (environment: NodeEnvironment) => GatedProgram<Inner> {
+  return (environment) => new GatedNode(program(environment), environment, options);
+}
+
+/** The wrapped program's message; undefined for a handshake. */
+export function payloadOf(bytes: Uint8Array): Uint8Array | undefined {
+  return bytes[Header.at.kind] === DATA ? bytes.subarray(Header.size) : undefined;
+}
+
+class GatedNode<Inner extends RunningProgram> implements GatedProgram<Inner> {
+  readonly inner: Inner;
+  readonly #id: NodeId;
+  readonly #founders: readonly NodeId[];
+  readonly #random: Random;
+  readonly #files: IdentityFiles;
+  readonly #gate: Gate;
+  readonly #session: number;
+  /** The session of each running peer that the gate has accepted. */
+  readonly #sessions = new Map<NodeId, number>();
+  readonly #requestedAtTicks = new Map<NodeId, number>();
+  readonly #backlog = new Map<NodeId, Uint8Array[]>();
+  /** Held until the node is running. */
+  readonly #inputs: NodeInput[] = [];
+  /** Held until the identity is durable. */
+  readonly #outbox: Outgoing[] = [];
+  #isStored = true;
+  #nowTicks = 0;
+  #wakeAtTicks: number | undefined;
+
+  constructor(inner: Inner, { id, files, random }: NodeEnvironment, options: GatedOptions) {
+    const { founders, role } = options;
+    this.inner = inner;
+    this.#id = id;
+    this.#founders = founders;
+    this.#random = random;
+    this.#session = random.u32();
+    this.#files = new IdentityFiles(files);
+    if (role === 'client') this.#gate = clientGate();
+    else {
+      const stored = this.#files.load();
+      const identity = stored ?? emptyIdentity(id, founders, random);
+      this.#isStored = stored !== undefined;
+      this.#gate = new Gate({ identity, founders, save: (next) => this.#files.save(next) });
+    }
+  }
+
+  get state(): GateState {
+    return this.#gate.state;
+  }
+
+  get refusal(): GateRefusal | undefined {
+    return this.#gate.refusal;
+  }
+
+  step(nowTicks: number, input: NodeInput): NodeEffects {
+    if (this.refusal !== undefined) return { send: [], wakeAtTicks: undefined };
+    this.#nowTicks = nowTicks;
+    const { identity } = this.#gate;
+    this.#isStored ||= this.#files.save(identity);
+    if (input.type === 'message') this.#receive(input.from, input.bytes);
+    else if (this.state === 'running' || input.type !== 'wake') this.#inputs.push(input);
+    if (this.state === 'waiting' && nowTicks >= (this.#wakeAtTicks ?? nowTicks)) this.#nextRound();
+    if (this.state === 'running') {
+      if (identity.node !== undefined && this.#gate.identity !== identity) this.#broadcast();
+      for (const next of this.#inputs.splice(0)) this.#stepInner(next);
+    }
+    const isDurable = this.#isStored && this.#files.settle();
+    return { send: isDurable ? this.#outbox.splice(0) : [], wakeAtTicks: this.#wakeAtTicks };
+  }
+
+  #nextRound(): void {
+    this.#gate.decide(this.#founders, this.#random);
+    this.#wakeAtTicks = this.#nowTicks + ROUND_TICKS;
+    if (this.state === 'waiting') this.#broadcast();
+  }
+
+  #broadcast(): void {
+    for (const peer of this.#founders) if (peer !== this.#id) this.#sendHello(peer, REQUEST);
+  }
+
+  #stepInner(input: NodeInput): void {
+    const { send, wakeAtTicks } = this.inner.step(this.#nowTicks, input);
+    this.#wakeAtTicks = wakeAtTicks;
+    for (const { to, bytes } of send) this.#sendData(to, bytes);
+  }
+
+  #receive(from: NodeId, bytes: Uint8Array): void {
+    if (bytes.length < Header.size) return;
+    const { kind, sender, check } = Header.read(viewOf(bytes), 0);
+    const body = bytes.subarray(Header.size);
+    if (kind === DATA) {
+      if (check !== this.#session || sender !== this.#sessions.get(from)) this.#connect(from);
+      else if (this.state === 'running') this.#inputs.push({ type: 'message', from, bytes: body });
+      return;
+    }
+    if (check !== crc32(body)) return;
+    const hello: Hello = JSON.parse(text(body));
+    const mismatch = this.#gate.receive(hello, kind === RESPONSE);
+    if (kind === REQUEST) this.#sendHello(from, RESPONSE);
+    if (mismatch !== undefined || !hello.isRunning) return;
+    this.#sessions.set(from, sender);
+    for (const message of this.#backlog.get(from)?.splice(0) ?? []) this.#sendData(from, message);
+  }
+
+  #sendData(to: NodeId, bytes: Uint8Array): void {
+    const session = this.#sessions.get(to);
+    if (session !== undefined) this.#send(to, DATA, session, bytes);
+    else {
+      this.#backlog.set(to, [...(this.#backlog.get(to) ?? []), bytes].slice(-BACKLOG_MAX));
+      this.#connect(to);
+    }
+  }
+
+  #connect(peer: NodeId): void {
+    if (this.#nowTicks < (this.#requestedAtTicks.get(peer) ?? -Infinity) + ROUND_TICKS) return;
+    this.#requestedAtTicks.set(peer, this.#nowTicks);
+    this.#sendHello(peer, REQUEST);
+  }
+
+  #sendHello(to: NodeId, kind: number): void {
+    const body = utf8(JSON.stringify(this.#gate.hello));
+    this.#send(to, kind, crc32(body), body);
+  }
+
+  #send(to: NodeId, kind: number, check: number, body: Uint8Array): void {
+    const bytes = new Uint8Array(Header.size + body.length);
+    Header.write(viewOf(bytes), 0, { kind, sender: this.#session, check });
+    bytes.set(body, Header.size);
+    this.#outbox.push({ to, bytes });
+  }
+}
