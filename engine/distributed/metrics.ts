@@ -39,7 +39,7 @@ export interface ControllerMetrics {
   readonly changesProposed: number;
 
   readonly ranges: number;
-  /** With fewer copies than there should be. */
+  /** Ranges with fewer replicas on healthy servers than the replication factor. */
   readonly rangesShortOfCopies: number;
   readonly copiesUnderWay: number;
   readonly serversSilent: number;
@@ -54,6 +54,8 @@ export interface StorageMetrics {
   readonly readsTurnedAway: number;
   readonly versionsApplied: number;
   readonly writtenBytes: number;
+  /** How often the store was found damaged. */
+  readonly corruptionsDetected: number;
 
   /** The newest version that it has applied. */
   readonly version: Version;
@@ -70,6 +72,8 @@ export interface StorageMetrics {
   readonly copiesUnderWay: number;
   /** About how much it holds in tables; what is still in memory doesn’t count. */
   readonly storedBytes: number;
+  /** 1 while a damaged store is kept because peers have not yet supplied all of its data. */
+  readonly damaged: number;
 }
 
 export interface ClientMetrics {

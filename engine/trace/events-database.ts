@@ -49,6 +49,8 @@ export type DatabaseEvent =
     }
   /** It was away for so long that it begins again with nothing. */
   | { readonly type: 'storage.trimmed'; readonly version: number }
+  /** A storage server has found its store damaged. `reason` is written for the operator. */
+  | { readonly type: 'storage.corrupt'; readonly reason: string }
   /** An operator has asked for another map; see engine/distributed/client/admin.ts. */
   | { readonly type: 'database.change'; readonly change: string; readonly outcome: string }
   /** A program outside of the simulation has its answer; undefined: nobody could give one. */

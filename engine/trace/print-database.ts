@@ -17,6 +17,7 @@ export const DATABASE_PRINTERS: Printers = {
   'storage.read': (e) =>
     `${show(e.start)}..${e.end === undefined ? '' : show(e.end)} as of ${e.version} +${e.entries.length}${e.more ? ', more' : ''}`,
   'storage.trimmed': (e) => `begins again at ${e.version}`,
+  'storage.corrupt': (e) => e.reason,
   'database.change': (e) => `${e.change}: ${e.outcome}`,
   'database.answer': (e) => `${e.id}${e.answer === undefined ? ': nobody knows' : ''}`,
   'watch.begin': (e) => `${e.id} ${show(e.key)} since version ${e.version}`,

@@ -83,6 +83,10 @@ class PatientStorage extends FullDisk<Storage> implements StorageView {
     return this.server?.loads ?? [];
   }
 
+  get pullsAnswered(): number {
+    return this.server?.pullsAnswered ?? 0;
+  }
+
   get metrics(): NodeMetrics {
     return this.server?.metrics ?? {};
   }
@@ -90,6 +94,7 @@ class PatientStorage extends FullDisk<Storage> implements StorageView {
 
 class Storage implements Stoppable, StorageView {
   id: ServerId | undefined;
+  pullsAnswered = 0;
   readonly #environment: NodeEnvironment;
   readonly #options: StorageOptions;
   readonly #outbox: Outbox<Message | DatabaseMessage>;
@@ -149,6 +154,8 @@ class Storage implements Stoppable, StorageView {
       ...{ version: applied, versionsNotDurable: applied - this.#durable },
       ...this.#reads.waiting,
       ...this.#holds.metrics(this.#nowTicks),
+      corruptionsDetected: 0,
+      damaged: 0,
       copies: copies.length,
       copiesUnderWay: copies.filter(({ copiedTo }) => copiedTo !== undefined).length,
       storedBytes: this.loads.reduce((sum, { bytes }) => sum + bytes, 0),
@@ -258,6 +265,7 @@ class Storage implements Stoppable, StorageView {
       }),
       (reply) => (reply.type === 'versions' || reply.type === 'trimmed' ? reply : undefined),
       (reply) => {
+        if (reply !== undefined) this.pullsAnswered++;
         if (reply?.type === 'versions') this.#follow(reply);
         else if (reply?.type === 'trimmed') this.#beginAgain(reply);
         if (this.id !== undefined) this.#pull();

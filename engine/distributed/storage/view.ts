@@ -34,5 +34,7 @@ export interface StorageView extends RunningProgram {
   readonly oldest: Version;
   /** What it has last told the coordinators of its copies. */
   readonly loads: readonly RangeLoad[];
+  /** The number of pulls that a coordinator has answered since the store was last opened. */
+  readonly pullsAnswered: number;
   readonly metrics: NodeMetrics;
 }
