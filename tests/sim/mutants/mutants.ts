@@ -4,6 +4,7 @@
 // so when the engine changes, the test says which mutant has to be looked at again.
 
 import { DATABASE_MUTANTS } from './database.ts';
+import { OPERATIONS_MUTANTS } from './operations.ts';
 
 export interface Edit {
   readonly file: string;
@@ -289,4 +290,5 @@ export const MUTANTS: readonly Mutant[] = [
     edits: one('raft/progress.ts', 'this.window.freeTo(index);', ''),
   },
   ...DATABASE_MUTANTS,
+  ...OPERATIONS_MUTANTS,
 ];
