@@ -12,8 +12,9 @@
 //    each other. The group must include every founder that they have met.
 // 3. Any other new founder needs the promises of a majority of the *other* founders. It cannot
 //    count itself, because an empty directory doesn't know whether it has voted before.
-// 4. A member restarts only after another member has checked it. A copy that reaches no peer
-//    therefore never advances its incarnation past that of the original.
+// 4. A member restarts only after another coordinator has checked it. A copy that reaches no
+//    coordinator therefore never advances its incarnation past that of the original. Only
+//    coordinators accept a witness that is itself waiting, as they must after a full restart.
 // 5. A waiting server is refused if a peer's roster contradicts it. A running server is refused
 //    only after its own directory has been admitted again in another process.
 
@@ -58,7 +59,7 @@ export function emptyIdentity(node: NodeId, founders: readonly NodeId[], random:
   return { node, disk, members, promises: {} };
 }
 
-/** A client has no directory. It runs at once, and adopts the roster of the first server it meets. */
+/** A client has no directory. It runs at once, and adopts the roster of the first running server. */
 export function clientGate(): Gate {
   return new Gate({ identity: { members: {}, promises: {} }, founders: [], save: () => true });
 }
@@ -137,7 +138,9 @@ export class Gate {
       return;
     }
     const entry = ownEntry(this.#identity);
-    const witnesses = [...this.#accepted.values()].filter((peer) => ownEntry(peer));
+    const witnesses = coordinators
+      .flatMap((id) => this.#accepted.get(id) ?? [])
+      .filter((peer) => ownEntry(peer) && (peer.isRunning || coordinators.includes(node)));
     const needed = coordinators.some((id) => id !== node) ? Math.max(1, foreign.length) : 0;
     if (entry !== undefined && witnesses.length < needed) return;
     const admitted = entry === undefined ? this.#admit(node) : this.#identity;
@@ -166,8 +169,10 @@ export class Gate {
     let next = this.#identity;
     if (this.#options.founders.includes(node) && peer.disk !== undefined)
       next = { ...next, promises: { [node]: peer.disk, ...next.promises } };
-    const isListed = next.node === undefined || (ownEntry(next) ?? peer.members[next.node]);
-    if (isListed && this.#refusal === undefined) next = mergeRoster(next, peer);
+    // A client ignores the roster of a waiting server, whose directory may prove to be foreign.
+    const canMerge =
+      next.node === undefined ? peer.isRunning : (ownEntry(next) ?? peer.members[next.node]);
+    if (canMerge && this.#refusal === undefined) next = mergeRoster(next, peer);
     this.#update(next);
   }
 
