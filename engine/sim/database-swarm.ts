@@ -37,7 +37,10 @@ const LOOK_TICKS = 50 * TICKS_PER_MS;
 /** A client that had bad luck is asked again. */
 const ASK_TICKS = 500 * TICKS_PER_MS;
 
-/** Creates the world of a run, and optionally a check to run after the planned faults. */
+/**
+ * Creates the world of a run, and optionally a check to run after the planned faults. Any verdict
+ * of the check ends the run, so `ok` skips the liveness phase.
+ */
 export type Harness = (options: Parameters<typeof databaseWorld>[0]) => {
   readonly world: World;
   readonly check?: () => SwarmVerdict | undefined;

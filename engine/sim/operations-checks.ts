@@ -96,6 +96,49 @@ export function checkRejected(cluster: Deployment, victim: NodeId): void {
     }
 }
 
+export function checkAdmitted(cluster: Deployment, servers: readonly NodeId[]): void {
+  for (const node of servers.flatMap(nodesOf)) {
+    const state = cluster.admission(node);
+    ensure(state === 'running', 'identity', `node ${node} is ${state}, not running`);
+  }
+}
+
+/**
+ * True if a founder was wiped after a peer had met it, but before the first range map, which needs
+ * all three servers. Such a cluster has never accepted a write, and the operator must start over.
+ */
+export function isFoundingBlocked(cluster: Deployment, wiped: NodeId): boolean {
+  cluster.wait(2 * SETTLE_MS);
+  const hasMap = (server: NodeId) => cluster.coordinator(server)?.machine?.state.map.ranges.length;
+  const isRejected = nodesOf(wiped).some((node) => cluster.admission(node) === 'refused');
+  return isRejected && cluster.count('storage.read') === 0 && !SERVERS.some(hasMap);
+}
+
+/**
+ * A write is acknowledged by two servers, and then one of them is wiped. The wiped server and the
+ * one that missed the write must not form a majority.
+ */
+export function checkWipedCoordinator(cluster: Deployment, wiped: NodeId): void {
+  const [intact, behind] = SERVERS.filter((server) => server !== wiped) as [NodeId, NodeId];
+  cluster.kill(behind);
+  commit(cluster, { run: 'put', key: 'probe', value: 'acknowledged' });
+  cluster.kill(intact);
+  cluster.kill(wiped);
+  cluster.wipe(wiped);
+  cluster.start(wiped);
+  cluster.start(behind);
+  cluster.wait(SETTLE_MS);
+  ensure(
+    cluster.leader === undefined,
+    'identity',
+    `node ${cluster.leader} leads without the write`,
+  );
+  cluster.start(intact);
+  const { value } = commit(cluster, { run: 'get', key: 'probe' });
+  ensure(value === 'acknowledged', 'durability', `the write was replaced by "${value}"`);
+  checkRejected(cluster, wiped);
+}
+
 /** Corrupts every table of a storage server, which must detect that and stay up. */
 export function checkCorruptionHeals(cluster: Deployment, server: NodeId, restarts: boolean): void {
   const { world } = cluster;

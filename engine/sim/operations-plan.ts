@@ -1,8 +1,8 @@
 // The common plan of the operations scenarios (operations-scenarios.ts).
 //
 //     |--- bootstrap ---|------- faults -------|------ check ------|---- liveness ----|
-//      no random faults  the scenario's own,    transient faults    as in every run of
-//                        plus the nemesis's     have ended;         database-swarm.ts
+//      no faults, unless the scenario's own,    transient faults    as in every run of
+//      `startMs` is set  plus the nemesis's     have ended;         database-swarm.ts
 //                                               permanent ones stay
 //
 // The size limits are a few kilobytes instead of many megabytes, so that every run can reach them.
@@ -21,8 +21,10 @@ export interface OperationsFaults {
   readonly actions: readonly TimedAction[];
   /** A server that only the scenario's own actions may stop or start. */
   readonly victim?: NodeId;
-  /** True if the victim never returns. */
-  readonly isPermanent?: boolean;
+  /** A server that the cluster must do without in the liveness phase. */
+  readonly lost?: NodeId | undefined;
+  /** When the nemesis starts. Default `FAULTS_START_MS`, after the cluster has been founded. */
+  readonly startMs?: number;
   readonly disk?: DatabaseSetup['disk'];
 }
 
@@ -56,7 +58,7 @@ export function drawOperations(seed: number, random: Random, own: OperationsFaul
   const setup = { ...drawSetup(random.fork('setup')), disk: own.disk };
   const clients = databaseNodes(setup).clients.slice(0, -1);
   const servers = SERVERS.filter((server) => server !== own.victim).flatMap(nodesOf);
-  const startTicks = FAULTS_START_MS * TICKS_PER_MS;
+  const startTicks = (own.startMs ?? FAULTS_START_MS) * TICKS_PER_MS;
   const healTicks = FAULTS_END_MS * TICKS_PER_MS;
   const faults = drawFaultPlans(random.fork('faults'), TRANSIENT_FAULTS);
   const targets = { servers, clients, expendable: [] };
@@ -72,7 +74,7 @@ export function drawOperations(seed: number, random: Random, own: OperationsFaul
     ...episodes,
     ...at(FAULTS_END_MS, [{ do: 'heal' }, ...servers.flatMap(recoveryActions)]),
   ].sort((a, b) => a.atTicks - b.atTicks);
-  const lost = own.isPermanent && own.victim !== undefined ? nodesOf(own.victim) : [];
+  const lost = own.lost === undefined ? [] : nodesOf(own.lost);
   const endTicks = healTicks + LIVENESS_MS * TICKS_PER_MS;
   return { seed, setup, faults, actions, lost, healTicks, endTicks };
 }

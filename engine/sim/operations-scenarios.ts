@@ -1,5 +1,6 @@
 // Swarm scenarios for the failures that operators meet: they last, and there is no spare server.
 //
+//     database-bootstrap    servers crash, start late or lose their disks while the cluster is founded
 //     database-outage       one server of three dies, and the other two must continue indefinitely
 //     database-disks        a server restarts on a wiped, copied or foreign disk
 //     database-corruption   bits flip in the files of one storage server
@@ -18,12 +19,15 @@ import type { Harness } from './database-swarm.ts';
 import { Deployment, nodesOf, SERVERS, sleepActions } from './deployment.ts';
 import type { TimedAction } from './nemesis.ts';
 import {
+  checkAdmitted,
   checkCorruptionHeals,
   checkExpiry,
   checkGracefulStop,
   checkReadLatency,
   checkRejected,
   checkSustainedWrites,
+  checkWipedCoordinator,
+  isFoundingBlocked,
   runChecks,
 } from './operations-checks.ts';
 import {
@@ -35,14 +39,20 @@ import {
   FAULTS_START_MS,
   type OperationsFaults,
 } from './operations-plan.ts';
+import type { SwarmVerdict } from './run-swarm.ts';
 
 interface Scenario extends OperationsFaults {
   check(cluster: Deployment): void;
+  /** Returns true if the faults have legitimately kept the cluster from being founded. */
+  isUnfounded?(cluster: Deployment): boolean;
 }
 
 const HOUR_MS = 3_600_000;
+/** Roughly when an undisturbed cluster has exchanged promises, started, and made its range map. */
+const FOUNDING_SPANS_MS = [10, 150, 1_000];
 
 const SCENARIOS = new Map<string, (random: Random) => Scenario>([
+  ['database-bootstrap', bootstrap],
   ['database-outage', outage],
   ['database-disks', disks],
   ['database-corruption', corruption],
@@ -63,9 +73,57 @@ export function operationsRun(
     plan: drawOperations(seed, random, scenario),
     harness(options) {
       const cluster = new Deployment(options);
-      return { world: cluster.world, check: () => runChecks(cluster, scenario.check) };
+      const check = (): SwarmVerdict | undefined =>
+        scenario.isUnfounded?.(cluster) ? { kind: 'ok' } : runChecks(cluster, scenario.check);
+      return { world: cluster.world, check };
     },
   };
+}
+
+function bootstrap(random: Random): Scenario {
+  return random.chance(1, 2) ? disturbedFounding(random) : wipeDuringFounding(random);
+}
+
+/** No disk is lost during founding, so every server must be admitted. Then one is wiped. */
+function disturbedFounding(random: Random): Scenario {
+  const wiped = random.pick(SERVERS);
+  return {
+    startMs: 0,
+    actions: SERVERS.flatMap((server) => drawLateStart(random, server)),
+    lost: wiped,
+    check(cluster) {
+      checkAdmitted(cluster, SERVERS);
+      checkWipedCoordinator(cluster, wiped);
+    },
+  };
+}
+
+/** The wiped server is admitted or rejected, depending on how far its first disk had got. */
+function wipeDuringFounding(random: Random): Scenario {
+  const victim = random.pick(SERVERS);
+  const others = SERVERS.filter((server) => server !== victim);
+  const stopMs = random.below(random.pick(FOUNDING_SPANS_MS));
+  return {
+    victim,
+    lost: victim,
+    startMs: 0,
+    actions: [
+      ...others.flatMap((server) => drawLateStart(random, server)),
+      ...at(stopMs, [...onServer(victim, 'crash'), ...onDisks(victim, 'empty')]),
+      ...at(stopMs + random.below(500), onServer(victim, 'restart')),
+    ],
+    isUnfounded: (cluster) => isFoundingBlocked(cluster, victim),
+    check: (cluster) => checkAdmitted(cluster, others),
+  };
+}
+
+function drawLateStart(random: Random, server: NodeId): TimedAction[] {
+  if (random.chance(1, 2)) return [];
+  const stopMs = random.pick([0, random.below(random.pick(FOUNDING_SPANS_MS))]);
+  return [
+    ...at(stopMs, onServer(server, 'crash')),
+    ...at(stopMs + random.below(500), onServer(server, 'restart')),
+  ];
 }
 
 function outage(random: Random): Scenario {
@@ -73,7 +131,7 @@ function outage(random: Random): Scenario {
   const isPermanent = random.chance(1, 2);
   return {
     victim,
-    isPermanent,
+    lost: isPermanent ? victim : undefined,
     actions: at(drawFaultTimeMs(random), onServer(victim, 'crash')),
     check(cluster) {
       checkReadLatency(cluster);
@@ -89,18 +147,19 @@ function disks(random: Random): Scenario {
   const fault = random.pick(['empty', 'older', 'foreign'] as const);
   const foreignSeed = random.u32();
   const stopMs = drawFaultTimeMs(random);
-  const onDisks = (fault: 'copy' | 'empty' | 'older' | 'foreign') =>
-    nodesOf(victim).map((node): WorldAction => ({ do: 'disk', node, fault }));
   // A copy is detectable only if the original has restarted since, and its peers know that.
-  const copy = [...onDisks('copy'), ...onServer(victim, 'crash'), ...onServer(victim, 'restart')];
+  const copy = [
+    ...onDisks(victim, 'copy'),
+    ...onServer(victim, 'crash'),
+    ...onServer(victim, 'restart'),
+  ];
   return {
     victim,
-    isPermanent: true,
-    // The seeds differ so that the two nodes of one server cannot vouch for each other.
-    disk: { foreign: (node) => foreignDisk(foreignSeed + node, node) },
+    lost: victim,
+    disk: { foreign: (node) => foreignDisk(foreignSeed, node) },
     actions: [
       ...at(FAULTS_START_MS - 400, fault === 'older' ? copy : []),
-      ...at(stopMs, [...onServer(victim, 'crash'), ...onDisks(fault)]),
+      ...at(stopMs, [...onServer(victim, 'crash'), ...onDisks(victim, fault)]),
       ...at(random.between(stopMs, FAULTS_END_MS), onServer(victim, 'restart')),
     ],
     check: (cluster) => checkRejected(cluster, victim),
@@ -187,4 +246,8 @@ function transfers(random: Random): Scenario {
 
 function onServer(server: NodeId, verb: 'crash' | 'restart' | 'resume'): WorldAction[] {
   return nodesOf(server).map((node) => ({ do: verb, node }));
+}
+
+function onDisks(server: NodeId, fault: 'copy' | 'empty' | 'older' | 'foreign'): WorldAction[] {
+  return nodesOf(server).map((node) => ({ do: 'disk', node, fault }));
 }
