@@ -13,6 +13,11 @@
 export { restore } from '../engine/api/backups.ts';
 // What `connect` gives (it is in node.ts and browser.ts): a database that servers keep.
 export type { ClusterDatabase, ClusterStatus } from '../engine/api/cluster-database.ts';
+export type {
+  ClusterRestoreOptions,
+  ClusterRestoreReport,
+  RestoreProgress,
+} from '../engine/api/cluster-restore.ts';
 // The types of what these take and give.
 export type { Database, PutOptions, WriteOptions } from '../engine/api/database.ts';
 export type { BytesLike, Encoding } from '../engine/api/encoding.ts';

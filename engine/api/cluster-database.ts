@@ -4,9 +4,16 @@ import { FerrisError } from '../base/errors.ts';
 import type { AdminCall, AdminResult } from '../distributed/client/admin.ts';
 import type { DatabaseStatus } from '../distributed/client/status.ts';
 import type { NodeId } from '../env/program.ts';
+import type { Backend } from './backend.ts';
 import { type AskCluster, ClusterBackend } from './cluster-backend.ts';
+import type {
+  ClusterRestoreOptions,
+  ClusterRestoreReport,
+  restoreCluster,
+} from './cluster-restore.ts';
 import { Database } from './database.ts';
 import type { Encoding } from './encoding.ts';
+import type { ByteStream } from './streams.ts';
 
 /** Expiry times are relative to the commit, so a transaction's clock always reads 0. */
 export const FROM_THE_COMMIT = { nowMs: () => 0 };
@@ -21,15 +28,43 @@ export interface ClusterStatus extends DatabaseStatus {
 
 export type AddressLookup = (node: NodeId) => string | undefined;
 
+/** `connect` passes this function in, which keeps its code out of browser bundles. */
+export type Restorer = typeof restoreCluster;
+
 export class ClusterDatabase<D extends Encoding = 'bytes'> extends Database<D> {
   readonly #ask: AskCluster;
+  readonly #backend: Backend;
   readonly #addressOf: AddressLookup | undefined;
+  readonly #restore: Restorer | undefined;
 
   /** @param end stops the client when the database is closed */
-  constructor(encoding: D, ask: AskCluster, end: () => Promise<void>, addressOf?: AddressLookup) {
-    super(new ClusterBackend('a cluster', ask, end).whole(), encoding, undefined, FROM_THE_COMMIT);
+  constructor(
+    encoding: D,
+    ask: AskCluster,
+    end: () => Promise<void>,
+    addressOf?: AddressLookup,
+    restore?: Restorer,
+  ) {
+    const backend = new ClusterBackend('a cluster', ask, end).whole();
+    super(backend, encoding, undefined, FROM_THE_COMMIT);
     this.#ask = ask;
+    this.#backend = backend;
     this.#addressOf = addressOf;
+    this.#restore = restore;
+  }
+
+  /**
+   * Loads a backup into this cluster, which must be empty. The backup is verified first and then
+   * committed in key order. If that stops partway, the error has a `progress` property, and
+   * `{ resume: true }` finishes the restore. Available on databases returned by `connect`.
+   * @throws FERRIS_EXISTS if the cluster is not empty; FERRIS_CORRUPTION; FERRIS_TOO_LARGE or
+   *   FERRIS_UNSUPPORTED for an entry that a cluster cannot store; FERRIS_NO_QUORUM
+   * @example
+   * await db.restore(createReadStream('shop.backup'), { staging: nodeFiles('staging') });
+   */
+  async restore(stream: ByteStream, options: ClusterRestoreOptions): Promise<ClusterRestoreReport> {
+    if (this.#restore) return this.#restore(this.#backend, this.#ask, stream, options);
+    throw new FerrisError('FERRIS_UNSUPPORTED', 'restore requires connect(); use import instead');
   }
 
   /** Returns the ranges and servers as the leader sees them. @throws FERRIS_NO_QUORUM */
@@ -80,7 +115,10 @@ export class ClusterDatabase<D extends Encoding = 'bytes'> extends Database<D> {
     const result = (await this.#ask({ ask: 'administer', call })) as AdminResult;
     if (result === 'no answer') throw noAnswer();
     if (result === 'no such server')
-      throw new FerrisError('FERRIS_NOT_FOUND', 'there is no such server; status lists them');
+      throw new FerrisError(
+        'FERRIS_NOT_FOUND',
+        'no such storage server; status lists their node IDs',
+      );
     if (typeof result === 'object')
       throw new FerrisError('FERRIS_INVALID_ARGUMENT', result.rejected);
     return result;

@@ -10,7 +10,7 @@ import { databaseClient } from '../distributed/workload/client-program.ts';
 import { type Connected, drive } from '../drivers/driver.ts';
 import { memoryFiles } from '../env/files-memory.ts';
 import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
-import { type AddressLookup, ClusterDatabase } from './cluster-database.ts';
+import { type AddressLookup, ClusterDatabase, type Restorer } from './cluster-database.ts';
 import { closed, unknownOutcome } from './cluster-errors.ts';
 import { checkEncoding, type Encoding } from './encoding.ts';
 import { type Question, Questions } from './questions.ts';
@@ -25,6 +25,8 @@ export type ClusterMembership<D extends Encoding> = Connected & {
   readonly patienceMs?: number;
   /** Supplies the addresses that `status` reports. */
   readonly addressOf?: AddressLookup | undefined;
+  /** Implements `ClusterDatabase.restore`. */
+  readonly restore?: Restorer | undefined;
 };
 
 const PATIENCE_MS = 10_000;
@@ -59,5 +61,5 @@ export async function joinCluster<D extends Encoding>(
     // The client may have sent the commit before it stopped.
     return answer.catch((cause: unknown) => Promise.reject(unknownOutcome(cause)));
   };
-  return new ClusterDatabase(encoding, ask, () => client.stop(), addressOf);
+  return new ClusterDatabase(encoding, ask, () => client.stop(), addressOf, membership.restore);
 }
