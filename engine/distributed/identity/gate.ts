@@ -52,7 +52,11 @@ export interface GateOptions {
 }
 
 /** The identity of an empty directory. */
-export function emptyIdentity(node: NodeId, founders: readonly NodeId[], random: Random): Identity {
+export function emptyIdentity(
+  node: NodeId,
+  founders: readonly NodeId[],
+  random: Pick<Random, 'u32'>,
+): Identity {
   const disk = [random.u32(), random.u32()].map((n) => n.toString(16).padStart(8, '0')).join('');
   // A joining server was assigned an unused node ID, so it needs no promises.
   const members = founders.includes(node) ? {} : { [node]: { disk, incarnation: 0 } };
@@ -129,7 +133,7 @@ export class Gate {
   }
 
   /** Ends a round of hellos: starts the server, refuses it, or leaves it waiting. */
-  decide(coordinators: readonly NodeId[], random: Random): void {
+  decide(coordinators: readonly NodeId[], random: Pick<Random, 'u32'>): void {
     const { node, disk } = this.#identity;
     if (this.state !== 'waiting' || node === undefined) return;
     const foreign = coordinators.flatMap((id) => this.#foreign.get(id) ?? []);
