@@ -34,7 +34,7 @@ import { Acknowledgments } from './acknowledgments.ts';
 import { Background, type Pressure } from './background.ts';
 import type { PinnedTables } from './backup.ts';
 import { type Batch, checkBatch, stampBatch } from './batch.ts';
-import { Compactor } from './compaction/compactor.ts';
+import { Compactor, type Wanted } from './compaction/compactor.ts';
 import { choiceOfTables, everythingWithin } from './compaction/manual.ts';
 import { Flusher } from './flusher.ts';
 import { Garbage } from './garbage.ts';
@@ -148,6 +148,12 @@ export class Store {
     return Math.max(this.#logs.durableSequence, this.#durableIngestSequence);
   }
 
+  /** The oldest sequence number that a snapshot or `keepAfter` still lets readers use. */
+  get horizon(): number {
+    const { keptAfter } = this.#snapshots;
+    return Math.min(this.#snapshots.sequences()[0] ?? this.#lastSequence, keptAfter);
+  }
+
   /** Applies one batch; see `writeGroup`. */
   write(batch: Batch, sync: SyncMode = this.#settings.current.sync): number {
     return this.#append([batch.bytes], batch.count, sync);
@@ -248,7 +254,12 @@ export class Store {
    */
   compactRange(start?: Uint8Array, end?: Uint8Array): void {
     this.flush();
-    this.#background.compactor.want(everythingWithin(start, end));
+    this.requestCompaction(everythingWithin(start, end));
+  }
+
+  /** Makes `wanted` the next compaction that `work` carries out. */
+  requestCompaction(wanted: Wanted): void {
+    this.#background.compactor.want(wanted);
   }
 
   /**

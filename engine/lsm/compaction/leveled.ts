@@ -96,7 +96,12 @@ function fromLevel(levels: Levels, level: number, score: number): Choice {
   return { inputs, outputLevel: level + 1, reason, score };
 }
 
-function withOverlap(levels: Levels, tables: readonly TableRecord[], below: number): TableRecord[] {
+/** Returns `tables` together with the tables of level `below` that overlap them. */
+export function withOverlap(
+  levels: Levels,
+  tables: readonly TableRecord[],
+  below: number,
+): TableRecord[] {
   const bounds = boundsOf(tables);
   const overlapped = (levels[below] as readonly TableRecord[]).filter((table) =>
     overlaps(table, bounds),
