@@ -51,6 +51,11 @@ export type DatabaseEvent =
   | { readonly type: 'storage.trimmed'; readonly version: number }
   /** A storage server has found its store damaged. `reason` is written for the operator. */
   | { readonly type: 'storage.corrupt'; readonly reason: string }
+  /**
+   * A damaged store is being replaced. `blocked`: no undamaged peer has some of its ranges.
+   * `started`: the server is copying them into a new store. `finished`: the damaged one is deleted.
+   */
+  | { readonly type: 'storage.rebuild'; readonly stage: 'blocked' | 'started' | 'finished' }
   /** An operator has asked for another map; see engine/distributed/client/admin.ts. */
   | { readonly type: 'database.change'; readonly change: string; readonly outcome: string }
   /** A program outside of the simulation has its answer; undefined: nobody could give one. */

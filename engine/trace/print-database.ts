@@ -18,6 +18,7 @@ export const DATABASE_PRINTERS: Printers = {
     `${show(e.start)}..${e.end === undefined ? '' : show(e.end)} as of ${e.version} +${e.entries.length}${e.more ? ', more' : ''}`,
   'storage.trimmed': (e) => `begins again at ${e.version}`,
   'storage.corrupt': (e) => e.reason,
+  'storage.rebuild': (e) => e.stage,
   'database.change': (e) => `${e.change}: ${e.outcome}`,
   'database.answer': (e) => `${e.id}${e.answer === undefined ? ': nobody knows' : ''}`,
   'watch.begin': (e) => `${e.id} ${show(e.key)} since version ${e.version}`,

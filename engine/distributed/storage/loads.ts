@@ -4,11 +4,12 @@ import { compareBytes, copyOf } from '../../base/bytes.ts';
 import { TICKS_PER_MS } from '../../env/program.ts';
 import { walkBatch } from '../../lsm/batch.ts';
 import { isBefore, type KeySpan } from '../../lsm/key-span.ts';
-import { sizeIn } from '../../lsm/range-size.ts';
+import { type RangeSize, sizeIn } from '../../lsm/range-size.ts';
 import type { Store } from '../../lsm/store.ts';
 import type { TailWrites } from '../coordinator/tail.ts';
 import type { RangeLoad } from '../messages.ts';
 import { keyOfUser, userSpan } from './keys.ts';
+import type { Supervision } from './view.ts';
 
 /** Sizes are looked up this often: they change slowly. */
 const PERIOD_TICKS = 1_000 * TICKS_PER_MS;
@@ -17,6 +18,7 @@ const SAMPLE_KEYS = 128;
 
 export class Loads {
   readonly #store: Store;
+  readonly #report: Supervision['report'];
   #keys: Uint8Array[] = [];
   #count = 0;
   #stride = 1;
@@ -24,8 +26,9 @@ export class Loads {
   /** What was said last. */
   known: readonly RangeLoad[] = [];
 
-  constructor(store: Store) {
+  constructor(store: Store, report: Supervision['report']) {
     this.#store = store;
+    this.#report = report;
   }
 
   read(key: Uint8Array): void {
@@ -62,7 +65,7 @@ export class Loads {
   #loadOf({ start, end }: KeySpan, keys: readonly Uint8Array[], perSecond: number): RangeLoad {
     const mine = keys.filter((key) => compareBytes(start, key) <= 0 && isBefore(key, end));
     const share = keys.length === 0 ? 0 : mine.length / keys.length;
-    const size = sizeIn(this.#store.parts().runs.current, userSpan({ start, end }));
+    const size = this.#sizeOf({ start, end });
     // If the first key has half of them by itself, the cut comes right behind it.
     const busyMiddle = mine.slice(mine.length >> 1).find((key) => compareBytes(start, key) < 0);
     return {
@@ -72,6 +75,16 @@ export class Loads {
       perSecond: Math.round(perSecond * share),
       busyMiddle,
     };
+  }
+
+  /** A range whose size cannot be read from a damaged index is reported as empty. */
+  #sizeOf(span: KeySpan): RangeSize {
+    try {
+      return sizeIn(this.#store.parts().runs.current, userSpan(span));
+    } catch (error) {
+      this.#report(error);
+      return { bytes: 0, middle: undefined };
+    }
   }
 }
 

@@ -22,6 +22,7 @@ import type { Holds } from './holds.ts';
 import { keyOfUser, userKey, userSpan } from './keys.ts';
 import type { Loads } from './loads.ts';
 import type { Versions } from './versions.ts';
+import type { Supervision } from './view.ts';
 
 interface Parts {
   readonly store: Store;
@@ -35,6 +36,7 @@ interface Parts {
   readonly nowMs: () => number;
   readonly loads: Loads;
   readonly trace: WorldTrace | undefined;
+  readonly report: Supervision['report'];
 }
 
 interface Page {
@@ -62,7 +64,7 @@ const HELD_TICKS_MAX = 1_000 * TICKS_PER_MS;
 const WATCH_TICKS_MAX = 5_000 * TICKS_PER_MS;
 /** A page is cut after so many bytes. */
 const PAGE_BYTES = 64 << 10;
-/** Who copies everything is sure to want the rest. */
+/** Backups and replica copies read whole ranges, so larger pages save them round trips. */
 const LONG_PAGE_BYTES = 512 << 10;
 /** Values that merges have grown may be longer than a put allows. */
 const VALUE_BYTES_MAX = 64 << 20;
@@ -130,13 +132,15 @@ export class Reads {
     const isThere = typeof copy !== 'string' && message.timeMs >= clock.ms;
     const kept = isThere ? versions.sequenceAt(version) : undefined;
     const sequence = kept ?? holds.sequenceAt(version, { start, end });
-    if (sequence === undefined) {
-      const outcome = copy === 'moved' ? 'moved' : 'too old';
+    const page = sequence === undefined ? undefined : this.#page(message, sequence);
+    if (page === undefined) {
+      // Clients of every release respond to `moved` by trying another replica.
+      const outcome = copy === 'moved' || sequence !== undefined ? 'moved' : 'too old';
       this.counts.readsTurnedAway++;
       outbox.send(from, { type: 'page', request, outcome, more: false, entries: NOTHING });
       return;
     }
-    const { entries, more } = this.#page(message, sequence);
+    const { entries, more } = page;
     this.counts.readsAnswered++;
     this.counts.readBytes += entries.length;
     outbox.send(from, { type: 'page', request, outcome: 'ok', more, entries });
@@ -144,16 +148,28 @@ export class Reads {
     trace?.({ type: 'storage.read', version, timeMs, start, end, reverse, limit, more, entries });
   }
 
-  /** What the store says as of this moment, by the log's time there. */
-  #page(message: MessageOf<'read'>, sequence: number): Page {
-    const { clock, loads } = this.#parts;
-    const stood = clock.ms;
-    clock.ms = message.timeMs;
+  /** Returns undefined if the page is damaged. */
+  #page(message: MessageOf<'read'>, sequence: number): Page | undefined {
+    this.#parts.loads.read(message.start);
     const isGet = message.form === 'value' && message.limit > 0 && isOneKey(message);
-    const page = isGet ? this.#get(message.start, sequence) : this.#scan(message, sequence);
-    clock.ms = stood;
-    loads.read(message.start);
-    return page;
+    return this.#readAt(message.timeMs, () =>
+      isGet ? this.#get(message.start, sequence) : this.#scan(message, sequence),
+    );
+  }
+
+  /** Runs `read` with the store's clock at `timeMs`. Returns undefined if it finds corruption. */
+  #readAt<T>(timeMs: number, read: () => T): T | undefined {
+    const { clock, report } = this.#parts;
+    const previousMs = clock.ms;
+    clock.ms = timeMs;
+    try {
+      return read();
+    } catch (error) {
+      report(error);
+      return undefined;
+    } finally {
+      clock.ms = previousMs;
+    }
   }
 
   /** Filters know of most keys that aren't there; a scan would load what lies beside them. */
@@ -173,20 +189,24 @@ export class Reads {
     const range = { gte: span.start, lt: span.end, reverse, limit };
     const scan = this.#parts.store.scan(range, { sequence });
     const batch = new Batch(256, VALUE_BYTES_MAX);
-    const bytesMax = form === 'expiring' ? LONG_PAGE_BYTES : PAGE_BYTES;
-    let more = false;
-    while (scan.next()) {
-      if (batch.size >= bytesMax) {
-        more = true;
-        break;
+    const bytesMax = form === 'value' ? PAGE_BYTES : LONG_PAGE_BYTES;
+    try {
+      while (scan.next()) {
+        if (batch.size >= bytesMax) return { entries: batch.bytes, more: true };
+        if (form === 'stored') addAsStored(scan, batch);
+        else if (form === 'expiring' && scan.expiresMs !== undefined)
+          batch.putExpiring(keyOfUser(scan.key), scan.value, scan.expiresMs);
+        else batch.put(keyOfUser(scan.key), scan.value);
       }
-      if (form === 'stored') addAsStored(scan, batch);
-      else if (form === 'expiring' && scan.expiresMs !== undefined)
-        batch.putExpiring(keyOfUser(scan.key), scan.value, scan.expiresMs);
-      else batch.put(keyOfUser(scan.key), scan.value);
+      return { entries: batch.bytes, more: false };
+    } catch (error) {
+      if (batch.count === 0) throw error;
+      // A short page lets the reader combine replicas that are damaged in different places.
+      this.#parts.report(error);
+      return { entries: batch.bytes, more: true };
+    } finally {
+      scan.close();
     }
-    scan.close();
-    return { entries: batch.bytes, more };
   }
 
   /** Watches of what was written, or has expired. */
@@ -210,34 +230,29 @@ export class Reads {
 
   #look(watch: Watch): void {
     const { from, message } = watch;
-    const { request, key, seen, version } = message;
-    const { copies, versions, outbox } = this.#parts;
+    const { request, key, version } = message;
+    const { copies, versions, outbox, nowMs } = this.#parts;
     if (versions.applied < version) return;
     const span = { start: key, end: successor(key) };
     const isHere = typeof copies.answering(span, versions.applied) !== 'string';
-    const value = isHere ? this.#now(watch) : undefined;
-    const isSame =
-      seen === undefined || value === undefined ? seen === value : equalBytes(seen, value);
-    if (isHere && isSame) return;
+    const hasChanged = isHere ? this.#readAt(nowMs(), () => this.#hasChanged(watch)) : undefined;
+    if (hasChanged === false) return;
     this.#watches.delete(nameOf(watch));
-    outbox.send(from, { type: 'changed', request, outcome: isHere ? 'changed' : 'moved' });
+    outbox.send(from, { type: 'changed', request, outcome: hasChanged ? 'changed' : 'moved' });
   }
 
-  /** What its key holds as of the newest version; the watch learns until when. */
-  #now(watch: Watch): Uint8Array | undefined {
-    const { store, clock, nowMs } = this.#parts;
-    const { start, end } = userSpan({
-      start: watch.message.key,
-      end: successor(watch.message.key),
-    });
-    const stood = clock.ms;
-    clock.ms = nowMs();
-    const scan = store.scan({ gte: start, lt: end });
-    const value = scan.next() ? scan.value.slice() : undefined;
-    watch.expiresMs = scan.expiresMs ?? scan.parts?.expiresMs ?? Number.POSITIVE_INFINITY;
-    scan.close();
-    clock.ms = stood;
-    return value;
+  /** Compares the key's newest value with the one that the client saw, and notes when it expires. */
+  #hasChanged(watch: Watch): boolean {
+    const { key, seen } = watch.message;
+    const { start, end } = userSpan({ start: key, end: successor(key) });
+    const scan = this.#parts.store.scan({ gte: start, lt: end });
+    try {
+      const value = scan.next() ? scan.value : undefined;
+      watch.expiresMs = scan.expiresMs ?? scan.parts?.expiresMs ?? Number.POSITIVE_INFINITY;
+      return seen === undefined || value === undefined ? seen !== value : !equalBytes(seen, value);
+    } finally {
+      scan.close();
+    }
   }
 }
 

@@ -9,9 +9,11 @@
 //    "moved" send the reader to another server.
 // 3. Its number is the version of the entry that enlisted it, and on its disk before it is used. A
 //    disk that was lost comes back as another server, never under the old number.
+// 4. Corruption in a read or in background work is reported, and the server continues. Any other
+//    corruption ends the step, and the supervisor closes the store (supervisor.ts).
 
 import { assert } from '../../base/assert.ts';
-import { FullDisk, type Stoppable } from '../../cluster/full-disk.ts';
+import { FerrisError } from '../../base/errors.ts';
 import { Outbox } from '../../cluster/outbox.ts';
 import {
   type NodeEffects,
@@ -35,17 +37,17 @@ import { Copying } from './copying.ts';
 import { Holds } from './holds.ts';
 import { IDENTITY_KEY, numbers, numbersIn, PROGRESS_KEY } from './keys.ts';
 import { Loads } from './loads.ts';
+import { Maintenance } from './maintenance.ts';
+import { assertUnchanged } from './offline-changes.ts';
 import { Reads } from './reads.ts';
+import { Supervisor } from './supervisor.ts';
 import { Versions } from './versions.ts';
-import type { StorageOptions, StorageView } from './view.ts';
+import type { StorageOptions, StorageView, SupervisedServer, Supervision } from './view.ts';
 
 const WINDOW_TICKS = 5_000 * TICKS_PER_MS;
 const SYNC_TICKS = 100 * TICKS_PER_MS;
-const FULL_PAUSE_TICKS = 1_000 * TICKS_PER_MS;
 /** A pull is held by the coordinator for half of this at most. */
 const PULL_TICKS = 1_000 * TICKS_PER_MS;
-const WORK_TICKS = 100;
-const WORK_ENTRIES = 256;
 
 /** Small: it is one of several on a page. */
 const TUNING: TuningOptions = { memtableBytes: 1 << 18, logBytes: 1 << 20, tableBytes: 1 << 18 };
@@ -55,48 +57,19 @@ export function storageServer(
   options: StorageOptions,
 ): (environment: NodeEnvironment) => StorageView {
   return (environment) =>
-    new PatientStorage(
-      () => new Storage(options, environment),
-      FULL_PAUSE_TICKS,
-      environment.trace,
+    new Supervisor(
+      options,
+      environment,
+      (supervision) => new Storage(options, environment, supervision),
     );
 }
 
-class PatientStorage extends FullDisk<Storage> implements StorageView {
-  get id(): ServerId | undefined {
-    return this.server?.id;
-  }
-
-  get copies(): readonly StoredCopy[] {
-    return this.server?.copies ?? [];
-  }
-
-  get applied(): Version {
-    return this.server?.applied ?? 0;
-  }
-
-  get oldest(): Version {
-    return this.server?.oldest ?? 0;
-  }
-
-  get loads(): readonly RangeLoad[] {
-    return this.server?.loads ?? [];
-  }
-
-  get pullsAnswered(): number {
-    return this.server?.pullsAnswered ?? 0;
-  }
-
-  get metrics(): NodeMetrics {
-    return this.server?.metrics ?? {};
-  }
-}
-
-class Storage implements Stoppable, StorageView {
+class Storage implements SupervisedServer {
   id: ServerId | undefined;
   pullsAnswered = 0;
   readonly #environment: NodeEnvironment;
   readonly #options: StorageOptions;
+  readonly #supervision: Supervision;
   readonly #outbox: Outbox<Message | DatabaseMessage>;
   readonly #client: DatabaseClient;
   readonly #copies: Copies;
@@ -108,6 +81,7 @@ class Storage implements Stoppable, StorageView {
   #reads!: Reads;
   #copying!: Copying;
   #loads!: Loads;
+  #maintenance!: Maintenance;
   /** Its number, until that is sure to be on its disk. */
   #enlisted: { readonly id: ServerId; readonly sequence: number } | undefined;
   #nowTicks = 0;
@@ -118,11 +92,11 @@ class Storage implements Stoppable, StorageView {
   #durable: Version = 0;
   #syncAtTicks = Number.POSITIVE_INFINITY;
   #forgetAtTicks = Number.POSITIVE_INFINITY;
-  #workAtTicks = Number.POSITIVE_INFINITY;
   #versionsApplied = 0;
   #writtenBytes = 0;
 
-  constructor(options: StorageOptions, environment: NodeEnvironment) {
+  constructor(options: StorageOptions, environment: NodeEnvironment, supervision: Supervision) {
+    this.#supervision = supervision;
     this.#options = options;
     this.#environment = environment;
     this.#copies = new Copies(options.checksMap);
@@ -150,12 +124,13 @@ class Storage implements Stoppable, StorageView {
     const { applied, copies } = this;
     const storage = {
       ...this.#reads.counts,
-      ...{ versionsApplied: this.#versionsApplied, writtenBytes: this.#writtenBytes },
-      ...{ version: applied, versionsNotDurable: applied - this.#durable },
+      versionsApplied: this.#versionsApplied,
+      writtenBytes: this.#writtenBytes,
+      version: applied,
+      versionsNotDurable: applied - this.#durable,
       ...this.#reads.waiting,
       ...this.#holds.metrics(this.#nowTicks),
-      corruptionsDetected: 0,
-      damaged: 0,
+      ...this.#supervision.metrics,
       copies: copies.length,
       copiesUnderWay: copies.filter(({ copiedTo }) => copiedTo !== undefined).length,
       storedBytes: this.loads.reduce((sum, { bytes }) => sum + bytes, 0),
@@ -167,33 +142,39 @@ class Storage implements Stoppable, StorageView {
     this.#nowTicks = nowTicks;
     if (input.type === 'start') this.#start(nowTicks);
     else if (input.type === 'message') this.#hear(input.from, input.bytes);
+    else if (input.type === 'unreachable') this.#client.unreachable(nowTicks, input.node);
     if (this.#enlisted !== undefined) this.#serve(this.#enlisted);
     this.#client.work(nowTicks);
     if (nowTicks >= this.#syncAtTicks) this.#sync();
     if (nowTicks >= this.#forgetAtTicks) this.#forget();
     this.#copying.goOn();
-    if (nowTicks >= this.#workAtTicks) this.#store.work(WORK_ENTRIES);
-    this.#workAtTicks = this.#store.workDue ? nowTicks + WORK_TICKS : Number.POSITIVE_INFINITY;
+    const workAtTicks = this.#maintenance.work(nowTicks);
     const { wakeAtTicks } = this.#client.calls;
     return this.#outbox.take(
-      Math.min(wakeAtTicks, this.#syncAtTicks, this.#forgetAtTicks, this.#workAtTicks),
+      Math.min(wakeAtTicks, this.#syncAtTicks, this.#forgetAtTicks, workAtTicks),
     );
   }
 
   close(): void {
-    this.#store.close();
+    this.#store?.close(); // undefined if the store could not be opened
   }
 
   // Starting.
 
   #start(nowTicks: number): void {
-    const { files, trace } = this.#environment;
+    const { trace } = this.#environment;
+    const { files, report } = this.#supervision;
     const store = Store.open({
-      ...{ files, clock: this.#clock, sync: 'none', driven: true, blockCacheBytes: 1 << 20 },
+      files,
+      clock: this.#clock,
+      sync: 'none',
+      driven: true,
+      blockCacheBytes: 1 << 20,
       ...TUNING,
       ...this.#options.store,
     });
     this.#store = store;
+    assertUnchanged(store);
     const progress = numbersIn(store.get(PROGRESS_KEY));
     const [version = 0, timeMs = 0] = progress;
     this.#timeMs = timeMs;
@@ -201,12 +182,20 @@ class Storage implements Stoppable, StorageView {
     this.#copies.recover(store, version);
     this.#restartAt(version);
     this.#durable = version;
-    this.#loads = new Loads(store);
+    this.#loads = new Loads(store, report);
+    this.#maintenance = new Maintenance(store, report, this.#options.windowTicks ?? WINDOW_TICKS);
     const shared = { store, copies: this.#copies, versions: this.#versions, outbox: this.#outbox };
     const times = { clock: this.#clock, nowMs: () => this.#timeMs };
     const timers = { clock: this.#clock, calls: this.#client.calls };
     this.#holds = new Holds({ ...shared, ...timers }, this.#options.holdTicks);
-    this.#reads = new Reads({ ...shared, ...times, holds: this.#holds, loads: this.#loads, trace });
+    this.#reads = new Reads({
+      ...shared,
+      ...times,
+      holds: this.#holds,
+      loads: this.#loads,
+      trace,
+      report,
+    });
     const host = {
       node: this.#environment.id,
       id: () => this.id,
@@ -261,14 +250,19 @@ class Storage implements Stoppable, StorageView {
     const loads = this.#loads.take(this.#copies.all, this.#nowTicks);
     this.#client.ask(
       (request) => ({
-        ...{ type: 'pull', request, server, after: this.applied, durable: this.#durable, loads },
+        type: 'pull',
+        request,
+        server,
+        after: this.applied,
+        durable: this.#durable,
+        loads,
       }),
       (reply) => (reply.type === 'versions' || reply.type === 'trimmed' ? reply : undefined),
       (reply) => {
         if (reply !== undefined) this.pullsAnswered++;
         if (reply?.type === 'versions') this.#follow(reply);
         else if (reply?.type === 'trimmed') this.#beginAgain(reply);
-        if (this.id !== undefined) this.#pull();
+        this.#pull();
       },
       { timeoutTicks: PULL_TICKS },
     );
@@ -279,10 +273,9 @@ class Storage implements Stoppable, StorageView {
     const batch = this.#batch;
     batch.clear();
     const ends: { readonly version: Version; readonly count: number }[] = [];
-    let isMissed = false;
     for (const { version, writes, roles } of entries) {
       for (const role of roles)
-        if (this.#copies.change(role, version, batch) === 'forgotten') isMissed = true;
+        if (this.#copies.change(role, version, batch) === 'forgotten') throw lostWrites();
       if (writes !== undefined) {
         applyWrites(writes, this.#copies.taking, batch);
         this.#copying.keep(writes);
@@ -301,10 +294,6 @@ class Storage implements Stoppable, StorageView {
       this.#unsynced.push({ version: upTo, sequence: this.#store.lastSequence });
     }
     this.#plan();
-    if (isMissed) {
-      this.#beginAgain({ version: upTo, isMissed });
-      return;
-    }
     const { trace } = this.#environment;
     if (entries.length > 0)
       trace?.({ type: 'storage.apply', after, upTo, versions: entries.length });
@@ -336,23 +325,19 @@ class Storage implements Stoppable, StorageView {
   }
 
   /**
-   * What came next in the log is gone, so it begins again with nothing. That is nothing new for a
-   * server that was off the map. One that is on it has a disk that forgot, perhaps even that it ever
-   * had a copy: it comes back under another number, and the old one is never heard again.
+   * The log no longer has the next version. A server that is not in the range map starts empty. If
+   * the map still counts on the server, its store has lost writes but may hold the last copy of others.
    */
-  #beginAgain({ version, isMissed }: Pick<MessageOf<'trimmed'>, 'version' | 'isMissed'>): void {
+  #beginAgain({ version, isMissed }: MessageOf<'trimmed'>): void {
     this.#environment.trace?.({ type: 'storage.trimmed', version });
+    if (isMissed) throw lostWrites();
     this.#batch.clear();
     this.#copies.clear(this.#batch);
-    if (isMissed) this.#batch.delete(IDENTITY_KEY);
     this.#batch.put(PROGRESS_KEY, numbers(version, this.#timeMs));
     this.#store.write(this.#batch, 'none');
     this.#restartAt(version);
     this.#unsynced.push({ version, sequence: this.#store.lastSequence });
     this.#plan();
-    if (!isMissed) return;
-    this.id = undefined;
-    this.#enlist();
   }
 
   // What is done by the clock.
@@ -384,12 +369,14 @@ class Storage implements Stoppable, StorageView {
     const { windowTicks = WINDOW_TICKS } = this.#options;
     this.#forgetAtTicks = Number.POSITIVE_INFINITY;
     if (this.#versions.forget(this.#nowTicks - windowTicks)) {
-      const { version, sequence, timeMs } = this.#versions.oldest;
+      const { version, sequence } = this.#versions.oldest;
       this.#store.keepAfter(sequence);
-      this.#clock.ms = Math.min(timeMs, this.#holds.oldestMs);
       this.#write((batch) => this.#copies.dropBefore(version, batch));
     }
-    if (this.#versions.count > 1) this.#plan();
+    const { timeMs } = this.#versions.oldest;
+    this.#clock.ms = Math.min(timeMs, this.#holds.oldestMs);
+    // A hold that keeps the clock back may be released without any further write.
+    if (this.#versions.count > 1 || this.#clock.ms < timeMs) this.#plan();
   }
 
   // Messages.
@@ -405,4 +392,9 @@ class Storage implements Stoppable, StorageView {
       this.#outbox.send(from, { type: 'view', request: message.request, text });
     } else this.#client.hear(this.#nowTicks, from, message);
   }
+}
+
+function lostWrites(): FerrisError {
+  const message = 'the store lacks writes that it had persisted, so it is damaged or an old copy';
+  return new FerrisError('FERRIS_CORRUPTION', message);
 }

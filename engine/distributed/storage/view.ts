@@ -1,10 +1,12 @@
 // A storage server from outside: what it is told, and what can be seen of it.
 
+import type { Stoppable } from '../../cluster/full-disk.ts';
+import type { Files } from '../../env/files.ts';
 import type { RunningProgram } from '../../env/program.ts';
 import type { TuningOptions } from '../../lsm/options.ts';
 import type { DatabaseClientOptions } from '../client/database-client.ts';
 import type { RangeLoad } from '../messages.ts';
-import type { NodeMetrics } from '../metrics.ts';
+import type { NodeMetrics, StorageMetrics } from '../metrics.ts';
 import type { ServerId, Version } from '../records.ts';
 import type { StoredCopy } from './copies.ts';
 
@@ -37,4 +39,15 @@ export interface StorageView extends RunningProgram {
   /** The number of pulls that a coordinator has answered since the store was last opened. */
   readonly pullsAnswered: number;
   readonly metrics: NodeMetrics;
+}
+
+/** A storage server on one open store. */
+export interface SupervisedServer extends StorageView, Stoppable {}
+
+/** What the supervisor provides to the server that it runs. */
+export interface Supervision {
+  readonly files: Files;
+  readonly metrics: Pick<StorageMetrics, 'corruptionsDetected' | 'damaged'>;
+  /** Reports corruption that left the server able to continue. Rethrows any other error. */
+  report(error: unknown): void;
 }

@@ -1,0 +1,50 @@
+// Runs a store's flushes, compactions and space reclamation in slices, between messages.
+
+import { Reclaimer } from '../../lsm/compaction/reclaimer.ts';
+import type { Store } from '../../lsm/store.ts';
+import type { Supervision } from './view.ts';
+
+const SLICE_PAUSE_TICKS = 100;
+/** Slices grow when compaction falls behind, which also slows the server's pulls. */
+const SLICE_ENTRIES = { none: 256, slowdown: 1_024, stop: 4_096 } as const;
+/** The reclaimer's steps per version window: one every 50 ms by default. */
+const RECLAIM_STEPS_PER_WINDOW = 100;
+
+export class Maintenance {
+  readonly #store: Store;
+  readonly #reclaimer: Reclaimer;
+  readonly #report: Supervision['report'];
+  readonly #windowTicks: number;
+  #sliceAtTicks = Number.POSITIVE_INFINITY;
+  #reclaimAtTicks = 0;
+
+  constructor(store: Store, report: Supervision['report'], windowTicks: number) {
+    this.#store = store;
+    this.#reclaimer = new Reclaimer(store);
+    this.#report = report;
+    this.#windowTicks = windowTicks;
+  }
+
+  /** Does the work that is due, and returns the time at which to call again. */
+  work(nowTicks: number): number {
+    const store = this.#store;
+    try {
+      if (nowTicks >= this.#sliceAtTicks) store.work(SLICE_ENTRIES[store.pressure]);
+      if (nowTicks >= this.#reclaimAtTicks) this.#reclaim(nowTicks);
+    } catch (error) {
+      this.#report(error);
+    }
+    // Keeping an earlier deadline prevents a stream of messages from postponing the next slice.
+    if (!store.workDue) this.#sliceAtTicks = Number.POSITIVE_INFINITY;
+    else if (nowTicks >= this.#sliceAtTicks) this.#sliceAtTicks = nowTicks + SLICE_PAUSE_TICKS;
+    else this.#sliceAtTicks = Math.min(this.#sliceAtTicks, nowTicks + SLICE_PAUSE_TICKS);
+    return Math.min(this.#sliceAtTicks, this.#reclaimAtTicks);
+  }
+
+  #reclaim(nowTicks: number): void {
+    // The long pause also applies if the step throws.
+    this.#reclaimAtTicks = nowTicks + this.#windowTicks;
+    if (this.#reclaimer.step())
+      this.#reclaimAtTicks = nowTicks + Math.ceil(this.#windowTicks / RECLAIM_STEPS_PER_WINDOW);
+  }
+}
