@@ -1,21 +1,27 @@
-// A link to a run holds what was done, and the servers do the rest again. So it depends on how
-// they behave, and that has a number: links carry it.
+// A share link holds only the actions of a run, and the servers recompute the rest. A link
+// therefore depends on the servers' behavior, and carries its version.
 //
-//     1   version 0.1.0
-//     2   A leader whose disk hangs steps down. A change of members without a majority is
-//         refused. A follower that has forgotten what it acknowledged stops. A removed leader
-//         asks another one to take over. A transfer to the leader itself takes one back.
+//     1   Release 0.1.0.
+//     2   A leader whose disk hangs steps down. A membership change without a majority is
+//         rejected. A follower that has lost acknowledged entries stops. A removed leader asks
+//         another server to take over. A transfer to the leader itself cancels a pending one.
+//     3   Only the distributed database: the leader sends each storage server its own writes and
+//         evicts failed servers, and clients avoid failed replicas.
 //
-// Each of these shows itself by an event that servers of 1 never tell there. A run without any
-// is the same with both, event by event, so that old links to it are still good.
+// Each change of version 2 emits an event that version 1 never emits at that point. A run without
+// such an event is identical in both versions, so its old links remain valid. Version 3 changes
+// the messages of every run of the database, so no older link to the database is valid.
 
 import type { WorldEvent } from '../trace/events.ts';
 import type { Recorded } from '../trace/recorder.ts';
 
-/** Of links to runs of clusters. Raise it when servers do something else in the same run. */
+/** The version of links to Raft clusters. Raise it when the same actions produce a different run. */
 export const BEHAVIOR_VERSION = 2;
 
-/** True for an event that begins what servers of an earlier `version` did otherwise. */
+/** The version of links to the distributed database. Raise it also with `BEHAVIOR_VERSION`. */
+export const DATABASE_BEHAVIOR_VERSION = 3;
+
+/** True for an event at which the Raft servers of an earlier `version` behaved differently. */
 export function isNewSince(version: number, { event, node }: Recorded<WorldEvent>): boolean {
   if (version >= BEHAVIOR_VERSION) return false;
   switch (event.type) {

@@ -104,13 +104,13 @@ export function checkAdmitted(cluster: Deployment, servers: readonly NodeId[]): 
 }
 
 /**
- * True if a founder was wiped after a peer had met it, but before the first range map, which needs
- * all three servers. Such a cluster has never accepted a write, and the operator must start over.
+ * True if a wipe has caused a server to be rejected before the first range map, which needs all
+ * three servers. Such a cluster has never accepted a write, and the operator must start over.
  */
-export function isFoundingBlocked(cluster: Deployment, wiped: NodeId): boolean {
+export function isFoundingBlocked(cluster: Deployment): boolean {
   cluster.wait(2 * SETTLE_MS);
   const hasMap = (server: NodeId) => cluster.coordinator(server)?.machine?.state.map.ranges.length;
-  const isRejected = nodesOf(wiped).some((node) => cluster.admission(node) === 'refused');
+  const isRejected = SERVERS.flatMap(nodesOf).some((node) => cluster.admission(node) === 'refused');
   return isRejected && cluster.count('storage.read') === 0 && !SERVERS.some(hasMap);
 }
 

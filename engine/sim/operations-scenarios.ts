@@ -112,7 +112,7 @@ function wipeDuringFounding(random: Random): Scenario {
       ...at(stopMs, [...onServer(victim, 'crash'), ...onDisks(victim, 'empty')]),
       ...at(stopMs + random.below(500), onServer(victim, 'restart')),
     ],
-    isUnfounded: (cluster) => isFoundingBlocked(cluster, victim),
+    isUnfounded: isFoundingBlocked,
     check: (cluster) => checkAdmitted(cluster, others),
   };
 }
