@@ -2,3 +2,7 @@
 declare module 'virtual:engine-without/*' {
   export { swarmWorld } from '../../../engine/index.ts';
 }
+
+declare module 'virtual:database-without/*' {
+  export const Deployment: typeof import('../../../engine/index.ts').Deployment;
+}

@@ -1,6 +1,7 @@
 // Gives a page the engine with one of its rules taken out, for real: a deliberate bug of the tests.
 //
 //     import { swarmWorld } from 'virtual:engine-without/two-votes-in-one-term';
+//     import { Deployment } from 'virtual:database-without/a-wiped-disk-is-admitted';
 //
 // Each module of such an engine is the file on disk, changed as tests/sim/mutants/mutants.ts says. It
 // imports modules of the same engine, which its query keeps apart from the sound one.
@@ -10,11 +11,13 @@ import { dirname, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { MUTANTS } from '../../../tests/sim/mutants/mutants.ts';
 
-const PREFIX = 'virtual:engine-without/';
 const QUERY = '?without=';
 const root = fileURLToPath(new URL('../../..', import.meta.url));
-/** What makes a world of servers, and so imports all that they are made of. */
-const entry = `${root}engine/sim/swarm-world.ts`;
+/** The module that each import prefix stands for. */
+const ENTRIES = {
+  'virtual:engine-without/': `${root}engine/sim/swarm-world.ts`,
+  'virtual:database-without/': `${root}engine/sim/deployment.ts`,
+};
 
 /** @returns {import('vite').Plugin} */
 export function engineWithout() {
@@ -22,7 +25,8 @@ export function engineWithout() {
     name: 'engine-without',
     enforce: 'pre',
     resolveId(id, importer = '') {
-      if (id.startsWith(PREFIX)) return entry + QUERY + id.slice(PREFIX.length);
+      for (const [prefix, entry] of Object.entries(ENTRIES))
+        if (id.startsWith(prefix)) return entry + QUERY + id.slice(prefix.length);
       const at = importer.indexOf(QUERY);
       if (at < 0 || !id.startsWith('.')) return undefined;
       return resolve(dirname(importer.slice(0, at)), id) + importer.slice(at);
