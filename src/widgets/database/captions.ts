@@ -18,6 +18,18 @@ export function databaseCaption(
   switch (event.type) {
     case 'coordinator.apply':
       return applied(event, node, state);
+    case 'coordinator.evict':
+      return [
+        `${who} evicts the failed storage server ${letterOf(event.node)}, so that the log can be trimmed.`,
+      ];
+    case 'coordinator.clock':
+      return event.change === 'behind'
+        ? [`The wall clock of ${who} is ${event.byMs} ms behind cluster time.`]
+        : [`The wall clock of ${who} has jumped forward by ${event.byMs} ms.`];
+    case 'storage.corrupt':
+      return [`${who} finds that its store is `, { concept: 'corrupt' }, `: ${event.reason}.`];
+    case 'storage.rebuild':
+      return [`${who} ${REBUILD_STAGES[event.stage]}.`];
     case 'storage.start':
       return [`${who} is a storage server, and has the log up to version ${event.version}.`];
     case 'storage.apply': {
@@ -83,6 +95,12 @@ export function versionCaption(entry: VersionView, state: DatabaseState): Captio
   return [what, 'is ', { concept: 'committed' }, ', ', { code: written }];
 }
 
+const REBUILD_STAGES: Readonly<Record<Of<'storage.rebuild'>['stage'], string>> = {
+  blocked: 'cannot replace its damaged store yet, because some ranges have no intact replica',
+  started: 'starts to copy its ranges from its peers into a new store',
+  finished: 'has rebuilt its store and deletes the damaged one',
+};
+
 const RECORDS: Readonly<Record<string, string>> = {
   open: 'a client opens a session',
   floor: 'old versions can’t be read any more',
@@ -96,6 +114,7 @@ const RECORDS: Readonly<Record<string, string>> = {
   merge: 'two ranges become one',
   lost: 'a server has lost its disk',
   drain: 'a server is to give up its ranges, or may have some again',
+  time: 'cluster time advances, so that values can expire',
   'no-op': 'nothing, as at the beginning of a term',
 };
 
