@@ -277,4 +277,10 @@ export const distribution: readonly Term[] = [
     page: MOVING,
     markedIn: [],
   },
+  {
+    word: 'replica eviction',
+    text: 'Removing a failed storage server from the range map when no spare server can replace it. The coordinators can then discard the writes that they were keeping for that server.',
+    page: MOVING,
+    markedIn: [],
+  },
 ];
