@@ -21,7 +21,7 @@ import type { StorageView } from '../distributed/storage/view.ts';
 import type { ProgramCall } from '../distributed/workload/programs.ts';
 import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
 import type { Survival, WorldAction } from '../sim/actions.ts';
-import { BEHAVIOR_VERSION } from '../sim/behavior.ts';
+import { DATABASE_BEHAVIOR_VERSION } from '../sim/behavior.ts';
 import { FIRST_CLIENT } from '../sim/cluster-world.ts';
 import { databaseMetrics, databaseNodes } from '../sim/database-world.ts';
 import type { WorldEvent } from '../trace/events.ts';
@@ -239,7 +239,7 @@ export class DatabaseConsole {
       throw new FerrisError('FERRIS_UNSUPPORTED', message);
     }
     const actions = this.#actions.all;
-    const history = { version: BEHAVIOR_VERSION, seed: this.#seed, actions };
+    const history = { version: DATABASE_BEHAVIOR_VERSION, seed: this.#seed, actions };
     // At its end: the figure tells events of its own, so it has more of them.
     const cursor = Math.max(this.#cluster.world.events, LINK_EVENTS_MAX);
     return `${this.#home}${PAGE}${shareLink(`database-${this.#storage}`, { ...history, cursor })}`;

@@ -3,7 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { shareLink } from '../../engine/api/share-link.ts';
 import { toJsonLines } from '../../engine/check/transaction-history.ts';
-import { BEHAVIOR_VERSION } from '../../engine/sim/behavior.ts';
+import { BEHAVIOR_VERSION, DATABASE_BEHAVIOR_VERSION } from '../../engine/sim/behavior.ts';
 import { ClientHistory } from '../../engine/sim/client-history.ts';
 import { DatabaseHistory } from '../../engine/sim/database-history.ts';
 import { OPERATIONS_NAMES } from '../../engine/sim/operations-scenarios.ts';
@@ -109,5 +109,6 @@ export function linkOf(
   const actions = run
     ? historyOf(run.actions, run.endTicks)
     : [{ do: 'stage' as const, stage: 'plan' }];
-  return `${page}${shareLink(`swarm-${name}`, { version: BEHAVIOR_VERSION, seed, actions, cursor: 0 })}`;
+  const version = SWARM_SCENARIOS.has(name) ? BEHAVIOR_VERSION : DATABASE_BEHAVIOR_VERSION;
+  return `${page}${shareLink(`swarm-${name}`, { version, seed, actions, cursor: 0 })}`;
 }

@@ -18,17 +18,15 @@
 // A test is `checkRewind(readAsOf)`.
 
 import {
-  BEHAVIOR_VERSION,
+  DATABASE_BEHAVIOR_VERSION,
   databaseNodes,
   FIRST_CLIENT,
-  isNewSince,
   type Recorded,
   TICKS_PER_MS,
   type WorldEvent,
 } from '../../../engine/index.ts';
 import { letterOf } from '../../marks/nodes.ts';
 import type { Caption } from '../../player/caption.ts';
-import { run } from '../../player/history.ts';
 import type { Mark, Offer, Scenario } from '../../player/scenario.ts';
 import { VIOLATED } from '../cluster/actions.ts';
 import { clusterMark } from '../cluster/world.ts';
@@ -88,11 +86,8 @@ export function databaseScenario(options: DatabaseScenarioOptions): DatabaseScen
   const { initial, project } = databaseProjection(databaseNodes(setup));
   const scenario: DatabaseScenario = {
     id,
-    version: BEHAVIOR_VERSION,
-    keeps: (version, seed, actions) =>
-      run(scenario, { version, scenario: id, seed, actions }).entries.every(
-        (entry) => !isNewSince(version, entry as Recorded<WorldEvent>),
-      ),
+    version: DATABASE_BEHAVIOR_VERSION,
+    keeps: () => false, // every run differs from those of earlier versions
     seed,
     script,
     create: (context) => new DatabaseMachine(context, setup),

@@ -1,8 +1,10 @@
-// Links to runs of clusters that version 0.1.0 has made: the same run, or a sentence why not.
+// A link from an earlier release either replays the same run or is refused with an explanation.
 
 import { expect, test } from 'vitest';
+import { shareLink } from '../../../engine/api/share-link.ts';
 import { run } from '../../../src/player/history.ts';
 import { decodeLink } from '../../../src/player/link.ts';
+import { databaseSwarm } from '../../../src/widgets/database-lab/swarm.ts';
 import { worldOf } from '../../../src/widgets/world/scenario.ts';
 
 /** Three servers; a put, the leader crashes, another put. */
@@ -26,4 +28,13 @@ test('a run that is the same today opens', () => {
 test('a run in which servers do something else today is refused, and the reader is told', () => {
   const opened = decodeLink(HANGS, worldOf(3));
   expect(opened).toMatchObject({ ok: false, refusal: { kind: 'other version' } });
+});
+
+test('a version 2 link to the database is refused, but one to a Raft cluster opens', () => {
+  const history = { version: 2, seed: 1, actions: [{ do: 'run', ticks: 500_000 }], cursor: 0 };
+  const [database, cluster] = [databaseSwarm(), worldOf(3)];
+  expect(decodeLink(shareLink(database.id, history), database)).toMatchObject({
+    refusal: { kind: 'other version' },
+  });
+  expect(decodeLink(shareLink(cluster.id, history), cluster).ok).toBe(true);
 });
