@@ -1,0 +1,291 @@
+// The rules of the gate and the roster, with hellos delivered by hand.
+
+import { describe, expect, test } from 'vitest';
+import { Random } from '../../../engine/base/random.ts';
+import { clientGate, emptyIdentity, Gate } from '../../../engine/distributed/identity/gate.ts';
+import {
+  type Hello,
+  type Identity,
+  isIdentity,
+  ownEntry,
+} from '../../../engine/distributed/identity/roster.ts';
+
+const FOUNDERS = [1, 2, 3];
+const STORAGE = 21;
+const random = new Random(1);
+
+/** Starts a process on a directory. */
+function open(identity: Identity, founders = FOUNDERS): Gate {
+  return new Gate({ identity, founders, save: () => true });
+}
+
+function fresh(node: number, founders = FOUNDERS): Gate {
+  return open(emptyIdentity(node, founders, random), founders);
+}
+
+function restart(gate: Gate): Gate {
+  return open(gate.identity);
+}
+
+/** Runs rounds of hellos among processes that can all reach each other. */
+function connect(gates: readonly Gate[], coordinators = FOUNDERS): void {
+  for (let round = 0; round < 4; round++) {
+    for (const gate of gates)
+      for (const peer of gates)
+        if (peer !== gate && peer.state !== 'refused') gate.receive(peer.hello, true);
+    for (const gate of gates) gate.decide(coordinators, random);
+  }
+}
+
+function cluster(): [Gate, Gate, Gate] {
+  const gates: [Gate, Gate, Gate] = [fresh(1), fresh(2), fresh(3)];
+  connect(gates);
+  return gates;
+}
+
+/** The refusal's kind, or else the state. */
+function outcomes(...gates: readonly Gate[]): string[] {
+  return gates.map((gate) => gate.refusal?.kind ?? gate.state);
+}
+
+describe('founding', () => {
+  test('three founders agree on a random cluster ID', () => {
+    const gates = cluster();
+    expect(outcomes(...gates)).toEqual(['running', 'running', 'running']);
+    expect(new Set(gates.map(({ identity }) => identity.clusterId)).size).toBe(1);
+    expect(cluster()[0].identity.clusterId).not.toBe(gates[0].identity.clusterId);
+  });
+
+  test('a single founder starts and restarts without peers', () => {
+    const first = fresh(1, [1]);
+    connect([first], [1]);
+    const second = open(first.identity, [1]);
+    connect([second], [1]);
+    expect(outcomes(first, second)).toEqual(['running', 'running']);
+  });
+
+  test('a majority founds the cluster, and a minority waits', () => {
+    const [a, b] = [fresh(1), fresh(2)];
+    connect([a]);
+    expect(a.state).toBe('waiting');
+    connect([a, b]);
+    expect(outcomes(a, b)).toEqual(['running', 'running']);
+  });
+
+  test('a late founder needs the promises of both other founders', () => {
+    const [a, b, c] = [fresh(1), fresh(2), fresh(3)];
+    connect([a, b]);
+    connect([a, c]);
+    expect(c.state).toBe('waiting');
+    connect([b, c]);
+    expect(c.state).toBe('running');
+    expect(c.identity.clusterId).toBe(a.identity.clusterId);
+  });
+
+  test('a founder that has met a peer does not found a cluster without it', () => {
+    const [a, b, c] = [fresh(1), fresh(2), fresh(3)];
+    connect([a, b]);
+    c.receive(a.hello, true);
+    const [restarted, wiped] = [restart(c), fresh(2)];
+    connect([restarted, wiped]);
+    expect(outcomes(restarted, wiped)).toEqual(['waiting', 'waiting']);
+  });
+
+  test('a founder vouches only for the first disk of a peer', () => {
+    const a = fresh(1);
+    expect(a.receive(fresh(2).hello, true)).toBeUndefined();
+    expect(restart(a).receive(fresh(2).hello, true)).toBe('wiped');
+  });
+
+  test('a server makes no promise and does not start while its identity cannot be saved', () => {
+    let hasSpace = false;
+    const identity = emptyIdentity(1, FOUNDERS, random);
+    const [a, b] = [new Gate({ identity, founders: FOUNDERS, save: () => hasSpace }), fresh(2)];
+    connect([a, b]);
+    expect(a.hello.promises).toEqual({});
+    expect(outcomes(a, b)).toEqual(['waiting', 'waiting']);
+    hasSpace = true;
+    connect([a, b]);
+    expect(outcomes(a, b)).toEqual(['running', 'running']);
+  });
+});
+
+describe('restarting', () => {
+  test('a coordinator waits for one other coordinator, which may itself be waiting', () => {
+    const [a, b] = cluster().map(restart) as [Gate, Gate];
+    connect([a]);
+    expect(a.state).toBe('waiting');
+    connect([a, b]);
+    expect(outcomes(a, b)).toEqual(['running', 'running']);
+    expect(ownEntry(a.identity)?.incarnation).toBe(2);
+  });
+
+  test('a stale coordinator and a stale storage server do not vouch for each other', () => {
+    const [gates, storage] = [cluster(), fresh(STORAGE)];
+    connect([...gates, storage]);
+    expect(storage.state).toBe('running');
+    const copies = [restart(gates[0]), restart(storage)];
+    connect(copies);
+    expect(outcomes(...copies)).toEqual(['waiting', 'waiting']);
+  });
+});
+
+describe('the wrong directory', () => {
+  test('a wiped directory is refused by any one member, even a waiting one', () => {
+    const [waiting, wiped] = [restart(cluster()[2]), fresh(2)];
+    connect([waiting, wiped]);
+    expect(outcomes(waiting, wiped)).toEqual(['waiting', 'wiped']);
+  });
+
+  test('two wiped directories do not displace the remaining member', () => {
+    const gates = [cluster()[0], fresh(2), fresh(3)];
+    connect(gates);
+    expect(outcomes(...gates)).toEqual(['running', 'wiped', 'wiped']);
+  });
+
+  test('a copy is refused once the original has restarted', () => {
+    const [a, b, c] = cluster();
+    const [original, copy] = [restart(c), restart(c)];
+    connect([a, b, original]);
+    connect([a, b, copy]);
+    expect(outcomes(a, b, original, copy)).toEqual(['running', 'running', 'running', 'stale']);
+  });
+
+  test('a copy is refused while it can reach the running original', () => {
+    const gates = cluster();
+    const copy = restart(gates[2]);
+    connect([...gates, copy]);
+    expect(outcomes(...gates, copy)).toEqual(['running', 'running', 'running', 'duplicate']);
+  });
+
+  test('two copies that reach the same incarnation are told apart', () => {
+    const [a, b, c] = cluster();
+    const [first, second] = [restart(c), restart(c)];
+    connect([a, first]);
+    connect([b, second]);
+    expect(a.receive(second.hello, false)).toBe('stale');
+  });
+
+  test('a running server stops when its directory has been admitted elsewhere', () => {
+    const [a, b, original] = cluster();
+    const copy = restart(original);
+    connect([a, b, copy]);
+    connect([a, original]);
+    expect(outcomes(original, copy)).toEqual(['stale', 'running']);
+  });
+
+  test('a foreign directory is refused by a majority, and changes no roster', () => {
+    const [a, b] = cluster();
+    const { identity } = a;
+    const foreign = restart(cluster()[2]);
+    connect([a, foreign]);
+    expect(foreign.state).toBe('waiting');
+    expect(foreign.isDisputed).toBe(true);
+    connect([a, b, foreign]);
+    expect(outcomes(a, b, foreign)).toEqual(['running', 'running', 'foreign']);
+    expect(a.identity).toBe(identity);
+  });
+
+  test('one foreign directory does not keep the members from restarting', () => {
+    const [a, b] = cluster();
+    const gates = [a, b, cluster()[2]].map(restart);
+    connect(gates);
+    expect(outcomes(...gates)).toEqual(['running', 'running', 'foreign']);
+  });
+});
+
+describe('clients', () => {
+  test('a client rejects servers of another cluster than the first one it met', () => {
+    const [client, [a, b]] = [clientGate(), cluster()];
+    expect(client.receive(a.hello, true)).toBeUndefined();
+    expect(client.receive(cluster()[1].hello, true)).toBe('foreign');
+    expect(client.receive(b.hello, true)).toBeUndefined();
+    expect(client.state).toBe('running');
+  });
+
+  test('a client does not adopt the cluster of a waiting server', () => {
+    const client = clientGate();
+    client.receive(restart(cluster()[0]).hello, true);
+    expect(client.receive(cluster()[1].hello, true)).toBeUndefined();
+  });
+});
+
+describe('a release without disk IDs', () => {
+  /** The start time of each server serves as its incarnation. */
+  const STARTED = {
+    1: { incarnation: 1_000 },
+    2: { incarnation: 2_000 },
+    3: { incarnation: 3_000 },
+  };
+
+  function legacy(node: number, members: Identity['members'] = STARTED): Hello {
+    return { node, members, promises: {}, isRunning: true };
+  }
+
+  function upgraded(node: number): Gate {
+    return open({ ...emptyIdentity(node, FOUNDERS, random), members: STARTED });
+  }
+
+  function meet(gate: Gate, ...peers: readonly Hello[]): Gate {
+    for (const peer of peers) gate.receive(peer, true);
+    gate.decide(FOUNDERS, random);
+    return gate;
+  }
+
+  test('a rolling upgrade ends with one cluster ID', () => {
+    const a = meet(upgraded(1), legacy(2));
+    const b = meet(upgraded(2), legacy(3));
+    expect(outcomes(a, b)).toEqual(['running', 'running']);
+    const gates = [a, b, upgraded(3)];
+    connect(gates);
+    expect(outcomes(...gates)).toEqual(['running', 'running', 'running']);
+    expect(new Set(gates.map(({ identity }) => identity.clusterId)).size).toBe(1);
+  });
+
+  test('all servers can be upgraded at once', () => {
+    const gates = FOUNDERS.map(upgraded);
+    connect(gates);
+    expect(outcomes(...gates)).toEqual(['running', 'running', 'running']);
+  });
+
+  test('an upgraded server restarts although an old peer recorded a later start time', () => {
+    const a = meet(upgraded(1), legacy(2));
+    const peer = legacy(2, { ...STARTED, 1: { incarnation: 9_000 } });
+    expect(meet(restart(a), peer).state).toBe('running');
+  });
+
+  test('an old peer detects wiped and stale directories', () => {
+    const peer = legacy(2, { ...STARTED, 1: { incarnation: 9_000 } });
+    expect(outcomes(meet(fresh(1), peer), meet(upgraded(1), peer))).toEqual(['wiped', 'stale']);
+  });
+
+  test('old peers vouch for a founder that they have never met', () => {
+    const members = { 1: STARTED[1], 2: STARTED[2] };
+    expect(meet(fresh(3), legacy(1, members)).state).toBe('waiting');
+    expect(meet(fresh(3), legacy(1, members), legacy(2, members)).state).toBe('running');
+  });
+
+  test('an old process is accepted only in place of a directory that was upgraded', () => {
+    const gates = FOUNDERS.map(upgraded);
+    connect(gates);
+    expect(gates[0]?.receive(legacy(2), false)).toBeUndefined();
+    expect(cluster()[0].receive(legacy(2), false)).toBe('foreign');
+  });
+});
+
+test.each([
+  null,
+  'identity',
+  { members: {} },
+  { members: null, promises: {} },
+  { members: { 1: null }, promises: {} },
+  { members: { 1: { incarnation: '1' } }, promises: {} },
+  { members: {}, promises: {}, node: 1.5 },
+  { members: {}, promises: {}, disk: 7 },
+])('%j is not an identity', (value) => {
+  expect(isIdentity(value)).toBe(false);
+});
+
+test('an identity survives a round trip through JSON', () => {
+  expect(isIdentity(JSON.parse(JSON.stringify(cluster()[0].identity)))).toBe(true);
+});
