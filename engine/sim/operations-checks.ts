@@ -139,7 +139,7 @@ export function checkWipedCoordinator(cluster: Deployment, wiped: NodeId): void 
   checkRejected(cluster, wiped);
 }
 
-/** Corrupts every table of a storage server, which must detect that and stay up. */
+/** Corrupts every table of a storage server, which must detect that, stay up and rebuild its store. */
 export function checkCorruptionHeals(cluster: Deployment, server: NodeId, restarts: boolean): void {
   const { world } = cluster;
   const [, node] = nodesOf(server);
@@ -163,6 +163,8 @@ export function checkCorruptionHeals(cluster: Deployment, server: NodeId, restar
     ensure(world.node(node).state === 'up', 'self-healing', `node ${node} stopped`);
   }
   ensure(isDetected(), 'coverage', 'the corruption was never detected');
+  const isRebuilt = () => cluster.storage(server)?.metrics.storage?.damaged === 0;
+  ensure(cluster.waitUntil(isRebuilt), 'self-healing', `node ${node} did not rebuild its store`);
 }
 
 /** A new value must survive a restart of every server, and must then expire on time. */

@@ -31,6 +31,7 @@ const FOUND: readonly (readonly [scenario: string, seed: number, what: string])[
   ['database', 920030, 'a server was counted on before its number was on its disk'],
   ['raft-3-store', 557, 'a store that was being restored counted before its files were durable'],
   ['database', 20057, 'a disk that was put back from an old copy served what it had yet to copy'],
+  ['database-disks', 28, 'a stale coordinator and a stale storage server vouched for each other'],
 ];
 
 test.each(FOUND)('%s, seed %i: %s', (name, seed) => {

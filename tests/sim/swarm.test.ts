@@ -6,6 +6,8 @@
 
 import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
+import { OPERATIONS_NAMES } from '../../engine/sim/operations-scenarios.ts';
+import { SWARM_SCENARIOS } from '../../engine/sim/scenarios.ts';
 import { SWARM_NAMES, swarmRun } from '../../engine/sim/swarms.ts';
 import type { WorldEvent } from '../../engine/trace/events.ts';
 import { Recorder } from '../../engine/trace/recorder.ts';
@@ -29,8 +31,13 @@ function traceHash(name: string, seed: number): string {
   return recorder.hash;
 }
 
-/** Two thirds of the seeds, and of the time, are the database's: all others are parts of it. */
-const shareOf = (name: string) => (name === 'database' ? 2 / 3 : 1 / 3 / (SWARM_NAMES.length - 1));
+/** A scenario's share of the seeds and of the time. */
+function shareOf(name: string): number {
+  if (name === 'database') return 1 / 2;
+  return OPERATIONS_NAMES.includes(name)
+    ? 1 / 6 / OPERATIONS_NAMES.length
+    : 1 / 3 / SWARM_SCENARIOS.size;
+}
 
 test.each(SWARM_NAMES)('%s: the same seed is the same run', (scenario) => {
   const hash = traceHash(scenario, 7);

@@ -108,8 +108,8 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
   ]),
   bug('the last copy may leave', 'a range is nowhere', [
     'coordinator/range-map.ts',
-    '!has(range, record.server) || !canSpare(range, record.server)',
-    '!has(range, record.server)',
+    '!hasReplica(range, record.server) || !canSpare(range, record.server)',
+    '!hasReplica(range, record.server)',
   ]),
   bug('who joins isn’t counted', 'the log is cut before it has what it needs', [
     'coordinator/duties.ts',
@@ -118,8 +118,8 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
   ]),
   bug('the log is cut before it is on the disks', 'a server that crashes can’t go on', [
     'storage/storage-server.ts',
-    'after: this.applied, durable: this.#durable, loads',
-    'after: this.applied, durable: this.applied, loads',
+    'durable: this.#durable,',
+    'durable: this.applied,',
   ]),
 
   bug(
@@ -168,8 +168,8 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
   ]),
   bug('expiry by the wrong time', 'two readers of one version see different things', [
     'storage/reads.ts',
-    'clock.ms = message.timeMs;',
-    'clock.ms = message.timeMs + 300;',
+    'clock.ms = timeMs;',
+    'clock.ms = timeMs + 300;',
   ]),
   bug('a range delete without an end stops at its start', 'what it deletes stays on the servers', [
     'storage/applying.ts',
@@ -192,13 +192,13 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
   ),
   bug('a disk that forgot keeps its number', 'the map counts on a copy that isn’t there', [
     'storage/storage-server.ts',
-    'if (isMissed) this.#batch.delete(IDENTITY_KEY);',
-    'isMissed = false;',
+    'if (isMissed) throw lostWrites();',
+    '',
   ]),
   bug('a watch is asked for once', 'a change is never told when the server is gone', [
     'client/watch.ts',
-    'giveUp: () => this.#askElsewhere(location),',
-    'giveUp: () => {},',
+    'const options = { timeoutTicks: RENEW_TICKS };',
+    'const options = { timeoutTicks: Number.POSITIVE_INFINITY };',
   ]),
   bug('silence about versions for others', 'a reader waits for a version that never comes', [
     'coordinator/tail.ts',

@@ -50,4 +50,117 @@ export const OPERATIONS_MUTANTS: readonly Mutant[] = [
       },
     ],
   },
+  {
+    name: 'a stale disk is admitted',
+    why: 'an old copy of a directory votes without the entries that it has acknowledged since',
+    scenario: 'database-disks',
+    edits: [
+      {
+        file: 'engine/distributed/identity/roster.ts',
+        find: "return isBehind(claimed, recorded) ? 'stale' : undefined;",
+        replace: 'return undefined;',
+      },
+    ],
+  },
+  {
+    name: 'a foreign disk is admitted',
+    why: 'a server votes and serves with the data of another cluster',
+    scenario: 'database-disks',
+    edits: [
+      {
+        file: 'engine/distributed/identity/roster.ts',
+        find: 'if (a.clusterId === b.clusterId) return false;',
+        replace: 'if (a.clusterId !== undefined) return false;',
+      },
+      {
+        file: 'engine/distributed/identity/roster.ts',
+        find: "return recorded.isUpgraded ? 'stale' : 'foreign';",
+        replace: 'return undefined;',
+      },
+    ],
+  },
+  {
+    name: 'a restart needs no witness',
+    why: 'a stale or foreign directory starts before any peer has checked it',
+    scenario: 'database-disks',
+    edits: [
+      {
+        file: 'engine/distributed/identity/gate.ts',
+        find: 'if (entry !== undefined && witnesses.length < needed) return;',
+        replace: '',
+      },
+    ],
+  },
+  {
+    name: 'a new founder counts itself',
+    why: 'a wiped founder starts without the promises of a majority of the others',
+    scenario: 'database-bootstrap',
+    edits: [
+      {
+        file: 'engine/distributed/identity/gate.ts',
+        find: 'return 2 * vouchers.length > founders.length - 1 ?',
+        replace: 'return 2 * (vouchers.length + 1) > founders.length ?',
+      },
+    ],
+  },
+  {
+    name: 'cluster time stops while the wall clock is behind',
+    why: 'values do not expire after the clock steps back',
+    scenario: 'database-clocks',
+    edits: [
+      {
+        file: 'engine/distributed/coordinator/clock.ts',
+        find: 'const steadyTicks = Math.max(nowTicks + this.#offsetTicks, logMs * TICKS_PER_MS);',
+        replace: 'const steadyTicks = logMs * TICKS_PER_MS;',
+      },
+    ],
+  },
+  {
+    name: 'the log is bounded only by its entry count',
+    why: 'large commits fill the disk of a coordinator',
+    scenario: 'database-outage',
+    edits: [
+      {
+        file: 'engine/cluster/snapshot-policy.ts',
+        find: 'if (logBytesMax === undefined) return false;',
+        replace: 'if (logBytesMax !== 0) return false;',
+      },
+    ],
+  },
+  {
+    name: 'a stopping leader keeps its leadership',
+    why: 'writes pause for an election timeout after a graceful stop',
+    scenario: 'database-transfers',
+    edits: [
+      {
+        file: 'engine/cluster/leadership-transfer.ts',
+        find: "raft.step(nowTicks, { type: 'transfer', to });",
+        replace: '',
+      },
+    ],
+  },
+  {
+    name: 'corruption stops the server',
+    why: 'one damaged table also takes down the coordinator in the same process',
+    scenario: 'database-corruption',
+    edits: [
+      {
+        file: 'engine/distributed/storage/supervisor.ts',
+        find: "if (!isFerrisError(error, 'FERRIS_CORRUPTION')) throw error;",
+        replace: 'throw error;',
+      },
+    ],
+  },
+  {
+    name: 'a damaged store is never rebuilt',
+    why: 'its ranges have one intact replica less for good',
+    scenario: 'database-corruption',
+    edits: [
+      {
+        file: 'engine/distributed/storage/supervisor.ts',
+        find: 'countIrreplaceable(status, self) === 0',
+        replace: 'countIrreplaceable(status, self) < 0',
+      },
+    ],
+  },
 ];
