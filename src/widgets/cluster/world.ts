@@ -60,8 +60,8 @@ export type OfferName = 'run' | 'put' | 'get' | 'heal' | 'isolate leader' | Tell
 
 export interface ClusterOptions extends ClusterSetup {
   readonly id: string;
-  /** Default: that of the servers' behavior. */
-  readonly version?: number;
+  /** Links of earlier versions are refused, because the figure's own options have changed since. */
+  readonly versionMin?: number;
   readonly seed: number;
   readonly script: readonly ClusterAction[];
   readonly opening: Caption;
@@ -83,13 +83,14 @@ const TICKS_PER_PLAYED_MS = 60;
 const OFFERS = ['run', 'put', 'get', 'isolate leader', 'heal'] as const;
 
 export function clusterScenario(options: ClusterOptions): ClusterScenario {
-  const { id, version = BEHAVIOR_VERSION, seed, script, opening, poster, posed, caption } = options;
+  const { id, versionMin = 1, seed, script, opening, poster, posed, caption } = options;
   const members = { servers: serversOf(options), clients: clientsOf(options) };
   const { initial, project } = clusterProjection(members);
   const scenario: ClusterScenario = {
     id,
-    version,
+    version: BEHAVIOR_VERSION,
     keeps: (version, seed, actions) =>
+      version >= versionMin &&
       run(scenario, { version, scenario: id, seed, actions }).entries.every(
         (entry) => !isNewSince(version, entry),
       ),

@@ -18,7 +18,7 @@ export const FIRST_LEADER = 4;
  */
 export const election = clusterScenario({
   id: 'election',
-  version: 2,
+  versionMin: 2, // version 1 used pre-vote
   seed: 13,
   clients: 0,
   raft: { preVote: false },

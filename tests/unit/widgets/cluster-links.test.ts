@@ -5,6 +5,7 @@ import { shareLink } from '../../../engine/api/share-link.ts';
 import { run } from '../../../src/player/history.ts';
 import { decodeLink } from '../../../src/player/link.ts';
 import { databaseSwarm } from '../../../src/widgets/database-lab/swarm.ts';
+import { election } from '../../../src/widgets/election/scenario.ts';
 import { worldOf } from '../../../src/widgets/world/scenario.ts';
 
 /** Three servers; a put, the leader crashes, another put. */
@@ -37,4 +38,11 @@ test('a version 2 link to the database is refused, but one to a Raft cluster ope
     refusal: { kind: 'other version' },
   });
   expect(decodeLink(shareLink(cluster.id, history), cluster).ok).toBe(true);
+});
+
+test('a link from before the election figure stopped using pre-vote is refused', () => {
+  const history = { seed: 6, actions: [{ do: 'run', ticks: 420_000 }], cursor: 0 };
+  const opens = (version: number) =>
+    decodeLink(shareLink(election.id, { ...history, version }), election).ok;
+  expect([opens(1), opens(2)]).toEqual([false, true]);
 });
