@@ -72,8 +72,12 @@ export class DatabaseHistory {
 
   #begin(node: NodeId, id: number): void {
     this.#told.set(nameOf(node, id), {
-      ...{ client: `${node}`, beganOrder: this.#order++, endedOrder: undefined },
-      ...{ outcome: 'unknown', version: 0, steps: [] },
+      client: `${node}`,
+      beganOrder: this.#order++,
+      endedOrder: undefined,
+      outcome: 'unknown',
+      version: 0,
+      steps: [],
     });
   }
 

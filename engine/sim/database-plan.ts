@@ -96,7 +96,8 @@ function drawSetup(random: Random): DatabaseSetup {
     coordinator: {
       snapshotEntries: random.pick([0, 20, 100]),
       snapshotBytesMin: 1,
-      ...{ windowTicks, sessionMs },
+      windowTicks,
+      sessionMs,
       dutyTicks: random.pick([20, 100]) * TICKS_PER_MS,
       copies: COPIES,
       silentTicks: random.pick([300, 1_000]) * TICKS_PER_MS,

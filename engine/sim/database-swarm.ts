@@ -231,7 +231,8 @@ class Listener {
       this.#rotten.has(this.#node);
     if (event.type === 'node.fail' && !isRefusal && !this.#excused.test(event.code))
       this.failure ??= {
-        ...{ kind: 'threw', code: event.code },
+        kind: 'threw',
+        code: event.code,
         message: `server ${this.#node}: ${event.message}`,
       };
     if (this.#options.messages === true) this.#note(event);

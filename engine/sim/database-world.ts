@@ -100,7 +100,11 @@ export function databaseWorld(
   const { network, disk, wrap = (program) => program, ...world } = rest;
   const ids = databaseNodes(setup);
   const configuration = {
-    ...{ voters: ids.coordinators, outgoing: [], learners: [], learnersNext: [], autoLeave: false },
+    voters: ids.coordinators,
+    outgoing: [],
+    learners: [],
+    learnersNext: [],
+    autoLeave: false,
   };
   const leads = coordinator({ ...options, raft: { ...RAFT, configuration, ...options?.raft } });
   const stores = storageServer({ coordinators: ids.coordinators, ...server });

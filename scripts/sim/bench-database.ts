@@ -126,7 +126,10 @@ export async function moving(megabytes: number): Promise<{ seconds: number; comm
   const coordinator = { balances: false };
   let committed = 0;
   const cluster = new SimulatedCluster({
-    ...{ seed: 7, storage: 4, clients: 2, coordinator },
+    seed: 7,
+    storage: 4,
+    clients: 2,
+    coordinator,
     trace(event) {
       if (event.type === 'transaction.end' && event.outcome === 'committed') committed++;
     },
