@@ -1,0 +1,112 @@
+// The writes that stopped coordinators still have on disk.
+//
+//     start            snapshot             committed              end
+//       |-- its tail -----|-------- Raft log ---|- - - - - - - - - -|
+//
+// The log holds commit requests, some of which aborted, so it is replayed through the coordinator's
+// state machine. Raft does not persist its commit index. A lower bound comes from the snapshot and
+// from `trim` and `floor` records, which only name versions that their proposer had applied.
+
+import { concatBytes } from '../../base/bytes.ts';
+import { RaftStorage } from '../../cluster/raft-storage.ts';
+import { SnapshotFiles } from '../../cluster/snapshot-files.ts';
+import type { Files } from '../../env/files.ts';
+import type { Term } from '../../raft/message.ts';
+import { COORDINATOR_MACHINE } from '../coordinator/machine.ts';
+import { stateFrom } from '../coordinator/snapshot.ts';
+import { CoordinatorState } from '../coordinator/state.ts';
+import type { TailWrites } from '../coordinator/tail.ts';
+import { decodeRecord, type Version } from '../records.ts';
+import { OverlayFiles } from './overlay-files.ts';
+
+export interface LoggedCommit {
+  readonly version: Version;
+  readonly writes: TailWrites;
+}
+
+export interface History {
+  /** `commits` holds every write after `start`, up to and including `end`, in order. */
+  readonly start: Version;
+  readonly end: Version;
+  readonly commits: readonly LoggedCommit[];
+  /** Entries up to this version are known to be committed. */
+  readonly committed: Version;
+  /** The term and cluster time of each version from the snapshot on. */
+  readonly positions: ReadonlyMap<Version, { readonly term: Term; readonly timeMs: number }>;
+  /** The first storage server's random nonce, which identifies a cluster that has no cluster ID. */
+  readonly founderNonce: number | undefined;
+}
+
+/** Replays a coordinator's directory. @throws FERRIS_CORRUPTION, FERRIS_NOT_FOUND, FERRIS_IO */
+export function readHistory(directory: Files): History {
+  const files = new OverlayFiles(directory);
+  const storage = RaftStorage.open(files);
+  const { snapshot, entries, lastIndex } = storage.image;
+  storage.close();
+  const state = snapshot ? readSnapshot(files, snapshot.index) : new CoordinatorState();
+  const start = state.tail.trimmed;
+  const commits = state.tail.entries.flatMap(({ version, writes }) =>
+    writes ? [{ version, writes }] : [],
+  );
+  let committed = state.version;
+  const positions = new Map([[committed, { term: snapshot?.term ?? 0, timeMs: state.timeMs }]]);
+  for (const { index, term, kind, data } of entries) {
+    if (kind === 'command') {
+      const { record, timeMs } = decodeRecord(data);
+      state.apply(record, index, timeMs);
+      const writes = state.tail.writesAt(index);
+      if (writes !== undefined) commits.push({ version: index, writes });
+      if (record.type === 'trim' || record.type === 'floor')
+        committed = Math.max(committed, record.version);
+    }
+    positions.set(index, { term, timeMs: state.timeMs });
+  }
+  const [founder] = state.map.ranges.length > 0 ? state.servers.values() : [];
+  return { start, end: lastIndex, commits, committed, positions, founderNonce: founder?.nonce };
+}
+
+function readSnapshot(files: Files, index: Version): CoordinatorState {
+  const parts = new SnapshotFiles(files).parts(index, COORDINATOR_MACHINE.id);
+  return stateFrom(concatBytes(...parts)).state;
+}
+
+/**
+ * Returns the log that would win a Raft election, extended backward with the commits that the other
+ * logs have not yet compacted.
+ */
+export function mergeHistories(histories: readonly History[]): History {
+  const lastTerm = ({ positions, end }: History): Term => positions.get(end)?.term ?? 0;
+  const [newest = NO_HISTORY, ...others] = histories.toSorted(
+    (a, b) => lastTerm(b) - lastTerm(a) || b.end - a.end,
+  );
+  let { start, commits, committed } = newest;
+  for (const other of others) {
+    committed = Math.max(committed, Math.min(other.committed, newest.end));
+    if (other.start >= start || sharedPrefix(other, newest) < start) continue;
+    commits = [...commitsBetween(other, other.start, start), ...commits];
+    start = other.start;
+  }
+  return { ...newest, start, commits, committed };
+}
+
+/** Returns the commits after version `after`, up to and including `upTo`. */
+export function commitsBetween(history: History, after: Version, upTo: Version): LoggedCommit[] {
+  return history.commits.filter(({ version }) => version > after && version <= upTo);
+}
+
+/** Logs with the same term at an index are identical up to it (Raft's Log Matching property). */
+function sharedPrefix(older: History, newest: History): Version {
+  let shared = older.committed;
+  for (const [version, { term }] of older.positions)
+    if (newest.positions.get(version)?.term === term) shared = Math.max(shared, version);
+  return shared;
+}
+
+const NO_HISTORY: History = {
+  start: 0,
+  end: 0,
+  commits: [],
+  committed: 0,
+  positions: new Map(),
+  founderNonce: undefined,
+};

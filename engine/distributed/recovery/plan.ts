@@ -1,0 +1,88 @@
+// Chooses the version to recover and the source of each key range.
+//
+// A fragment can be rolled forward if the history continues from its version. It can never be
+// rolled back. With a history from 80 to 100:
+//
+//     keys         ''          g           p           t
+//     server a     |--- 95 ----|--- 95 ----|
+//     server b                 |--- 60 ----|--- 60 ----|
+//     result       |-- 100 ----|-- 100 ----| stale: 60 | missing
+//
+// The target is the newest version that every surviving range can reach. If there is none, each
+// range gets its own newest version, and the ranges that fall short are stale.
+
+import { compareBytes, EMPTY_BYTES, equalBytes } from '../../base/bytes.ts';
+import type { KeySpan } from '../../lsm/key-span.ts';
+import type { Version } from '../records.ts';
+import { contains } from '../storage/copies.ts';
+import type { History } from './history.ts';
+import type { Fragment } from './replica.ts';
+
+export interface PlannedRange extends KeySpan {
+  /** Undefined if no replica of the range survives. */
+  readonly source: Fragment | undefined;
+  /** The version that the source is rolled forward to. */
+  readonly version: Version;
+}
+
+export interface Plan {
+  readonly version: Version;
+  /** In key order; together they cover every key. */
+  readonly ranges: readonly PlannedRange[];
+}
+
+export function planRecovery(fragments: readonly Fragment[], history: History): Plan {
+  const reach = ({ version }: Fragment): Version =>
+    version < history.start ? version : Math.max(version, history.end);
+  const canReach = (fragment: Fragment, target: Version): boolean =>
+    fragment.version <= target && target <= reach(fragment);
+
+  const newestFirst = fragments.toSorted((a, b) => b.version - a.version);
+  const segments = splitAtBoundaries(fragments).map((span) => ({
+    span,
+    sources: preferUnmodified(newestFirst.filter((fragment) => contains(fragment, span))),
+  }));
+  const surviving = segments.filter(({ sources }) => sources.length > 0);
+  const reachable = new Set(surviving.flatMap(({ sources }) => sources.map(reach)));
+  const targets = [...reachable].sort((a, b) => b - a);
+  const consistent = targets.find((target) =>
+    surviving.every(({ sources }) => sources.some((source) => canReach(source, target))),
+  );
+  const version = consistent ?? targets[0] ?? 0;
+
+  const ranges = segments.map(({ span, sources }): PlannedRange => {
+    const source = sources.find((fragment) => fragment.version <= version);
+    return { ...span, source, version: source ? Math.min(version, reach(source)) : 0 };
+  });
+  return { version, ranges: joinNeighbors(ranges) };
+}
+
+/** A store that was modified offline is a last resort, because its errors cannot be located. */
+function preferUnmodified(sources: readonly Fragment[]): readonly Fragment[] {
+  const unmodified = sources.filter(({ replica }) => !replica.isModified);
+  return unmodified.length > 0 ? unmodified : sources;
+}
+
+/** Divides the key space so that each span lies entirely inside or outside every fragment. */
+function splitAtBoundaries(fragments: readonly Fragment[]): KeySpan[] {
+  const keys = fragments.flatMap(({ start, end }) => (end ? [start, end] : [start]));
+  const sorted = [EMPTY_BYTES, ...keys].sort(compareBytes);
+  return sorted
+    .map((start, i) => ({ start, end: sorted[i + 1] }))
+    .filter(({ start, end }) => end === undefined || !equalBytes(start, end));
+}
+
+function isSameSource(a: Fragment | undefined, b: Fragment | undefined): boolean {
+  return a?.replica === b?.replica && a?.version === b?.version;
+}
+
+function joinNeighbors(ranges: readonly PlannedRange[]): PlannedRange[] {
+  const joined: PlannedRange[] = [];
+  for (const range of ranges) {
+    const left = joined.at(-1);
+    if (left && isSameSource(left.source, range.source))
+      joined[joined.length - 1] = { ...left, end: range.end };
+    else joined.push(range);
+  }
+  return joined;
+}
