@@ -1,12 +1,12 @@
 // Runs one command and returns its exit code:
 //
 //     0   success
-//     1   a negative result: the key does not exist, or the database is damaged
+//     1   a negative result: the key does not exist, the database is damaged, or a recovery is incomplete
 //     2   an error, described on standard error
 //
 // grep and diff use the same convention, so a script can tell "not found" from "could not search".
 
-import { CommanderError } from 'commander';
+import { type Command, CommanderError } from 'commander';
 import { programOf } from './commands.ts';
 import { failureOf } from './failure.ts';
 import type { Session } from './session.ts';
@@ -16,11 +16,23 @@ export const DONE = 0;
 const NO = 1;
 const FAILED = 2;
 
-export async function call(session: Session, given: readonly string[]): Promise<number> {
+/** Receives whether a command's result was positive, which determines the exit code. */
+export type Answer = (isYes: boolean) => void;
+
+/** Runs a command on the session's database. */
+export function call(session: Session, given: readonly string[]): Promise<number> {
   const words = given[0] === 'help' ? [...given.slice(1), '--help'] : given;
+  return execute((answer) => programOf(session, answer), words);
+}
+
+/** Builds a parser and runs it on `words`. */
+export async function execute(
+  build: (answer: Answer) => Command | Promise<Command>,
+  words: readonly string[],
+): Promise<number> {
   try {
     let code = DONE;
-    const program = programOf(session, (isYes) => {
+    const program = await build((isYes) => {
       code = isYes ? DONE : NO;
     });
     await program.parseAsync(words, { from: 'user' });

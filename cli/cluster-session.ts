@@ -1,4 +1,4 @@
-// `ferrisdb --cluster ADDRESS ...`: the same commands, on a database that servers keep.
+// A session on a cluster, for `ferrisdb --cluster ADDRESS COMMAND`.
 
 import { tmpdir } from 'node:os';
 import { type ClusterDatabase, connect, type Database, FerrisError } from '../package/node.ts';
@@ -27,14 +27,9 @@ export class ClusterSession extends Session {
     return this.cluster();
   }
 
-  override async files(): Promise<never> {
-    const message =
-      'a cluster keeps its files by itself; give this command the folder of a database';
+  override requireDirectory(command: string): void {
+    const message = `${command} is not available on a cluster, whose servers manage their own files; use status to see sizes and health`;
     throw new FerrisError('FERRIS_UNSUPPORTED', message);
-  }
-
-  override place(): Promise<never> {
-    return this.files();
   }
 
   override async close(): Promise<void> {

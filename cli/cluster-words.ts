@@ -1,9 +1,9 @@
-// The words in front of a command that name a cluster: `--cluster ADDRESS[,ADDRESS] [--secret FILE]`.
+// Parses the leading options that select a cluster: `--cluster ADDRESS[,ADDRESS] [--secret FILE]`.
 
 import { FerrisError } from '../package/node.ts';
 import type { Session } from './session.ts';
 
-/** Undefined where the first word is none of them. @throws FERRIS_INVALID_ARGUMENT, FERRIS_NOT_FOUND */
+/** Returns undefined if there are none. @throws FERRIS_INVALID_ARGUMENT, FERRIS_NOT_FOUND */
 export async function clusterIn(
   words: readonly string[],
 ): Promise<{ readonly session: Session; readonly rest: readonly string[] } | undefined> {
@@ -18,7 +18,7 @@ export async function clusterIn(
   if (at === 0) return undefined;
   const { cluster, secret } = given;
   if (!cluster) {
-    const message = 'say an address of the cluster: ferrisdb --cluster 127.0.0.1:4501 ...';
+    const message = '--cluster requires a server address: ferrisdb --cluster 127.0.0.1:4501 ...';
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
   const [{ ClusterSession }, { secretIn }] = await Promise.all([

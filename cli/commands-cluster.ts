@@ -1,70 +1,73 @@
-// Commands for a cluster and not for a folder: how it is, and who shall leave.
+// Declares the commands that administer a cluster, and implements those that change its members.
 
-import type { Command } from 'commander';
+import { type Command, InvalidArgumentError } from 'commander';
 import type { Session } from './session.ts';
-import { counted, report, write } from './terminal.ts';
+import { showStatus } from './status.ts';
+import { report } from './terminal.ts';
+
+interface ReportOptions {
+  readonly json?: boolean;
+}
+
+/** Frames carry node IDs in 16 bits. */
+const NODE_ID_MAX = 65_535;
 
 export function addClusterCommands(program: Command, session: Session): void {
-  program
-    .command('status')
-    .description('how the cluster is: its servers and ranges')
-    .option('--json', 'print JSON')
-    .action((options) => status(session, options));
-  program
-    .command('drain <server>')
-    .description('move all data away from a storage server, so that it can be taken out')
-    .option('--undo', 'it may take some again')
-    .option('--json', 'report as JSON')
-    .action((server, options) => drain(session, server, options));
-  program
-    .command('coordinate <servers>')
-    .description('who keeps the log from now on: all of them, such as 2,3,24')
-    .option('--json', 'report as JSON')
-    .action((servers, options) => coordinate(session, servers, options));
-}
-
-async function coordinate(
-  session: Session,
-  servers: string,
-  options: { readonly json?: boolean },
-): Promise<void> {
-  const nodes = servers.split(',').map(Number);
-  await (await session.cluster()).coordinate(nodes);
-  await report(options, { coordinators: nodes }, `the log is kept by ${nodes.join(', ')}`);
-}
-
-async function status(session: Session, options: { readonly json?: boolean }): Promise<void> {
-  const view = await (await session.cluster()).status();
-  if (options.json) return write(`${JSON.stringify(view)}\n`);
-  const { leader, metrics, ranges, servers, version } = view;
-  const coordinators = Object.keys(metrics.coordinator).join(', ');
-  await write(`the log is kept by ${coordinators}; ${leader} leads, at version ${version}\n`);
-  const away = servers.filter(({ state }) => state === 'silent').length;
-  const health = away === 0 ? 'all of them answer' : `${away} of them don’t answer`;
-  await write(`${counted(servers.length, 'storage server')}, and ${health}\n`);
-  const wanted = Math.min(3, servers.length);
-  const thin = ranges.filter(({ copies }) => copies.filter(({ serves }) => serves).length < wanted);
-  const spread =
-    thin.length === 0
-      ? `each on ${counted(wanted, 'server')}`
-      : `${thin.length} on fewer than ${wanted}`;
-  await write(`${counted(ranges.length, 'range')}, ${spread}\n`);
-  for (const { node, state, bytes, perSecond, lag } of servers) {
-    const facts = [`${state}`, counted(bytes, 'byte'), `${perSecond} requests a second`];
-    if (lag > 0 && state !== 'silent') facts.push(`${counted(lag, 'version')} behind`);
-    await write(`server ${node}\t${facts.join(', ')}\n`);
-  }
+  const reporting = (name: string, description: string) =>
+    program.command(name).description(description).option('--json', 'report as JSON');
+  reporting('status', "show a cluster's members, ranges and health").action((options) =>
+    showStatus(session, options),
+  );
+  reporting('drain', 'move all replicas off a storage server')
+    .argument('<node>', 'node ID of the storage server, as listed by status', nodeId)
+    .option('--undo', 'let the server accept replicas again')
+    .action((node, options) => drain(session, node, options));
+  reporting('remove', 'remove a drained and stopped storage server from a cluster')
+    .argument('<node>', 'node ID of the storage server, as listed by status', nodeId)
+    .action((node, options) => removeServer(session, node, options));
+  reporting('coordinate', "set a cluster's voting coordinators")
+    .argument('<nodes>', 'node IDs of all voters, such as 2,3,24', nodeIds)
+    .action((nodes, options) => coordinate(session, nodes, options));
 }
 
 async function drain(
   session: Session,
-  server: string,
-  options: { readonly undo?: boolean; readonly json?: boolean },
+  node: number,
+  options: ReportOptions & { readonly undo?: boolean },
 ): Promise<void> {
-  const node = Number(server);
-  await (await session.cluster()).drain(node, !options.undo);
-  const sentence = options.undo
-    ? `server ${node} may take copies again`
-    : `server ${node} is being emptied; status says how far that is`;
-  await report(options, { server: node, isDraining: !options.undo }, sentence);
+  const isDraining = !options.undo;
+  await (await session.cluster()).drain(node, isDraining);
+  const sentence = isDraining
+    ? `draining storage server ${node}; status shows how many replicas remain`
+    : `storage server ${node} accepts replicas again`;
+  await report(options, { server: node, isDraining }, sentence);
+}
+
+async function removeServer(session: Session, node: number, options: ReportOptions): Promise<void> {
+  await (await session.cluster()).removeServer(node);
+  await report(options, { server: node, isRemoved: true }, `removed storage server ${node}`);
+}
+
+async function coordinate(
+  session: Session,
+  nodes: readonly number[],
+  options: ReportOptions,
+): Promise<void> {
+  await (await session.cluster()).coordinate(nodes);
+  const sentence = `the voting coordinators are now ${nodes.join(', ')}`;
+  await report(options, { coordinators: nodes }, sentence);
+}
+
+function nodeId(text: string): number {
+  const node = /^\s*\d+\s*$/.test(text) ? Number(text) : 0;
+  if (node >= 1 && node <= NODE_ID_MAX) return node;
+  throw new InvalidArgumentError(`A node ID is an integer from 1 to ${NODE_ID_MAX}.`);
+}
+
+function nodeIds(text: string): number[] {
+  const nodes = text.split(',').map(nodeId);
+  // A repeated ID is probably a typo, and would leave fewer voters than intended.
+  if (new Set(nodes).size < nodes.length)
+    throw new InvalidArgumentError('Each node ID must appear only once.');
+  return nodes;
 }

@@ -2,6 +2,7 @@
 // on demand.
 
 import { Command, InvalidArgumentError, Option } from 'commander';
+import type { Answer } from './call.ts';
 import { addClusterCommands } from './commands-cluster.ts';
 import { backUp, restoreInto } from './copies.ts';
 import { count, get, put, remove, scan } from './entries.ts';
@@ -11,9 +12,6 @@ import { warn } from './terminal.ts';
 import { compact, repairFiles, stats, verify } from './upkeep.ts';
 import { VERSION } from './version.ts';
 
-/** Receives whether a command's result was positive, which determines the exit code. */
-type Answer = (isYes: boolean) => void;
-
 const EXAMPLES = `
 Examples:
   ferrisdb data put order/1 "two coffees"
@@ -22,8 +20,10 @@ Examples:
   ferrisdb data import customers.csv
   ferrisdb data export customers.csv
   ferrisdb data                          start an interactive prompt
+  ferrisdb cluster demo                  start a local three-server cluster
   ferrisdb --cluster 4501 get order/1    use a cluster instead of a directory
   ferrisdb serve --help                  show how to run a server
+  ferrisdb recover --help                show how to recover a lost cluster
 
 Exit codes: 0 success, 1 key not found or database damaged, 2 error.`;
 
@@ -121,14 +121,21 @@ function addCopyCommands(program: Command, session: Session): void {
     .action((file, options) => backUp(session, file, options));
   program
     .command('restore <file>')
-    .description('restore a backup into a new directory')
+    .description('restore a backup into a new directory or an empty cluster')
+    .option('--resume', 'on a cluster: finish an interrupted restore')
+    .option('--skip-unsupported', 'on a cluster: omit entries that a cluster cannot store')
+    .option('--advance-version', 'on a cluster: make new versionstamps sort after restored ones')
     .option('--json', 'report as JSON')
     .action((file, options) => restoreInto(session, file, options));
 }
 
 function addUpkeepCommands(program: Command, session: Session, answer: Answer): void {
   const reporting = (name: string, description: string) =>
-    program.command(name).description(description).option('--json', 'report as JSON');
+    program
+      .command(name)
+      .description(description)
+      .option('--json', 'report as JSON')
+      .hook('preAction', (command) => session.requireDirectory(command.name()));
   reporting('verify', 'verify every checksum and report damage').action(async (options) =>
     answer(await verify(session, options)),
   );

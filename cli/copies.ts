@@ -1,21 +1,27 @@
 // The backup and restore commands, which copy an entire database to and from one file.
 
 import { FerrisError, restore } from '../package/node.ts';
-import { type Input, withInput } from './input.ts';
+import { withInput } from './input.ts';
 import { interruptible } from './interrupt.ts';
 import { isStandardOutput, writeOutput } from './output.ts';
+import { type RestoreOptions, restoreIntoCluster } from './restore-cluster.ts';
 import type { Session } from './session.ts';
-import { counted, Progress, report } from './terminal.ts';
+import { counted, report } from './terminal.ts';
+import { withProgress } from './with-progress.ts';
 
-interface CopyOptions {
+interface BackupOptions {
   readonly force?: boolean;
   readonly json?: boolean;
 }
 
-export async function backUp(session: Session, file: string, options: CopyOptions): Promise<void> {
+export async function backUp(
+  session: Session,
+  file: string,
+  options: BackupOptions,
+): Promise<void> {
   await session.reading(); // fails on a mistyped directory, which `writing` would create
   if (!session.mayWrite) {
-    const message = `a backup flushes the database first, but ${session.directory} is read-only; use export, or back up a copy of the directory`;
+    const message = `a backup flushes the database first, but ${session.directory} is read-only; ${session.backupRemedy}`;
     throw new FerrisError('FERRIS_READ_ONLY', message);
   }
   const database = await session.writing();
@@ -27,8 +33,14 @@ export async function backUp(session: Session, file: string, options: CopyOption
 export async function restoreInto(
   session: Session,
   file: string,
-  options: CopyOptions,
+  options: RestoreOptions,
 ): Promise<void> {
+  if (!session.isLocal) return restoreIntoCluster(session, file, options);
+  if (options.resume || options.skipUnsupported || options.advanceVersion) {
+    const message =
+      '--resume, --skip-unsupported and --advance-version apply only to a cluster; omit them, or pass --cluster ADDRESS instead of the directory';
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  }
   const restored = await interruptible(() =>
     withInput(file, session.isPrompt, async (input) =>
       restore(withProgress(input.chunks, 'restore', input), await session.place()),
@@ -36,22 +48,4 @@ export async function restoreInto(
   );
   const summary = `restored ${counted(restored.bytes, 'byte')} to ${session.directory}`;
   await report(options, restored, summary);
-}
-
-async function* withProgress(
-  chunks: AsyncIterable<Uint8Array>,
-  label: string,
-  input?: Input,
-): AsyncGenerator<Uint8Array> {
-  const progress = new Progress(label, 'byte');
-  let bytes = 0;
-  try {
-    for await (const chunk of chunks) {
-      bytes += chunk.length;
-      progress.show(bytes, input?.fractionRead());
-      yield chunk;
-    }
-  } finally {
-    progress.end();
-  }
 }

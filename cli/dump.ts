@@ -53,7 +53,7 @@ function* filesIn(folder: string, { json }: DumpOptions): Generator<string> {
       window: { from: 0, to: 0 },
     }).name;
     if (json) yield JSON.stringify({ name, kind, sizeBytes: facts.size });
-    else yield `${printable(name).padEnd(16)}${kind}, ${counted(facts.size, 'byte')}`;
+    else yield `${printable(name).padEnd(15)} ${kind}, ${counted(facts.size, 'byte')}`;
   }
 }
 

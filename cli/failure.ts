@@ -26,7 +26,7 @@ export function failureOf(error: unknown): Failure {
   if (error instanceof Interrupted) return new Failure('INTERRUPTED', message);
   if (isFerrisError(error)) return new Failure(error.code, message.replace(`${error.code}: `, ''));
   if (error instanceof CommanderError) {
-    const problem = message.replace(/^error: /, '').replaceAll('\n', ' ');
+    const problem = message.replace(/^error: |\.$/g, '').replaceAll('\n', ' ');
     return new Failure('FERRIS_INVALID_ARGUMENT', `${problem}; see --help`);
   }
   const { code, syscall } = error as NodeJS.ErrnoException;

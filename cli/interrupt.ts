@@ -44,6 +44,11 @@ export function interrupt(): boolean {
   return true;
 }
 
+/** Returns the signal that aborts when the running command is canceled. */
+export function interruptSignal(): AbortSignal | undefined {
+  return running?.signal;
+}
+
 /** Reports whether a signal has asked the process to exit. */
 export function isTerminating(): boolean {
   return received !== undefined;

@@ -1,4 +1,4 @@
-// The output of `export` and `backup`.
+// The output of `export`, `backup` and `recover`.
 //
 // A regular file is written under a temporary name and then renamed, so it is never seen incomplete.
 // A replaced file keeps its mode and, where permitted, its owner. Pipes and devices are written
@@ -26,14 +26,8 @@ export function isStandardOutput(path: string): boolean {
 export async function writeOutput(path: string, chunks: Chunks, force = false): Promise<number> {
   if (isStandardOutput(path)) return copy(chunks, write);
   const existing = statSync(path, { throwIfNoEntry: false });
-  if (existing?.isFIFO() || existing?.isCharacterDevice()) return writeStream(path, chunks);
-  if (existing && !force) throw alreadyExists(path);
-  if (existing && !existing.isFile()) {
-    const message = `${path} is not a regular file; choose another name`;
-    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
-  }
-  if (!existsSync(dirname(path)))
-    throw new FerrisError('FERRIS_NOT_FOUND', `there is no directory ${dirname(path)}; create it`);
+  if (isStream(existing)) return writeStream(path, chunks);
+  checkOutput(path, force);
 
   const target = existing ? realpathSync(path) : path;
   const temporary = `${target}.${process.pid}.part`;
@@ -49,6 +43,23 @@ export async function writeOutput(path: string, chunks: Chunks, force = false): 
       throw withOutcome(error, `${path} was not written`);
     }
   });
+}
+
+/** Throws the error that `writeOutput` would throw for this path before it writes anything. */
+export function checkOutput(path: string, force = false): void {
+  const existing = statSync(path, { throwIfNoEntry: false });
+  if (isStream(existing)) return;
+  if (existing && !force) throw alreadyExists(path);
+  if (existing && !existing.isFile()) {
+    const message = `${path} is not a regular file; choose another name`;
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  }
+  if (!existsSync(dirname(path)))
+    throw new FerrisError('FERRIS_NOT_FOUND', `there is no directory ${dirname(path)}; create it`);
+}
+
+function isStream(stats: Stats | undefined): boolean {
+  return stats !== undefined && (stats.isFIFO() || stats.isCharacterDevice());
 }
 
 async function writeStream(path: string, chunks: Chunks): Promise<number> {

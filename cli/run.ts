@@ -1,37 +1,66 @@
-// `ferrisdb DIR COMMAND ...`, or a prompt where there is no command.
+// Dispatches on the first argument:
 //
-//     ferrisdb --cluster ADDRESS ...     a cluster in place of a folder
-//     ferrisdb serve DIR ...             a server of one
+//     ferrisdb DIR [COMMAND]                   run a command, or a prompt, on an embedded database
+//     ferrisdb --cluster ADDRESS [COMMAND]     the same, on a cluster
+//     ferrisdb serve DIR                       run one server
+//     ferrisdb cluster DIR                     run three servers on this machine
+//     ferrisdb recover DIR... --output FILE    build a backup from the servers of a lost cluster
+//
+// A database directory may have any of these names. The second argument then tells the two apart.
 
 import { statSync } from 'node:fs';
 import { FerrisError } from '../package/node.ts';
-import { call, DONE, explain } from './call.ts';
+import { type Answer, call, execute, explain } from './call.ts';
 import { clusterIn } from './cluster-words.ts';
 import { COMMANDS } from './commands.ts';
 import { prompt } from './prompt.ts';
+import { locateServer } from './server-directory.ts';
+import { ServerSession } from './server-session.ts';
 import { Session } from './session.ts';
+import { tell } from './terminal.ts';
 
-/** Runs the command to its end, and resolves with its exit code; see call.ts. */
+/** The commands that take no database. Each is imported on demand, because it is slow to load. */
+const STANDALONE = new Map(
+  Object.entries({
+    serve: async () => (await import('./serve.ts')).serveCommand(),
+    cluster: async () => (await import('./local-cluster.ts')).localClusterCommand(),
+    recover: async (answer: Answer) => (await import('./recover.ts')).recoverCommand(answer),
+  }),
+);
+
+/** Command names that existing scripts may use for a directory that does not exist yet. */
+const UNRESERVED = ['cluster', 'recover', 'remove'];
+
+/** Runs the command and resolves with its exit code; see call.ts. */
 export async function run(words: readonly string[]): Promise<number> {
-  const [directory = 'help', ...rest] = words;
-  let session = new Session(directory);
+  const [first = 'help', ...rest] = words;
+  let session = new Session(first);
   try {
     const cluster = await clusterIn(words);
     if (cluster !== undefined) {
       session = cluster.session;
       return cluster.rest.length === 0 ? await prompt(session) : await call(session, cluster.rest);
     }
-    const facts = statSync(directory, { throwIfNoEntry: false });
-    if (directory === 'serve' && !facts) {
-      const { serveCommand } = await import('./serve.ts');
-      await serveCommand().parseAsync(rest, { from: 'user' });
-      return DONE;
+    if (first.startsWith('-')) return await call(session, words);
+
+    const stats = statSync(first, { throwIfNoEntry: false });
+    const mayBeDirectory = stats !== undefined || (UNRESERVED.includes(first) && isCall(rest));
+    const standalone = STANDALONE.get(first);
+    if (standalone && !(mayBeDirectory && isCall(rest))) return await execute(standalone, rest);
+    if (first === 'help' && !mayBeDirectory) {
+      const topic = STANDALONE.get(rest[0] ?? '');
+      return await (topic ? execute(topic, ['--help']) : call(session, ['help', ...rest]));
     }
-    if (directory.startsWith('-')) return await call(session, words);
-    if (directory === 'help' && !facts) return await call(session, ['help', ...rest]);
-    if (COMMANDS.includes(directory) && !facts) throw wrongWayRound(`${directory} ...`);
-    if (facts?.isFile() && rest[0] !== 'dump') throw wrongWayRound(`COMMAND ${directory}`);
-    return rest.length === 0 ? await prompt(session) : await call(session, rest);
+    if (COMMANDS.includes(first) && !mayBeDirectory) throw wrongOrder(`${first} ...`);
+    if (stats?.isFile() && rest[0] !== 'dump') throw wrongOrder(`COMMAND ${first}`);
+
+    session = sessionOn(first);
+    if (rest.length > 0) return await call(session, rest);
+    if (standalone && !session.exists)
+      tell(
+        `"${first}" is taken as a directory name. For the command, see: ferrisdb ${first} --help`,
+      );
+    return await prompt(session);
   } catch (error) {
     return explain(error);
   } finally {
@@ -39,7 +68,20 @@ export async function run(words: readonly string[]): Promise<number> {
   }
 }
 
-function wrongWayRound(words: string): FerrisError {
-  const message = `the folder of the database comes first: ferrisdb DIR ${words}`;
+function sessionOn(directory: string): Session {
+  const embedded = new Session(directory);
+  const server = locateServer(directory);
+  // An embedded database that shares its directory with a server stays usable.
+  if (server === undefined || (server.role === undefined && embedded.exists)) return embedded;
+  return new ServerSession(directory, server);
+}
+
+/** Reports whether these arguments can follow the name of a database directory. */
+function isCall([first]: readonly string[]): boolean {
+  return first === undefined || [...COMMANDS, 'help', '-V', '--version'].includes(first);
+}
+
+function wrongOrder(words: string): FerrisError {
+  const message = `the database comes first: ferrisdb DIR ${words}, or ferrisdb --cluster ADDRESS ${words}`;
   return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

@@ -1,8 +1,9 @@
-// The database that a command works on; in a prompt, one command after the other.
+// The embedded database that a command, or every command of a prompt, works on. The subclasses in
+// cluster-session.ts and server-session.ts handle a cluster and a server's directory.
 //
-// 1. A command that only reads opens the folder for reading: it takes no lock and leaves no trace,
-//    so several can read at once, and reading is all that has to be allowed.
-// 2. Only what writes begins a database. A mistyped folder is named, not made.
+// 1. A command that only reads opens the directory read-only. It takes no lock and modifies nothing,
+//    so several can run at once, and they need only read permission.
+// 2. Only a write creates a database, so reading a mistyped directory is an error.
 
 import { accessSync, constants, existsSync, readdirSync, statSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -22,13 +23,13 @@ import {
 import { printable } from './terminal.ts';
 
 export class Session {
-  /** Its folder; of a cluster what it was called by. */
+  /** The directory, or the addresses of a cluster. */
   readonly directory: string;
   /** False for a cluster. */
   readonly isLocal: boolean = true;
   /** The prompt that is reading standard input, if there is one. */
   prompt: Interface | undefined;
-  /** What the running command is a part of. */
+  /** The transaction that the running command belongs to. */
   transaction: Transaction | undefined;
   #database: Database | undefined;
   #isWritable = false;
@@ -37,43 +38,46 @@ export class Session {
     this.directory = directory;
   }
 
-  /** Open to read from. @throws FERRIS_NOT_FOUND where there is no database; as `open` does */
+  /** Opens the database for reading. @throws FERRIS_NOT_FOUND, and the errors of `open` */
   async reading(): Promise<Database> {
     if (this.#database !== undefined) return this.#database;
     this.#mustExist();
     return this.#open(false);
   }
 
-  /** Open to write to; made where there is none. @throws as `open` does */
+  /** Opens the database for writing, and creates it if necessary. @throws the errors of `open` */
   async writing(): Promise<Database> {
     if (this.#database !== undefined && this.#isWritable) return this.#database;
     await this.close();
     return this.#open(true);
   }
 
-  /** To look keys up: in the transaction, where there is one. @throws as `reading` */
+  /** Returns the transaction if there is one, and otherwise the database. */
   async reader(): Promise<Reader<'bytes'>> {
     return this.transaction ?? this.reading();
   }
 
-  /** The files of the closed database, for work on them. @throws FERRIS_NOT_FOUND */
+  /** Closes the database and returns its files. @throws FERRIS_NOT_FOUND */
   async files(readOnly = false): Promise<FilesSource> {
     await this.close();
     this.#mustExist();
-    return nodeFiles(this.directory, { readOnly });
+    return this.source(readOnly);
   }
 
-  /** Where a database is to be made. */
+  /** Returns the location for a new database. */
   async place(): Promise<FilesSource> {
     await this.close();
     return nodeFiles(this.directory);
   }
 
-  /** @throws FERRIS_UNSUPPORTED for a folder */
+  /** @throws FERRIS_UNSUPPORTED for a directory */
   async cluster(): Promise<ClusterDatabase> {
-    const message = `${this.directory} is a folder and no cluster; stats says what is in it`;
+    const message = `this command needs a cluster, but ${this.directory} names a directory; pass --cluster ADDRESS instead, or use stats to inspect a directory`;
     throw new FerrisError('FERRIS_UNSUPPORTED', message);
   }
+
+  /** Called before a command that works on files. @throws FERRIS_UNSUPPORTED for a cluster */
+  requireDirectory(_command: string): void {}
 
   async close(): Promise<void> {
     const database = this.#database;
@@ -96,7 +100,7 @@ export class Session {
     return readdirSync(this.directory).some((name) => parseFileName(name) !== undefined);
   }
 
-  /** Whether its files may be changed by this user. */
+  /** Whether this user may modify the files. */
   get mayWrite(): boolean {
     try {
       accessSync(this.directory, constants.W_OK);
@@ -106,22 +110,36 @@ export class Session {
     }
   }
 
-  /** A sentence for who has just opened a prompt. */
+  /** The greeting of the prompt. */
   get state(): string {
     const directory = printable(this.directory);
     if (!this.exists) return `There is no database in ${directory} yet`;
-    if (!this.mayWrite) return `${directory} may only be read`;
-    return `${directory} is open here, and locked for others`;
+    if (!this.mayWrite) return `${directory} is read-only`;
+    return `${directory} is open and locked`;
+  }
+
+  /** The advice to give if `verify` finds damage. */
+  get damageRemedy(): string {
+    return 'restore a backup, or copy the directory and repair it';
+  }
+
+  /** The advice to give if `backup` cannot write to the database. */
+  get backupRemedy(): string {
+    return 'use export, or back up a copy of the directory';
+  }
+
+  protected source(readOnly: boolean): FilesSource {
+    return nodeFiles(this.directory, { readOnly });
   }
 
   #mustExist(): void {
     if (this.exists) return;
-    const message = `there is no database in ${this.directory}; say its folder, or put something there first`;
+    const message = `there is no database in ${this.directory}; check the path, or write a key to create one`;
     throw new FerrisError('FERRIS_NOT_FOUND', message);
   }
 
   async #open(isWritable: boolean): Promise<Database> {
-    const files = nodeFiles(this.directory, { readOnly: !isWritable });
+    const files = this.source(!isWritable);
     this.#database = await open({ files });
     this.#isWritable = isWritable;
     return this.#database;

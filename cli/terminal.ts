@@ -55,6 +55,12 @@ export function quoted(text: string): string {
   return `"${printable(text.slice(0, QUOTED_CHARACTERS_MAX))}${ellipsis}"`;
 }
 
+/** Quotes a path for a command that the user may copy into a shell. */
+export function shellQuoted(path: string): string {
+  if (/^[\w./-]+$/.test(path)) return path;
+  return process.platform === 'win32' ? `"${path}"` : `'${path.replaceAll("'", "'\\''")}'`;
+}
+
 export function quotedList(texts: readonly string[]): string {
   const list = texts.slice(0, LISTED_MAX).map(quoted).join(', ') || '(none)';
   return texts.length > LISTED_MAX ? `${list}, ...` : list;

@@ -17,7 +17,7 @@ export async function verify(session: Session, options: ReportOptions): Promise<
     const slices = verifyFiles(volume.files);
     for (let steps = 1; ; steps++) {
       const { done, value } = slices.next();
-      if (done) return await tellVerified(value, options);
+      if (done) return await tellVerified(value, session.damageRemedy, options);
       progress.show(steps);
     }
   } finally {
@@ -26,14 +26,18 @@ export async function verify(session: Session, options: ReportOptions): Promise<
   }
 }
 
-async function tellVerified(found: VerifyReport, options: ReportOptions): Promise<boolean> {
+async function tellVerified(
+  found: VerifyReport,
+  remedy: string,
+  options: ReportOptions,
+): Promise<boolean> {
   const { sound, problems, files, bytes } = found;
   if (!options.json)
     for (const { file, message } of problems) tell(`${printable(file)}: ${printable(message)}`);
   const what = `${counted(files.length, 'file')}, ${counted(bytes, 'byte')}`;
   const sentence = sound
     ? `sound: ${what}`
-    : `damaged: ${counted(problems.length, 'problem')} in ${what}; restore a backup, or copy the folder and repair it`;
+    : `damaged: ${counted(problems.length, 'problem')} in ${what}; ${remedy}`;
   await report(options, found, sentence);
   return sound;
 }

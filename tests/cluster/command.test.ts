@@ -1,4 +1,4 @@
-// `ferrisdb serve` and `ferrisdb --cluster`, as a person types them: a cluster of one.
+// `ferrisdb --cluster` against one `ferrisdb serve` process.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
@@ -7,6 +7,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, onTestFinished, test } from 'vitest';
 import { ferrisdb, MAIN, scratch } from '../cli/ferrisdb.ts';
+import { cli } from '../cli/in-process.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
 import { Processes } from './processes.ts';
 
@@ -22,21 +23,35 @@ afterAll(async () => {
   rmSync(folder, { recursive: true, force: true });
 });
 
-const inCluster = (...words: string[]) => ferrisdb(['--cluster', `${port}`, ...words]);
+const inCluster = (...words: string[]) => cli(['--cluster', `${port}`, ...words]);
 
-test('the commands of a folder, on a cluster', () => {
-  expect(inCluster('put', 'crab', 'orange')).toMatchObject({ status: 0, stderr: '' });
-  expect(inCluster('get', 'crab').stdout).toBe('orange\n');
-  expect(inCluster('get', 'lobster')).toMatchObject({ status: 1 });
-  expect(inCluster('status').stdout).toMatch(
-    /^the log is kept by 1; 1 leads.*\n1 storage server, and all of them answer\n1 range, each on 1 server\n/,
+test('the data commands and status work on a cluster', async () => {
+  expect(await inCluster('put', 'crab', 'orange')).toMatchObject({ status: 0, stderr: '' });
+  expect((await inCluster('get', 'crab')).stdout).toBe('orange\n');
+  expect(await inCluster('get', 'lobster')).toMatchObject({ status: 1 });
+  expect((await inCluster('status')).stdout).toMatch(
+    new RegExp(`^1 +127.0.0.1:${port} +coordinator \\(leader\\) +healthy.*\\n11 +127`, 'm'),
   );
-  expect(inCluster('verify').stderr).toContain('a cluster keeps its files by itself');
-  expect(inCluster('drain', '99').stderr).toContain('there is no such server');
-  expect(ferrisdb(['--cluster']).stderr).toContain('say an address');
+  expect((await cli(['--cluster'])).stderr).toContain('requires a server address');
 });
 
-test('data go into a cluster and out of it as files', () => {
+test.each([
+  ['verify', 'verify is not available on a cluster'],
+  ['compact', 'compact is not available on a cluster'],
+  ['drain 99', 'no such storage server'],
+  ['drain eleven', 'A node ID is an integer'],
+  ['remove 1.5', 'A node ID is an integer'],
+  ['remove 11', 'drain it first'],
+  ['coordinate 1,,2', 'A node ID is an integer'],
+  ['coordinate 1,1', 'only once'],
+  ['coordinate 1,11', 'is a storage server'],
+])('%s is refused', async (command, message) => {
+  const { status, stderr } = await inCluster(...command.split(' '));
+  expect(stderr).toContain(message);
+  expect(status).toBe(2);
+});
+
+test('import, backup and export work on a cluster', async () => {
   const place = scratch();
   const [rows, backup, copy] = ['rows.jsonl', 'all.backup', 'copy'].map((name) =>
     join(place, name),
@@ -46,37 +61,40 @@ test('data go into a cluster and out of it as files', () => {
     JSON.stringify({ key: `row ${i}`, value: i }),
   );
   writeFileSync(rows!, lines.join('\n'));
-  expect(inCluster('import', rows!)).toMatchObject({ status: 0 });
-  expect(inCluster('backup', backup!)).toMatchObject({ status: 0 });
-  expect(ferrisdb([copy!, 'restore', backup!])).toMatchObject({ status: 0 });
+  expect(await inCluster('import', rows!)).toMatchObject({ status: 0 });
+  expect(await inCluster('backup', backup!)).toMatchObject({ status: 0 });
+  expect(await cli([copy!, 'restore', backup!])).toMatchObject({ status: 0 });
   const counted = ['count', '--prefix', 'row '];
-  expect(ferrisdb([copy!, ...counted]).stdout).toBe(`${count}\n`);
-  const exported = (from: string[]) => ferrisdb([...from, 'export', '--prefix', 'row ']).stdout;
-  expect(exported(['--cluster', `${port}`])).toBe(exported([copy!]));
+  expect((await cli([copy!, ...counted])).stdout).toBe(`${count}\n`);
+  const exported = async (from: string[]) =>
+    (await cli([...from, 'export', '--prefix', 'row '])).stdout;
+  expect(await exported(['--cluster', `${port}`])).toBe(await exported([copy!]));
 });
 
 test('a transaction in the prompt notices what others change, however long one types', async () => {
-  inCluster('put', 'stock', '12');
+  await inCluster('put', 'stock', '12');
   const child = spawn(process.execPath, [MAIN, '--cluster', `127.0.0.1:${port}`]);
   let [shown, told] = ['', ''];
   child.stdout.on('data', (text) => (shown += text));
   child.stderr.on('data', (text) => (told += text));
   child.stdin.write('transact\nget stock\n');
   await expect.poll(() => shown, { timeout: 30_000 }).toBe('12\n');
-  inCluster('put', 'stock', '7');
+  await inCluster('put', 'stock', '7');
   child.stdin.end('put stock 11\ncommit\n');
   await once(child, 'exit');
   expect(told).toContain('"get stock" finds something else now');
-  expect(inCluster('get', 'stock').stdout).toBe('7\n');
+  expect((await inCluster('get', 'stock')).stdout).toBe('7\n');
 });
 
-test('a server that can’t begin says what to do', async () => {
-  const [other = 0] = await freePorts(1);
+test('a server that cannot start names the remedy', async () => {
+  const [other = 0, unused = 0] = await freePorts(2);
   const folder = join(scratch(), 'other');
   const serve = (...words: string[]) => ferrisdb(['serve', folder, ...words], { timeout: 30_000 });
   expect(serve('--listen', `${port}`).stderr).toContain('another program listens there');
   expect(serve('--listen', `0.0.0.0:${other}`).stderr).toContain('needs a secret');
-  expect(serve('--listen', `${other}`, '--cluster', '1').stderr).toContain('is it running?');
+  expect(serve('--listen', `${other}`, '--cluster', `${unused}`).stderr).toContain(
+    'is it running?',
+  );
   const short = join(scratch(), 'secret');
   writeFileSync(short, 'short');
   expect(serve('--listen', `${other}`, '--secret', short).stderr).toContain('20 characters');
@@ -86,6 +104,6 @@ test('a server that can’t begin says what to do', async () => {
   onTestFinished(() => cluster.close());
   await cluster.start(other, ['--cluster', `${port}`]);
   await cluster.kill(other);
-  const strange = cluster.start(other, ['--cluster', '1']);
-  await expect(strange).rejects.toThrow('begin with a new one to join another');
+  const strange = cluster.start(other, ['--cluster', `${unused}`]);
+  await expect(strange).rejects.toThrow('use a new directory to join another');
 });

@@ -1,0 +1,89 @@
+// Chooses the directories and ports for `ferrisdb cluster DIR`.
+//
+//     DIR/a  port 4501      DIR/b  port 4502      DIR/c  port 4503
+//
+// These are ordinary server directories. Each records its own address, so DIR needs no other state.
+
+import { statSync } from 'node:fs';
+import { createServer } from 'node:net';
+import { join } from 'node:path';
+import { addressOf, spell } from '../engine/drivers/tcp/address.ts';
+import { readServerFile } from '../engine/drivers/tcp/server-file.ts';
+import { FerrisError } from '../package/node.ts';
+import { Session } from './session.ts';
+import { warn } from './terminal.ts';
+
+const NAMES = ['a', 'b', 'c'];
+/** The first ports to try for a new cluster: 4501, 4511, and so on. */
+const DEFAULT_PORTS = Array.from({ length: 50 }, (_, i) => 4501 + 10 * i);
+
+export interface PlannedServer {
+  readonly name: string;
+  readonly directory: string;
+  readonly address: string;
+  /** True if the directory does not contain a server yet. */
+  readonly isNew: boolean;
+}
+
+/**
+ * Plans a new cluster, or the restart of the cluster in `directory`. Creates no files.
+ * @param firstPorts candidates for the first of a new cluster's three consecutive ports
+ * @throws FERRIS_INVALID_ARGUMENT; FERRIS_IO if a port is unavailable
+ */
+export async function planCluster(
+  directory: string,
+  firstPorts: readonly number[] = DEFAULT_PORTS,
+): Promise<PlannedServer[]> {
+  checkDirectory(directory);
+  const saved = NAMES.map((name) => readServerFile(join(directory, name))?.address);
+  const planFrom = (firstPort: number): PlannedServer[] =>
+    NAMES.map((name, i) => ({
+      name,
+      directory: join(directory, name),
+      address: saved[i] ?? spell(addressOf(`${firstPort + i}`)),
+      isNew: saved[i] === undefined,
+    }));
+
+  const [savedPort] = saved.flatMap((address, i) => (address ? addressOf(address).port - i : []));
+  if (savedPort !== undefined) {
+    if (firstPorts !== DEFAULT_PORTS && !firstPorts.includes(savedPort))
+      warn('--port is ignored because an existing cluster keeps its ports');
+    const problem = await portProblem(planFrom(savedPort));
+    if (problem === undefined) return planFrom(savedPort);
+    const message = `cannot restart the cluster in ${directory}: ${problem}; stop the process on that port, which may be one of this cluster's servers`;
+    throw new FerrisError('FERRIS_IO', message);
+  }
+
+  let firstProblem: string | undefined;
+  for (const port of firstPorts) {
+    const problem = await portProblem(planFrom(port));
+    firstProblem ??= problem;
+    if (problem !== undefined) continue;
+    if (firstProblem !== undefined) warn(`${firstProblem}; using ports ${port} to ${port + 2}`);
+    return planFrom(port);
+  }
+  throw new FerrisError('FERRIS_IO', `${firstProblem}; choose other ports with --port`);
+}
+
+function checkDirectory(directory: string): void {
+  const invalid = (problem: string): FerrisError =>
+    new FerrisError('FERRIS_INVALID_ARGUMENT', `${directory} ${problem}`);
+  if (statSync(directory, { throwIfNoEntry: false })?.isDirectory() === false)
+    throw invalid('is a file; pass a directory');
+  if (readServerFile(directory) !== undefined)
+    throw invalid('belongs to a single server; start it with "ferrisdb serve"');
+  if (new Session(directory).exists)
+    throw invalid('contains an embedded database; pass a new directory');
+}
+
+/** Describes the first address that cannot be bound, if there is one. */
+async function portProblem(servers: readonly PlannedServer[]): Promise<string | undefined> {
+  for (const { address } of servers) {
+    const error = await new Promise<NodeJS.ErrnoException | undefined>((resolve) => {
+      const listener = createServer((socket) => socket.destroy()).once('error', resolve);
+      listener.listen(addressOf(address), () => listener.close(resolve));
+    });
+    if (error) return error.code === 'EADDRINUSE' ? `${address} is already in use` : error.message;
+  }
+  return undefined;
+}

@@ -1,0 +1,150 @@
+// `ferrisdb --cluster ADDRESS status`: a summary of the cluster's health, and one row per member.
+//
+// A leader that runs an older release omits the optional fields of its view, so they are derived
+// from the range map and the servers' states.
+
+import type { ClusterStatus } from '../package/node.ts';
+import type { Session } from './session.ts';
+import { formatTable } from './table.ts';
+import { counted, printable, write } from './terminal.ts';
+
+type Server = ClusterStatus['servers'][number];
+type Row = readonly (string | number)[];
+
+const DEFAULT_REPLICATION_FACTOR = 3;
+const HEADER = ['NODE', 'ADDRESS', 'ROLE', 'HEALTH', 'LAG', 'REPLICAS', 'SIZE', 'REQUESTS/S'];
+const UNKNOWN = '-';
+
+export async function showStatus(
+  session: Session,
+  options: { readonly json?: boolean },
+): Promise<void> {
+  const status = await (await session.cluster()).status();
+  await write(options.json ? `${JSON.stringify(status)}\n` : formatStatus(status));
+}
+
+export function formatStatus(status: ClusterStatus): string {
+  const { leader, term, version, ranges } = status;
+  const { factor, underReplicated, unavailable } = replicationOf(status);
+  const summary = formatTable([
+    ['Leader:', `node ${leader}, term ${term}, version ${version}`],
+    [
+      'Ranges:',
+      `${ranges.length} total, ${underReplicated} under-replicated, ${unavailable} unavailable (replication factor ${factor})`,
+    ],
+    ['Writes:', writesOf(status)],
+  ]);
+  const members = formatTable([HEADER, ...coordinatorRows(status), ...storageRows(status)]);
+  const notes = notesOf(status, factor).map((note) => `${note}\n`);
+  return [summary, members, notes.join('')].filter((part) => part !== '').join('\n');
+}
+
+function replicationOf(status: ClusterStatus) {
+  const factor = status.replicationFactor ?? DEFAULT_REPLICATION_FACTOR;
+  const live = new Set(status.servers.filter(isReachable).map(({ server }) => server));
+  const counts = status.ranges.map(
+    ({ liveReplicas, copies }) =>
+      liveReplicas ?? copies.filter(({ server, serves }) => serves && live.has(server)).length,
+  );
+  return {
+    factor,
+    underReplicated: counts.filter((count) => count < factor).length,
+    unavailable: counts.filter((count) => count === 0).length,
+  };
+}
+
+function writesOf({ backPressure, tailBytes, tailBytesMax }: ClusterStatus): string {
+  if (tailBytesMax === undefined) return `back-pressure unknown (log tail ${sizeOf(tailBytes)})`;
+  const tail = `log tail ${sizeOf(tailBytes)} of ${sizeOf(tailBytesMax)}`;
+  return backPressure ? `rejected by back-pressure (${tail})` : `no back-pressure (${tail})`;
+}
+
+function coordinatorRows(status: ClusterStatus): Row[] {
+  return byNode(status.coordinators ?? []).map(({ node, role, health, lag }) => [
+    node,
+    addressOf(status, node),
+    `coordinator (${role})`,
+    health,
+    health === 'unreachable' ? UNKNOWN : lag,
+  ]);
+}
+
+function storageRows(status: ClusterStatus): Row[] {
+  return byNode(status.servers).map((server) => {
+    const { node, lag, bytes, perSecond } = server;
+    const replicas = replicasOf(status, server);
+    const drain = replicas === 0 ? 'drained' : 'draining';
+    // The leader has no current report from an unreachable server.
+    const reported = (value: string | number) => (isReachable(server) ? value : UNKNOWN);
+    return [
+      node,
+      addressOf(status, node),
+      isDraining(server) ? `storage (${drain})` : 'storage',
+      healthOf(status, server),
+      reported(lag),
+      replicas,
+      reported(sizeOf(bytes)),
+      reported(perSecond),
+    ];
+  });
+}
+
+/** Explains the states whose remedy the table does not show. */
+function notesOf(status: ClusterStatus, factor: number): string[] {
+  const notes: string[] = [];
+  if (status.backPressure)
+    notes.push('Writes resume when the storage servers catch up. Restart or replace failed ones.');
+  const active = status.servers.filter((server) => !isDraining(server)).length;
+  if (active < factor)
+    notes.push(
+      `Add ${counted(factor - active, 'storage server')} to reach the replication factor.`,
+    );
+  for (const server of byNode(status.servers)) {
+    const name = `Storage server ${server.node}`;
+    const health = healthOf(status, server);
+    if (health === 'damaged')
+      notes.push(`${name} found damaged files and is refetching its data from its peers.`);
+    if (health === 'stalled') notes.push(`${name} is not persisting writes. Check its disk.`);
+    if (isDraining(server) && replicasOf(status, server) === 0)
+      notes.push(`${name} is drained. Once it is stopped, run "remove ${server.node}".`);
+  }
+  return notes;
+}
+
+function healthOf({ metrics }: ClusterStatus, server: Server): string {
+  if (metrics.storage[server.node]?.damaged) return 'damaged';
+  return server.health ?? (isReachable(server) ? 'healthy' : 'unreachable');
+}
+
+function replicasOf({ ranges }: ClusterStatus, { server, replicas }: Server): number {
+  return (
+    replicas ?? ranges.filter(({ copies }) => copies.some((copy) => copy.server === server)).length
+  );
+}
+
+function isReachable({ state }: Server): boolean {
+  return state !== 'silent';
+}
+
+function isDraining(server: Server): boolean {
+  return server.isDraining ?? server.state === 'drains';
+}
+
+function addressOf({ addresses }: ClusterStatus, node: number): string {
+  return printable(addresses?.[node] ?? UNKNOWN);
+}
+
+function byNode<T extends { readonly node: number }>(members: readonly T[]): T[] {
+  return members.toSorted((a, b) => a.node - b.node);
+}
+
+function sizeOf(bytes: number): string {
+  let size = bytes;
+  let unit = 'B';
+  for (const larger of ['KiB', 'MiB', 'GiB', 'TiB']) {
+    if (size < 1024) break;
+    size /= 1024;
+    unit = larger;
+  }
+  return `${Number(size.toFixed(1))} ${unit}`;
+}

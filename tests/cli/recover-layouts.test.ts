@@ -1,0 +1,135 @@
+// `ferrisdb recover` on directories copied from the disks of a simulated cluster, in which ranges can
+// be placed and nodes can fail at exact moments.
+
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, test } from 'vitest';
+import { FIRST_STORAGE } from '../../engine/sim/database-world.ts';
+import { TestCluster } from '../unit/distributed/test-cluster.ts';
+import { scratch } from './ferrisdb.ts';
+import { cli } from './in-process.ts';
+
+/** Frequent snapshots keep the log from reaching back to the empty database. */
+const COMPACTING = { snapshotEntries: 5, snapshotBytesMin: 0 };
+
+/** Copies the disks of these nodes into server directories, and recovers from them. */
+async function recover({ world }: TestCluster, nodes: readonly number[]) {
+  const root = scratch();
+  for (const node of nodes) {
+    const { disk } = world.node(node);
+    const directory = join(root, `${node}`, node < FIRST_STORAGE ? 'coordinator' : 'storage');
+    mkdirSync(directory, { recursive: true });
+    for (const name of disk.list()) writeFileSync(join(directory, name), disk.bytesOf(name));
+  }
+  const words = ['recover', ...nodes.map(String), '--output', 'rescued.backup', '--json'];
+  const { status, stdout, stderr } = await cli(words, { cwd: root });
+  expect(status, stderr).toBeLessThan(2);
+  await cli(['restored', 'restore', 'rescued.backup'], { cwd: root });
+  const scanned = (await cli(['restored', 'scan'], { cwd: root })).stdout;
+  // The simulated client appends " #" and a transaction ID to each value.
+  const rows = [...scanned.matchAll(/^(.*)\t(.*) #/gm)].map(([, key, value]) => [key, value]);
+  return { status, report: JSON.parse(stdout), data: Object.fromEntries(rows) };
+}
+
+function put(cluster: TestCluster, entries: Record<string, string>): void {
+  for (const [key, value] of Object.entries(entries)) cluster.call({ run: 'put', key, value });
+}
+
+function compactLog(cluster: TestCluster): void {
+  for (let round = 0; round < 3; round++) {
+    for (let i = 0; i < 10; i++) cluster.call({ run: 'delete', key: 'filler'.repeat(50) });
+    cluster.run(1_500);
+  }
+}
+
+/** Five storage servers: the keys before "m" are on 11, 12 and 13, and the rest on 13, 14 and 15. */
+function splitCluster(): TestCluster {
+  const cluster = new TestCluster({ storage: 5, coordinator: COMPACTING });
+  cluster.call({ admin: 'split', at: 'm' });
+  for (const [index, key, wanted] of [
+    [0, 'a', [11, 12, 13]],
+    [1, 'z', [13, 14, 15]],
+  ] as const) {
+    const holders = () => cluster.view.ranges[index]!.copies.map(({ node }) => node!);
+    for (const to of wanted.filter((node) => !holders().includes(node))) {
+      const from = holders().find((node) => !wanted.some((other) => other === node))!;
+      cluster.call({ admin: 'move', key, from, to });
+      cluster.until(() => !holders().includes(from));
+    }
+  }
+  cluster.run(7_000); // servers delete the ranges that moved away
+  put(cluster, { a: 'old', z: 'old' });
+  compactLog(cluster);
+  return cluster;
+}
+
+test('ranges are combined from several servers, and those without a survivor are reported', async () => {
+  const cluster = splitCluster();
+  expect(await recover(cluster, [1, 11, 15])).toMatchObject({
+    status: 0,
+    data: { a: 'old', z: 'old' },
+  });
+  const { status, report, data } = await recover(cluster, [1, 11, 12]);
+  expect(status).toBe(1);
+  expect(report.missingRanges).toEqual([{ start: 'm', end: null }]);
+  expect(data).toEqual({ a: 'old' });
+});
+
+test('a lagging store is rolled forward by the log, and is stale without it', async () => {
+  const cluster = splitCluster();
+  cluster.world.act({ do: 'pause', node: 15 });
+  put(cluster, { a: 'new', z: 'new' });
+  expect(await recover(cluster, [cluster.leader, 11, 15])).toMatchObject({
+    status: 0,
+    data: { a: 'new', z: 'new' },
+  });
+  cluster.run(300);
+  expect(await recover(cluster, [11, 15])).toMatchObject({
+    status: 1,
+    report: { staleRanges: [{ start: 'm', end: null }] },
+    data: { a: 'new', z: 'old' },
+  });
+});
+
+test('a log that was never compacted is enough', async () => {
+  const cluster = new TestCluster();
+  put(cluster, { a: '1' });
+  expect(await recover(cluster, [cluster.leader])).toMatchObject({ status: 0, data: { a: '1' } });
+});
+
+test("a deposed leader's uncommitted writes are dropped if anything newer survives", async () => {
+  const cluster = new TestCluster({ clients: 2 });
+  put(cluster, { a: 'committed' });
+  const deposed = cluster.leader;
+  const others = [1, 2, 3].filter((node) => node !== deposed);
+  const groups = [
+    [deposed, 100],
+    [...others, 11, 12, 13, 101],
+  ];
+  cluster.world.act({ do: 'partition', groups });
+  cluster.send({ run: 'put', key: 'b', value: 'uncommitted' });
+  cluster.run(1_000);
+  cluster.world.act({ do: 'command', node: 101, command: { run: 'put', key: 'c', value: 'new' } });
+  cluster.run(3_000);
+
+  const alone = await recover(cluster, [deposed]);
+  expect(alone.data).toEqual({ a: 'committed', b: 'uncommitted' });
+  expect(alone.report.unconfirmedTransactions).toBeGreaterThan(0);
+  for (const witness of [others[0]!, 11])
+    expect((await recover(cluster, [deposed, witness])).data).toEqual({ a: 'committed', c: 'new' });
+});
+
+test('a recovery in the middle of transfers contains whole transactions', async () => {
+  const cluster = splitCluster();
+  cluster.call({ admin: 'split', at: 'account/0002' });
+  cluster.call({ admin: 'move', key: 'account/0002', from: 11, to: 15 });
+  cluster.call({ run: 'open', accounts: 4, amount: 100 });
+  for (let round = 0; round < 6; round++) {
+    for (let i = 0; i < 5; i++) cluster.send({ run: 'transfer', from: i % 2, to: 3, amount: 1 });
+    cluster.run(3 + 7 * round);
+    const { status, data } = await recover(cluster, [(round % 3) + 1, 11, 15]);
+    const accounts = Object.keys(data).filter((key) => key.startsWith('account/'));
+    expect(status).toBe(0);
+    expect(accounts.reduce((sum, key) => sum + Number(data[key]), 0)).toBe(400);
+  }
+});

@@ -1,0 +1,77 @@
+// The text of `status`, for views taken from a simulated cluster.
+
+import { expect, test } from 'vitest';
+import { formatStatus } from '../../cli/status.ts';
+import { databaseMetrics } from '../../engine/sim/database-world.ts';
+import type { ClusterStatus } from '../../package/node.ts';
+import { TestCluster } from '../unit/distributed/test-cluster.ts';
+
+function statusOf(cluster: TestCluster): ClusterStatus {
+  const nodes = [1, 2, 3, 11, 12, 13];
+  const addresses = Object.fromEntries(nodes.map((node) => [node, `db${node % 10}:4501`]));
+  return { ...cluster.view, metrics: databaseMetrics(cluster.world), addresses };
+}
+
+/** Returns the rows of the member table, with single spaces between the cells. */
+function rowsOf(status: ClusterStatus): string[] {
+  const lines = formatStatus(status).split('\n');
+  return lines.filter((line) => /^\d+ +(db|-)/.test(line)).map((line) => line.replace(/ +/g, ' '));
+}
+
+/** Crashes a follower and storage server 13, and returns the follower's node ID. */
+function crashTwoNodes(cluster: TestCluster): number {
+  const follower = (cluster.leader % 3) + 1;
+  for (const node of [follower, 13]) cluster.world.act({ do: 'crash', node });
+  cluster.run(1_000);
+  return follower;
+}
+
+test('every member is listed in order, whether or not it responds', () => {
+  const cluster = new TestCluster();
+  expect(formatStatus(statusOf(cluster))).toContain('1 total, 0 under-replicated, 0 unavailable');
+  const follower = crashTwoNodes(cluster);
+  const status = statusOf(cluster);
+  const rows = rowsOf({ ...status, servers: status.servers.toReversed() });
+  expect(rows.map((row) => Number.parseInt(row, 10))).toEqual([1, 2, 3, 11, 12, 13]);
+  expect(rows).toContain(`${status.leader} db${status.leader}:4501 coordinator (leader) healthy 0`);
+  expect(rows).toContain(`${follower} db${follower}:4501 coordinator (follower) unreachable -`);
+  expect(rows).toContain('13 db3:4501 storage unreachable - 1 - -');
+  expect(formatStatus(status)).toContain('1 total, 1 under-replicated, 0 unavailable');
+});
+
+test('the view of release 11223b8 gives the same counts', () => {
+  const cluster = new TestCluster();
+  crashTwoNodes(cluster);
+  const { leader, term, version, floor, tailBytes, sessions, metrics, ...view } = statusOf(cluster);
+  const old: ClusterStatus = {
+    leader,
+    term,
+    version,
+    floor,
+    tailBytes,
+    sessions,
+    metrics,
+    ranges: view.ranges.map(({ liveReplicas, ...range }) => range),
+    servers: view.servers.map(({ health, isDraining, replicas, ...server }) => server),
+  };
+  expect(formatStatus(old)).toContain('1 total, 1 under-replicated, 0 unavailable');
+  expect(formatStatus(old)).not.toMatch(/undefined|NaN/);
+  expect(rowsOf(old)).toContain('13 - storage unreachable - 1 - -');
+});
+
+test('back-pressure and a damaged store are shown', () => {
+  const status = statusOf(new TestCluster());
+  const storage = { 12: { ...status.metrics.storage[12]!, damaged: 1 } };
+  const metrics = { ...status.metrics, storage };
+  const text = formatStatus({ ...status, metrics, backPressure: true, tailBytes: 65.5 * 2 ** 20 });
+  expect(text).toContain('rejected by back-pressure (log tail 65.5 MiB of 64 MiB)');
+  expect(text).toMatch(/^12 +db2:4501 +storage +damaged/m);
+});
+
+test('a drain without a spare server says what it needs', () => {
+  const cluster = new TestCluster();
+  cluster.call({ admin: 'drain', node: 13, isWanted: true });
+  const text = formatStatus(statusOf(cluster));
+  expect(text).toMatch(/^13 +db3:4501 +storage \(draining\)/m);
+  expect(text).toContain('Add 1 storage server to reach the replication factor.');
+});
