@@ -51,6 +51,7 @@ export async function connect<D extends Encoding = 'bytes'>(
     network,
     encoding,
     restore: restoreCluster,
+    addressOf: (node) => endpoint.addressOf(node),
     ...(patienceMs && { patienceMs }),
   });
 }

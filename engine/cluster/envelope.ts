@@ -14,6 +14,7 @@
 // 3. Length and version are looked at before the body, so a later version can be told
 //    from damage.
 
+import { copyOf } from '../base/bytes.ts';
 import { crc32 } from '../base/crc32.ts';
 import { layout, magic, reserved, type Span, u8, u16, u32, viewOf } from '../base/layout.ts';
 import { u32At } from '../base/little-endian.ts';
@@ -74,6 +75,17 @@ export function kindOf(bytes: Uint8Array): number | undefined {
 export function isBetween(bytes: Uint8Array, from: NodeId, to: NodeId): boolean {
   // Sender and receiver stand side by side: one number for both.
   return u32At(bytes, EnvelopeHeader.at.from) === (from | (to << 16)) >>> 0;
+}
+
+/** Returns a copy of a message with another sender and receiver. A damaged message stays damaged. */
+export function readdress(bytes: Uint8Array, from: NodeId, to: NodeId): Uint8Array {
+  if (kindOf(bytes) === undefined) return bytes;
+  const copy = copyOf(bytes);
+  const view = viewOf(copy);
+  view.setUint16(EnvelopeHeader.at.from, from, true);
+  view.setUint16(EnvelopeHeader.at.to, to, true);
+  view.setUint32(EnvelopeHeader.at.crc, crc32(copy, COVERED_FROM), true);
+  return copy;
 }
 
 /** The header's bytes, named; never throws. Needs all of them. */

@@ -55,7 +55,7 @@ test('kill -9, a pause, a full disk, a machine that is gone: the sum holds', asy
   expect(await transfers.sum()).toBe(SUM);
 
   // The one that is gone has kept the log, too. With the new one in its place another may fail.
-  const [, late] = /coordinator (\d+) waits until it is let in/.exec(servers.log.join('')) ?? [];
+  const [, late] = /coordinator (\d+) is not a voter/.exec(servers.log.join('')) ?? [];
   await db.coordinate([...[b, c].map(numberOf), Number(late)]);
   await servers.kill(b);
   await transfers.untilGoingOn();

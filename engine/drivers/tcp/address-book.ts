@@ -1,4 +1,4 @@
-// Where the nodes of servers are reached: what this process knows of it.
+// Maps the node IDs of servers to addresses. Of two entries for a node, the later start wins.
 
 import type { NodeId } from '../../env/program.ts';
 import type { Book, BookEntry } from './greeting.ts';
@@ -10,16 +10,12 @@ export class AddressBook {
     return this.#entries.get(id)?.address;
   }
 
-  /** Everyone in the process that listens there. */
+  /** The nodes of the process that listens at `address`. */
   nodesAt(address: string): NodeId[] {
     return [...this.#entries].flatMap(([id, entry]) => (entry.address === address ? [id] : []));
   }
 
-  has(id: NodeId): boolean {
-    return this.#entries.has(id);
-  }
-
-  /** Takes what is newer there; returns what that was, if it was anything. */
+  /** Merges another book. Returns the entries that were new, or undefined if there were none. */
   learn(book: Book): Book | undefined {
     const news: Record<NodeId, BookEntry> = {};
     for (const [name, entry] of Object.entries(book)) {

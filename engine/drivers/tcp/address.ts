@@ -1,7 +1,7 @@
-// Where a server listens, as people write it:
+// Server addresses:
 //
-//     4501              this machine only
-//     db1.lan:4501      a name or an IPv4 address
+//     4501              a port on 127.0.0.1
+//     db1.lan:4501      a host name or an IPv4 address
 //     [::1]:4501        an IPv6 address
 
 import { isIP } from 'node:net';
@@ -9,30 +9,42 @@ import { FerrisError } from '../../base/errors.ts';
 
 export interface Address {
   readonly host: string;
-  /** 0 where the system is to choose one. */
+  /** 0 lets the operating system choose a port. */
   readonly port: number;
 }
 
-const THIS_MACHINE = '127.0.0.1';
+const LOOPBACK = '127.0.0.1';
 
-/** @throws FERRIS_INVALID_ARGUMENT */
-export function addressOf(text: string): Address {
+/** Returns undefined if the text is not an address. */
+export function parseAddress(text: string): Address | undefined {
   const [, bracketed, name, digits] =
     /^(?:(?:\[(.*)\]|([^:]*)):)?(\d{1,5})$/.exec(text.trim()) ?? [];
   const port = Number(digits);
-  const host = bracketed ?? name ?? THIS_MACHINE;
+  const host = bracketed ?? name ?? LOOPBACK;
   const isHost = bracketed === undefined ? /^[\w.-]+$/.test(host) : isIP(bracketed) === 6;
-  if (port <= 65_535 && isHost) return { host: host === 'localhost' ? THIS_MACHINE : host, port };
-  const message = `"${text}" is no address; write 4501 for a port of this machine, or HOST:PORT`;
+  if (!(port <= 65_535 && isHost)) return undefined;
+  return { host: host === 'localhost' ? LOOPBACK : host, port };
+}
+
+/** @throws FERRIS_INVALID_ARGUMENT */
+export function addressOf(text: string): Address {
+  const address = parseAddress(text);
+  if (address !== undefined) return address;
+  const message = `invalid address "${text}"; use HOST:PORT, or a port such as 4501 for this machine`;
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
-/** One spelling for each address, so that two of them can be compared. */
+/** Formats an address canonically, so that addresses can be compared as strings. */
 export function spell({ host, port }: Address): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 
-/** Nobody outside this machine reaches it. */
+/** True for a loopback address. A host name such as 127.db.lan can resolve to any address. */
 export function isLocal({ host }: Address): boolean {
-  return host === '::1' || /^127\./.test(host);
+  return host === '::1' || /^127(\.\d+){1,3}$/.test(host);
+}
+
+/** True for an address that listens on every interface. Other machines cannot dial it. */
+export function isWildcard({ host }: Address): boolean {
+  return /^[0.:]+$/.test(host);
 }

@@ -1,81 +1,108 @@
-// One connection to another process: words before messages, and an end to what goes on for too long.
+// One connection to another process, with its timeouts and limits.
 //
-// 1. The first thing that comes has to be a word (greeting.ts), short and soon. Whoever sends
-//    anything else is told why, and cut off.
-// 2. Who takes nothing while more and more waits for it is cut off, too. What was under way is lost,
-//    which is what a network may do.
+// 1. The first frame must be a short control message (greeting.ts), and must arrive promptly.
+//    Otherwise the peer is told why, and the connection is closed.
+// 2. Both sides send heartbeats, and close the connection after 10 seconds of silence. TCP itself
+//    can take 15 minutes to detect a vanished peer. Peers of release 11223b8 send no heartbeats, so
+//    their silence counts only on an outgoing connection with unanswered messages.
+// 3. A peer that stops reading is disconnected when its buffer is full. The buffered messages are
+//    lost, which the `Network` contract allows.
 
 import type { Socket } from 'node:net';
+import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import type { NodeId } from '../../env/program.ts';
 import { FRAME_BYTES_MAX, FrameReader, frameHeader, type HearFrame } from './frames.ts';
 import { WORD_BYTES_MAX, type Word, wordBytes, wordIn } from './greeting.ts';
-import { peerOf } from './sockets.ts';
+import { explainSocketError, isTlsHello } from './sockets.ts';
 
-const GREETING_MS = 5_000;
-const GOODBYE_MS = 1_000;
-const WAITING_BYTES_MAX = 2 * FRAME_BYTES_MAX;
+const GREETING_TIMEOUT_MS = 5_000;
+const CLOSE_TIMEOUT_MS = 1_000;
+const BUFFER_BYTES_MAX = 2 * FRAME_BYTES_MAX;
+/** Silence is counted in timer ticks, so a pause of this process does not count against the peer. */
+const TICK_MS = 1_000;
+const SILENT_TICKS_MAX = 10;
+const HEARTBEAT_TICKS = 3;
+/** A heartbeat is an empty frame from and to this ID. No node has it, so every release ignores it. */
+export const HEARTBEAT_NODE: NodeId = 0xffff;
 
 export interface ConnectionListener {
   readonly onWord: (word: Word) => void;
   readonly onMessage: HearFrame;
-  /** @param reason undefined where the other side just ended it */
+  /** @param reason undefined after an orderly close */
   readonly onClose: (reason: Error | undefined) => void;
 }
 
 export class Connection {
+  /** The dialed address, or the remote host of an incoming connection. */
   readonly peer: string;
+  readonly isOutgoing: boolean;
   readonly #socket: Socket;
   readonly #listener: ConnectionListener;
   readonly #reader: FrameReader;
-  readonly #timer: ReturnType<typeof setTimeout>;
+  readonly #greetingTimer: ReturnType<typeof setTimeout>;
+  readonly #ticker: ReturnType<typeof setInterval>;
   #hasGreeted = false;
+  #hasReceived = false;
+  #peerSendsHeartbeats = false;
+  #awaitsResponse = false;
+  #ticks = 0;
+  #silentTicks = 0;
   #reason: Error | undefined;
   #isCorked = false;
 
-  /** @param peer its address, for people; of who has called, where from */
-  constructor(socket: Socket, listener: ConnectionListener, peer = peerOf(socket)) {
-    this.peer = peer;
+  /** @param address the dialed address of an outgoing connection */
+  constructor(socket: Socket, listener: ConnectionListener, address?: string) {
+    this.peer = address ?? socket.remoteAddress ?? 'a peer';
+    this.isOutgoing = address !== undefined;
     this.#socket = socket;
     this.#listener = listener;
-    this.#reader = new FrameReader(WORD_BYTES_MAX, (...frame) => this.#hear(...frame));
-    this.#timer = setTimeout(() => this.refuse('it has said nothing'), GREETING_MS);
-    socket.on('data', (chunk) => this.#take(chunk));
-    socket.on('error', (error) => (this.#reason ??= error));
+    this.#reader = new FrameReader(WORD_BYTES_MAX, (...frame) => this.#receiveFrame(...frame));
+    this.#greetingTimer = setTimeout(() => this.refuse('handshake timed out'), GREETING_TIMEOUT_MS);
+    this.#ticker = setInterval(() => this.#tick(), TICK_MS).unref();
+    socket.on('data', (chunk) => this.#receive(chunk));
+    socket.on('error', (error) => (this.#reason ??= explainSocketError(error)));
     socket.on('close', () => {
-      clearTimeout(this.#timer);
+      clearTimeout(this.#greetingTimer);
+      clearInterval(this.#ticker);
       listener.onClose(this.#reason);
     });
   }
 
+  /** Sends a control message. */
   say(word: Word): void {
-    this.send(0, 0, wordBytes(word));
+    this.#write(0, 0, wordBytes(word));
   }
 
   send(from: NodeId, to: NodeId, bytes: Uint8Array): void {
-    if (this.#socket.destroyed || this.#socket.writableEnded) return;
-    this.#cork();
-    this.#socket.write(frameHeader(from, to, bytes.length));
-    this.#socket.write(bytes);
-    if (this.#socket.writableLength <= WAITING_BYTES_MAX) return;
-    this.#end(new Error(`it is too slow: ${WAITING_BYTES_MAX} bytes wait for it`));
+    this.#awaitsResponse = this.isOutgoing;
+    this.#write(from, to, bytes);
   }
 
-  /** Says why, and hangs up. */
-  refuse(reason: string, isReplaced?: boolean): void {
+  /** Sends the reason, and closes the connection. Nothing more is delivered from it. */
+  refuse(reason: string): void {
     if (this.#reason !== undefined) return;
-    this.say({ refused: reason, isReplaced });
+    this.say({ refused: reason });
     this.#reason = new Error(reason);
     this.close();
   }
 
-  /** Ends when what was said has arrived, or soon. */
+  /** Closes the connection after the buffered frames are sent, or after a timeout. */
   close(): void {
     this.#socket.end();
-    setTimeout(() => this.#socket.destroy(), GOODBYE_MS).unref();
+    setTimeout(() => this.#socket.destroy(), CLOSE_TIMEOUT_MS).unref();
   }
 
-  /** What one step of a program sends leaves together. */
+  #write(from: NodeId, to: NodeId, bytes: Uint8Array): void {
+    if (this.#socket.destroyed || this.#socket.writableEnded) return;
+    this.#cork();
+    this.#socket.write(frameHeader(from, to, bytes.length));
+    this.#socket.write(bytes);
+    if (this.#socket.writableLength <= BUFFER_BYTES_MAX) return;
+    this.#abort(`the peer is too slow: over ${BUFFER_BYTES_MAX} bytes are waiting to be sent`);
+  }
+
+  /** Combines the messages of one step of a program into one system call. */
   #cork(): void {
     if (this.#isCorked) return;
     this.#isCorked = true;
@@ -86,12 +113,26 @@ export class Connection {
     });
   }
 
-  #end(reason: Error): void {
-    this.#reason ??= reason;
+  #tick(): void {
+    if (!this.#hasGreeted) return;
+    if (this.#ticks++ % HEARTBEAT_TICKS === 0)
+      this.#write(HEARTBEAT_NODE, HEARTBEAT_NODE, EMPTY_BYTES);
+    if (!this.#peerSendsHeartbeats && !this.#awaitsResponse) return;
+    if (++this.#silentTicks < SILENT_TICKS_MAX) return;
+    this.#abort(`no data received for ${(SILENT_TICKS_MAX * TICK_MS) / 1000} s`);
+  }
+
+  #abort(reason: string): void {
+    this.#reason ??= new Error(reason);
     this.#socket.destroy();
   }
 
-  #take(chunk: Uint8Array): void {
+  #receive(chunk: Uint8Array): void {
+    if (!this.#hasReceived && isTlsHello(chunk))
+      this.refuse('the peer uses a secret, but this server has none');
+    this.#hasReceived = true;
+    this.#awaitsResponse = false;
+    this.#silentTicks = 0;
     if (this.#reason !== undefined) return;
     try {
       this.#reader.push(chunk);
@@ -101,16 +142,15 @@ export class Connection {
     }
   }
 
-  #hear(from: NodeId, to: NodeId, bytes: Uint8Array): void {
+  #receiveFrame(from: NodeId, to: NodeId, bytes: Uint8Array): void {
     if (this.#reason !== undefined) return;
-    if (to !== 0) {
-      if (this.#hasGreeted) this.#listener.onMessage(from, to, bytes);
-      return;
-    }
-    const word = wordIn(bytes);
-    clearTimeout(this.#timer);
-    this.#hasGreeted = true;
-    this.#reader.bytesMax = FRAME_BYTES_MAX;
-    this.#listener.onWord(word);
+    if (to === HEARTBEAT_NODE) this.#peerSendsHeartbeats = true;
+    else if (to === 0) {
+      const word = wordIn(bytes);
+      clearTimeout(this.#greetingTimer);
+      this.#hasGreeted = true;
+      this.#reader.bytesMax = FRAME_BYTES_MAX;
+      this.#listener.onWord(word);
+    } else if (this.#hasGreeted) this.#listener.onMessage(from, to, bytes);
   }
 }

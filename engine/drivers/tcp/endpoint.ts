@@ -1,187 +1,90 @@
-// All nodes of a process behind one address, and the way to those of others.
+// Connects the nodes of one process, which share an address, to the nodes of other processes.
 //
 //     node 1  ─┐                      ┌─ connection ──> 127.0.0.1:4502   nodes 2 and 12
 //     node 11 ─┴─> endpoint :4501 ────┼─ connection ──> 127.0.0.1:4503   nodes 3 and 13
 //                                     └─ connection <── a client         node 32771
 //
-// 1. A node is reached over whatever connection it has greeted on. If there is none, its address is
-//    looked up in the book and called; a client that is gone can't be called, and messages for it
-//    are lost.
-// 2. Both sides greet with the coordinators that the cluster was begun with. Two that were told
-//    different ones would be two clusters, so they part.
-// 3. Two processes that claim to be the same node can't both be right. The one that began later is,
-//    and the other one ends: it may be paused, or cut off, and not know.
+// 1. A message goes over the connection that its receiver last used. Without one, the endpoint dials
+//    the address in the address book. Clients have no address, so messages to a disconnected client
+//    are dropped.
+// 2. Messages are accepted from a connection only after the gate (identity/gate.ts) has accepted its
+//    greeting, and only while the roster agrees with the peer's identity.
+// 3. A server announces its address and exchanges messages only after `start`, so a directory that
+//    has not been admitted cannot displace the member that it claims to be.
 
-import type { Server, Socket } from 'node:net';
+import { once } from 'node:events';
+import type { AddressInfo, Server, Socket } from 'node:net';
 import { copyOf } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
+import { clientGate, type Gate } from '../../distributed/identity/gate.ts';
+import { findMismatch, type Hello } from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
 import type { Hear, Network } from '../network.ts';
 import { type Address, addressOf, spell } from './address.ts';
 import { AddressBook } from './address-book.ts';
 import { Connection } from './connection.ts';
-import type { Book, Coordinators, Greeting, Knowledge, Newcomer, News, Word } from './greeting.ts';
+import type { Book, Coordinators, Greeting, Knowledge, News, Question, Word } from './greeting.ts';
 import { PROTOCOL } from './greeting.ts';
+import { legacyHello } from './legacy.ts';
+import type { NodeIds } from './node-ids.ts';
+import { describeRejection } from './refusal.ts';
+import { Routes } from './routes.ts';
 import { dial, serverOf } from './sockets.ts';
 
 export interface EndpointOptions {
-  /** The coordinators that it was begun with: their addresses, in the order of their numbers from 1 up. */
+  /** The cluster's name: the addresses of its founders, in the order of their node IDs. */
   readonly cluster: string;
-  /** Who they are now, if that is known. */
-  readonly coordinators?: Coordinators | undefined;
-  /** Who lives in this process. */
+  /** The nodes of this process. */
   readonly nodes: readonly NodeId[];
-  /** What is known already. */
+  readonly coordinators?: Coordinators | undefined;
   readonly book?: Book | undefined;
   readonly key?: Buffer | undefined;
-  /** A number for a newcomer; undefined where others give them. */
-  readonly number?: ((newcomer: Newcomer) => NodeId | undefined) | undefined;
-  /** Hears what is known now, whenever that was news. */
-  readonly onNews?: ((knowledge: Knowledge) => void) | undefined;
-  /** A line for who runs the server. */
-  readonly log?: ((line: string) => void) | undefined;
+  /** A server's gate. An endpoint without one is started at once. */
+  readonly gate?: Gate | undefined;
+  /** Set if this process assigns node IDs. */
+  readonly ids?: Pick<NodeIds, 'next'> | undefined;
+  /** Called when the addresses or the coordinators have changed. */
+  readonly onKnowledge?: (() => void) | undefined;
+  /** Called after the gate has processed a peer's identity, which may have changed its state. */
+  readonly onHello?: (() => void) | undefined;
+  readonly log?: ((message: string) => void) | undefined;
 }
 
-/** After a call that failed, the next one waits so long. */
+interface Receiver {
+  readonly hear: Hear;
+  readonly onUnreachable: ((node: NodeId) => void) | undefined;
+}
+
 const REDIAL_MS = 200;
 
 export class Endpoint {
-  /** Settles when another process has taken the place of this one: why. */
-  readonly replaced: Promise<FerrisError>;
-  /** Who coordinates now: a list that changes, for programs that ask them. */
+  /** The current coordinators. The array is updated in place, because programs hold on to it. */
   readonly coordinators: NodeId[] = [];
   #coordinatorsVersion = -1;
   readonly #options: EndpointOptions;
-  readonly #sinceMs = Date.now();
+  readonly #gate: Gate;
   readonly #book = new AddressBook();
-  readonly #ears = new Map<NodeId, Hear>();
-  readonly #routes = new Map<NodeId, Connection>();
-  /** Everybody who has greeted, and since when their process runs. */
-  readonly #greeted = new Map<Connection, number>();
+  readonly #routes = new Routes();
+  readonly #receivers = new Map<NodeId, Receiver>();
   readonly #connections = new Set<Connection>();
-  /** Who is being called, or was in vain a moment ago. */
-  readonly #dialed = new Set<string>();
+  /** The outgoing connection to each address; undefined during the pause before a redial. */
+  readonly #dialed = new Map<string, Connection | undefined>();
+  /** Nodes whose failure has yet to be reported. */
+  readonly #unreachable = new Set<NodeId>();
+  /** The fraction tells apart clients that start in the same millisecond. */
+  #sinceMs = Date.now() + Math.random();
   #server: Server | undefined;
-  #isClosed = false;
-  #replace: (why: FerrisError) => void = () => {};
+  #state: 'waiting' | 'started' | 'closed';
 
   constructor(options: EndpointOptions) {
     this.#options = options;
-    this.replaced = new Promise((resolve) => (this.#replace = resolve));
+    this.#gate = options.gate ?? clientGate();
+    this.#state = options.gate === undefined ? 'started' : 'waiting';
     const founders = options.cluster.split(',').map((address) => ({ address, sinceMs: 0 }));
     this.#book.learn(Object.fromEntries(founders.map((entry, i) => [i + 1, entry])));
     this.#book.learn(options.book ?? {});
-    this.hearCoordinators({ version: 0, nodes: founders.map((_, i) => i + 1) });
-    if (options.coordinators !== undefined) this.hearCoordinators(options.coordinators);
-  }
-
-  /** Takes calls, too. @returns the address, where the system chose its port. @throws FERRIS_IO */
-  async listen({ host, port }: Address): Promise<Address> {
-    const refuse = (peer: string) => this.#log(`${peer} was refused: it doesn’t know the secret`);
-    const server = serverOf(this.#options.key, (socket) => this.#accept(socket), refuse);
-    this.#server = server;
-    await new Promise<void>((resolve, reject) => {
-      server.once('error', (error: NodeJS.ErrnoException) => reject(notFree(host, port, error)));
-      server.listen({ host, port }, resolve);
-    });
-    const address = { host, port: (server.address() as { port: number }).port };
-    const entry = { address: spell(address), sinceMs: this.#sinceMs };
-    this.#book.learn(Object.fromEntries(this.#options.nodes.map((id) => [id, entry])));
-    return address;
-  }
-
-  /** How one of the nodes here reaches all others. */
-  network(id: NodeId): Network {
-    return {
-      send: (to, bytes) => this.#send(id, to, bytes),
-      listen: (hear) => this.#ears.set(id, hear),
-      close: () => this.#ears.delete(id),
-    };
-  }
-
-  /** Takes what is newer, and tells everybody. */
-  hearCoordinators({ version, nodes }: Coordinators, from?: Connection): void {
-    if (version <= this.#coordinatorsVersion) return;
-    this.#coordinatorsVersion = version;
-    this.coordinators.splice(0, this.coordinators.length, ...nodes);
-    this.#tell({ coordinators: { version, nodes } }, from);
-  }
-
-  /** Whether a node of this number is known here, present or not. */
-  knows(id: NodeId): boolean {
-    return this.#book.has(id) || this.#routes.has(id) || this.#options.nodes.includes(id);
-  }
-
-  async close(): Promise<void> {
-    this.#isClosed = true;
-    for (const connection of this.#connections) connection.close();
-    const server = this.#server;
-    if (server !== undefined) await new Promise((resolve) => server.close(resolve));
-  }
-
-  #log(line: string): void {
-    this.#options.log?.(line);
-  }
-
-  // Messages.
-
-  #send(from: NodeId, to: NodeId, bytes: Uint8Array): void {
-    if (this.#isClosed) return;
-    const ear = this.#ears.get(to);
-    if (ear !== undefined) ear(from, copyOf(bytes));
-    else (this.#routes.get(to) ?? this.#call(to))?.send(from, to, bytes);
-  }
-
-  /** Messages may follow the greeting at once: if it fails, they are lost with it. */
-  #call(to: NodeId): Connection | undefined {
-    const address = this.#book.addressOf(to);
-    if (address === undefined || this.#dialed.has(address)) return undefined;
-    this.#dialed.add(address);
-    const connection = this.#connect(dial(addressOf(address), this.#options.key), address);
-    connection.say(this.#greeting);
-    for (const id of this.#book.nodesAt(address)) this.#routes.set(id, connection);
-    return connection;
-  }
-
-  // Connections.
-
-  #accept(socket: Socket): void {
-    this.#connect(socket);
-  }
-
-  #connect(socket: Socket, address?: string): Connection {
-    const connection = new Connection(
-      socket,
-      {
-        onWord: (word) => this.#hearWord(connection, word, address === undefined),
-        onMessage: (from, to, bytes) => {
-          if (this.#routes.get(from) !== connection) this.#routes.set(from, connection);
-          this.#ears.get(to)?.(from, copyOf(bytes));
-        },
-        onClose: (reason) => this.#closed(connection, reason, address),
-      },
-      address,
-    );
-    this.#connections.add(connection);
-    return connection;
-  }
-
-  #closed(connection: Connection, reason: Error | undefined, address: string | undefined): void {
-    const hadGreeted = this.#greeted.delete(connection);
-    this.#connections.delete(connection);
-    for (const [id, route] of this.#routes) if (route === connection) this.#routes.delete(id);
-    // Who is merely away is called again and again: that is no news each time.
-    const isAway = (reason as NodeJS.ErrnoException | undefined)?.code !== undefined;
-    if (reason !== undefined && !isAway) this.#log(`${connection.peer}: ${reason.message}`);
-    else if (hadGreeted && address !== undefined) this.#log(`${address} has hung up`);
-    if (address !== undefined) setTimeout(() => this.#dialed.delete(address), REDIAL_MS).unref();
-  }
-
-  // Words.
-
-  get #greeting(): Greeting {
-    const { cluster, nodes } = this.#options;
-    return { ferrisdb: PROTOCOL, cluster, nodes, sinceMs: this.#sinceMs, ...this.knowledge };
+    this.#setCoordinators({ version: 0, nodes: founders.map((_, i) => i + 1) });
+    if (options.coordinators !== undefined) this.#setCoordinators(options.coordinators);
   }
 
   get knowledge(): Knowledge {
@@ -189,68 +92,244 @@ export class Endpoint {
     return { coordinators, book: this.#book.whole };
   }
 
-  #hearWord(connection: Connection, word: Word, isCaller: boolean): void {
-    if ('refused' in word) this.#refused(connection, word.refused, word.isReplaced);
-    else if ('asks' in word) this.#introduce(connection, word.asks);
-    else if ('nodes' in word) this.#greet(connection, word, isCaller);
-    else this.#learn(word, connection);
+  addressOf(node: NodeId): string | undefined {
+    return this.#book.addressOf(node);
   }
 
-  #refused(connection: Connection, reason: string, isReplaced: boolean | undefined): void {
-    this.#log(`${connection.peer} refuses: ${reason}`);
-    if (isReplaced) this.#replace(new FerrisError('FERRIS_LOCKED', reason));
+  /** Accepts connections. Returns the address with the port that was bound. @throws FERRIS_IO */
+  async listen({ host, port }: Address): Promise<Address> {
+    const reject = (peer: string): void => this.#log(`rejected ${peer}: wrong or missing secret`);
+    const server = serverOf(this.#options.key, (socket) => this.#attach(socket), reject);
+    this.#server = server;
+    try {
+      await once(server.listen({ host, port }), 'listening');
+    } catch (error) {
+      throw listenError({ host, port }, error as NodeJS.ErrnoException);
+    }
+    server.on('error', (error) => this.#log(`could not accept a connection: ${error.message}`));
+    return { host, port: (server.address() as AddressInfo).port };
   }
 
-  #introduce(connection: Connection, newcomer: Newcomer): void {
-    const { cluster, number } = this.#options;
-    connection.say({ ferrisdb: PROTOCOL, cluster, ...this.knowledge, id: number?.(newcomer) });
+  /** Publishes the address of an admitted server, and starts to exchange messages. */
+  start(address: string): void {
+    const { book } = this.knowledge;
+    const { nodes } = this.#options;
+    this.#sinceMs = Math.max(Date.now(), ...nodes.map((id) => (book[id]?.sinceMs ?? 0) + 1));
+    const entry = { address, sinceMs: this.#sinceMs };
+    this.#state = 'started';
+    this.learn({ book: Object.fromEntries(nodes.map((id) => [id, entry])) });
   }
 
-  #greet(connection: Connection, greeting: Greeting, isCaller: boolean): void {
-    const { cluster } = this.#options;
-    if (greeting.cluster !== cluster) {
-      const reason = `it is of the cluster ${greeting.cluster}, and this is ${cluster}`;
-      connection.refuse(reason);
+  /** The network of one node of this process. */
+  network(id: NodeId): Network {
+    return {
+      deliversAtMostOnce: true,
+      send: (to, bytes) => this.#send(id, to, bytes),
+      listen: (hear, onUnreachable) => this.#receivers.set(id, { hear, onUnreachable }),
+      close: () => this.#receivers.delete(id),
+    };
+  }
+
+  /** Merges cluster metadata, and forwards what was new to every peer except its source. */
+  learn(news: Partial<Knowledge>, source?: Connection): void {
+    const book = news.book && this.#book.learn(news.book);
+    const coordinators = news.coordinators && this.#setCoordinators(news.coordinators);
+    if (book === undefined && coordinators === undefined) return;
+    this.#options.onKnowledge?.();
+    this.#broadcast({ book, coordinators } as News, source);
+  }
+
+  async close(): Promise<void> {
+    this.#state = 'closed';
+    for (const connection of this.#connections) connection.close();
+    const server = this.#server;
+    if (server !== undefined) await new Promise((resolve) => server.close(resolve));
+  }
+
+  /** Returns the coordinators if they were newer. */
+  #setCoordinators(coordinators: Coordinators): Coordinators | undefined {
+    if (coordinators.version <= this.#coordinatorsVersion) return undefined;
+    this.#coordinatorsVersion = coordinators.version;
+    this.coordinators.splice(0, this.coordinators.length, ...coordinators.nodes);
+    return coordinators;
+  }
+
+  #log(message: string): void {
+    if (this.#state !== 'closed') this.#options.log?.(message);
+  }
+
+  // Messages.
+
+  #send(from: NodeId, to: NodeId, bytes: Uint8Array): void {
+    if (this.#state !== 'started') return;
+    if (this.#options.nodes.includes(to)) {
+      this.#receivers.get(to)?.hear(from, copyOf(bytes));
       return;
     }
-    for (const id of greeting.nodes) if (!this.#admit(connection, id, greeting.sinceMs)) return;
-    if (isCaller) connection.say(this.#greeting);
-    this.#greeted.set(connection, greeting.sinceMs);
-    for (const id of greeting.nodes) this.#routes.set(id, connection);
-    this.#learn(greeting, connection);
+    if (!this.#routes.has(to)) this.#dial(to);
+    this.#routes.send(from, to, bytes);
   }
 
-  /** False: this process or another one is that node, and began later. */
-  #admit(connection: Connection, id: NodeId, sinceMs: number): boolean {
-    const isHere = this.#options.nodes.includes(id);
-    const other = this.#routes.get(id);
-    const otherMs = isHere ? this.#sinceMs : other && this.#greeted.get(other);
-    if (otherMs === undefined || otherMs === sinceMs) return true;
-    const reason = `another process is node ${id} now; was the folder copied?`;
-    if (otherMs > sinceMs) connection.refuse(reason, true);
-    else if (isHere) this.#replace(new FerrisError('FERRIS_LOCKED', reason));
-    else other?.refuse(reason, true);
-    return otherMs < sinceMs && !isHere;
+  /** Messages follow the greeting without waiting for the response, and are lost if it is refused. */
+  #dial(node: NodeId): void {
+    const address = this.#book.addressOf(node);
+    if (address === undefined) return;
+    if (!this.#dialed.has(address)) {
+      const connection = this.#attach(dial(addressOf(address), this.#options.key), address);
+      connection.say(this.#greeting);
+      this.#dialed.set(address, connection);
+      this.#routes.expect(connection, this.#book.nodesAt(address));
+      return;
+    }
+    const connection = this.#dialed.get(address);
+    // Another server may have taken over the node's address.
+    const isPresent =
+      connection && (this.#routes.peers.get(connection)?.nodes.includes(node) ?? true);
+    if (isPresent) this.#routes.expect(connection, [node]);
+    else this.#reportUnreachable([node]);
   }
 
-  /** What is new here may be new to all others. */
-  #learn({ book, coordinators }: News, from: Connection): void {
-    const news = book && this.#book.learn(book);
-    if (news !== undefined) this.#tell({ book: news }, from);
-    if (coordinators !== undefined) this.hearCoordinators(coordinators, from);
+  /** A timer delays the report, so that a program that retries at once cannot spin. */
+  #reportUnreachable(nodes: readonly NodeId[]): void {
+    const isScheduled = this.#unreachable.size > 0;
+    for (const node of nodes) this.#unreachable.add(node);
+    if (isScheduled || nodes.length === 0) return;
+    setTimeout(() => {
+      const failed = [...this.#unreachable];
+      this.#unreachable.clear();
+      for (const { onUnreachable } of this.#receivers.values())
+        for (const node of failed) onUnreachable?.(node);
+    }).unref();
   }
 
-  #tell(news: News, from?: Connection): void {
-    if (this.#server !== undefined) this.#options.onNews?.(this.knowledge);
-    for (const connection of this.#greeted.keys()) if (connection !== from) connection.say(news);
+  // Connections.
+
+  /** @param address the dialed address of an outgoing connection */
+  #attach(socket: Socket, address?: string): Connection {
+    const connection: Connection = new Connection(
+      socket,
+      {
+        onWord: (word) => this.#receiveWord(connection, word),
+        onMessage: (from, to, bytes) => {
+          const message = this.#routes.receive(connection, from, to, bytes);
+          if (message !== undefined) this.#receivers.get(to)?.hear(message[0], copyOf(message[1]));
+        },
+        onClose: (reason) => this.#detach(connection, reason),
+      },
+      address,
+    );
+    this.#connections.add(connection);
+    return connection;
+  }
+
+  #detach(connection: Connection, reason: NodeJS.ErrnoException | undefined): void {
+    const { peer, isOutgoing } = connection;
+    const wasEstablished = this.#routes.peers.has(connection);
+    this.#connections.delete(connection);
+    this.#reportUnreachable(this.#routes.remove(connection));
+    // A system error such as ECONNREFUSED only means that the peer is down.
+    if (reason !== undefined && reason.code === undefined)
+      this.#log(`closed the connection ${isOutgoing ? 'to' : 'from'} ${peer}: ${reason.message}`);
+    else if (wasEstablished && isOutgoing) this.#log(`lost the connection to ${peer}`);
+    if (!isOutgoing) return;
+    this.#dialed.set(peer, undefined);
+    setTimeout(() => this.#dialed.delete(peer), REDIAL_MS).unref();
+  }
+
+  // Control messages.
+
+  get #greeting(): Greeting {
+    const { cluster, nodes } = this.#options;
+    const { hello } = this.#gate;
+    return { ferrisdb: PROTOCOL, cluster, nodes, sinceMs: this.#sinceMs, hello, ...this.knowledge };
+  }
+
+  #receiveWord(connection: Connection, word: Word): void {
+    if (this.#state === 'closed') return;
+    if ('refused' in word) this.#log(`${connection.peer} closed the connection: ${word.refused}`);
+    else if ('asks' in word) this.#introduce(connection, word);
+    else if ('nodes' in word) this.#receiveGreeting(connection, word);
+    else this.#receiveNews(connection, word);
+  }
+
+  #introduce(connection: Connection, question: Question): void {
+    const { cluster, ids } = this.#options;
+    const { asks, hello } = question;
+    const mismatch = hello && question.cluster === cluster ? this.#verify(hello) : undefined;
+    if (hello && mismatch) this.#log(`rejected a server: ${describeRejection(mismatch, hello)}`);
+    const id = hello || this.#gate.isDisputed ? undefined : ids?.next(asks, this.knowledge);
+    connection.say({ ferrisdb: PROTOCOL, cluster, ...this.knowledge, hello: this.#gate.hello, id });
+  }
+
+  #receiveGreeting(connection: Connection, greeting: Greeting): void {
+    const { cluster } = this.#options;
+    const { nodes, sinceMs, book } = greeting;
+    if (greeting.cluster !== cluster) {
+      connection.refuse(`the clusters differ: ${greeting.cluster} and ${cluster}`);
+      return;
+    }
+    const hello = greeting.hello ?? legacyHello(book, nodes);
+    const mismatch = this.#verify(hello);
+    if (mismatch !== undefined) this.#reject(connection, describeRejection(mismatch, hello));
+    else if (this.#state !== 'started' || this.#gate.state !== 'running') connection.close();
+    else if (!this.#routes.add(connection, { nodes, sinceMs, hello }))
+      connection.refuse('too many clients');
+    else {
+      if (!connection.isOutgoing) connection.say(this.#greeting);
+      this.learn(greeting, connection);
+    }
+  }
+
+  #receiveNews(connection: Connection, news: News): void {
+    const peer = this.#routes.peers.get(connection);
+    const { hello } = news;
+    if (peer !== undefined && hello !== undefined) peer.hello = hello;
+    // A hello without a greeting precedes a refusal, and may prove that this server was replaced.
+    if (hello !== undefined && (peer !== undefined || connection.isOutgoing)) this.#verify(hello);
+    if (this.#routes.peers.has(connection)) this.learn(news, connection);
+  }
+
+  /** Passes a peer's identity to the gate, and acts on any change in the roster. */
+  #verify(hello: Hello): ReturnType<Gate['receive']> {
+    const before = this.#gate.identity;
+    const mismatch = this.#gate.receive(hello, false);
+    const { identity } = this.#gate;
+    this.#options.onHello?.();
+    if (identity === before) return mismatch;
+    for (const [connection, peer] of this.#routes.peers) {
+      const found = findMismatch(peer.hello, identity);
+      if (found !== undefined) this.#reject(connection, describeRejection(found, peer.hello));
+    }
+    if (identity.node !== undefined) this.#broadcast(this.#rosterNews);
+    return mismatch;
+  }
+
+  #reject(connection: Connection, reason: string): void {
+    connection.say(this.#rosterNews);
+    connection.refuse(reason);
+    this.#reportUnreachable(this.#routes.remove(connection));
+  }
+
+  /** Release 11223b8 accepts an update only if it has a book or coordinators. */
+  get #rosterNews(): News {
+    return { book: {}, hello: this.#gate.hello };
+  }
+
+  #broadcast(news: News, except?: Connection): void {
+    for (const connection of this.#routes.peers.keys())
+      if (connection !== except) connection.say(news);
   }
 }
 
-function notFree(host: string, port: number, error: NodeJS.ErrnoException): FerrisError {
-  const address = spell({ host, port });
-  const why =
+function listenError(address: Address, error: NodeJS.ErrnoException): FerrisError {
+  const reason =
     error.code === 'EADDRINUSE'
       ? 'another program listens there; choose another port'
       : error.message;
-  return new FerrisError('FERRIS_IO', `could not listen at ${address}: ${why}`, {}, error);
+  return new FerrisError(
+    'FERRIS_IO',
+    `could not listen at ${spell(address)}: ${reason}`,
+    {},
+    error,
+  );
 }

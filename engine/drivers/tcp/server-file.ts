@@ -1,73 +1,112 @@
-// What a server remembers of itself, beside its data: `server.json` in its folder.
+// The files in which a server records its identity.
 //
-// With it the server starts again by its folder alone, and a wrong flag can't make it join another
-// cluster with the data of this one.
+//     DIR/server.json           its addresses, node IDs and roster
+//     DIR/coordinator/=disk     the disk ID, which ties each subdirectory to server.json
+//     DIR/storage/=disk
+//
+// `nodeFiles` ignores the name `=disk` (env/name-escape.ts), and release 11223b8 preserves the
+// fields of server.json that it does not know, so an upgraded server can be rolled back.
 
 import {
   closeSync,
-  existsSync,
   fsyncSync,
   mkdirSync,
   openSync,
   readFileSync,
   renameSync,
-  writeSync,
+  writeFileSync,
 } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { FerrisError } from '../../base/errors.ts';
+import { type Identity, isIdentity } from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
-import type { Book, Coordinators } from './greeting.ts';
+import { areCoordinators, type Book, type Coordinators, isBook, isNode } from './greeting.ts';
 
 export interface ServerFacts {
   readonly version: 1;
-  /** Where others reach it. */
+  /** The advertised address. */
   readonly address: string;
-  /** The coordinators that the cluster was begun with, in the order of their numbers from 1 up. */
+  /** The address to listen on, if it differs from the advertised one. */
+  readonly listen?: string | undefined;
+  /** The cluster's name: the addresses of its founders, in the order of their node IDs. */
   readonly cluster: string;
-  /** Who they are now, and where. */
   readonly coordinators: Coordinators;
   readonly book: Book;
-  /** The number of its storage server, and of its coordinator, if it has one. */
+  /** The node IDs of the storage server and, if the server has one, of the coordinator. */
   readonly storage: NodeId;
   readonly coordinator?: NodeId | undefined;
+  /** Absent in a directory that only release 11223b8 has run. */
+  readonly identity?: Identity | undefined;
 }
 
-const NAME = 'server.json';
+const SERVER_FILE = 'server.json';
+const DISK_FILE = '=disk';
 
-/** @throws FERRIS_CORRUPTION, FERRIS_IO */
+/** Returns undefined if the directory has no server. @throws FERRIS_CORRUPTION, FERRIS_IO */
 export function readServerFile(directory: string): ServerFacts | undefined {
-  const path = join(directory, NAME);
-  if (!existsSync(path)) return undefined;
+  const path = join(directory, SERVER_FILE);
+  const json = readIfExists(path);
+  if (json === undefined) return undefined;
   try {
-    const facts = JSON.parse(readFileSync(path, 'utf8')) as ServerFacts;
-    if (facts.version === 1 && typeof facts.cluster === 'string') return facts;
-  } catch (error) {
-    if ((error as NodeJS.ErrnoException).code !== undefined)
-      throw new FerrisError('FERRIS_IO', `could not read ${path}: ${(error as Error).message}`);
+    const facts = JSON.parse(json) as ServerFacts;
+    if (isValid(facts)) return facts;
+  } catch {
+    // Reported below.
   }
-  const message = `${path} can’t be understood; put back a copy of it, or begin with a new folder`;
+  const message = `${path} is damaged; restore the file, or replace this server with a new directory`;
   throw new FerrisError('FERRIS_CORRUPTION', message);
 }
 
-/** Whole or not at all, and durable when it returns. @throws FERRIS_IO */
+function isValid(facts: ServerFacts): boolean {
+  const { version, address, cluster, coordinators, book, storage, identity } = facts;
+  if (version !== 1 || typeof address !== 'string' || typeof cluster !== 'string') return false;
+  if (!areCoordinators(coordinators) || !isBook(book) || !isNode(storage)) return false;
+  return identity === undefined || isIdentity(identity);
+}
+
+/** @throws FERRIS_IO */
 export function writeServerFile(directory: string, facts: ServerFacts): void {
-  const path = join(directory, NAME);
+  replaceFile(join(directory, SERVER_FILE), `${JSON.stringify(facts, undefined, 2)}\n`);
+}
+
+/** Returns undefined if the subdirectory is missing or was emptied. @throws FERRIS_IO */
+export function readDiskId(subdirectory: string): string | undefined {
+  return readIfExists(join(subdirectory, DISK_FILE));
+}
+
+/** @throws FERRIS_IO */
+export function writeDiskId(subdirectory: string, disk: string): void {
+  replaceFile(join(subdirectory, DISK_FILE), disk);
+}
+
+function readIfExists(path: string): string | undefined {
   try {
-    mkdirSync(directory, { recursive: true });
-    const file = openSync(`${path}.new`, 'w');
-    writeSync(file, `${JSON.stringify(facts, undefined, 2)}\n`);
-    fsyncSync(file);
-    closeSync(file);
+    return readFileSync(path, 'utf8');
+  } catch (error) {
+    const { code, message } = error as NodeJS.ErrnoException;
+    if (code === 'ENOENT' || code === 'ENOTDIR') return undefined;
+    throw new FerrisError('FERRIS_IO', `could not read ${path}: ${message}`);
+  }
+}
+
+/** Replaces a file atomically and durably. */
+function replaceFile(path: string, contents: string): void {
+  try {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(`${path}.new`, contents, { flush: true });
     renameSync(`${path}.new`, path);
-    syncDirectory(directory);
+    syncDirectory(dirname(path));
   } catch (error) {
     throw new FerrisError('FERRIS_IO', `could not write ${path}: ${(error as Error).message}`);
   }
 }
 
 function syncDirectory(directory: string): void {
-  if (process.platform === 'win32') return; // NTFS keeps names in a journal of its own
+  if (process.platform === 'win32') return; // NTFS journals directory changes
   const descriptor = openSync(directory, 'r');
-  fsyncSync(descriptor);
-  closeSync(descriptor);
+  try {
+    fsyncSync(descriptor);
+  } finally {
+    closeSync(descriptor);
+  }
 }

@@ -1,7 +1,6 @@
-// Plain TCP within one machine; TLS with a shared secret, where there is one.
+// Plain TCP without a secret, and TLS with a pre-shared key (RFC 4279, 5489) if there is one.
 //
-// With a pre-shared key (RFC 4279, 5489) both sides prove that they know the secret, and what
-// they say can't be read or changed on the way. No certificates are needed.
+// A pre-shared key authenticates both sides and encrypts the connection without certificates.
 
 import { createHash } from 'node:crypto';
 import * as net from 'node:net';
@@ -11,52 +10,98 @@ import type { Address } from './address.ts';
 
 const CIPHERS = { ciphers: 'ECDHE-PSK-CHACHA20-POLY1305', maxVersion: 'TLSv1.2' } as const;
 const IDENTITY = 'ferrisdb';
-/** A shorter one could be guessed by who has listened to a greeting. */
+/** A shorter secret could be guessed offline from one recorded handshake. */
 const SECRET_CHARACTERS_MIN = 20;
+const HANDSHAKE_TIMEOUT_MS = 5_000;
+const KEEP_ALIVE_MS = 5_000;
 
 /** @throws FERRIS_INVALID_ARGUMENT */
 export function keyOf(secret: string): Buffer {
   const trimmed = secret.trim();
   if (trimmed.length >= SECRET_CHARACTERS_MIN) return createHash('sha256').update(trimmed).digest();
-  const message = `a secret has ${SECRET_CHARACTERS_MIN} characters or more; "openssl rand -hex 32" makes one`;
+  const message = `the secret must have ${SECRET_CHARACTERS_MIN} characters or more; generate one with "openssl rand -hex 32"`;
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
 export function dial({ host, port }: Address, key: Buffer | undefined): net.Socket {
-  const socket = key === undefined ? net.connect({ host, port }) : dialSecurely(host, port, key);
-  return prepared(socket);
+  if (key === undefined) return configure(net.connect({ host, port }));
+  return configure(
+    tls.connect({
+      ...CIPHERS,
+      host,
+      port,
+      pskCallback: () => ({ psk: key, identity: IDENTITY }),
+      checkServerIdentity: () => undefined, // the key authenticates the server
+    }),
+  );
 }
 
-function dialSecurely(host: string, port: number, key: Buffer): net.Socket {
-  return tls.connect({
-    ...{ ...CIPHERS, host, port },
-    pskCallback: () => ({ psk: key, identity: IDENTITY }),
-    checkServerIdentity: () => undefined, // who knows the key is who was meant
-  });
-}
-
-/** @param refuse hears of each connection that didn't get past the secret */
+/**
+ * Creates a server whose `close` does not wait for TLS handshakes.
+ * @param reject called with the peer's host when a TLS handshake fails
+ */
 export function serverOf(
   key: Buffer | undefined,
   accept: (socket: net.Socket) => void,
-  refuse: (from: string) => void,
+  reject: (host: string) => void,
 ): net.Server {
-  if (key === undefined) return net.createServer((socket) => accept(prepared(socket)));
-  const pskCallback = (_socket: tls.TLSSocket, identity: string) =>
+  if (key === undefined) return net.createServer((socket) => accept(configure(socket)));
+  const pskCallback = (_socket: tls.TLSSocket, identity: string): Buffer | null =>
     identity === IDENTITY ? key : null;
-  const server = tls.createServer({ ...CIPHERS, pskCallback }, (socket) =>
-    accept(prepared(socket)),
+  // Node exposes no link from a TLS socket to its TCP socket, but both have the same peer address.
+  const handshakes = new Map<string, { readonly socket: net.Socket; end(): void }>();
+  const server = tls.createServer({ ...CIPHERS, pskCallback }, (socket) => {
+    handshakes.get(peerOf(socket))?.end();
+    accept(configure(socket));
+  });
+  server.on('connection', (socket: net.Socket) => {
+    const peer = peerOf(socket);
+    // A deadline, because Node's `handshakeTimeout` restarts whenever a byte arrives.
+    const timer = setTimeout(() => socket.destroy(), HANDSHAKE_TIMEOUT_MS);
+    const end = (): void => {
+      clearTimeout(timer);
+      if (handshakes.get(peer)?.socket === socket) handshakes.delete(peer);
+    };
+    handshakes.set(peer, { socket, end });
+    socket.once('close', end);
+  });
+  server.on('tlsClientError', (error, socket) => {
+    if (isTlsError(error)) reject(socket.remoteAddress ?? 'a peer');
+    socket.destroy();
+  });
+  const close = server.close.bind(server);
+  server.close = (callback) => {
+    for (const { socket } of handshakes.values()) socket.destroy();
+    return close(callback);
+  };
+  return server;
+}
+
+function peerOf(socket: net.Socket): string {
+  return `${socket.remoteAddress ?? 'unknown'}:${socket.remotePort ?? 0}`;
+}
+
+/** Replaces OpenSSL's message with its cause. Other errors are returned unchanged. */
+export function explainSocketError(error: Error): Error {
+  if (!isTlsError(error)) return error;
+  const isPlainServer = /wrong version number|packet length too long/.test(error.message);
+  return new Error(
+    isPlainServer
+      ? 'the server does not use a secret; connect without one'
+      : 'the secret does not match; use the same secret as the server',
   );
-  return server.on('tlsClientError', (_error, socket) => refuse(peerOf(socket)));
 }
 
-export function peerOf(socket: net.Socket): string {
-  return `${socket.remoteAddress ?? 'somebody'}:${socket.remotePort ?? 0}`;
+function isTlsError({ code = '' }: NodeJS.ErrnoException): boolean {
+  return code === 'EPROTO' || code.startsWith('ERR_SSL_');
 }
 
-const KEEP_ALIVE_MS = 5_000;
+/** True if the first bytes of a connection are a TLS ClientHello. A first frame has 0 in byte 5. */
+export function isTlsHello(bytes: Uint8Array): boolean {
+  return bytes[0] === 0x16 && bytes[1] === 0x03 && bytes[5] === 0x01;
+}
 
-function prepared<S extends net.Socket>(socket: S): S {
+function configure<S extends net.Socket>(socket: S): S {
   socket.setNoDelay(true);
   socket.setKeepAlive(true, KEEP_ALIVE_MS);
   return socket;

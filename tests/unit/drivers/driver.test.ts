@@ -188,13 +188,16 @@ test('inputs do not restart the timer of a pending wake', async () => {
   });
   let nowTicks = 0;
   const driven = await alone(program, () => nowTicks);
-  const setTimer = vi.spyOn(globalThis, 'setTimeout');
+  // Not `vi.spyOn`: restoring mocks later would reinstall the fake timer for other test files.
+  const fakeSetTimeout = globalThis.setTimeout;
+  const setTimer = vi.fn(fakeSetTimeout);
+  globalThis.setTimeout = setTimer as never;
   for (; nowTicks < 8_000; nowTicks += 1_000) {
     driven.command(nowTicks);
     await vi.advanceTimersByTimeAsync(1);
   }
   const timersSet = setTimer.mock.calls.length;
-  setTimer.mockRestore();
+  globalThis.setTimeout = fakeSetTimeout;
   await driven.stop();
   expect(inputs).toContain('wake');
   expect(timersSet).toBeLessThanOrEqual(1);

@@ -1,12 +1,14 @@
-// What a port does with those who call it: other servers, strangers, the slow, and garbage.
+// How an endpoint treats servers, clients, slow peers and invalid input.
 
 import { once } from 'node:events';
 import { connect as dial, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
+import { DATABASE_CODEC } from '../../../engine/distributed/codec.ts';
 import { addressOf, spell } from '../../../engine/drivers/tcp/address.ts';
 import { Endpoint, type EndpointOptions } from '../../../engine/drivers/tcp/endpoint.ts';
 import { FrameReader, frameHeader } from '../../../engine/drivers/tcp/frames.ts';
 import { introduce } from '../../../engine/drivers/tcp/introduction.ts';
+import { NodeIds } from '../../../engine/drivers/tcp/node-ids.ts';
 import { keyOf } from '../../../engine/drivers/tcp/sockets.ts';
 
 interface Listening {
@@ -28,7 +30,7 @@ async function listening(options: Partial<EndpointOptions> = {}): Promise<Listen
   return { endpoint, port, log };
 }
 
-/** Who calls, knows where node 1 is. */
+/** An endpoint that knows the address of node 1. */
 function calling(port: number, options: Partial<EndpointOptions> = {}): Endpoint {
   const book = { 1: { address: `127.0.0.1:${port}`, sinceMs: 1 } };
   const endpoint = new Endpoint({ cluster: '127.0.0.1:1', nodes: [2], book, ...options });
@@ -42,17 +44,17 @@ const heardBy = (endpoint: Endpoint, id: number) => {
   return heard;
 };
 
-test('addresses are read as people write them, and have one spelling', () => {
+test('addresses are parsed and formatted canonically', () => {
   const read = (text: string) => spell(addressOf(text));
   expect(['4501', 'localhost:4501', ' 127.0.0.1:4501'].map(read)).toEqual(
     Array(3).fill('127.0.0.1:4501'),
   );
   expect(['db1.lan:80', '[::1]:4501'].map(read)).toEqual(['db1.lan:80', '[::1]:4501']);
   for (const wrong of ['', 'db1', ':4501', '70000', 'a b:1', '::1:4501', 'http://a:1', '4501/x'])
-    expect(() => addressOf(wrong), wrong).toThrow('is no address');
+    expect(() => addressOf(wrong), wrong).toThrow('invalid address');
 });
 
-test('a stream may be cut anywhere: the messages are the same', () => {
+test('frames are reassembled from any split of the stream', () => {
   const messages = [0, 1, 300, 5].map((length) => new Uint8Array(length).fill(length));
   const stream = Buffer.concat(messages.flatMap((one) => [frameHeader(3, 4, one.length), one]));
   for (const pieceBytes of [1, 2, 7, 8, 9, 100, stream.length]) {
@@ -65,7 +67,7 @@ test('a stream may be cut anywhere: the messages are the same', () => {
   }
 });
 
-test('both ways over one connection, and the answer finds who has no address', async () => {
+test('a response reaches a client over the connection of its request', async () => {
   const server = await listening();
   const client = calling(server.port);
   const [atServer, atClient] = [heardBy(server.endpoint, 1), heardBy(client, 2)];
@@ -75,7 +77,7 @@ test('both ways over one connection, and the answer finds who has no address', a
   await expect.poll(() => atClient).toEqual(['1: 8,9']);
 });
 
-test('who is of another cluster is refused, and hears why', async () => {
+test('a peer of another cluster is refused and told why', async () => {
   const server = await listening();
   const log: string[] = [];
   const client = calling(server.port, {
@@ -84,21 +86,58 @@ test('who is of another cluster is refused, and hears why', async () => {
   });
   const heard = heardBy(server.endpoint, 1);
   client.network(2).send(1, Uint8Array.of(7));
-  await expect.poll(() => log.join()).toContain('it is of the cluster 127.0.0.1:2');
+  await expect.poll(() => log.join()).toContain('the clusters differ: 127.0.0.1:2');
   expect(heard).toEqual([]);
 });
 
-test('of two processes that are the same node the later one stays', async () => {
+test('two clients with the same ID both get their own responses', async () => {
   const server = await listening();
-  const early = calling(server.port);
+  const network = server.endpoint.network(1);
+  const senders = new Set<number>();
+  network.listen((from, bytes) => {
+    const message = DATABASE_CODEC.decode(bytes, from, 1)!;
+    senders.add(from);
+    network.send(from, DATABASE_CODEC.encode(1, from, message));
+  });
+  const id = 32_771;
+  const responses = [1, 2, 3].map((request) => {
+    const client = calling(server.port, { nodes: [id] }).network(id);
+    client.send(1, DATABASE_CODEC.encode(id, 1, { type: 'begin', request }));
+    return new Promise((resolve) =>
+      client.listen((from, bytes) => resolve(DATABASE_CODEC.decode(bytes, from, id))),
+    );
+  });
+  expect(await Promise.all(responses)).toMatchObject([1, 2, 3].map((request) => ({ request })));
+  expect(senders.size).toBe(3);
+});
+
+test('a coordinator assigns distinct client IDs, and distinct last digits to new coordinators', () => {
+  const ids = new NodeIds(1);
+  const entry = { address: '127.0.0.1:1', sinceMs: 1 };
+  const knowledge = {
+    coordinators: { version: 0, nodes: [1, 2, 3] },
+    book: { 1: entry, 2: entry, 3: entry, 24: entry },
+  };
+  const clients = Array.from({ length: 3_000 }, () => ids.next('client', knowledge));
+  expect(new Set(clients).size).toBe(3_000);
+  expect([1, 2].map(() => ids.next('coordinator', knowledge))).toEqual([25, 26]);
+});
+
+test('a closed or refused connection is reported as unreachable', async () => {
+  const server = await listening();
   const heard = heardBy(server.endpoint, 1);
-  early.network(2).send(1, Uint8Array.of(1));
+  const client = calling(server.port).network(2);
+  const unreachable: number[] = [];
+  client.listen(
+    () => {},
+    (node) => unreachable.push(node),
+  );
+  client.send(1, Uint8Array.of(7));
   await expect.poll(() => heard).toHaveLength(1);
-  await new Promise((resolve) => setTimeout(resolve, 2));
-  const late = calling(server.port);
-  late.network(2).send(1, Uint8Array.of(2));
-  expect(await early.replaced).toMatchObject({ code: 'FERRIS_LOCKED' });
-  await expect.poll(() => heard).toEqual(['2: 1', '2: 2']);
+  await server.endpoint.close();
+  await expect.poll(() => unreachable).toEqual([1]);
+  client.send(1, Uint8Array.of(8));
+  await expect.poll(() => unreachable).toEqual([1, 1]);
 });
 
 async function stranger(port: number, bytes: Uint8Array | string): Promise<Socket> {
@@ -111,7 +150,7 @@ async function stranger(port: number, bytes: Uint8Array | string): Promise<Socke
   return socket;
 }
 
-test('garbage is cut off with a line in the log, and others go on', async () => {
+test('invalid input is logged and disconnected without affecting other peers', async () => {
   const server = await listening();
   const garbage = [
     'GET / HTTP/1.1\r\nHost: here\r\n\r\n',
@@ -129,7 +168,7 @@ test('garbage is cut off with a line in the log, and others go on', async () => 
   await expect.poll(() => heard).toEqual(['2: 7']);
 });
 
-test('who has not greeted is not heard as a node', async () => {
+test('messages before the greeting are ignored', async () => {
   const server = await listening();
   const heard = heardBy(server.endpoint, 1);
   const socket = await stranger(server.port, Buffer.concat([frameHeader(2, 1, 1), Buffer.of(7)]));
@@ -139,29 +178,30 @@ test('who has not greeted is not heard as a node', async () => {
   expect(socket.destroyed).toBe(false);
 });
 
-test('a secret lets in who knows it, and nobody else', async () => {
+test('a wrong, missing or superfluous secret is named as the cause', async () => {
   const [key, other] = ['first', 'other'].map((one) =>
     keyOf(`${one} secret of a test, long enough`),
   );
-  const server = await listening({ key, number: () => 32_771 });
-  const at = [`127.0.0.1:${server.port}`];
-  expect(await introduce(at, 'client', key)).toMatchObject({ id: 32_771 });
-  for (const wrong of [other, undefined])
-    await expect(introduce(at, 'client', wrong)).rejects.toMatchObject({
-      code: 'FERRIS_NO_QUORUM',
-    });
-  await expect.poll(() => server.log.join()).toContain('doesn’t know the secret');
+  const ids = { next: () => 32_771 };
+  const [secure, plain] = [await listening({ key, ids }), await listening({ ids })];
+  const connect = ({ port }: Listening, key?: Buffer) =>
+    introduce([`127.0.0.1:${port}`], 'client', key);
+  expect(await connect(secure, key)).toMatchObject({ id: 32_771 });
+  await expect(connect(secure, other)).rejects.toThrow(/NO_QUORUM.*the secret does not match/);
+  await expect(connect(secure)).rejects.toThrow(/NO_QUORUM.*may require a secret/);
+  await expect(connect(plain, key)).rejects.toThrow(/NO_QUORUM.*does not use a secret/);
+  await expect.poll(() => secure.log.join()).toContain('wrong or missing secret');
   expect(() => keyOf('short')).toThrow('20 characters or more');
 });
 
-test('who takes nothing while much waits for it is cut off', async () => {
+test('a peer that stops reading is disconnected', async () => {
   const server = await listening();
   const client = calling(server.port);
   const heard = heardBy(server.endpoint, 1);
   client.network(2).send(1, Uint8Array.of(7));
   await expect.poll(() => heard).toHaveLength(1);
-  // The client's thread is this one: while it is busy here, it takes nothing.
+  // The client runs in this thread, so it cannot read during the loop.
   const large = new Uint8Array(32 << 20);
   for (let i = 0; i < 6; i++) server.endpoint.network(1).send(2, large);
-  await expect.poll(() => server.log.join()).toContain('it is too slow');
+  await expect.poll(() => server.log.join()).toContain('too slow');
 });

@@ -1,0 +1,200 @@
+// The life cycle of a server.
+//
+//     listen, lock the directory ──> wait for admission ──> run the nodes ──> transfer leadership, stop
+//
+// The nodes are the programs that also run in the simulator. This file gives them their files and
+// their network.
+
+import { coordinator } from '../../distributed/coordinator/coordinator.ts';
+import { Gate } from '../../distributed/identity/gate.ts';
+import { storageServer } from '../../distributed/storage/storage-server.ts';
+import { PRODUCTION_STORAGE } from '../../distributed/storage/tuning.ts';
+import type { Volume } from '../../env/files.ts';
+import { type NodeId, type Program, TICKS_PER_MS } from '../../env/program.ts';
+import type { WorldEvent } from '../../trace/events.ts';
+import { type Driven, drive } from '../driver.ts';
+import { type Address, spell } from './address.ts';
+import { Admission } from './admission.ts';
+import { foundersOf } from './bootstrap.ts';
+import { Endpoint } from './endpoint.ts';
+import { GracefulStop } from './graceful-stop.ts';
+import { ServerMonitor } from './monitor.ts';
+import { NodeIds } from './node-ids.ts';
+import { refusalError } from './refusal.ts';
+import type { Role, ServerDirectory } from './server-directory.ts';
+import { withoutRepeats } from './server-log.ts';
+
+export interface ServerProcessOptions {
+  readonly key: Buffer | undefined;
+  readonly seeds: readonly string[];
+  readonly http?: string | undefined;
+  readonly cacheBytes?: number | undefined;
+  readonly electionTimeoutMs?: number | undefined;
+  readonly log?: ((message: string) => void) | undefined;
+}
+
+const ELECTION_TIMEOUT_MS = 1_000;
+const REPLICAS = 3;
+
+export class ServerProcess {
+  readonly ended: Promise<unknown>;
+  httpAddress: string | undefined;
+  readonly #directory: ServerDirectory;
+  readonly #options: ServerProcessOptions;
+  /** For problems that recur with every retry. */
+  readonly #warn: (message: string) => void;
+  readonly #gate: Gate;
+  readonly #endpoint: Endpoint;
+  readonly #monitor: ServerMonitor;
+  readonly #gracefulStop = new GracefulStop();
+  readonly #drivers = new Map<Role, Driven>();
+  #admission: Admission | undefined;
+  #stopped: Promise<void> | undefined;
+  #resolveEnded: (error: unknown) => void = () => {};
+
+  constructor(directory: ServerDirectory, options: ServerProcessOptions) {
+    const { cluster, coordinators, book, coordinator, storage, identity } = directory.facts;
+    const { key, log = () => {} } = options;
+    this.ended = new Promise((resolve) => (this.#resolveEnded = resolve));
+    this.#directory = directory;
+    this.#options = options;
+    this.#warn = withoutRepeats(log);
+    this.#gate = new Gate({
+      identity,
+      founders: foundersOf(cluster),
+      save: (identity) => this.#persist({ identity }),
+    });
+    this.#endpoint = new Endpoint({
+      cluster,
+      nodes: coordinator === undefined ? [storage] : [coordinator, storage],
+      coordinators,
+      book,
+      key,
+      gate: this.#gate,
+      ids: coordinator === undefined ? undefined : new NodeIds(coordinator),
+      onKnowledge: () => this.#persist(this.#endpoint.knowledge),
+      onHello: () => this.#stopIfRefused(),
+      log: this.#warn,
+    });
+    this.#monitor = new ServerMonitor(log, (node) => this.#endpoint.addressOf(node));
+  }
+
+  /** Resolves after the first round of admission, which may leave the server waiting. */
+  async start(listen: Address): Promise<void> {
+    const directory = this.#directory;
+    const { key, seeds, http } = this.#options;
+    try {
+      // The directory is written last, so that a mistyped address is not recorded in it.
+      this.httpAddress = await this.#monitor.start(http);
+      const bound = await this.#endpoint.listen(listen);
+      if (directory.facts.listen === undefined)
+        directory.facts = { ...directory.facts, address: spell(bound) };
+      await directory.open();
+      const { cluster, address } = directory.facts;
+      const peers = { endpoint: this.#endpoint, cluster, address, seeds, key };
+      this.#admission = new Admission({ ...peers, gate: this.#gate, log: this.#warn });
+      await this.#admission.round();
+      if (this.#gate.state === 'refused') throw this.#refusalError();
+    } catch (error) {
+      await this.stop(error);
+      throw error;
+    }
+    const admitted = this.#gate.state === 'waiting' ? this.#admission.finish() : undefined;
+    if (admitted === undefined) this.#runNodes();
+    else admitted.then(() => this.#runNodes()).catch((error: unknown) => this.stop(error));
+  }
+
+  /** @param error the reason to report through `ended`; the first reason wins */
+  stop(error?: unknown): Promise<void> {
+    this.#stopped ??= this.#shutDown(error);
+    return this.#stopped;
+  }
+
+  async #shutDown(error: unknown): Promise<void> {
+    this.#admission?.cancel();
+    this.#monitor.stop();
+    if (error === undefined)
+      await this.#gracefulStop.transferLeadership(this.#drivers.get('coordinator'));
+    const drivers = [...this.#drivers.values()];
+    await Promise.all(drivers.map((driver) => driver.stop()));
+    await this.#endpoint.close();
+    await this.#directory.close();
+    const errors = await Promise.all(drivers.map((driver) => driver.ended));
+    this.#resolveEnded(error ?? errors.find((one) => one !== undefined));
+  }
+
+  #persist(change: Parameters<ServerDirectory['update']>[0]): boolean {
+    const error = this.#directory.update(change);
+    if (error !== undefined) this.#warn(error.message);
+    return error === undefined;
+  }
+
+  #stopIfRefused(): void {
+    if (this.#gate.state === 'refused') void this.stop(this.#refusalError());
+  }
+
+  #refusalError(): Error {
+    const { path, facts, member } = this.#directory;
+    return refusalError(this.#gate.refusal!, {
+      directory: path,
+      node: facts.coordinator ?? facts.storage,
+      isCoordinator: facts.coordinator !== undefined,
+      member,
+      wasRunning: this.#drivers.size > 0,
+    });
+  }
+
+  #runNodes(): void {
+    this.#stopIfRefused();
+    if (this.#stopped !== undefined) return;
+    const { address, coordinator: id, storage, identity } = this.#directory.facts;
+    const { log, cacheBytes = PRODUCTION_STORAGE.store.blockCacheBytes } = this.#options;
+    const { coordinators } = this.#endpoint;
+    log?.(`admitted to cluster ${identity.clusterId} with disk ID ${identity.disk}`);
+    this.#endpoint.start(address);
+    if (id !== undefined) {
+      const program = this.#monitor.watchCoordinator(id, this.#coordinatorProgram());
+      this.#run('coordinator', id, this.#gracefulStop.watch(program));
+      const command = `ferrisdb --cluster ${address} coordinate ${[...coordinators, id]}`;
+      if (!coordinators.includes(id))
+        log?.(`coordinator ${id} is not a voter; to add it: ${command}`);
+    }
+    const store = { ...PRODUCTION_STORAGE.store, blockCacheBytes: cacheBytes };
+    const program = storageServer({ ...PRODUCTION_STORAGE, store, coordinators });
+    this.#run('storage', storage, this.#monitor.watchStorage(storage, program));
+  }
+
+  #run(role: Role, id: NodeId, program: Program): void {
+    const driver = drive(program, {
+      id,
+      volume: this.#directory.volumes.get(role) as Volume,
+      network: this.#endpoint.network(id),
+      trace: (event) => this.#observe(id, event),
+    });
+    this.#drivers.set(role, driver);
+    void driver.ended.then((error) => this.stop(error));
+  }
+
+  #observe(node: NodeId, event: WorldEvent): void {
+    this.#monitor.record(node, event);
+    if (event.type !== 'raft.configuration') return;
+    const { voters, outgoing } = event.configuration;
+    const nodes = [...new Set([...voters, ...outgoing])];
+    this.#endpoint.learn({ coordinators: { version: event.index, nodes } });
+  }
+
+  /** Starts from the founding configuration. Later configurations come from the log. */
+  #coordinatorProgram(): ReturnType<typeof coordinator> {
+    const voters = foundersOf(this.#directory.facts.cluster);
+    const timeoutTicks = (this.#options.electionTimeoutMs ?? ELECTION_TIMEOUT_MS) * TICKS_PER_MS;
+    return coordinator({
+      founders: Math.min(REPLICAS, voters.length),
+      raft: {
+        configuration: { voters, outgoing: [], learners: [], learnersNext: [], autoLeave: false },
+        electionTicksMin: timeoutTicks,
+        electionTicksMax: 2 * timeoutTicks,
+        heartbeatTicks: timeoutTicks / 10,
+      },
+    });
+  }
+}

@@ -1,0 +1,116 @@
+// A wiped, copied or foreign directory never takes part in a real cluster.
+
+import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { afterEach, expect, test, vi } from 'vitest';
+import { refusalOf, Servers } from './servers.ts';
+
+afterEach(() => void vi.useRealTimers());
+
+const error = (code: string, text: RegExp) => ({ code, message: expect.stringMatching(text) });
+
+test('a wiped coordinator is refused, and the write that it had acknowledged survives', async () => {
+  const servers = await Servers.create();
+  const db = await servers.foundAll();
+  await servers.stop('c');
+  await db.put('k', 'new');
+  await servers.stop('a', 'b');
+  rmSync(servers.path('b'), { recursive: true });
+
+  const refusal = refusalOf(servers.found('b', 1));
+  await servers.start('c');
+  expect(await refusal).toMatchObject(error('FERRIS_INVALID_ARGUMENT', /is new.*--coordinator/));
+  await servers.start('a');
+  expect(await db.get('k')).toBe('new');
+
+  // The remedy in the message works, even on the old port.
+  const [a, b] = servers.ports;
+  await servers.start('d', { listen: b, cluster: [a!], coordinates: true });
+  await expect.poll(() => servers.log.join('\n')).toContain('coordinate 1,2,3,24');
+  await db.coordinate([1, 3, 24]);
+  await servers.stop('a');
+  await db.put('k', 'newer');
+  expect(await db.get('k')).toBe('newer');
+});
+
+test('a directory of an earlier cluster on the same ports is refused', async () => {
+  const servers = await Servers.create();
+  await (await servers.foundAll(['x', 'y', 'z'])).close();
+  await servers.stop('x', 'y', 'z');
+  const db = await servers.foundAll();
+  await servers.stop('b');
+  expect(await refusalOf(servers.start('y'))).toMatchObject(
+    error('FERRIS_INVALID_ARGUMENT', /belongs to another cluster/),
+  );
+  await db.put('k', 'v');
+});
+
+test('a copy of a directory neither displaces the original nor runs after it', async () => {
+  const servers = await Servers.create();
+  const db = await servers.foundAll();
+  await servers.stop('a');
+  cpSync(servers.path('a'), servers.path('copy'), { recursive: true });
+  const original = await servers.start('a');
+  const onEnded = vi.fn();
+  void original.ended.then(onEnded);
+  await servers.stop('b');
+  await db.put('k', 'v'); // needs a and c, so c now knows that a has restarted
+
+  const listen = servers.ports[3];
+  expect(await refusalOf(servers.start('copy', { listen }))).toMatchObject({
+    message: expect.stringContaining('copy'),
+  });
+  await db.put('k', 'still served');
+  expect(onEnded).not.toHaveBeenCalled();
+  expect((await db.status()).addresses?.[1]).toBe(original.address);
+
+  await servers.stop('a');
+  expect(await refusalOf(servers.start('copy', { listen }))).toMatchObject(
+    error('FERRIS_INVALID_ARGUMENT', /outdated copy/),
+  );
+});
+
+test('a missing log or a swapped store is refused, but a missing store is copied again', async () => {
+  const servers = await Servers.create();
+  const db = await servers.foundAll();
+  await servers.stop('b', 'c');
+  cpSync(servers.path('b/storage'), servers.path('c/storage'), { recursive: true });
+  await expect(servers.start('c')).rejects.toThrow('belongs to another server');
+  rmSync(servers.path('c/storage'), { recursive: true });
+  rmSync(servers.path('b/coordinator'), { recursive: true });
+  await expect(servers.start('b')).rejects.toThrow('cannot vote without its own log');
+  await servers.start('c');
+  expect(await db.get('founded')).toBe('yes');
+});
+
+test('a server that moves after its clock was set back is reachable', async () => {
+  const servers = await Servers.create();
+  const [first, second] = servers.ports;
+  await servers.start('a', { listen: first });
+  await servers.stop('a');
+  vi.useFakeTimers({ toFake: ['Date'], now: Date.now() - 3_600_000 });
+  await servers.start('a', { listen: second });
+  await (await servers.connect([second!])).put('k', 'v');
+});
+
+test('a copy of a one-server cluster runs independently', async () => {
+  const servers = await Servers.create();
+  const [first, second] = servers.ports;
+  await servers.start('a', { listen: first });
+  await servers.stop('a');
+  cpSync(servers.path('a'), servers.path('copy'), { recursive: true });
+  await servers.start('a');
+  await servers.start('copy', { listen: second });
+  await (await servers.connect([second!])).put('k', 'copy');
+  expect(await (await servers.connect([first!])).get('k')).toBeUndefined();
+});
+
+test('a second start of a running server does not change its directory', async () => {
+  const servers = await Servers.create();
+  const [first, second] = servers.ports;
+  await servers.start('a', { listen: first });
+  await expect(servers.start('a', { listen: second })).rejects.toThrow('FERRIS_LOCKED');
+  expect(readFileSync(servers.path('a/server.json'), 'utf8')).not.toContain(`:${second}`);
+  await servers.stop('a');
+  writeFileSync(servers.path('a/server.json'), '{"version":1,"cluster":""}');
+  await expect(servers.start('a')).rejects.toThrow('FERRIS_CORRUPTION');
+});
