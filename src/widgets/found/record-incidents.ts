@@ -24,7 +24,7 @@ const SETTLE_MS = 1_000;
 const OUTAGE_MS = 4_000;
 
 export const TAIL_KIB = 64;
-const BATCH_KIB = 18;
+const BATCH_KIB = 24;
 const VALUE_KIB = 2;
 
 export const READS = 20;
@@ -170,7 +170,7 @@ const WIPED_COORDINATOR: Script = {
     },
     {
       action: 'Restart B and C',
-      caption: 'B and C restart. Without the fix, B votes and C becomes the leader.',
+      caption: 'B and C restart. Without the fix, C becomes the leader. With it, B is rejected.',
       mark: 'sync',
       run: operate((cluster) => {
         cluster.start(B);
@@ -204,8 +204,7 @@ const ONE_SERVER_DOWN: Script = {
   tailBytesMax: TAIL_KIB * KIB,
   label: appliedVersion,
   steps: [
-    setUp('All three servers are up, and the tail is empty.', 'new'),
-    writeBatch('All three servers store the write, so the leader trims it from the tail.'),
+    setUp('All three servers have stored every write, so the tail is empty.', 'new'),
     {
       action: 'Stop C',
       caption: 'Server C stops, and there is no spare server to replace it.',
@@ -214,8 +213,7 @@ const ONE_SERVER_DOWN: Script = {
     },
     writeBatch('The write stays in the tail, because C has not stored it.'),
     writeBatch('The tail passes half of its limit, and the fixed leader evicts C.'),
-    writeBatch('The tail keeps growing unless C has been evicted.'),
-    writeBatch('The client writes a fourth time while C is down.'),
+    writeBatch('The client writes a third time while C is down.'),
   ],
 };
 

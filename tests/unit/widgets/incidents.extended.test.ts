@@ -72,7 +72,7 @@ describe('one server down', () => {
   test('rewinds', () => checkRewind(incidentScenario(incident)));
 
   test('the tail keeps a write only while C is down', () => {
-    expect(stepOf(incident, 'trims it').broken.tail?.bytes).toBe(0);
+    expect(stepOf(incident, 'the tail is empty').broken.tail?.bytes).toBe(0);
     const { broken, fixed } = stepOf(incident, 'stays in the tail');
     expect(broken.tail?.bytes).toBeGreaterThan(0);
     expect(fixed.tail).toEqual(broken.tail);
