@@ -118,6 +118,10 @@ export function databaseMark(entry: Recorded<DatabaseWorldEvent>): Mark | undefi
       return { kind: 'error', label: `${event.call}: ${event.outcome}` };
     case 'storage.trimmed':
       return { kind: 'error', label: `${letterOf(node)} begins again` };
+    case 'storage.corrupt':
+      return { kind: 'error', label: `${letterOf(node)} finds corruption` };
+    case 'coordinator.evict':
+      return { kind: 'error', label: `${letterOf(event.node)} is evicted` };
     case 'look.map':
       return { kind: 'fork', label: `the map of version ${event.version}` };
     default:
