@@ -72,7 +72,7 @@ export interface StorageMetrics {
   readonly copiesUnderWay: number;
   /** About how much it holds in tables; what is still in memory doesn’t count. */
   readonly storedBytes: number;
-  /** 1 while a damaged store is kept because peers have not yet supplied all of its data. */
+  /** 1 from the detection of damage until the store has been rebuilt from peers; otherwise 0. */
   readonly damaged: number;
 }
 
