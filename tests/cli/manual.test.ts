@@ -36,6 +36,14 @@ test('the samples run in order', async () => {
   }
 });
 
+test.each(['restore', 'recover'])('the backup page mentions every flag of %s', async (command) => {
+  const path = join(import.meta.dirname, '../../content/docs/start/backup-and-recovery.mdx');
+  const { stdout } = await cli(['help', command]);
+  const flags = [...stdout.matchAll(/--[a-z-]+/g)].map(([flag]) => flag);
+  for (const flag of flags.filter((flag) => flag !== '--help'))
+    expect(readFileSync(path, 'utf8')).toContain(flag);
+});
+
 test.each(['import', 'export', 'delete'])('the page mentions every flag of %s', async (command) => {
   const { stdout } = await cli(['help', command]);
   for (const [flag] of stdout.matchAll(/--[a-z-]+/g)) expect(page).toContain(flag);
