@@ -12,7 +12,8 @@ type Server = ClusterStatus['servers'][number];
 type Row = readonly (string | number)[];
 
 const DEFAULT_REPLICATION_FACTOR = 3;
-const HEADER = ['NODE', 'ADDRESS', 'ROLE', 'HEALTH', 'LAG', 'REPLICAS', 'SIZE', 'REQUESTS/S'];
+/** The size is that of a server's tables. It excludes the writes that have not been flushed yet. */
+const HEADER = ['NODE', 'ADDRESS', 'ROLE', 'HEALTH', 'LAG', 'REPLICAS', 'FLUSHED', 'REQUESTS/S'];
 const UNKNOWN = '-';
 
 export async function showStatus(
