@@ -49,11 +49,11 @@ export class ClusterClock {
   }
 
   #traceSteps(skewMs: number, aheadMs: number): void {
-    const { trace } = this.#environment;
+    const trace = (change: 'jumped forward' | 'behind', byMs: number) =>
+      this.#environment.trace?.({ type: 'coordinator.clock', change, byMs });
     const byMs = Math.round(skewMs - (this.#skewMs ?? skewMs));
-    if (byMs >= STEP_MS_MIN) trace?.({ type: 'coordinator.clock', change: 'jumped forward', byMs });
-    if (aheadMs - this.aheadMs >= STEP_MS_MIN)
-      trace?.({ type: 'coordinator.clock', change: 'behind', byMs: Math.round(aheadMs) });
+    if (byMs >= STEP_MS_MIN) trace('jumped forward', byMs);
+    if (aheadMs - this.aheadMs >= STEP_MS_MIN) trace('behind', Math.round(aheadMs));
     this.#skewMs = skewMs;
     this.aheadMs = Math.max(0, Math.round(aheadMs));
   }
