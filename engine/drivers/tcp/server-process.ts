@@ -150,7 +150,7 @@ export class ServerProcess {
     const { address, coordinator: id, storage, identity } = this.#directory.facts;
     const { log, cacheBytes = PRODUCTION_STORAGE.store.blockCacheBytes } = this.#options;
     const { coordinators } = this.#endpoint;
-    log?.(`admitted to cluster ${identity.clusterId} with disk ID ${identity.disk}`);
+    log?.(`admitted to the cluster with disk ID ${identity.disk}`);
     this.#endpoint.start(address);
     if (id !== undefined) {
       const program = this.#monitor.watchCoordinator(id, this.#coordinatorProgram());

@@ -33,7 +33,17 @@ export const limits: readonly Limit[] = [
   {
     topic: 'Between machines',
     when: 'now',
-    says: 'Who knows a cluster’s secret may do everything: there are no users and no rights. A server listens where others reach it: there is no second address for what is behind a NAT.',
+    says: 'Anyone who knows a cluster’s secret can read and change everything; there are no users or privileges. The HTTP monitoring port has no authentication.',
+  },
+  {
+    topic: 'Server directories',
+    when: 'now',
+    says: 'A wiped or foreign directory is refused. An outdated copy is refused only if the server has restarted since the copy was made and a running coordinator knows of that restart. Never roll a server back to a disk snapshot.',
+  },
+  {
+    topic: 'Clocks in a cluster',
+    when: 'now',
+    says: 'If the leader’s clock jumps ahead, existing values with a TTL expire early by that amount. Transactions do not depend on clocks.',
   },
   {
     topic: 'Servers in tabs',
