@@ -1,8 +1,9 @@
-// node scripts/models.mjs [--rules] [TLC]
+// node scripts/models.mjs [--rules] [--only NAME] [TLC]
 //
 //   TLC       the checker: a tla2tools.jar, or a folder of its classes. Else the variable TLC names it.
 //   --rules   instead takes each rule away in turn, and looks whether the models notice: the table "Each
 //             rule is needed" in engine/distributed/spec/README.md says what that breaks.
+//   --only    runs only the configurations whose file names start with NAME.
 //
 // Runs the models of the distributed transaction protocol and prints a line for each. Where a .cfg says
 // "breaks NAME", it is a trap of another protocol, and the violation is what is expected.
@@ -18,7 +19,7 @@ const TIMEOUT_MS = 15 * 60_000;
 
 const { positionals, values } = parseArgs({
   allowPositionals: true,
-  options: { rules: { type: 'boolean', default: false } },
+  options: { rules: { type: 'boolean', default: false }, only: { type: 'string', default: '' } },
 });
 const checker = positionals[0] ?? process.env.TLC ?? '';
 if (!existsSync(checker)) {
@@ -60,6 +61,7 @@ function verdictOf(output, config) {
 }
 
 function report(name, folder, config, expected) {
+  if (!name.startsWith(values.only)) return;
   const verdict = verdictOf(runChecker(folder, config), config);
   const isRight = verdict.startsWith(expected);
   if (!isRight) process.exitCode = 1;
