@@ -3,4 +3,4 @@ import ClusterFigure from '../cluster/ClusterFigure.svelte';
 import { hangingDisk } from './hanging-disk.ts';
 </script>
 
-<ClusterFigure scenario={hangingDisk} question="Two of three servers are well. Why does nobody answer?" />
+<ClusterFigure scenario={hangingDisk} question="Two of three servers are healthy. Why does the client get no response?" />

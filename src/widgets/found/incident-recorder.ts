@@ -15,7 +15,7 @@ export interface Step extends StepText {
   readonly run: (cluster: Deployment) => RequestFrame | undefined;
 }
 
-/** What one step has done to one server. */
+/** The state of one server after a step. */
 export interface ServerObservation {
   readonly cluster: Deployment;
   readonly server: number;
