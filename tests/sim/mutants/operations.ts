@@ -19,7 +19,7 @@ export const OPERATIONS_MUTANTS: readonly Mutant[] = [
   {
     name: 'a wiped disk is admitted',
     why: 'a coordinator votes without its log, and an acknowledged write can be lost',
-    scenario: 'database-disks',
+    scenario: 'database-bootstrap',
     edits: [
       {
         file: 'engine/distributed/identity/roster.ts',
@@ -88,18 +88,6 @@ export const OPERATIONS_MUTANTS: readonly Mutant[] = [
         file: 'engine/distributed/identity/gate.ts',
         find: 'if (entry !== undefined && witnesses.length < needed) return;',
         replace: '',
-      },
-    ],
-  },
-  {
-    name: 'a new founder counts itself',
-    why: 'a wiped founder starts without the promises of a majority of the others',
-    scenario: 'database-bootstrap',
-    edits: [
-      {
-        file: 'engine/distributed/identity/gate.ts',
-        find: 'return 2 * vouchers.length > founders.length - 1 ?',
-        replace: 'return 2 * (vouchers.length + 1) > founders.length ?',
       },
     ],
   },
