@@ -9,6 +9,8 @@ const SLICE_PAUSE_TICKS = 100;
 const SLICE_ENTRIES = { none: 256, slowdown: 1_024, stop: 4_096 } as const;
 /** The reclaimer's steps per version window: one every 50 ms by default. */
 const RECLAIM_STEPS_PER_WINDOW = 100;
+/** An idle memtable is flushed once it is at least this full. */
+const IDLE_FLUSH_FILL = 1 / 32;
 
 export class Maintenance {
   readonly #store: Store;
@@ -17,6 +19,8 @@ export class Maintenance {
   readonly #windowTicks: number;
   #sliceAtTicks = Number.POSITIVE_INFINITY;
   #reclaimAtTicks = 0;
+  /** The store's last sequence number when the reclaimer last paused. */
+  #pausedAtSequence = 0;
 
   constructor(store: Store, report: Supervision['report'], windowTicks: number) {
     this.#store = store;
@@ -46,5 +50,15 @@ export class Maintenance {
     this.#reclaimAtTicks = nowTicks + this.#windowTicks;
     if (this.#reclaimer.step())
       this.#reclaimAtTicks = nowTicks + Math.ceil(this.#windowTicks / RECLAIM_STEPS_PER_WINDOW);
+    else this.#flushIfIdle();
+  }
+
+  /** Range sizes and the reclaimer cover only tables, so data must not stay in memory forever. */
+  #flushIfIdle(): void {
+    const store = this.#store;
+    const isIdle = store.lastSequence === this.#pausedAtSequence;
+    this.#pausedAtSequence = store.lastSequence;
+    const fill = store.parts().runs.memtable.approximateBytes / store.options.memtableBytes;
+    if (isIdle && fill >= IDLE_FLUSH_FILL) store.flush();
   }
 }

@@ -36,3 +36,9 @@ test('overwritten values are removed after the version window', () => {
   expect(cluster.world.node(11).disk.usedBytes).toBeGreaterThan(DATA_BYTES);
   expectFreed(cluster, 11);
 });
+
+test('an idle server reports the size of data that does not fill a memtable', () => {
+  const cluster = new TestCluster({ server: { windowTicks } });
+  write(cluster, (i) => `k${i}`);
+  cluster.until(() => cluster.view.servers.every(({ bytes }) => bytes > DATA_BYTES));
+});
