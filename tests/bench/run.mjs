@@ -11,7 +11,7 @@
 //                                      that is busy; nothing to publish
 //   --long                             the long run alone: millions of overwrites
 //   --overwrites N                     how many of them          (5 million in Node, 1 million else)
-//   --cluster                          three servers beside etcd, and nothing else (cluster/main.ts)
+//   --cluster                          only the comparison with etcd (cluster/main.ts)
 //   --record                           everything, the long run too, into the file the site shows
 //   --out FILE                         where the JSON goes       (tests/bench/results/latest.json)
 //

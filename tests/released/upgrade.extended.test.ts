@@ -40,4 +40,15 @@ test(`a rolling upgrade from ${RELEASE} serves old and new clients at every step
     expect(client(checkout, 'get', `new/${port}`)).toBe('from the new client\n');
   }
   expect(client(checkout, 'count')).toBe('6\n');
-}, 180_000);
+
+  // An upgraded directory can be rolled back.
+  const [a, b] = ports as [number, number];
+  await current.kill(a);
+  await released.start(a);
+  await current.kill(b);
+  client(ROOT, 'put', 'rolled back', 'yes');
+
+  // Both releases know that b has run before, so an empty directory cannot take its place.
+  await current.remove(b);
+  await expect(current.start(b, cluster)).rejects.toThrow('the directory is new');
+}, 300_000);

@@ -1,103 +1,171 @@
-// npm run bench -- --cluster [--kills N]
+// npm run bench -- --cluster [--kills N] [--record]
 //
-// FerrisDB beside etcd: three processes of each on this machine, the same values, the same election
-// timeout, both called from this process. `etcd` has to be installed (Debian: etcd-server).
-//
-// Do not publish the etcd column: it mostly measures the CPU use and the five-second circuit breaker
-// of the `etcd3` client.
+// Compares the throughput and failover time of FerrisDB and etcd. The Benchmarks page describes the
+// method and shows recorded.json, which --record writes. Needs Linux, and `etcd` on the PATH.
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { availableParallelism, cpus, tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type ClusterPeer, etcd, ferrisdb } from './peers.ts';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { type Client, type Cluster, startEtcd, startFerrisdb, waitForLeader } from './peers.ts';
 
-const SECONDS = 5;
-const ROUNDS = 3;
-const KEYS = 10_000;
-const VALUE = 'v'.repeat(100);
+const METHOD = { rounds: 3, seconds: 4, keys: 10_000, valueBytes: 100, probeIntervalMs: 20 };
+const KILLS = 15;
+/** Lets a restarted server catch up before the next failover. */
+const SETTLE_MS = 1_500;
+const FAILOVER_TIMEOUT_MS = 60_000;
 
-type Call = (peer: ClusterPeer, key: string) => Promise<unknown>;
-const put: Call = (peer, key) => peer.put(key, VALUE);
-const get: Call = (peer, key) => peer.get(key);
+type Operation = (client: Client, key: string) => Promise<unknown>;
 
-const LOADS: readonly (readonly [name: string, call: Call, clients: number])[] = [
-  ['commits a second, 1 client', put, 1],
-  ['commits a second, 100 clients', put, 100],
-  ['linearizable reads a second, 1 client', get, 1],
-  ['linearizable reads a second, 100 clients', get, 100],
+const expectedValue = (key: string) => key.padEnd(METHOD.valueBytes, 'v');
+const put: Operation = (client, key) => client.put(key, expectedValue(key));
+const get: Operation = async (client, key) => {
+  if ((await client.get(key)) !== expectedValue(key)) throw new Error(`wrong value for ${key}`);
+};
+
+const WORKLOADS = [
+  { name: 'Writes', operation: put, inFlight: 1 },
+  { name: 'Writes', operation: put, inFlight: 100 },
+  { name: 'Linearizable reads', operation: get, inFlight: 1 },
+  { name: 'Linearizable reads', operation: get, inFlight: 100 },
 ];
 
-export async function main(words: readonly string[]): Promise<void> {
-  const kills = Number(words[words.indexOf('--kills') + 1] ?? 10) || 10;
+export async function main(args: readonly string[]): Promise<void> {
+  const kills = Number(args[args.indexOf('--kills') + 1]) || KILLS;
   const directory = mkdtempSync(join(tmpdir(), 'ferrisdb-bench-'));
-  const peers = [await ferrisdb(join(directory, 'f')), await etcd(join(directory, 'e'))];
+  const clusters: Cluster[] = [];
   try {
-    for (const [name, call, clients] of LOADS) {
-      const rates = peers.map(() => [] as number[]);
-      for (let round = 0; round < ROUNDS; round++)
-        for (const [i, peer] of peers.entries()) rates[i]?.push(await rate(peer, call, clients));
-      tell(name, peers, rates.map(median), (value) => value.toFixed(0));
-    }
-    const pauses = [];
-    for (const peer of peers) pauses.push(await pausesOf(peer, kills));
-    const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
-    tell(`pause when the leader is killed, median of ${kills}`, peers, pauses.map(median), seconds);
-    tell(
-      'the longest of them',
-      peers,
-      pauses.map((all) => Math.max(...all)),
-      seconds,
+    clusters.push(await startFerrisdb(join(directory, 'ferrisdb')));
+    clusters.push(await startEtcd(join(directory, 'etcd')));
+    for (const cluster of clusters) await loadKeys(cluster);
+    const throughput = await compareThroughput(clusters);
+    const failover = await compareFailover(clusters, kills);
+    console.table(throughput);
+    console.table(failover, ['signal', 'system', 'medianMs', 'maxMs']);
+    if (!args.includes('--record')) return;
+    const results = {
+      date: new Date().toISOString().slice(0, 10),
+      hardware: `${cpus()[0]?.model}, ${availableParallelism()} cores, Node ${process.versions.node}`,
+      method: { ...METHOD, kills },
+      throughput,
+      failover,
+    };
+    writeFileSync(
+      join(import.meta.dirname, 'recorded.json'),
+      `${JSON.stringify(results, null, 2)}\n`,
     );
   } finally {
-    for (const peer of peers) await peer.close();
+    for (const { servers } of clusters) await servers.close();
     rmSync(directory, { recursive: true, force: true });
   }
 }
 
-async function rate(peer: ClusterPeer, call: Call, clients: number): Promise<number> {
-  let calls = 0;
-  const startedMs = performance.now();
-  const endMs = startedMs + SECONDS * 1000;
-  const client = async (number: number) => {
-    for (let i = number; performance.now() < endMs; i += clients) {
-      await call(peer, `key/${i % KEYS}`);
-      calls++;
+/** Writes and reads every key, which also warms up the servers and the client. */
+async function loadKeys(cluster: Cluster): Promise<void> {
+  const client = await cluster.connect(await waitForLeader(cluster));
+  for (const operation of [put, get])
+    for (let first = 0; first < METHOD.keys; first += 100)
+      await Promise.all(
+        Array.from({ length: 100 }, (_, i) => operation(client, `key/${first + i}`)),
+      );
+  await client.close();
+}
+
+/** Measures the clusters in alternation, so that both see the same changes in machine speed. */
+async function alternate<T>(
+  clusters: readonly Cluster[],
+  rounds: number,
+  measure: (cluster: Cluster) => Promise<T>,
+): Promise<{ system: string; samples: T[] }[]> {
+  const results = clusters.map(({ name }) => ({ system: name, samples: [] as T[] }));
+  for (let round = 0; round < rounds; round++)
+    for (const [i, cluster] of clusters.entries()) results[i]?.samples.push(await measure(cluster));
+  return results;
+}
+
+async function compareThroughput(clusters: readonly Cluster[]) {
+  const rows = [];
+  for (const { name, operation, inFlight } of WORKLOADS) {
+    const measure = (cluster: Cluster) => measureThroughput(cluster, operation, inFlight);
+    for (const { system, samples } of await alternate(clusters, METHOD.rounds, measure)) {
+      const medianRound = middle(samples.toSorted((a, b) => a.perSecond - b.perSecond));
+      rows.push({ workload: name, inFlight, system, ...medianRound });
     }
-  };
-  await Promise.all(Array.from({ length: clients }, (_, number) => client(number)));
-  return (calls * 1000) / (performance.now() - startedMs);
-}
-
-/** From the kill to the first write that begins after it and is acknowledged. */
-async function pausesOf(peer: ClusterPeer, kills: number): Promise<number[]> {
-  const pauses: number[] = [];
-  for (let i = 0; i < kills; i++) {
-    const restart = await peer.killLeader();
-    const startedMs = performance.now();
-    while (!(await isAnswered(peer.put('pause', `${i}`))));
-    pauses.push(performance.now() - startedMs);
-    restart();
-    await new Promise((resolve) => setTimeout(resolve, 3000)); // it has to catch up before the next
   }
-  return pauses;
+  return rows;
 }
 
-/** Half a second for each try: a client that was on its way to the dead one begins again. */
-async function isAnswered(call: Promise<unknown>): Promise<boolean> {
-  const late = new Promise<false>((resolve) => setTimeout(resolve, 500, false));
-  return Promise.race([call.then(() => true).catch(() => false), late]);
+async function measureThroughput(cluster: Cluster, operation: Operation, inFlight: number) {
+  const client = await cluster.connect(await waitForLeader(cluster));
+  await operation(client, 'key/0');
+  const serverCpuBefore = cluster.servers.cpuMicros;
+  const clientCpuBefore = process.cpuUsage();
+  const startMs = performance.now();
+  let operations = 0;
+  const loop = async () => {
+    while (performance.now() - startMs < METHOD.seconds * 1000)
+      await operation(client, `key/${operations++ % METHOD.keys}`);
+  };
+  await Promise.all(Array.from({ length: inFlight }, loop));
+  const { user, system } = process.cpuUsage(clientCpuBefore);
+  const result = {
+    perSecond: Math.round((operations * 1000) / (performance.now() - startMs)),
+    clientCpuMicros: Math.round((user + system) / operations),
+    serverCpuMicros: Math.round((cluster.servers.cpuMicros - serverCpuBefore) / operations),
+  };
+  await client.close();
+  return result;
 }
 
-function median(values: readonly number[]): number {
-  return values.toSorted((a, b) => a - b)[Math.floor(values.length / 2)] as number;
+async function compareFailover(clusters: readonly Cluster[], kills: number) {
+  const rows = [];
+  for (const signal of ['SIGKILL', 'SIGTERM'] as const) {
+    const measure = (cluster: Cluster) => measurePause(cluster, signal);
+    for (const { system, samples } of await alternate(clusters, kills, measure)) {
+      const pausesMs = samples.toSorted((a, b) => a - b);
+      rows.push({ signal, system, medianMs: middle(pausesMs), maxMs: pausesMs.at(-1), pausesMs });
+    }
+  }
+  return rows;
 }
 
-function tell(
-  what: string,
-  peers: readonly ClusterPeer[],
-  values: readonly number[],
-  show: (value: number) => string,
-): void {
-  const all = peers.map(({ name }, i) => `${name} ${show(values[i] as number)}`);
-  console.log(`${what}: ${all.join(', ')}`);
+/**
+ * Stops the leader and returns the longest gap between acknowledged writes. The client is given a
+ * follower's address and starts a write at a fixed interval without waiting for earlier ones.
+ */
+async function measurePause(cluster: Cluster, signal: NodeJS.Signals): Promise<number> {
+  const leader = await waitForLeader(cluster);
+  const client = await cluster.connect((leader % 3) + 1);
+  await put(client, 'probe');
+  let acknowledgedMs = performance.now();
+  let longestGapMs = 0;
+  let hasExited = false;
+  let hasRecovered = false;
+  const probe = async () => {
+    const startedAfterExit = hasExited;
+    await put(client, 'probe');
+    longestGapMs = Math.max(longestGapMs, performance.now() - acknowledgedMs);
+    acknowledgedMs = performance.now();
+    hasRecovered ||= startedAfterExit;
+  };
+  // A failed probe counts by lengthening the gap.
+  const timer = setInterval(() => probe().catch(() => {}), METHOD.probeIntervalMs).unref();
+  await sleep(200);
+  await cluster.servers.stop(leader, signal);
+  hasExited = true;
+  while (!hasRecovered) {
+    if (performance.now() - acknowledgedMs > FAILOVER_TIMEOUT_MS)
+      throw new Error(`${cluster.name} did not recover after ${signal}`);
+    await sleep(METHOD.probeIntervalMs);
+  }
+  clearInterval(timer);
+  await client.close();
+  cluster.servers.start(leader);
+  await waitForLeader(cluster);
+  await sleep(SETTLE_MS);
+  return Math.round(longestGapMs);
+}
+
+function middle<T>(sorted: readonly T[]): T {
+  return sorted[Math.floor(sorted.length / 2)] as T;
 }

@@ -1,123 +1,128 @@
-// Three processes of each database on this machine, every write on the disks of a majority.
+// Three-process clusters of FerrisDB and etcd on loopback, behind one interface. Both run with their
+// default settings: a one-second election timeout, and every write synced on a majority.
 
-import { type ChildProcess, spawn } from 'node:child_process';
+import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Etcd3 } from 'etcd3';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { connect } from '../../../engine/node.ts';
 import { freePorts } from '../../conformance/drivers/free-ports.ts';
+import { EtcdClient } from './etcd-client.ts';
 
-export interface ClusterPeer {
-  readonly name: string;
+export interface Client {
   put(key: string, value: string): Promise<unknown>;
-  /** Linearizable. */
-  get(key: string): Promise<unknown>;
-  /** Kills the server that leads; returns how to start it again. */
-  killLeader(): Promise<() => void>;
-  close(): Promise<void>;
+  get(key: string): Promise<string | undefined>;
+  close(): unknown;
+}
+
+export interface Cluster {
+  readonly name: string;
+  readonly servers: Servers;
+  /** Returns the leader's ID. Fails unless all three servers respond. */
+  leader(): Promise<number>;
+  connect(id: number): Promise<Client>;
 }
 
 const IDS = [1, 2, 3];
-const ELECTION_TIMEOUT_MS = 1000; // etcd's own default
+/** The unit of CPU times in /proc. */
+const CLOCK_TICK_MICROS = 10_000;
 
 class Servers {
   readonly #running = new Map<number, ChildProcess>();
-  readonly #words: (id: number) => readonly [program: string, ...words: string[]];
+  readonly #program: string;
+  readonly #argsOf: (id: number) => string[];
 
-  constructor(words: (id: number) => readonly [program: string, ...words: string[]]) {
-    this.#words = words;
+  constructor(program: string, argsOf: (id: number) => string[]) {
+    this.#program = program;
+    this.#argsOf = argsOf;
     for (const id of IDS) this.start(id);
-    // Whatever ends this process: those that outlive it would answer in the next run's place.
     process.once('exit', () => this.#running.forEach((child) => void child.kill('SIGKILL')));
   }
 
   start(id: number): void {
-    const [program, ...words] = this.#words(id);
-    const child = spawn(program, words, { stdio: 'ignore' });
-    child.on('error', (error) => {
-      throw new Error(`could not start ${program}: ${error.message}`);
-    });
-    this.#running.set(id, child);
+    this.#running.set(id, spawn(this.#program, this.#argsOf(id), { stdio: 'ignore' }));
   }
 
-  async kill(id: number): Promise<void> {
+  async stop(id: number, signal: NodeJS.Signals): Promise<void> {
     const child = this.#running.get(id) as ChildProcess;
-    child.kill('SIGKILL');
-    if (child.exitCode === null && child.signalCode === null) await once(child, 'exit');
+    if (child.kill(signal)) await once(child, 'exit');
+  }
+
+  /** The user and system CPU time of all servers. */
+  get cpuMicros(): number {
+    let ticks = 0;
+    for (const { pid } of this.#running.values()) {
+      const stat = readFileSync(`/proc/${pid}/stat`, 'utf8');
+      const [user, system] = stat.slice(stat.lastIndexOf(')')).split(' ').slice(12);
+      ticks += Number(user) + Number(system);
+    }
+    return ticks * CLOCK_TICK_MICROS;
   }
 
   async close(): Promise<void> {
-    await Promise.all(IDS.map((id) => this.kill(id)));
+    await Promise.all(IDS.map((id) => this.stop(id, 'SIGKILL')));
   }
 }
 
-export async function ferrisdb(directory: string): Promise<ClusterPeer> {
+export async function startFerrisdb(directory: string): Promise<Cluster> {
   const main = join(import.meta.dirname, '../../../cli/main.ts');
   const addresses = (await freePorts(IDS.length)).map((port) => `127.0.0.1:${port}`).sort();
-  const servers = new Servers((id) => [
-    ...([process.execPath, main, 'serve', join(directory, `${id}`)] as const),
-    ...['--listen', addresses[id - 1]!, '--cluster', addresses.join()],
-    ...['--election-timeout', `${ELECTION_TIMEOUT_MS}`],
-  ]);
-  const db = await patiently(() => connect(addresses, { encoding: 'utf8' }));
   return {
-    name: 'ferrisdb',
-    put: (key, value) => db.put(key, value),
-    get: (key) => db.get(key),
-    async killLeader() {
-      const { leader } = await db.status();
-      await servers.kill(leader);
-      return () => servers.start(leader);
+    name: 'FerrisDB',
+    servers: new Servers(process.execPath, (id) => [
+      main,
+      'serve',
+      join(directory, `${id}`),
+      `--listen=${addresses[id - 1]}`,
+      `--cluster=${addresses.join()}`,
+    ]),
+    async leader() {
+      for (const address of addresses) await (await connect(address)).close();
+      const db = await connect(addresses);
+      return (await db.status().finally(() => db.close())).leader;
     },
-    async close() {
-      await db.close();
-      await servers.close();
-    },
+    connect: (id) => connect(addresses[id - 1] as string, { encoding: 'utf8' }),
   };
 }
 
-export async function etcd(directory: string): Promise<ClusterPeer> {
+export async function startEtcd(directory: string): Promise<Cluster> {
+  const version = /\d+\.\d+\.\d+/.exec(execFileSync('etcd', ['--version'], { encoding: 'utf8' }));
   const ports = await freePorts(2 * IDS.length);
-  const peerAt = (id: number) => `http://127.0.0.1:${ports[id - 1]}`;
-  const clientAt = (id: number) => `http://127.0.0.1:${ports[id + 2]}`;
-  const members = IDS.map((id) => `m${id}=${peerAt(id)}`).join();
-  const servers = new Servers((id) => [
-    ...(['etcd', '--name', `m${id}`, '--data-dir', join(directory, `${id}`)] as const),
-    ...['--listen-peer-urls', peerAt(id), '--initial-advertise-peer-urls', peerAt(id)],
-    ...['--listen-client-urls', clientAt(id), '--advertise-client-urls', clientAt(id)],
-    ...['--initial-cluster', members, '--initial-cluster-state', 'new'],
-    ...['--election-timeout', `${ELECTION_TIMEOUT_MS}`, '--heartbeat-interval', '100'],
-  ]);
-  const client = new Etcd3({ hosts: IDS.map(clientAt) });
-  const each = IDS.map((id) => ({ id, client: new Etcd3({ hosts: clientAt(id) }) }));
-  await patiently(() => client.put('ready').value(''));
+  const peerUrl = (id: number) => `http://127.0.0.1:${ports[id - 1]}`;
+  const clientUrl = (id: number) => `http://127.0.0.1:${ports[id + 2]}`;
+  const isLeader = async (id: number) => {
+    const response = await fetch(`${clientUrl(id)}/metrics`);
+    return (await response.text()).includes('etcd_server_is_leader 1');
+  };
   return {
-    name: 'etcd',
-    put: (key, value) => client.put(key).value(value),
-    get: (key) => client.get(key).string(),
-    async killLeader() {
-      for (const { id, client: one } of each) {
-        const { leader, header } = await one.maintenance.status();
-        if (leader !== header.member_id) continue;
-        await servers.kill(id);
-        return () => servers.start(id);
-      }
-      throw new Error('none of them leads');
+    name: `etcd ${version}`,
+    servers: new Servers('etcd', (id) => [
+      `--name=m${id}`,
+      `--data-dir=${join(directory, `${id}`)}`,
+      `--listen-peer-urls=${peerUrl(id)}`,
+      `--initial-advertise-peer-urls=${peerUrl(id)}`,
+      `--listen-client-urls=${clientUrl(id)}`,
+      `--advertise-client-urls=${clientUrl(id)}`,
+      `--initial-cluster=${IDS.map((member) => `m${member}=${peerUrl(member)}`).join()}`,
+    ]),
+    async leader() {
+      const leader = IDS[(await Promise.all(IDS.map(isLeader))).indexOf(true)];
+      if (leader === undefined) throw new Error('etcd has no leader');
+      return leader;
     },
-    async close() {
-      for (const one of [client, ...each.map((own) => own.client)]) one.close();
-      await servers.close();
-    },
+    connect: async (id) => new EtcdClient(clientUrl(id)),
   };
 }
 
-async function patiently<T>(call: () => Promise<T>): Promise<T> {
-  for (let tries = 0; ; tries++) {
+export async function waitForLeader(cluster: Cluster): Promise<number> {
+  const deadlineMs = performance.now() + 60_000;
+  for (;;) {
     try {
-      return await call();
+      return await cluster.leader();
     } catch (error) {
-      if (tries === 600) throw error;
-      await new Promise((resolve) => setTimeout(resolve, 100));
+      if (performance.now() > deadlineMs) throw error;
+      await sleep(100);
     }
   }
 }
