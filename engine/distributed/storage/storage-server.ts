@@ -113,14 +113,15 @@ class Storage implements SupervisedServer {
   }
 
   get oldest(): Version {
-    return this.#versions.oldest.version;
+    return this.#versions.count === 0 ? 0 : this.#versions.oldest.version;
   }
 
   get loads(): readonly RangeLoad[] {
-    return this.#loads.known;
+    return this.#loads?.known ?? [];
   }
 
   get metrics(): NodeMetrics {
+    if (this.#reads === undefined) return {}; // not started yet
     const { applied, copies } = this;
     const storage = {
       ...this.#reads.counts,
