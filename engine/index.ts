@@ -2,43 +2,16 @@
 // Pages, figures and tests of the site import from here alone.
 
 export { restore } from './api/backups.ts';
-export {
-  ClusterConsole,
-  type ClusterConsoleOptions,
-  type NodeStatus,
-} from './api/cluster-console.ts';
-export { ClusterDatabase, type ClusterStatus } from './api/cluster-database.ts';
-export {
-  type Acknowledgment,
-  type ConsoleOpenOptions,
-  type CrashReport,
-  FerrisConsole,
-} from './api/console.ts';
-export { ConsoleCalls } from './api/console-calls.ts';
+export { ClusterDatabase, type ClusterStatus } from './api/cluster/cluster-database.ts';
+export { type ClusterMembership, joinCluster } from './api/cluster/join-cluster.ts';
 export { Database, type Properties, type PutOptions, type WriteOptions } from './api/database.ts';
-export {
-  DATABASE_CONSOLE_SETUP,
-  DatabaseConsole,
-  type DatabaseConsoleOptions,
-} from './api/database-console.ts';
 export type { BytesLike, Encoded, Encoding } from './api/encoding.ts';
 export type { EntryScan, ScanEntry, ScanOptions } from './api/entry-scan.ts';
-export { type ClusterMembership, joinCluster } from './api/join-cluster.ts';
-export type { LatencyReport, LatencySummary, MeasuredKind } from './api/latencies.ts';
+export type { LatencyReport, LatencySummary, MeasuredKind } from './api/local/latencies.ts';
 export { type OpenOptions, open } from './api/open.ts';
 export type { BatchOperation, KeyRange, Operand } from './api/operations.ts';
 export type { DatabaseSnapshot, Reader, ReadOptions } from './api/reader.ts';
-export { type RepairSourceOptions, repair } from './api/repairs.ts';
-export {
-  isLinkWord,
-  LINK_ACTIONS_MAX,
-  LINK_CHARACTERS_MAX,
-  LINK_EVENTS_MAX,
-  LINK_FORMAT,
-  type LinkedHistory,
-  shareLink,
-} from './api/share-link.ts';
-export { SimulatedCluster } from './api/simulated-cluster.ts';
+export { type RepairSourceOptions, repair } from './api/repair.ts';
 export type { ByteStream } from './api/streams.ts';
 export type { TransactOptions } from './api/transact.ts';
 export { type Committed, type Transaction, withVersionstamp } from './api/transaction.ts';
@@ -50,9 +23,6 @@ export { type Bucket, Histogram } from './base/histogram.ts';
 export type { Field, Layout, Span, SpanKind } from './base/layout.ts';
 export { Random } from './base/random.ts';
 export { readVarint, varintSize, writeVarint } from './base/varint.ts';
-export { CommitPage, PageHeader } from './btree/page.ts';
-export type { TreeScan, TreeScanRange } from './btree/scan.ts';
-export { BTree, type BTreeOptions, type BTreeStats, type TreeOperation } from './btree/tree.ts';
 export {
   type Bar,
   type BarPoint,
@@ -99,18 +69,33 @@ export {
   toJsonLines,
 } from './check/transaction-history.ts';
 export type { Point } from './check/witness.ts';
-export { client } from './cluster/client.ts';
-export { describeMessage, peekMessage } from './cluster/codec.ts';
-export { CommandHead, decodeCommand } from './cluster/commands.ts';
-export { describeServerFile } from './cluster/describe-server-file.ts';
-export { EntryHead, SnapshotHead } from './cluster/entry-codec.ts';
-export { EnvelopeHeader } from './cluster/envelope.ts';
-export { MAP_MACHINE, MapHead } from './cluster/map-machine.ts';
-export { nameMessage, nameSent } from './cluster/name-message.ts';
-export { RaftRecord } from './cluster/raft-record.ts';
-export { type ReplicaOptions, type ReplicaView, replica } from './cluster/replica.ts';
-export { SnapshotTrailer } from './cluster/snapshot-format.ts';
-export { type StoreMachineOptions, storeMachine } from './cluster/store-machine.ts';
+export { ConsoleCalls } from './console/call-queue.ts';
+export {
+  ClusterConsole,
+  type ClusterConsoleOptions,
+  type NodeStatus,
+} from './console/cluster-console.ts';
+export {
+  type Acknowledgment,
+  type ConsoleOpenOptions,
+  type CrashReport,
+  FerrisConsole,
+} from './console/console.ts';
+export {
+  DATABASE_CONSOLE_SETUP,
+  DatabaseConsole,
+  type DatabaseConsoleOptions,
+} from './console/database-console.ts';
+export {
+  isLinkWord,
+  LINK_ACTIONS_MAX,
+  LINK_CHARACTERS_MAX,
+  LINK_EVENTS_MAX,
+  LINK_FORMAT,
+  type LinkedHistory,
+  shareLink,
+} from './console/share-link.ts';
+export { SimulatedCluster } from './console/simulated-cluster.ts';
 export type { AdminCall } from './distributed/client/admin.ts';
 export { describeDatabaseMessage } from './distributed/codec.ts';
 export {
@@ -122,17 +107,13 @@ export type { Copy, Range } from './distributed/coordinator/range-map.ts';
 export type { DatabaseMetrics } from './distributed/metrics.ts';
 export { nameDatabaseMessage, recordNote } from './distributed/name-message.ts';
 export { decodeRecord, describeRecord, type LogRecord } from './distributed/records.ts';
-export type { StoredCopy } from './distributed/storage/copies.ts';
+export type { StoredCopy } from './distributed/storage/range-replicas.ts';
 export { storageServer } from './distributed/storage/storage-server.ts';
 export type { StorageOptions, StorageView } from './distributed/storage/view.ts';
-export type { ClientView } from './distributed/workload/client-program.ts';
-export type { InspectCall } from './distributed/workload/guest-calls.ts';
-export { accountKey, type ProgramCall } from './distributed/workload/programs.ts';
 export type { Channel } from './drivers/channel-network.ts';
 export { type Driven, type DriveOptions, drive } from './drivers/driver.ts';
 export type { Hear, Network } from './drivers/network.ts';
 export { tabNetworks } from './drivers/tab-network.ts';
-export { type FaultySource, faultyFiles } from './env/faulty-source.ts';
 export {
   FILE_NAME_BYTES_MAX,
   type File,
@@ -142,12 +123,11 @@ export {
   SECTOR_BYTES,
   type Volume,
 } from './env/files.ts';
-export { FaultyFiles, type FaultyOptions, type RestartOptions } from './env/files-faulty.ts';
-export { idbFiles } from './env/files-idb.ts';
 export { MemoryFiles, memoryFiles } from './env/files-memory.ts';
-export { browseOpfs, type KeptFile, opfsFiles } from './env/files-opfs.ts';
 export { tracedFiles } from './env/files-traced.ts';
 export { FileHeader } from './env/header.ts';
+export { idbFiles } from './env/idb/files-idb.ts';
+export { browseOpfs, type KeptFile, opfsFiles } from './env/opfs/files-opfs.ts';
 export {
   type NodeEffects,
   type NodeEnvironment,
@@ -158,7 +138,12 @@ export {
   type RunningProgram,
   TICKS_PER_MS,
 } from './env/program.ts';
-export { type HashEntry, HashTable, type HashTableOptions } from './hash/hash-table.ts';
+export { type FaultySource, faultyFiles } from './env/simulated/faulty-source.ts';
+export {
+  FaultyFiles,
+  type FaultyOptions,
+  type RestartOptions,
+} from './env/simulated/files-faulty.ts';
 export { type CheckpointReport, checkpoint } from './lsm/backup.ts';
 export { BackupFileHeader, type RestoreReport } from './lsm/backup-stream.ts';
 export { Batch, BatchHeader, readBatch } from './lsm/batch.ts';
@@ -206,6 +191,9 @@ export {
 export { LogWriter, type NewLog } from './lsm/wal/writer.ts';
 export type { Configuration } from './raft/message.ts';
 export { majority, voteResult } from './raft/quorum.ts';
+export { EntryHead, SnapshotHead } from './replication/entry-codec.ts';
+export { RaftRecord } from './replication/raft-record.ts';
+export { SnapshotTrailer } from './replication/snapshot-format.ts';
 export {
   type DiskFault,
   parseWorldAction,
@@ -224,17 +212,17 @@ export {
   STRETCHED_NETWORK,
   serversOf,
 } from './sim/cluster-world.ts';
-export { DatabaseHistory } from './sim/database-history.ts';
-export { type DatabasePlan, drawDatabase } from './sim/database-plan.ts';
-export { DatabaseTruth } from './sim/database-truth.ts';
+export { DatabaseHistory } from './sim/database/database-history.ts';
+export { DatabaseTruth } from './sim/database/database-oracle.ts';
+export { type DatabasePlan, drawDatabase } from './sim/database/database-plan.ts';
 export {
   type DatabaseSetup,
   databaseMetrics,
   databaseNodes,
   databaseWorld,
   FIRST_STORAGE,
-} from './sim/database-world.ts';
-export { Deployment, type DeploymentOptions } from './sim/deployment.ts';
+} from './sim/database/database-world.ts';
+export { Deployment, type DeploymentOptions } from './sim/database/deployment.ts';
 export type { DiskOptions } from './sim/disk.ts';
 export {
   type Choice,
@@ -261,6 +249,9 @@ export {
   type TwoPhaseSetup,
   twoPhaseWorld,
 } from './sim/two-phase-world.ts';
+export type { ClientView } from './sim/workload/client-program.ts';
+export type { InspectCall } from './sim/workload/external-calls.ts';
+export { accountKey, type ProgramCall } from './sim/workload/programs.ts';
 export {
   type NodeView,
   type PendingEvent,
@@ -268,6 +259,26 @@ export {
   World,
   type WorldOptions,
 } from './sim/world.ts';
+export { CommitPage, PageHeader } from './teaching/btree/page.ts';
+export type { TreeScan, TreeScanRange } from './teaching/btree/scan.ts';
+export {
+  BTree,
+  type BTreeOptions,
+  type BTreeStats,
+  type TreeOperation,
+} from './teaching/btree/tree.ts';
+export { type HashEntry, HashTable, type HashTableOptions } from './teaching/hash/hash-table.ts';
+export { client } from './teaching/raft-kv/client.ts';
+export { describeMessage, peekMessage } from './teaching/raft-kv/codec.ts';
+export { CommandHead, decodeCommand } from './teaching/raft-kv/commands.ts';
+export { describeServerFile } from './teaching/raft-kv/describe-server-file.ts';
+export { MAP_MACHINE, MapHead } from './teaching/raft-kv/map-machine.ts';
+export { nameMessage, nameSent } from './teaching/raft-kv/name-message.ts';
+export { type ReplicaOptions, type ReplicaView, replica } from './teaching/raft-kv/replica.ts';
+export { type StoreMachineOptions, storeMachine } from './teaching/raft-kv/store-machine.ts';
+export type { AccountId, Transfer } from './teaching/two-phase/ledger.ts';
+export { describeTwoPhase } from './teaching/two-phase/message.ts';
+export type { ParticipantView } from './teaching/two-phase/participant.ts';
 export type {
   BadRecordReason,
   EngineEvent,
@@ -293,12 +304,10 @@ export type { Balance, RefusalReason, TwoPhaseEvent } from './trace/events-two-p
 export { Fold, type Projection } from './trace/fold.ts';
 export { printEvent } from './trace/print.ts';
 export { canonical, type Recorded, Recorder } from './trace/recorder.ts';
-export type { AccountId, Transfer } from './two-phase/ledger.ts';
-export { describeTwoPhase } from './two-phase/message.ts';
-export type { ParticipantView } from './two-phase/participant.ts';
 export { Committer } from './txn/committer.ts';
-export type { Isolation } from './txn/draft.ts';
 export { Retries, type RetryLimits } from './txn/retries.ts';
 export { StoreTransaction } from './txn/store-transaction.ts';
 export { Subspace } from './txn/subspace.ts';
+export type { Isolation } from './txn/transaction-state.ts';
 export * as tuple from './txn/tuple.ts';
+export { EnvelopeHeader } from './wire/envelope.ts';

@@ -22,10 +22,10 @@
 
 import { type AbstractDatabaseOptions, AbstractLevel, type AbstractSnapshot } from 'abstract-level';
 import type { Backend } from './api/backend.ts';
-import { afterOthers } from './api/later.ts';
-import { LocalBackend } from './api/local-backend.ts';
+import { LocalBackend } from './api/local/local-backend.ts';
 import { type OpenedBackend, type OpenOptions, openBackend } from './api/open.ts';
-import { runsInWorker } from './api/places.ts';
+import { afterOthers } from './api/scheduling.ts';
+import { runsInWorker } from './api/worker-only-storage.ts';
 import type { FilesKind } from './env/files.ts';
 import { LevelError, toLevelError, underLevelCodes } from './level/errors.ts';
 import { type Format, type Formatted, fromBytes, ownKey, toKey } from './level/formats.ts';

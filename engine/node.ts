@@ -3,7 +3,7 @@
 //     import { nodeFiles, open } from './engine/node.ts';
 //     const db = await open({ files: nodeFiles('data') });
 
-export { type ConnectOptions, connect } from './api/connect.ts';
+export { type ConnectOptions, connect } from './api/cluster/connect.ts';
 export { type ServeOptions, type Server, serve } from './drivers/tcp/serve.ts';
-export { nodeFiles } from './env/files-node.ts';
+export { nodeFiles } from './env/node/files-node.ts';
 export * from './index.ts';

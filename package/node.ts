@@ -1,8 +1,8 @@
 /// <reference lib="esnext.disposable" preserve="true" />
 // `ferrisdb` in Node. Its types are those of every platform: browser.ts has the same names.
 
-export { type ConnectOptions, connect } from '../engine/api/connect.ts';
-export { nodeFiles } from '../engine/env/files-node.ts';
+export { type ConnectOptions, connect } from '../engine/api/cluster/connect.ts';
+export { nodeFiles } from '../engine/env/node/files-node.ts';
 export * from './common.ts';
 
 declare global {

@@ -1,12 +1,12 @@
 // npm run sim:mutants -- [--seeds N] [--threads T] [NAME ...]
 //
-// Runs each deliberate bug of tests/sim/mutants until the swarm has caught it, and says how, and
+// Runs each deliberate bug of scripts/mutants until the swarm has caught it, and says how, and
 // after how many seeds. Ends with 1 if one gets away.
 
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
-import { MUTANTS } from '../tests/sim/mutants/mutants.ts';
-import { hunt } from '../tests/sim/mutants/run.ts';
+import { MUTANTS } from './mutants/mutants.ts';
+import { hunt } from './mutants/run.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,

@@ -1,59 +1,73 @@
 // The scenarios of the site's figures, for tests in Node and for those that drive a browser. One is
 // missing: `readingVarint` imports sources as text, which only Vite can.
 
+import { stopTheLog } from '../src/figures/distribution/commit/stuck.ts';
+import { transfer } from '../src/figures/distribution/commit/transfer.ts';
+import {
+  election,
+  equalTimeouts,
+  preVote,
+  threeSplits,
+} from '../src/figures/distribution/election/scenario.ts';
+import { breakLease, leases } from '../src/figures/distribution/linearizability/lease-scenario.ts';
+import { bench } from '../src/figures/distribution/linearizability/scenario.ts';
+import { byHand, membership, naive } from '../src/figures/distribution/membership/scenario.ts';
+import {
+  falseSuspicion,
+  messages,
+  twoOpinions,
+} from '../src/figures/distribution/messages/scenario.ts';
+import { balance, moving } from '../src/figures/distribution/moving/scenario.ts';
+import { ranges, unchecked } from '../src/figures/distribution/ranges/scenario.ts';
+import { forgetful, realLog, twoLeaders } from '../src/figures/distribution/real-log/scenario.ts';
+import {
+  figureEight,
+  keepOne,
+  loseOne,
+  replication,
+} from '../src/figures/distribution/replication/scenario.ts';
+import { catchUp, snapshots } from '../src/figures/distribution/snapshots/scenario.ts';
+import { twoPhase } from '../src/figures/distribution/two-phase/scenario.ts';
+import { promise } from '../src/figures/durability/acknowledged-writes/scenario.ts';
+import { rotation } from '../src/figures/durability/group-commit/rotation.ts';
+import { groupCommit, meetP99 } from '../src/figures/durability/group-commit/scenario.ts';
+import { logBytes, sameFlip } from '../src/figures/durability/log-bytes/scenario.ts';
+import { crashAnywhere, recoverySteps } from '../src/figures/durability/recovery/scenario.ts';
+import { hashTable } from '../src/figures/memory/key-value-store/scenario.ts';
+import { order } from '../src/figures/memory/order/scenario.ts';
+import { burst } from '../src/figures/operation/load/burst.ts';
+import { load } from '../src/figures/operation/load/scenario.ts';
+import { onePut } from '../src/figures/operation/one-put/scenario.ts';
+import { twins } from '../src/figures/operation/simulation/twins.ts';
+import { decisions } from '../src/figures/operation/where-next/scenario.ts';
+import { disk } from '../src/figures/shared/disk/scenario.ts';
+import { crashHero } from '../src/figures/start/home/scenario.ts';
+import { anomalies, isolation } from '../src/figures/transactions/isolation/scenario.ts';
+import { asOf } from '../src/figures/transactions/mvcc/as-of.ts';
+import { bloat } from '../src/figures/transactions/mvcc/bloat.ts';
+import { readers } from '../src/figures/transactions/mvcc/readers.ts';
+import { crowd } from '../src/figures/transactions/retries/scenario.ts';
+import { validation } from '../src/figures/transactions/serializable/scenario.ts';
+import { both } from '../src/figures/tree/b-tree/scenario.ts';
+import { chooseBlocks } from '../src/figures/tree/bloom/choose-blocks.ts';
+import { bloom, reachOnePercent } from '../src/figures/tree/bloom/scenario.ts';
+import { blocks } from '../src/figures/tree/bloom/tables.ts';
+import { keeper } from '../src/figures/tree/compaction/keeper-scenario.ts';
+import { oneTree } from '../src/figures/tree/compaction/one-tree.ts';
+import { beatThePicker } from '../src/figures/tree/compaction/picker-scenario.ts';
+import { compaction } from '../src/figures/tree/compaction/scenario.ts';
+import { damage } from '../src/figures/tree/manifest/damage.ts';
+import { betweenSteps, manifest } from '../src/figures/tree/manifest/scenario.ts';
+import { probeOrder } from '../src/figures/tree/memtable/probe.ts';
+import { memtable } from '../src/figures/tree/memtable/scenario.ts';
+import { countReads } from '../src/figures/tree/read-path/check.ts';
+import { race } from '../src/figures/tree/read-path/merge-scenario.ts';
+import { blockCache, readPath } from '../src/figures/tree/read-path/scenario.ts';
+import { cost } from '../src/figures/tree/skip-list/cost-scenario.ts';
+import { skipList } from '../src/figures/tree/skip-list/scenario.ts';
+import { threads } from '../src/figures/tree/skip-list/threads-scenario.ts';
+import { tableLookup } from '../src/figures/tree/table/scenario.ts';
 import type { AnyScenario } from '../src/player/scenario.ts';
-import { both } from '../src/widgets/b-tree/scenario.ts';
-import { chooseBlocks } from '../src/widgets/bloom/choose-blocks.ts';
-import { bloom, reachOnePercent } from '../src/widgets/bloom/scenario.ts';
-import { blocks } from '../src/widgets/bloom/tables.ts';
-import { stopTheLog } from '../src/widgets/commit/stuck.ts';
-import { transfer } from '../src/widgets/commit/transfer.ts';
-import { keeper } from '../src/widgets/compaction/keeper-scenario.ts';
-import { oneTree } from '../src/widgets/compaction/one-tree.ts';
-import { beatThePicker } from '../src/widgets/compaction/picker-scenario.ts';
-import { compaction } from '../src/widgets/compaction/scenario.ts';
-import { crashHero } from '../src/widgets/crash-hero/scenario.ts';
-import { decisions } from '../src/widgets/decisions/scenario.ts';
-import { disk } from '../src/widgets/disk/scenario.ts';
-import { election, equalTimeouts, preVote, threeSplits } from '../src/widgets/election/scenario.ts';
-import { rotation } from '../src/widgets/group-commit/rotation.ts';
-import { groupCommit, meetP99 } from '../src/widgets/group-commit/scenario.ts';
-import { hashTable } from '../src/widgets/hash-table/scenario.ts';
-import { anomalies, isolation } from '../src/widgets/isolation/scenario.ts';
-import { breakLease, leases } from '../src/widgets/linearizability/lease-scenario.ts';
-import { bench } from '../src/widgets/linearizability/scenario.ts';
-import { burst } from '../src/widgets/load/burst.ts';
-import { load } from '../src/widgets/load/scenario.ts';
-import { logBytes, sameFlip } from '../src/widgets/log-bytes/scenario.ts';
-import { damage } from '../src/widgets/manifest/damage.ts';
-import { betweenSteps, manifest } from '../src/widgets/manifest/scenario.ts';
-import { byHand, membership, naive } from '../src/widgets/membership/scenario.ts';
-import { probeOrder } from '../src/widgets/memtable/probe.ts';
-import { memtable } from '../src/widgets/memtable/scenario.ts';
-import { falseSuspicion, messages, twoOpinions } from '../src/widgets/messages/scenario.ts';
-import { balance, moving } from '../src/widgets/moving/scenario.ts';
-import { asOf } from '../src/widgets/mvcc/as-of.ts';
-import { bloat } from '../src/widgets/mvcc/bloat.ts';
-import { readers } from '../src/widgets/mvcc/readers.ts';
-import { onePut } from '../src/widgets/one-put/scenario.ts';
-import { order } from '../src/widgets/order/scenario.ts';
-import { promise } from '../src/widgets/promise/scenario.ts';
-import { ranges, unchecked } from '../src/widgets/ranges/scenario.ts';
-import { countReads } from '../src/widgets/read-path/check.ts';
-import { race } from '../src/widgets/read-path/merge-scenario.ts';
-import { blockCache, readPath } from '../src/widgets/read-path/scenario.ts';
-import { forgetful, realLog, twoLeaders } from '../src/widgets/real-log/scenario.ts';
-import { crashAnywhere, recoverySteps } from '../src/widgets/recovery/scenario.ts';
-import { figureEight, keepOne, loseOne, replication } from '../src/widgets/replication/scenario.ts';
-import { crowd } from '../src/widgets/retries/scenario.ts';
-import { twins } from '../src/widgets/simulation/twins.ts';
-import { cost } from '../src/widgets/skip-list/cost-scenario.ts';
-import { skipList } from '../src/widgets/skip-list/scenario.ts';
-import { threads } from '../src/widgets/skip-list/threads-scenario.ts';
-import { catchUp, snapshots } from '../src/widgets/snapshots/scenario.ts';
-import { tableLookup } from '../src/widgets/table/scenario.ts';
-import { twoPhase } from '../src/widgets/two-phase/scenario.ts';
-import { validation } from '../src/widgets/validation/scenario.ts';
 
 export const scenarios: readonly AnyScenario[] = [
   anomalies,

@@ -53,9 +53,8 @@ function mentions(pattern: RegExp, ...globs: string[]): string[] {
 const ENGINE_PACKAGES: Record<string, RegExp> = {
   fflate: /^engine\/lsm\/table\/deflate/,
   'abstract-level': /^engine\/level/,
-  idb: /^engine\/env\/files-idb/,
-  'node:':
-    /^engine\/(drivers\/tcp\/|env\/(files-node|directory-lock|kernel-lock|lock-owner|process-start)|node\.ts)/,
+  idb: /^engine\/env\/idb\//,
+  'node:': /^engine\/(drivers\/tcp\/|env\/node\/|node\.ts)/,
 };
 
 test('import rule: an engine folder imports only what stands below it', () => {
@@ -98,10 +97,10 @@ test('import rule: pages and figures use the engine through its public entry', (
 
 /** The adapters to the world, and the asynchronous API: here alone are time, chance and promises. */
 const WORLD =
-  /^engine\/(env\/(files-(node|opfs|idb)[^/]*|(directory|kernel|web)-lock|lock-owner|process-start|opfs-(file|pool)|write-behind)\.ts|(api|drivers|level)\/.*|(index|level|node)\.ts)$/;
+  /^engine\/(env\/(node|opfs|idb)\/.*|env\/web-lock\.ts|(api|console|drivers|level)\/.*|(index|level|node)\.ts)$/;
 
 /** Opening a file system is asynchronous by contract, so every backend may do that, and only that. */
-const OPENS_FILES = /^engine\/env\/(files[^/]*|[^/]*-source)\.ts$/;
+const OPENS_FILES = /^engine\/env\/(simulated\/)?(files[^/]*|[^/]*-source)\.ts$/;
 const PROMISES = new Set(['async', 'await', 'Promise']);
 
 const WORLDLY_NAMES = new Set(

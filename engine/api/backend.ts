@@ -9,7 +9,7 @@ import type { StoreStats } from '../lsm/store-stats.ts';
 import type { VerifyReport } from '../lsm/verify.ts';
 import type { RecoveryReport } from '../lsm/wal/recovery-report.ts';
 import type { Commit } from '../txn/committer.ts';
-import type { LatencyReport } from './latencies.ts';
+import type { LatencyReport } from './local/latencies.ts';
 
 /** Names a snapshot that a backend holds. */
 export type SnapshotId = number;

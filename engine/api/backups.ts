@@ -7,10 +7,10 @@ import type { Clock } from '../env/clock.ts';
 import type { FilesSource, Volume } from '../env/files.ts';
 import { BackupWriter, type RestoreReport, Restorer } from '../lsm/backup-stream.ts';
 import type { Backend, OpenBackup } from './backend.ts';
-import { turnOfOthers } from './later.ts';
-import { runsInWorker } from './places.ts';
+import { turnOfOthers } from './scheduling.ts';
 import { type ByteStream, piecesOf } from './streams.ts';
-import { WorkerLink } from './worker-link.ts';
+import { WorkerLink } from './worker/worker-client.ts';
+import { runsInWorker } from './worker-only-storage.ts';
 
 /** Bytes of a file in one chunk. */
 const CHUNK_BYTES = 256 << 10;

@@ -39,7 +39,7 @@ import {
   WATCH_OPTIONS,
   WRITE_OPTIONS,
 } from './known-options.ts';
-import type { LatencyReport } from './latencies.ts';
+import type { LatencyReport } from './local/latencies.ts';
 import {
   type BatchOperation,
   boundsOf,

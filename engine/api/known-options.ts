@@ -4,11 +4,11 @@
 //
 // Each table is an object with a type, so that the compiler misses no option.
 
+import type { ClusterConsoleOptions } from '../console/cluster-console.ts';
+import type { ConsoleOpenOptions } from '../console/console.ts';
+import type { DatabaseConsoleOptions } from '../console/database-console.ts';
 import type { TuningOptions } from '../lsm/options.ts';
-import type { ClusterConsoleOptions } from './cluster-console.ts';
-import type { ConsoleOpenOptions } from './console.ts';
 import type { PutOptions, WriteOptions } from './database.ts';
-import type { DatabaseConsoleOptions } from './database-console.ts';
 import type { Encoding } from './encoding.ts';
 import type { ScanOptions } from './entry-scan.ts';
 import type { OpenOptions } from './open.ts';

@@ -11,18 +11,18 @@
 
 import { FerrisError, isFerrisError } from '../base/errors.ts';
 import type { FilesSource } from '../env/files.ts';
-import { idbFiles } from '../env/files-idb.ts';
 import { memoryFiles } from '../env/files-memory.ts';
-import { isKeptInOpfs } from '../env/files-opfs.ts';
+import { idbFiles } from '../env/idb/files-idb.ts';
+import { isKeptInOpfs } from '../env/opfs/files-opfs.ts';
 import type { StoreOptions } from '../lsm/options.ts';
 import type { Backend } from './backend.ts';
 import { Database } from './database.ts';
 import { checkEncoding, type Encoding } from './encoding.ts';
 import { OPEN_OPTIONS, optionsOf } from './known-options.ts';
-import { openLocal } from './open-local.ts';
-import { cannotCross, runsInWorker } from './places.ts';
-import { RemoteBackend } from './remote-backend.ts';
+import { openLocal } from './local/open-local.ts';
 import { warnOnce } from './warnings.ts';
+import { RemoteBackend } from './worker/remote-backend.ts';
+import { cannotCross, runsInWorker } from './worker-only-storage.ts';
 
 export interface OpenOptions<D extends Encoding = 'bytes'> extends Omit<StoreOptions, 'files'> {
   /** Where the database lives: `memoryFiles()`, `opfsFiles(name)`, `idbFiles(name)`, `nodeFiles(directory)`. */

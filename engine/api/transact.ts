@@ -14,17 +14,17 @@ import { FerrisError } from '../base/errors.ts';
 import { Xoshiro } from '../base/xoshiro.ts';
 import type { UserMerge } from '../lsm/operators.ts';
 import { SYNC_MODES, type SyncMode } from '../lsm/options.ts';
-import { ISOLATIONS, type Isolation } from '../txn/draft.ts';
 import { Retries, type RetryLimits } from '../txn/retries.ts';
-import { Age } from './age.ts';
-import { Attempt, type AttemptLimits } from './attempt.ts';
+import { ISOLATIONS, type Isolation } from '../txn/transaction-state.ts';
 import type { Backend } from './backend.ts';
 import type { Clock } from './clock.ts';
 import { type Encoding, isThenable } from './encoding.ts';
 import { checkSignal } from './entry-scan.ts';
-import { sleep } from './later.ts';
-import { Nesting } from './nesting.ts';
+import { sleep } from './scheduling.ts';
 import { type Committed, Transaction } from './transaction.ts';
+import { Age } from './transaction-age.ts';
+import { Attempt, type AttemptLimits } from './transaction-attempt.ts';
+import { Nesting } from './transaction-nesting.ts';
 import { warnOnce } from './warnings.ts';
 
 /** How a transaction is run. */

@@ -4,7 +4,6 @@ import { copyOf } from '../base/bytes.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
 import { boundsOf, limitOf } from '../lsm/scan.ts';
 import type { KeyAndValue } from '../txn/own-scan.ts';
-import type { Attempt, ScanSettings } from './attempt.ts';
 import {
   type BytesLike,
   checkEncoding,
@@ -24,6 +23,7 @@ import {
 import { optionsOf, READ_OPTIONS, SCAN_OPTIONS } from './known-options.ts';
 import { numberOf } from './operations.ts';
 import { checkIterable, type Reader, type ReadOptions } from './reader.ts';
+import type { Attempt, ScanSettings } from './transaction-attempt.ts';
 
 /** Reads as of a transaction's moment, with its own writes. */
 export class TransactionReader<D extends Encoding> implements Reader<D> {

@@ -19,9 +19,8 @@ import { varintSize } from '../base/varint.ts';
 import { EXPIRY_BYTES } from '../lsm/expiry.ts';
 import { type KeySpan, successor } from '../lsm/key-span.ts';
 import type { OperatorName } from '../lsm/operators.ts';
-import type { Isolation } from '../txn/draft.ts';
+import type { Isolation } from '../txn/transaction-state.ts';
 import { Stamped } from '../txn/versionstamp.ts';
-import type { Attempt } from './attempt.ts';
 import type { Clock } from './clock.ts';
 import { type BytesLike, type Encoding, toBytes, whatIs } from './encoding.ts';
 import { KEY_RANGE, optionsOf, TX_PUT_OPTIONS } from './known-options.ts';
@@ -35,6 +34,7 @@ import {
   operandBytes,
 } from './operations.ts';
 import type { Reader } from './reader.ts';
+import type { Attempt } from './transaction-attempt.ts';
 import { TransactionReader } from './transaction-reader.ts';
 import { warnOnce } from './warnings.ts';
 

@@ -1,8 +1,8 @@
 // Entry of the worker that runs a store on OPFS: synchronous file handles exist
 // in workers alone.
 
-import type { Request } from './protocol.ts';
-import { type Port, WorkerServer } from './worker-server.ts';
+import type { Request } from './worker/protocol.ts';
+import { type Port, WorkerServer } from './worker/worker-server.ts';
 
 interface WorkerScope extends Port {
   onmessage: ((event: MessageEvent<readonly Request[]>) => void) | null;

@@ -3,12 +3,11 @@
 import { text, utf8 } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { layout, type Span, u8, u16, u32, u64 } from '../base/layout.ts';
-import { describeAppended, RAFT_BODIES } from '../cluster/bodies-raft.ts';
-import { type ByteReader, type ByteWriter, readMany } from '../cluster/byte-cursor.ts';
-import { EnvelopeHeader } from '../cluster/envelope.ts';
-import { type Bodies, MessageCodec } from '../cluster/message-codec.ts';
 import type { Message } from '../raft/message.ts';
-import { HOLD_BODIES } from './bodies-holds.ts';
+import { describeAppended, RAFT_BODIES } from '../replication/raft-messages.ts';
+import { type ByteReader, type ByteWriter, readMany } from '../wire/byte-cursor.ts';
+import { EnvelopeHeader } from '../wire/envelope.ts';
+import { type Bodies, MessageCodec } from '../wire/message-codec.ts';
 import {
   readBytes,
   readDecision,
@@ -19,6 +18,7 @@ import {
   writeEnd,
   writeTailEntry,
 } from './coordinator/snapshot.ts';
+import { HOLD_BODIES } from './hold-messages.ts';
 import type {
   DatabaseMessage,
   EntryForm,

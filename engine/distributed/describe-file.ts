@@ -2,9 +2,9 @@
 // coordinator, which has its own records in a Raft log, and all that describe-server-file.ts knows.
 
 import type { Span } from '../base/layout.ts';
-import { describeCommand } from '../cluster/commands.ts';
-import { describeServerFile, type OwnBytes } from '../cluster/describe-server-file.ts';
 import type { DescribeOptions } from '../lsm/describe-file.ts';
+import { describeCommand } from '../teaching/raft-kv/commands.ts';
+import { describeServerFile, type OwnBytes } from '../teaching/raft-kv/describe-server-file.ts';
 import { COORDINATOR_MACHINE } from './coordinator/machine.ts';
 import { describeState } from './coordinator/snapshot.ts';
 import { describeRecord, isRecord } from './records.ts';

@@ -1,7 +1,7 @@
 // The messages of the distributed database in a few words, for pictures.
 
 import { show } from '../base/bytes.ts';
-import { type MessageName, nameSent } from '../cluster/name-message.ts';
+import { type MessageName, nameSent } from '../teaching/raft-kv/name-message.ts';
 import { DATABASE_CODEC, isDatabaseMessage, isOfRaft } from './codec.ts';
 import type { DatabaseMessage } from './messages.ts';
 import { decodeRecord, type LogRecord } from './records.ts';

@@ -17,8 +17,8 @@ import { copyOf, show } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { layout, magic, reserved, type Span, u8, u16, u32, u64, viewOf } from '../base/layout.ts';
 import { putU64, u32At } from '../base/little-endian.ts';
-import { ByteReader, ByteWriter, readMany } from '../cluster/byte-cursor.ts';
 import type { NodeId } from '../env/program.ts';
+import { ByteReader, ByteWriter, readMany } from '../wire/byte-cursor.ts';
 import { describeCommit } from './describe-commit.ts';
 
 /** A place in the coordinator's log, and with it a moment of the whole database. */

@@ -2,7 +2,7 @@
 // browser gives back by itself when a tab is closed or crashes.
 //
 // Browsers have them in secure contexts only. On a page that came over plain http from another
-// machine there are none, and what holds the files must keep others out (files-idb-connection.ts).
+// machine there are none, and what holds the files must keep others out (connection.ts).
 
 import { FerrisError } from '../base/errors.ts';
 

@@ -7,7 +7,7 @@
 
 import { AbstractSnapshot } from 'abstract-level';
 import type { Backend, SnapshotId } from '../api/backend.ts';
-import { LocalBackend } from '../api/local-backend.ts';
+import { LocalBackend } from '../api/local/local-backend.ts';
 import { FerrisError } from '../base/errors.ts';
 
 export type Moment = SnapshotId | Promise<SnapshotId>;

@@ -3,7 +3,7 @@
 
 import { FerrisError } from '../base/errors.ts';
 import type { FilesSource } from '../env/files.ts';
-import { opfsFiles } from '../env/files-opfs.ts';
+import { opfsFiles } from '../env/opfs/files-opfs.ts';
 
 /** A directory (Node), the name of a database (browsers), or a place for files. */
 export type LevelLocation = string | FilesSource;
@@ -24,7 +24,7 @@ export function filesKind(location: LevelLocation): FilesSource['kind'] {
 export async function filesAt(location: LevelLocation): Promise<FilesSource> {
   if (typeof location !== 'string') return location;
   if (!isNode()) return opfsFiles(location);
-  const { nodeFiles } = await import('../env/files-node.ts'); // which no browser could load
+  const { nodeFiles } = await import('../env/node/files-node.ts'); // which no browser could load
   return nodeFiles(location);
 }
 

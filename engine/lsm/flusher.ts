@@ -15,14 +15,14 @@
 import { assert } from '../base/assert.ts';
 import type { Health } from '../env/health.ts';
 import { recordOf } from './compaction/compactor.ts';
-import { DeeperTables } from './compaction/deeper.ts';
-import { Keeper } from './compaction/keeper.ts';
+import { DeeperTables } from './compaction/deeper-levels.ts';
+import { Keeper } from './compaction/retention.ts';
 import { Rewrite } from './compaction/rewrite.ts';
-import type { Strata } from './compaction/strata.ts';
-import type { Garbage } from './garbage.ts';
+import type { Strata } from './compaction/snapshot-stripes.ts';
 import type { Change, Manifest } from './manifest/manifest.ts';
 import { levelsOf } from './manifest/version.ts';
 import type { Memtable } from './memtable/memtable.ts';
+import type { Garbage } from './obsolete-files.ts';
 import { type Settings, writerOptions } from './options.ts';
 import { RangeDeletes } from './range-deletes.ts';
 import type { Runs } from './runs.ts';

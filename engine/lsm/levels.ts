@@ -4,7 +4,7 @@
 // finds where to begin; see manifest/version.ts for why two of its tables may touch.
 
 import { compareBytes, sharedPrefixBytes } from '../base/bytes.ts';
-import { countBelow, longHeadAt } from './table/heads.ts';
+import { countBelow, longHeadAt } from './table/key-prefixes.ts';
 
 /** What a table covers: both ends included. */
 export interface KeyBounds {
@@ -41,7 +41,7 @@ export function firstAtOrAfter(level: readonly KeyBounds[], key: Uint8Array): nu
   return low;
 }
 
-/** Tables that follow each other, for lookups: most keys are placed by their heads (table/heads.ts). */
+/** Tables that follow each other, for lookups: most keys are placed by their heads (table/key-prefixes.ts). */
 export class SortedTables<T extends KeyBounds> {
   readonly #tables: readonly T[];
   /** What all their keys begin with. */

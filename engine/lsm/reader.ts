@@ -4,9 +4,9 @@
 import { copyOf } from '../base/bytes.ts';
 import type { Health } from '../env/health.ts';
 import { Changes } from './changes.ts';
-import type { Garbage } from './garbage.ts';
 import type { KeySpan } from './key-span.ts';
 import { Lookup } from './lookup.ts';
+import type { Garbage } from './obsolete-files.ts';
 import type { Settings } from './options.ts';
 import type { RunSet, Runs } from './runs.ts';
 import { Scan, type ScanRange } from './scan.ts';

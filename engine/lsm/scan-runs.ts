@@ -1,15 +1,15 @@
 // What a scan reads of a set of runs: the entries of all of them as one sorted run, the ranges that
-// are deleted in some, and the way past those (deleted-stretches.ts).
+// are deleted in some, and the way past those (range-delete-skipper.ts).
 //
 // Most databases have no range deletes, and most scans are short: then there is nothing here but
 // one cursor for each run.
 
 import { compareBytes } from '../base/bytes.ts';
 import type { Cursor } from './cursor.ts';
-import { DeletedStretches, type ScannedRun } from './deleted-stretches.ts';
 import { LevelCursor } from './level-cursor.ts';
 import { firstAtOrAfter } from './levels.ts';
 import { MergeCursor } from './merge.ts';
+import { DeletedStretches, type ScannedRun } from './range-delete-skipper.ts';
 import { type RangeDelete, RangeDeletes } from './range-deletes.ts';
 import type { MemtableRun, RunSet, TableRun } from './runs.ts';
 import type { ScanView } from './scan.ts';

@@ -15,11 +15,11 @@
 import { compareBytes, copyOf, EMPTY_BYTES, equalBytes, prefixEnd } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import type { Cursor } from './cursor.ts';
-import { type DeletedStretches, HIDDEN_KEYS_MIN } from './deleted-stretches.ts';
 import { KIND_EXPIRING, KIND_MERGE, KIND_PUT, SEQUENCE_MAX } from './entry.ts';
 import { expiresMsOf, expiringValue, isExpired } from './expiry.ts';
 import { type KeySpan, successor } from './key-span.ts';
 import { fold, type UserMerge } from './operators.ts';
+import { type DeletedStretches, HIDDEN_KEYS_MIN } from './range-delete-skipper.ts';
 import type { RangeDeletes } from './range-deletes.ts';
 import { KeyBuffer } from './table/key-buffer.ts';
 

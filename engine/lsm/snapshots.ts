@@ -1,9 +1,9 @@
 // Snapshots: moments that reads can be made as of.
 //
 // A snapshot is a sequence number that somebody still reads at. As long as it is not released,
-// flush and compaction keep what it can see (compaction/keeper.ts).
+// flush and compaction keep what it can see (compaction/retention.ts).
 
-import { Strata } from './compaction/strata.ts';
+import { Strata } from './compaction/snapshot-stripes.ts';
 import { SEQUENCE_MAX } from './entry.ts';
 import type { KeySpan } from './key-span.ts';
 

@@ -25,7 +25,7 @@
 //    reads it any more.
 //
 // The parts: `logs.ts` and `durability.ts` write, `reader.ts`, `runs.ts` and `scan.ts` read,
-// `turnover.ts` begins new memtables, `background.ts` flushes and compacts, `env/health.ts` knows when to stop. Every call is
+// `memtable-rotation.ts` begins new memtables, `background.ts` flushes and compacts, `env/health.ts` knows when to stop. Every call is
 // synchronous; `api/database.ts` makes promises of it.
 
 import { FerrisError } from '../base/errors.ts';
@@ -37,10 +37,11 @@ import { type Batch, checkBatch, stampBatch } from './batch.ts';
 import { Compactor, type Wanted } from './compaction/compactor.ts';
 import { choiceOfTables, everythingWithin } from './compaction/manual.ts';
 import { Flusher } from './flusher.ts';
-import { Garbage } from './garbage.ts';
 import type { IngestParts } from './ingest.ts';
 import { Logs } from './logs.ts';
 import type { Manifest } from './manifest/manifest.ts';
+import { Turnover } from './memtable-rotation.ts';
+import { Garbage } from './obsolete-files.ts';
 import {
   type Settings,
   type StoreOptions,
@@ -58,7 +59,6 @@ import { type Moment, type Snapshot, Snapshots } from './snapshots.ts';
 import { contentStats, type StoreStats } from './store-stats.ts';
 import { BlockCache } from './table/block-cache.ts';
 import { TableCache } from './table-cache.ts';
-import { Turnover } from './turnover.ts';
 import type { RecoveryReport } from './wal/recovery-report.ts';
 
 /** An open store. One at a time for a directory of files. */

@@ -13,10 +13,10 @@
 
 import { EMPTY_BYTES } from '../base/bytes.ts';
 import type { NodeId } from '../env/program.ts';
-import { noticeAmnesia } from './amnesia.ts';
 import type { Core } from './core.ts';
 import { Leadership } from './leadership.ts';
 import { entryBytes } from './log.ts';
+import { noticeAmnesia } from './log-loss.ts';
 import { askNewcomers, followCommit, pursueChange } from './membership.ts';
 import type { AppendReply, SnapshotReply } from './message.ts';
 import { heardOf, matchOf, type Progress } from './progress.ts';

@@ -17,7 +17,7 @@
 //     membership.ts  changing who takes part               paper, 6; thesis, 4
 //     read-index.ts  reads without a log entry             thesis, 6.4
 //     transfer.ts    handing leadership over               thesis, 3.10
-//     amnesia.ts     a follower whose disk has forgotten
+//     log-loss.ts     a follower whose disk has forgotten
 //     core.ts        the state they share                  paper, figure 2
 //
 // Three kinds of trouble are told apart. A wrong option or a configuration that makes

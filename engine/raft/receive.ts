@@ -6,12 +6,12 @@
 // 3. Whatever no correct server would send now is dropped, and that is told.
 
 import type { NodeId } from '../env/program.ts';
-import { onAmnesia } from './amnesia.ts';
 import { onTimeoutNow, onVoteReply, onVoteRequest } from './candidate.ts';
 import type { Core } from './core.ts';
 import { onAppend, refuseOldTerm } from './follower.ts';
 import { onSnapshot } from './install.ts';
 import { onAppendReply, onSnapshotReply } from './leader.ts';
+import { onAmnesia } from './log-loss.ts';
 import type { Message } from './message.ts';
 import { onForwarded } from './proposals.ts';
 import { onReadIndex, onReadIndexReply } from './read-index.ts';

@@ -18,7 +18,7 @@ import {
   isPositive,
   isWhole,
   optional,
-} from './sound.ts';
+} from './validators.ts';
 
 /** What a disk keeps of what isn't durable: `torn` is the first half of what each file gained. */
 export type Survival = 'chance' | 'nothing' | 'everything' | 'torn';

@@ -5,8 +5,8 @@
 // from; and keys are few, so that clients meet on them.
 
 import type { Random } from '../base/random.ts';
-import type { ClientCall } from '../cluster/calls.ts';
 import { TICKS_PER_MS } from '../env/program.ts';
+import type { ClientCall } from '../teaching/raft-kv/calls.ts';
 import type { Targets, TimedAction } from './nemesis.ts';
 import type { SwarmScenario } from './scenarios.ts';
 

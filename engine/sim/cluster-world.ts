@@ -9,10 +9,10 @@
 // to 5 ms, an election timeout 150 to 300 ms. Ratios are what matters (Raft paper, 5.6:
 // broadcast time << election timeout), and those are as they should be.
 
-import { client } from '../cluster/client.ts';
-import { nameSent } from '../cluster/name-message.ts';
-import { type ReplicaOptions, replica } from '../cluster/replica.ts';
 import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
+import { client } from '../teaching/raft-kv/client.ts';
+import { nameSent } from '../teaching/raft-kv/name-message.ts';
+import { type ReplicaOptions, replica } from '../teaching/raft-kv/replica.ts';
 import type { NetworkOptions } from './link.ts';
 import type { NodeOptions } from './machine.ts';
 import { World, type WorldOptions } from './world.ts';

@@ -15,10 +15,10 @@
 import { isFerrisError } from '../base/errors.ts';
 import type { Random } from '../base/random.ts';
 import type { Files } from '../env/files.ts';
-import { FaultyFiles, type RestartOptions } from '../env/files-faulty.ts';
 import { tracedFiles } from '../env/files-traced.ts';
-import { Platter } from '../env/platter.ts';
 import type { NodeId } from '../env/program.ts';
+import { Platter } from '../env/simulated/disk-image.ts';
+import { FaultyFiles, type RestartOptions } from '../env/simulated/files-faulty.ts';
 import type { DiskFault, Survival } from './actions.ts';
 import { EVENT_DISK, type Kernel } from './kernel.ts';
 import { LATENCY_SYNC, Latency, type LatencyTable } from './latency.ts';

@@ -13,7 +13,6 @@
 //    program that throws ends its process alone: the disk keeps its bytes.
 // 4. A wake comes only if it is still wanted by the time of its turn.
 
-import type { FaultyFiles } from '../env/files-faulty.ts';
 import {
   type NodeEffects,
   type NodeId,
@@ -22,6 +21,7 @@ import {
   type RunningProgram,
   TICKS_PER_MS,
 } from '../env/program.ts';
+import type { FaultyFiles } from '../env/simulated/files-faulty.ts';
 import type { DiskFault, Survival } from './actions.ts';
 import { type ClockOptions, NodeClock } from './clock.ts';
 import type { DiskOptions, NodeDisk } from './disk.ts';

@@ -162,7 +162,7 @@ const FAULTS: { readonly [K in FaultKind]: Draw } = {
   },
 };
 
-/** The Raft log: cluster/file-names.ts. */
+/** The Raft log: replication/file-names.ts. */
 const SPARED = '.rft';
 
 /** What was to fail in one of its next calls won't, if it hasn't yet. */

@@ -8,10 +8,10 @@
 // 2. In some runs the disk of the leader then stops answering, for good, if the others are a
 //    majority without it. They must serve all the same.
 
-import type { ReplicaView } from '../cluster/replica.ts';
 import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
 import { majority } from '../raft/quorum.ts';
 import type { RaftStatus } from '../raft/raft.ts';
+import type { ReplicaView } from '../teaching/raft-kv/replica.ts';
 import type { SwarmPlan } from './swarm.ts';
 import type { World } from './world.ts';
 

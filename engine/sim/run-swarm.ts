@@ -10,9 +10,9 @@
 import { checkLinearizable } from '../check/linearizable.ts';
 import { RaftInvariants, type SentFact } from '../check/raft-invariants.ts';
 import type { Violation } from '../check/violation.ts';
-import { peekMessage } from '../cluster/codec.ts';
-import { nameSent } from '../cluster/name-message.ts';
 import type { NodeId } from '../env/program.ts';
+import { peekMessage } from '../teaching/raft-kv/codec.ts';
+import { nameSent } from '../teaching/raft-kv/name-message.ts';
 import type { WorldEvent } from '../trace/events.ts';
 import type { Recorded } from '../trace/recorder.ts';
 import { ClientHistory } from './client-history.ts';

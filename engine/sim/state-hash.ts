@@ -6,7 +6,7 @@
 
 import { utf8 } from '../base/bytes.ts';
 import { crc32 } from '../base/crc32.ts';
-import type { FaultyFiles } from '../env/files-faulty.ts';
+import type { FaultyFiles } from '../env/simulated/files-faulty.ts';
 import { EVENT_MESSAGE, EVENT_TURN, type Kernel } from './kernel.ts';
 import type { Machine } from './machine.ts';
 import type { Flight, Network } from './network.ts';

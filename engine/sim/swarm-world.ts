@@ -1,11 +1,11 @@
 // The world of a swarm run: its servers and clients, as the plan has drawn them.
 
-import { client } from '../cluster/client.ts';
-import { MAP_MACHINE } from '../cluster/map-machine.ts';
-import { type ReplicaOptions, replica } from '../cluster/replica.ts';
-import { storeMachine } from '../cluster/store-machine.ts';
 import { TICKS_PER_MS } from '../env/program.ts';
 import type { Configuration } from '../raft/message.ts';
+import { client } from '../teaching/raft-kv/client.ts';
+import { MAP_MACHINE } from '../teaching/raft-kv/map-machine.ts';
+import { type ReplicaOptions, replica } from '../teaching/raft-kv/replica.ts';
+import { storeMachine } from '../teaching/raft-kv/store-machine.ts';
 import type { NodeOptions } from './machine.ts';
 import type { SwarmScenario } from './scenarios.ts';
 import { clientsOf, type SwarmPlan, serversOf } from './swarm.ts';

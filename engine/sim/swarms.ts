@@ -1,8 +1,8 @@
 // Every family of swarm runs by name, whatever it simulates: what tools and tests work with.
 
-import { drawDatabase } from './database-plan.ts';
-import { runDatabase } from './database-swarm.ts';
-import { OPERATIONS_NAMES, operationsRun } from './operations-scenarios.ts';
+import { drawDatabase } from './database/database-plan.ts';
+import { runDatabase } from './database/database-swarm.ts';
+import { OPERATIONS_NAMES, operationsRun } from './database/operations-scenarios.ts';
 import { type RunSwarmOptions, runSwarm, type SwarmOutcome } from './run-swarm.ts';
 import { SWARM_SCENARIOS } from './scenarios.ts';
 import type { TimedRun } from './shrink.ts';

@@ -11,11 +11,11 @@
 // a sync 2 to 5 ms. So a transfer takes some 45 ms.
 
 import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
-import { coordinator } from '../two-phase/coordinator.ts';
-import type { AccountId } from '../two-phase/ledger.ts';
-import { nameTwoPhase } from '../two-phase/message.ts';
-import { participant } from '../two-phase/participant.ts';
-import { payer } from '../two-phase/payer.ts';
+import { coordinator } from '../teaching/two-phase/coordinator.ts';
+import type { AccountId } from '../teaching/two-phase/ledger.ts';
+import { nameTwoPhase } from '../teaching/two-phase/message.ts';
+import { participant } from '../teaching/two-phase/participant.ts';
+import { payer } from '../teaching/two-phase/payer.ts';
 import { clientsOf, STRETCHED_DISK, STRETCHED_NETWORK } from './cluster-world.ts';
 import type { NodeOptions } from './machine.ts';
 import { World, type WorldOptions } from './world.ts';

@@ -19,8 +19,8 @@
 // are TigerBeetle's.
 
 import { FerrisError } from '../base/errors.ts';
-import type { FaultyFiles } from '../env/files-faulty.ts';
 import { type NodeId, type RunningProgram, TICKS_PER_MS } from '../env/program.ts';
+import type { FaultyFiles } from '../env/simulated/files-faulty.ts';
 import type { WorldAction } from './actions.ts';
 import type { NodeClock } from './clock.ts';
 import { type DiskOptions, NodeDisk } from './disk.ts';

@@ -1,7 +1,7 @@
 // What Raft says of itself. The recorder's stamp tells which server it was, and when.
 //
 // Types are emitted by engine/raft, but for the last few, which the replica and the
-// clients of engine/cluster emit. Servers are numbers, terms and indexes are counts.
+// clients of engine/teaching/raft-kv emit. Servers are numbers, terms and indexes are counts.
 
 /** What a server is. `pre-candidate`: it asks whether an election would be of use. */
 export type RaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';

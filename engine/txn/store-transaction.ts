@@ -8,8 +8,8 @@ import { boundsOf, type ScanRange } from '../lsm/scan.ts';
 import type { Snapshot } from '../lsm/snapshots.ts';
 import type { Store } from '../lsm/store.ts';
 import type { Committer } from './committer.ts';
-import { Draft, type Isolation } from './draft.ts';
 import type { KeyAndValue } from './own-scan.ts';
+import { Draft, type Isolation } from './transaction-state.ts';
 
 export class StoreTransaction {
   readonly #store: Store;

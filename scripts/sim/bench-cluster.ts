@@ -1,10 +1,10 @@
 // Five Raft servers with disks in the simulator, from idle to busy, listened to and not.
 
-import { CLUSTER_CODEC } from '../../engine/cluster/codec.ts';
-import type { ReplicaView } from '../../engine/cluster/replica.ts';
 import { clusterWorld, FIRST_CLIENT } from '../../engine/sim/cluster-world.ts';
 import type { Listening } from '../../engine/sim/kernel.ts';
 import type { World } from '../../engine/sim/world.ts';
+import { CLUSTER_CODEC } from '../../engine/teaching/raft-kv/codec.ts';
+import type { ReplicaView } from '../../engine/teaching/raft-kv/replica.ts';
 import type { WorldEvent } from '../../engine/trace/events.ts';
 import { Recorder } from '../../engine/trace/recorder.ts';
 import { packing, type Traffic, trafficOf, type Watching } from './floor.ts';

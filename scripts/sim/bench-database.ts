@@ -3,13 +3,13 @@
 // Capacity is measured in virtual time, where each step of a server takes 50 µs: so it says how work
 // is shared out, and nothing of the machine that simulates it.
 
-import { SimulatedCluster } from '../../engine/api/simulated-cluster.ts';
+import { SimulatedCluster } from '../../engine/console/simulated-cluster.ts';
 import { DATABASE_CODEC } from '../../engine/distributed/codec.ts';
 import type { CoordinatorView } from '../../engine/distributed/coordinator/coordinator.ts';
-import type { ProgramCall } from '../../engine/distributed/workload/programs.ts';
 import { TICKS_PER_MS } from '../../engine/env/program.ts';
 import { FIRST_CLIENT } from '../../engine/sim/cluster-world.ts';
-import { databaseNodes, databaseWorld } from '../../engine/sim/database-world.ts';
+import { databaseNodes, databaseWorld } from '../../engine/sim/database/database-world.ts';
+import type { ProgramCall } from '../../engine/sim/workload/programs.ts';
 import type { World } from '../../engine/sim/world.ts';
 import type { WorldEvent } from '../../engine/trace/events.ts';
 import { type Traffic, trafficOf, type Watching } from './floor.ts';

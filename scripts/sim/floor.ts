@@ -6,14 +6,14 @@
 // clients, timers and syncs are left out, and each part runs alone, with the caches to itself.
 
 import { Random } from '../../engine/base/random.ts';
-import type { AnyMessage, MessageCodec } from '../../engine/cluster/message-codec.ts';
-import { FaultyFiles } from '../../engine/env/files-faulty.ts';
 import type { Program } from '../../engine/env/program.ts';
+import { FaultyFiles } from '../../engine/env/simulated/files-faulty.ts';
 import { FRAME_BYTES, WAL_FORMAT } from '../../engine/lsm/wal/format.ts';
 import { LogWriter } from '../../engine/lsm/wal/writer.ts';
 import { STRETCHED_NETWORK } from '../../engine/sim/cluster-world.ts';
 import type { Listening } from '../../engine/sim/kernel.ts';
 import { World, type WorldOptions } from '../../engine/sim/world.ts';
+import type { AnyMessage, MessageCodec } from '../../engine/wire/message-codec.ts';
 import { leastOf, secondsOf } from './timing.ts';
 
 const NODES = [1, 2, 3, 4, 5];

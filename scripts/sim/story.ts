@@ -1,12 +1,12 @@
 // A failing run made small, and told: its actions, its last events, and a link to it.
 
 import { writeFileSync } from 'node:fs';
-import { shareLink } from '../../engine/api/share-link.ts';
 import { toJsonLines } from '../../engine/check/transaction-history.ts';
+import { shareLink } from '../../engine/console/share-link.ts';
 import { BEHAVIOR_VERSION, DATABASE_BEHAVIOR_VERSION } from '../../engine/sim/behavior.ts';
 import { ClientHistory } from '../../engine/sim/client-history.ts';
-import { DatabaseHistory } from '../../engine/sim/database-history.ts';
-import { OPERATIONS_NAMES } from '../../engine/sim/operations-scenarios.ts';
+import { DatabaseHistory } from '../../engine/sim/database/database-history.ts';
+import { OPERATIONS_NAMES } from '../../engine/sim/database/operations-scenarios.ts';
 import { isFailure, type SwarmVerdict } from '../../engine/sim/run-swarm.ts';
 import { SWARM_SCENARIOS } from '../../engine/sim/scenarios.ts';
 import { shrinkRun, type TimedRun } from '../../engine/sim/shrink.ts';

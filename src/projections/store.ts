@@ -9,7 +9,7 @@
 
 import type { BadRecordReason, EventOf, LogVerdict, Recorded } from '../../engine/index.ts';
 import { text } from '../../engine/index.ts';
-import type { ClientOperation, StoreFigureEvent } from '../widgets/store/world.ts';
+import type { ClientOperation, StoreFigureEvent } from '../figures/shared/store/world.ts';
 import { type FilesState, NO_FILES, projectFiles } from './files.ts';
 
 /** How far a write has come. `cut short`: the power went before the client was told. */

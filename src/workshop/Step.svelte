@@ -6,11 +6,11 @@
 // The editor has the reader's own code of this step; if there is none, their newest code that passed
 // the step before; else the solution of that one.
 import { onMount, type Snippet } from 'svelte';
-import CodeExercise from '../exercise/code/CodeExercise.svelte';
-import { codeVerdict } from '../exercise/code/code-verdict.ts';
-import { FILE_NAMES } from '../exercise/code/file-names.ts';
-import type { CodeReport } from '../exercise/code/harness.ts';
 import type { Caption } from '../player/caption.ts';
+import CodeExercise from '../runner/CodeExercise.svelte';
+import { codeVerdict } from '../runner/code-verdict.ts';
+import { FILE_NAMES } from '../runner/file-names.ts';
+import type { CodeReport } from '../runner/harness.ts';
 import CodeTools from './CodeTools.svelte';
 import { solutionOf } from './solutions.ts';
 import { workshopSteps } from './steps.ts';

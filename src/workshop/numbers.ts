@@ -1,8 +1,8 @@
 // What a step changes, in bytes, as its page says it: measured with the solutions while the page is
 // built.
 
-import type { Program } from '../exercise/code/harness.ts';
-import { programOf } from '../exercise/code/program-in-node.ts';
+import type { Program } from '../runner/harness.ts';
+import { programOf } from '../runner/program-in-node.ts';
 import { flush, many } from './checks/tables.ts';
 import { type Cost, measured } from './judge/costs.ts';
 import { compact, get } from './judge/lives.ts';

@@ -4,7 +4,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { FIRST_STORAGE } from '../../engine/sim/database-world.ts';
+import { FIRST_STORAGE } from '../../engine/sim/database/database-world.ts';
 import { TestCluster } from '../unit/distributed/test-cluster.ts';
 import { scratch } from './ferrisdb.ts';
 import { cli } from './in-process.ts';

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { formatStatus } from '../../cli/status.ts';
-import { databaseMetrics } from '../../engine/sim/database-world.ts';
+import { databaseMetrics } from '../../engine/sim/database/database-world.ts';
 import type { ClusterStatus } from '../../package/node.ts';
 import { TestCluster } from '../unit/distributed/test-cluster.ts';
 

@@ -1,9 +1,9 @@
 // The conformance suite in a real browser: memory and IndexedDB in the page, OPFS in a worker.
 
 import { afterAll, describe, expect, test } from 'vitest';
-import { idbFiles } from '../../engine/env/files-idb.ts';
 import { memoryFiles } from '../../engine/env/files-memory.ts';
-import { opfsFiles } from '../../engine/env/files-opfs.ts';
+import { idbFiles } from '../../engine/env/idb/files-idb.ts';
+import { opfsFiles } from '../../engine/env/opfs/files-opfs.ts';
 import { filesConformance } from './files.ts';
 import { Runner } from './runner.ts';
 

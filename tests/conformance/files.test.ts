@@ -5,11 +5,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, onTestFinished, test } from 'vitest';
 import { Random } from '../../engine/base/random.ts';
-import { faultyFiles } from '../../engine/env/faulty-source.ts';
 import type { FilesSource } from '../../engine/env/files.ts';
 import { memoryFiles } from '../../engine/env/files-memory.ts';
-import { nodeFiles } from '../../engine/env/files-node.ts';
 import { tracedFiles } from '../../engine/env/files-traced.ts';
+import { nodeFiles } from '../../engine/env/node/files-node.ts';
+import { faultyFiles } from '../../engine/env/simulated/faulty-source.ts';
 import { filesConformance } from './files.ts';
 import { quotaConformance } from './quota.ts';
 

@@ -1,8 +1,8 @@
 // A worker for the suite over OPFS: it runs the suite by itself, or serves stores to a page.
 // One worker serves them all, since starting one for each of a thousand databases takes minutes.
 
-import type { Request } from '../../engine/api/protocol.ts';
-import { WorkerServer } from '../../engine/api/worker-server.ts';
+import type { Request } from '../../engine/api/worker/protocol.ts';
+import { WorkerServer } from '../../engine/api/worker/worker-server.ts';
 import { opfsFiles } from '../../engine/index.ts';
 import { FerrisLevel } from '../../engine/level.ts';
 import { levelConformance } from './level.ts';

@@ -1,6 +1,6 @@
 // What tape expects of Node, for browsers. Imported before it.
 
-import { later } from '../../engine/api/later.ts';
+import { later } from '../../engine/api/scheduling.ts';
 
 interface NodeProcess {
   env?: Record<string, string>;

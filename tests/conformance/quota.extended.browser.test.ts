@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { cdp } from 'vitest/browser';
-import { idbFiles } from '../../engine/env/files-idb.ts';
+import { idbFiles } from '../../engine/env/idb/files-idb.ts';
 import { quotaConformance } from './quota.ts';
 import { Runner } from './runner.ts';
 

@@ -1,6 +1,6 @@
 // Runs conformance cases in a worker, where OPFS is, for a test that waits outside.
 
-import { opfsFiles } from '../../engine/env/files-opfs.ts';
+import { opfsFiles } from '../../engine/env/opfs/files-opfs.ts';
 import { content, equalContent } from './assertions.ts';
 import { filesConformance } from './files.ts';
 import { quotaConformance } from './quota.ts';

@@ -13,9 +13,9 @@
 import { expect, test } from 'vitest';
 import { isFerrisError } from '../../engine/base/errors.ts';
 import { Random } from '../../engine/base/random.ts';
-import type { DiskCall } from '../../engine/env/faults.ts';
-import type { FaultyFiles } from '../../engine/env/files-faulty.ts';
 import { MemoryFiles } from '../../engine/env/files-memory.ts';
+import type { DiskCall } from '../../engine/env/simulated/faults.ts';
+import type { FaultyFiles } from '../../engine/env/simulated/files-faulty.ts';
 import { Store } from '../../engine/lsm/store.ts';
 import { diskWith, type Grown, grow, type Image, imageOf, judge, writeOne } from './grown.ts';
 

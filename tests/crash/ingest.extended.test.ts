@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 import { text, utf8 } from '../../engine/base/bytes.ts';
 import { isFerrisError } from '../../engine/base/errors.ts';
 import { Random } from '../../engine/base/random.ts';
-import { FaultyFiles } from '../../engine/env/files-faulty.ts';
+import { FaultyFiles } from '../../engine/env/simulated/files-faulty.ts';
 import { Batch } from '../../engine/lsm/batch.ts';
 import { Ingest } from '../../engine/lsm/ingest.ts';
 import { Store } from '../../engine/lsm/store.ts';

@@ -18,7 +18,7 @@ import { expect, test } from 'vitest';
 import { utf8 } from '../../engine/base/bytes.ts';
 import { isFerrisError } from '../../engine/base/errors.ts';
 import { Random } from '../../engine/base/random.ts';
-import { FaultyFiles, type FaultyOptions } from '../../engine/env/files-faulty.ts';
+import { FaultyFiles, type FaultyOptions } from '../../engine/env/simulated/files-faulty.ts';
 import { Batch } from '../../engine/lsm/batch.ts';
 import { sampleSize } from '../suite.ts';
 import { contents, live, modelAt, nothingPromised, openSmall, type Promised } from './workload.ts';

@@ -2,9 +2,9 @@
 // link, the prediction, and the exercise from the first press to the verdict.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { SOLUTION } from '../../src/figures/tree/b-tree/choose.ts';
+import { INSERTED } from '../../src/figures/tree/b-tree/facts.ts';
 import { shortBytes } from '../../src/marks/level-tree.ts';
-import { SOLUTION } from '../../src/widgets/b-tree/choose.ts';
-import { INSERTED } from '../../src/widgets/b-tree/facts.ts';
 import {
   moment,
   openElsewhere,

@@ -2,11 +2,11 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import type { Results } from '../bench/results.ts';
+import type { Results } from '../../bench/results.ts';
 import { overflowPx, watchForTrouble } from './pages.ts';
 
 const PATH = 'lab/benchmarks/';
-const RECORDED = new URL('../bench/results/recorded.json', import.meta.url);
+const RECORDED = new URL('../../bench/results/recorded.json', import.meta.url);
 const kept = JSON.parse(readFileSync(RECORDED, 'utf8')) as Results;
 
 async function open(page: Page): Promise<Locator> {

@@ -4,9 +4,9 @@
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import type { DatabaseConsole } from '../../engine/index.ts';
 import { linkOf } from '../../scripts/sim/story.ts';
+import { labOf } from '../../src/labs/database/scenario.ts';
+import { databaseSwarm } from '../../src/labs/database/swarm.ts';
 import { run, scriptOf } from '../../src/player/history.ts';
-import { labOf } from '../../src/widgets/database-lab/scenario.ts';
-import { databaseSwarm } from '../../src/widgets/database-lab/swarm.ts';
 import { moment, press, startFigure, toTheEnd } from './figure.ts';
 import { overflowPx, watchForTrouble } from './pages.ts';
 

@@ -2,8 +2,8 @@
 // bytes of an edit, a link, a database that is broken and repaired, and the exercise.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { SOLUTION } from '../../src/widgets/manifest/check.ts';
-import { cutBeforeSync, FACTS } from '../../src/widgets/manifest/facts.ts';
+import { SOLUTION } from '../../src/figures/tree/manifest/check.ts';
+import { cutBeforeSync, FACTS } from '../../src/figures/tree/manifest/facts.ts';
 import {
   moment,
   openElsewhere,

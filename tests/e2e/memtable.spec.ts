@@ -2,7 +2,7 @@
 // goes in the middle of a flush, a link, the prediction, and the exercise to its verdict.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { askedFor, SOUGHT } from '../../src/widgets/memtable/probe.ts';
+import { askedFor, SOUGHT } from '../../src/figures/tree/memtable/probe.ts';
 import { openElsewhere, press, startFigure, toTheEnd } from './figure.ts';
 import { start, watchForTrouble } from './pages.ts';
 

@@ -2,7 +2,7 @@
 // any moment, the cache under a scan, sweeps that open their runs, and the exercise to its verdict.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { QUESTIONS, readsOf } from '../../src/widgets/read-path/check.ts';
+import { QUESTIONS, readsOf } from '../../src/figures/tree/read-path/check.ts';
 import { openElsewhere, press, startFigure, startSweep, toTheEnd } from './figure.ts';
 import { start, watchForTrouble } from './pages.ts';
 

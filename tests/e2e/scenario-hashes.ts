@@ -1,7 +1,7 @@
 // What Node makes of each figure's scenario: the trace hash that a browser must come to as well.
 
+import { labOf } from '../../src/labs/database/scenario.ts';
 import { run, scriptOf } from '../../src/player/history.ts';
-import { labOf } from '../../src/widgets/database-lab/scenario.ts';
 import { scenarios } from '../scenarios.ts';
 
 const byId = new Map([...scenarios, labOf(5)].map((scenario) => [scenario.id, scenario]));

@@ -2,7 +2,7 @@
 // keyboard, a link, and the exercise from the first press to the verdict.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { puzzle } from '../../src/exercise/table/decode.ts';
+import { puzzle } from '../../src/figures/tree/table/exercises/decode.ts';
 import { openElsewhere, press, startFigure, toTheEnd } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 

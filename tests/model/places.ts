@@ -8,9 +8,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Random } from '../../engine/base/random.ts';
 import type { Files, Volume } from '../../engine/env/files.ts';
-import { FaultyFiles } from '../../engine/env/files-faulty.ts';
 import { MemoryFiles } from '../../engine/env/files-memory.ts';
-import { nodeFiles } from '../../engine/env/files-node.ts';
+import { nodeFiles } from '../../engine/env/node/files-node.ts';
+import { FaultyFiles } from '../../engine/env/simulated/files-faulty.ts';
 import type { Trace } from '../../engine/trace/events.ts';
 import type { Reopening } from './programs.ts';
 

@@ -5,8 +5,8 @@ import { cpSync, globSync, mkdtempSync, readdirSync, readFileSync, rmSync } from
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
-import { OpfsFiles } from '../../engine/env/files-opfs.ts';
-import { OpfsPool } from '../../engine/env/opfs-pool.ts';
+import { OpfsFiles } from '../../engine/env/opfs/files-opfs.ts';
+import { OpfsPool } from '../../engine/env/opfs/pool.ts';
 import {
   BTree,
   client,
@@ -29,9 +29,9 @@ import {
   utf8,
   World,
 } from '../../engine/node.ts';
-import type { Harness } from '../../src/exercise/code/harness.ts';
 import { parseProgress, parseProgressFile } from '../../src/exercise/progress.ts';
 import { decodeLink } from '../../src/player/link.ts';
+import type { Harness } from '../../src/runner/harness.ts';
 import { byCode } from '../unit/exercise/answers/table.ts';
 import { ownMerge } from './own-merge.ts';
 import { poolDirectory } from './pool-directory.ts';
@@ -185,12 +185,13 @@ describe.each(readdirSync(RELEASED))('version %s', (version) => {
 
 /** What judges the code of an exercise. */
 const HARNESSES: Record<string, string> = {
-  'key-value-store/delete': 'src/exercise/key-value-store/delete-harness.ts',
-  'key-value-store/expire': 'src/exercise/key-value-store/expire-harness.ts',
-  'key-value-store/fold-case': 'src/exercise/key-value-store/fold-case-harness.ts',
-  'key-value-store/prefix-scan': 'src/exercise/key-value-store/prefix-scan-harness.ts',
-  'order/scan-reverse': 'src/exercise/order/harness.ts',
-  'recovery/replay-twice': 'src/exercise/replay-twice/harness.ts',
+  'key-value-store/delete': 'src/figures/memory/key-value-store/exercises/delete-harness.ts',
+  'key-value-store/expire': 'src/figures/memory/key-value-store/exercises/expire-harness.ts',
+  'key-value-store/fold-case': 'src/figures/memory/key-value-store/exercises/fold-case-harness.ts',
+  'key-value-store/prefix-scan':
+    'src/figures/memory/key-value-store/exercises/prefix-scan-harness.ts',
+  'order/scan-reverse': 'src/figures/memory/order/exercises/harness.ts',
+  'recovery/replay-twice': 'src/figures/durability/recovery/exercises/harness.ts',
 };
 
 /** The program, on a disk that holds the files of a directory already. */

@@ -1,6 +1,6 @@
 // A directory of the origin private file system, imitated: entries and their bytes, nothing more.
 
-import type { SyncHandle } from '../../engine/env/opfs-pool.ts';
+import type { SyncHandle } from '../../engine/env/opfs/pool.ts';
 
 export function poolDirectory(entries: Map<string, Uint8Array>): FileSystemDirectoryHandle {
   const handleOf = (entry: string): SyncHandle => {

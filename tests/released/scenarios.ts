@@ -7,7 +7,8 @@ import type { AnyScenario } from '../../src/player/scenario.ts';
 /** The scenarios that the modules of a checkout export. */
 export async function scenariosIn(checkout: string): Promise<Map<string, AnyScenario>> {
   const found = new Map<string, AnyScenario>();
-  const pattern = 'src/{widgets,exercise}/*/*.ts';
+  // Released checkouts keep their figures in src/widgets and src/exercise.
+  const pattern = ['src/{figures,labs}/**/*.ts', 'src/{widgets,exercise}/*/*.ts'];
   for (const path of globSync(pattern, { cwd: checkout }).sort()) {
     if (/worker|svelte|facts|harness/.test(path)) continue; // they work when they are imported
     const module: Record<string, unknown> = await import(join(checkout, path)).catch(() => ({}));

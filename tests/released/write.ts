@@ -127,9 +127,9 @@ async function writeTree(): Promise<void> {
 /** Files of a pool, as a worker leaves them that was ended. */
 async function writePool(): Promise<void> {
   const { OpfsPool } =
-    await from<typeof import('../../engine/env/opfs-pool.ts')>('engine/env/opfs-pool.ts');
-  const { OpfsFiles } = await from<typeof import('../../engine/env/files-opfs.ts')>(
-    'engine/env/files-opfs.ts',
+    await from<typeof import('../../engine/env/opfs/pool.ts')>('engine/env/opfs/pool.ts');
+  const { OpfsFiles } = await from<typeof import('../../engine/env/opfs/files-opfs.ts')>(
+    'engine/env/opfs/files-opfs.ts',
   );
   const entries = new Map<string, Uint8Array>();
   const pool = new OpfsPool(poolDirectory(entries));

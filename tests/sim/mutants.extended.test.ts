@@ -4,8 +4,8 @@
 
 import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
-import { MUTANTS } from './mutants/mutants.ts';
-import { hunt, problemOf } from './mutants/run.ts';
+import { MUTANTS } from '../../scripts/mutants/mutants.ts';
+import { hunt, problemOf } from '../../scripts/mutants/run.ts';
 
 const SEEDS_MAX = 10_000;
 const TIMEOUT_MS = 600_000;

@@ -6,7 +6,7 @@
 
 import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
-import { OPERATIONS_NAMES } from '../../engine/sim/operations-scenarios.ts';
+import { OPERATIONS_NAMES } from '../../engine/sim/database/operations-scenarios.ts';
 import { SWARM_SCENARIOS } from '../../engine/sim/scenarios.ts';
 import { SWARM_NAMES, swarmRun } from '../../engine/sim/swarms.ts';
 import type { WorldEvent } from '../../engine/trace/events.ts';

@@ -12,7 +12,7 @@ import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
 
 const SECONDS = Number(process.env['STRESS_SECONDS'] ?? 3);
-const MODULE = pathToFileURL(join(import.meta.dirname, '../../engine/env/files-node.ts')).href;
+const MODULE = pathToFileURL(join(import.meta.dirname, '../../engine/env/node/files-node.ts')).href;
 
 /** Whoever has the directory makes a file beside it, which must not be there. */
 const OPENER = (directory: string) => `

@@ -7,7 +7,7 @@ import {
   encodeTwoPhase,
   nameTwoPhase,
   type TwoPhaseMessage,
-} from '../../engine/two-phase/message.ts';
+} from '../../engine/teaching/two-phase/message.ts';
 import { expectGolden } from '../golden.ts';
 
 const transaction = 4_001_000_001;

@@ -5,13 +5,13 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { inCopy, problemOf } from '../sim/mutants/run.ts';
+import { inCopy, problemOf } from '../../scripts/mutants/run.ts';
 
 const SEEDS_MAX = 2_000;
 const TIMEOUT_MS = 120_000;
 
 const one = (file: string, find: string, replace: string) => [
-  { file: `engine/two-phase/${file}.ts`, find, replace },
+  { file: `engine/teaching/two-phase/${file}.ts`, find, replace },
 ];
 
 const MUTANTS = [

@@ -4,7 +4,7 @@
 
 import { expect, test } from 'vitest';
 import { type AnomalyName, checkSerializable } from '../../engine/check/serializable.ts';
-import type { Isolation } from '../../engine/txn/draft.ts';
+import type { Isolation } from '../../engine/txn/transaction-state.ts';
 import { sampleSize } from '../suite.ts';
 import { randomHistory } from './history-run.ts';
 

@@ -7,12 +7,12 @@ import { text, utf8 } from '../../engine/base/bytes.ts';
 import { isFerrisError } from '../../engine/base/errors.ts';
 import { Random } from '../../engine/base/random.ts';
 import type { Step, TransactionRecord } from '../../engine/check/transaction-history.ts';
-import { FaultyFiles } from '../../engine/env/files-faulty.ts';
+import { FaultyFiles } from '../../engine/env/simulated/files-faulty.ts';
 import { Batch } from '../../engine/lsm/batch.ts';
 import { Store } from '../../engine/lsm/store.ts';
 import { Committer } from '../../engine/txn/committer.ts';
-import type { Isolation } from '../../engine/txn/draft.ts';
 import { StoreTransaction } from '../../engine/txn/store-transaction.ts';
+import type { Isolation } from '../../engine/txn/transaction-state.ts';
 
 const CLIENTS = 4;
 const KEYS = 6;

@@ -5,7 +5,7 @@ import { execFile } from 'node:child_process';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, test } from 'vitest';
-import { inCopy, problemOf } from '../sim/mutants/run.ts';
+import { inCopy, problemOf } from '../../scripts/mutants/run.ts';
 
 const SEEDS_MAX = 2_000;
 const TIMEOUT_MS = 300_000;
@@ -18,18 +18,22 @@ const MUTANTS = [
   {
     name: 'a scan has read its keys, and not the gap behind them',
     edits: one(
-      'txn/draft.ts',
+      'txn/transaction-state.ts',
       '    this.shown.end = this.#span.end;\n  }\n\n  #show',
       '  }\n\n  #show',
     ),
   },
   {
     name: 'own writes are missing from a scan',
-    edits: one('txn/draft.ts', 'this.#own === undefined ? page', 'this.#own !== null ? page'),
+    edits: one(
+      'txn/transaction-state.ts',
+      'this.#own === undefined ? page',
+      'this.#own !== null ? page',
+    ),
   },
   {
     name: 'a scan from the end has read nothing before it ended',
-    edits: one('txn/draft.ts', 'this.shown.start = copyOf(key);', ''),
+    edits: one('txn/transaction-state.ts', 'this.shown.start = copyOf(key);', ''),
   },
   {
     name: 'the conflict window is cut one too short',
@@ -94,7 +98,7 @@ const MUTANTS = [
   {
     name: 'under snapshot isolation deletes overwrite nothing',
     edits: one(
-      'txn/draft.ts',
+      'txn/transaction-state.ts',
       'else if (kind !== KIND_MERGE) overwritten',
       'else if (kind === 1) overwritten',
     ),

@@ -6,8 +6,8 @@
 // 2. A request ends with a response, at its deadline, or when it is canceled. A refusal does not
 //    end it.
 
-import type { Sender } from '../../cluster/outbox.ts';
 import type { NodeId } from '../../env/program.ts';
+import type { Sender } from '../../wire/outbox.ts';
 import type { DatabaseMessage, MessageOf } from '../messages.ts';
 
 /** A request, its destination, and the handlers for its possible results. */

@@ -14,14 +14,14 @@
 
 import { copyOf } from '../../base/bytes.ts';
 import type { Random } from '../../base/random.ts';
-import type { Sender } from '../../cluster/outbox.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
+import type { Sender } from '../../wire/outbox.ts';
 import type { Decision } from '../coordinator/state.ts';
 import type { DatabaseMessage, MessageOf, Moment } from '../messages.ts';
 import type { ClientMetrics } from '../metrics.ts';
 import { encodeRecord, type LogRecord, SESSION_MS } from '../records.ts';
-import { AtOnce } from './at-once.ts';
 import { type Call, type CallOptions, Calls } from './calls.ts';
+import { AtOnce } from './concurrency-limiter.ts';
 import { HeldRead } from './held-read.ts';
 import type { HeldVersion } from './held-version.ts';
 import { Leader } from './leader.ts';

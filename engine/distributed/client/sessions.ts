@@ -9,7 +9,7 @@
 import { TICKS_PER_MS } from '../../env/program.ts';
 import type { Decision } from '../coordinator/state.ts';
 import type { CommitRecord, SessionId } from '../records.ts';
-import { AtOnce } from './at-once.ts';
+import { AtOnce } from './concurrency-limiter.ts';
 import type { DatabaseClient, Done } from './database-client.ts';
 
 /** What a transaction asks for. */

@@ -3,8 +3,8 @@
 
 import { Xoshiro } from '../../base/xoshiro.ts';
 import { TICKS_PER_MS } from '../../env/program.ts';
-import type { Isolation } from '../../txn/draft.ts';
 import { Retries, type RetryLimits } from '../../txn/retries.ts';
+import type { Isolation } from '../../txn/transaction-state.ts';
 import type { Version } from '../records.ts';
 import type { DatabaseClient } from './database-client.ts';
 import { type Steps, waitFor } from './steps.ts';

@@ -9,8 +9,8 @@
 import type { Batch } from '../../lsm/batch.ts';
 import { readBatch } from '../../lsm/batch.ts';
 import { type KeySpan, successor } from '../../lsm/key-span.ts';
-import { Draft, type Isolation } from '../../txn/draft.ts';
 import type { KeyAndValue } from '../../txn/own-scan.ts';
+import { Draft, type Isolation } from '../../txn/transaction-state.ts';
 import type { Decision } from '../coordinator/state.ts';
 import type { Moment } from '../messages.ts';
 import type { DatabaseClient } from './database-client.ts';

@@ -1,14 +1,14 @@
 // A coordinator: one server of the group whose log is the database.
 
-import { type ServerOptions, type ServerView, serverOf } from '../../cluster/server.ts';
-import type { Service } from '../../cluster/service.ts';
 import { type NodeEnvironment, TICKS_PER_MS } from '../../env/program.ts';
+import { type ServerOptions, type ServerView, serverOf } from '../../replication/server.ts';
+import type { Service } from '../../replication/service.ts';
 import { DATABASE_CODEC, isDatabaseMessage } from '../codec.ts';
 import type { DatabaseMessage } from '../messages.ts';
 import type { NodeMetrics } from '../metrics.ts';
 import { SESSION_MS } from '../records.ts';
-import { CoordinatorDesk, type DeskOptions } from './desk.ts';
 import { COORDINATOR_MACHINE, type CoordinatorMachine } from './machine.ts';
+import { CoordinatorDesk, type DeskOptions } from './request-handler.ts';
 
 /** What a coordinator is told; the same on each of them. */
 export interface CoordinatorOptions extends ServerOptions, Partial<DeskOptions> {}

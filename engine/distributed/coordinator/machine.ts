@@ -2,13 +2,13 @@
 
 import { concatBytes } from '../../base/bytes.ts';
 import { crc32 } from '../../base/crc32.ts';
+import type { Entry, LogIndex } from '../../raft/message.ts';
 import type {
   FrozenState,
   MachineKind,
   MachinePlace,
   ReplicatedState,
-} from '../../cluster/state-machine.ts';
-import type { Entry, LogIndex } from '../../raft/message.ts';
+} from '../../replication/state-machine.ts';
 import type { WorldTrace } from '../../trace/events.ts';
 import { decodeRecord } from '../records.ts';
 import { snapshotOf, stateFrom } from './snapshot.ts';

@@ -2,8 +2,8 @@
 // version to report. A server without replicas serves no reads, so it is updated only once per
 // round of the leader's duties.
 
-import type { Sender } from '../../cluster/outbox.ts';
 import type { NodeId } from '../../env/program.ts';
+import type { Sender } from '../../wire/outbox.ts';
 import type { DatabaseMessage, MessageOf } from '../messages.ts';
 import { ownEntries } from './own-writes.ts';
 import type { CoordinatorState } from './state.ts';

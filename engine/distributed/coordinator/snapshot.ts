@@ -9,7 +9,7 @@
 import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { layout, type Span, u64, viewOf } from '../../base/layout.ts';
-import { ByteReader, ByteWriter, readMany } from '../../cluster/byte-cursor.ts';
+import { ByteReader, ByteWriter, readMany } from '../../wire/byte-cursor.ts';
 import type { Version } from '../records.ts';
 import { type Range, RangeMap, type RoleChange } from './range-map.ts';
 import { CoordinatorState, type Decision, type Session } from './state.ts';

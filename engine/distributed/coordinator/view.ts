@@ -6,8 +6,8 @@ import type { NodeId } from '../../env/program.ts';
 import type { RaftStatus } from '../../raft/raft.ts';
 import type { ControllerMetrics } from '../metrics.ts';
 import { REMOVAL_NODE, type ServerId, type Version } from '../records.ts';
-import type { DutyOptions } from './duties.ts';
 import { currentServers, type Health, healthOf, liveReplicas, type Observation } from './health.ts';
+import type { DutyOptions } from './leader-tasks.ts';
 import { hasReplica } from './range-map.ts';
 
 export interface DatabaseView {

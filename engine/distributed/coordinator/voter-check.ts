@@ -5,8 +5,8 @@
 // voter first. The probe is `measure`, which all releases support and whose response shows whether
 // the node is a coordinator.
 
-import type { Sender } from '../../cluster/outbox.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
+import type { Sender } from '../../wire/outbox.ts';
 import type { DatabaseMessage, MessageOf } from '../messages.ts';
 
 /** Long enough to open a connection, and well below a client's default timeout. */

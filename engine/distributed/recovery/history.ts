@@ -8,10 +8,10 @@
 // from `trim` and `floor` records, which only name versions that their proposer had applied.
 
 import { concatBytes } from '../../base/bytes.ts';
-import { RaftStorage } from '../../cluster/raft-storage.ts';
-import { SnapshotFiles } from '../../cluster/snapshot-files.ts';
 import type { Files } from '../../env/files.ts';
 import type { Term } from '../../raft/message.ts';
+import { RaftStorage } from '../../replication/raft-storage.ts';
+import { SnapshotFiles } from '../../replication/snapshot-files.ts';
 import { COORDINATOR_MACHINE } from '../coordinator/machine.ts';
 import { stateFrom } from '../coordinator/snapshot.ts';
 import { CoordinatorState } from '../coordinator/state.ts';

@@ -14,7 +14,7 @@
 import { compareBytes, EMPTY_BYTES, equalBytes } from '../../base/bytes.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import type { Version } from '../records.ts';
-import { contains } from '../storage/copies.ts';
+import { contains } from '../storage/range-replicas.ts';
 import type { History } from './history.ts';
 import type { Fragment } from './replica.ts';
 

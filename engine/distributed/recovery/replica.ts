@@ -13,10 +13,10 @@ import { isBefore, type KeySpan, successor } from '../../lsm/key-span.ts';
 import type { Scan } from '../../lsm/scan.ts';
 import { Store } from '../../lsm/store.ts';
 import type { Version } from '../records.ts';
-import { applyWrites } from '../storage/applying.ts';
-import { Copies, contains } from '../storage/copies.ts';
+import { applyWrites } from '../storage/apply-writes.ts';
 import { keyOfUser, numbersIn, PROGRESS_KEY, userKey, userSpan } from '../storage/keys.ts';
 import { assertUnchanged } from '../storage/offline-changes.ts';
+import { Copies, contains } from '../storage/range-replicas.ts';
 import type { LoggedCommit } from './history.ts';
 import { OverlayFiles } from './overlay-files.ts';
 

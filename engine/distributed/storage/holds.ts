@@ -9,19 +9,19 @@
 // 2. While there is one, nothing expires on the disk that was alive at its time.
 // 3. It is in memory alone. A server that starts again has lost it, and says so when it is asked the
 //    next time; the client goes on with another copy. So a disk that is full frees what was held,
-//    because its server starts again (cluster/full-disk.ts).
+//    because its server starts again (replication/full-disk.ts).
 // 4. Who doesn't ask again loses it: a client that is gone keeps nothing on a disk.
 
-import type { Outbox } from '../../cluster/outbox.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import type { Snapshot } from '../../lsm/snapshots.ts';
 import type { Store } from '../../lsm/store.ts';
 import type { Message } from '../../raft/message.ts';
+import type { Outbox } from '../../wire/outbox.ts';
 import type { Calls } from '../client/calls.ts';
 import type { DatabaseMessage, MessageOf, Moment } from '../messages.ts';
 import type { Version } from '../records.ts';
-import { type Copies, contains } from './copies.ts';
+import { type Copies, contains } from './range-replicas.ts';
 import type { Versions } from './versions.ts';
 
 interface Parts {

@@ -7,8 +7,8 @@
 
 import { copyBytes } from '../../base/bytes.ts';
 import { putU64 } from '../../base/little-endian.ts';
-import { ByteReader } from '../../cluster/byte-cursor.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
+import { ByteReader } from '../../wire/byte-cursor.ts';
 
 export const IDENTITY_KEY = Uint8Array.of(0, 0x69);
 export const PROGRESS_KEY = Uint8Array.of(0, 0x70);

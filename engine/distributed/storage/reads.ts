@@ -5,7 +5,6 @@
 //     watch k, seen 1    answered when k holds something else, or what it holds has expired
 
 import { equalBytes, text } from '../../base/bytes.ts';
-import type { Outbox } from '../../cluster/outbox.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import { Batch, walkBatch } from '../../lsm/batch.ts';
 import { KIND_DELETE_RANGE } from '../../lsm/entry.ts';
@@ -15,12 +14,13 @@ import type { Scan } from '../../lsm/scan.ts';
 import type { Store } from '../../lsm/store.ts';
 import type { Message } from '../../raft/message.ts';
 import type { WorldTrace } from '../../trace/events.ts';
+import type { Outbox } from '../../wire/outbox.ts';
 import type { TailEntry } from '../coordinator/tail.ts';
 import type { DatabaseMessage, MessageOf } from '../messages.ts';
-import type { Copies } from './copies.ts';
 import type { Holds } from './holds.ts';
 import { keyOfUser, userKey, userSpan } from './keys.ts';
 import type { Loads } from './loads.ts';
+import type { Copies } from './range-replicas.ts';
 import type { Versions } from './versions.ts';
 import type { Supervision } from './view.ts';
 

@@ -14,7 +14,6 @@
 
 import { assert } from '../../base/assert.ts';
 import { FerrisError } from '../../base/errors.ts';
-import { Outbox } from '../../cluster/outbox.ts';
 import {
   type NodeEffects,
   type NodeEnvironment,
@@ -26,20 +25,21 @@ import { Batch } from '../../lsm/batch.ts';
 import type { TuningOptions } from '../../lsm/options.ts';
 import { Store } from '../../lsm/store.ts';
 import type { Message } from '../../raft/message.ts';
+import { Outbox } from '../../wire/outbox.ts';
 import { DatabaseClient } from '../client/database-client.ts';
 import { DATABASE_CODEC, isDatabaseMessage } from '../codec.ts';
 import type { DatabaseMessage, MessageOf, RangeLoad } from '../messages.ts';
 import type { NodeMetrics } from '../metrics.ts';
 import type { ServerId, Version } from '../records.ts';
-import { applyWrites } from './applying.ts';
-import { Copies, type StoredCopy } from './copies.ts';
-import { Copying } from './copying.ts';
+import { applyWrites } from './apply-writes.ts';
 import { Holds } from './holds.ts';
 import { IDENTITY_KEY, numbers, numbersIn, PROGRESS_KEY } from './keys.ts';
 import { Loads } from './loads.ts';
 import { Maintenance } from './maintenance.ts';
 import { assertUnchanged } from './offline-changes.ts';
+import { Copies, type StoredCopy } from './range-replicas.ts';
 import { Reads } from './reads.ts';
+import { Copying } from './replica-fetcher.ts';
 import { Supervisor } from './supervisor.ts';
 import { Versions } from './versions.ts';
 import type { StorageOptions, StorageView, SupervisedServer, Supervision } from './view.ts';

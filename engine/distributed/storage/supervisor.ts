@@ -14,8 +14,6 @@
 // 3. Only the stores themselves are persistent. After a restart, the damage is detected again.
 
 import { type FerrisError, isFerrisError } from '../../base/errors.ts';
-import { FullDisk } from '../../cluster/full-disk.ts';
-import { Outbox } from '../../cluster/outbox.ts';
 import {
   type NodeEffects,
   type NodeEnvironment,
@@ -24,6 +22,8 @@ import {
   TICKS_PER_MS,
 } from '../../env/program.ts';
 import type { Message } from '../../raft/message.ts';
+import { FullDisk } from '../../replication/full-disk.ts';
+import { Outbox } from '../../wire/outbox.ts';
 import { DatabaseClient } from '../client/database-client.ts';
 import type { DatabaseStatus } from '../client/status.ts';
 import { rethrow, runSteps } from '../client/steps.ts';
@@ -31,9 +31,9 @@ import { DATABASE_CODEC, isDatabaseMessage } from '../codec.ts';
 import type { DatabaseMessage, RangeLoad } from '../messages.ts';
 import type { NodeMetrics, StorageMetrics } from '../metrics.ts';
 import type { ServerId, Version } from '../records.ts';
-import type { StoredCopy } from './copies.ts';
 import { type Generation, generationsIn } from './generations.ts';
 import { countIrreplaceable, isRebuilt, survey } from './peer-survey.ts';
+import type { StoredCopy } from './range-replicas.ts';
 import type { StorageOptions, StorageView, SupervisedServer, Supervision } from './view.ts';
 
 type State = 'healthy' | 'degraded' | 'offline' | 'rebuilding';

@@ -1,14 +1,14 @@
 // A storage server from outside: what it is told, and what can be seen of it.
 
-import type { Stoppable } from '../../cluster/full-disk.ts';
 import type { Files } from '../../env/files.ts';
 import type { RunningProgram } from '../../env/program.ts';
 import type { TuningOptions } from '../../lsm/options.ts';
+import type { Stoppable } from '../../replication/full-disk.ts';
 import type { DatabaseClientOptions } from '../client/database-client.ts';
 import type { RangeLoad } from '../messages.ts';
 import type { NodeMetrics, StorageMetrics } from '../metrics.ts';
 import type { ServerId, Version } from '../records.ts';
-import type { StoredCopy } from './copies.ts';
+import type { StoredCopy } from './range-replicas.ts';
 
 export interface StorageOptions extends DatabaseClientOptions {
   /** For so long versions can be read as of. Default 5 s. */

@@ -1,11 +1,11 @@
 // The first phase of stopping a server: if its coordinator is the leader, transfer leadership while
 // the sockets are still open, so that the cluster does not have to wait for an election timeout.
-// The decisions are made in cluster/leadership-transfer.ts; this file waits for them in real time.
+// The decisions are made in replication/leadership-transfer.ts; this file waits for them in real time.
 
 import { setTimeout as sleep } from 'node:timers/promises';
-import { TRANSFER_LEADERSHIP } from '../../cluster/leadership-transfer.ts';
 import type { CoordinatorView } from '../../distributed/coordinator/coordinator.ts';
 import type { NodeEnvironment } from '../../env/program.ts';
+import { TRANSFER_LEADERSHIP } from '../../replication/leadership-transfer.ts';
 import type { Driven } from '../driver.ts';
 
 type CoordinatorProgram = (environment: NodeEnvironment) => CoordinatorView;

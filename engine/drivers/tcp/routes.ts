@@ -4,9 +4,9 @@
 // that is in use, it gets an alias that is valid in this process only, and its messages are
 // readdressed in both directions. Nothing durable refers to a client's node ID, so this is safe.
 
-import { readdress } from '../../cluster/envelope.ts';
 import type { Hello } from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
+import { readdress } from '../../wire/envelope.ts';
 import { type Connection, HEARTBEAT_NODE } from './connection.ts';
 import { CLIENT_ID_MIN } from './node-ids.ts';
 

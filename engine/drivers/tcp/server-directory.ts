@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import type { Identity } from '../../distributed/identity/roster.ts';
 import type { Volume } from '../../env/files.ts';
-import { nodeFiles } from '../../env/files-node.ts';
+import { nodeFiles } from '../../env/node/files-node.ts';
 import { newIdentity } from './bootstrap.ts';
 import { replacementRemedy } from './refusal.ts';
 import { readDiskId, type ServerFacts, writeDiskId, writeServerFile } from './server-file.ts';

@@ -13,23 +13,23 @@
 import { isFerrisError } from '../../base/errors.ts';
 import type { Health } from '../../env/health.ts';
 import type { Cursor } from '../cursor.ts';
-import type { Garbage } from '../garbage.ts';
 import { LevelCursor } from '../level-cursor.ts';
 import type { TableRecord } from '../manifest/edit.ts';
 import type { Manifest } from '../manifest/manifest.ts';
 import { levelsOf, type Version } from '../manifest/version.ts';
 import { MergeCursor } from '../merge.ts';
+import type { Garbage } from '../obsolete-files.ts';
 import { type Settings, writerOptions } from '../options.ts';
 import { type RangeDelete, RangeDeletes } from '../range-deletes.ts';
 import type { Runs } from '../runs.ts';
 import type { TableInfo } from '../table/writer.ts';
 import type { TableCache } from '../table-cache.ts';
-import { DeeperTables } from './deeper.ts';
-import { Keeper } from './keeper.ts';
+import { DeeperTables } from './deeper-levels.ts';
 import { leveled } from './leveled.ts';
 import { type Choice, type CompactionPolicy, type Levels, totalBytes } from './policy.ts';
+import { Keeper } from './retention.ts';
 import { Rewrite } from './rewrite.ts';
-import type { Strata } from './strata.ts';
+import type { Strata } from './snapshot-stripes.ts';
 import { tiered } from './tiered.ts';
 
 const EVERYTHING = Number.MAX_SAFE_INTEGER;

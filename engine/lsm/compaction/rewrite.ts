@@ -22,7 +22,7 @@ import { tableName } from '../file-names.ts';
 import type { TableRecord } from '../manifest/edit.ts';
 import { clip, type RangeDelete } from '../range-deletes.ts';
 import { type TableInfo, TableWriter, type TableWriterOptions } from '../table/writer.ts';
-import type { Keeper } from './keeper.ts';
+import type { Keeper } from './retention.ts';
 
 export interface RewriteOptions {
   readonly files: Files;

@@ -20,7 +20,7 @@
 // 5. The next block is read into the memory of the last one that left, unless somebody may hold a
 //    view of that (`Block.isLent`). To make a typed array of 4 KiB, and to have it collected, takes
 //    longer than to read a block that the system has in memory.
-// 6. Once it is full, up to a quarter of the bound goes to outlines (outlines.ts), which make a miss
+// 6. Once it is full, up to a quarter of the bound goes to outlines (sub-block-index.ts), which make a miss
 //    cheaper. A table keeps its own until it is forgotten.
 //
 // Each table keeps its blocks, and their slots, in arrays of its own, so a hit is an index and
@@ -31,7 +31,7 @@ import { Pieces } from '../../base/pieces.ts';
 import type { Trace } from '../../trace/events.ts';
 import type { Block } from './block.ts';
 import { Fifo, Queued } from './fifo.ts';
-import { OUTLINE_BYTES, Outlines, type Section } from './outlines.ts';
+import { OUTLINE_BYTES, Outlines, type Section } from './sub-block-index.ts';
 import type { TableIndex } from './table-index.ts';
 
 /** Share of the bound that newcomers may take, as the paper has it: one in ten. */

@@ -15,8 +15,8 @@ import type { Block } from './block.ts';
 import { restartAmongAlike } from './block-find.ts';
 import { NOT_AN_ENTRY } from './block-places.ts';
 import { EntryReader } from './entry-reader.ts';
-import { headAt } from './heads.ts';
 import { KeyBuffer } from './key-buffer.ts';
+import { headAt } from './key-prefixes.ts';
 import { prefetchArray, prefetchBytes } from './prefetch.ts';
 
 const NOWHERE = -1;

@@ -25,7 +25,7 @@ import { type Found, KIND_DELETE } from '../entry.ts';
 import type { Block } from './block.ts';
 import { type BlockPlaces, NOT_AN_ENTRY } from './block-places.ts';
 import { EntryReader } from './entry-reader.ts';
-import { headAt, matchedBytes, sharedHeadBytes } from './heads.ts';
+import { headAt, matchedBytes, sharedHeadBytes } from './key-prefixes.ts';
 import { prefetchArray, prefetchBytes } from './prefetch.ts';
 
 /** One for all lookups: a lookup is one synchronous call. */
@@ -34,7 +34,7 @@ const entry = new EntryReader();
 /** And an integer still: with a larger number the walk would reckon in floating point. */
 const LONGER_THAN_KEYS = 1 << 29;
 
-/** A block, or a section of one (outlines.ts). */
+/** A block, or a section of one (sub-block-index.ts). */
 export type Entries = Pick<Block, 'bytes' | 'entriesEnd' | 'view' | 'corrupt'>;
 
 /** More entries than this with one head, such as versions of one key, are searched by restart points. */

@@ -1,4 +1,4 @@
-// The places of a block's entries: where each begins, and the head of its key (heads.ts).
+// The places of a block's entries: where each begins, and the head of its key (key-prefixes.ts).
 //
 // Keys in a block share prefixes, so a search would have to come from a restart point, sixteen
 // entries away, and touch each on the way: with values of 100 bytes that is a cache miss each.
@@ -18,7 +18,7 @@
 
 import type { Block } from './block.ts';
 import { EntryReader } from './entry-reader.ts';
-import { HEAD_BYTES, headAt, matchedBytes } from './heads.ts';
+import { HEAD_BYTES, headAt, matchedBytes } from './key-prefixes.ts';
 
 /** About what the places of the entries after one restart point take. */
 export const PLACES_BYTES_PER_RESTART = 16 * 8;

@@ -17,7 +17,7 @@ import type { Trace } from '../../trace/events.ts';
 import type { Entries } from './block-find.ts';
 import { CODEC_NONE, CODECS, inflateContents } from './codec.ts';
 import { BlockTrailer, blockCrc, corruptTable } from './format.ts';
-import type { Section } from './outlines.ts';
+import type { Section } from './sub-block-index.ts';
 
 /** Gives the contents of blocks: checked, decoded, and never written to by anyone. */
 export interface BlockSource {

@@ -20,14 +20,14 @@
 // number right after the last one before. The first block's separator is the empty key.
 //
 // For that search, opening decodes the records into arrays of numbers, and gives each
-// separator a head (heads.ts): the six bytes after the prefix that all share.
+// separator a head (key-prefixes.ts): the six bytes after the prefix that all share.
 
 import { EMPTY_BYTES, sharedPrefixBytes } from '../../base/bytes.ts';
 import { layout, u32, u64, viewOf } from '../../base/layout.ts';
 import { HEADER_BYTES } from '../../env/header.ts';
 import { SEQUENCE_MAX } from '../entry.ts';
 import { corruptTable } from './format.ts';
-import { countBelow, longHeadAt } from './heads.ts';
+import { countBelow, longHeadAt } from './key-prefixes.ts';
 
 export const IndexRecord = layout('index record', {
   keyEnd: u32('where the separator key ends; it begins where the one before ends', 'offset'),

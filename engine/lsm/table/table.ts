@@ -8,7 +8,7 @@
 //
 // Filter and index stay in memory while the table is open; blocks are read as they are
 // needed, and kept by the block cache if there is one. A lookup reads one block at most, or a
-// section of one (outlines.ts).
+// section of one (sub-block-index.ts).
 //
 // The filter is there to spare a read. Where the block is in memory there is none to spare, and a
 // key that was found makes it likely that the next one is here, too: then the filter is not asked.

@@ -1,6 +1,6 @@
 // A case of the workshop, and for which steps it holds.
 
-import type { Case } from '../../exercise/code/harness.ts';
+import type { Case } from '../../runner/harness.ts';
 
 export interface Check extends Case {
   /** The step that asks for it. */

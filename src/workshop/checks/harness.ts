@@ -1,6 +1,6 @@
 // What is judged in each step: what it asks for first, then all that the steps before it asked for.
 
-import type { Harness } from '../../exercise/code/harness.ts';
+import type { Harness } from '../../runner/harness.ts';
 import type { Check } from './check.ts';
 import { oneFile } from './one-file.ts';
 import { tables } from './tables.ts';

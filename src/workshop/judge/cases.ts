@@ -1,7 +1,7 @@
 // Cases of the workshop: a sentence that holds of the store, and runs that would show if it didn't.
 
-import type { Case, Failure, Program } from '../../exercise/code/harness.ts';
-import type { RunEntry } from '../../exercise/code/recorded-run.ts';
+import type { Case, Failure, Program } from '../../runner/harness.ts';
+import type { RunEntry } from '../../runner/recorded-run.ts';
 import type { Call, Life, Luck, Run } from './lives.ts';
 import { type Fault, play, type Rules } from './play.ts';
 import { shortened } from './shorten.ts';

@@ -2,7 +2,7 @@
 // that types would have caught. Types are left out when the code runs, and nothing is checked by them.
 
 import type { File, Files } from '../../../engine/index.ts';
-import { shown } from '../../exercise/code/shown.ts';
+import { shown } from '../../runner/shown.ts';
 
 /** What it is called elsewhere, and what to write here. */
 const OTHER_NAMES_OF_FILES = {

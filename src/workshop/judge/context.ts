@@ -2,7 +2,7 @@
 // something else was expected.
 
 import { FerrisError } from '../../../engine/index.ts';
-import { thrownText } from '../../exercise/code/harness.ts';
+import { thrownText } from '../../runner/harness.ts';
 import type { Ending } from './lives.ts';
 
 /** What went before the opening that is under way; nothing if it is the first. */

@@ -2,7 +2,7 @@
 // its files take.
 
 import { FaultyFiles, tracedFiles } from '../../../engine/index.ts';
-import type { Case, Program } from '../../exercise/code/harness.ts';
+import type { Case, Program } from '../../runner/harness.ts';
 import { type Call, callText } from './lives.ts';
 import { ReaderStore } from './reader-store.ts';
 

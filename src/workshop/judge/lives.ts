@@ -5,7 +5,7 @@
 //
 // Runs are data so that the judge can leave parts out of one that fails, and see if it still does.
 
-import { shown } from '../../exercise/code/shown.ts';
+import { shown } from '../../runner/shown.ts';
 
 /** Something that is asked of the store. `on`: of a snapshot or a transaction with this name. */
 export type Call =

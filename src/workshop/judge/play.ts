@@ -15,9 +15,9 @@ import {
   type RestartOptions,
   tracedFiles,
 } from '../../../engine/index.ts';
-import { type Program, ProgramError } from '../../exercise/code/harness.ts';
-import { lineOf } from '../../exercise/code/program.ts';
-import type { RunEntry } from '../../exercise/code/recorded-run.ts';
+import { type Program, ProgramError } from '../../runner/harness.ts';
+import { lineOf } from '../../runner/program.ts';
+import type { RunEntry } from '../../runner/recorded-run.ts';
 import { afterEnding, throwsText } from './context.ts';
 import { type Call, callText, type Ending, type Life, type Luck, type Run } from './lives.ts';
 import { ReaderStore, type Returned, Senseless, Wrong } from './reader-store.ts';

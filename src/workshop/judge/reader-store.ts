@@ -2,8 +2,8 @@
 // refused with a sentence that helps. Every ordinary way to say a thing is accepted.
 
 import type { Files } from '../../../engine/index.ts';
-import { type Answer, type Program, ProgramError } from '../../exercise/code/harness.ts';
-import { listOf, shown } from '../../exercise/code/shown.ts';
+import { type Answer, type Program, ProgramError } from '../../runner/harness.ts';
+import { listOf, shown } from '../../runner/shown.ts';
 import { checkedFiles } from './checked-files.ts';
 import { argumentsOf, type Call, callText } from './lives.ts';
 

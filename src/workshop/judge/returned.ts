@@ -1,6 +1,6 @@
 // Says what is wrong with what a call has returned.
 
-import { shown } from '../../exercise/code/shown.ts';
+import { shown } from '../../runner/shown.ts';
 import { type Call, callText } from './lives.ts';
 import type { Entry, Returned } from './reader-store.ts';
 import type { Decision, Expected } from './sessions.ts';

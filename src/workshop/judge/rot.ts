@@ -2,14 +2,9 @@
 // to open, but never return what wasn't put.
 
 import { type EngineEvent, FaultyFiles, tracedFiles } from '../../../engine/index.ts';
-import {
-  type Case,
-  type Failure,
-  type Program,
-  ProgramError,
-} from '../../exercise/code/harness.ts';
-import type { RunEntry } from '../../exercise/code/recorded-run.ts';
-import { shown } from '../../exercise/code/shown.ts';
+import { type Case, type Failure, type Program, ProgramError } from '../../runner/harness.ts';
+import type { RunEntry } from '../../runner/recorded-run.ts';
+import { shown } from '../../runner/shown.ts';
 import { type Call, callText } from './lives.ts';
 import { ReaderStore } from './reader-store.ts';
 

@@ -10,7 +10,7 @@
 //    was written with the value it had, or written without having been read; and a transaction that
 //    only reads. A refused commit writes nothing.
 
-import { shown } from '../../exercise/code/shown.ts';
+import { shown } from '../../runner/shown.ts';
 import type { Call } from './lives.ts';
 import type { Entry, Returned } from './reader-store.ts';
 import type { Timeline } from './timeline.ts';

@@ -1,7 +1,7 @@
 // Says what is wrong with what the store holds after it was opened again.
 
 import type { FaultyFiles } from '../../../engine/index.ts';
-import { shown } from '../../exercise/code/shown.ts';
+import { shown } from '../../runner/shown.ts';
 import type { Timeline, Writes } from './timeline.ts';
 
 /** The last power cut. */

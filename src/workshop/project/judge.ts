@@ -6,13 +6,13 @@
 import { readFileSync } from 'node:fs';
 import { nodeFiles } from '../../../engine/node.ts';
 import { captionOf } from '../../exercise/check.ts';
-import { codeVerdict } from '../../exercise/code/code-verdict.ts';
-import type { CaseResult, CodeMessage, CodeReport } from '../../exercise/code/harness.ts';
-import { judgeCode } from '../../exercise/code/judge-code.ts';
-import { programOf } from '../../exercise/code/program-in-node.ts';
-import type { RecordedRun } from '../../exercise/code/recorded-run.ts';
-import { scenarioOf } from '../../exercise/code/run/scenario.ts';
 import { captionText } from '../../player/caption.ts';
+import { codeVerdict } from '../../runner/code-verdict.ts';
+import type { CaseResult, CodeMessage, CodeReport } from '../../runner/harness.ts';
+import { judgeCode } from '../../runner/judge-code.ts';
+import { programOf } from '../../runner/program-in-node.ts';
+import type { RecordedRun } from '../../runner/recorded-run.ts';
+import { scenarioOf } from '../../runner/run/scenario.ts';
 import { harnessOf, STEPS } from '../checks/harness.ts';
 
 export { nodeFiles };

@@ -1,7 +1,7 @@
 <script lang="ts">
 // The files of the reader's store, byte by byte, by a layout that the reader writes down.
 import { onMount } from 'svelte';
-import FileView from '../../widgets/inspector/FileView.svelte';
+import FileView from '../../labs/inspector/FileView.svelte';
 import { LAYOUT } from './layout-of-solution.ts';
 import { describeBy, type Layout, readLayout } from './layout-text.ts';
 import { ownProgram, run } from './own-program.ts';

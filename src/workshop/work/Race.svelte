@@ -1,7 +1,7 @@
 <script lang="ts">
 // The reader's store beside the engine: the same calls, on files of the same kind.
 import { onMount } from 'svelte';
-import RunButton from '../../exercise/code/RunButton.svelte';
+import RunButton from '../../runner/RunButton.svelte';
 import { ownProgram, run } from './own-program.ts';
 import type { Measured, Work } from './race.ts';
 

@@ -1,6 +1,6 @@
 // The reader's store, as they have it in this browser, or the last solution; and a worker that runs it.
 
-import { programText } from '../../exercise/code/program-text.ts';
+import { programText } from '../../runner/program-text.ts';
 import { solutionOf } from '../solutions.ts';
 import { workshopSteps } from '../steps.ts';
 import { furthestOf, Versions } from '../versions.ts';

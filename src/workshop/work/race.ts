@@ -2,7 +2,7 @@
 // other. Both sync each put before it returns.
 
 import { Batch, type Files, Store, text, utf8, type Volume } from '../../../engine/index.ts';
-import type { Program } from '../../exercise/code/harness.ts';
+import type { Program } from '../../runner/harness.ts';
 
 /** What is measured of both. */
 interface Contestant {

@@ -4,8 +4,8 @@
 //     { do: 'files', text }               ─>  files
 
 import { type Files, MemoryFiles, memoryFiles, opfsFiles } from '../../../engine/index.ts';
-import { type Program, thrownText } from '../../exercise/code/harness.ts';
-import { loadProgram } from '../../exercise/code/program.ts';
+import { type Program, thrownText } from '../../runner/harness.ts';
+import { loadProgram } from '../../runner/program.ts';
 import { engine, type Measured, race, yours } from './race.ts';
 
 /** `text`: what programText made of the reader's code. */

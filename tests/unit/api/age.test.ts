@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { SYSTEM_CLOCK } from '../../../engine/api/clock.ts';
-import { ClusterBackend } from '../../../engine/api/cluster-backend.ts';
-import type { Question } from '../../../engine/api/questions.ts';
+import { ClusterBackend } from '../../../engine/api/cluster/cluster-backend.ts';
+import type { Question } from '../../../engine/api/cluster/pending-requests.ts';
 import { transact } from '../../../engine/api/transact.ts';
 import type { Transaction } from '../../../engine/api/transaction.ts';
 import type { Moment } from '../../../engine/distributed/messages.ts';

@@ -1,8 +1,8 @@
 // Opens an empty database on each backend, for tests that must hold on all three.
 
 import { onTestFinished, vi } from 'vitest';
-import type { Answer, Request } from '../../../engine/api/protocol.ts';
-import { WorkerServer } from '../../../engine/api/worker-server.ts';
+import type { Answer, Request } from '../../../engine/api/worker/protocol.ts';
+import { WorkerServer } from '../../../engine/api/worker/worker-server.ts';
 import {
   type Database,
   type Encoding,

@@ -1,5 +1,5 @@
 import { describe, expect, test, vi } from 'vitest';
-import { ClusterConsole } from '../../../engine/api/cluster-console.ts';
+import { ClusterConsole } from '../../../engine/console/cluster-console.ts';
 import { isFerrisError } from '../../../engine/index.ts';
 
 const HOME = 'https://example.org/ferrisdb/';

@@ -1,7 +1,7 @@
 // An unavailable cluster reports the actual cause, under the released error code.
 
 import { expect, test } from 'vitest';
-import { SimulatedCluster } from '../../../engine/api/simulated-cluster.ts';
+import { SimulatedCluster } from '../../../engine/console/simulated-cluster.ts';
 import { TICKS_PER_MS } from '../../../engine/env/program.ts';
 
 function unavailable(cause: string): object {

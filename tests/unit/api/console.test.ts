@@ -2,11 +2,11 @@
 // cluster. After each refusal the next call works.
 
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
-import { ClusterConsole } from '../../../engine/api/cluster-console.ts';
+import { ClusterConsole } from '../../../engine/console/cluster-console.ts';
 import type { Transaction } from '../../../engine/index.ts';
 import { FerrisConsole, isFerrisError } from '../../../engine/index.ts';
+import { worldOf } from '../../../src/labs/world/scenario.ts';
 import { decodeLink } from '../../../src/player/link.ts';
-import { worldOf } from '../../../src/widgets/world/scenario.ts';
 
 /** A value, or the sentence of a refusal. */
 type Answer = unknown;
@@ -208,7 +208,7 @@ const TYPED_AT_CLUSTER: [typed: string, call: (c: LooseCluster) => unknown, answ
   [
     "act({ do: 'command', node: 100, command: { call: 'put', key: 'x', value: 1 } })",
     (c) => c['act']!({ do: 'command', node: 100, command: { call: 'put', key: 'x', value: 1 } }),
-    refused('put needs a key and a value, both text; see engine/cluster/calls.ts'),
+    refused('put needs a key and a value, both text; see engine/teaching/raft-kv/calls.ts'),
   ],
   [
     'events({})',

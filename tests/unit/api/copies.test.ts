@@ -4,13 +4,13 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { restore } from '../../../engine/api/backups.ts';
 import { Database } from '../../../engine/api/database.ts';
-import { LocalBackend } from '../../../engine/api/local-backend.ts';
+import { LocalBackend } from '../../../engine/api/local/local-backend.ts';
 import { open } from '../../../engine/api/open.ts';
-import { repair } from '../../../engine/api/repairs.ts';
+import { repair } from '../../../engine/api/repair.ts';
 import { concatBytes } from '../../../engine/base/bytes.ts';
 import { isFerrisError } from '../../../engine/base/errors.ts';
 import { memoryFiles } from '../../../engine/env/files-memory.ts';
-import { nodeFiles } from '../../../engine/env/files-node.ts';
+import { nodeFiles } from '../../../engine/env/node/files-node.ts';
 import { Store } from '../../../engine/lsm/store.ts';
 
 const codeOf = async (promise: Promise<unknown>) => {

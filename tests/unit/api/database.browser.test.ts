@@ -4,10 +4,10 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { restore } from '../../../engine/api/backups.ts';
 import type { Database } from '../../../engine/api/database.ts';
 import { open } from '../../../engine/api/open.ts';
-import { repair } from '../../../engine/api/repairs.ts';
+import { repair } from '../../../engine/api/repair.ts';
 import { isFerrisError } from '../../../engine/base/errors.ts';
-import { idbFiles } from '../../../engine/env/files-idb.ts';
-import { browseOpfs, opfsFiles } from '../../../engine/env/files-opfs.ts';
+import { idbFiles } from '../../../engine/env/idb/files-idb.ts';
+import { browseOpfs, opfsFiles } from '../../../engine/env/opfs/files-opfs.ts';
 import type { EngineEvent } from '../../../engine/trace/events.ts';
 
 let count = 0;

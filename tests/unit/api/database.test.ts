@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { Database } from '../../../engine/api/database.ts';
-import { LocalBackend } from '../../../engine/api/local-backend.ts';
+import { LocalBackend } from '../../../engine/api/local/local-backend.ts';
 import { open } from '../../../engine/api/open.ts';
 import { isFerrisError } from '../../../engine/base/errors.ts';
 import { Random } from '../../../engine/base/random.ts';
-import { faultyFiles } from '../../../engine/env/faulty-source.ts';
-import { FaultyFiles } from '../../../engine/env/files-faulty.ts';
 import { memoryFiles } from '../../../engine/env/files-memory.ts';
+import { faultyFiles } from '../../../engine/env/simulated/faulty-source.ts';
+import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import { Store } from '../../../engine/lsm/store.ts';
 
 const codeOf = async (promise: Promise<unknown>) => {

@@ -15,7 +15,7 @@ import {
   type Transaction,
   withVersionstamp,
 } from '../../../engine/index.ts';
-import { ISOLATIONS } from '../../../engine/txn/draft.ts';
+import { ISOLATIONS } from '../../../engine/txn/transaction-state.ts';
 import { collect, nextTick, outcomeOf } from './backends.ts';
 
 type Step = (db: Database, random: Random) => Promise<unknown>;

@@ -5,8 +5,8 @@ import { cdp } from 'vitest/browser';
 import type { Database } from '../../../engine/api/database.ts';
 import { open } from '../../../engine/api/open.ts';
 import { Random } from '../../../engine/base/random.ts';
-import { idbFiles } from '../../../engine/env/files-idb.ts';
-import { opfsFiles } from '../../../engine/env/files-opfs.ts';
+import { idbFiles } from '../../../engine/env/idb/files-idb.ts';
+import { opfsFiles } from '../../../engine/env/opfs/files-opfs.ts';
 import { rejects } from '../../conformance/assertions.ts';
 
 const VALUE_BYTES = 200_000;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { JoinedGets } from '../../../engine/api/joined-gets.ts';
-import { joinValues, splitGroup, splitValues } from '../../../engine/api/protocol.ts';
-import type { WorkerLink } from '../../../engine/api/worker-link.ts';
+import { JoinedGets } from '../../../engine/api/worker/get-batcher.ts';
+import { joinValues, splitGroup, splitValues } from '../../../engine/api/worker/protocol.ts';
+import type { WorkerLink } from '../../../engine/api/worker/worker-client.ts';
 import { text, utf8 } from '../../../engine/base/bytes.ts';
 
 /** Answers each key with itself, but for "none", and fails at "damaged". */

@@ -2,12 +2,12 @@
 
 import { expect, test } from 'vitest';
 import { Database } from '../../../engine/api/database.ts';
-import { Latencies } from '../../../engine/api/latencies.ts';
-import { LocalBackend } from '../../../engine/api/local-backend.ts';
+import { Latencies } from '../../../engine/api/local/latencies.ts';
+import { LocalBackend } from '../../../engine/api/local/local-backend.ts';
 import { open } from '../../../engine/api/open.ts';
 import { Random } from '../../../engine/base/random.ts';
-import { FaultyFiles } from '../../../engine/env/files-faulty.ts';
 import { memoryFiles } from '../../../engine/env/files-memory.ts';
+import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import { Store } from '../../../engine/lsm/store.ts';
 
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));

@@ -4,11 +4,11 @@
 import { expect, test } from 'vitest';
 import { open } from '../../../engine/api/open.ts';
 import { text, utf8 } from '../../../engine/base/bytes.ts';
-import { BTree } from '../../../engine/btree/tree.ts';
 import { MemoryFiles, memoryFiles } from '../../../engine/env/files-memory.ts';
-import { HashTable } from '../../../engine/hash/hash-table.ts';
 import { FerrisLevel } from '../../../engine/level.ts';
 import type { ScanRange } from '../../../engine/lsm/scan.ts';
+import { BTree } from '../../../engine/teaching/btree/tree.ts';
+import { HashTable } from '../../../engine/teaching/hash/hash-table.ts';
 import { expectUnchanged, Lender } from '../../lent-bytes.ts';
 
 const KEYS = ['a', 'ab', 'abc', 'b', 'c', 'd'];

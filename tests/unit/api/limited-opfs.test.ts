@@ -2,8 +2,8 @@
 
 import { afterEach, expect, test, vi } from 'vitest';
 import { Database } from '../../../engine/api/database.ts';
-import { openLocal } from '../../../engine/api/open-local.ts';
-import { opfsFiles } from '../../../engine/env/files-opfs.ts';
+import { openLocal } from '../../../engine/api/local/open-local.ts';
+import { opfsFiles } from '../../../engine/env/opfs/files-opfs.ts';
 import { Disk } from '../env/opfs-disk.ts';
 
 const SMALL = { memtableBytes: 1 << 14, tableBytes: 1 << 13, levelBytes: 1 << 16 };

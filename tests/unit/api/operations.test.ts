@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Database } from '../../../engine/api/database.ts';
-import { LocalBackend } from '../../../engine/api/local-backend.ts';
+import { LocalBackend } from '../../../engine/api/local/local-backend.ts';
 import { open } from '../../../engine/api/open.ts';
 import { type BatchOperation, numberOf, operandBytes } from '../../../engine/api/operations.ts';
 import { compareBytes, text, utf8 } from '../../../engine/base/bytes.ts';

@@ -3,14 +3,14 @@
 
 import { expect, test } from 'vitest';
 import { Database } from '../../../engine/api/database.ts';
-import { LocalBackend } from '../../../engine/api/local-backend.ts';
+import { LocalBackend } from '../../../engine/api/local/local-backend.ts';
 import { open } from '../../../engine/api/open.ts';
 import { concatBytes, utf8 } from '../../../engine/base/bytes.ts';
 import { isFerrisError } from '../../../engine/base/errors.ts';
 import { Random } from '../../../engine/base/random.ts';
 import type { Volume } from '../../../engine/env/files.ts';
-import { FaultyFiles } from '../../../engine/env/files-faulty.ts';
 import { memoryFiles } from '../../../engine/env/files-memory.ts';
+import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import { FerrisLevel } from '../../../engine/level.ts';
 import { Batch } from '../../../engine/lsm/batch.ts';
 import { Store } from '../../../engine/lsm/store.ts';

@@ -3,13 +3,13 @@
 
 import { expect, test } from 'vitest';
 import { Database } from '../../../engine/api/database.ts';
-import { LocalBackend } from '../../../engine/api/local-backend.ts';
+import { LocalBackend } from '../../../engine/api/local/local-backend.ts';
 import { open } from '../../../engine/api/open.ts';
 import { FerrisError, isFerrisError } from '../../../engine/base/errors.ts';
 import { Random } from '../../../engine/base/random.ts';
 import type { Volume } from '../../../engine/env/files.ts';
-import { FaultyFiles, type FaultyOptions } from '../../../engine/env/files-faulty.ts';
 import { memoryFiles } from '../../../engine/env/files-memory.ts';
+import { FaultyFiles, type FaultyOptions } from '../../../engine/env/simulated/files-faulty.ts';
 import type { StoreOptions } from '../../../engine/lsm/options.ts';
 import { Store } from '../../../engine/lsm/store.ts';
 import type { EngineEvent } from '../../../engine/trace/events.ts';

@@ -3,7 +3,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { SimulatedCluster, type Transaction, withVersionstamp } from '../../../engine/index.ts';
 import { FIRST_CLIENT } from '../../../engine/sim/cluster-world.ts';
-import { ISOLATIONS } from '../../../engine/txn/draft.ts';
+import { ISOLATIONS } from '../../../engine/txn/transaction-state.ts';
 import { BACKENDS, nextTick, openEmpty, outcomeOf } from './backends.ts';
 
 type Call = (tx: Transaction<'utf8'>) => unknown;

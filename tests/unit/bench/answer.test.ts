@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { answerer } from '../../bench/answer.ts';
-import type { Peer } from '../../bench/peer.ts';
+import { answerer } from '../../../bench/answer.ts';
+import type { Peer } from '../../../bench/peer.ts';
 
 test('an error is answered with its message: only in Chromium does a stack begin with it', async () => {
   const error = new Error('there is no place for files');

@@ -1,9 +1,9 @@
 // Who is the best of the others, and how many times as good we are.
 
 import { expect, test } from 'vitest';
-import { best, comparisons, median, ratio } from '../../bench/compare.ts';
-import { judge } from '../../bench/marks.ts';
-import { OURS as MEMTABLE, RIVALS } from '../../bench/micro/parts.ts';
+import { best, comparisons, median, ratio } from '../../../bench/compare.ts';
+import { judge } from '../../../bench/marks.ts';
+import { OURS as MEMTABLE, RIVALS } from '../../../bench/micro/parts.ts';
 import { suite, workload } from './samples.ts';
 
 test('the ratio is the median of the ratios of each round, not the ratio of medians', () => {

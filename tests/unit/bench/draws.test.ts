@@ -1,11 +1,11 @@
 // What is drawn, counted and asked for: zipfian choices, latencies, options.
 
 import { expect, test } from 'vitest';
+import { Stopwatch } from '../../../bench/latency.ts';
+import { options } from '../../../bench/options.ts';
+import { drawUpdates } from '../../../bench/writes.ts';
+import { zipfian } from '../../../bench/zipf.ts';
 import { Random } from '../../../engine/base/random.ts';
-import { Stopwatch } from '../../bench/latency.ts';
-import { options } from '../../bench/options.ts';
-import { drawUpdates } from '../../bench/writes.ts';
-import { zipfian } from '../../bench/zipf.ts';
 
 test('zipfian: the favorite is drawn as often as the law says, and all are drawn', () => {
   const count = 1000;

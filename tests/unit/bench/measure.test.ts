@@ -1,9 +1,9 @@
 // Rounds: who runs when, and who is not run again.
 
 import { expect, test, vi } from 'vitest';
-import type { Host } from '../../bench/measure.ts';
-import { measure } from '../../bench/measure.ts';
-import { type Plan, WORKLOADS } from '../../bench/workloads.ts';
+import type { Host } from '../../../bench/measure.ts';
+import { measure } from '../../../bench/measure.ts';
+import { type Plan, WORKLOADS } from '../../../bench/workloads.ts';
 
 const sizes = { records: 10, syncs: 1, gets: 1, seeks: 1, cellMsMax: 1 };
 const plan = (...names: string[]): Plan => ({

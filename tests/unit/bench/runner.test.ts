@@ -1,10 +1,10 @@
 // The runner must not believe a store: one that drops, invents or mixes up records fails.
 
 import { expect, test } from 'vitest';
-import type { Data } from '../../bench/data.ts';
-import type { Mode, Peer, Visit } from '../../bench/peer.ts';
-import { Runner } from '../../bench/runner.ts';
-import { type Sizes, WORKLOADS } from '../../bench/workloads.ts';
+import type { Data } from '../../../bench/data.ts';
+import type { Mode, Peer, Visit } from '../../../bench/peer.ts';
+import { Runner } from '../../../bench/runner.ts';
+import { type Sizes, WORKLOADS } from '../../../bench/workloads.ts';
 
 const SIZES: Sizes = { records: 200, syncs: 5, gets: 100, seeks: 20, cellMsMax: 10_000 };
 

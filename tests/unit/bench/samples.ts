@@ -1,7 +1,7 @@
 // A run made by hand, small enough to reckon with.
 
-import type { SuiteResult, WorkloadResult } from '../../bench/measure.ts';
-import type { Results } from '../../bench/results.ts';
+import type { SuiteResult, WorkloadResult } from '../../../bench/measure.ts';
+import type { Results } from '../../../bench/results.ts';
 
 /** A workload with the rounds of each store. */
 export function workload(

@@ -1,11 +1,11 @@
 // The simulator's part of the benchmark: its loads are done, its floor is of them, its marks are fair.
 
 import { expect, test } from 'vitest';
+import { judgeSim } from '../../../bench/sim/marks.ts';
+import type { SimSpeeds } from '../../../bench/sim/run.ts';
+import { markTable, speedTable } from '../../../bench/sim/tables.ts';
 import { clusterTraffic, costOf, LOADS } from '../../../scripts/sim/bench-cluster.ts';
 import { databaseTraffic } from '../../../scripts/sim/bench-database.ts';
-import { judgeSim } from '../../bench/sim/marks.ts';
-import type { SimSpeeds } from '../../bench/sim/run.ts';
-import { markTable, speedTable } from '../../bench/sim/tables.ts';
 
 const floor = {
   steps: { count: 2000, timesRealTime: 4000 },

@@ -8,8 +8,8 @@
 import { expect, test } from 'vitest';
 import { isFerrisError } from '../../../engine/base/errors.ts';
 import { Random } from '../../../engine/base/random.ts';
-import { BTree } from '../../../engine/btree/tree.ts';
-import { FaultyFiles, type FaultyOptions } from '../../../engine/env/files-faulty.ts';
+import { FaultyFiles, type FaultyOptions } from '../../../engine/env/simulated/files-faulty.ts';
+import { BTree } from '../../../engine/teaching/btree/tree.ts';
 import {
   applyTo,
   contents,

@@ -3,10 +3,10 @@
 import { expect } from 'vitest';
 import { compareBytes, text, utf8 } from '../../../engine/base/bytes.ts';
 import type { Random } from '../../../engine/base/random.ts';
-import { Branch, type Node } from '../../../engine/btree/node.ts';
-import { Pages, readHeader } from '../../../engine/btree/pages.ts';
-import { type BTree, type TreeOperation, treeName } from '../../../engine/btree/tree.ts';
 import type { Files } from '../../../engine/env/files.ts';
+import { Branch, type Node } from '../../../engine/teaching/btree/node.ts';
+import { Pages, readHeader } from '../../../engine/teaching/btree/pages.ts';
+import { type BTree, type TreeOperation, treeName } from '../../../engine/teaching/btree/tree.ts';
 
 export type Model = Map<string, string>;
 export type Step = readonly [key: string, value: string | undefined];

@@ -6,14 +6,18 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { hex, utf8 } from '../../../engine/base/bytes.ts';
 import type { Span } from '../../../engine/base/layout.ts';
-import { decodeMessage, describeMessage, encodeMessage } from '../../../engine/cluster/codec.ts';
-import { encodeCommand } from '../../../engine/cluster/commands.ts';
-import { BODY_AT } from '../../../engine/cluster/envelope.ts';
-import type { ClusterMessage } from '../../../engine/cluster/message.ts';
-import { nameMessage, nameSent } from '../../../engine/cluster/name-message.ts';
 import { encodeConfiguration } from '../../../engine/raft/configuration.ts';
 import type { Configuration, Entry } from '../../../engine/raft/message.ts';
+import {
+  decodeMessage,
+  describeMessage,
+  encodeMessage,
+} from '../../../engine/teaching/raft-kv/codec.ts';
+import { encodeCommand } from '../../../engine/teaching/raft-kv/commands.ts';
+import type { ClusterMessage } from '../../../engine/teaching/raft-kv/message.ts';
+import { nameMessage, nameSent } from '../../../engine/teaching/raft-kv/name-message.ts';
 import { hexdump } from '../../../engine/trace/hexdump.ts';
+import { BODY_AT } from '../../../engine/wire/envelope.ts';
 import { expectGolden } from '../../golden.ts';
 
 const number = fc.oneof(fc.nat(1000), fc.maxSafeNat());

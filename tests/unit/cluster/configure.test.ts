@@ -1,10 +1,10 @@
 // When a change of membership is answered: not before the new servers decide alone.
 
 import { expect, test } from 'vitest';
-import { client } from '../../../engine/cluster/client.ts';
-import { nameMessage } from '../../../engine/cluster/name-message.ts';
-import { replica } from '../../../engine/cluster/replica.ts';
 import { World } from '../../../engine/sim/world.ts';
+import { client } from '../../../engine/teaching/raft-kv/client.ts';
+import { nameMessage } from '../../../engine/teaching/raft-kv/name-message.ts';
+import { replica } from '../../../engine/teaching/raft-kv/replica.ts';
 import type { WorldEvent } from '../../../engine/trace/events.ts';
 import { printEvent } from '../../../engine/trace/print.ts';
 import { type Recorded, Recorder } from '../../../engine/trace/recorder.ts';

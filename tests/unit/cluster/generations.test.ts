@@ -2,14 +2,14 @@
 
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
-import { encodeCommand } from '../../../engine/cluster/commands.ts';
-import { inGeneration } from '../../../engine/cluster/file-names.ts';
-import type { StateMachine } from '../../../engine/cluster/state-machine.ts';
-import { storeMachine } from '../../../engine/cluster/store-machine.ts';
-import { FaultyFiles } from '../../../engine/env/files-faulty.ts';
 import { MemoryFiles } from '../../../engine/env/files-memory.ts';
+import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import { parseFileName } from '../../../engine/lsm/file-names.ts';
 import type { Entry } from '../../../engine/raft/message.ts';
+import { inGeneration } from '../../../engine/replication/file-names.ts';
+import type { StateMachine } from '../../../engine/replication/state-machine.ts';
+import { encodeCommand } from '../../../engine/teaching/raft-kv/commands.ts';
+import { storeMachine } from '../../../engine/teaching/raft-kv/store-machine.ts';
 
 const KIND = storeMachine({ memtableBytes: 1 << 20, logBytes: 1024 });
 

@@ -3,15 +3,15 @@
 import { expect, test } from 'vitest';
 import { text, utf8 } from '../../../engine/base/bytes.ts';
 import { Random } from '../../../engine/base/random.ts';
-import { type CallName, encodeCommand } from '../../../engine/cluster/commands.ts';
-import { MAP_MACHINE } from '../../../engine/cluster/map-machine.ts';
-import { SnapshotFiles, SnapshotWriter } from '../../../engine/cluster/snapshot-files.ts';
-import type { MachineKind, StateMachine } from '../../../engine/cluster/state-machine.ts';
-import { storeMachine } from '../../../engine/cluster/store-machine.ts';
 import type { Files } from '../../../engine/env/files.ts';
-import { FaultyFiles } from '../../../engine/env/files-faulty.ts';
 import { MemoryFiles } from '../../../engine/env/files-memory.ts';
+import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import type { Entry } from '../../../engine/raft/message.ts';
+import { SnapshotFiles, SnapshotWriter } from '../../../engine/replication/snapshot-files.ts';
+import type { MachineKind, StateMachine } from '../../../engine/replication/state-machine.ts';
+import { type CallName, encodeCommand } from '../../../engine/teaching/raft-kv/commands.ts';
+import { MAP_MACHINE } from '../../../engine/teaching/raft-kv/map-machine.ts';
+import { storeMachine } from '../../../engine/teaching/raft-kv/store-machine.ts';
 
 const KINDS: Record<string, MachineKind> = {
   map: MAP_MACHINE,

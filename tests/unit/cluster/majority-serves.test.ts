@@ -1,11 +1,11 @@
 // A majority that is well serves: whatever its leader's disk does, and whoever a person asks for.
 
 import { describe, expect, test } from 'vitest';
-import type { ClientCall } from '../../../engine/cluster/calls.ts';
-import type { ReplicaView } from '../../../engine/cluster/replica.ts';
 import type { DiskFault } from '../../../engine/sim/actions.ts';
 import { clusterWorld, FIRST_CLIENT } from '../../../engine/sim/cluster-world.ts';
 import type { World } from '../../../engine/sim/world.ts';
+import type { ClientCall } from '../../../engine/teaching/raft-kv/calls.ts';
+import type { ReplicaView } from '../../../engine/teaching/raft-kv/replica.ts';
 import type { WorldEvent } from '../../../engine/trace/events.ts';
 
 const SECOND = 1_000_000;

@@ -5,13 +5,13 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { isFerrisError } from '../../../engine/base/errors.ts';
 import { Random } from '../../../engine/base/random.ts';
-import { describeServerFile } from '../../../engine/cluster/describe-server-file.ts';
-import { RaftImage } from '../../../engine/cluster/raft-record.ts';
-import { RaftStorage } from '../../../engine/cluster/raft-storage.ts';
-import { FaultyFiles } from '../../../engine/env/files-faulty.ts';
 import { MemoryFiles } from '../../../engine/env/files-memory.ts';
+import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import type { PersistRequest } from '../../../engine/raft/effects.ts';
 import type { Configuration, Entry } from '../../../engine/raft/message.ts';
+import { RaftImage } from '../../../engine/replication/raft-record.ts';
+import { RaftStorage } from '../../../engine/replication/raft-storage.ts';
+import { describeServerFile } from '../../../engine/teaching/raft-kv/describe-server-file.ts';
 import { hexdump } from '../../../engine/trace/hexdump.ts';
 import { expectGolden } from '../../golden.ts';
 

@@ -3,13 +3,17 @@
 
 import { describe, expect, test } from 'vitest';
 import { text, utf8 } from '../../../engine/base/bytes.ts';
-import { client } from '../../../engine/cluster/client.ts';
-import { MAP_MACHINE } from '../../../engine/cluster/map-machine.ts';
-import { nameMessage } from '../../../engine/cluster/name-message.ts';
-import { type ReplicaOptions, type ReplicaView, replica } from '../../../engine/cluster/replica.ts';
-import { storeMachine } from '../../../engine/cluster/store-machine.ts';
 import type { Configuration } from '../../../engine/raft/message.ts';
 import { World } from '../../../engine/sim/world.ts';
+import { client } from '../../../engine/teaching/raft-kv/client.ts';
+import { MAP_MACHINE } from '../../../engine/teaching/raft-kv/map-machine.ts';
+import { nameMessage } from '../../../engine/teaching/raft-kv/name-message.ts';
+import {
+  type ReplicaOptions,
+  type ReplicaView,
+  replica,
+} from '../../../engine/teaching/raft-kv/replica.ts';
+import { storeMachine } from '../../../engine/teaching/raft-kv/store-machine.ts';
 import type { WorldEvent } from '../../../engine/trace/events.ts';
 import { Recorder } from '../../../engine/trace/recorder.ts';
 

@@ -5,8 +5,8 @@
 // prints the new ones.
 
 import { Random } from '../../../engine/base/random.ts';
-import { FaultyFiles } from '../../../engine/env/files-faulty.ts';
 import { tracedFiles } from '../../../engine/env/files-traced.ts';
+import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import { isFerrisError, utf8 } from '../../../engine/index.ts';
 import { Batch } from '../../../engine/lsm/batch.ts';
 import { Store } from '../../../engine/lsm/store.ts';

@@ -1,7 +1,7 @@
 // Expiry when the coordinators' wall clocks step. A sleep looks like a forward step.
 
 import { expect, test } from 'vitest';
-import { SimulatedCluster } from '../../../engine/api/simulated-cluster.ts';
+import { SimulatedCluster } from '../../../engine/console/simulated-cluster.ts';
 import { type CoordinatorView, TICKS_PER_MS } from '../../../engine/index.ts';
 
 const HOUR_MS = 3_600_000;

@@ -11,7 +11,7 @@ import type { Program } from '../../../engine/env/program.ts';
 import { Batch } from '../../../engine/lsm/batch.ts';
 import { repair } from '../../../engine/lsm/repair.ts';
 import { Store } from '../../../engine/lsm/store.ts';
-import { programOf } from '../../../engine/sim/database-world.ts';
+import { programOf } from '../../../engine/sim/database/database-world.ts';
 import { TestCluster } from './test-cluster.ts';
 
 const KEYS = Array.from({ length: 12 }, (_, i) => `k${10 + i}`);

@@ -1,7 +1,6 @@
 // The `transfer leadership` command, which a server runs before it stops.
 
 import { expect, test } from 'vitest';
-import { TRANSFER_LEADERSHIP } from '../../../engine/cluster/leadership-transfer.ts';
 import {
   type CoordinatorView,
   databaseWorld,
@@ -9,6 +8,7 @@ import {
   TICKS_PER_MS,
   type WorldEvent,
 } from '../../../engine/index.ts';
+import { TRANSFER_LEADERSHIP } from '../../../engine/replication/leadership-transfer.ts';
 
 const ELECTION_TIMEOUT_MS = 150;
 const HEARTBEAT_MS = 50;

@@ -12,7 +12,7 @@ import {
   type World,
   type WorldEvent,
 } from '../../../engine/index.ts';
-import type { DatabaseSetup } from '../../../engine/sim/database-world.ts';
+import type { DatabaseSetup } from '../../../engine/sim/database/database-world.ts';
 
 export class TestCluster {
   readonly world: World;

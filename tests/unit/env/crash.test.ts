@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Random } from '../../../engine/base/random.ts';
 import { SECTOR_BYTES } from '../../../engine/env/files.ts';
-import { FaultyFiles } from '../../../engine/env/files-faulty.ts';
+import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import type { EngineEvent } from '../../../engine/trace/events.ts';
 
 const NAMES = ['a', 'b', 'c'];

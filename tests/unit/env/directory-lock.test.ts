@@ -17,9 +17,11 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { Worker } from 'node:worker_threads';
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
-import { nodeFiles } from '../../../engine/env/files-node.ts';
+import { nodeFiles } from '../../../engine/env/node/files-node.ts';
 
-const MODULE = pathToFileURL(join(import.meta.dirname, '../../../engine/env/files-node.ts')).href;
+const MODULE = pathToFileURL(
+  join(import.meta.dirname, '../../../engine/env/node/files-node.ts'),
+).href;
 
 /**
  * Opens the directory, or says why not, and goes on until it is ended. Nothing refers to what it has

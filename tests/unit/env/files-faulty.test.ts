@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Random } from '../../../engine/base/random.ts';
-import { faultyFiles } from '../../../engine/env/faulty-source.ts';
-import { FaultyFiles } from '../../../engine/env/files-faulty.ts';
+import { faultyFiles } from '../../../engine/env/simulated/faulty-source.ts';
+import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import type { EngineEvent } from '../../../engine/trace/events.ts';
 
 const ones = (count: number) => new Uint8Array(count).fill(1);

@@ -1,9 +1,9 @@
 // Transactions of the write-behind, when one fails that another was begun behind.
 
 import { expect, test } from 'vitest';
-import { connect } from '../../../engine/env/files-idb-connection.ts';
-import { load, Writer } from '../../../engine/env/files-idb-records.ts';
-import type { Job, QueuedFile } from '../../../engine/env/write-behind.ts';
+import { connect } from '../../../engine/env/idb/connection.ts';
+import { load, Writer } from '../../../engine/env/idb/records.ts';
+import type { Job, QueuedFile } from '../../../engine/env/idb/write-behind.ts';
 
 const BYTES = Uint8Array.of(1, 2, 3, 4, 5, 6);
 

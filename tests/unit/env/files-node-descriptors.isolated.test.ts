@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
 import { open } from '../../../engine/api/open.ts';
-import { nodeFiles } from '../../../engine/env/files-node.ts';
+import { nodeFiles } from '../../../engine/env/node/files-node.ts';
 
 const plan = vi.hoisted(() => ({ code: undefined as string | undefined }));
 

@@ -4,7 +4,7 @@ import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test, vi } from 'vitest';
-import { nodeFiles } from '../../../engine/env/files-node.ts';
+import { nodeFiles } from '../../../engine/env/node/files-node.ts';
 
 const plan = vi.hoisted(() => ({ writes: [] as (number | string)[], truncateFails: false }));
 

@@ -16,9 +16,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { nodeFiles } from '../../../engine/env/files-node.ts';
+import { nodeFiles } from '../../../engine/env/node/files-node.ts';
 
-const MODULE = pathToFileURL(join(import.meta.dirname, '../../../engine/env/files-node.ts')).href;
+const MODULE = pathToFileURL(
+  join(import.meta.dirname, '../../../engine/env/node/files-node.ts'),
+).href;
 
 let directory = '';
 

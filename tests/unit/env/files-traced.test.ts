@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { FaultyFiles } from '../../../engine/env/files-faulty.ts';
 import { MemoryFiles } from '../../../engine/env/files-memory.ts';
 import { tracedFiles } from '../../../engine/env/files-traced.ts';
+import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import type { EngineEvent } from '../../../engine/trace/events.ts';
 
 /** One line an event, the way a person would note it down. */

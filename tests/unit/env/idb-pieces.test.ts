@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { PIECE_BYTES_MAX, Pieces } from '../../../engine/env/idb-pieces.ts';
+import { PIECE_BYTES_MAX, Pieces } from '../../../engine/env/idb/chunks.ts';
 
 /** Carries out plans on a map of records, as the database does. */
 function store(start: number, ends: readonly number[]) {

@@ -2,7 +2,7 @@
 // plain http from another machine.
 
 import { afterEach, describe, expect, test, vi } from 'vitest';
-import { idbFiles } from '../../../engine/env/files-idb.ts';
+import { idbFiles } from '../../../engine/env/idb/files-idb.ts';
 import { rejects } from '../../conformance/assertions.ts';
 
 let count = 0;

@@ -2,8 +2,8 @@
 // taken can't be read any more.
 
 import { afterEach, expect, test, vi } from 'vitest';
-import { browseOpfs } from '../../../engine/env/files-opfs.ts';
-import { encodePoolHeader } from '../../../engine/env/opfs-header.ts';
+import { browseOpfs } from '../../../engine/env/opfs/files-opfs.ts';
+import { encodePoolHeader } from '../../../engine/env/opfs/header.ts';
 
 afterEach(() => vi.unstubAllGlobals());
 

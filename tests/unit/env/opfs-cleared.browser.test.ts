@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { cdp } from 'vitest/browser';
 import { open } from '../../../engine/api/open.ts';
-import { opfsFiles } from '../../../engine/env/files-opfs.ts';
+import { opfsFiles } from '../../../engine/env/opfs/files-opfs.ts';
 
 test('site data that are cleared under an open database are named as the reason', async () => {
   const files = opfsFiles(`cleared ${Date.now()}`);

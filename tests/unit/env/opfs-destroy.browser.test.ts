@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { open } from '../../../engine/api/open.ts';
 import { isFerrisError } from '../../../engine/base/errors.ts';
-import { opfsFiles } from '../../../engine/env/files-opfs.ts';
+import { opfsFiles } from '../../../engine/env/opfs/files-opfs.ts';
 
 test('a page deletes a database in OPFS, but not while it is open', async () => {
   const files = opfsFiles(`destroy ${Date.now()}`);

@@ -1,7 +1,7 @@
 // An imitation of OPFS that loses power, or opens only so many files.
 
 import type { Random } from '../../../engine/base/random.ts';
-import type { SyncHandle } from '../../../engine/env/opfs-pool.ts';
+import type { SyncHandle } from '../../../engine/env/opfs/pool.ts';
 
 export class PowerCut extends Error {}
 

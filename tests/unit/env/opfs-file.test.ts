@@ -1,9 +1,9 @@
 // What waits to be written, on an imitation of a sync access handle that can be full.
 
 import { expect, test } from 'vitest';
-import { OpfsFile } from '../../../engine/env/opfs-file.ts';
-import { POOL_HEADER_BYTES } from '../../../engine/env/opfs-header.ts';
-import type { SyncHandle } from '../../../engine/env/opfs-pool.ts';
+import { OpfsFile } from '../../../engine/env/opfs/file.ts';
+import { POOL_HEADER_BYTES } from '../../../engine/env/opfs/header.ts';
+import type { SyncHandle } from '../../../engine/env/opfs/pool.ts';
 
 class Disk implements SyncHandle {
   bytes: number[] = new Array(POOL_HEADER_BYTES).fill(0);

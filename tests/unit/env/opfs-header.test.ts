@@ -6,7 +6,7 @@ import {
   encodePoolHeader,
   POOL_HEADER_BYTES,
   POOL_MARK_AT,
-} from '../../../engine/env/opfs-header.ts';
+} from '../../../engine/env/opfs/header.ts';
 
 const entry = { name: 'Größe/000001.wal', sequence: 7 };
 

@@ -3,15 +3,15 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Random } from '../../../engine/base/random.ts';
-import { OpfsFiles } from '../../../engine/env/files-opfs.ts';
-import { POOL_HEADER_BYTES } from '../../../engine/env/opfs-header.ts';
+import { OpfsFiles } from '../../../engine/env/opfs/files-opfs.ts';
+import { POOL_HEADER_BYTES } from '../../../engine/env/opfs/header.ts';
 import {
   contentBytes,
   OpfsPool,
   type PoolFile,
   type SyncHandle,
   writeWhole,
-} from '../../../engine/env/opfs-pool.ts';
+} from '../../../engine/env/opfs/pool.ts';
 import { type Bytes, Disk, PowerCut } from './opfs-disk.ts';
 
 const contentOf = (file: PoolFile): number[] => {

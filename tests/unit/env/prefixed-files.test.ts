@@ -2,8 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
-import { FaultyFiles } from '../../../engine/env/files-faulty.ts';
 import { prefixedFiles } from '../../../engine/env/prefixed-files.ts';
+import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import { Batch } from '../../../engine/lsm/batch.ts';
 import { Store } from '../../../engine/lsm/store.ts';
 

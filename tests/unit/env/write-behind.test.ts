@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { FerrisError } from '../../../engine/base/errors.ts';
-import { type Job, type QueuedFile, WriteBehind } from '../../../engine/env/write-behind.ts';
+import { type Job, type QueuedFile, WriteBehind } from '../../../engine/env/idb/write-behind.ts';
 
 const toError = (error: unknown) => new FerrisError('FERRIS_IO', String(error), {}, error);
 const settled = () => new Promise((resolve) => setTimeout(resolve, 30));

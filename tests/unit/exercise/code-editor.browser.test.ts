@@ -2,8 +2,8 @@
 
 import { afterEach, expect, test } from 'vitest';
 import { userEvent } from 'vitest/browser';
-import { CodeEditor } from '../../../src/exercise/code/code-editor.ts';
-import { FILE_NAMES } from '../../../src/exercise/code/file-names.ts';
+import { CodeEditor } from '../../../src/runner/code-editor.ts';
+import { FILE_NAMES } from '../../../src/runner/file-names.ts';
 
 let editor: CodeEditor;
 let code = '';

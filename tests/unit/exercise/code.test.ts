@@ -3,12 +3,12 @@
 import { globSync, readFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
 import { describe, expect, test } from 'vitest';
-import type { Harness } from '../../../src/exercise/code/harness.ts';
-import { withoutTypes } from '../../../src/exercise/code/without-types.ts';
+import type { Harness } from '../../../src/runner/harness.ts';
+import { withoutTypes } from '../../../src/runner/without-types.ts';
 import { byCode } from './answers/table.ts';
 
 const harnesses = Object.values(
-  import.meta.glob<Harness>('../../../src/exercise/**/*harness.ts', {
+  import.meta.glob<Harness>('../../../src/figures/**/*harness.ts', {
     eager: true,
     import: 'harness',
   }),

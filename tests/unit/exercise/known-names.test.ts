@@ -2,8 +2,8 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { FILE_NAMES } from '../../../src/exercise/code/file-names.ts';
-import { type KnownName, nameAt, namesAfter } from '../../../src/exercise/code/known-names.ts';
+import { FILE_NAMES } from '../../../src/runner/file-names.ts';
+import { type KnownName, nameAt, namesAfter } from '../../../src/runner/known-names.ts';
 
 const PUT = { name: 'put', signature: 'put(key: string): void', say: 'Yours.' };
 const NAMES: readonly KnownName[] = [...FILE_NAMES, PUT];

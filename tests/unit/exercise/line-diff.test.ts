@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { compared } from '../../../src/exercise/code/line-diff.ts';
+import { compared } from '../../../src/runner/line-diff.ts';
 
 const STORE = `export function open(files) {
   const log = files.create('log');

@@ -1,8 +1,8 @@
 // The reader's code as a program that can be started again and again, and never runs for ever.
 
 import { describe, expect, test, vi } from 'vitest';
-import type { Program } from '../../../src/exercise/code/harness.ts';
-import { programOf } from '../../../src/exercise/code/program-in-node.ts';
+import type { Program } from '../../../src/runner/harness.ts';
+import { programOf } from '../../../src/runner/program-in-node.ts';
 
 async function load(code: string): Promise<Program> {
   const program = await programOf(code, 'open');

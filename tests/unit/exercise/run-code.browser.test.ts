@@ -1,20 +1,23 @@
 // A reader's code in a real worker of a real browser: it is stopped, heard and judged.
 
 import { expect, test } from 'vitest';
-import { codeVerdict } from '../../../src/exercise/code/code-verdict.ts';
-import { runCode } from '../../../src/exercise/code/run-code.ts';
-import { SOLUTION } from '../../../src/exercise/encode-varint/answers.ts';
-import { SOLUTION as REPLAY_SOLUTION } from '../../../src/exercise/replay-twice/answers.ts';
+import { SOLUTION } from '../../../src/figures/contribute/encode-varint/answers.ts';
+import { SOLUTION as REPLAY_SOLUTION } from '../../../src/figures/durability/recovery/exercises/answers.ts';
+import { codeVerdict } from '../../../src/runner/code-verdict.ts';
+import { runCode } from '../../../src/runner/run-code.ts';
 
 const start = () =>
-  new Worker(new URL('../../../src/exercise/encode-varint/worker.ts', import.meta.url), {
+  new Worker(new URL('../../../src/figures/contribute/encode-varint/worker.ts', import.meta.url), {
     type: 'module',
   });
 
 const startReplay = () =>
-  new Worker(new URL('../../../src/exercise/replay-twice/worker.ts', import.meta.url), {
-    type: 'module',
-  });
+  new Worker(
+    new URL('../../../src/figures/durability/recovery/exercises/worker.ts', import.meta.url),
+    {
+      type: 'module',
+    },
+  );
 
 test('a right answer passes every case', async () => {
   const report = await runCode(start, SOLUTION);

@@ -2,10 +2,10 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import type { RecordedRun } from '../../../src/exercise/code/recorded-run.ts';
-import { scenarioOf } from '../../../src/exercise/code/run/scenario.ts';
 import { captionText } from '../../../src/player/caption.ts';
 import { Player } from '../../../src/player/player.svelte.ts';
+import type { RecordedRun } from '../../../src/runner/recorded-run.ts';
+import { scenarioOf } from '../../../src/runner/run/scenario.ts';
 import { harnessOf } from '../../../src/workshop/checks/harness.ts';
 import { reportOf } from './answers/table.ts';
 

@@ -4,13 +4,13 @@ import { expect, test } from 'vitest';
 import { text, utf8 } from '../../../engine/base/bytes.ts';
 import { FerrisError, isFerrisError } from '../../../engine/base/errors.ts';
 import { Random } from '../../../engine/base/random.ts';
-import type { CrashPolicy } from '../../../engine/env/crash.ts';
+import { MemoryFiles } from '../../../engine/env/files-memory.ts';
+import type { CrashPolicy } from '../../../engine/env/simulated/crash.ts';
 import {
   FaultyFiles,
   type FaultyOptions,
   type RestartOptions,
-} from '../../../engine/env/files-faulty.ts';
-import { MemoryFiles } from '../../../engine/env/files-memory.ts';
+} from '../../../engine/env/simulated/files-faulty.ts';
 import { Batch } from '../../../engine/lsm/batch.ts';
 import { Store } from '../../../engine/lsm/store.ts';
 import { CountedFiles } from '../../counted-files.ts';

@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
 import { fixedClock } from '../../../engine/env/clock.ts';
-import { FaultyFiles } from '../../../engine/env/files-faulty.ts';
+import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import { Batch } from '../../../engine/lsm/batch.ts';
 import { dumpLines } from '../../../engine/lsm/dump-file.ts';
 import { repair } from '../../../engine/lsm/repair.ts';

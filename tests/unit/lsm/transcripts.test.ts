@@ -4,12 +4,12 @@ import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
 import { isFerrisError } from '../../../engine/base/errors.ts';
 import { Random } from '../../../engine/base/random.ts';
+import { tracedFiles } from '../../../engine/env/files-traced.ts';
 import {
   FaultyFiles,
   type FaultyOptions,
   type RestartOptions,
-} from '../../../engine/env/files-faulty.ts';
-import { tracedFiles } from '../../../engine/env/files-traced.ts';
+} from '../../../engine/env/simulated/files-faulty.ts';
 import { Batch } from '../../../engine/lsm/batch.ts';
 import { describeFile } from '../../../engine/lsm/describe-file.ts';
 import type { StoreOptions } from '../../../engine/lsm/options.ts';

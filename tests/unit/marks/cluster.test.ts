@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest';
+import { clusterScenario } from '../../../src/figures/shared/cluster/world.ts';
 import { layoutBars, liveHistory } from '../../../src/marks/client-history.ts';
 import { layoutMatrix, operationText } from '../../../src/marks/log-matrix.ts';
 import {
@@ -15,7 +16,6 @@ import {
 import { bandsOf, lanePlace, MessageLayout, ticksOf } from '../../../src/marks/space-time.ts';
 import { run, scriptOf } from '../../../src/player/history.ts';
 import { enterTerm, win } from '../../../src/projections/cluster-terms.ts';
-import { clusterScenario } from '../../../src/widgets/cluster/world.ts';
 
 const servers = [1, 2, 3, 4, 5];
 const places = placeNodes(servers, [100, 101]);

@@ -2,9 +2,9 @@
 // drawn here, so the second press comes before anything of the first has been seen.
 
 import { beforeAll, expect, test, vi } from 'vitest';
+import { readingVarint } from '../../../src/figures/memory/typescript/scenario.ts';
 import { Player } from '../../../src/player/player.svelte.ts';
 import type { AnyAction, AnyScenario } from '../../../src/player/scenario.ts';
-import { readingVarint } from '../../../src/widgets/typescript/scenario.ts';
 import { scenarios } from '../../scenarios.ts';
 import { type LedgerAction, ledger } from './ledger.ts';
 

@@ -5,8 +5,8 @@ import { MemoryFiles } from '../../../engine/env/files-memory.ts';
 import { Batch } from '../../../engine/lsm/batch.ts';
 import { Store } from '../../../engine/lsm/store.ts';
 import { Committer } from '../../../engine/txn/committer.ts';
-import type { Isolation } from '../../../engine/txn/draft.ts';
 import { StoreTransaction } from '../../../engine/txn/store-transaction.ts';
+import type { Isolation } from '../../../engine/txn/transaction-state.ts';
 
 const begin = () => {
   const store = Store.open({ files: new MemoryFiles(), memtableBytes: 4096 });

@@ -6,7 +6,7 @@ import { expect, test } from 'vitest';
 import { text } from '../../../engine/base/bytes.ts';
 import { isFerrisError } from '../../../engine/base/errors.ts';
 import { Random } from '../../../engine/base/random.ts';
-import { FaultyFiles } from '../../../engine/env/files-faulty.ts';
+import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import type { LogWriter } from '../../../engine/lsm/wal/writer.ts';
 import { sampleSize } from '../../suite.ts';
 import { createLog, logsOf, payload, recover, rotate } from './logs.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { concatBytes, utf8 } from '../../../engine/base/bytes.ts';
 import { FerrisError } from '../../../engine/base/errors.ts';
-import { loseAll } from '../../../engine/env/crash.ts';
 import { tracedFiles } from '../../../engine/env/files-traced.ts';
+import { loseAll } from '../../../engine/env/simulated/crash.ts';
 import { walName } from '../../../engine/lsm/file-names.ts';
 import { WAL_FORMAT } from '../../../engine/lsm/wal/format.ts';
 import { LogWriter } from '../../../engine/lsm/wal/writer.ts';

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import type { File, Files } from '../../../engine/env/files.ts';
-import { FaultyFiles } from '../../../engine/env/files-faulty.ts';
 import { MemoryFiles } from '../../../engine/env/files-memory.ts';
 import { tracedFiles } from '../../../engine/env/files-traced.ts';
+import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import type { EngineEvent } from '../../../engine/trace/events.ts';
 import { createLog, payload, recover } from './logs.ts';
 

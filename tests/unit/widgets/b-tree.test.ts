@@ -1,8 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { run, scriptOf } from '../../../src/player/history.ts';
-import { historyAt, measureAll, placesOf } from '../../../src/sweep/sweep.ts';
 import {
   CHOICES,
   type ChoiceName,
@@ -10,19 +7,22 @@ import {
   meetsAll,
   resultOf,
   SOLUTION,
-} from '../../../src/widgets/b-tree/choose.ts';
+} from '../../../src/figures/tree/b-tree/choose.ts';
 import {
   AT_RANDOM,
   CROSSING,
   IN_ORDER,
   INSERTED,
   RATIO,
-} from '../../../src/widgets/b-tree/facts.ts';
-import { both, loadOf, SIZES } from '../../../src/widgets/b-tree/scenario.ts';
-import { BTreeSide, LsmSide } from '../../../src/widgets/b-tree/sides.ts';
-import { readShare } from '../../../src/widgets/b-tree/sweeps.ts';
-import { KINDS, Workload } from '../../../src/widgets/b-tree/workload.ts';
-import type { BothAction } from '../../../src/widgets/b-tree/world.ts';
+} from '../../../src/figures/tree/b-tree/facts.ts';
+import { both, loadOf, SIZES } from '../../../src/figures/tree/b-tree/scenario.ts';
+import { BTreeSide, LsmSide } from '../../../src/figures/tree/b-tree/sides.ts';
+import { readShare } from '../../../src/figures/tree/b-tree/sweeps.ts';
+import { KINDS, Workload } from '../../../src/figures/tree/b-tree/workload.ts';
+import type { BothAction } from '../../../src/figures/tree/b-tree/world.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
+import { run, scriptOf } from '../../../src/player/history.ts';
+import { historyAt, measureAll, placesOf } from '../../../src/sweep/sweep.ts';
 
 const OPEN: BothAction = { do: 'open', ...SIZES };
 const after = (...actions: BothAction[]) => madeBy(both, [OPEN, ...actions]).state;

@@ -1,14 +1,10 @@
 // What the page of benchmarks makes of a run.
 
 import { expect, test } from 'vitest';
-import { results as kept } from '../../../src/widgets/benchmarks/data.ts';
-import {
-  longRows,
-  panels,
-  steadiness,
-  xTicks,
-} from '../../../src/widgets/benchmarks/long-views.ts';
-import { reasons } from '../../../src/widgets/benchmarks/reasons.ts';
+import { judge } from '../../../bench/marks.ts';
+import { results as kept } from '../../../src/labs/benchmarks/data.ts';
+import { longRows, panels, steadiness, xTicks } from '../../../src/labs/benchmarks/long-views.ts';
+import { reasons } from '../../../src/labs/benchmarks/reasons.ts';
 import {
   bars,
   behind,
@@ -18,8 +14,7 @@ import {
   markRow,
   plain,
   ratioRows,
-} from '../../../src/widgets/benchmarks/views.ts';
-import { judge } from '../../bench/marks.ts';
+} from '../../../src/labs/benchmarks/views.ts';
 import { results, suite, workload } from '../bench/samples.ts';
 
 const fill = workload('fillrandom', { ferrisdb: [600], idb: [100], 'sqlite-wasm': [200] });

@@ -1,20 +1,20 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { run, scriptOf } from '../../../src/player/history.ts';
-import { historyAt, measureAll, placesOf } from '../../../src/sweep/sweep.ts';
-import { reachesOnePercent, SOLUTION } from '../../../src/widgets/bloom/check.ts';
-import { ONE_PLACE } from '../../../src/widgets/bloom/facts.ts';
-import type { FilterAction } from '../../../src/widgets/bloom/filter.ts';
-import { setCount } from '../../../src/widgets/bloom/projection.ts';
-import { bloom, filterAsked, percentText } from '../../../src/widgets/bloom/scenario.ts';
+import { reachesOnePercent, SOLUTION } from '../../../src/figures/tree/bloom/check.ts';
+import { ONE_PLACE } from '../../../src/figures/tree/bloom/facts.ts';
+import type { FilterAction } from '../../../src/figures/tree/bloom/filter.ts';
+import { setCount } from '../../../src/figures/tree/bloom/projection.ts';
+import { bloom, filterAsked, percentText } from '../../../src/figures/tree/bloom/scenario.ts';
 import {
   ASKED,
   expectedPercent,
   falsePositiveMap,
   falsePositives,
-} from '../../../src/widgets/bloom/sweeps.ts';
-import { BLOCK_BYTES, blocks, VALUES } from '../../../src/widgets/bloom/tables.ts';
+} from '../../../src/figures/tree/bloom/sweeps.ts';
+import { BLOCK_BYTES, blocks, VALUES } from '../../../src/figures/tree/bloom/tables.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
+import { run, scriptOf } from '../../../src/player/history.ts';
+import { historyAt, measureAll, placesOf } from '../../../src/sweep/sweep.ts';
 
 const history = (actions: readonly FilterAction[]) => ({ ...scriptOf(bloom), actions });
 const stateOf = (actions: readonly FilterAction[]) => madeBy(bloom, actions).state;

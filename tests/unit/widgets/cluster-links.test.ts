@@ -1,12 +1,12 @@
 // A link from an earlier release either replays the same run or is refused with an explanation.
 
 import { expect, test } from 'vitest';
-import { shareLink } from '../../../engine/api/share-link.ts';
+import { shareLink } from '../../../engine/console/share-link.ts';
+import { election } from '../../../src/figures/distribution/election/scenario.ts';
+import { databaseSwarm } from '../../../src/labs/database/swarm.ts';
+import { worldOf } from '../../../src/labs/world/scenario.ts';
 import { run } from '../../../src/player/history.ts';
 import { decodeLink } from '../../../src/player/link.ts';
-import { databaseSwarm } from '../../../src/widgets/database-lab/swarm.ts';
-import { election } from '../../../src/widgets/election/scenario.ts';
-import { worldOf } from '../../../src/widgets/world/scenario.ts';
 
 /** Three servers; a put, the leader crashes, another put. */
 const CRASH =

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
+import {
+  type ClusterAction,
+  parseClusterAction,
+  TELLING_STATES,
+} from '../../../src/figures/shared/cluster/actions.ts';
+import { clusterScenario } from '../../../src/figures/shared/cluster/world.ts';
 import { captionText } from '../../../src/player/caption.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../src/player/history.ts';
 import { leadersOf } from '../../../src/projections/cluster.ts';
 import { entryAt, lastIndex } from '../../../src/projections/cluster-log.ts';
-import {
-  type ClusterAction,
-  parseClusterAction,
-  TELLING_STATES,
-} from '../../../src/widgets/cluster/actions.ts';
-import { clusterScenario } from '../../../src/widgets/cluster/world.ts';
 
 const put = (key: string, value: string): ClusterAction => ({
   do: 'put',

@@ -1,9 +1,11 @@
 import { expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { run, scriptOf } from '../../../src/player/history.ts';
-import { committed, firstFollows, type Place } from '../../../src/widgets/commit/facts.ts';
-import { stopTheLog } from '../../../src/widgets/commit/stuck.ts';
+import {
+  committed,
+  firstFollows,
+  type Place,
+} from '../../../src/figures/distribution/commit/facts.ts';
+import { stopTheLog } from '../../../src/figures/distribution/commit/stuck.ts';
 import {
   ANN,
   BOB,
@@ -17,8 +19,10 @@ import {
   transfer,
   transferIn,
   VICTIMS,
-} from '../../../src/widgets/commit/transfer.ts';
-import { moneyIn } from '../../../src/widgets/database/state.ts';
+} from '../../../src/figures/distribution/commit/transfer.ts';
+import { moneyIn } from '../../../src/figures/shared/database/state.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
+import { run, scriptOf } from '../../../src/player/history.ts';
 
 test('the figures rewind', () => {
   checkRewind(transfer);

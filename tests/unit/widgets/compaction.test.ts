@@ -1,31 +1,39 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../engine/index.ts';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { actionsAt, run, scriptOf } from '../../../src/player/history.ts';
-import { encodeLink } from '../../../src/player/link.ts';
-import { liveTables } from '../../../src/projections/levels.ts';
-import { historyAt, initialSettings, measureAt, placesOf } from '../../../src/sweep/sweep.ts';
-import { KEYS_OF_KEEPER, keeper } from '../../../src/widgets/compaction/keeper-scenario.ts';
-import { judge } from '../../../src/widgets/compaction/keeper-why.ts';
-import type { KeeperAction } from '../../../src/widgets/compaction/keeper-world.ts';
-import { oneTree } from '../../../src/widgets/compaction/one-tree.ts';
-import { beatsThePicker, PICKER, SOLUTION } from '../../../src/widgets/compaction/picker-check.ts';
+import { KEYS_OF_KEEPER, keeper } from '../../../src/figures/tree/compaction/keeper-scenario.ts';
+import { judge } from '../../../src/figures/tree/compaction/keeper-why.ts';
+import type { KeeperAction } from '../../../src/figures/tree/compaction/keeper-world.ts';
+import { oneTree } from '../../../src/figures/tree/compaction/one-tree.ts';
+import {
+  beatsThePicker,
+  PICKER,
+  SOLUTION,
+} from '../../../src/figures/tree/compaction/picker-check.ts';
 import {
   beatThePicker,
   type PickerState,
   RUNS_MAX,
   withOverlapping,
-} from '../../../src/widgets/compaction/picker-scenario.ts';
-import { type PickerAction, WRITES } from '../../../src/widgets/compaction/picker-world.ts';
-import { entriesIn, garbageOf } from '../../../src/widgets/compaction/projection.ts';
-import { BURST_BATCHES, compaction, treesAfter } from '../../../src/widgets/compaction/scenario.ts';
+} from '../../../src/figures/tree/compaction/picker-scenario.ts';
+import { type PickerAction, WRITES } from '../../../src/figures/tree/compaction/picker-world.ts';
+import { entriesIn, garbageOf } from '../../../src/figures/tree/compaction/projection.ts';
+import {
+  BURST_BATCHES,
+  compaction,
+  treesAfter,
+} from '../../../src/figures/tree/compaction/scenario.ts';
 import {
   againstFanout,
   againstRuns,
   measureTrees,
-} from '../../../src/widgets/compaction/sweeps.ts';
-import { POLICIES, type TreesAction } from '../../../src/widgets/compaction/world.ts';
+} from '../../../src/figures/tree/compaction/sweeps.ts';
+import { POLICIES, type TreesAction } from '../../../src/figures/tree/compaction/world.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
+import { actionsAt, run, scriptOf } from '../../../src/player/history.ts';
+import { encodeLink } from '../../../src/player/link.ts';
+import { liveTables } from '../../../src/projections/levels.ts';
+import { historyAt, initialSettings, measureAt, placesOf } from '../../../src/sweep/sweep.ts';
 
 const BURST: TreesAction = { do: 'burst', batches: BURST_BATCHES, hurried: false };
 const history = (actions: readonly TreesAction[]) => ({ ...scriptOf(compaction), actions });

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
+import { type CrashState, confirmed } from '../../../src/figures/start/home/projection.ts';
+import { type CrashAction, crashHero, ORDERS } from '../../../src/figures/start/home/scenario.ts';
 import { captionText } from '../../../src/player/caption.ts';
 import { checkCuts, checkRewind } from '../../../src/player/check-scenario.ts';
 import { run, scriptOf } from '../../../src/player/history.ts';
-import { type CrashState, confirmed } from '../../../src/widgets/crash-hero/projection.ts';
-import { type CrashAction, crashHero, ORDERS } from '../../../src/widgets/crash-hero/scenario.ts';
 
 const script = scriptOf(crashHero);
 

@@ -1,9 +1,9 @@
 import { expect, test } from 'vitest';
 import { FIRST_CLIENT, FIRST_STORAGE, TICKS_PER_MS } from '../../../engine/index.ts';
+import type { DatabaseAction } from '../../../src/figures/shared/database/actions.ts';
+import { databaseScenario, opened } from '../../../src/figures/shared/database/scenario.ts';
 import { partText } from '../../../src/player/caption.ts';
 import { run, scriptOf } from '../../../src/player/history.ts';
-import type { DatabaseAction } from '../../../src/widgets/database/actions.ts';
-import { databaseScenario, opened } from '../../../src/widgets/database/scenario.ts';
 
 const SECOND = 1_000 * TICKS_PER_MS;
 const COORDINATOR = 1;

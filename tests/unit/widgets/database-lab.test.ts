@@ -5,18 +5,18 @@ import {
   FIRST_STORAGE,
   TICKS_PER_MS,
 } from '../../../engine/index.ts';
-import { runDatabase } from '../../../engine/sim/database-swarm.ts';
+import { runDatabase } from '../../../engine/sim/database/database-swarm.ts';
 import { isFailure } from '../../../engine/sim/run-swarm.ts';
 import { linkOf } from '../../../scripts/sim/story.ts';
+import { moneyIn } from '../../../src/figures/shared/database/state.ts';
+import { judge } from '../../../src/labs/database/judged.ts';
+import { bytesOfMessage } from '../../../src/labs/database/message-bytes.ts';
+import { metricRows } from '../../../src/labs/database/metrics.ts';
+import { consoleOf, labOf, SIZES } from '../../../src/labs/database/scenario.ts';
+import { databaseSwarm } from '../../../src/labs/database/swarm.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
 import { run, scriptOf } from '../../../src/player/history.ts';
 import { decodeLink } from '../../../src/player/link.ts';
-import { moneyIn } from '../../../src/widgets/database/state.ts';
-import { judge } from '../../../src/widgets/database-lab/judged.ts';
-import { bytesOfMessage } from '../../../src/widgets/database-lab/message-bytes.ts';
-import { metricRows } from '../../../src/widgets/database-lab/metrics.ts';
-import { consoleOf, labOf, SIZES } from '../../../src/widgets/database-lab/scenario.ts';
-import { databaseSwarm } from '../../../src/widgets/database-lab/swarm.ts';
 
 describe('a database to break', () => {
   test('rewinds', () => {

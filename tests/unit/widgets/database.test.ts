@@ -1,15 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { FIRST_CLIENT, FIRST_STORAGE, TICKS_PER_MS } from '../../../engine/index.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { run, scriptOf } from '../../../src/player/history.ts';
-import { type DatabaseAction, parseDatabaseAction } from '../../../src/widgets/database/actions.ts';
-import { databaseScenario, opened } from '../../../src/widgets/database/scenario.ts';
+import {
+  type DatabaseAction,
+  parseDatabaseAction,
+} from '../../../src/figures/shared/database/actions.ts';
+import { databaseScenario, opened } from '../../../src/figures/shared/database/scenario.ts';
 import {
   coordinatorsIn,
   type DatabaseState,
   moneyIn,
   storageIn,
-} from '../../../src/widgets/database/state.ts';
+} from '../../../src/figures/shared/database/state.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
+import { run, scriptOf } from '../../../src/player/history.ts';
 
 const SECOND = 1_000 * TICKS_PER_MS;
 

@@ -1,9 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
+import {
+  DECISIONS,
+  FERRIS,
+  nearest,
+  PRODUCTS,
+} from '../../../src/figures/operation/where-next/products.ts';
+import { decisions } from '../../../src/figures/operation/where-next/scenario.ts';
+import { tryOut } from '../../../src/figures/operation/where-next/trials.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { DECISIONS, FERRIS, nearest, PRODUCTS } from '../../../src/widgets/decisions/products.ts';
-import { decisions } from '../../../src/widgets/decisions/scenario.ts';
-import { tryOut } from '../../../src/widgets/decisions/trials.ts';
 
 describe('seven decisions', () => {
   test('rewinds', () => checkRewind(decisions));

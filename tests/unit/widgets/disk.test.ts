@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import type { EngineEvent, Recorded } from '../../../engine/index.ts';
-import { CUT, survivors } from '../../../src/exercise/files-sync-crash/prediction.ts';
 import { madeBy } from '../../../src/exercise/history.ts';
+import { CUT, survivors } from '../../../src/figures/durability/files-sync-crash/prediction.ts';
+import { type DiskAction, disk } from '../../../src/figures/shared/disk/scenario.ts';
 import { captionText } from '../../../src/player/caption.ts';
 import { checkCuts, checkRewind } from '../../../src/player/check-scenario.ts';
 import { run, scriptOf } from '../../../src/player/history.ts';
-import { type DiskAction, disk } from '../../../src/widgets/disk/scenario.ts';
 
 describe('the figure of one file on one disk', () => {
   test('rewinds', () => checkRewind(disk));

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { actionsAt, run, scriptOf } from '../../../src/player/history.ts';
-import { leadersOf } from '../../../src/projections/cluster.ts';
-import { longestRun } from '../../../src/widgets/election/check.ts';
-import { FACTS } from '../../../src/widgets/election/facts.ts';
+import { longestRun } from '../../../src/figures/distribution/election/check.ts';
+import { FACTS } from '../../../src/figures/distribution/election/facts.ts';
 import {
   election,
   equalTimeouts,
   FIRST_LEADER,
   preVote,
   threeSplits,
-} from '../../../src/widgets/election/scenario.ts';
+} from '../../../src/figures/distribution/election/scenario.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
+import { actionsAt, run, scriptOf } from '../../../src/player/history.ts';
+import { leadersOf } from '../../../src/projections/cluster.ts';
 
 describe('the figures of the page on elections', () => {
   test('rewind', () => {

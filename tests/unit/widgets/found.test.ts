@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
+import { hangingDisk } from '../../../src/figures/reference/bugs/hanging-disk.ts';
+import { mistypedMember } from '../../../src/figures/reference/bugs/mistyped-member.ts';
+import { editsThatOutlive, PREFIXES, SEALS } from '../../../src/figures/reference/bugs/traces.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { hangingDisk } from '../../../src/widgets/found/hanging-disk.ts';
-import { mistypedMember } from '../../../src/widgets/found/mistyped-member.ts';
-import { editsThatOutlive, PREFIXES, SEALS } from '../../../src/widgets/found/traces.ts';
 
 describe('bugs that were found', () => {
   test.each([hangingDisk, mistypedMember])(

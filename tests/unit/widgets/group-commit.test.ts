@@ -1,6 +1,28 @@
 import { describe, expect, test } from 'vitest';
 import { LINK_CHARACTERS_MAX } from '../../../engine/index.ts';
 import { madeBy } from '../../../src/exercise/history.ts';
+import {
+  latenciesOf,
+  NOT_YET,
+  percentile,
+  projectGroups,
+  syncsDone,
+} from '../../../src/figures/durability/group-commit/projection.ts';
+import { rotation } from '../../../src/figures/durability/group-commit/rotation.ts';
+import {
+  type GroupAction,
+  groupCommit,
+  loadUnder,
+} from '../../../src/figures/durability/group-commit/scenario.ts';
+import {
+  latencyAgainstGroup,
+  waitingForCompany,
+} from '../../../src/figures/durability/group-commit/sweeps.ts';
+import {
+  clientBars,
+  isCrowded,
+  windowOf,
+} from '../../../src/figures/durability/group-commit/timeline.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
 import { run, scriptOf } from '../../../src/player/history.ts';
 import { encodeLink } from '../../../src/player/link.ts';
@@ -11,24 +33,6 @@ import {
   measureAt,
   placesOf,
 } from '../../../src/sweep/sweep.ts';
-import {
-  latenciesOf,
-  NOT_YET,
-  percentile,
-  projectGroups,
-  syncsDone,
-} from '../../../src/widgets/group-commit/projection.ts';
-import { rotation } from '../../../src/widgets/group-commit/rotation.ts';
-import {
-  type GroupAction,
-  groupCommit,
-  loadUnder,
-} from '../../../src/widgets/group-commit/scenario.ts';
-import {
-  latencyAgainstGroup,
-  waitingForCompany,
-} from '../../../src/widgets/group-commit/sweeps.ts';
-import { clientBars, isCrowded, windowOf } from '../../../src/widgets/group-commit/timeline.ts';
 
 const history = (actions: readonly GroupAction[]) => ({ ...scriptOf(groupCommit), actions });
 const stateOf = (actions: readonly GroupAction[]) => madeBy(groupCommit, actions).state;

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { text } from '../../../engine/index.ts';
-import { captionText } from '../../../src/player/caption.ts';
-import { checkCuts, checkRewind } from '../../../src/player/check-scenario.ts';
-import { run, scriptOf } from '../../../src/player/history.ts';
-import { hashCount } from '../../../src/projections/hash.ts';
 import {
   type HashAction,
   type HashFigureState,
   hashTable,
   KEYS_MAX,
-} from '../../../src/widgets/hash-table/scenario.ts';
+} from '../../../src/figures/memory/key-value-store/scenario.ts';
+import { captionText } from '../../../src/player/caption.ts';
+import { checkCuts, checkRewind } from '../../../src/player/check-scenario.ts';
+import { run, scriptOf } from '../../../src/player/history.ts';
+import { hashCount } from '../../../src/projections/hash.ts';
 
 function lived(actions: readonly HashAction[]): {
   states: readonly HashFigureState[];

@@ -2,18 +2,18 @@
 // extended because each broken engine is a separate copy that Vite has to transform.
 
 import { describe, expect, test } from 'vitest';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
 import {
   type Frame,
   type Incident,
   incidentScenario,
-} from '../../../src/widgets/found/incident.ts';
+} from '../../../src/figures/reference/bugs/incident.ts';
 import {
   deadReplicaReads,
   oneServerDown,
   READS,
   wipedCoordinator,
-} from '../../../src/widgets/found/record-incidents.ts';
+} from '../../../src/figures/reference/bugs/record-incidents.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
 
 const TIMEOUT_MS = 250;
 

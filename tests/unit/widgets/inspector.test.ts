@@ -1,13 +1,13 @@
 import { describe, expect, test, vi } from 'vitest';
 import { MemoryFiles, Random, TableWriter, utf8, WAL_FORMAT } from '../../../engine/index.ts';
-import { OwnStore } from '../../../src/widgets/inspector/own-store.ts';
+import { OwnStore } from '../../../src/labs/inspector/own-store.ts';
 import {
   packedBlock,
   partAt,
   WINDOW_BYTES,
   windowAt,
   windowFor,
-} from '../../../src/widgets/inspector/view.ts';
+} from '../../../src/labs/inspector/view.ts';
 
 async function filesOf(store: OwnStore): Promise<Map<string, Uint8Array>> {
   const all = new Map<string, Uint8Array>();

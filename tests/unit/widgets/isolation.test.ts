@@ -1,18 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { captionText } from '../../../src/player/caption.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { scriptOf } from '../../../src/player/history.ts';
-import { circleOf } from '../../../src/widgets/isolation/circle.ts';
-import { allBroken } from '../../../src/widgets/isolation/facts.ts';
+import { circleOf } from '../../../src/figures/transactions/isolation/circle.ts';
+import { allBroken } from '../../../src/figures/transactions/isolation/facts.ts';
 import {
   anomalies,
   BOTH_LEAVE,
   isolation,
   LEVELS,
-} from '../../../src/widgets/isolation/scenario.ts';
-import { isOrderOf, moved, placed } from '../../../src/widgets/isolation/schedule.ts';
-import { STORIES, STORY_NAMES, type StoryName } from '../../../src/widgets/isolation/stories.ts';
+} from '../../../src/figures/transactions/isolation/scenario.ts';
+import { isOrderOf, moved, placed } from '../../../src/figures/transactions/isolation/schedule.ts';
+import {
+  STORIES,
+  STORY_NAMES,
+  type StoryName,
+} from '../../../src/figures/transactions/isolation/stories.ts';
+import { captionText } from '../../../src/player/caption.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
+import { scriptOf } from '../../../src/player/history.ts';
 
 const stateOf = (story: StoryName, level: (typeof LEVELS)[number], order: string) =>
   madeBy(anomalies, [{ do: 'run', story, isolation: level, order }]).state;

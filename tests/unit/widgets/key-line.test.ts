@@ -5,7 +5,7 @@ import {
   type KeyRange,
   keysText,
   partOf,
-} from '../../../src/widgets/database/key-line.ts';
+} from '../../../src/figures/shared/database/key-line.ts';
 
 const range = (start: string, end?: string): KeyRange => ({ start, end, copies: [] });
 const joining = (copiedTo?: string) => ({ node: 11, serves: false, copiedTo });

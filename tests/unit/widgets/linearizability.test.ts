@@ -1,9 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { checkLinearizable } from '../../../engine/index.ts';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { captionText } from '../../../src/player/caption.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { run, scriptOf } from '../../../src/player/history.ts';
 import {
   answersOf,
   type HistoryName,
@@ -12,12 +9,22 @@ import {
   NAMED,
   NAMES,
   rangeOf,
-} from '../../../src/widgets/linearizability/calls.ts';
-import { LEADER_THERE, SOLUTION } from '../../../src/widgets/linearizability/check.ts';
-import { BOTH_RIGHT, verdictOf } from '../../../src/widgets/linearizability/facts.ts';
-import { breakLease, LEADER, leases } from '../../../src/widgets/linearizability/lease-scenario.ts';
-import { type BenchAction, bench } from '../../../src/widgets/linearizability/scenario.ts';
-import { inMs } from '../../../src/widgets/linearizability/verdict.ts';
+} from '../../../src/figures/distribution/linearizability/calls.ts';
+import { LEADER_THERE, SOLUTION } from '../../../src/figures/distribution/linearizability/check.ts';
+import { BOTH_RIGHT, verdictOf } from '../../../src/figures/distribution/linearizability/facts.ts';
+import {
+  breakLease,
+  LEADER,
+  leases,
+} from '../../../src/figures/distribution/linearizability/lease-scenario.ts';
+import {
+  type BenchAction,
+  bench,
+} from '../../../src/figures/distribution/linearizability/scenario.ts';
+import { inMs } from '../../../src/figures/distribution/linearizability/verdict.ts';
+import { captionText } from '../../../src/player/caption.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
+import { run, scriptOf } from '../../../src/player/history.ts';
 
 const verdictAfter = (...actions: BenchAction[]) => madeBy(bench, actions).state.verdict?.verdict;
 

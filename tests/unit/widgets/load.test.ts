@@ -1,9 +1,14 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
+import {
+  ANSWERED,
+  measureCurves,
+  OVERLOAD,
+  TOLD,
+} from '../../../src/figures/operation/load/facts.ts';
+import { type LoadAction, load, p99Of } from '../../../src/figures/operation/load/scenario.ts';
 import { captionText } from '../../../src/player/caption.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { ANSWERED, measureCurves, OVERLOAD, TOLD } from '../../../src/widgets/load/facts.ts';
-import { type LoadAction, load, p99Of } from '../../../src/widgets/load/scenario.ts';
 
 const stateOf = (part: Partial<LoadAction>) =>
   madeBy(load, [{ ...(load.script[0] as LoadAction), ...part }]).state;

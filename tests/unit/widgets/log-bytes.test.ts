@@ -1,20 +1,34 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { captionText } from '../../../src/player/caption.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { scriptOf } from '../../../src/player/history.ts';
 import {
   losesNothing,
   losesTheLastTwo,
   raisesTheDead,
   SOLUTIONS,
-} from '../../../src/widgets/log-bytes/checks.ts';
-import { fateOf, keptWrites, resultOf, rowsOf } from '../../../src/widgets/log-bytes/outcome.ts';
-import { caseOf, type LogBytesState, logOf } from '../../../src/widgets/log-bytes/projection.ts';
-import { flipOf, logBytes, SCRIPT, sameFlip } from '../../../src/widgets/log-bytes/scenario.ts';
-import { spansOf } from '../../../src/widgets/log-bytes/spans.ts';
-import { vouchPicture } from '../../../src/widgets/log-bytes/vouch.ts';
-import type { LogAction } from '../../../src/widgets/log-bytes/world.ts';
+} from '../../../src/figures/durability/log-bytes/checks.ts';
+import {
+  fateOf,
+  keptWrites,
+  resultOf,
+  rowsOf,
+} from '../../../src/figures/durability/log-bytes/outcome.ts';
+import {
+  caseOf,
+  type LogBytesState,
+  logOf,
+} from '../../../src/figures/durability/log-bytes/projection.ts';
+import {
+  flipOf,
+  logBytes,
+  SCRIPT,
+  sameFlip,
+} from '../../../src/figures/durability/log-bytes/scenario.ts';
+import { spansOf } from '../../../src/figures/durability/log-bytes/spans.ts';
+import { vouchPicture } from '../../../src/figures/durability/log-bytes/vouch.ts';
+import type { LogAction } from '../../../src/figures/durability/log-bytes/world.ts';
+import { captionText } from '../../../src/player/caption.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
+import { scriptOf } from '../../../src/player/history.ts';
 
 const USUAL = 'tolerate-torn-tail';
 const script = madeBy(logBytes, SCRIPT).state;

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
+import { leavesThree, SOLUTION } from '../../../src/figures/tree/manifest/check.ts';
+import { damage } from '../../../src/figures/tree/manifest/damage.ts';
+import type { DamageAction } from '../../../src/figures/tree/manifest/damage-world.ts';
+import { afterCut, cutBeforeSync, FACTS } from '../../../src/figures/tree/manifest/facts.ts';
+import { treeOf, versionAfter } from '../../../src/figures/tree/manifest/files.ts';
+import { betweenSteps, manifest } from '../../../src/figures/tree/manifest/scenario.ts';
+import { viewOf } from '../../../src/figures/tree/manifest/view.ts';
+import type { ManifestAction } from '../../../src/figures/tree/manifest/world.ts';
 import { checkCuts, checkRewind } from '../../../src/player/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../src/player/history.ts';
-import { leavesThree, SOLUTION } from '../../../src/widgets/manifest/check.ts';
-import { damage } from '../../../src/widgets/manifest/damage.ts';
-import type { DamageAction } from '../../../src/widgets/manifest/damage-world.ts';
-import { afterCut, cutBeforeSync, FACTS } from '../../../src/widgets/manifest/facts.ts';
-import { treeOf, versionAfter } from '../../../src/widgets/manifest/files.ts';
-import { betweenSteps, manifest } from '../../../src/widgets/manifest/scenario.ts';
-import { viewOf } from '../../../src/widgets/manifest/view.ts';
-import type { ManifestAction } from '../../../src/widgets/manifest/world.ts';
 
 const stateAfter = (actions: readonly ManifestAction[]) => madeBy(manifest, actions).state;
 

@@ -1,21 +1,25 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { scriptOf } from '../../../src/player/history.ts';
-import { leadersOf, nodeOf } from '../../../src/projections/cluster.ts';
-import type { ClusterAction } from '../../../src/widgets/cluster/actions.ts';
-import { SOLUTION } from '../../../src/widgets/membership/check.ts';
-import { foundersOf, STEPS } from '../../../src/widgets/membership/founders.ts';
-import { reportOf, startHunt } from '../../../src/widgets/membership/hunt.ts';
-import { currentOf, nextSteps } from '../../../src/widgets/membership/members.ts';
-import { leadersMax, overlapOf, quorumsOf } from '../../../src/widgets/membership/quorum-pairs.ts';
+import { SOLUTION } from '../../../src/figures/distribution/membership/check.ts';
+import { foundersOf, STEPS } from '../../../src/figures/distribution/membership/founders.ts';
+import { reportOf, startHunt } from '../../../src/figures/distribution/membership/hunt.ts';
+import { currentOf, nextSteps } from '../../../src/figures/distribution/membership/members.ts';
+import {
+  leadersMax,
+  overlapOf,
+  quorumsOf,
+} from '../../../src/figures/distribution/membership/quorum-pairs.ts';
 import {
   byHand,
   configure,
   historyOf,
   membership,
   naive,
-} from '../../../src/widgets/membership/scenario.ts';
+} from '../../../src/figures/distribution/membership/scenario.ts';
+import type { ClusterAction } from '../../../src/figures/shared/cluster/actions.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
+import { scriptOf } from '../../../src/player/history.ts';
+import { leadersOf, nodeOf } from '../../../src/projections/cluster.ts';
 
 const grown = (...actions: ClusterAction[]) =>
   madeBy(membership, [...membership.script, ...actions]);

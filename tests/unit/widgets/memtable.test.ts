@@ -1,8 +1,5 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { captionText } from '../../../src/player/caption.ts';
-import { checkCuts, checkRewind } from '../../../src/player/check-scenario.ts';
-import { scriptOf } from '../../../src/player/history.ts';
 import {
   cutEverywhere,
   FLUSHED,
@@ -11,17 +8,20 @@ import {
   ONLY_DELETE,
   RANGE_DELETED,
   WITH_SNAPSHOT,
-} from '../../../src/widgets/memtable/facts.ts';
+} from '../../../src/figures/tree/memtable/facts.ts';
 import {
   allPlaces,
   askedFor,
   checkOrders,
   probeOrder,
   SOUGHT,
-} from '../../../src/widgets/memtable/probe.ts';
-import { isHidden } from '../../../src/widgets/memtable/projection.ts';
-import { DELETED_KEY, memtable } from '../../../src/widgets/memtable/scenario.ts';
-import { KEYS, type MemtableAction } from '../../../src/widgets/memtable/world.ts';
+} from '../../../src/figures/tree/memtable/probe.ts';
+import { isHidden } from '../../../src/figures/tree/memtable/projection.ts';
+import { DELETED_KEY, memtable } from '../../../src/figures/tree/memtable/scenario.ts';
+import { KEYS, type MemtableAction } from '../../../src/figures/tree/memtable/world.ts';
+import { captionText } from '../../../src/player/caption.ts';
+import { checkCuts, checkRewind } from '../../../src/player/check-scenario.ts';
+import { scriptOf } from '../../../src/player/history.ts';
 
 const stateAfter = (actions: readonly MemtableAction[]) => madeBy(memtable, actions).state;
 const history = (actions: readonly MemtableAction[]) => ({ ...scriptOf(memtable), actions });

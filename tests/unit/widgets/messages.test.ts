@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { run, scriptOf } from '../../../src/player/history.ts';
-import { measureAt } from '../../../src/sweep/sweep.ts';
-import { type MessagesAction, parseMessages } from '../../../src/widgets/messages/actions.ts';
-import { TIMEOUT_TICKS } from '../../../src/widgets/messages/detector.ts';
+import {
+  type MessagesAction,
+  parseMessages,
+} from '../../../src/figures/distribution/messages/actions.ts';
+import { TIMEOUT_TICKS } from '../../../src/figures/distribution/messages/detector.ts';
 import {
   C_RECALLS,
   C_SUSPECTS,
@@ -14,14 +14,24 @@ import {
   ONE_WAY,
   SLOW,
   suspicionsIn,
-} from '../../../src/widgets/messages/facts.ts';
+} from '../../../src/figures/distribution/messages/facts.ts';
 import {
   decodeHeartbeat,
   describeHeartbeat,
   encodeHeartbeat,
-} from '../../../src/widgets/messages/heartbeat.ts';
-import { falseSuspicion, messages, twoOpinions } from '../../../src/widgets/messages/scenario.ts';
-import { detectionTime, falseSuspicions } from '../../../src/widgets/messages/sweeps.ts';
+} from '../../../src/figures/distribution/messages/heartbeat.ts';
+import {
+  falseSuspicion,
+  messages,
+  twoOpinions,
+} from '../../../src/figures/distribution/messages/scenario.ts';
+import {
+  detectionTime,
+  falseSuspicions,
+} from '../../../src/figures/distribution/messages/sweeps.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
+import { run, scriptOf } from '../../../src/player/history.ts';
+import { measureAt } from '../../../src/sweep/sweep.ts';
 
 const MS = 1000;
 const history = (actions: readonly MessagesAction[]) => ({ ...scriptOf(messages), actions });

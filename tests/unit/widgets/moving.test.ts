@@ -1,18 +1,18 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { captionText } from '../../../src/player/caption.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { scriptOf } from '../../../src/player/history.ts';
-import { BALANCED, LIMIT } from '../../../src/widgets/moving/balance.ts';
+import { BALANCED, LIMIT } from '../../../src/figures/distribution/moving/balance.ts';
 import {
   busiestWith,
   MOVE,
   SPLIT,
   SPLIT_AND_MOVE,
   turnedTo,
-} from '../../../src/widgets/moving/facts.ts';
-import { PER_SECOND, VALUE } from '../../../src/widgets/moving/load.ts';
-import { balance, busyness, moving } from '../../../src/widgets/moving/scenario.ts';
+} from '../../../src/figures/distribution/moving/facts.ts';
+import { PER_SECOND, VALUE } from '../../../src/figures/distribution/moving/load.ts';
+import { balance, busyness, moving } from '../../../src/figures/distribution/moving/scenario.ts';
+import { captionText } from '../../../src/player/caption.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
+import { scriptOf } from '../../../src/player/history.ts';
 
 test('rewinds', () => {
   checkRewind(moving, { ...scriptOf(moving), actions: SPLIT_AND_MOVE });

@@ -1,14 +1,21 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
+import { type AsOfAction, asOf } from '../../../src/figures/transactions/mvcc/as-of.ts';
+import {
+  bloat,
+  KEYS_WRITTEN,
+  WRITES_PER_KEY,
+} from '../../../src/figures/transactions/mvcc/bloat.ts';
+import {
+  committedOfTwo,
+  withoutTransactions,
+} from '../../../src/figures/transactions/mvcc/lost-update.ts';
+import { readers } from '../../../src/figures/transactions/mvcc/readers.ts';
+import { SOLUTION } from '../../../src/figures/transactions/mvcc/readers-check.ts';
+import { endOf, VERSIONS_MAX } from '../../../src/figures/transactions/mvcc/versions.ts';
 import { captionText } from '../../../src/player/caption.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
 import { scriptOf } from '../../../src/player/history.ts';
-import { type AsOfAction, asOf } from '../../../src/widgets/mvcc/as-of.ts';
-import { bloat, KEYS_WRITTEN, WRITES_PER_KEY } from '../../../src/widgets/mvcc/bloat.ts';
-import { committedOfTwo, withoutTransactions } from '../../../src/widgets/mvcc/lost-update.ts';
-import { readers } from '../../../src/widgets/mvcc/readers.ts';
-import { SOLUTION } from '../../../src/widgets/mvcc/readers-check.ts';
-import { endOf, VERSIONS_MAX } from '../../../src/widgets/mvcc/versions.ts';
 
 test.each([asOf, readers, bloat])('$id rewinds', (scenario) => {
   checkRewind<unknown, never, unknown, never>(scenario as never);

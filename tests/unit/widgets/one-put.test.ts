@@ -1,22 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
+import { transfer } from '../../../src/figures/distribution/commit/transfer.ts';
+import { messages } from '../../../src/figures/distribution/messages/scenario.ts';
+import { replication } from '../../../src/figures/distribution/replication/scenario.ts';
+import { promise } from '../../../src/figures/durability/acknowledged-writes/scenario.ts';
+import { groupCommit } from '../../../src/figures/durability/group-commit/scenario.ts';
+import { logBytes } from '../../../src/figures/durability/log-bytes/scenario.ts';
+import { order } from '../../../src/figures/memory/order/scenario.ts';
+import { keyedLink } from '../../../src/figures/operation/one-put/keyed-link.ts';
+import { LINKS } from '../../../src/figures/operation/one-put/links.ts';
+import { PIECES } from '../../../src/figures/operation/one-put/pieces.ts';
+import { onePut } from '../../../src/figures/operation/one-put/scenario.ts';
+import { compaction } from '../../../src/figures/tree/compaction/scenario.ts';
+import { memtable } from '../../../src/figures/tree/memtable/scenario.ts';
+import { tableLookup } from '../../../src/figures/tree/table/scenario.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
 import { decodeLink } from '../../../src/player/link.ts';
 import type { AnyScenario } from '../../../src/player/scenario.ts';
-import { transfer } from '../../../src/widgets/commit/transfer.ts';
-import { compaction } from '../../../src/widgets/compaction/scenario.ts';
-import { groupCommit } from '../../../src/widgets/group-commit/scenario.ts';
-import { logBytes } from '../../../src/widgets/log-bytes/scenario.ts';
-import { memtable } from '../../../src/widgets/memtable/scenario.ts';
-import { messages } from '../../../src/widgets/messages/scenario.ts';
-import { keyedLink } from '../../../src/widgets/one-put/keyed-link.ts';
-import { LINKS } from '../../../src/widgets/one-put/links.ts';
-import { PIECES } from '../../../src/widgets/one-put/pieces.ts';
-import { onePut } from '../../../src/widgets/one-put/scenario.ts';
-import { order } from '../../../src/widgets/order/scenario.ts';
-import { promise } from '../../../src/widgets/promise/scenario.ts';
-import { replication } from '../../../src/widgets/replication/scenario.ts';
-import { tableLookup } from '../../../src/widgets/table/scenario.ts';
 
 const SCENARIOS: readonly AnyScenario[] = [
   ...[transfer, compaction, groupCommit, logBytes, memtable, messages, order, promise],

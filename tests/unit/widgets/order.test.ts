@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest';
+import type { OrderState } from '../../../src/figures/memory/order/projection.ts';
+import { NAMES, order } from '../../../src/figures/memory/order/scenario.ts';
+import { KEYS_MAX, type OrderAction } from '../../../src/figures/memory/order/world.ts';
 import { captionText } from '../../../src/player/caption.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
 import { run, scriptOf } from '../../../src/player/history.ts';
-import type { OrderState } from '../../../src/widgets/order/projection.ts';
-import { NAMES, order } from '../../../src/widgets/order/scenario.ts';
-import { KEYS_MAX, type OrderAction } from '../../../src/widgets/order/world.ts';
 
 const PUTS = NAMES.map((key): OrderAction => ({ do: 'put', key }));
 

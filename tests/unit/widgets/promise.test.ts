@@ -1,4 +1,22 @@
 import { describe, expect, test } from 'vitest';
+import { madeBy } from '../../../src/exercise/history.ts';
+import { layoutPromises } from '../../../src/figures/durability/acknowledged-writes/layout.ts';
+import {
+  FOUND_OUT,
+  KEPT_UNTOLD,
+} from '../../../src/figures/durability/acknowledged-writes/moments.ts';
+import {
+  clientWrites,
+  type PromiseState,
+  toldOf,
+  verdictOf,
+} from '../../../src/figures/durability/acknowledged-writes/projection.ts';
+import { type Proof, prove } from '../../../src/figures/durability/acknowledged-writes/prove.ts';
+import {
+  type PromiseAction,
+  promise,
+  WRITES_MAX,
+} from '../../../src/figures/durability/acknowledged-writes/scenario.ts';
 import {
   LIED_TO,
   losesNothing,
@@ -6,20 +24,9 @@ import {
   losesUnsynced,
   SAFE,
   UNSYNCED,
-} from '../../../src/exercise/files-sync-crash/checks.ts';
-import { madeBy } from '../../../src/exercise/history.ts';
+} from '../../../src/figures/durability/files-sync-crash/checks.ts';
 import { checkCuts, checkRewind } from '../../../src/player/check-scenario.ts';
 import { run, scriptOf } from '../../../src/player/history.ts';
-import { layoutPromises } from '../../../src/widgets/promise/layout.ts';
-import { FOUND_OUT, KEPT_UNTOLD } from '../../../src/widgets/promise/moments.ts';
-import {
-  clientWrites,
-  type PromiseState,
-  toldOf,
-  verdictOf,
-} from '../../../src/widgets/promise/projection.ts';
-import { type Proof, prove } from '../../../src/widgets/promise/prove.ts';
-import { type PromiseAction, promise, WRITES_MAX } from '../../../src/widgets/promise/scenario.ts';
 
 const none: PromiseAction = { do: 'write', sync: 'none' };
 const normal: PromiseAction = { do: 'write', sync: 'normal' };

@@ -1,16 +1,16 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { captionText } from '../../../src/player/caption.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { scriptOf } from '../../../src/player/history.ts';
 import {
   CORRECTED,
   MOVED_BY_MODULO,
   PLACES,
   QUESTIONS,
-} from '../../../src/widgets/ranges/facts.ts';
-import { SOLUTION } from '../../../src/widgets/ranges/old-value.ts';
-import { holderIn, ranges, unchecked } from '../../../src/widgets/ranges/scenario.ts';
+} from '../../../src/figures/distribution/ranges/facts.ts';
+import { SOLUTION } from '../../../src/figures/distribution/ranges/old-value.ts';
+import { holderIn, ranges, unchecked } from '../../../src/figures/distribution/ranges/scenario.ts';
+import { captionText } from '../../../src/player/caption.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
+import { scriptOf } from '../../../src/player/history.ts';
 
 test('rewinds', () => {
   checkRewind(ranges, { ...scriptOf(ranges), actions: CORRECTED });

@@ -1,17 +1,11 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { captionText } from '../../../src/player/caption.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { scriptOf } from '../../../src/player/history.ts';
-import type { AnyAction, AnyScenario } from '../../../src/player/scenario.ts';
-import { cachedKeys } from '../../../src/projections/cache.ts';
-import { measureAll } from '../../../src/sweep/sweep.ts';
 import {
   checkCounts,
   countReads,
   QUESTIONS,
   readsOf,
-} from '../../../src/widgets/read-path/check.ts';
+} from '../../../src/figures/tree/read-path/check.ts';
 import {
   AS_OF_EARLIER,
   COUNTER_READS,
@@ -23,18 +17,18 @@ import {
   STORE,
   TURN,
   turnSeeks,
-} from '../../../src/widgets/read-path/facts.ts';
-import { runOf, verdictOn } from '../../../src/widgets/read-path/merge-projection.ts';
-import { race } from '../../../src/widgets/read-path/merge-scenario.ts';
+} from '../../../src/figures/tree/read-path/facts.ts';
+import { runOf, verdictOn } from '../../../src/figures/tree/read-path/merge-projection.ts';
+import { race } from '../../../src/figures/tree/read-path/merge-scenario.ts';
 import {
   NEWEST,
   RACE_KEYS,
   type RaceAction,
   RUNS,
-} from '../../../src/widgets/read-path/merge-world.ts';
-import { layoutRace, placeOfKey } from '../../../src/widgets/read-path/race-layout.ts';
-import { blockCache, KEYS, readPath } from '../../../src/widgets/read-path/scenario.ts';
-import { readsByBits, readsByCache } from '../../../src/widgets/read-path/sweeps.ts';
+} from '../../../src/figures/tree/read-path/merge-world.ts';
+import { layoutRace, placeOfKey } from '../../../src/figures/tree/read-path/race-layout.ts';
+import { blockCache, KEYS, readPath } from '../../../src/figures/tree/read-path/scenario.ts';
+import { readsByBits, readsByCache } from '../../../src/figures/tree/read-path/sweeps.ts';
 import {
   CACHED_BLOCK_BYTES,
   COUNTER,
@@ -42,7 +36,13 @@ import {
   orderKey,
   type ReadAction,
   THERE,
-} from '../../../src/widgets/read-path/world.ts';
+} from '../../../src/figures/tree/read-path/world.ts';
+import { captionText } from '../../../src/player/caption.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
+import { scriptOf } from '../../../src/player/history.ts';
+import type { AnyAction, AnyScenario } from '../../../src/player/scenario.ts';
+import { cachedKeys } from '../../../src/projections/cache.ts';
+import { measureAll } from '../../../src/sweep/sweep.ts';
 
 const OPEN: ReadAction = { do: 'open', cacheBlocks: 8, bitsPerKey: 10 };
 const read = (...actions: ReadAction[]) => madeBy(readPath, [OPEN, ...actions]);

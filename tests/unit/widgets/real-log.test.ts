@@ -1,16 +1,23 @@
 import { describe, expect, test, vi } from 'vitest';
 import { describeServerFile, type EngineEvent } from '../../../engine/index.ts';
 import { madeBy } from '../../../src/exercise/history.ts';
+import { FACTS } from '../../../src/figures/distribution/real-log/facts.ts';
+import {
+  A,
+  B,
+  C,
+  forgetful,
+  realLog,
+  twoLeaders,
+} from '../../../src/figures/distribution/real-log/scenario.ts';
+import type { ClusterAction } from '../../../src/figures/shared/cluster/actions.ts';
+import type { ClusterMachine } from '../../../src/figures/shared/cluster/machine.ts';
+import { filesOn } from '../../../src/figures/shared/cluster/server-bytes.ts';
+import { withLetters } from '../../../src/figures/shared/cluster/violation-text.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
 import { actionsAt, run, scriptOf } from '../../../src/player/history.ts';
 import { Player } from '../../../src/player/player.svelte.ts';
 import { bytesOf } from '../../../src/projections/files.ts';
-import type { ClusterAction } from '../../../src/widgets/cluster/actions.ts';
-import type { ClusterMachine } from '../../../src/widgets/cluster/machine.ts';
-import { filesOn } from '../../../src/widgets/cluster/server-bytes.ts';
-import { withLetters } from '../../../src/widgets/cluster/violation-text.ts';
-import { FACTS } from '../../../src/widgets/real-log/facts.ts';
-import { A, B, C, forgetful, realLog, twoLeaders } from '../../../src/widgets/real-log/scenario.ts';
 
 vi.stubGlobal('requestAnimationFrame', () => 1);
 

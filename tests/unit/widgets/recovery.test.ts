@@ -1,20 +1,24 @@
 import { describe, expect, test } from 'vitest';
-import { captionText } from '../../../src/player/caption.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { actionsAt, run, scriptOf } from '../../../src/player/history.ts';
-import { decodeLink, encodeLink } from '../../../src/player/link.ts';
-import { diskRows, fileNamesOf } from '../../../src/widgets/recovery/disk-rows.ts';
-import { type CrashRun, crashAt, stateAfter } from '../../../src/widgets/recovery/outcome.ts';
+import { diskRows, fileNamesOf } from '../../../src/figures/durability/recovery/disk-rows.ts';
+import {
+  type CrashRun,
+  crashAt,
+  stateAfter,
+} from '../../../src/figures/durability/recovery/outcome.ts';
 import {
   type CrashState,
   durableCount,
   livingWrites,
   promisedCount,
   STEPS,
-} from '../../../src/widgets/recovery/projection.ts';
-import { crashAnywhere, recoverySteps } from '../../../src/widgets/recovery/scenario.ts';
-import { stepsOf, verdictOf } from '../../../src/widgets/recovery/verdict.ts';
-import type { CrashAction, DiskChoice } from '../../../src/widgets/recovery/world.ts';
+} from '../../../src/figures/durability/recovery/projection.ts';
+import { crashAnywhere, recoverySteps } from '../../../src/figures/durability/recovery/scenario.ts';
+import { stepsOf, verdictOf } from '../../../src/figures/durability/recovery/verdict.ts';
+import type { CrashAction, DiskChoice } from '../../../src/figures/durability/recovery/world.ts';
+import { captionText } from '../../../src/player/caption.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
+import { actionsAt, run, scriptOf } from '../../../src/player/history.ts';
+import { decodeLink, encodeLink } from '../../../src/player/link.ts';
 
 /** Every so many events: a prime, so that in the long run all kinds have their turn. */
 const EVERY = 7;

@@ -1,15 +1,15 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import type { ClusterAction } from '../../../src/widgets/cluster/actions.ts';
-import { ANSWER_MS, STAGE_ENDS } from '../../../src/widgets/replication/facts.ts';
-import { lostCommand } from '../../../src/widgets/replication/lose-check.ts';
+import { ANSWER_MS, STAGE_ENDS } from '../../../src/figures/distribution/replication/facts.ts';
+import { lostCommand } from '../../../src/figures/distribution/replication/lose-check.ts';
 import {
   figureEight,
   keepOne,
   loseOne,
   replication,
-} from '../../../src/widgets/replication/scenario.ts';
+} from '../../../src/figures/distribution/replication/scenario.ts';
+import type { ClusterAction } from '../../../src/figures/shared/cluster/actions.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
 
 /** Terms of each server's log, and its commit index, after so many stages of figure 8. */
 function logsAfter(actions: readonly ClusterAction[]) {

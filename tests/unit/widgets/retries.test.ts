@@ -1,14 +1,22 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
+import { Agenda } from '../../../src/figures/transactions/retries/agenda.ts';
+import { CLIENTS, PROGRAMS } from '../../../src/figures/transactions/retries/crowd.ts';
+import {
+  longAmongShort,
+  second,
+  slowSecond,
+} from '../../../src/figures/transactions/retries/facts.ts';
+import {
+  type CrowdAction,
+  crowd,
+  THINK_MS,
+} from '../../../src/figures/transactions/retries/scenario.ts';
+import { againstThinking } from '../../../src/figures/transactions/retries/sweeps.ts';
 import { captionText } from '../../../src/player/caption.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
 import { scriptOf } from '../../../src/player/history.ts';
 import { type Coordinates, historyAt, measureAt, placesOf } from '../../../src/sweep/sweep.ts';
-import { Agenda } from '../../../src/widgets/retries/agenda.ts';
-import { CLIENTS, PROGRAMS } from '../../../src/widgets/retries/crowd.ts';
-import { longAmongShort, second, slowSecond } from '../../../src/widgets/retries/facts.ts';
-import { type CrowdAction, crowd, THINK_MS } from '../../../src/widgets/retries/scenario.ts';
-import { againstThinking } from '../../../src/widgets/retries/sweeps.ts';
 
 test('the agenda goes by time, and keeps the order of what is planned for the same moment', () => {
   const agenda = new Agenda();

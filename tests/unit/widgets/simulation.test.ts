@@ -1,14 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import { swarmWorld, TICKS_PER_MS } from '../../../engine/index.ts';
 import { madeBy } from '../../../src/exercise/history.ts';
+import { bugScenario } from '../../../src/figures/operation/simulation/bug-scenario.ts';
+import { BUGS } from '../../../src/figures/operation/simulation/bugs.ts';
+import { PARTED } from '../../../src/figures/operation/simulation/facts.ts';
+import {
+  actionsOf,
+  runSeed,
+  shrink,
+  wholeRun,
+} from '../../../src/figures/operation/simulation/search.ts';
+import { type TwinsAction, twins } from '../../../src/figures/operation/simulation/twins.ts';
 import { captionText } from '../../../src/player/caption.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
 import { run, scriptOf } from '../../../src/player/history.ts';
-import { bugScenario } from '../../../src/widgets/simulation/bug-scenario.ts';
-import { BUGS } from '../../../src/widgets/simulation/bugs.ts';
-import { PARTED } from '../../../src/widgets/simulation/facts.ts';
-import { actionsOf, runSeed, shrink, wholeRun } from '../../../src/widgets/simulation/search.ts';
-import { type TwinsAction, twins } from '../../../src/widgets/simulation/twins.ts';
 
 describe('the same seed twice', () => {
   test('rewinds', () => void checkRewind(twins));

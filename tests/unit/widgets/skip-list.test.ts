@@ -1,17 +1,23 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
+import { spansOf } from '../../../src/figures/tree/skip-list/bytes.ts';
+import { cost, withAllOdds } from '../../../src/figures/tree/skip-list/cost-scenario.ts';
+import {
+  allOf,
+  CODES,
+  COMPARED,
+  KNOWN_COST,
+  PROBE,
+} from '../../../src/figures/tree/skip-list/facts.ts';
+import { COMING, realAnswers } from '../../../src/figures/tree/skip-list/insert.ts';
+import { comparisons, linksOf, towersOf } from '../../../src/figures/tree/skip-list/projection.ts';
+import { flipCoins, HEIGHTS, skipList } from '../../../src/figures/tree/skip-list/scenario.ts';
+import { costSweep } from '../../../src/figures/tree/skip-list/sweep.ts';
+import { THREADS, type ThreadsAction } from '../../../src/figures/tree/skip-list/threads.ts';
+import { BROKEN, threads } from '../../../src/figures/tree/skip-list/threads-scenario.ts';
+import { KEYS, LEVELS, type ListAction } from '../../../src/figures/tree/skip-list/world.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
 import { run, scriptOf } from '../../../src/player/history.ts';
-import { spansOf } from '../../../src/widgets/skip-list/bytes.ts';
-import { cost, withAllOdds } from '../../../src/widgets/skip-list/cost-scenario.ts';
-import { allOf, CODES, COMPARED, KNOWN_COST, PROBE } from '../../../src/widgets/skip-list/facts.ts';
-import { COMING, realAnswers } from '../../../src/widgets/skip-list/insert.ts';
-import { comparisons, linksOf, towersOf } from '../../../src/widgets/skip-list/projection.ts';
-import { flipCoins, HEIGHTS, skipList } from '../../../src/widgets/skip-list/scenario.ts';
-import { costSweep } from '../../../src/widgets/skip-list/sweep.ts';
-import { THREADS, type ThreadsAction } from '../../../src/widgets/skip-list/threads.ts';
-import { BROKEN, threads } from '../../../src/widgets/skip-list/threads-scenario.ts';
-import { KEYS, LEVELS, type ListAction } from '../../../src/widgets/skip-list/world.ts';
 
 const build: ListAction = { do: 'build', heights: HEIGHTS };
 const history = (actions: readonly ListAction[]) => ({ ...scriptOf(skipList), actions });

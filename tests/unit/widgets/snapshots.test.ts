@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { run, scriptOf } from '../../../src/player/history.ts';
-import { filesOn } from '../../../src/widgets/cluster/server-bytes.ts';
-import { isCaughtUp } from '../../../src/widgets/snapshots/check.ts';
-import { FACTS } from '../../../src/widgets/snapshots/facts.ts';
+import { isCaughtUp } from '../../../src/figures/distribution/snapshots/check.ts';
+import { FACTS } from '../../../src/figures/distribution/snapshots/facts.ts';
 import {
   C,
   CHUNK_BYTES,
   catchUp,
   LOSE_A_CHUNK,
   snapshots,
-} from '../../../src/widgets/snapshots/scenario.ts';
+} from '../../../src/figures/distribution/snapshots/scenario.ts';
+import { filesOn } from '../../../src/figures/shared/cluster/server-bytes.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
+import { run, scriptOf } from '../../../src/player/history.ts';
 
 describe('the figures of the page on snapshots', () => {
   test('rewind', () => {

@@ -1,13 +1,18 @@
 import { describe, expect, test } from 'vitest';
-import { puzzle } from '../../../src/exercise/table/decode.ts';
+import { puzzle } from '../../../src/figures/tree/table/exercises/decode.ts';
+import {
+  FACTS,
+  readsOf,
+  separatorFact,
+  sharedFact,
+} from '../../../src/figures/tree/table/facts.ts';
+import { OFFERED, tableLookup } from '../../../src/figures/tree/table/scenario.ts';
+import { orderOf, searchIndex, searchRestarts } from '../../../src/figures/tree/table/search.ts';
+import { bytesOfId, idAt } from '../../../src/figures/tree/table/shape.ts';
+import { STOCK, STOCK_SHAPE, type TableAction } from '../../../src/figures/tree/table/world.ts';
 import { captionText } from '../../../src/player/caption.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
 import { run, scriptOf } from '../../../src/player/history.ts';
-import { FACTS, readsOf, separatorFact, sharedFact } from '../../../src/widgets/table/facts.ts';
-import { OFFERED, tableLookup } from '../../../src/widgets/table/scenario.ts';
-import { orderOf, searchIndex, searchRestarts } from '../../../src/widgets/table/search.ts';
-import { bytesOfId, idAt } from '../../../src/widgets/table/shape.ts';
-import { STOCK, STOCK_SHAPE, type TableAction } from '../../../src/widgets/table/world.ts';
 
 const lookUp = (...keys: string[]) => {
   const actions: TableAction[] = [

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { Departures } from '../../../src/widgets/tabs/departures.ts';
+import { Departures } from '../../../src/labs/tabs/departures.ts';
 
 test('the pause is the longest answer around the moment when a tab was closed', () => {
   const departures = new Departures();

@@ -1,19 +1,19 @@
 import { describe, expect, test } from 'vitest';
 import { TICKS_PER_MS } from '../../../engine/index.ts';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { scriptOf } from '../../../src/player/history.ts';
-import { nodeOf } from '../../../src/projections/cluster.ts';
 import {
   momentActions,
   PAYMENTS,
   parseTwoPhase,
   switchOf,
   type TwoPhaseAction,
-} from '../../../src/widgets/two-phase/actions.ts';
-import { COORDINATORS } from '../../../src/widgets/two-phase/machine.ts';
-import { moneyOf } from '../../../src/widgets/two-phase/projection.ts';
-import { BLOCKED, twoPhase } from '../../../src/widgets/two-phase/scenario.ts';
+} from '../../../src/figures/distribution/two-phase/actions.ts';
+import { COORDINATORS } from '../../../src/figures/distribution/two-phase/machine.ts';
+import { moneyOf } from '../../../src/figures/distribution/two-phase/projection.ts';
+import { BLOCKED, twoPhase } from '../../../src/figures/distribution/two-phase/scenario.ts';
+import { checkRewind } from '../../../src/player/check-scenario.ts';
+import { scriptOf } from '../../../src/player/history.ts';
+import { nodeOf } from '../../../src/projections/cluster.ts';
 
 const SUM = 400;
 const [coordinator = 0] = COORDINATORS;

@@ -2,13 +2,13 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
+import { UNUSED, USED } from '../../../src/figures/memory/typescript/facts.ts';
+import { INPUTS } from '../../../src/figures/memory/typescript/inputs.ts';
+import printed from '../../../src/figures/memory/typescript/ports/printed.json';
+import { ENGINE, PORTS } from '../../../src/figures/memory/typescript/ports.ts';
+import { readingVarint } from '../../../src/figures/memory/typescript/scenario.ts';
+import { codeOf, outputOf, type TrapName } from '../../../src/figures/memory/typescript/traps.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
-import { UNUSED, USED } from '../../../src/widgets/typescript/facts.ts';
-import { INPUTS } from '../../../src/widgets/typescript/inputs.ts';
-import printed from '../../../src/widgets/typescript/ports/printed.json';
-import { ENGINE, PORTS } from '../../../src/widgets/typescript/ports.ts';
-import { readingVarint } from '../../../src/widgets/typescript/scenario.ts';
-import { codeOf, outputOf, type TrapName } from '../../../src/widgets/typescript/traps.ts';
 
 const RECORD = 'run node scripts/record-ports.ts';
 
@@ -21,7 +21,7 @@ describe('one function in five languages', () => {
     ['python', 'varint.py'],
     ['java', 'Varint.java'],
   ] as const)('%s: what is shown is what was compiled and run', (name, file) => {
-    const source = readFileSync(`src/widgets/typescript/ports/${file}`);
+    const source = readFileSync(`src/figures/memory/typescript/ports/${file}`);
     expect(createHash('sha256').update(source).digest('hex'), RECORD).toBe(printed[name].sha256);
   });
 

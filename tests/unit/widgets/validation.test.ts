@@ -1,11 +1,15 @@
 import { expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
+import { refusals } from '../../../src/figures/transactions/serializable/facts.ts';
+import {
+  HOURS,
+  READ_NAMES,
+  type ReadName,
+} from '../../../src/figures/transactions/serializable/reads.ts';
+import { validation } from '../../../src/figures/transactions/serializable/scenario.ts';
 import { captionText } from '../../../src/player/caption.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
 import { scriptOf } from '../../../src/player/history.ts';
-import { refusals } from '../../../src/widgets/validation/facts.ts';
-import { HOURS, READ_NAMES, type ReadName } from '../../../src/widgets/validation/reads.ts';
-import { validation } from '../../../src/widgets/validation/scenario.ts';
 
 const run = (read: ReadName, others: readonly number[]) => ({ do: 'run', read, others }) as const;
 const stateOf = (read: ReadName, ...others: number[]) =>

@@ -13,16 +13,16 @@ import {
   type TuningOptions,
   useDeflate,
 } from '../../../engine/index.ts';
-import { Host } from '../../../src/widgets/workbench/host.ts';
-import { latencyBars } from '../../../src/widgets/workbench/latency-view.ts';
-import { levelBars } from '../../../src/widgets/workbench/levels-view.ts';
+import { Host } from '../../../src/labs/workbench/host.ts';
+import { latencyBars } from '../../../src/labs/workbench/latency-view.ts';
+import { levelBars } from '../../../src/labs/workbench/levels-view.ts';
 import {
   faultOf,
   KNOBS,
   LOAD_DEFAULT,
   type LoadSettings,
   PRESETS,
-} from '../../../src/widgets/workbench/load.ts';
+} from '../../../src/labs/workbench/load.ts';
 import {
   defaultTuning,
   GROUPS,
@@ -32,25 +32,25 @@ import {
   settingOf,
   stepped,
   textOf,
-} from '../../../src/widgets/workbench/options.ts';
-import { Pace } from '../../../src/widgets/workbench/pace.ts';
-import { pointOf, withPoint } from '../../../src/widgets/workbench/points.ts';
-import type { Message, Reading } from '../../../src/widgets/workbench/protocol.ts';
+} from '../../../src/labs/workbench/options.ts';
+import { Pace } from '../../../src/labs/workbench/pace.ts';
+import { pointOf, withPoint } from '../../../src/labs/workbench/points.ts';
+import type { Message, Reading } from '../../../src/labs/workbench/protocol.ts';
 import {
   isValueOf,
   keyOf,
   numberOfKey,
   pickerOf,
   Records,
-} from '../../../src/widgets/workbench/records.ts';
-import { panelsOf } from '../../../src/widgets/workbench/series.ts';
+} from '../../../src/labs/workbench/records.ts';
+import { panelsOf } from '../../../src/labs/workbench/series.ts';
 import {
   editableBytes,
   parseBytes,
   shortBytes,
   shortCount,
   shortTime,
-} from '../../../src/widgets/workbench/sizes.ts';
+} from '../../../src/labs/workbench/sizes.ts';
 
 useDeflate();
 

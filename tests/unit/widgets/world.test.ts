@@ -1,13 +1,13 @@
 import { describe, expect, test } from 'vitest';
 import { ClusterConsole, drawSwarm, SWARM_SCENARIOS } from '../../../engine/index.ts';
 import { isFailure, runSwarm } from '../../../engine/sim/run-swarm.ts';
+import { OFFERED_SIZES, SIZES, worldOf } from '../../../src/labs/world/scenario.ts';
+import { swarmOf } from '../../../src/labs/world/swarm.ts';
+import { SWARM_NAMES, swarmId } from '../../../src/labs/world/swarm-names.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
 import { run, scriptOf } from '../../../src/player/history.ts';
 import { decodeLink } from '../../../src/player/link.ts';
 import { figureOfLink } from '../../../src/player/link-figure.ts';
-import { OFFERED_SIZES, SIZES, worldOf } from '../../../src/widgets/world/scenario.ts';
-import { swarmOf } from '../../../src/widgets/world/swarm.ts';
-import { SWARM_NAMES, swarmId } from '../../../src/widgets/world/swarm-names.ts';
 
 describe('a world of any size', () => {
   test.each(OFFERED_SIZES)('of %i servers rewinds', (size) => {

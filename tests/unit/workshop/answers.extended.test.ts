@@ -2,7 +2,7 @@
 // are, each with what it is told. To add an answer, add a line to its step's table in answers/.
 
 import { describe, expect, test } from 'vitest';
-import type { Case } from '../../../src/exercise/code/harness.ts';
+import type { Case } from '../../../src/runner/harness.ts';
 import { harnessOf } from '../../../src/workshop/checks/harness.ts';
 import { byCode, type Judged } from '../exercise/answers/table.ts';
 

@@ -4,12 +4,15 @@ import {
   STOPPED,
   stopsLog,
   stopTheLog,
-} from '../../../../src/widgets/commit/stuck.ts';
-import { SETUP } from '../../../../src/widgets/commit/transfer.ts';
-import type { DatabaseAction } from '../../../../src/widgets/database/actions.ts';
-import { switchOf, type TwoPhaseAction } from '../../../../src/widgets/two-phase/actions.ts';
-import { COORDINATORS } from '../../../../src/widgets/two-phase/machine.ts';
-import { BLOCKED, twoPhase } from '../../../../src/widgets/two-phase/scenario.ts';
+} from '../../../../src/figures/distribution/commit/stuck.ts';
+import { SETUP } from '../../../../src/figures/distribution/commit/transfer.ts';
+import {
+  switchOf,
+  type TwoPhaseAction,
+} from '../../../../src/figures/distribution/two-phase/actions.ts';
+import { COORDINATORS } from '../../../../src/figures/distribution/two-phase/machine.ts';
+import { BLOCKED, twoPhase } from '../../../../src/figures/distribution/two-phase/scenario.ts';
+import type { DatabaseAction } from '../../../../src/figures/shared/database/actions.ts';
 import { answers, byRun } from './table.ts';
 
 const [coordinator = 0] = COORDINATORS;

@@ -1,7 +1,7 @@
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
-import type { ClusterAction } from '../../../../src/widgets/cluster/actions.ts';
-import { SOLUTION, splitsThrice } from '../../../../src/widgets/election/check.ts';
-import { latency, threeSplits } from '../../../../src/widgets/election/scenario.ts';
+import { SOLUTION, splitsThrice } from '../../../../src/figures/distribution/election/check.ts';
+import { latency, threeSplits } from '../../../../src/figures/distribution/election/scenario.ts';
+import type { ClusterAction } from '../../../../src/figures/shared/cluster/actions.ts';
 import { answers, byRun } from './table.ts';
 
 const run = (ms: number): ClusterAction => ({ do: 'run', ticks: ms * TICKS_PER_MS });

@@ -1,7 +1,10 @@
-import { START, SOLUTION as VARINT } from '../../../../src/exercise/encode-varint/answers.ts';
-import { harness } from '../../../../src/exercise/encode-varint/harness.ts';
-import { losesSynced, SOLUTION } from '../../../../src/exercise/lose-synced/check.ts';
-import { type DiskAction, disk } from '../../../../src/widgets/disk/scenario.ts';
+import {
+  START,
+  SOLUTION as VARINT,
+} from '../../../../src/figures/contribute/encode-varint/answers.ts';
+import { harness } from '../../../../src/figures/contribute/encode-varint/harness.ts';
+import { losesSynced, SOLUTION } from '../../../../src/figures/contribute/lose-synced/check.ts';
+import { type DiskAction, disk } from '../../../../src/figures/shared/disk/scenario.ts';
 import { answers, byCode, byRun } from './table.ts';
 
 export const encodesVarint = answers({

@@ -1,7 +1,10 @@
-import * as checks from '../../../../src/exercise/files-sync-crash/checks.ts';
+import { prove } from '../../../../src/figures/durability/acknowledged-writes/prove.ts';
+import {
+  type PromiseAction,
+  promiseAtStart,
+} from '../../../../src/figures/durability/acknowledged-writes/scenario.ts';
+import * as checks from '../../../../src/figures/durability/files-sync-crash/checks.ts';
 import { scriptOf } from '../../../../src/player/history.ts';
-import { prove } from '../../../../src/widgets/promise/prove.ts';
-import { type PromiseAction, promiseAtStart } from '../../../../src/widgets/promise/scenario.ts';
 import { answers, byRun, judged } from './table.ts';
 
 const write = (sync: 'none' | 'normal' | 'full'): PromiseAction => ({ do: 'write', sync });

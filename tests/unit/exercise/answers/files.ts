@@ -1,21 +1,21 @@
 // Exercises about which files and tables stand, and which are left.
 
-import { run, scriptOf } from '../../../../src/player/history.ts';
-import { liveTables } from '../../../../src/projections/levels.ts';
 import {
   beatsThePicker,
   SOLUTION as PICKED,
-} from '../../../../src/widgets/compaction/picker-check.ts';
+} from '../../../../src/figures/tree/compaction/picker-check.ts';
 import {
   beatThePicker,
   type PickerState,
   RUNS_MAX,
   withOverlapping,
-} from '../../../../src/widgets/compaction/picker-scenario.ts';
-import { type PickerAction, WRITES } from '../../../../src/widgets/compaction/picker-world.ts';
-import { SOLUTION as CUTS, leavesThree } from '../../../../src/widgets/manifest/check.ts';
-import { betweenSteps } from '../../../../src/widgets/manifest/scenario.ts';
-import type { ManifestAction } from '../../../../src/widgets/manifest/world.ts';
+} from '../../../../src/figures/tree/compaction/picker-scenario.ts';
+import { type PickerAction, WRITES } from '../../../../src/figures/tree/compaction/picker-world.ts';
+import { SOLUTION as CUTS, leavesThree } from '../../../../src/figures/tree/manifest/check.ts';
+import { betweenSteps } from '../../../../src/figures/tree/manifest/scenario.ts';
+import type { ManifestAction } from '../../../../src/figures/tree/manifest/world.ts';
+import { run, scriptOf } from '../../../../src/player/history.ts';
+import { liveTables } from '../../../../src/projections/levels.ts';
 import { answers, byRun } from './table.ts';
 
 const { script } = betweenSteps;

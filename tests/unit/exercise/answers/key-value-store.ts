@@ -1,8 +1,8 @@
-import * as given from '../../../../src/exercise/key-value-store/answers.ts';
-import { harness as deleteHarness } from '../../../../src/exercise/key-value-store/delete-harness.ts';
-import { harness as expireHarness } from '../../../../src/exercise/key-value-store/expire-harness.ts';
-import { harness as foldHarness } from '../../../../src/exercise/key-value-store/fold-case-harness.ts';
-import { harness as prefixHarness } from '../../../../src/exercise/key-value-store/prefix-scan-harness.ts';
+import * as given from '../../../../src/figures/memory/key-value-store/exercises/answers.ts';
+import { harness as deleteHarness } from '../../../../src/figures/memory/key-value-store/exercises/delete-harness.ts';
+import { harness as expireHarness } from '../../../../src/figures/memory/key-value-store/exercises/expire-harness.ts';
+import { harness as foldHarness } from '../../../../src/figures/memory/key-value-store/exercises/fold-case-harness.ts';
+import { harness as prefixHarness } from '../../../../src/figures/memory/key-value-store/exercises/prefix-scan-harness.ts';
 import { answers, byCode } from './table.ts';
 
 export const deletes = answers({

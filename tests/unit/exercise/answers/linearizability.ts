@@ -1,11 +1,14 @@
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
-import type { ClusterAction } from '../../../../src/widgets/cluster/actions.ts';
 import {
   breaksLease,
   LEADER_THERE,
   SOLUTION,
-} from '../../../../src/widgets/linearizability/check.ts';
-import { breakLease, SLOW_PPM } from '../../../../src/widgets/linearizability/lease-scenario.ts';
+} from '../../../../src/figures/distribution/linearizability/check.ts';
+import {
+  breakLease,
+  SLOW_PPM,
+} from '../../../../src/figures/distribution/linearizability/lease-scenario.ts';
+import type { ClusterAction } from '../../../../src/figures/shared/cluster/actions.ts';
 import { answers, byRun } from './table.ts';
 
 const forTicks = 450 * TICKS_PER_MS;

@@ -1,5 +1,5 @@
-import { burst, SOLUTION, survives } from '../../../../src/widgets/load/burst.ts';
-import type { LoadAction } from '../../../../src/widgets/load/scenario.ts';
+import { burst, SOLUTION, survives } from '../../../../src/figures/operation/load/burst.ts';
+import type { LoadAction } from '../../../../src/figures/operation/load/scenario.ts';
 import { answers, byRun } from './table.ts';
 
 const limits = (connections: number, queueMax: number | null): readonly LoadAction[] => [

@@ -3,9 +3,9 @@ import {
   losesTheLastTwo,
   raisesTheDead,
   SOLUTIONS,
-} from '../../../../src/widgets/log-bytes/checks.ts';
-import { logBytes, SCRIPT } from '../../../../src/widgets/log-bytes/scenario.ts';
-import type { LogAction } from '../../../../src/widgets/log-bytes/world.ts';
+} from '../../../../src/figures/durability/log-bytes/checks.ts';
+import { logBytes, SCRIPT } from '../../../../src/figures/durability/log-bytes/scenario.ts';
+import type { LogAction } from '../../../../src/figures/durability/log-bytes/world.ts';
 import { answers, byRun } from './table.ts';
 
 const set = (offset: number, value: number): LogAction => ({ do: 'set', offset, value });

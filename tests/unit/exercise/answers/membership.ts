@@ -1,6 +1,6 @@
-import type { ClusterAction } from '../../../../src/widgets/cluster/actions.ts';
-import { SOLUTION, twoLeaders } from '../../../../src/widgets/membership/check.ts';
-import { byHand } from '../../../../src/widgets/membership/scenario.ts';
+import { SOLUTION, twoLeaders } from '../../../../src/figures/distribution/membership/check.ts';
+import { byHand } from '../../../../src/figures/distribution/membership/scenario.ts';
+import type { ClusterAction } from '../../../../src/figures/shared/cluster/actions.ts';
 import { answers, byRun } from './table.ts';
 
 /** `A loses patience`, `A to B arrives`, as the buttons say. */

@@ -1,13 +1,16 @@
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
-import type { MessagesAction } from '../../../../src/widgets/messages/actions.ts';
+import type { MessagesAction } from '../../../../src/figures/distribution/messages/actions.ts';
 import {
   DROPPED,
   disagree,
   SOLUTION,
   SOLUTION_DISAGREE,
   suspectsTheLiving,
-} from '../../../../src/widgets/messages/check.ts';
-import { falseSuspicion, twoOpinions } from '../../../../src/widgets/messages/scenario.ts';
+} from '../../../../src/figures/distribution/messages/check.ts';
+import {
+  falseSuspicion,
+  twoOpinions,
+} from '../../../../src/figures/distribution/messages/scenario.ts';
 import { answers, byRun } from './table.ts';
 
 const ms = (count: number) => count * TICKS_PER_MS;

@@ -1,8 +1,12 @@
 // The exercise about a busy server, and about keys that only grow.
 
-import { BALANCED, balances, SOLUTION } from '../../../../src/widgets/moving/balance.ts';
-import { balance } from '../../../../src/widgets/moving/scenario.ts';
-import type { MovingAction } from '../../../../src/widgets/moving/world.ts';
+import {
+  BALANCED,
+  balances,
+  SOLUTION,
+} from '../../../../src/figures/distribution/moving/balance.ts';
+import { balance } from '../../../../src/figures/distribution/moving/scenario.ts';
+import type { MovingAction } from '../../../../src/figures/distribution/moving/world.ts';
 import { answers, byRun } from './table.ts';
 
 const wait: MovingAction = { do: 'wait' };

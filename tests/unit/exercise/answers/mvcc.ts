@@ -1,7 +1,10 @@
 // The exercise about versions: which of them a compaction may drop.
 
-import { type ReadersAction, readers } from '../../../../src/widgets/mvcc/readers.ts';
-import { knowsWhatMayGo, SOLUTION } from '../../../../src/widgets/mvcc/readers-check.ts';
+import { type ReadersAction, readers } from '../../../../src/figures/transactions/mvcc/readers.ts';
+import {
+  knowsWhatMayGo,
+  SOLUTION,
+} from '../../../../src/figures/transactions/mvcc/readers-check.ts';
 import { answers, byRun } from './table.ts';
 
 const drop = (...marked: number[]): ReadersAction => ({ do: 'compact', marked });

@@ -1,12 +1,15 @@
-import { type Flips, flipsRight } from '../../../../src/widgets/decisions/flips.ts';
+import { isAnsweredInTime } from '../../../../src/figures/operation/one-put/flag.ts';
+import type { PieceId } from '../../../../src/figures/operation/one-put/pieces.ts';
+import {
+  type PutAction,
+  whenToAnswer,
+} from '../../../../src/figures/operation/one-put/scenario.ts';
+import { type Flips, flipsRight } from '../../../../src/figures/operation/where-next/flips.ts';
 import {
   type DecisionId,
   PRODUCTS,
   type Product,
-} from '../../../../src/widgets/decisions/products.ts';
-import { isAnsweredInTime } from '../../../../src/widgets/one-put/flag.ts';
-import type { PieceId } from '../../../../src/widgets/one-put/pieces.ts';
-import { type PutAction, whenToAnswer } from '../../../../src/widgets/one-put/scenario.ts';
+} from '../../../../src/figures/operation/where-next/products.ts';
 import { answers, byRun, judged } from './table.ts';
 
 const at = (piece: PieceId, key = 'crab'): PutAction[] => [{ do: 'answer', key, piece }];

@@ -1,5 +1,5 @@
-import { SOLUTION, START } from '../../../../src/exercise/order/answers.ts';
-import { harness } from '../../../../src/exercise/order/harness.ts';
+import { SOLUTION, START } from '../../../../src/figures/memory/order/exercises/answers.ts';
+import { harness } from '../../../../src/figures/memory/order/exercises/harness.ts';
 import { answers, byCode } from './table.ts';
 
 const change = (from: string, to: string) => SOLUTION.replace(from, to);

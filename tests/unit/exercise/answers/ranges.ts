@@ -1,8 +1,8 @@
 // The exercise about servers that don't check whether a range is still theirs.
 
-import { readsOldValue, SOLUTION } from '../../../../src/widgets/ranges/old-value.ts';
-import { unchecked } from '../../../../src/widgets/ranges/scenario.ts';
-import type { RangesAction } from '../../../../src/widgets/ranges/world.ts';
+import { readsOldValue, SOLUTION } from '../../../../src/figures/distribution/ranges/old-value.ts';
+import { unchecked } from '../../../../src/figures/distribution/ranges/scenario.ts';
+import type { RangesAction } from '../../../../src/figures/distribution/ranges/world.ts';
 import { answers, byRun } from './table.ts';
 
 const read: RangesAction = { do: 'read' };

@@ -1,6 +1,6 @@
-import type { ClusterAction } from '../../../../src/widgets/cluster/actions.ts';
-import { SOLUTION, twoInOneTerm } from '../../../../src/widgets/real-log/check.ts';
-import { A, B, C, twoLeaders } from '../../../../src/widgets/real-log/scenario.ts';
+import { SOLUTION, twoInOneTerm } from '../../../../src/figures/distribution/real-log/check.ts';
+import { A, B, C, twoLeaders } from '../../../../src/figures/distribution/real-log/scenario.ts';
+import type { ClusterAction } from '../../../../src/figures/shared/cluster/actions.ts';
 import { answers, byRun } from './table.ts';
 
 const run: ClusterAction = { do: 'run', ticks: 400_000 };

@@ -1,5 +1,5 @@
-import { SOLUTION, START } from '../../../../src/exercise/replay-twice/answers.ts';
-import { harness } from '../../../../src/exercise/replay-twice/harness.ts';
+import { SOLUTION, START } from '../../../../src/figures/durability/recovery/exercises/answers.ts';
+import { harness } from '../../../../src/figures/durability/recovery/exercises/harness.ts';
 import { answers, byCode } from './table.ts';
 
 const ADD =

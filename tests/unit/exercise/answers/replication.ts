@@ -1,8 +1,18 @@
 import { FIRST_CLIENT } from '../../../../engine/index.ts';
-import type { ClusterAction } from '../../../../src/widgets/cluster/actions.ts';
-import { KEEP_SOLUTION, keepsOne } from '../../../../src/widgets/replication/keep-check.ts';
-import { LOSE_SOLUTION, losesOne } from '../../../../src/widgets/replication/lose-check.ts';
-import { keepOne, LOSE_STEP_TICKS, loseOne } from '../../../../src/widgets/replication/scenario.ts';
+import {
+  KEEP_SOLUTION,
+  keepsOne,
+} from '../../../../src/figures/distribution/replication/keep-check.ts';
+import {
+  LOSE_SOLUTION,
+  losesOne,
+} from '../../../../src/figures/distribution/replication/lose-check.ts';
+import {
+  keepOne,
+  LOSE_STEP_TICKS,
+  loseOne,
+} from '../../../../src/figures/distribution/replication/scenario.ts';
+import type { ClusterAction } from '../../../../src/figures/shared/cluster/actions.ts';
 import { answers, byRun } from './table.ts';
 
 const [A, B, C, D, E] = [1, 2, 3, 4, 5];

@@ -1,7 +1,7 @@
 // The exercise about increments over a network that loses answers.
 
-import { SOLUTION, START } from '../../../../src/exercise/retries/answers.ts';
-import { harness } from '../../../../src/exercise/retries/harness.ts';
+import { SOLUTION, START } from '../../../../src/figures/transactions/retries/exercises/answers.ts';
+import { harness } from '../../../../src/figures/transactions/retries/exercises/harness.ts';
 import { answers, byCode } from './table.ts';
 
 export const exactlyOnce = answers({

@@ -1,14 +1,20 @@
 // Exercises in which the reader chooses rules, and the engine says what they cost.
 
-import { reachesOnePercent, SOLUTION as TEN_BITS } from '../../../../src/widgets/bloom/check.ts';
-import type { FilterAction } from '../../../../src/widgets/bloom/filter.ts';
-import { filterAsked, reachOnePercent } from '../../../../src/widgets/bloom/scenario.ts';
-import { meetsP99, SOLUTION as RULES } from '../../../../src/widgets/group-commit/check.ts';
+import {
+  meetsP99,
+  SOLUTION as RULES,
+} from '../../../../src/figures/durability/group-commit/check.ts';
 import {
   type GroupAction,
   loadUnder,
   meetP99,
-} from '../../../../src/widgets/group-commit/scenario.ts';
+} from '../../../../src/figures/durability/group-commit/scenario.ts';
+import {
+  reachesOnePercent,
+  SOLUTION as TEN_BITS,
+} from '../../../../src/figures/tree/bloom/check.ts';
+import type { FilterAction } from '../../../../src/figures/tree/bloom/filter.ts';
+import { filterAsked, reachOnePercent } from '../../../../src/figures/tree/bloom/scenario.ts';
 import { answers, byRun } from './table.ts';
 
 const CLIENTS = { clients: 60, everyTicks: 10 };

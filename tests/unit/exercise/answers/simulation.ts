@@ -1,7 +1,7 @@
 import type { TimedRun } from '../../../../engine/index.ts';
-import { BUGS, type RuleId } from '../../../../src/widgets/simulation/bugs.ts';
-import { namesRule } from '../../../../src/widgets/simulation/names-rule.ts';
-import { runSeed, wholeRun } from '../../../../src/widgets/simulation/search.ts';
+import { BUGS, type RuleId } from '../../../../src/figures/operation/simulation/bugs.ts';
+import { namesRule } from '../../../../src/figures/operation/simulation/names-rule.ts';
+import { runSeed, wholeRun } from '../../../../src/figures/operation/simulation/search.ts';
 import { answers, judged } from './table.ts';
 
 interface Answer {

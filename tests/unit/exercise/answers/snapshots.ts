@@ -1,7 +1,10 @@
-import type { ClusterAction } from '../../../../src/widgets/cluster/actions.ts';
-import { catchesUpCheaply, SOLUTION } from '../../../../src/widgets/snapshots/check.ts';
-import { catchUp } from '../../../../src/widgets/snapshots/scenario.ts';
-import { stage } from '../../../../src/widgets/snapshots/stages.ts';
+import {
+  catchesUpCheaply,
+  SOLUTION,
+} from '../../../../src/figures/distribution/snapshots/check.ts';
+import { catchUp } from '../../../../src/figures/distribution/snapshots/scenario.ts';
+import { stage } from '../../../../src/figures/distribution/snapshots/stages.ts';
+import type { ClusterAction } from '../../../../src/figures/shared/cluster/actions.ts';
 import { answers, byRun } from './table.ts';
 
 const same = stage('Write x eight times', 100_000);

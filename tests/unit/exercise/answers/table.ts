@@ -3,12 +3,12 @@
 
 import type { Verdict } from '../../../../src/exercise/check.ts';
 import { type Check, captionOf } from '../../../../src/exercise/check.ts';
-import { codeVerdict } from '../../../../src/exercise/code/code-verdict.ts';
-import type { CaseResult, CodeReport, Harness } from '../../../../src/exercise/code/harness.ts';
-import { judgeCode } from '../../../../src/exercise/code/judge-code.ts';
-import { programOf } from '../../../../src/exercise/code/program-in-node.ts';
 import { type HistoryMade, madeBy } from '../../../../src/exercise/history.ts';
 import type { AnyAction, AnyEvent, Scenario } from '../../../../src/player/scenario.ts';
+import { codeVerdict } from '../../../../src/runner/code-verdict.ts';
+import type { CaseResult, CodeReport, Harness } from '../../../../src/runner/harness.ts';
+import { judgeCode } from '../../../../src/runner/judge-code.ts';
+import { programOf } from '../../../../src/runner/program-in-node.ts';
 
 export interface Judged {
   readonly verdict: Verdict['verdict'];

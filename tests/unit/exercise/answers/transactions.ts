@@ -3,9 +3,9 @@ import {
   BOOK_ROOM_START,
   KEEP_ONE_SOLUTION,
   KEEP_ONE_START,
-} from '../../../../src/exercise/transactions/answers.ts';
-import { harness as bookRoomHarness } from '../../../../src/exercise/transactions/book-room-harness.ts';
-import { harness as keepOneHarness } from '../../../../src/exercise/transactions/keep-one-harness.ts';
+} from '../../../../src/figures/transactions/exercises/answers.ts';
+import { harness as bookRoomHarness } from '../../../../src/figures/transactions/exercises/book-room-harness.ts';
+import { harness as keepOneHarness } from '../../../../src/figures/transactions/exercises/keep-one-harness.ts';
 import { answers, byCode } from './table.ts';
 
 /** The program as it is found, with more to do when somebody leaves. */

@@ -1,45 +1,45 @@
 // The exercises of the pages about the tree: a form to fill in, or tables to pick.
 
 import {
-  checkDecoded,
-  type Decoded,
-  puzzle,
-  type Typed,
-} from '../../../../src/exercise/table/decode.ts';
-import {
   CHOICES,
   type ChoiceName,
   JOBS,
   SOLUTION as JOBS_DONE,
   meetsAll,
   resultOf,
-} from '../../../../src/widgets/b-tree/choose.ts';
+} from '../../../../src/figures/tree/b-tree/choose.ts';
 import {
   chooseBlocks,
   fitsBoth,
   SOLUTION as ONE_KIB,
-} from '../../../../src/widgets/bloom/choose-blocks.ts';
-import { orderKey, type TablesAction } from '../../../../src/widgets/bloom/tables.ts';
+} from '../../../../src/figures/tree/bloom/choose-blocks.ts';
+import { orderKey, type TablesAction } from '../../../../src/figures/tree/bloom/tables.ts';
 import {
   allPlaces,
   askedFor,
   checkOrders,
   type Orders,
   SOUGHT,
-} from '../../../../src/widgets/memtable/probe.ts';
+} from '../../../../src/figures/tree/memtable/probe.ts';
 import {
   checkCounts,
   countsIn,
   QUESTIONS,
   readsOf,
-} from '../../../../src/widgets/read-path/check.ts';
+} from '../../../../src/figures/tree/read-path/check.ts';
 import {
   type Answers,
   checkInsert,
   NO_ANSWERS,
   NOTHING,
   realAnswers,
-} from '../../../../src/widgets/skip-list/insert.ts';
+} from '../../../../src/figures/tree/skip-list/insert.ts';
+import {
+  checkDecoded,
+  type Decoded,
+  puzzle,
+  type Typed,
+} from '../../../../src/figures/tree/table/exercises/decode.ts';
 import { answers, byRun, judged } from './table.ts';
 
 /** The link of the last smaller node of each level, where `level` is answered otherwise. */

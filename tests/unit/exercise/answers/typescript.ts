@@ -1,5 +1,5 @@
-import { SOLUTION, START } from '../../../../src/exercise/typescript/answers.ts';
-import { harness } from '../../../../src/exercise/typescript/harness.ts';
+import { SOLUTION, START } from '../../../../src/figures/memory/typescript/exercises/answers.ts';
+import { harness } from '../../../../src/figures/memory/typescript/exercises/harness.ts';
 import { answers, byCode } from './table.ts';
 
 export const mendsPort = answers({

@@ -1,0 +1,27 @@
+// One measurement of the simulator. Its argument is a call, and what it prints the answer, as JSON.
+
+import { clusterTraffic, costOf, type Listener, LOADS } from '../../scripts/sim/bench-cluster.ts';
+import { databaseTraffic, timesRealTime } from '../../scripts/sim/bench-database.ts';
+import { floorOf } from '../../scripts/sim/floor.ts';
+import { leastOf } from '../../scripts/sim/timing.ts';
+
+const CLUSTER_ROUNDS = 7;
+const DATABASE_ROUNDS = 20;
+const DATABASE_SECONDS = 20;
+
+const MEASUREMENTS = {
+  cluster: (load: keyof typeof LOADS, listener: Listener) =>
+    1 / leastOf(CLUSTER_ROUNDS, () => costOf(LOADS[load], listener).seconds),
+  /** @param engine the address of an engine's folder: today's, or an earlier one */
+  async database(engine: string) {
+    const { databaseWorld } = await import(`${engine}/sim/database-world.ts`);
+    return timesRealTime(DATABASE_ROUNDS, DATABASE_SECONDS, databaseWorld);
+  },
+  clusterFloor: () => floorOf(clusterTraffic()),
+  databaseFloor: () => floorOf(databaseTraffic()),
+};
+
+export type Measurements = typeof MEASUREMENTS;
+
+const [name, ...args] = JSON.parse(process.argv[2] as string) as [keyof Measurements, ...string[]];
+console.log(JSON.stringify(await Reflect.apply(MEASUREMENTS[name], undefined, args)));

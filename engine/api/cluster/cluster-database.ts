@@ -1,0 +1,132 @@
+// A cluster as a `Database`, with the methods that administer the cluster itself.
+
+import { FerrisError } from '../../base/errors.ts';
+import type { AdminCall, AdminResult } from '../../distributed/client/admin.ts';
+import type { DatabaseStatus } from '../../distributed/client/status.ts';
+import type { NodeId } from '../../env/program.ts';
+import type { Backend } from '../backend.ts';
+import { Database } from '../database.ts';
+import type { Encoding } from '../encoding.ts';
+import type { ByteStream } from '../streams.ts';
+import { type AskCluster, ClusterBackend } from './cluster-backend.ts';
+import type {
+  ClusterRestoreOptions,
+  ClusterRestoreReport,
+  restoreCluster,
+} from './cluster-restore.ts';
+
+/** Expiry times are relative to the commit, so a transaction's clock always reads 0. */
+export const FROM_THE_COMMIT = { nowMs: () => 0 };
+
+/** The leader's view of the cluster. */
+export interface ClusterStatus extends DatabaseStatus {
+  readonly leader: NodeId;
+  readonly term: number;
+  /** The known addresses of the coordinators and storage servers, if the network has addresses. */
+  readonly addresses?: Readonly<Record<NodeId, string>>;
+}
+
+export type AddressLookup = (node: NodeId) => string | undefined;
+
+/** `connect` passes this function in, which keeps its code out of browser bundles. */
+export type Restorer = typeof restoreCluster;
+
+export class ClusterDatabase<D extends Encoding = 'bytes'> extends Database<D> {
+  readonly #ask: AskCluster;
+  readonly #backend: Backend;
+  readonly #addressOf: AddressLookup | undefined;
+  readonly #restore: Restorer | undefined;
+
+  /** @param end stops the client when the database is closed */
+  constructor(
+    encoding: D,
+    ask: AskCluster,
+    end: () => Promise<void>,
+    addressOf?: AddressLookup,
+    restore?: Restorer,
+  ) {
+    const backend = new ClusterBackend('a cluster', ask, end).whole();
+    super(backend, encoding, undefined, FROM_THE_COMMIT);
+    this.#ask = ask;
+    this.#backend = backend;
+    this.#addressOf = addressOf;
+    this.#restore = restore;
+  }
+
+  /**
+   * Loads a backup into this cluster, which must be empty. The backup is verified first and then
+   * committed in key order. If that stops partway, the error has a `progress` property, and
+   * `{ resume: true }` finishes the restore. Available on databases returned by `connect`.
+   * @throws FERRIS_EXISTS if the cluster is not empty; FERRIS_CORRUPTION; FERRIS_TOO_LARGE or
+   *   FERRIS_UNSUPPORTED for an entry that a cluster cannot store; FERRIS_NO_QUORUM
+   * @example
+   * await db.restore(createReadStream('shop.backup'), { staging: nodeFiles('staging') });
+   */
+  async restore(stream: ByteStream, options: ClusterRestoreOptions): Promise<ClusterRestoreReport> {
+    if (this.#restore) return this.#restore(this.#backend, this.#ask, stream, options);
+    throw new FerrisError('FERRIS_UNSUPPORTED', 'restore requires connect(); use import instead');
+  }
+
+  /** Returns the ranges and servers as the leader sees them. @throws FERRIS_NO_QUORUM */
+  async status(): Promise<ClusterStatus> {
+    const status = (await this.#ask({ ask: 'inspect' })) as ClusterStatus | undefined;
+    if (status === undefined) throw noAnswer();
+    if (this.#addressOf === undefined) return status;
+    const addresses: Record<NodeId, string> = {};
+    for (const { node } of [...(status.coordinators ?? []), ...status.servers]) {
+      const address = this.#addressOf(node);
+      if (address !== undefined) addresses[node] = address;
+    }
+    return { ...status, addresses };
+  }
+
+  /**
+   * Starts moving all replicas off a storage server; `status` shows the progress. With `isWanted`
+   * false, the server accepts replicas again.
+   * @throws FERRIS_NOT_FOUND, FERRIS_NO_QUORUM
+   */
+  async drain(node: NodeId, isWanted = true): Promise<void> {
+    await this.#administer({ admin: 'drain', node, isWanted });
+  }
+
+  /**
+   * Removes a storage server from the cluster. Drain it and stop it first.
+   * @throws FERRIS_INVALID_ARGUMENT, FERRIS_NOT_FOUND, FERRIS_NO_QUORUM
+   */
+  async removeServer(node: NodeId): Promise<void> {
+    if ((await this.#administer({ admin: 'remove', node })) === 'done') return;
+    const message = `storage server ${node} was not removed; drain it and stop it first`;
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  }
+
+  /**
+   * Makes exactly these nodes the voting coordinators. `status` lists the node IDs. New coordinators
+   * must be running.
+   * @throws FERRIS_INVALID_ARGUMENT, FERRIS_NO_QUORUM
+   */
+  async coordinate(nodes: readonly NodeId[]): Promise<void> {
+    const result = await this.#administer({ admin: 'coordinate', nodes });
+    if (result === 'done') return;
+    const message = `cannot make ${nodes.join(', ')} the voters: a majority of them must be running as coordinators`;
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+  }
+
+  async #administer(call: AdminCall): Promise<AdminResult> {
+    const result = (await this.#ask({ ask: 'administer', call })) as AdminResult;
+    if (result === 'no answer') throw noAnswer();
+    if (result === 'no such server')
+      throw new FerrisError(
+        'FERRIS_NOT_FOUND',
+        'no such storage server; status lists their node IDs',
+      );
+    if (typeof result === 'object')
+      throw new FerrisError('FERRIS_INVALID_ARGUMENT', result.rejected);
+    return result;
+  }
+}
+
+function noAnswer(): FerrisError {
+  const message =
+    'no leader completed the request in time; check that a majority of the coordinators are running, and retry';
+  return new FerrisError('FERRIS_NO_QUORUM', message);
+}

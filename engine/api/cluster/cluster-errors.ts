@@ -1,0 +1,67 @@
+// The errors of a cluster client. Each message names the cause and the remedy.
+//
+// FERRIS_NO_QUORUM covers every case in which the cluster is unavailable and nothing was written,
+// because programs retry on that code. The message tells the cases apart.
+
+import { FerrisError } from '../../base/errors.ts';
+import type { Rejection } from '../../distributed/client/leader.ts';
+import { COMMIT_BYTES_MAX } from '../../distributed/records.ts';
+import type { NodeId } from '../../env/program.ts';
+
+const REJECTIONS: Record<Rejection, string> = {
+  starting:
+    'the cluster is still starting: it has a leader, but too few storage servers have joined; nothing was written; start the remaining servers and retry',
+  busy: 'the leader is running but too busy to accept the request; nothing was written; reduce the load, check status for lagging servers, and retry',
+  'back-pressure':
+    'the leader is running but rejects writes until the storage servers catch up; nothing was written; check status for a server that is down or lagging, restart or replace it, and retry',
+};
+
+export function tooLarge(sizeBytes: number): FerrisError {
+  const message = `a commit of ${sizeBytes} bytes is over the limit of ${COMMIT_BYTES_MAX} of a cluster; split it`;
+  return new FerrisError('FERRIS_TOO_LARGE', message);
+}
+
+export function closed(): FerrisError {
+  return new FerrisError('FERRIS_CLOSED', 'this database is closed; open it again to go on');
+}
+
+export function noAnswer(): FerrisError {
+  const message =
+    'the cluster did not respond in time; nothing was written; check that a majority of its servers are running and reachable, and retry';
+  return new FerrisError('FERRIS_NO_QUORUM', message);
+}
+
+export function rejected(reason: Rejection): FerrisError {
+  return new FerrisError('FERRIS_NO_QUORUM', REJECTIONS[reason]);
+}
+
+export function noReplica(nodes: readonly NodeId[]): FerrisError {
+  const message = `no replica of the key range served the read (storage servers ${nodes.join(', ')}); check status, restart one of them, and retry`;
+  return new FerrisError('FERRIS_NO_QUORUM', message);
+}
+
+export function unsupported(method: string): FerrisError {
+  const message = `${method} is not available on a cluster, whose storage servers flush and compact their own files; use status to see sizes and health`;
+  return new FerrisError('FERRIS_UNSUPPORTED', message);
+}
+
+export function tooOld(): FerrisError {
+  const message = 'the cluster no longer keeps the read version; retry with a shorter transaction';
+  return new FerrisError('FERRIS_TOO_OLD', message);
+}
+
+export function heldNoMore(): FerrisError {
+  const message =
+    'the cluster no longer holds this version (its servers restarted or hold too many versions, or it was not read for a day); start the read again';
+  return new FerrisError('FERRIS_TOO_OLD', message);
+}
+
+export function unknownOutcome(cause?: unknown): FerrisError {
+  const message =
+    'the transaction may be committed, now or later, but the cluster did not confirm it in time; check for its writes before you retry';
+  return new FerrisError('FERRIS_UNKNOWN_OUTCOME', message, {}, cause);
+}
+
+export function released(): FerrisError {
+  return new FerrisError('FERRIS_CLOSED', 'this snapshot was released; take a new one');
+}

@@ -1,0 +1,57 @@
+// Connects to a cluster over TCP.
+
+import { addressOf, spell } from '../../drivers/tcp/address.ts';
+import { Endpoint } from '../../drivers/tcp/endpoint.ts';
+import { introduce } from '../../drivers/tcp/introduction.ts';
+import { keyOf } from '../../drivers/tcp/sockets.ts';
+import type { Encoding } from '../encoding.ts';
+import { optionsOf } from '../known-options.ts';
+import type { ClusterDatabase } from './cluster-database.ts';
+import { restoreCluster } from './cluster-restore.ts';
+import { joinCluster } from './join-cluster.ts';
+
+export interface ConnectOptions<D extends Encoding = 'bytes'> {
+  /** The encoding of keys and values, as for `open`. Default 'bytes'. */
+  readonly encoding?: D | undefined;
+  /** The servers' shared secret, if they have one. */
+  readonly secret?: string | undefined;
+  /** A call that gets no response for this long fails with FERRIS_NO_QUORUM. Default 10 s. */
+  readonly patienceMs?: number | undefined;
+}
+
+const CONNECT_OPTIONS = { encoding: true, secret: true, patienceMs: true } as const;
+
+/**
+ * Connects to a cluster. The address of any one server is enough; list several in case one is down.
+ * @throws FERRIS_NO_QUORUM if no server responds; FERRIS_INVALID_ARGUMENT
+ * @example
+ * const db = await connect('127.0.0.1:4501', { encoding: 'utf8' });
+ * await db.transact(async (tx) => tx.put('stock', `${Number(await tx.get('stock')) - 1}`));
+ */
+export async function connect<D extends Encoding = 'bytes'>(
+  cluster: string | readonly string[],
+  options: ConnectOptions<D> = {},
+): Promise<ClusterDatabase<D>> {
+  const {
+    encoding = 'bytes' as D,
+    secret,
+    patienceMs,
+  } = optionsOf('connect', options, CONNECT_OPTIONS);
+  const addresses = [cluster].flat().flatMap((text) => text.split(','));
+  const key = secret === undefined ? undefined : keyOf(secret);
+  const spelled = addresses.map((address) => spell(addressOf(address)));
+  const { id, ...known } = await introduce(spelled, 'client', key);
+  const endpoint = new Endpoint({ ...known, nodes: [id], key });
+  const own = endpoint.network(id);
+  const network = { ...own, close: () => void endpoint.close() };
+  const { coordinators } = endpoint;
+  return joinCluster({
+    id,
+    coordinators,
+    network,
+    encoding,
+    restore: restoreCluster,
+    addressOf: (node) => endpoint.addressOf(node),
+    ...(patienceMs && { patienceMs }),
+  });
+}

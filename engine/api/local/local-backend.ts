@@ -1,0 +1,298 @@
+// A backend in this thread: what programs ask of a database, asked of a store.
+//
+//     write, flush, compact  --->  store-driver.ts: in groups, in slices
+//     get, scan, snapshot    --->  the store, at once
+//     backup, verify, import --->  table-jobs.ts, imports.ts
+
+import type { FilesSource, Volume } from '../../env/files.ts';
+import type { CheckpointReport } from '../../lsm/backup.ts';
+import { BatchHeader } from '../../lsm/batch.ts';
+import type { SyncMode, Tuning, TuningOptions } from '../../lsm/options.ts';
+import type { Snapshot } from '../../lsm/snapshots.ts';
+import type { Store } from '../../lsm/store.ts';
+import type { StoreStats } from '../../lsm/store-stats.ts';
+import type { VerifyReport } from '../../lsm/verify.ts';
+import type { Trace } from '../../trace/events.ts';
+import { Committer, type Verdict } from '../../txn/committer.ts';
+import { versionstampOf } from '../../txn/versionstamp.ts';
+import type {
+  Backend,
+  BackendFacts,
+  BackupId,
+  CommitAnswer,
+  CommitRequest,
+  ImportId,
+  OpenBackup,
+  PageRange,
+  ScanId,
+  ScanPage,
+  SnapshotId,
+  WatchId,
+} from '../backend.ts';
+import { type Clock, SYSTEM_CLOCK } from '../clock.ts';
+import { afterOthers, turnOfOthers } from '../scheduling.ts';
+import { Imports } from './imports.ts';
+import { Latencies, type LatencyReport } from './latencies.ts';
+import { HeldReads } from './open-readers.ts';
+import { closed, StoreDriver } from './store-driver.ts';
+import { Copies } from './table-jobs.ts';
+import { Watches } from './watches.ts';
+
+const NOTHING_WRITTEN: CommitAnswer = { conflict: undefined, versionstamp: undefined };
+
+/** A look-up takes a microsecond or two, and a look at the clock a part of one. */
+const LOOKUPS_PER_TURN = 64;
+
+export class LocalBackend implements Backend {
+  readonly facts: BackendFacts;
+  readonly #volume: Volume;
+  readonly #store: Store;
+  readonly #held: HeldReads;
+  readonly #copies: Copies;
+  readonly #imports = new Imports();
+  readonly #latencies = new Latencies();
+  readonly #committer: Committer;
+  readonly #watches: Watches;
+  readonly #driver: StoreDriver;
+  #closing: Promise<void> | undefined;
+  #lookups = 0;
+
+  constructor(volume: Volume, store: Store, clock: Clock = SYSTEM_CLOCK, trace?: Trace) {
+    this.#volume = volume;
+    this.#store = store;
+    this.#held = new HeldReads(store);
+    this.#copies = new Copies(volume.files, clock);
+    this.#committer = new Committer(store, trace);
+    const watches = new Watches(store, clock);
+    this.#watches = watches;
+    this.#driver = new StoreDriver(volume, store, this.#imports, this.#latencies, (payloads) =>
+      watches.wrote(payloads),
+    );
+    this.facts = {
+      kind: volume.kind,
+      name: volume.name,
+      runsIn: 'this thread',
+      report: store.report,
+    };
+  }
+
+  write(
+    payload: Uint8Array,
+    sync: SyncMode | undefined,
+    openEnded?: readonly number[],
+  ): Promise<void> {
+    return this.#driver.write(payload, sync, openEnded);
+  }
+
+  async commit(
+    { snapshot, openEnded, ...commit }: CommitRequest,
+    sync: SyncMode = this.#store.options.sync,
+    validate?: () => void,
+  ): Promise<CommitAnswer> {
+    const held = this.#held.snapshot(snapshot);
+    try {
+      const isEmpty = commit.writes.length === BatchHeader.size;
+      const seen = held?.sequence ?? 0;
+      if (isEmpty && (sync !== 'full' || this.#store.durableSequence >= seen))
+        return NOTHING_WRITTEN;
+      let verdict: Verdict | undefined;
+      const decide = (): boolean => {
+        validate?.();
+        verdict = isEmpty ? undefined : this.#committer.decide(commit, held);
+        return verdict?.conflict === undefined;
+      };
+      await this.#driver.write(commit.writes, sync, openEnded, decide);
+      if (verdict === undefined) return NOTHING_WRITTEN;
+      const { conflict, version } = verdict as Verdict;
+      return {
+        conflict,
+        versionstamp: conflict === undefined ? versionstampOf(version) : undefined,
+      };
+    } finally {
+      if (snapshot !== undefined) this.#held.releaseSnapshot(snapshot);
+    }
+  }
+
+  async watch(id: WatchId, key: Uint8Array, seen: Uint8Array | undefined): Promise<void> {
+    this.#usable();
+    await this.#watches.add(id, key, seen);
+  }
+
+  cancelWatch(id: WatchId): void {
+    this.#watches.cancel(id);
+  }
+
+  async get(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<Uint8Array | undefined> {
+    const value = this.getNow(key, snapshot)?.slice();
+    return this.isTurnDue ? afterOthers(value) : value;
+  }
+
+  /** True after every so many look-ups: ask then whether it is the turn of others. */
+  get isTurnDue(): boolean {
+    return ++this.#lookups % LOOKUPS_PER_TURN === 0;
+  }
+
+  /** The value as it lies in the store: a view that holds until the next write. */
+  getNow(key: Uint8Array, snapshot: SnapshotId | undefined): Uint8Array | undefined {
+    const store = this.#driver.store;
+    const moment = this.#held.snapshot(snapshot);
+    return this.#latencies.isGetDue() ? this.#measuredGet(key, moment) : store.get(key, moment);
+  }
+
+  /** Apart from `getNow`, whose common path makes no closure. */
+  #measuredGet(key: Uint8Array, moment: Snapshot | undefined): Uint8Array | undefined {
+    return this.#latencies.measure('get', () => this.#store.get(key, moment));
+  }
+
+  async getMany(
+    keys: readonly Uint8Array[],
+    snapshot: SnapshotId | undefined,
+  ): Promise<(Uint8Array | undefined)[]> {
+    return afterOthers(keys.map((key) => this.getNow(key, snapshot)?.slice()));
+  }
+
+  async has(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<boolean> {
+    const isThere = this.getNow(key, snapshot) !== undefined;
+    return this.isTurnDue ? afterOthers(isThere) : isThere;
+  }
+
+  scanPage(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
+    return this.#page(() => this.#held.firstPage(range, snapshot, false));
+  }
+
+  openScan(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
+    return this.#page(() => this.#held.firstPage(range, snapshot, true));
+  }
+
+  nextPage(scan: ScanId): Promise<ScanPage> {
+    return this.#page(() => this.#held.nextPage(scan));
+  }
+
+  async #page(read: () => ScanPage): Promise<ScanPage> {
+    this.#usable();
+    return afterOthers(this.#latencies.measure('scanPage', read));
+  }
+
+  async closeScan(scan: ScanId): Promise<void> {
+    this.#held.closeScan(scan);
+  }
+
+  /** How many snapshots, scans, backups, imports and watches somebody holds. */
+  get heldCount(): number {
+    return this.#held.count + this.#copies.count + this.#imports.count + this.#watches.count;
+  }
+
+  async snapshot(): Promise<SnapshotId> {
+    return this.snapshotNow();
+  }
+
+  /** @param id how a caller that can't wait for the answer has named it */
+  snapshotNow(id?: SnapshotId): SnapshotId {
+    this.#usable();
+    return this.#held.takeSnapshot(id);
+  }
+
+  async releaseSnapshot(id: SnapshotId): Promise<void> {
+    this.#held.releaseSnapshot(id);
+  }
+
+  flush(): Promise<void> {
+    return this.#driver.flush();
+  }
+
+  compact(start: Uint8Array | undefined, end: Uint8Array | undefined): Promise<void> {
+    return this.#driver.compact(start, end);
+  }
+
+  async setOptions(options: TuningOptions): Promise<Tuning> {
+    this.#usable().setOptions(options);
+    return this.#store.options;
+  }
+
+  async beginImport(ahead?: number): Promise<ImportId> {
+    return this.#imports.begin(this.#usable(), this.#driver.rest, ahead);
+  }
+
+  async addToImport(id: ImportId, batch: Uint8Array): Promise<void> {
+    await turnOfOthers();
+    await this.#driver.keepUp();
+    this.#usable();
+    this.#imports.add(id, batch);
+  }
+
+  async endImport(id: ImportId): Promise<void> {
+    await this.#driver.keepUp();
+    this.#usable();
+    await this.#imports.end(id, this.#driver.rest).finally(() => this.#driver.resume());
+    this.#watches.lookAll();
+  }
+
+  async cancelImport(id: ImportId): Promise<void> {
+    this.#imports.cancel(id);
+  }
+
+  async openBackup(): Promise<OpenBackup> {
+    await this.flush();
+    return this.#copies.open(this.#usable().pinTables());
+  }
+
+  async readBackup(
+    id: BackupId,
+    name: string,
+    offset: number,
+    length: number,
+  ): Promise<Uint8Array<ArrayBuffer>> {
+    await turnOfOthers();
+    this.#usable();
+    return this.#copies.read(id, name, offset, length);
+  }
+
+  async closeBackup(id: BackupId): Promise<void> {
+    this.#copies.close(id);
+  }
+
+  async checkpoint(target: FilesSource): Promise<CheckpointReport> {
+    await this.flush();
+    return this.#copies.checkpoint(this.#usable().pinTables(), target, () => this.#usable());
+  }
+
+  async verify(): Promise<VerifyReport> {
+    await this.#driver.applied();
+    return this.#copies.verify(this.#usable().pinTables(), () => this.#usable());
+  }
+
+  async stats(): Promise<StoreStats> {
+    return this.#usable().stats();
+  }
+
+  async latencies(): Promise<LatencyReport> {
+    this.#usable();
+    return this.#latencies.report();
+  }
+
+  close(): Promise<void> {
+    this.#closing ??= this.#close();
+    return this.#closing;
+  }
+
+  crash(): Promise<void> {
+    this.#driver.crash();
+    this.#watches.rejectAll(closed());
+    this.#closing ??= this.#volume.close();
+    return this.#closing;
+  }
+
+  async #close(): Promise<void> {
+    await this.#driver.end();
+    this.#watches.rejectAll(closed());
+    this.#held.close();
+    this.#copies.closeAll();
+    this.#imports.cancelAll();
+    await this.#driver.close();
+  }
+
+  /** The store, unless this database was closed or has crashed. */
+  #usable(): Store {
+    return this.#driver.store;
+  }
+}

@@ -1,0 +1,139 @@
+// Watches: who wants to know when a key holds something else.
+//
+//     watch k, last seen 1   --->   sorted by key   <--- every group of writes is held against them
+//                                   a   k   k   x          put k 2  ->  both watches of k resolve
+//
+// 1. What was seen is compared, not what was written: writing the same value again is no change.
+// 2. Without watches a write pays for one comparison of a number.
+// 3. A value that expires changes then, though nobody writes.
+
+import { compareBytes, copyOf, equalBytes } from '../../base/bytes.ts';
+import { readBatch } from '../../lsm/batch.ts';
+import { KIND_DELETE_RANGE } from '../../lsm/entry.ts';
+import { isBefore } from '../../lsm/key-span.ts';
+import type { Store } from '../../lsm/store.ts';
+import type { WatchId } from '../backend.ts';
+import type { Clock } from '../clock.ts';
+
+interface Watch {
+  readonly key: Uint8Array;
+  readonly seen: Uint8Array | undefined;
+  readonly resolve: () => void;
+  readonly reject: (error: unknown) => void;
+  timer?: ReturnType<typeof setTimeout> | undefined;
+}
+
+/** Timers ignore sleep and clock steps, so a pending expiry is checked at least this often. */
+const TIMER_MS_MAX = 10_000;
+
+export class Watches {
+  readonly #store: Store;
+  readonly #clock: Clock;
+  readonly #byId = new Map<WatchId, Watch>();
+  /** By key, ascending. */
+  #sorted: Watch[] = [];
+
+  constructor(store: Store, clock: Clock) {
+    this.#store = store;
+    this.#clock = clock;
+  }
+
+  get count(): number {
+    return this.#byId.size;
+  }
+
+  /** Resolves when `key` no longer holds what was `seen` (undefined: nothing). */
+  add(id: WatchId, key: Uint8Array, seen: Uint8Array | undefined): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const watch: Watch = { key: copyOf(key), seen: seen && copyOf(seen), resolve, reject };
+      this.#byId.set(id, watch);
+      this.#sorted.splice(this.#firstFrom(watch.key), 0, watch);
+      this.#look(watch);
+    });
+  }
+
+  /** Nobody waits any more. */
+  cancel(id: WatchId): void {
+    const watch = this.#byId.get(id);
+    if (watch !== undefined) this.#end(watch);
+  }
+
+  /** Batches were applied. */
+  wrote(payloads: readonly Uint8Array[]): void {
+    if (this.#sorted.length === 0) return;
+    const touched = new Set<Watch>();
+    for (const payload of payloads)
+      readBatch(payload, (kind, key, value) => {
+        const isIn = (watch: Watch) =>
+          kind === KIND_DELETE_RANGE ? isBefore(watch.key, value) : equalBytes(watch.key, key);
+        for (let i = this.#firstFrom(key); i < this.#sorted.length; i++) {
+          const watch = this.#sorted[i] as Watch;
+          if (!isIn(watch)) break;
+          touched.add(watch);
+        }
+      });
+    for (const watch of touched) this.#look(watch);
+  }
+
+  /** Anything may have changed. */
+  lookAll(): void {
+    for (const watch of [...this.#sorted]) this.#look(watch);
+  }
+
+  /** The database is closed. */
+  rejectAll(error: unknown): void {
+    for (const watch of [...this.#sorted]) {
+      this.#end(watch);
+      watch.reject(error);
+    }
+  }
+
+  #look(watch: Watch): void {
+    clearTimeout(watch.timer);
+    try {
+      const { value, expiresMs } = this.#now(watch.key);
+      const { seen } = watch;
+      const isSame =
+        seen === undefined || value === undefined ? seen === value : equalBytes(seen, value);
+      if (isSame && expiresMs !== undefined) this.#lookLater(watch, expiresMs);
+      if (isSame) return;
+      this.#end(watch);
+      watch.resolve();
+    } catch (error) {
+      this.#end(watch);
+      watch.reject(error);
+    }
+  }
+
+  #now(key: Uint8Array): { value?: Uint8Array; expiresMs?: number | undefined } {
+    const scan = this.#store.scan({ gte: key, lte: key, limit: 1 });
+    // Under merges, too, something may expire.
+    const expiresMs = () => scan.expiresMs ?? scan.parts?.expiresMs;
+    const found = scan.next() ? { value: scan.value, expiresMs: expiresMs() } : {};
+    scan.close();
+    return found;
+  }
+
+  #lookLater(watch: Watch, expiresMs: number): void {
+    const waitMs = Math.min(Math.max(expiresMs - this.#clock.nowMs(), 0) + 1, TIMER_MS_MAX);
+    watch.timer = setTimeout(() => this.#look(watch), waitMs);
+  }
+
+  #end(watch: Watch): void {
+    clearTimeout(watch.timer);
+    this.#sorted = this.#sorted.filter((other) => other !== watch);
+    for (const [id, other] of this.#byId) if (other === watch) this.#byId.delete(id);
+  }
+
+  /** Index of the first watch of a key at or after `key`. */
+  #firstFrom(key: Uint8Array): number {
+    let low = 0;
+    let high = this.#sorted.length;
+    while (low < high) {
+      const middle = (low + high) >>> 1;
+      if (compareBytes((this.#sorted[middle] as Watch).key, key) < 0) low = middle + 1;
+      else high = middle;
+    }
+    return low;
+  }
+}

@@ -1,0 +1,34 @@
+// What the system throws, as errors of the engine: with a code, and what was tried.
+
+import { type ErrorPlace, FerrisError, isFerrisError } from '../../base/errors.ts';
+
+/** The disk, the quota, or the longest file that the process may write (ulimit -f). */
+const FULL = ['ENOSPC', 'EDQUOT', 'EFBIG'];
+
+/** Runs `action`; what the system throws becomes a FerrisError that says what was tried. */
+export function attempt<T>(what: string, place: ErrorPlace, action: () => T): T {
+  try {
+    return action();
+  } catch (error) {
+    throw isFerrisError(error) ? error : failureOf(what, place, error as Error);
+  }
+}
+
+export function failureOf(what: string, place: ErrorPlace, error: Error): FerrisError {
+  const { code, message, syscall } = error as NodeJS.ErrnoException;
+  if (code === 'EMFILE' || code === 'ENFILE') {
+    const many = `could not ${what}: too many files are open; close some, or raise the limit (ulimit -n), and try again`;
+    return new FerrisError('FERRIS_IO', many, { ...place, unopened: true }, error);
+  }
+  if (code !== undefined && FULL.includes(code)) {
+    const full = `could not ${what}: the disk or the quota is full; free some space and try again`;
+    return new FerrisError('FERRIS_NO_SPACE', full, place, error);
+  }
+  const found = syscall === 'open' ? { ...place, unopened: true as const } : place;
+  return new FerrisError('FERRIS_IO', `could not ${what}: ${message}`, found, error);
+}
+
+export function openForReading(path: string): FerrisError {
+  const message = `${path} was opened for reading only; open it without readOnly to change it`;
+  return new FerrisError('FERRIS_READ_ONLY', message);
+}

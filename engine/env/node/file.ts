@@ -1,0 +1,162 @@
+// One file of a directory of Node: its descriptor, its size, how far it is durable.
+
+import {
+  closeSync,
+  fdatasync,
+  fdatasyncSync,
+  fstatSync,
+  ftruncateSync,
+  openSync,
+  readSync,
+  writeSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { FerrisError, isFerrisError } from '../../base/errors.ts';
+import type { Stored } from '../directory.ts';
+import { escapeName } from '../name-escape.ts';
+import { Reserve } from '../preallocation.ts';
+import { attempt, failureOf, openForReading } from './errors.ts';
+import type { Syncable, SyncQueue } from './sync-queue.ts';
+
+export class NodeFile implements Stored, Syncable {
+  readonly name: string;
+  readonly path: string;
+  size: number;
+  durableBytes = 0;
+  readonly #reserve = new Reserve();
+  readonly #syncs: SyncQueue | undefined;
+  readonly #readOnly: boolean;
+  #descriptor: number | undefined;
+  /** No handle is open; the descriptor stays while a sync needs it. */
+  #isReleased = true;
+
+  constructor(
+    directory: string,
+    name: string,
+    size: number,
+    syncs: SyncQueue | undefined,
+    readOnly = false,
+  ) {
+    this.name = name;
+    this.path = join(directory, escapeName(name));
+    this.size = size;
+    this.#syncs = syncs;
+    this.#readOnly = readOnly;
+  }
+
+  create(): void {
+    this.#isReleased = false;
+    this.#attempt('create', () => {
+      this.#descriptor = openSync(this.path, 'wx+');
+    });
+  }
+
+  append(bytes: Uint8Array): void {
+    if (this.#readOnly) throw openForReading(this.path);
+    if (this.#syncs?.failure !== undefined) throw this.#syncs.failure;
+    this.#attempt('append to', () => {
+      try {
+        writeWhole(this.#open(), bytes, this.size);
+      } catch (error) {
+        this.#cutOff();
+        throw error;
+      }
+    });
+    this.size += bytes.length;
+  }
+
+  read(offset: number, into: Uint8Array): number {
+    const want = Math.min(into.length, this.size - offset);
+    let done = 0;
+    // Not by `#attempt`: a lookup would wait for the words of an error that doesn't come.
+    try {
+      while (done < want) {
+        const count = readSync(this.#open(), into, done, want - done, offset + done);
+        if (count === 0) throw shorter(this.name, offset + done, this.size);
+        done += count;
+      }
+    } catch (error) {
+      if (isFerrisError(error)) throw error;
+      throw failureOf(
+        `read "${this.name}"`,
+        { file: this.name, offsetBytes: offset },
+        error as Error,
+      );
+    }
+    return done;
+  }
+
+  sync(growing?: boolean): void {
+    if (this.#readOnly) return;
+    if (growing) this.#keepReserve();
+    if (this.#syncs !== undefined) {
+      this.#attempt('open', () => this.#open());
+      this.#syncs.request(this);
+      return;
+    }
+    this.#attempt('sync', () => fdatasyncSync(this.#open()));
+    this.durableBytes = this.size;
+  }
+
+  startSync(done: (error: Error | null) => void): void {
+    fdatasync(this.#descriptor as number, done);
+  }
+
+  synced(upTo: number): void {
+    this.durableBytes = Math.max(this.durableBytes, upTo);
+    if (this.#isReleased) this.release();
+  }
+
+  failed(error: Error): FerrisError {
+    return failureOf(`sync "${this.name}"`, { file: this.name }, error);
+  }
+
+  release(): void {
+    this.#isReleased = true;
+    if (this.#descriptor === undefined || this.#syncs?.isBusyWith(this) === true) return;
+    if (fstatSync(this.#descriptor).size > this.size) this.#cutOff();
+    closeSync(this.#descriptor);
+    this.#descriptor = undefined;
+  }
+
+  /** Opened on first use, so that a database may have more files than a process may open. */
+  #open(): number {
+    this.#isReleased = false;
+    this.#descriptor ??= openSync(this.path, this.#readOnly ? 'r' : 'r+');
+    return this.#descriptor;
+  }
+
+  #keepReserve(): void {
+    try {
+      writeWhole(this.#open(), this.#reserve.extend(this), this.size);
+    } catch {
+      this.#cutOff(); // the log is as durable without it
+    }
+  }
+
+  /** Cuts off a reserve, or what a failed write has left: it would show after the next mount. */
+  #cutOff(): void {
+    try {
+      ftruncateSync(this.#open(), this.size);
+    } catch {
+      // Until the next mount the logical size hides the bytes.
+    }
+  }
+
+  #attempt<T>(verb: string, action: () => T): T {
+    return attempt(`${verb} "${this.name}"`, { file: this.name, offsetBytes: this.size }, action);
+  }
+}
+
+/** Somebody else cut the file; to call that its end would hide lost bytes. */
+function shorter(file: string, offsetBytes: number, size: number): FerrisError {
+  const message = `"${file}" ends at ${offsetBytes} although ${size} bytes were written; was it changed from outside?`;
+  return new FerrisError('FERRIS_IO', message, { file, offsetBytes });
+}
+
+function writeWhole(descriptor: number, bytes: Uint8Array, at: number): void {
+  let done = 0;
+  while (done < bytes.length) {
+    done += writeSync(descriptor, bytes, done, bytes.length - done, at + done);
+  }
+}

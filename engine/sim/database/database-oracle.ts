@@ -1,0 +1,177 @@
+// What the log says: a replay of every commit, against which answers are held.
+//
+//     coordinator.apply   the first replica that applies a version tells what it wrote; the others
+//                         must have come to the same
+//     storage.read        an answer as of a version must be what the replay has there
+//
+//     watch.end           a key that a client was told of must have changed
+//
+// It is the whole database once more in a few maps, without stores, ranges or moves: slow, and
+// simple enough to be believed.
+
+import { compareBytes, copyOf, show } from '../../base/bytes.ts';
+import { readBatch } from '../../lsm/batch.ts';
+import { KIND_DELETE, KIND_DELETE_RANGE, KIND_EXPIRING, KIND_MERGE } from '../../lsm/entry.ts';
+import { expiringValue, isExpired } from '../../lsm/expiry.ts';
+import { isBefore } from '../../lsm/key-span.ts';
+import { fold } from '../../lsm/operators.ts';
+import type { DatabaseEvent } from '../../trace/events-database.ts';
+
+type Applied = Extract<DatabaseEvent, { type: 'coordinator.apply' }>;
+type Answered = Extract<DatabaseEvent, { type: 'storage.read' }>;
+
+interface Change {
+  readonly version: number;
+  readonly kind: number;
+  /** As stores keep it: a merge with its operator, a time of expiry before the value. */
+  readonly value: Uint8Array;
+}
+
+interface Key {
+  readonly key: Uint8Array;
+  readonly changes: Change[];
+}
+
+export class DatabaseTruth {
+  /** By the text of their bytes. */
+  readonly #keys = new Map<string, Key>();
+  #sorted: Key[] | undefined;
+  readonly #hashes = new Map<number, number>();
+  /** The newest version that was applied anywhere. */
+  version = 0;
+  /** The log’s time, as far as answers have told it. */
+  #timeMs = 0;
+
+  /** What is wrong with it, if anything is. */
+  apply({ version, stateHash, writes }: Applied): string | undefined {
+    const known = this.#hashes.get(version);
+    if (known !== undefined)
+      return known === stateHash ? undefined : `two coordinators differ at version ${version}`;
+    this.#hashes.set(version, stateHash);
+    this.version = Math.max(this.version, version);
+    if (writes !== undefined) this.#write(version, writes.batch, writes.openEnded);
+    return undefined;
+  }
+
+  /** What is wrong with an answer, if anything is. */
+  check(answer: Answered): string | undefined {
+    const { version, timeMs, entries, more } = answer;
+    this.#timeMs = Math.max(this.#timeMs, timeMs);
+    const wanted = this.#read(answer);
+    const found = entriesOf(entries);
+    let at = 0;
+    let wrong: string | undefined;
+    for (const { key, value } of found) {
+      const right = wanted[at++];
+      if (right === undefined) wrong ??= `${show(key)} isn't there`;
+      else if (compareBytes(right.key, key) !== 0) wrong ??= `${show(key)}, not ${show(right.key)}`;
+      else if (compareBytes(right.value, value) !== 0)
+        wrong ??= `${show(key)} is ${show(value)}, not ${show(right.value)}`;
+    }
+    const missing = more ? undefined : wanted[at];
+    if (missing !== undefined) wrong ??= `${show(missing.key)} is missing`;
+    return wrong && `an answer as of version ${version} is wrong: ${wrong}`;
+  }
+
+  /** What a key holds as of the newest version. */
+  newest(key: Uint8Array): Uint8Array | undefined {
+    return this.#valueAt(key, this.version, this.#timeMs);
+  }
+
+  /** True if it has held something else than `seen` since a version, or has expired, or may have. */
+  hasChanged(key: Uint8Array, seen: Uint8Array | undefined, since: number): boolean {
+    const { changes = [] } = this.#keys.get(nameOf(key)) ?? {};
+    const versions = changes.map(({ version }) => version).filter((version) => version > since);
+    return [since, ...versions].some((version) =>
+      [0, Number.POSITIVE_INFINITY].some(
+        (timeMs) => !isSame(seen, this.#valueAt(key, version, timeMs)),
+      ),
+    );
+  }
+
+  #valueAt(key: Uint8Array, version: number, timeMs: number): Uint8Array | undefined {
+    const known = this.#keys.get(nameOf(key));
+    return known && valueAt(key, known.changes, version, timeMs);
+  }
+
+  #write(version: number, batch: Uint8Array, openEnded: readonly number[]): void {
+    let index = -1;
+    readBatch(batch, (kind, key, value) => {
+      index++;
+      if (kind !== KIND_DELETE_RANGE) {
+        this.#change(key, { version, kind, value: copyOf(value) });
+        return;
+      }
+      const end = openEnded.includes(index) ? undefined : value;
+      for (const known of this.#keys.values())
+        if (compareBytes(key, known.key) <= 0 && isBefore(known.key, end))
+          known.changes.push({ version, kind: KIND_DELETE, value });
+    });
+  }
+
+  #change(key: Uint8Array, change: Change): void {
+    const name = nameOf(key);
+    const known = this.#keys.get(name);
+    if (known !== undefined) known.changes.push(change);
+    else {
+      this.#keys.set(name, { key: copyOf(key), changes: [change] });
+      this.#sorted = undefined;
+    }
+  }
+
+  #read({ start, end, reverse, limit, version, timeMs }: Answered) {
+    this.#sorted ??= [...this.#keys.values()].sort((a, b) => compareBytes(a.key, b.key));
+    const found: { key: Uint8Array; value: Uint8Array }[] = [];
+    const inOrder = reverse ? this.#sorted.toReversed() : this.#sorted;
+    for (const { key, changes } of inOrder) {
+      if (compareBytes(key, start) < 0 || !isBefore(key, end)) continue;
+      const value = valueAt(key, changes, version, timeMs);
+      if (value !== undefined) found.push({ key, value });
+      if (found.length === limit) break;
+    }
+    return found;
+  }
+}
+
+function nameOf(key: Uint8Array): string {
+  return String.fromCharCode(...key);
+}
+
+/** Undefined: there is nothing. */
+export function isSame(a: Uint8Array | undefined, b: Uint8Array | undefined): boolean {
+  return a === undefined || b === undefined ? a === b : compareBytes(a, b) === 0;
+}
+
+/** What a page shows; one for a copy has merges apart. */
+function entriesOf(page: Uint8Array) {
+  const entries: { readonly key: Uint8Array; value: Uint8Array }[] = [];
+  readBatch(page, (kind, key, stored) => {
+    const last = entries.at(-1);
+    if (kind === KIND_MERGE && last !== undefined)
+      last.value = fold(key, last.value, [stored], undefined);
+    else entries.push({ key, value: kind === KIND_EXPIRING ? expiringValue(stored) : stored });
+  });
+  return entries;
+}
+
+function valueAt(
+  key: Uint8Array,
+  changes: readonly Change[],
+  version: number,
+  timeMs: number,
+): Uint8Array | undefined {
+  const merges: Uint8Array[] = [];
+  let base: Uint8Array | undefined;
+  for (let i = changes.length - 1; i >= 0; i--) {
+    const { version: at, kind, value } = changes[i] as Change;
+    if (at > version) continue;
+    if (kind === KIND_MERGE) {
+      merges.unshift(value);
+      continue;
+    }
+    const isGone = kind === KIND_DELETE || (kind === KIND_EXPIRING && isExpired(value, timeMs));
+    if (!isGone) base = kind === KIND_EXPIRING ? expiringValue(value) : value;
+    break;
+  }
+  return merges.length === 0 ? base : fold(key, base, merges, undefined);
+}

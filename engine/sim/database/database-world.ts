@@ -1,0 +1,127 @@
+// The distributed database in a box: coordinators, storage servers and clients.
+//
+//     const world = databaseWorld({ seed: 7, storage: 5 });
+//     world.run(2_000 * TICKS_PER_MS);
+//     world.act({ do: 'command', node: FIRST_CLIENT, command: { run: 'put', key: 'a', value: '1' } });
+//
+//     1, 2, 3        coordinators: a Raft group
+//     11, 12, ...    storage servers
+//     100, 101, ...  clients
+
+import type { DatabaseClientOptions } from '../../distributed/client/database-client.ts';
+import {
+  type CoordinatorOptions,
+  type CoordinatorView,
+  coordinator,
+  coordinatorMetrics,
+} from '../../distributed/coordinator/coordinator.ts';
+import {
+  type DatabaseMetrics,
+  metricsByPart,
+  type NodeMetrics,
+} from '../../distributed/metrics.ts';
+import { nameDatabaseMessage } from '../../distributed/name-message.ts';
+import { storageServer } from '../../distributed/storage/storage-server.ts';
+import type { StorageOptions, StorageView } from '../../distributed/storage/view.ts';
+import { type NodeId, type Program, TICKS_PER_MS } from '../../env/program.ts';
+import { FIRST_CLIENT } from '../cluster-world.ts';
+import type { NetworkOptions } from '../link.ts';
+import { type ClientView, databaseClient } from '../workload/client-program.ts';
+import { World, type WorldOptions } from '../world.ts';
+
+export interface DatabaseSetup {
+  /** Default 3. */
+  readonly coordinators?: number;
+  /** Default 3. */
+  readonly storage?: number;
+  /** Default 1. */
+  readonly clients?: number;
+  readonly coordinator?: Partial<Omit<CoordinatorOptions, 'raft'>> & {
+    readonly raft?: Partial<CoordinatorOptions['raft']>;
+  };
+  readonly server?: Partial<StorageOptions>;
+  readonly client?: Partial<DatabaseClientOptions>;
+  readonly network?: NetworkOptions;
+  readonly disk?: WorldOptions['disk'] | undefined;
+  /** Wraps each node's program, for example in the identity checks of a real server. A wrapper exposes the program as `inner`. */
+  readonly wrap?: (program: Program, node: NodeId) => Program;
+}
+
+export const FIRST_STORAGE: NodeId = 11;
+
+const NETWORK: NetworkOptions = { latency: [[1, 400, 1_200]] };
+const DISK = { latency: [[1, 500, 1_500]] } as const;
+const RAFT = {
+  electionTicksMin: 150 * TICKS_PER_MS,
+  electionTicksMax: 300 * TICKS_PER_MS,
+  heartbeatTicks: 50 * TICKS_PER_MS,
+};
+
+const numbered = (count: number, first: NodeId) =>
+  Array.from({ length: count }, (_, i) => first + i);
+
+/** The nodes of each kind. */
+export function databaseNodes({ coordinators = 3, storage = 3, clients = 1 }: DatabaseSetup) {
+  return {
+    coordinators: numbered(coordinators, 1),
+    storage: numbered(storage, FIRST_STORAGE),
+    clients: numbered(clients, FIRST_CLIENT),
+  };
+}
+
+/** A node's program without the wrapper of `DatabaseSetup.wrap`; undefined while the node is down. */
+export function programOf<View>(world: World, node: NodeId): View | undefined {
+  const { program } = world.node(node);
+  return (program !== undefined && 'inner' in program ? program.inner : program) as
+    | View
+    | undefined;
+}
+
+/** What every node that is up says of itself. */
+export function databaseMetrics(world: World): DatabaseMetrics {
+  const metricsOf = (node: NodeId): NodeMetrics => {
+    const program = programOf(world, node);
+    if (program === undefined) return {};
+    if (node < FIRST_STORAGE) return coordinatorMetrics(program as CoordinatorView);
+    return (program as StorageView | ClientView).metrics;
+  };
+  return metricsByPart(world.nodes.map((node) => [node, metricsOf(node)]));
+}
+
+/** Makes the world. @throws FERRIS_INVALID_ARGUMENT */
+export function databaseWorld(
+  setup: DatabaseSetup & Omit<WorldOptions, 'nodes' | 'network' | 'disk'>,
+): World {
+  const {
+    coordinators: _c,
+    storage: _s,
+    clients: _l,
+    coordinator: options,
+    server,
+    client,
+    ...rest
+  } = setup;
+  const { network, disk, wrap = (program) => program, ...world } = rest;
+  const ids = databaseNodes(setup);
+  const configuration = {
+    voters: ids.coordinators,
+    outgoing: [],
+    learners: [],
+    learnersNext: [],
+    autoLeave: false,
+  };
+  const leads = coordinator({ ...options, raft: { ...RAFT, configuration, ...options?.raft } });
+  const stores = storageServer({ coordinators: ids.coordinators, ...server });
+  const asks = databaseClient({ coordinators: ids.coordinators, ...client });
+  return new World({
+    describe: nameDatabaseMessage,
+    ...world,
+    nodes: [
+      ...ids.coordinators.map((id) => ({ id, program: wrap(leads, id) })),
+      ...ids.storage.map((id) => ({ id, program: wrap(stores, id) })),
+      ...ids.clients.map((id) => ({ id, program: wrap(asks, id) })),
+    ],
+    network: { ...NETWORK, ...network },
+    disk: { ...DISK, ...disk },
+  });
+}

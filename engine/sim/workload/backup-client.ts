@@ -1,0 +1,64 @@
+// A client that reads all there is as of one version, slower than versions are remembered: a backup
+// without a place to put it. What it tells is how much money it found.
+
+import { EMPTY_BYTES, text } from '../../base/bytes.ts';
+import type { DatabaseClient } from '../../distributed/client/database-client.ts';
+import { HeldVersion } from '../../distributed/client/held-version.ts';
+import type { PageRange, PageResult } from '../../distributed/client/range-read.ts';
+import { type Steps, waitFor } from '../../distributed/client/steps.ts';
+import type { Moment } from '../../distributed/messages.ts';
+import { TICKS_PER_MS } from '../../env/program.ts';
+import { readBatch } from '../../lsm/batch.ts';
+import { successor } from '../../lsm/key-span.ts';
+import type { WorldTrace } from '../../trace/events.ts';
+import { accountKey } from './programs.ts';
+
+/** `{ backup: 'slow', pageEntries: 3, pauseMs: 200 }` */
+export interface BackupCall {
+  readonly backup: 'slow';
+  readonly pageEntries: number;
+  /** Between two pages. */
+  readonly pauseMs: number;
+}
+
+const EVERYTHING = { start: EMPTY_BYTES, end: undefined };
+const ACCOUNTS = accountKey(0).replace(/\d+$/, '');
+
+export function* backUp(
+  client: DatabaseClient,
+  id: number,
+  { pageEntries: limit, pauseMs }: BackupCall,
+  trace: WorldTrace | undefined,
+): Steps<void> {
+  const moment = yield* waitFor<Moment | undefined>((resume) => client.begin(resume));
+  if (moment === undefined) return;
+  const held = new HeldVersion(client, moment, EVERYTHING);
+  const { version } = moment;
+  let outcome = yield* held.take();
+  let sum = 0;
+  let start: Uint8Array | undefined = EMPTY_BYTES;
+  while (outcome === 'held' && start !== undefined) {
+    const range: PageRange = { start, end: undefined, reverse: false, limit, form: 'expiring' };
+    const page = yield* waitFor<PageResult>((resume) => client.read(range, moment, resume, held));
+    if (page.outcome !== 'ok') outcome = page.outcome;
+    else {
+      const { count, last, amount } = countIn(page.entries);
+      sum += amount;
+      start = count === limit ? successor(last) : page.rest?.start;
+    }
+    yield* waitFor<void>((resume) =>
+      client.calls.later(client.nowTicks, resume, pauseMs * TICKS_PER_MS),
+    );
+  }
+  held.release();
+  trace?.({ type: 'backup.end', id, version, outcome: outcome === 'held' ? 'ok' : outcome, sum });
+}
+
+function countIn(entries: Uint8Array) {
+  let [last, amount] = [EMPTY_BYTES as Uint8Array, 0];
+  const { count } = readBatch(entries, (_kind, key, value) => {
+    last = key;
+    if (text(key).startsWith(ACCOUNTS)) amount += Number(text(value).split(' ')[0]);
+  });
+  return { count, last, amount };
+}

@@ -1,0 +1,119 @@
+// Transactions by name, for simulations and figures: what they are asked to do is plain JSON.
+//
+//     { run: 'open', accounts: 4, amount: 100 }        { run: 'transfer', from: 0, to: 2, amount: 5 }
+//     { run: 'sum', accounts: 4 }                      { run: 'append', list: 1 }
+//     { run: 'swap', keys: [0, 3] }                    { run: 'leave', doctor: 1, doctors: 2 }
+//     { run: 'get', key: 'a' }                         { run: 'put', key: 'a', value: '1' }
+
+import { utf8 } from '../../base/bytes.ts';
+import { FerrisError } from '../../base/errors.ts';
+import type { Steps } from '../../distributed/client/steps.ts';
+import type { ToldTransaction } from './recorded-transaction.ts';
+import { scratch } from './scratch.ts';
+
+export type ProgramCall =
+  /** Accounts with money. Who opens them twice changes nothing. */
+  | { readonly run: 'open'; readonly accounts: number; readonly amount: number }
+  | {
+      readonly run: 'transfer';
+      readonly from: number;
+      readonly to: number;
+      readonly amount: number;
+    }
+  /** All the money there is. */
+  | { readonly run: 'sum'; readonly accounts: number }
+  /** Two keys of a ring change their values: whoever follows the values goes round all the same. */
+  | { readonly run: 'swap'; readonly keys: readonly [number, number] }
+  | { readonly run: 'append'; readonly list: number }
+  /** A doctor goes off call if another one stays: two who do so at once meet in what they read. */
+  | { readonly run: 'leave' | 'return'; readonly doctor: number; readonly doctors: number }
+  /** A few changes of all kinds, drawn from a seed, and a scan over them. */
+  | { readonly run: 'scratch'; readonly seed: number }
+  /** Expiry probes. They bypass the transaction history, whose checker has no model of time. */
+  | { readonly run: 'put expiring'; readonly key: string; readonly ttlMs: number }
+  | { readonly run: 'exists'; readonly key: string }
+  | { readonly run: 'get' | 'delete'; readonly key: string }
+  | { readonly run: 'put'; readonly key: string; readonly value: string };
+
+/** The account's key: they lie apart, so that ranges are cut between them. */
+export const accountKey = (account: number): string =>
+  `account/${String(account).padStart(4, '0')}`;
+const ringKey = (key: number): string => `ring/${key}`;
+const doctorKey = (doctor: number): string => `on call/${doctor}`;
+
+/** Does what a call asks for; gives back what is worth telling. */
+export function* runProgram(tx: ToldTransaction, call: ProgramCall): Steps<string> {
+  switch (call.run) {
+    case 'open':
+      return yield* open(tx, call.accounts, call.amount);
+    case 'transfer':
+      return yield* transfer(tx, call.from, call.to, call.amount);
+    case 'sum':
+      return `${yield* sumOf(tx, call.accounts)}`;
+    case 'swap': {
+      const [a, b] = call.keys.map(ringKey) as [string, string];
+      if (a === b) return 'the same';
+      const values = [yield* tx.get(a), yield* tx.get(b)];
+      tx.put(a, values[1] ?? b);
+      tx.put(b, values[0] ?? a);
+      return 'swapped';
+    }
+    case 'append':
+      yield* tx.append(`list/${call.list}`);
+      return 'appended';
+    case 'leave':
+      return yield* leave(tx, call.doctor, call.doctors);
+    case 'return':
+      tx.put(doctorKey(call.doctor), 'yes');
+      return 'on call';
+    case 'scratch':
+      return yield* scratch(tx.untold, call.seed);
+    case 'put expiring':
+      tx.untold.writes.putExpiring(utf8(call.key), utf8('expiring'), call.ttlMs);
+      return 'written';
+    case 'exists':
+      return (yield* tx.untold.get(utf8(call.key))) === undefined ? 'no' : 'yes';
+    case 'get':
+      return (yield* tx.get(call.key)) ?? 'nothing';
+    case 'put':
+      tx.put(call.key, call.value);
+      return 'written';
+    case 'delete':
+      tx.delete(call.key);
+      return 'deleted';
+    default:
+      throw new FerrisError(
+        'FERRIS_INVALID_ARGUMENT',
+        `there is no program for ${JSON.stringify(call)}`,
+      );
+  }
+}
+
+function* open(tx: ToldTransaction, accounts: number, amount: number): Steps<string> {
+  if ((yield* tx.get(accountKey(0))) !== undefined) return 'open';
+  for (let i = 0; i < accounts; i++) tx.put(accountKey(i), `${amount}`);
+  return 'opened';
+}
+
+function* transfer(tx: ToldTransaction, from: number, to: number, amount: number): Steps<string> {
+  const [source, target] = [accountKey(from), accountKey(to)];
+  const has = Number((yield* tx.get(source)) ?? 0);
+  if (has < amount || from === to) return 'refused';
+  const had = Number((yield* tx.get(target)) ?? 0);
+  tx.put(source, `${has - amount}`);
+  tx.put(target, `${had + amount}`);
+  return 'transferred';
+}
+
+function* sumOf(tx: ToldTransaction, accounts: number): Steps<number> {
+  const found = yield* tx.scan(accountKey(0), accountKey(accounts));
+  return found.reduce((sum, [, value]) => sum + Number(value), 0);
+}
+
+function* leave(tx: ToldTransaction, doctor: number, doctors: number): Steps<string> {
+  const onCall = yield* tx.scan(doctorKey(0), doctorKey(doctors));
+  const others = onCall.filter(([key, value]) => key !== doctorKey(doctor) && value === 'yes');
+  if (others.length === 0) return 'stays';
+  tx.put(doctorKey(doctor), 'no');
+  return 'left';
+}

@@ -1,7 +1,0 @@
-<script lang="ts">
-// The page's first figure; PredictCut.svelte shows its answer in it.
-import Disk from '../../widgets/disk/Disk.svelte';
-import { openingPlayer } from './opening-player.svelte.ts';
-</script>
-
-<Disk player={openingPlayer} />

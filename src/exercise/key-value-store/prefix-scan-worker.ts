@@ -1,4 +1,0 @@
-import { serve } from '../code/serve.ts';
-import { harness } from './prefix-scan-harness.ts';
-
-serve(harness);

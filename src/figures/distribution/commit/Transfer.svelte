@@ -1,0 +1,31 @@
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import Lazy from '../../../player/Lazy.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import type { DatabaseScenario } from '../../shared/database/scenario.ts';
+import TransferStage from './TransferStage.svelte';
+import { transfer } from './transfer.ts';
+
+/** A transfer takes some ten of them. */
+const WINDOW_TICKS = 16_000;
+</script>
+
+<Figure
+  scenario={transfer}
+  question="A server dies in the middle of a transfer. Is the money still there?"
+  stageLabel="Money"
+  stageHeight="24rem"
+  actions="none"
+  lenses={[{ id: 'messages', label: 'Messages', body: messages }]}
+>
+  {#snippet stage(player)}
+    <TransferStage {player} />
+  {/snippet}
+</Figure>
+
+{#snippet messages(player: PlayerOf<DatabaseScenario>)}
+  <Lazy
+    load={() => import('../../../marks/SpaceTime.svelte')}
+    props={{ state: player.state.cluster, nowTicks: player.nowTicks, windowTicks: WINDOW_TICKS }}
+  />
+{/snippet}

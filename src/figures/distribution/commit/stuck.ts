@@ -1,0 +1,113 @@
+// How many crashes does it take until a transfer is stuck? With two-phase commit, and with a log.
+
+import { TICKS_PER_MS, type WorldEvent } from '../../../../engine/index.ts';
+import type { Check } from '../../../exercise/check.ts';
+import type { HistoryMade } from '../../../exercise/history.ts';
+import { letterOf } from '../../../marks/nodes.ts';
+import { nodeOf } from '../../../projections/cluster.ts';
+import type { DatabaseAction } from '../../shared/database/actions.ts';
+import type { DatabaseWorldEvent } from '../../shared/database/machine.ts';
+import type { DatabaseScenario } from '../../shared/database/scenario.ts';
+import type { DatabaseState } from '../../shared/database/state.ts';
+import type { TwoPhaseAction } from '../two-phase/actions.ts';
+import { HOLDERS } from '../two-phase/machine.ts';
+import type { TwoPhaseState } from '../two-phase/projection.ts';
+import { AMOUNT, PAY, SERVERS, SETUP, transfer, transfersIn } from './transfer.ts';
+
+const ms = (count: number) => count * TICKS_PER_MS;
+
+/** `A, B and C` */
+function list(nodes: readonly number[]): string {
+  const letters = nodes.map(letterOf);
+  const last = letters.pop();
+  return letters.length === 0 ? `${last}` : `${letters.join(', ')} and ${last}`;
+}
+
+const areDown = (nodes: readonly number[]) =>
+  `${list(nodes)} ${nodes.length === 1 ? 'is' : 'are'} down`;
+
+/** Every participant has voted, and waits for a decision that can't reach them. */
+export const blocksTwoPhase: Check<HistoryMade<TwoPhaseAction, TwoPhaseState, WorldEvent>> = ({
+  state,
+}) => {
+  const { cluster, doubts } = state;
+  const isDown = (id: number) => nodeOf(cluster, id)?.machine === 'down';
+  const down = cluster.nodes.map(({ id }) => id).filter(isDown);
+  const waiting = HOLDERS.filter((id) =>
+    doubts.some(({ node, toTicks }) => node === id && toTicks === undefined),
+  );
+  if (down.length === 0)
+    return { verdict: 'wrong', say: `Every server is up. ${outcomeOf(state)}` };
+  if (HOLDERS.some(isDown))
+    return {
+      verdict: 'wrong',
+      say: `${areDown(HOLDERS.filter(isDown))}. The task is to stop the servers that hold accounts while they are up.`,
+    };
+  if (waiting.length === HOLDERS.length)
+    return {
+      verdict: 'right',
+      say: `${list(waiting)} are up, and have voted yes. Neither may commit, and neither may abort, because only ${list(down)} can know the decision. Both accounts stay locked.`,
+    };
+  if (waiting.length > 0)
+    return {
+      verdict: 'wrong',
+      say: `Only ${list(waiting)} waits for a decision. Crash the coordinator when both have voted, and none has been told.`,
+    };
+  return { verdict: 'wrong', say: `No participant waits for ${list(down)}. ${outcomeOf(state)}` };
+};
+
+function outcomeOf({ transactions }: TwoPhaseState): string {
+  const last = transactions.at(-1);
+  if (last === undefined) return 'No transfer has begun.';
+  return last.isCommitted ? 'The transfer is committed.' : 'The transfer is aborted.';
+}
+
+/** Time to elect another leader, and for all others to find it. */
+const PATIENCE = ms(2_500);
+const TRY: DatabaseAction = { ...PAY, forTicks: PATIENCE };
+const crash = (node: number): DatabaseAction => ({ do: 'crash', node, forTicks: ms(20) });
+
+/** The same database; servers are killed one by one, and stay down. */
+export const stopTheLog: DatabaseScenario = {
+  ...transfer,
+  id: 'stop-the-log',
+  script: SETUP,
+  opening: ['Ann and Bob have 100 each, on different servers.'],
+  offers: ({ cluster }) => [
+    ...SERVERS.map((node) => ({
+      action: crash(node),
+      kind: 'fault' as const,
+      ...(nodeOf(cluster, node)?.machine === 'down' && { unavailable: 'It is down already.' }),
+    })),
+    { action: TRY },
+  ],
+  label: (action) =>
+    action.do === 'command' ? `Transfer ${AMOUNT} from Ann to Bob` : transfer.label(action),
+  poster: (entries) => entries.length,
+  posed: () => ['Every server is up. Crash some of them, and then try a transfer.'],
+};
+
+export const STOPPED: readonly DatabaseAction[] = [...SETUP, crash(1), crash(2), TRY];
+
+export const stopsLog: Check<HistoryMade<DatabaseAction, DatabaseState, DatabaseWorldEvent>> = ({
+  state,
+}) => {
+  const { cluster } = state;
+  const down = SERVERS.filter((id) => nodeOf(cluster, id)?.machine === 'down');
+  const last = transfersIn(state).at(-1);
+  if (down.length === 0) return { verdict: 'open', say: 'Every server is up.' };
+  const downSince = Math.max(
+    ...down.map((id) => nodeOf(cluster, id)?.spans.at(-1)?.fromTicks ?? 0),
+  );
+  if (last === undefined || last.beganAtTicks < downSince)
+    return { verdict: 'open', say: `${areDown(down)}. Now try a transfer.` };
+  if (last.outcome === 'open')
+    return {
+      verdict: 'right',
+      say: `It took ${down.length} crashes: without ${list(down)} the transfer can’t go on. No account is locked, and it goes on when one of them is back.`,
+    };
+  return {
+    verdict: 'wrong',
+    say: `${areDown(down)}, and the transfer is committed all the same, as version ${last.version}.`,
+  };
+};

@@ -1,0 +1,6 @@
+<script lang="ts">
+import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
+import { equalTimeouts } from './scenario.ts';
+</script>
+
+<ClusterFigure scenario={equalTimeouts} question="All five wait equally long. Which one wins?" />

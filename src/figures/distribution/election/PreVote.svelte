@@ -1,0 +1,16 @@
+<script lang="ts" module>
+import { prepare } from '../../../player/history.ts';
+import { PRE_VOTE_NAMES, preVote } from './scenario.ts';
+
+await prepare(preVote);
+</script>
+
+<script lang="ts">
+import PairFigure from '../../shared/cluster/PairFigure.svelte';
+</script>
+
+<PairFigure
+  scenario={preVote}
+  names={PRE_VOTE_NAMES}
+  question="A server comes back. Does the leader have to go?"
+/>

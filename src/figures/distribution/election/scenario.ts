@@ -1,0 +1,121 @@
+// The figures about elections. Every server is a real one; what they are told differs.
+
+import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { letterOf } from '../../../marks/nodes.ts';
+import { leadersOf } from '../../../projections/cluster.ts';
+import type { ClusterAction } from '../../shared/cluster/actions.ts';
+import { pairScenario } from '../../shared/cluster/pair.ts';
+import { clusterScenario } from '../../shared/cluster/world.ts';
+
+const ms = (count: number) => count * TICKS_PER_MS;
+
+/** The leader of the first term with this seed, as a test says. */
+export const FIRST_LEADER = 4;
+
+/**
+ * One election, the leader's end, and another election. One server asks alone each time, and
+ * without pre-vote, so that the first picture shows the three rules of the text and nothing else.
+ */
+export const election = clusterScenario({
+  id: 'election',
+  versionMin: 2, // version 1 used pre-vote
+  seed: 13,
+  clients: 0,
+  raft: { preVote: false },
+  script: [
+    { do: 'run', ticks: ms(420) },
+    { do: 'crash', node: FIRST_LEADER, forTicks: ms(600) },
+    { do: 'restart', node: FIRST_LEADER, forTicks: ms(200) },
+  ],
+  opening: ['Five servers have just been switched on, and none of them leads.'],
+  offers: ['run', 'isolate leader', 'split vote', 'heal'],
+  /** Where the candidate has asked all four others, and none has heard it yet. */
+  poster: (entries) =>
+    (entries.filter(({ event }) => event.type === 'net.send')[3]?.index ?? 0) + 1,
+  posed: () => [
+    `${letterOf(FIRST_LEADER)} has heard from no leader. It becomes a `,
+    { concept: 'candidate' },
+    ', votes for itself, and asks the four others.',
+  ],
+});
+
+/** All election timeouts are the same, to the millisecond. */
+export const equalTimeouts = clusterScenario({
+  id: 'equal-timeouts',
+  seed: 2,
+  clients: 0,
+  raft: { electionTicksMin: ms(150), electionTicksMax: ms(151), preVote: false },
+  script: [{ do: 'run', ticks: ms(700) }],
+  opening: ['All five wait for 150 to 151 milliseconds. Which one will lead?'],
+  posed: ({ terms }) => [
+    `${terms.length} terms, and no leader: all five ask at the same moment, and each has voted for itself.`,
+  ],
+  offers: [
+    'run',
+    { do: 'pause', node: 2, forTicks: ms(400) },
+    { do: 'resume', node: 2, forTicks: ms(400) },
+  ],
+});
+
+const RETURNS = 2;
+/** B is cut off for a while, and comes back. */
+const ABSENCE: readonly ClusterAction[] = [
+  { do: 'run', ticks: ms(500) },
+  { do: 'isolate', node: RETURNS, forTicks: ms(1500) },
+  { do: 'heal', forTicks: ms(700) },
+];
+
+export const PRE_VOTE_NAMES = ['without pre-vote', 'with pre-vote'] as const;
+
+export const preVote = pairScenario({
+  id: 'pre-vote',
+  seed: 3,
+  sides: [
+    { name: PRE_VOTE_NAMES[0], clients: 0, raft: { preVote: false } },
+    { name: PRE_VOTE_NAMES[1], clients: 0, raft: { preVote: true } },
+  ],
+  script: ABSENCE,
+  opening: ['One server is cut off for a second and a half. What happens when it is back?'],
+  posed: ({ sides }) => {
+    const [without, withIt] = sides.map((side) => letterOf(leadersOf(side)[0]?.id ?? 0));
+    return [
+      `${letterOf(RETURNS)} was cut off, and is back. Without pre-vote, ${without} leads now. With pre-vote, it is still ${withIt}.`,
+    ];
+  },
+  offers: [
+    { do: 'run', ticks: ms(400) },
+    { do: 'isolate', node: RETURNS, forTicks: ms(1000) },
+    { do: 'crash', node: 3, forTicks: ms(500) },
+    { do: 'restart', node: 3, forTicks: ms(500) },
+    { do: 'heal', forTicks: ms(500) },
+  ],
+});
+
+/** How long a message takes: what the exercise lets a reader change. */
+export const MESSAGE_MS = [
+  [6, 14],
+  [30, 60],
+  [150, 300],
+] as const;
+
+export const latency = (fromMs: number, toMs: number): ClusterAction => ({
+  do: 'network',
+  options: { latency: [[1, ms(fromMs), ms(toMs)]] },
+});
+
+/** Nothing but time to play with. */
+export const threeSplits = clusterScenario({
+  id: 'three-splits',
+  seed: 5,
+  clients: 0,
+  raft: { preVote: false },
+  script: [{ do: 'run', ticks: ms(500) }],
+  opening: ['One of them leads. Make three terms in a row end without a leader.'],
+  posed: () => threeSplits.opening,
+  offers: [
+    'run',
+    ...MESSAGE_MS.map(([from, to]) => ({ ...latency(from, to), forTicks: ms(400) })),
+    'isolate leader',
+    'heal',
+  ],
+});

@@ -1,0 +1,17 @@
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import BenchStage from './BenchStage.svelte';
+import { bench } from './scenario.ts';
+</script>
+
+<Figure
+  scenario={bench}
+  question="Can a single copy have answered like this?"
+  stageLabel="History"
+  stageHeight="34rem"
+  source={false}
+>
+  {#snippet stage(player)}
+    <BenchStage {player} />
+  {/snippet}
+</Figure>

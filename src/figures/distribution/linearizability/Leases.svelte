@@ -1,0 +1,46 @@
+<script lang="ts" module>
+import { prepare } from '../../../player/history.ts';
+import { leases } from './lease-scenario.ts';
+
+await prepare(leases);
+</script>
+
+<script lang="ts">
+// Two clusters under the same fate, and what their clients saw of it.
+import type { Recorded, WorldEvent } from '../../../../engine/index.ts';
+import { letterOf } from '../../../marks/nodes.ts';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import PairFigure from '../../shared/cluster/PairFigure.svelte';
+import type { PairScenario, Side } from '../../shared/cluster/pair.ts';
+import Judgment from './Judgment.svelte';
+
+const FROM_TICKS = 450_000;
+const TO_TICKS = 2_000_000;
+
+/** What one of the two worlds has said so far. */
+function saidBy(player: PlayerOf<PairScenario>, side: Side): Recorded<WorldEvent>[] {
+  return player.entries
+    .slice(0, player.cursor)
+    .flatMap((entry) =>
+      entry.event.side === side ? [{ ...entry, event: entry.event.event }] : [],
+    );
+}
+</script>
+
+<div style:--ring="18rem">
+  <PairFigure
+    scenario={leases}
+    names={['Reads from a lease', 'Reads by ReadIndex']}
+    question="C was replaced, and doesn’t know it. What does it answer?"
+    stageHeight="37rem"
+  >
+    {#snippet below(player, side, { clients })}
+      <Judgment
+        entries={saidBy(player, side)}
+        lanes={clients.map(letterOf)}
+        fromTicks={FROM_TICKS}
+        toTicks={TO_TICKS}
+      />
+    {/snippet}
+  </PairFigure>
+</div>

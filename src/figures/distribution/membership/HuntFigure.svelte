@@ -1,0 +1,157 @@
+<script lang="ts">
+// The search for two leaders, in a worker: how far it is, and what it has found.
+import { onMount } from 'svelte';
+import { scriptOf } from '../../../player/history.ts';
+import { showRun } from '../../../sweep/show-run.ts';
+import { STEPS, type StepName } from './founders.ts';
+import { DEPTH_MAX, type Hunt, type HuntReport } from './hunt.ts';
+import { moveLabel, moveName } from './moves.ts';
+import { historyOf, naive } from './scenario.ts';
+
+const names = Object.keys(STEPS) as StepName[];
+const uid = $props.id();
+
+let step: StepName = $state('at once');
+let phase: 'ready' | 'running' | 'cancelled' | 'over' | 'failed' = $state('ready');
+let report: HuntReport | undefined = $state.raw();
+let ready = $state(false);
+let worker: Worker | undefined;
+
+onMount(() => {
+  ready = true;
+  return end;
+});
+
+function end(): void {
+  worker?.terminate();
+  worker = undefined;
+}
+
+function search(): void {
+  end();
+  report = undefined;
+  phase = 'running';
+  const mine = new Worker(new URL('./hunt-worker.ts', import.meta.url), { type: 'module' });
+  worker = mine;
+  mine.onmessage = ({ data }: MessageEvent<HuntReport>) => {
+    if (mine === worker) hear(data);
+  };
+  mine.onerror = (event) => {
+    event.preventDefault();
+    if (mine !== worker) return;
+    end();
+    phase = 'failed';
+  };
+  mine.postMessage({ step } satisfies Hunt);
+}
+
+function hear(told: HuntReport): void {
+  report = told;
+  if (told.verdict === 'under way') return;
+  end();
+  phase = 'over';
+}
+
+function cancel(): void {
+  end();
+  phase = 'cancelled';
+}
+
+function choose(name: StepName): void {
+  end();
+  step = name;
+  report = undefined;
+  phase = 'ready';
+}
+
+const status = $derived.by(() => {
+  if (phase === 'failed') return 'The worker could not be started.';
+  if (!report) return phase === 'running' ? 'The search has begun.' : 'Not searched yet.';
+  const { states, tried, depth } = report.progress;
+  const messages = Math.min(depth + 1, DEPTH_MAX);
+  const far = `${tried} arrivals tried, ${states} different states, up to ${messages} messages in a row.`;
+  if (phase === 'cancelled') return `Cancelled. ${far}`;
+  if (report.verdict === 'found') return `Found two leaders in one term. ${far}`;
+  if (report.verdict === 'all tried')
+    return `No two leaders, whatever the order of the first ${DEPTH_MAX} messages. ${far}`;
+  return far;
+});
+
+function show(): void {
+  const { moves } = report ?? {};
+  if (moves) showRun(naive.id, { ...scriptOf(naive), actions: historyOf(moves) });
+}
+</script>
+
+<section
+  class="figure not-content"
+  data-hunt
+  data-state={ready ? 'ready' : 'loading'}
+  data-phase={phase}
+  aria-labelledby="{uid}-question"
+>
+  <header class="figure-head">
+    <p class="figure-question" id="{uid}-question">Is there an order of messages that makes two leaders?</p>
+  </header>
+  <div class="figure-stage">
+    <label>
+      <span>The change</span>
+      <select value={step} onchange={({ currentTarget }) => choose(currentTarget.value as StepName)}>
+        {#each names as name (name)}<option value={name}>{STEPS[name].name}</option>{/each}
+      </select>
+    </label>
+    {#if report?.moves}
+      <ol>
+        {#each report.moves as move, i (i)}<li>{moveLabel(moveName(move))}</li>{/each}
+      </ol>
+    {/if}
+  </div>
+  <div class="figure-actions">
+    {#if phase === 'running'}
+      <button class="action" type="button" onclick={cancel}>Cancel</button>
+    {:else}
+      <button class="action" type="button" onclick={search}>Search</button>
+    {/if}
+    {#if report?.moves}
+      <button class="action" type="button" onclick={show}>Show it in the figure</button>
+    {/if}
+    <p class="status" role="status">{status}</p>
+  </div>
+</section>
+
+<style>
+  .figure-stage {
+    min-height: 5rem;
+  }
+
+  label {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: center;
+    gap: var(--space-2);
+    color: var(--ink-soft);
+  }
+
+  select {
+    min-height: var(--target);
+    padding: 0 var(--space-3);
+    background: var(--surface);
+    border: var(--stroke) solid var(--line-strong);
+    border-radius: var(--radius);
+    color: var(--ink);
+  }
+
+  ol {
+    margin: var(--space-3) 0 0;
+    padding-inline-start: 1.6rem;
+  }
+
+  .figure-actions {
+    align-items: center;
+  }
+
+  .status {
+    margin: 0;
+    color: var(--ink-soft);
+  }
+</style>

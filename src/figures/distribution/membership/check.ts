@@ -1,0 +1,49 @@
+// Two leaders of one term, by hand; the engine's invariant says when.
+
+import type { WorldEvent } from '../../../../engine/index.ts';
+import type { Verdict } from '../../../exercise/check.ts';
+import type { HistoryMade } from '../../../exercise/history.ts';
+import { letterOf } from '../../../marks/nodes.ts';
+import { type ClusterState, leadersOf } from '../../../projections/cluster.ts';
+import type { ClusterAction } from '../../shared/cluster/actions.ts';
+import type { Move } from './moves.ts';
+import { historyOf } from './scenario.ts';
+
+export function twoLeaders({
+  state,
+}: HistoryMade<ClusterAction, ClusterState, WorldEvent>): Verdict {
+  const leaders = leadersOf(state);
+  if (state.violation?.invariant === 'election safety')
+    return {
+      verdict: 'right',
+      say: `${leaders.map(({ id }) => letterOf(id)).join(' and ')} both lead term ${leaders[0]?.term}. Each has the majority that it needs by its own configuration.`,
+    };
+  const [leader] = leaders;
+  if (leader)
+    return {
+      verdict: 'open',
+      say: `${letterOf(leader.id)} leads term ${leader.term}. Which other server can still get votes in this term?`,
+    };
+  const asks = state.nodes.filter(({ role }) => role === 'candidate');
+  return {
+    verdict: 'open',
+    say:
+      asks.length > 0
+        ? 'A server asks for votes. Let its messages arrive.'
+        : 'No server has asked for votes yet.',
+  };
+}
+
+/** A has the vote of B, and D those of C and E. */
+const MOVES: readonly Move[] = [
+  { patience: 1 },
+  { patience: 4 },
+  { from: 1, to: 2 },
+  { from: 4, to: 3 },
+  { from: 4, to: 5 },
+  { from: 2, to: 1 },
+  { from: 3, to: 4 },
+  { from: 5, to: 4 },
+];
+
+export const SOLUTION: readonly ClusterAction[] = historyOf(MOVES);

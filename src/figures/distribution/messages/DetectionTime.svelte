@@ -1,0 +1,16 @@
+<script lang="ts">
+import SweepPlot from '../../../sweep/SweepPlot.svelte';
+import type { Values } from '../../../sweep/sweep.ts';
+import { detectionTime } from './sweeps.ts';
+
+let { known }: { known: readonly Values[] } = $props();
+
+const worker = () => new Worker(new URL('./sweep-worker.ts', import.meta.url), { type: 'module' });
+</script>
+
+<SweepPlot
+  sweep={detectionTime}
+  question="How long does it take to notice a crash?"
+  {known}
+  {worker}
+/>

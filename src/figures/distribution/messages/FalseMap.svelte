@@ -1,0 +1,17 @@
+<script lang="ts">
+import SweepPlot from '../../../sweep/SweepPlot.svelte';
+import type { Values } from '../../../sweep/sweep.ts';
+import { falseSuspicions } from './sweeps.ts';
+
+let { known }: { known: readonly Values[] } = $props();
+
+const worker = () => new Worker(new URL('./sweep-worker.ts', import.meta.url), { type: 'module' });
+</script>
+
+<SweepPlot
+  sweep={falseSuspicions}
+  question="How often is a healthy server suspected?"
+  counting="log"
+  {known}
+  {worker}
+/>

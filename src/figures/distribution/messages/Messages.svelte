@@ -1,0 +1,24 @@
+<script lang="ts">
+import Figure, { type Brought } from '../../../player/Figure.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import Stage from './Stage.svelte';
+import { type MessagesScenario, messages } from './scenario.ts';
+
+interface Props extends Brought<PlayerOf<MessagesScenario>> {
+  fixedTimeout?: boolean;
+}
+let { fixedTimeout = false, question = 'C is silent. Is it dead?', ...brought }: Props = $props();
+</script>
+
+<Figure
+  scenario={messages}
+  {question}
+  {...brought}
+  stageLabel="Space-time"
+  stageHeight="32rem"
+  source={false}
+>
+  {#snippet stage(player)}
+    <Stage {player} {fixedTimeout} />
+  {/snippet}
+</Figure>

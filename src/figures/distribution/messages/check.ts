@@ -1,0 +1,103 @@
+// The exercise "cause a false suspicion": nobody may be crashed.
+
+import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import type { Verdict } from '../../../exercise/check.ts';
+import type { HistoryMade } from '../../../exercise/history.ts';
+import { letterOf, msText } from '../../../marks/nodes.ts';
+import type { MessagesAction } from './actions.ts';
+import { PERIOD_TICKS, TIMEOUT_TICKS } from './detector.ts';
+import type { MessagesEvent } from './machine.ts';
+import type { MessagesState } from './projection.ts';
+import { FOR_TICKS, falseSuspicion } from './scenario.ts';
+
+type Made = HistoryMade<MessagesAction, MessagesState, MessagesEvent>;
+
+/** Somebody who never crashed was suspected, under the timeout of the task. */
+export function suspectsTheLiving({ entries, state }: Made): Verdict {
+  const crash = entries.find(({ event }) => event.type === 'node.crash');
+  if (crash)
+    return {
+      verdict: 'wrong',
+      say: `${letterOf(crash.node)} was crashed, so the others are right to suspect it. Do it without a crash.`,
+    };
+  if (state.timeoutTicks !== TIMEOUT_TICKS)
+    return { verdict: 'wrong', say: `The timeout has to stay at ${msText(TIMEOUT_TICKS)}.` };
+  const found = state.suspicions.find(({ isFalse }) => isFalse);
+  if (!found) return { verdict: 'wrong', say: `${closest(state)} No server was suspected.` };
+  const { by, of, silentTicks } = found;
+  return {
+    verdict: 'right',
+    say: `${letterOf(by)} heard nothing from ${letterOf(of)} for ${msText(silentTicks)} and suspected it, although it was up all the time.`,
+  };
+}
+
+/** How far a reader has come: the longest that anybody has been waiting for a heartbeat. */
+function closest({ opinions, cluster }: MessagesState): string {
+  const silences = opinions.map(({ heardTicks }) => cluster.nowTicks - (heardTicks ?? 0));
+  return `The longest silence at the end of this run is ${msText(Math.max(...silences))}, and it takes ${msText(TIMEOUT_TICKS)}.`;
+}
+
+/** Two disagree: one suspects a living server that the other trusts, and no server was touched. */
+export function disagree(made: Made): Verdict {
+  const touched = made.history.actions.find(
+    (action) => 'node' in action || action.do === 'timeout',
+  );
+  if (touched)
+    return {
+      verdict: 'wrong',
+      say: 'This time, leave the servers alone: only drop or delay messages.',
+    };
+  const found = made.state.suspicions.find((one) => isAlone(one, made.state));
+  if (!found) {
+    const none = made.state.falseCount === 0;
+    return {
+      verdict: 'wrong',
+      say: none ? `No server is suspected.${lost(made.state)}` : 'They agree.',
+    };
+  }
+  const third = 6 - found.by - found.of;
+  return {
+    verdict: 'right',
+    say: `${letterOf(found.by)} suspects ${letterOf(found.of)}, and ${letterOf(third)} doesn’t. Both draw the right conclusion from what they have heard.`,
+  };
+}
+
+/** Which heartbeats were dropped: the lines lie close together. */
+function lost({ cluster }: MessagesState): string {
+  const gone = cluster.network.messages.filter(({ fate }) => fate === 'dropped');
+  if (gone.length === 0) return '';
+  const names = gone.map(({ from, to }) => `${letterOf(from)} to ${letterOf(to)}`);
+  return ` Dropped so far: ${names.join(', ')}. Two in a row have to be missing between the same two servers.`;
+}
+
+/** The third server trusted the same one at that time, and for a heartbeat's period after it. */
+function isAlone(
+  { by, of, fromTicks }: MessagesState['suspicions'][number],
+  { suspicions }: MessagesState,
+): boolean {
+  return !suspicions.some(
+    (other) =>
+      other.of === of &&
+      other.by !== by &&
+      other.fromTicks < fromTicks + PERIOD_TICKS &&
+      (other.toTicks ?? Number.POSITIVE_INFINITY) > fromTicks,
+  );
+}
+
+/** A pause that is longer than the timeout. */
+export const SOLUTION: readonly MessagesAction[] = [
+  ...falseSuspicion.script,
+  { do: 'pause', node: 2, forTicks: FOR_TICKS },
+];
+
+const C_BEATS_IN_TICKS = 49 * TICKS_PER_MS;
+
+/** Two heartbeats of C to A, by the network's own count: the first leaves 49 ms after the script. */
+export const DROPPED = [41, 47] as const;
+
+export const SOLUTION_DISAGREE: readonly MessagesAction[] = [
+  ...falseSuspicion.script,
+  { do: 'run', ticks: C_BEATS_IN_TICKS },
+  ...DROPPED.map((message): MessagesAction => ({ do: 'drop', message, forTicks: PERIOD_TICKS })),
+  { do: 'run', ticks: FOR_TICKS },
+];

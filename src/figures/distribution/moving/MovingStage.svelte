@@ -1,0 +1,144 @@
+<script lang="ts">
+// What each server has to do; the heat map; and what may be done about the range of a key.
+import { letterOf } from '../../../marks/nodes.ts';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import { rangeAt } from '../../shared/database/key-line.ts';
+import { STORAGE } from '../../shared/database/small-world.ts';
+import HeatMap from './HeatMap.svelte';
+import { PER_SECOND } from './load.ts';
+import { busyness, type MovingScenario } from './scenario.ts';
+
+interface Props {
+  player: PlayerOf<MovingScenario>;
+  keys: readonly string[];
+  /** Requests a second that no server should have more of. */
+  limit?: number;
+}
+let { player, keys, limit }: Props = $props();
+
+const uid = $props.id();
+let wanted = $state('eel');
+
+const now = $derived(player.state);
+const busy = $derived(busyness(now));
+const range = $derived(rangeAt(now.seconds.at(-1) ?? [], wanted));
+const isStart = $derived(range?.start === wanted || wanted === keys[0]);
+const others = $derived(STORAGE.filter((node) => node !== range?.node));
+</script>
+
+<dl>
+  {#each STORAGE as node, i (node)}
+    <div data-over={limit !== undefined && (busy[i] ?? 0) > limit ? '' : undefined}>
+      <dt>{letterOf(node)}</dt>
+      <dd>
+        <span class="bar" style:width="{((busy[i] ?? 0) / PER_SECOND) * 100}%"></span>
+        {#if limit !== undefined}<span class="limit" style:left="{(limit / PER_SECOND) * 100}%"></span>{/if}
+      </dd>
+      <dd class="number">{busy[i]}/s</dd>
+    </div>
+  {/each}
+</dl>
+
+<HeatMap {keys} seconds={now.seconds} chosen={wanted} onchoose={(key) => (wanted = key)} />
+
+<div class="hands">
+  <label for="{uid}-key">The range of</label>
+  <select id="{uid}-key" bind:value={wanted}>
+    {#each keys as key (key)}<option>{key}</option>{/each}
+  </select>
+  <button
+    class="action"
+    type="button"
+    disabled={isStart}
+    title={isStart ? 'A range begins there already.' : undefined}
+    onclick={() => player.act({ do: 'split', key: wanted })}>Split before {wanted}</button
+  >
+  {#each others as node (node)}
+    <button
+      class="action"
+      type="button"
+      onclick={() => player.act({ do: 'move', key: wanted, to: node })}
+      >Move to {letterOf(node)}</button
+    >
+  {/each}
+</div>
+<p>
+  {#if !range?.perSecond}
+    This range has no requests.
+  {:else if range.middle}
+    Its server proposes to split this range before <code>{range.middle}</code>.
+  {:else}
+    All requests to this range are for one key.
+  {/if}
+</p>
+
+<style>
+  dl {
+    display: grid;
+    gap: 2px;
+    margin: 0 0 var(--space-3);
+  }
+
+  dl div {
+    display: grid;
+    grid-template-columns: 2rem minmax(0, 1fr) 3.25rem;
+    align-items: center;
+  }
+
+  dt,
+  .number {
+    font-family: var(--font-mono);
+    font-size: var(--text-label);
+  }
+
+  dd {
+    position: relative;
+    margin: 0;
+  }
+
+  .number {
+    font-weight: 600;
+    text-align: end;
+  }
+
+  .bar {
+    display: block;
+    height: 0.9rem;
+    background: var(--s-replicated);
+  }
+
+  [data-over] .bar {
+    background: var(--c-corrupt);
+  }
+
+  .limit {
+    position: absolute;
+    inset-block: -2px;
+    border-inline-start: 2px dashed var(--ink);
+  }
+
+  .hands {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    align-items: center;
+    margin-block-start: var(--space-3);
+  }
+
+  select {
+    min-height: var(--target);
+    padding: 0 var(--space-2);
+    background: var(--surface);
+    border: var(--stroke) solid var(--line-strong);
+    border-radius: var(--radius);
+    font-family: var(--font-mono);
+    color: var(--ink);
+  }
+
+  p {
+    min-height: 1.6rem;
+    margin: var(--space-2) 0 0;
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+  }
+</style>

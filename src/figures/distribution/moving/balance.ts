@@ -1,0 +1,94 @@
+// Whether the busiest server was brought below a limit, and what splits can do against keys that only
+// grow. What servers have told of their ranges decides.
+
+import type { Verdict } from '../../../exercise/check.ts';
+import type { HistoryMade } from '../../../exercise/history.ts';
+import { PER_SECOND } from './load.ts';
+import { balance, busyness, type MovingState } from './scenario.ts';
+import type { MovingAction, MovingEvent } from './world.ts';
+
+/** Requests a second. */
+export const LIMIT = 16;
+export const SPLITS = 3;
+export const MOVES = 2;
+/** After that many it is clear that more of them don't help. */
+const SPLITS_IN_VAIN = 2;
+/** One server has all of it, give or take what a second's border splits off. */
+const ALL_OF_IT = 0.85 * PER_SECOND;
+
+export function balances({
+  entries,
+  state,
+}: HistoryMade<MovingAction, MovingState, MovingEvent>): Verdict {
+  const turned = entries.findIndex(
+    ({ event }) => event.type === 'load.begin' && event.load !== 'products',
+  );
+  if (turned < 0) return beforeTheTurn(state);
+  const before = entries.slice(0, turned).reduce(balance.project, balance.initial);
+  return isBalanced(before)
+    ? afterTheTurn(state, before)
+    : {
+        verdict: 'wrong',
+        say: `The load has turned too early: one server still had ${busiest(before)} requests a second. Go back to before that.`,
+      };
+}
+
+function beforeTheTurn(state: MovingState): Verdict {
+  const { splits, moves } = state;
+  const most = busiest(state);
+  if (isBalanced(state))
+    return {
+      verdict: 'open',
+      say: `The busiest server has ${most} requests a second. Now let the load turn to new orders, and split their range.`,
+    };
+  if (splits > SPLITS || moves > MOVES || (splits === SPLITS && moves === MOVES))
+    return {
+      verdict: 'wrong',
+      say: `After ${splits} splits and ${moves} moves, one server has ${most} requests a second. Go back a few steps, and split somewhere else.`,
+    };
+  return { verdict: 'open', say: `One server has ${most} requests a second, more than ${LIMIT}.` };
+}
+
+function afterTheTurn(state: MovingState, before: MovingState): Verdict {
+  const splits = state.splits - before.splits;
+  const most = busiest(state);
+  if (splits < SPLITS_IN_VAIN)
+    return {
+      verdict: 'open',
+      say: `One server has ${most} requests a second again. Split the range of the new orders, as often as you like.`,
+    };
+  if (most < ALL_OF_IT)
+    return {
+      verdict: 'open',
+      say: 'In this second the orders went from one range to the next. Wait for another second.',
+    };
+  return {
+    verdict: 'right',
+    say: `${splits} more splits, and one server still has ${most} requests a second: the next order always belongs into the same range as the one before it.`,
+  };
+}
+
+function isBalanced(state: MovingState): boolean {
+  return busiest(state) <= LIMIT && state.splits <= SPLITS && state.moves <= MOVES;
+}
+
+function busiest(state: MovingState): number {
+  return Math.max(...busyness(state));
+}
+
+/** Each split where the servers propose it. */
+export const BALANCED: readonly MovingAction[] = [
+  ...balance.script,
+  { do: 'split', key: 'eel' },
+  { do: 'split', key: 'dab' },
+  { do: 'split', key: 'fly' },
+  { do: 'move', key: 'dab', to: 12 },
+  { do: 'move', key: 'fly', to: 13 },
+];
+
+export const SOLUTION: readonly MovingAction[] = [
+  ...BALANCED,
+  { do: 'load', load: 'orders' },
+  { do: 'split', key: 'order 100' },
+  { do: 'split', key: 'order 200' },
+];

@@ -1,0 +1,33 @@
+// Numbers of the page, each from a run that its figures can show.
+
+import { madeBy } from '../../../exercise/history.ts';
+import { BALANCED } from './balance.ts';
+import type { LoadName } from './load.ts';
+import { busyness, moving } from './scenario.ts';
+import type { MovingAction, Sent } from './world.ts';
+
+/** One range becomes two, and one of them goes to another server. */
+export const SPLIT_AND_MOVE: readonly MovingAction[] = [
+  ...moving.script,
+  { do: 'split', key: 'eel' },
+  { do: 'move', key: 'eel', to: 12 },
+];
+
+const sentBy = (type: 'range.split' | 'range.move'): Sent => {
+  const { entries } = madeBy(moving, SPLIT_AND_MOVE);
+  const found = entries.find(({ event }) => event.type === type)?.event as Sent;
+  return { bytes: found.bytes, versions: found.versions };
+};
+
+export const SPLIT = sentBy('range.split');
+export const MOVE = sentBy('range.move');
+
+/** The ranges of the exercise's solution, under another load. */
+export const turnedTo = (load: LoadName): readonly MovingAction[] => [
+  ...BALANCED,
+  { do: 'load', load },
+];
+
+/** What the busiest server then has, in a second. */
+export const busiestWith = (load: LoadName): number =>
+  Math.max(...busyness(madeBy(moving, turnedTo(load)).state));

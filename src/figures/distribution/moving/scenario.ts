@@ -1,0 +1,143 @@
+// Ranges under load, second by second, and what an operator does about them.
+
+import type { Recorded } from '../../../../engine/index.ts';
+import { letterOf } from '../../../marks/nodes.ts';
+import type { Caption } from '../../../player/caption.ts';
+import type { Mark, Scenario } from '../../../player/scenario.ts';
+import { STORAGE } from '../../shared/database/small-world.ts';
+import { LOADS, type LoadName, ORDER_KEYS, PRODUCT_KEYS } from './load.ts';
+import { type BusyRange, type MovingAction, type MovingEvent, MovingWorld } from './world.ts';
+
+export interface MovingState {
+  readonly load: LoadName;
+  readonly seconds: readonly (readonly BusyRange[])[];
+  readonly splits: number;
+  readonly moves: number;
+}
+
+export type MovingScenario = Scenario<MovingWorld, MovingAction, MovingState, MovingEvent>;
+
+/** Keys at which a range may be split, and what the rows of the figure stand for. */
+export const ROW_KEYS: readonly string[] = [...PRODUCT_KEYS, ...ORDER_KEYS];
+
+type Told = Pick<MovingScenario, 'id' | 'opening' | 'script' | 'offers'>;
+
+const movingScenario = (told: Told) =>
+  ({
+    ...{ ...told, version: 1, seed: 1 },
+    create: (context) => new MovingWorld(context),
+    apply: (world, action) => world.apply(action),
+    initial: { load: 'products', seconds: [], splits: 0, moves: 0 },
+    project,
+    caption,
+    mark,
+    label,
+    parse,
+  }) satisfies MovingScenario;
+
+/** One range, one server, and two that have nothing to do. */
+export const moving: MovingScenario = movingScenario({
+  id: 'moving',
+  opening: ['Three storage servers. All keys are in one range, and that is on S1.'],
+  script: [{ do: 'wait' }, { do: 'wait' }, { do: 'wait' }],
+  offers: () => [], // the stage has its own
+});
+
+/** The same for the exercise, where the load can turn to keys that only grow. */
+export const balance: MovingScenario = movingScenario({
+  id: 'balance',
+  opening: ['All keys are in one range again, on S1.'],
+  script: [{ do: 'wait' }, { do: 'wait' }, { do: 'wait' }],
+  offers: ({ load }) => [
+    { action: { do: 'wait' } },
+    {
+      action: { do: 'load', load: 'orders' },
+      ...(load === 'orders' && { unavailable: 'It has turned already.' }),
+    },
+  ],
+});
+
+/** Requests in the last second, of each storage server. */
+export function busyness({ seconds }: Pick<MovingState, 'seconds'>): readonly number[] {
+  const ranges = seconds.at(-1) ?? [];
+  return STORAGE.map((node) =>
+    ranges.reduce((sum, range) => sum + (range.node === node ? (range.perSecond ?? 0) : 0), 0),
+  );
+}
+
+function project(state: MovingState, { event }: Recorded<MovingEvent>): MovingState {
+  switch (event.type) {
+    case 'load.begin':
+      return { ...state, load: event.load };
+    case 'load.second':
+      return { ...state, seconds: [...state.seconds, event.ranges] };
+    case 'range.split':
+      return { ...state, splits: state.splits + 1 };
+    case 'range.move':
+      return { ...state, moves: state.moves + 1 };
+  }
+}
+
+export const LOAD_NAMES: Readonly<Record<LoadName, string>> = {
+  products: 'reads and writes of products',
+  orders: 'new orders, numbered in order',
+  'hashed orders': 'new orders, with a hash in front',
+  'one key': 'reads of dab alone',
+};
+
+function caption({ event }: Recorded<MovingEvent>, state: MovingState): Caption {
+  switch (event.type) {
+    case 'load.begin':
+      return [`The load: ${LOAD_NAMES[event.load]}.`];
+    case 'load.second': {
+      const busy = busyness(state);
+      const most = Math.max(...busy);
+      const who = letterOf(STORAGE[busy.indexOf(most)] as number);
+      return [`A second later. The busiest server is ${who}, with ${most} requests.`];
+    }
+    case 'range.split':
+      return [
+        'The range is split before ',
+        { code: event.key },
+        `: one entry in the log, and ${event.bytes} bytes between storage servers.`,
+      ];
+    case 'range.move':
+      return [
+        'The range of ',
+        { code: event.key },
+        ` moves from ${letterOf(event.from)} to ${letterOf(event.to)}: ${event.bytes.toLocaleString('en')} bytes are copied, and what is written meanwhile comes from the log.`,
+      ];
+  }
+}
+
+function mark({ event }: Recorded<MovingEvent>): Mark | undefined {
+  if (event.type === 'range.split') return { kind: 'fork', label: `split before ${event.key}` };
+  if (event.type === 'range.move')
+    return { kind: 'sync', label: `${event.key} moves to ${letterOf(event.to)}` };
+  return undefined;
+}
+
+function label(action: MovingAction): string {
+  switch (action.do) {
+    case 'wait':
+      return 'Wait';
+    case 'split':
+      return `Split before ${action.key}`;
+    case 'move':
+      return `Move ${action.key} to ${letterOf(action.to)}`;
+    case 'load':
+      return `Load: ${LOAD_NAMES[action.load]}`;
+  }
+}
+
+function parse(given: unknown): MovingAction | undefined {
+  const { do: what, key, to, load } = given as Record<string, unknown>;
+  const at = ROW_KEYS.find((one) => one === key);
+  const node = STORAGE.find((one) => one === to);
+  const name = LOADS.find((one) => one === load);
+  if (what === 'wait') return { do: what };
+  if (what === 'split' && at !== undefined) return { do: what, key: at };
+  if (what === 'move' && at !== undefined && node !== undefined)
+    return { do: what, key: at, to: node };
+  return what === 'load' && name !== undefined ? { do: what, load: name } : undefined;
+}

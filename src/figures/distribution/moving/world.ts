@@ -1,0 +1,126 @@
+// Three storage servers under load, and an operator who splits ranges and moves them.
+//
+//     second   1    2    3    4    5
+//     ant..    S1 ──────────┬─ S1 ──────     split after the third
+//     eel..                 └─ S1 ─┬─ S2     moved after the fourth
+//
+// How busy a range is, the figure has from the storage servers: it is what they tell the coordinators.
+
+import {
+  FIRST_CLIENT,
+  type StorageView,
+  TICKS_PER_MS,
+  text,
+  type WorldEvent,
+} from '../../../../engine/index.ts';
+import type { Context } from '../../../player/scenario.ts';
+import { SmallWorld, STORAGE } from '../../shared/database/small-world.ts';
+import { CLIENTS, type LoadName, loadOf, PRODUCT_KEYS, VALUE } from './load.ts';
+
+export type MovingAction =
+  | { readonly do: 'wait' }
+  | { readonly do: 'split'; readonly key: string }
+  | { readonly do: 'move'; readonly key: string; readonly to: number }
+  | { readonly do: 'load'; readonly load: LoadName };
+
+/** A range in some second, as its server has told of it. */
+export interface BusyRange {
+  readonly start: string;
+  readonly end: string | undefined;
+  readonly node: number;
+  /** Requests; undefined: its server hasn't told yet. */
+  readonly perSecond: number | undefined;
+  /** Half of them are for keys before this one; undefined: all are for one key. */
+  readonly middle: string | undefined;
+}
+
+/** What a change has sent from server to server. */
+export interface Sent {
+  readonly bytes: number;
+  /** Versions that were written meanwhile, and came through the log. */
+  readonly versions: number;
+}
+
+export type MovingEvent =
+  | { readonly type: 'load.begin'; readonly load: LoadName }
+  | { readonly type: 'load.second'; readonly ranges: readonly BusyRange[] }
+  | ({ readonly type: 'range.split'; readonly key: string } & Sent)
+  | ({
+      readonly type: 'range.move';
+      readonly key: string;
+      readonly from: number;
+      readonly to: number;
+    } & Sent);
+
+const SECOND_TICKS = 1000 * TICKS_PER_MS;
+/** Of a second, so that a page may do something else between them. */
+const STEPS = 20;
+/** A server tells of a whole second, so the second after a change is the first that counts. */
+const SECONDS_AFTER = 2;
+
+export class MovingWorld {
+  readonly #trace: (event: MovingEvent) => void;
+  readonly #small: SmallWorld;
+  #sent: Sent = { bytes: 0, versions: 0 };
+
+  constructor({ seed, trace }: Context<MovingEvent>) {
+    this.#trace = trace;
+    const hear = (event: WorldEvent) => this.#hear(event);
+    this.#small = new SmallWorld({ seed, clients: CLIENTS, hear });
+    const [first = 0] = STORAGE;
+    this.#small.move('', first);
+    for (const key of PRODUCT_KEYS)
+      this.#small.ask(FIRST_CLIENT, { run: 'put', key, value: VALUE });
+    this.#load('products');
+  }
+
+  *apply(action: MovingAction): Generator<void> {
+    if (action.do === 'split') this.#split(action.key);
+    else if (action.do === 'move') this.#move(action.key, action.to);
+    else if (action.do === 'load') this.#load(action.load);
+    for (let second = 0; second < SECONDS_AFTER; second++) yield* this.#second();
+  }
+
+  #load(load: LoadName): void {
+    this.#small.load = loadOf(load);
+    this.#trace({ type: 'load.begin', load });
+  }
+
+  #split(key: string): void {
+    this.#sent = { bytes: 0, versions: 0 };
+    this.#small.split(key);
+    this.#trace({ type: 'range.split', key, ...this.#sent });
+  }
+
+  #move(key: string, to: number): void {
+    const from = this.#small.holderOf(key);
+    if (from === to) return;
+    this.#sent = { bytes: 0, versions: 0 };
+    this.#small.move(key, to);
+    this.#trace({ type: 'range.move', key, from, to, ...this.#sent });
+  }
+
+  *#second(): Generator<void> {
+    const small = this.#small;
+    for (let step = 0; step < STEPS; step++) {
+      small.run(SECOND_TICKS / STEPS);
+      yield;
+    }
+    const ranges = small.ranges.map(({ start, end, copies }): BusyRange => {
+      const { node = 0 } = copies[0] ?? {};
+      const { loads } = small.world.node(node).program as StorageView;
+      const load = loads.find((one) => text(one.start) === start);
+      const middle = load?.busyMiddle && text(load.busyMiddle);
+      return { start, end, node, perSecond: load?.perSecond, middle };
+    });
+    this.#trace({ type: 'load.second', ranges });
+  }
+
+  #hear(event: WorldEvent): void {
+    const { bytes, versions } = this.#sent;
+    if (event.type === 'net.send' && STORAGE.includes(event.from) && STORAGE.includes(event.to))
+      this.#sent = { bytes: bytes + event.sizeBytes, versions };
+    else if (event.type === 'coordinator.apply' && event.record === 'commit')
+      this.#sent = { bytes, versions: versions + 1 };
+  }
+}

@@ -1,0 +1,33 @@
+// Whether the reader of the page has made a client read an old value. The log judges the answer.
+
+import type { Verdict } from '../../../exercise/check.ts';
+import type { HistoryMade } from '../../../exercise/history.ts';
+import { holderIn, type RangesState, unchecked } from './scenario.ts';
+import type { RangesAction, RangesEvent } from './world.ts';
+
+export function readsOldValue({
+  entries,
+  state,
+}: HistoryMade<RangesAction, RangesState, RangesEvent>): Verdict {
+  if (entries.some(({ event }) => event.type === 'client.read' && event.isOld))
+    return {
+      verdict: 'right',
+      say: 'Client k asked the server that it remembered. That server had missed the write, and didn’t check whether it still has the range.',
+    };
+  if (entries.at(-1)?.event.type !== 'client.read')
+    return { verdict: 'open', say: 'Client k has to read to see a value.' };
+  const isAskedStill = state.asked.at(-1)?.node === holderIn(state.ranges);
+  return isAskedStill
+    ? { verdict: 'wrong', say: 'The newest value: client k asked the server that has the range.' }
+    : {
+        verdict: 'wrong',
+        say: 'The newest value, but from a server that no longer has the range. What would that server miss?',
+      };
+}
+
+export const SOLUTION: readonly RangesAction[] = [
+  ...unchecked.script,
+  { do: 'move', to: 12 },
+  { do: 'write' },
+  { do: 'read' },
+];

@@ -1,0 +1,198 @@
+// A range moves, and a client that doesn't know of it asks the server that had it.
+
+import type { Recorded } from '../../../../engine/index.ts';
+import { letterOf } from '../../../marks/nodes.ts';
+import type { Caption } from '../../../player/caption.ts';
+import type { Mark, Scenario } from '../../../player/scenario.ts';
+import { type KeyRange, rangeAt } from '../../shared/database/key-line.ts';
+import { STORAGE } from '../../shared/database/small-world.ts';
+import { KEY, type RangesAction, type RangesEvent, RangesWorld } from './world.ts';
+
+/** A question of the reading client, and what came back. */
+export interface Asked {
+  /** Undefined: the coordinator. */
+  readonly node: number | undefined;
+  readonly answer: 'moved' | 'value' | 'map' | undefined;
+}
+
+export interface RangesState {
+  readonly ranges: readonly KeyRange[];
+  /** What the reading client remembers. */
+  readonly known: readonly KeyRange[];
+  /** Of its last read, in order. */
+  readonly asked: readonly Asked[];
+  /** What it was told last. */
+  readonly read: { readonly value: number; readonly isOld: boolean } | undefined;
+  /** By the newest write. */
+  readonly value: number;
+}
+
+export type RangesScenario = Scenario<RangesWorld, RangesAction, RangesState, RangesEvent>;
+
+interface Options {
+  readonly id: string;
+  readonly script: readonly RangesAction[];
+  readonly opening: Caption;
+  readonly checksMap: boolean;
+  readonly canWrite: boolean;
+}
+
+function rangesScenario({ checksMap, canWrite, ...rest }: Options): RangesScenario {
+  return {
+    ...rest,
+    version: 1,
+    seed: 1,
+    create: (context) => new RangesWorld(context, checksMap),
+    apply: (world, action) => world.apply(action),
+    initial: { ranges: [], known: [], asked: [], read: undefined, value: 0 },
+    project,
+    caption,
+    mark,
+    label,
+    offers: ({ ranges }) => [
+      { action: { do: 'read' } },
+      ...(canWrite ? [{ action: { do: 'write' } } as const] : []),
+      { action: { do: 'move', to: nextOf(holderIn(ranges)) } },
+    ],
+    parse,
+  };
+}
+
+/** The client has read once, and then the range has moved. */
+export const ranges: RangesScenario = rangesScenario({
+  id: 'ranges',
+  script: [{ do: 'read' }, { do: 'move', to: 12 }],
+  opening: ['Nine keys, cut into three ranges, on three servers.'],
+  checksMap: true,
+  canWrite: false,
+});
+
+export const unchecked: RangesScenario = rangesScenario({
+  id: 'unchecked',
+  script: [{ do: 'write' }, { do: 'read' }],
+  opening: [
+    'The same servers, but they answer whatever they are asked, without a look at the map.',
+  ],
+  checksMap: false,
+  canWrite: true,
+});
+
+/** Who serves the key; 0: there is no map yet. */
+export function holderIn(ranges: readonly KeyRange[]): number {
+  return rangeAt(ranges, KEY)?.copies.find(({ serves }) => serves)?.node ?? 0;
+}
+
+/** The next storage server in turn. */
+function nextOf(node: number): number {
+  return STORAGE[(STORAGE.indexOf(node) + 1) % STORAGE.length] as number;
+}
+
+function project(state: RangesState, { event }: Recorded<RangesEvent>): RangesState {
+  switch (event.type) {
+    case 'map.begin':
+      return { ...state, ranges: event.ranges, value: event.value };
+    case 'map.change':
+      return { ...state, ranges: event.ranges };
+    case 'client.begin':
+      return { ...state, asked: [], read: undefined };
+    case 'client.ask':
+      return { ...state, asked: [...state.asked, { node: event.node, answer: undefined }] };
+    case 'client.moved':
+      return answered(state, 'moved');
+    case 'client.learn':
+      return {
+        ...state,
+        known: event.known,
+        asked: [...state.asked, { node: undefined, answer: 'map' }],
+      };
+    case 'client.read':
+      return { ...answered(state, 'value'), read: { value: event.value, isOld: event.isOld } };
+    case 'client.write':
+      return { ...state, value: event.value };
+  }
+}
+
+function answered(state: RangesState, answer: Asked['answer']): RangesState {
+  const asked = state.asked.map((one, i) =>
+    i === state.asked.length - 1 ? { ...one, answer } : one,
+  );
+  return { ...state, asked };
+}
+
+function caption({ event }: Recorded<RangesEvent>, state: RangesState): Caption {
+  const holder = letterOf(holderIn(state.ranges));
+  switch (event.type) {
+    case 'map.begin':
+      return [
+        `Each server has one range. `,
+        { code: KEY },
+        ` is on ${holder}, and is ${event.value}.`,
+      ];
+    case 'map.change': {
+      const joins = rangeAt(event.ranges, KEY)?.copies.find(({ serves }) => !serves);
+      if (joins !== undefined)
+        return [
+          `${letterOf(joins.node)} copies the range of `,
+          { code: KEY },
+          `. Meanwhile ${holder} still answers.`,
+        ];
+      return [`The copy is complete. From this version on, ${holder} has the range, and it alone.`];
+    }
+    case 'client.begin':
+      return ['Client k wants to read ', { code: KEY }, '.'];
+    case 'client.ask':
+      return [`It asks ${letterOf(event.node)} for `, { code: KEY }, '.'];
+    case 'client.moved':
+      return [
+        `${letterOf(event.node)} sees that the range has left it, and answers `,
+        { concept: 'aborted', text: 'moved' },
+        '.',
+      ];
+    case 'client.learn':
+      return [
+        `It asks the coordinator who has `,
+        { code: KEY },
+        `, and remembers the answer: ${letterOf(holderIn(event.known))}.`,
+      ];
+    case 'client.read':
+      if (event.isOld)
+        return [
+          'It gets ',
+          { concept: 'corrupt', text: `${event.value}, an old value` },
+          `: the newest is ${state.value}.`,
+        ];
+      return [`It gets ${event.value}, which is right.`];
+    case 'client.write':
+      return [
+        `Client l writes `,
+        { code: `${KEY} = ${event.value}` },
+        ` to ${letterOf(event.node)}, which has the range.`,
+      ];
+  }
+}
+
+function mark({ event }: Recorded<RangesEvent>): Mark | undefined {
+  if (event.type === 'client.moved') return { kind: 'fork', label: 'moved' };
+  if (event.type === 'client.read')
+    return event.isOld ? { kind: 'error', label: 'an old value' } : { kind: 'sync', label: 'read' };
+  if (event.type === 'client.write') return { kind: 'write', label: `${KEY} = ${event.value}` };
+  return undefined;
+}
+
+function label(action: RangesAction): string {
+  switch (action.do) {
+    case 'read':
+      return `Client k reads ${KEY}`;
+    case 'write':
+      return `Client l writes ${KEY}`;
+    case 'move':
+      return `Move its range to ${letterOf(action.to)}`;
+  }
+}
+
+function parse(given: unknown): RangesAction | undefined {
+  const { do: what, to } = given as Record<string, unknown>;
+  if (what === 'read' || what === 'write') return { do: what };
+  const node = STORAGE.find((one) => one === to);
+  return what === 'move' && node !== undefined ? { do: what, to: node } : undefined;
+}

@@ -1,0 +1,124 @@
+// A client that remembers the map, and ranges that move while it doesn't look.
+//
+//     k ── cod? ──> S1 ── moved ──> k ── who has cod? ──> the coordinator ── S2 ──> k ── cod? ──> S2
+//
+// Of all that the servers and clients of the simulator say, this keeps what client k asks and hears,
+// and the changes of the map.
+
+import {
+  type ClientView,
+  DatabaseTruth,
+  FIRST_CLIENT,
+  text,
+  type WorldEvent,
+} from '../../../../engine/index.ts';
+import type { Context } from '../../../player/scenario.ts';
+import type { KeyRange } from '../../shared/database/key-line.ts';
+import { SmallWorld } from '../../shared/database/small-world.ts';
+
+/** Who reads, and who writes. */
+export const READER = FIRST_CLIENT;
+export const WRITER = FIRST_CLIENT + 1;
+
+export const KEYS = ['ant', 'bee', 'cod', 'dab', 'eel', 'fly', 'gnu', 'hen', 'jay'] as const;
+/** What everything is about. */
+export const KEY = 'cod';
+const STARTS = ['', 'dab', 'gnu'];
+const FIRST_VALUE = 10;
+
+export type RangesAction =
+  | { readonly do: 'read' }
+  | { readonly do: 'write' }
+  | { readonly do: 'move'; readonly to: number };
+
+export type RangesEvent =
+  | { readonly type: 'map.begin'; readonly ranges: readonly KeyRange[]; readonly value: number }
+  /** The range of the key begins to be copied to another server, or is there. */
+  | {
+      readonly type: 'map.change';
+      readonly change: 'join' | 'serve';
+      readonly ranges: readonly KeyRange[];
+    }
+  | { readonly type: 'client.begin' }
+  | { readonly type: 'client.ask'; readonly node: number }
+  | { readonly type: 'client.moved'; readonly node: number }
+  /** The coordinator has told it who has the key. */
+  | { readonly type: 'client.learn'; readonly known: readonly KeyRange[] }
+  | {
+      readonly type: 'client.read';
+      readonly value: number;
+      /** By the log, another one was right. */
+      readonly isOld: boolean;
+    }
+  | { readonly type: 'client.write'; readonly node: number; readonly value: number };
+
+type Sent = Extract<WorldEvent, { type: 'net.send' }>;
+
+export class RangesWorld {
+  readonly #small: SmallWorld;
+  readonly #truth = new DatabaseTruth();
+  /** Undefined while the figure is prepared. */
+  #trace: ((event: RangesEvent) => void) | undefined;
+  #value = FIRST_VALUE;
+  #isOld = false;
+  #hasLocated = false;
+
+  /** @param checksMap false: servers go on answering for ranges that have left them */
+  constructor({ seed, trace }: Context<RangesEvent>, checksMap: boolean) {
+    const hear = (event: WorldEvent) => this.#hear(event);
+    this.#small = new SmallWorld({ seed, clients: 2, server: { checksMap }, hear });
+    this.#small.layOut(STARTS);
+    this.#write();
+    this.#trace = trace;
+    trace({ type: 'map.begin', ranges: this.#small.ranges, value: this.#value });
+  }
+
+  apply(action: RangesAction): void {
+    if (action.do === 'read') {
+      this.#trace?.({ type: 'client.begin' });
+      this.#small.ask(READER, { run: 'get', key: KEY });
+    } else if (action.do === 'move') this.#small.move(KEY, action.to);
+    else {
+      this.#value++;
+      this.#write();
+      this.#trace?.({ type: 'client.write', node: this.#small.holderOf(KEY), value: this.#value });
+    }
+  }
+
+  #write(): void {
+    this.#small.ask(WRITER, { run: 'put', key: KEY, value: String(this.#value) });
+  }
+
+  #hear(event: WorldEvent): void {
+    if (event.type === 'coordinator.apply') {
+      this.#truth.apply(event);
+      const { record: change } = event;
+      if (change === 'join' || change === 'serve')
+        this.#trace?.({ type: 'map.change', change, ranges: this.#small.ranges });
+    } else if (event.type === 'storage.read') this.#isOld = this.#truth.check(event) !== undefined;
+    else if (event.type === 'net.send') this.#hearMessage(event);
+    else if (event.type === 'transaction.end' && event.call === 'get')
+      this.#trace?.({ type: 'client.read', value: Number(event.value), isOld: this.#isOld });
+  }
+
+  #hearMessage({ from, to, name, note }: Sent): void {
+    if (to === READER && name === 'page' && note === 'moved')
+      this.#trace?.({ type: 'client.moved', node: from });
+    if (from !== READER) return;
+    if (name === 'locate') this.#hasLocated = true;
+    if (name !== 'read') return;
+    if (this.#hasLocated) this.#trace?.({ type: 'client.learn', known: this.#known });
+    this.#hasLocated = false;
+    this.#trace?.({ type: 'client.ask', node: to });
+  }
+
+  /** The reader's own map. */
+  get #known(): readonly KeyRange[] {
+    const { locations } = this.#small.world.node(READER).program as ClientView;
+    return locations.map(({ start, end, places }) => ({
+      start: text(start),
+      end: end && text(end),
+      copies: places.flatMap(({ node, serves }) => (serves ? [{ node, serves }] : [])),
+    }));
+  }
+}

@@ -1,0 +1,12 @@
+<script lang="ts" module>
+import { prepare } from '../../../player/history.ts';
+import { figureEight } from './scenario.ts';
+
+await prepare(figureEight);
+</script>
+
+<script lang="ts">
+import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
+</script>
+
+<ClusterFigure scenario={figureEight} stage="logs" question="Three of five servers have the entry. Is it safe?" />

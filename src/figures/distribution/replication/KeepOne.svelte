@@ -1,0 +1,31 @@
+<script lang="ts">
+// Try to lose one that was acknowledged.
+import type { Snippet } from 'svelte';
+import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
+import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
+import { KEEP_SOLUTION, keepsOne } from './keep-check.ts';
+import { keepOne } from './scenario.ts';
+
+let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+</script>
+
+<HistoryExercise
+  id="replication/keep-one"
+  {label}
+  title="Try to lose an acknowledged write"
+  scenario={keepOne}
+  check={keepsOne}
+  hints={[
+    'Press Put, and look for the answer under Clients. Then select servers in the ring, and crash them.',
+    'Any three servers that can reach each other are enough.',
+  ]}
+  solution={{
+    actions: KEEP_SOLUTION,
+    say: 'Crash the leader, then the next one, bring one back, and crash another. Any three servers include one that has the entry, and only such a server can win their votes.',
+  }}
+  {children}
+>
+  {#snippet arena(player)}
+    <ClusterFigure scenario={keepOne} {player} id="keep-one" question="Can an acknowledged write be lost?" />
+  {/snippet}
+</HistoryExercise>

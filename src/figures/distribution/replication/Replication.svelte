@@ -1,0 +1,12 @@
+<script lang="ts" module>
+import { prepare } from '../../../player/history.ts';
+import { replication } from './scenario.ts';
+
+await prepare(replication);
+</script>
+
+<script lang="ts">
+import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
+</script>
+
+<ClusterFigure scenario={replication} stage="logs" question="When may the leader answer “done”?" />

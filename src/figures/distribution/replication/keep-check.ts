@@ -1,0 +1,99 @@
+// Try to lose a write that was acknowledged.
+//
+//     put x = 1 ──ok   blow   blow   blow   get x ── 1      right: the blows lie between the two
+//     put x = 1 ──ok   get x ── 1   blow   blow   blow      not yet: nobody has looked since
+
+import { FIRST_CLIENT, type WorldEvent } from '../../../../engine/index.ts';
+import type { Verdict } from '../../../exercise/check.ts';
+import type { HistoryMade } from '../../../exercise/history.ts';
+import type { ClusterState } from '../../../projections/cluster.ts';
+import type { OperationView } from '../../../projections/cluster-clients.ts';
+import type { ClusterAction } from '../../shared/cluster/actions.ts';
+import { keepOne } from './scenario.ts';
+
+type Made = HistoryMade<ClusterAction, ClusterState, WorldEvent>;
+
+/** So many times a server has to crash or links have to be cut, between write and read. */
+export const BLOWS = 3;
+
+export function keepsOne({ entries, state }: Made): Verdict {
+  const answered = state.operations.filter(({ outcome }) => outcome === 'ok');
+  const reads = answered.filter(({ call }) => call === 'get');
+  const stale = reads.find((read) => !mayRead(read, state.operations));
+  if (stale !== undefined)
+    return {
+      verdict: 'wrong',
+      say: `The read returned ${stale.result}, although a newer value had been acknowledged. You have found a bug: please report this link.`,
+    };
+  const blowTicks = blowsOf(entries);
+  const blowsBetween = (fromTicks = 0, toTicks = Number.POSITIVE_INFINITY) =>
+    blowTicks.filter((ticks) => ticks >= fromTicks && ticks <= toTicks).length;
+  for (const read of reads) {
+    const written = answered.find((put) => isWriteOf(put, read));
+    const blows = written ? blowsBetween(written.returnedAtTicks, read.invokedAtTicks) : 0;
+    if (blows >= BLOWS)
+      return {
+        verdict: 'right',
+        say: `${blows} failures, and the key still reads ${read.result}. Every leader had the votes of a majority, and at least one of these servers had the entry.`,
+      };
+  }
+  const written = answered.findLast(({ call }) => call === 'put');
+  if (written === undefined)
+    return { verdict: 'open', say: 'Write something first, and wait for its answer.' };
+  const blows = blowsBetween(written.returnedAtTicks);
+  const say =
+    blows < BLOWS
+      ? `${written.key} = ${written.value} is acknowledged. Failures since then: ${blows} of ${BLOWS}. Crash servers and cut links.`
+      : 'Now let a majority of the servers talk to each other, and read the key.';
+  return { verdict: 'open', say };
+}
+
+/** When a server was crashed, or a link was cut that had been whole. */
+function blowsOf(entries: Made['entries']): number[] {
+  let severed = new Set<string>();
+  const ticks: number[] = [];
+  for (const { event, timeTicks } of entries) {
+    if (event.type === 'node.crash') ticks.push(timeTicks);
+    if (event.type !== 'net.links') continue;
+    const now = new Set(event.severed.map(String));
+    if ([...now].some((link) => !severed.has(link))) ticks.push(timeTicks);
+    severed = now;
+  }
+  return ticks;
+}
+
+function isWriteOf(put: OperationView, read: OperationView): boolean {
+  return put.call === 'put' && put.key === read.key && put.value === read.result;
+}
+
+/** Whether some write, or none, explains the read: one that nothing newer had replaced before. */
+function mayRead(read: OperationView, operations: readonly OperationView[]): boolean {
+  const puts = operations.filter(({ call, key }) => call === 'put' && key === read.key);
+  const isReplaced = (endTicks: number) =>
+    puts.some(
+      ({ outcome, invokedAtTicks, returnedAtTicks = 0 }) =>
+        outcome === 'ok' && invokedAtTicks >= endTicks && returnedAtTicks <= read.invokedAtTicks,
+    );
+  if (read.result === null) return !isReplaced(0);
+  return puts.some(
+    (put) =>
+      isWriteOf(put, read) &&
+      put.outcome !== 'failed' &&
+      put.invokedAtTicks <= (read.returnedAtTicks ?? 0) &&
+      (put.outcome !== 'ok' || !isReplaced(put.returnedAtTicks ?? 0)),
+  );
+}
+
+const put = { do: 'put', client: FIRST_CLIENT, key: 'x', value: '1', forTicks: 400_000 } as const;
+const get = { do: 'get', client: FIRST_CLIENT, key: 'x', forTicks: 400_000 } as const;
+
+export const KEEP_SOLUTION: readonly ClusterAction[] = [
+  ...keepOne.script,
+  put,
+  { do: 'crash', node: 3, forTicks: 600_000 },
+  { do: 'crash', node: 1, forTicks: 600_000 },
+  { do: 'restart', node: 3, forTicks: 400_000 },
+  { do: 'crash', node: 2, forTicks: 600_000 },
+  { do: 'restart', node: 1, forTicks: 600_000 },
+  get,
+];

@@ -1,0 +1,75 @@
+// Lose an entry that no majority had.
+
+import { FIRST_CLIENT, type Recorded, type WorldEvent } from '../../../../engine/index.ts';
+import type { Verdict } from '../../../exercise/check.ts';
+import type { HistoryMade } from '../../../exercise/history.ts';
+import { letterOf } from '../../../marks/nodes.ts';
+import type { ClusterState } from '../../../projections/cluster.ts';
+import { lastIndex } from '../../../projections/cluster-log.ts';
+import type { ClusterAction } from '../../shared/cluster/actions.ts';
+import { LOSE_STEP_TICKS, loseOne } from './scenario.ts';
+
+type Made = HistoryMade<ClusterAction, ClusterState, WorldEvent>;
+
+export function losesOne({ entries, state }: Made): Verdict {
+  const lost = lostCommand(entries);
+  if (lost !== undefined)
+    return {
+      verdict: 'right',
+      say: `${letterOf(lost.node)} had a command at index ${lost.index} on its disk, and has removed it, because the leader of a later term had another entry there.`,
+    };
+  const gaveUp = gaveUpWithNothing(entries, state);
+  if (gaveUp !== undefined)
+    return {
+      verdict: 'open',
+      say: `${letterOf(gaveUp)} no longer leads, because it had no majority for too long, and it had no entry to lose. Go back, and write sooner after the cut.`,
+    };
+  const cut = entries.some(({ event }) => event.type === 'net.links' && event.severed.length > 0);
+  return {
+    verdict: 'open',
+    say: cut
+      ? 'No entry was removed so far. The leader needs an entry that the others don’t have, before another server leads. Then it has to hear from the new leader.'
+      : 'So far, everything that was appended is still there.',
+  };
+}
+
+/** Who stepped down last without a majority, if all that it had appended as leader is committed. */
+function gaveUpWithNothing(entries: Made['entries'], state: ClusterState): number | undefined {
+  const last = entries.findLast(
+    ({ event }) =>
+      event.type === 'raft.role' && (event.role === 'leader' || event.reason === 'lost quorum'),
+  );
+  if (last?.event.type !== 'raft.role' || last.event.role === 'leader') return undefined;
+  const log = state.nodes.find(({ id }) => id === last.node)?.log;
+  return log && lastIndex(log) <= log.commitIndex ? last.node : undefined;
+}
+
+/** The first durable command that its server threw away. */
+export function lostCommand(
+  entries: readonly Recorded<WorldEvent>[],
+): { readonly node: number; readonly index: number } | undefined {
+  const commands = new Map<number, Set<number>>();
+  const durable = new Map<number, number>();
+  for (const { node, event } of entries) {
+    const mine = commands.get(node) ?? new Set<number>();
+    if (event.type === 'raft.append')
+      for (const [at, kind] of event.kinds.entries())
+        if (kind === 'command') commands.set(node, mine.add(event.firstIndex + at));
+    if (event.type === 'raft.persisted') durable.set(node, event.lastIndex);
+    if (event.type !== 'raft.truncate') continue;
+    const lost = [...mine].filter((index) => index > event.lastIndex);
+    const index = lost.find((one) => one <= (durable.get(node) ?? 0));
+    if (index !== undefined) return { node, index };
+    for (const one of lost) mine.delete(one);
+  }
+  return undefined;
+}
+
+/** What the buttons do, in this order. */
+export const LOSE_SOLUTION: readonly ClusterAction[] = [
+  ...loseOne.script,
+  { do: 'isolate', node: 3, forTicks: LOSE_STEP_TICKS },
+  { do: 'put', client: FIRST_CLIENT, key: 'x', value: '1', forTicks: LOSE_STEP_TICKS },
+  { do: 'run', ticks: 4 * LOSE_STEP_TICKS },
+  { do: 'heal', forTicks: LOSE_STEP_TICKS },
+];

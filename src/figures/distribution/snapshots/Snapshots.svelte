@@ -1,0 +1,18 @@
+<script lang="ts" module>
+import { prepare } from '../../../player/history.ts';
+import { C, snapshots } from './scenario.ts';
+
+await prepare(snapshots);
+</script>
+
+<script lang="ts">
+import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
+</script>
+
+<ClusterFigure
+  scenario={snapshots}
+  stage="logs"
+  lenses={['logs', 'ring', 'space-time', 'bytes']}
+  pick={C}
+  question="C needs entries that are gone. How does it catch up?"
+/>

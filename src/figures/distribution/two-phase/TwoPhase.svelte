@@ -1,0 +1,25 @@
+<script lang="ts">
+import Figure, { type Brought } from '../../../player/Figure.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import Stage from './Stage.svelte';
+import { type TwoPhaseScenario, twoPhase } from './scenario.ts';
+
+let {
+  question = 'Who can go on when the coordinator is gone?',
+  ...brought
+}: Brought<PlayerOf<TwoPhaseScenario>> = $props();
+</script>
+
+<Figure
+  scenario={twoPhase}
+  {question}
+  {...brought}
+  stageLabel="Space-time"
+  stageHeight="30rem"
+  actions="none"
+  source={false}
+>
+  {#snippet stage(player)}
+    <Stage {player} />
+  {/snippet}
+</Figure>

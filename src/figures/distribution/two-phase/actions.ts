@@ -1,0 +1,120 @@
+// What may be done to the bank: transfers, crashes, and messages that get lost.
+
+import { accountsOf, TICKS_PER_MS, type WorldAction } from '../../../../engine/index.ts';
+import { letterOf } from '../../../marks/nodes.ts';
+import type { MessageView } from '../../../projections/cluster-network.ts';
+import type { NodeView } from '../../../projections/cluster-node.ts';
+import { clusterLabel, parseClusterAction, shortenCluster } from '../../shared/cluster/actions.ts';
+import { COORDINATORS, HOLDERS, SETUP } from './machine.ts';
+
+const VERBS = ['run', 'crash', 'restart', 'drop', 'delay'] as const;
+
+export type TwoPhaseAction = (
+  | Extract<WorldAction, { do: Exclude<(typeof VERBS)[number], 'run'> }>
+  | { readonly do: 'run'; readonly ticks: number }
+  | ({ readonly do: 'pay'; readonly coordinator: number } & Payment)
+) & {
+  /** Time that goes by afterwards. */
+  readonly forTicks?: number;
+  /** It ends after the step that makes so many events. */
+  readonly events?: number;
+};
+
+export interface Payment {
+  readonly from: number;
+  readonly to: number;
+  readonly amount: number;
+}
+
+const AMOUNT_MAX = 1000;
+const ACCOUNTS: readonly number[] = HOLDERS.flatMap((id) =>
+  accountsOf(id, SETUP).map(([account]) => account),
+);
+
+/** `A1` for account 101. */
+export function accountName(account: number): string {
+  return `${letterOf(Math.floor(account / 100))}${account % 100}`;
+}
+
+export function paymentText({ from, to, amount }: Payment): string {
+  return `${amount} from ${accountName(from)} to ${accountName(to)}`;
+}
+
+/** The note of a message, with the names of its accounts. */
+export function namedNote(note: string): string {
+  return note.replace(/\b(from|to) (\d+)/g, (_, way, id) => `${way} ${accountName(Number(id))}`);
+}
+
+/** A valid action out of anything. */
+export function parseTwoPhase(given: unknown): TwoPhaseAction | undefined {
+  if (typeof given !== 'object' || given === null) return undefined;
+  const fields = given as Record<string, unknown>;
+  if (fields['do'] !== 'pay') {
+    const isKnown = VERBS.some((verb) => verb === fields['do']);
+    return isKnown ? (parseClusterAction(given) as TwoPhaseAction | undefined) : undefined;
+  }
+  const { coordinator, from, to, amount, forTicks, events } = fields;
+  const healed = parseClusterAction({ do: 'heal', forTicks, events });
+  if (healed === undefined || !isOneOf(COORDINATORS, coordinator)) return undefined;
+  if (!isOneOf(ACCOUNTS, from) || !isOneOf(ACCOUNTS, to) || from === to) return undefined;
+  if (!Number.isSafeInteger(amount) || (amount as number) < 1 || (amount as number) > AMOUNT_MAX)
+    return undefined;
+  const { do: _, ...timed } = healed;
+  return { do: 'pay', coordinator, from, to, amount, ...timed } as TwoPhaseAction;
+}
+
+export function shortenTwoPhase(action: TwoPhaseAction, events: number): TwoPhaseAction {
+  return shortenCluster(action as Parameters<typeof shortenCluster>[0], events) as TwoPhaseAction;
+}
+
+export function labelTwoPhase(action: TwoPhaseAction): string {
+  if (action.do === 'pay') return `Through ${letterOf(action.coordinator)}: ${paymentText(action)}`;
+  return clusterLabel(action);
+}
+
+function isOneOf(known: readonly number[], given: unknown): given is number {
+  return known.includes(given as number);
+}
+
+/** What goes by after a button: enough for a whole transfer, or for two inquiries. */
+const FOR_TICKS = 160 * TICKS_PER_MS;
+
+export const WAIT: TwoPhaseAction = { do: 'run', ticks: FOR_TICKS };
+
+export interface NamedAction {
+  readonly label: string;
+  readonly action: TwoPhaseAction;
+  readonly isFault: boolean;
+  readonly unavailable?: string;
+}
+
+/** A transfer through each coordinator, both from the same account. */
+export const PAYMENTS: readonly TwoPhaseAction[] = COORDINATORS.map((coordinator, i) => ({
+  ...{ do: 'pay', coordinator, from: 101, to: 201 + i, amount: 30 - 20 * i },
+  forTicks: FOR_TICKS,
+}));
+
+/** What may be done to a server. */
+export function switchOf(node: number, isDown: boolean): NamedAction {
+  const verb = isDown ? 'restart' : 'crash';
+  const action = { do: verb, node, forTicks: FOR_TICKS } as const;
+  return { label: labelTwoPhase(action), action, isFault: !isDown };
+}
+
+/** What may be done right after a message has left. */
+export function momentActions(
+  { id: message, sentAtTicks }: Pick<MessageView, 'id' | 'sentAtTicks'>,
+  { id: node, spans }: Pick<NodeView, 'id' | 'spans'>,
+): NamedAction[] {
+  const then = spans.findLast(({ fromTicks }) => fromTicks <= sentAtTicks);
+  const forTicks = 2 * FOR_TICKS;
+  return [
+    {
+      label: `Crash ${letterOf(node)} right after it was sent`,
+      action: { do: 'crash', node, forTicks },
+      isFault: true,
+      ...(then?.machine === 'down' && { unavailable: 'It was down already.' }),
+    },
+    { label: 'Lose it', action: { do: 'drop', message, forTicks }, isFault: true },
+  ];
+}

@@ -1,0 +1,107 @@
+// What is said of each event: a step of the commit, or of the world in the usual words.
+
+import type {
+  Recorded,
+  RefusalReason,
+  TwoPhaseEvent,
+  WorldEvent,
+} from '../../../../engine/index.ts';
+import { letterOf } from '../../../marks/nodes.ts';
+import type { Caption, CaptionPart } from '../../../player/caption.ts';
+import { clusterCaption } from '../../shared/cluster/captions.ts';
+import { accountName, namedNote, paymentText } from './actions.ts';
+import { holderOf, type TwoPhaseState } from './projection.ts';
+
+export function twoPhaseCaption(entry: Recorded<WorldEvent>, state: TwoPhaseState): Caption {
+  const { event, node } = entry;
+  return event.type.startsWith('two-phase.')
+    ? captionOf(event as TwoPhaseEvent, node, state)
+    : clusterCaption(entry, state.cluster).map(withNames);
+}
+
+/** Accounts are numbers in messages, and have names here. */
+function withNames(part: CaptionPart): CaptionPart {
+  return typeof part === 'object' && 'code' in part ? { code: namedNote(part.code) } : part;
+}
+
+const REFUSALS: Readonly<Record<RefusalReason, string>> = {
+  'no such account': 'it has no such account',
+  'account is locked': 'another transaction has locked the account',
+  'not enough money': 'there isn’t enough money on the account',
+};
+
+function captionOf(event: TwoPhaseEvent, node: number, state: TwoPhaseState): Caption {
+  const who = letterOf(node);
+  switch (event.type) {
+    case 'two-phase.ask':
+      return [`Client ${who} wants to transfer ${paymentText(event)}.`];
+    case 'two-phase.answer':
+      return answerCaption(event.outcome, who);
+    case 'two-phase.coordinate':
+      return event.committed.length === 0
+        ? [`${who} is ready to coordinate. What its log doesn’t know is aborted.`]
+        : [`${who} finds a commit in its log, and will tell the participants again.`];
+    case 'two-phase.begin':
+      return [
+        `${who} coordinates: can ${event.participants.map(letterOf).join(' and ')} commit to a transfer of ${paymentText(event)}?`,
+      ];
+    case 'two-phase.decide':
+      return event.commit
+        ? [
+            `All have voted yes. ${who} writes the decision down; it isn’t `,
+            { concept: 'durable' },
+            ' yet.',
+          ]
+        : [`${who} decides to abort: ${event.reason}. It writes nothing down.`];
+    case 'two-phase.commit':
+      return [
+        `The decision is durable on the disk of ${who}. At this moment the transfer is `,
+        { concept: 'committed' },
+        '.',
+      ];
+    case 'two-phase.end':
+      return [`Every participant has acknowledged the commit. ${who} may forget it.`];
+    default:
+      return participantCaption(event, node, state);
+  }
+}
+
+function answerCaption(outcome: 'committed' | 'aborted' | 'unknown', who: string): Caption {
+  return outcome === 'unknown'
+    ? [`Client ${who} gives up. It doesn’t know what became of its transfer.`]
+    : [`Client ${who} learns that its transfer is ${outcome}.`];
+}
+
+type OfParticipant = Extract<
+  TwoPhaseEvent,
+  { type: `two-phase.${'recover' | 'prepare' | 'vote' | 'inquire' | 'apply'}` }
+>;
+
+function participantCaption(
+  event: OfParticipant,
+  node: number,
+  { transactions }: TwoPhaseState,
+): Caption {
+  const who = letterOf(node);
+  switch (event.type) {
+    case 'two-phase.recover':
+      return event.inDoubt.length === 0
+        ? [`${who} has read its log, and holds its accounts.`]
+        : [`${who} finds its promise in its log. It is in doubt, and its accounts stay locked.`];
+    case 'two-phase.prepare': {
+      const { from = 0, to = 0 } = transactions.find(({ id }) => id === event.transaction) ?? {};
+      const its = [from, to].filter((account) => holderOf(account) === node).map(accountName);
+      return [`${who} locks ${its.join(' and ')}, and writes down that it can commit.`];
+    }
+    case 'two-phase.vote':
+      return event.refusal === undefined
+        ? [`The promise is durable, so ${who} votes yes. From now on it is in doubt.`]
+        : [`${who} votes no: ${REFUSALS[event.refusal]}.`];
+    case 'two-phase.inquire':
+      return [`${who} is still in doubt, and asks what was decided.`];
+    case 'two-phase.apply':
+      return event.commit
+        ? [`${who} is told to commit. It changes its balance and unlocks the account.`]
+        : [`${who} is told to abort. It unlocks the account; no money has moved.`];
+  }
+}

@@ -1,0 +1,61 @@
+// Two servers with accounts, two coordinators and a client of each, on the simulator.
+
+import {
+  coordinatorsOf,
+  FIRST_CLIENT,
+  participantsOf,
+  type TwoPhaseSetup,
+  twoPhaseWorld,
+  type World,
+  type WorldAction,
+  type WorldEvent,
+} from '../../../../engine/index.ts';
+import type { Context } from '../../../player/scenario.ts';
+import type { TwoPhaseAction } from './actions.ts';
+
+export const SETUP: TwoPhaseSetup = { participants: 2, coordinators: 2, clients: 2, accounts: 2 };
+export const HOLDERS = participantsOf(SETUP);
+export const COORDINATORS = coordinatorsOf(SETUP);
+
+/** Each coordinator has a client that asks it alone. */
+export function clientOf(coordinator: number): number {
+  return FIRST_CLIENT + COORDINATORS.indexOf(coordinator);
+}
+
+export class TwoPhaseMachine {
+  readonly world: World;
+  #heard = 0;
+  #heardMax = Number.POSITIVE_INFINITY;
+
+  constructor({ seed, trace, stamp }: Context<WorldEvent>) {
+    this.world = twoPhaseWorld({
+      ...SETUP,
+      seed,
+      stamp,
+      trace: (event) => {
+        this.#heard++;
+        trace(event);
+      },
+    });
+  }
+
+  apply({ forTicks = 0, events, ...action }: TwoPhaseAction): void {
+    this.#heard = 0;
+    this.#heardMax = events ?? Number.POSITIVE_INFINITY;
+    if (action.do === 'run') this.#run(action.ticks);
+    else if (action.do === 'pay') {
+      const { coordinator, ...command } = action;
+      this.#act({ do: 'command', node: clientOf(coordinator), command });
+    } else this.#act(action as WorldAction);
+    if (forTicks > 0) this.#run(forTicks);
+  }
+
+  #act(action: WorldAction): void {
+    if (this.#heard < this.#heardMax) this.world.act(action);
+  }
+
+  #run(ticks: number): void {
+    const left = this.#heardMax - this.#heard;
+    if (left > 0) this.world.run(ticks, left);
+  }
+}

@@ -1,0 +1,6 @@
+// The player of the page's first figure, shared with the prediction that stands below it.
+
+import { Player } from '../../../player/player.svelte.ts';
+import { disk } from '../../shared/disk/scenario.ts';
+
+export const openingPlayer = new Player(disk);

@@ -1,0 +1,28 @@
+<script lang="ts">
+import Figure, { type Brought } from '../../../player/Figure.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import GroupStage from './GroupStage.svelte';
+import { groupCommit } from './scenario.ts';
+
+interface Props extends Brought<PlayerOf<typeof groupCommit>> {
+  fixedLoad?: boolean;
+}
+let {
+  fixedLoad = false,
+  question = 'Everybody wants a sync. Who waits how long?',
+  ...brought
+}: Props = $props();
+</script>
+
+<Figure
+  scenario={groupCommit}
+  {question}
+  {...brought}
+  stageLabel="Lanes"
+  stageHeight="33rem"
+  actions={fixedLoad ? 'none' : 'row'}
+>
+  {#snippet stage(player)}
+    <GroupStage {player} {fixedLoad} />
+  {/snippet}
+</Figure>

@@ -1,0 +1,48 @@
+<script lang="ts">
+import {
+  describeBatch,
+  describeLog,
+  type EngineEvent,
+  type Recorded,
+  WAL_FORMAT,
+} from '../../../../engine/index.ts';
+import { currentBytes } from '../../../marks/file-lanes.ts';
+import Figure from '../../../player/Figure.svelte';
+import Lazy from '../../../player/Lazy.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import { bytesOf } from '../../../projections/files.ts';
+import RotationStage from './RotationStage.svelte';
+import { rotation } from './rotation.ts';
+</script>
+
+<Figure
+  scenario={rotation}
+  question="The log is full. What ties the next one to it?"
+  stageLabel="Logs"
+  stageHeight="22rem"
+  lenses={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
+>
+  {#snippet stage(player)}
+    <RotationStage {player} />
+  {/snippet}
+</Figure>
+
+{#snippet bytes(player: PlayerOf<typeof rotation>)}
+  {@const file = player.state.files.files.findLast(({ named }) => named !== 'deleted')}
+  {#if file}
+    {@const contents = bytesOf(file)}
+    <Lazy
+      load={() => import('../../../marks/HexGrid.svelte')}
+      props={{
+        bytes: contents,
+        label: file.name,
+        spans: describeLog(WAL_FORMAT, contents, describeBatch).children ?? [],
+        // What the client says is of no file.
+        current: currentBytes(file.name, player.entry as Recorded<EngineEvent> | undefined),
+        rowsMax: 8,
+      }}
+    />
+  {:else}
+    <p>There is no log.</p>
+  {/if}
+{/snippet}

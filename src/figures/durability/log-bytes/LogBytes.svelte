@@ -1,0 +1,17 @@
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import LogStage from './LogStage.svelte';
+import { logBytes } from './scenario.ts';
+</script>
+
+<Figure
+  scenario={logBytes}
+  question="Change one byte. Does the store notice, and what is lost?"
+  stageLabel="Bytes"
+  stageHeight="40rem"
+  actions="none"
+>
+  {#snippet stage(player)}
+    <LogStage {player} start={243} />
+  {/snippet}
+</Figure>

@@ -1,0 +1,179 @@
+<script lang="ts">
+// The bytes of one log, to be changed, and under them what recovery makes of it: in the default
+// mode first, in all four if the reader wants to compare.
+import HexGrid from '../../../marks/HexGrid.svelte';
+import { leafAt, leavesOf } from '../../../marks/hex-grid.ts';
+import type { Player } from '../../../player/player.svelte.ts';
+import { rowsOf } from './outcome.ts';
+import { caseOf, type LogBytesState, logOf } from './projection.ts';
+import Result from './Result.svelte';
+import { spansOf } from './spans.ts';
+import Verdicts from './Verdicts.svelte';
+import type { LogAction, LogEvent, LogWorld } from './world.ts';
+
+interface Props {
+  player: Player<LogWorld, LogAction, LogBytesState, LogEvent>;
+  /** Byte that the reader finds selected. */
+  start?: number;
+  /** Rows of 16 bytes before the grid scrolls: all of the script's log by default. */
+  rows?: number;
+}
+let { player, start = 0, rows = 7 }: Props = $props();
+
+const ROWS_NARROW = 6;
+const DEFAULT = 'tolerate-torn-tail';
+
+// svelte-ignore state_referenced_locally (where the reader begins)
+let selected = $state(start);
+let chosen = $state(DEFAULT);
+let isComparing = $state(false);
+let widthPx = $state(960);
+
+const log = $derived(logOf(player.state, 'full'));
+const cases = $derived(
+  isComparing ? player.state.cases.toReversed() : [caseOf(player.state, DEFAULT)],
+);
+const spans = $derived(spansOf(log));
+const leaves = $derived(leavesOf(spans));
+const at = $derived(Math.min(selected, Math.max(log.bytes.length - 1, 0)));
+const field = $derived(leaves[leafAt(leaves, at)]);
+const row = $derived(rowsOf(log).find(({ offset, size }) => at >= offset && at < offset + size));
+const isRecord = $derived(row?.key.startsWith('record') ?? false);
+const isWhole = $derived(player.offers[0]?.unavailable !== undefined);
+
+/** The place that the current event is about. */
+const current = $derived.by(() => {
+  const event = player.entry?.event;
+  if (event?.type === 'file.append') return { offset: event.offset, size: event.bytes.length };
+  if (event?.type === 'wal.append' || event?.type === 'wal.replay.record') return event;
+  if (event?.type === 'wal.replay.bad') return { offset: event.offset, size: 1 };
+  return undefined;
+});
+
+/** Does it and shows the result at once; the steps between stay on the scrubber. */
+function change(action: LogAction): void {
+  player.act(action);
+  player.seek(player.length);
+}
+
+function write(offset: number, value: number): void {
+  change({ do: 'set', offset, value });
+}
+
+function compare(): void {
+  isComparing = !isComparing;
+  chosen = DEFAULT;
+}
+
+function copyRecord(): void {
+  if (row) change({ do: 'copy', offset: row.offset, size: row.size });
+}
+
+const conceptAt = (offset: number) =>
+  log.bytes[offset] === log.written[offset] ? undefined : 'corrupt';
+</script>
+
+<div class="stage" style:--rows={rows} style:--rows-narrow={ROWS_NARROW} bind:clientWidth={widthPx}>
+  <HexGrid
+    bytes={log.bytes}
+    {spans}
+    {conceptAt}
+    {current}
+    label="the log"
+    rowsMax={widthPx < 640 ? ROWS_NARROW : rows}
+    onwrite={write}
+    bind:selected
+  />
+  <p class="field-doc" role="note">
+    {#if field}<b>{field.path}</b>: {field.span.doc}{:else}Nothing is written yet.{/if}
+  </p>
+  <div class="outcome">
+    <Verdicts
+      {log}
+      {cases}
+      {chosen}
+      selected={at}
+      onchoose={(id) => (chosen = id)}
+      onselect={(offset) => (selected = offset)}
+    />
+    <Result {log} each={caseOf(player.state, chosen)} />
+  </div>
+  <div class="changes full-rows" role="group" aria-label="Changes to the file">
+    <button
+      class="action"
+      type="button"
+      data-kind="fault"
+      disabled={log.bytes.length === 0}
+      onclick={() => change({ do: 'truncate', size: at })}>Cut off before byte {at}</button
+    >
+    <button class="action" type="button" data-kind="fault" disabled={!isRecord} onclick={copyRecord}
+      >Copy {isRecord ? `record ${row?.key.slice('record '.length)}` : 'this record'} to the end</button
+    >
+    <button class="action" type="button" disabled={isWhole} onclick={() => change({ do: 'mend' })}
+      >Put every byte back</button
+    >
+    <button class="action" type="button" aria-pressed={isComparing} onclick={compare}
+      >Compare four recovery modes</button
+    >
+  </div>
+</div>
+
+<style>
+  .stage {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+  }
+
+  /* As high as when all is written, so that nothing moves while the log grows: a row of the
+     grid is 28 px, the editor of a byte 60. */
+  .stage :global(.hex) {
+    min-height: calc(var(--rows) * 28px + 60px);
+  }
+
+  .field-doc {
+    min-height: 1.4em;
+    margin: 0;
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+  }
+
+  .field-doc b {
+    font-family: var(--font-mono);
+    font-weight: 600;
+    color: var(--ink);
+  }
+
+  .changes {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    padding-block-start: var(--space-2);
+  }
+
+  .outcome {
+    display: grid;
+    grid-template-columns: minmax(0, 1.9fr) minmax(0, 1fr);
+    gap: var(--space-4);
+    min-height: 17.5rem;
+  }
+
+  @container figure (width < 40rem) {
+    .stage :global(.hex) {
+      min-height: calc(var(--rows-narrow) * 28px + 7rem);
+    }
+    /* The line below the bytes names the selected one. */
+    .stage :global(.hex .body > ul) {
+      display: none;
+    }
+    /* The page comes with the wide grid's height; no script has measured the screen yet. */
+    .stage :global(.hex .grid) {
+      max-height: calc(var(--rows-narrow) * 28px) !important;
+    }
+    .outcome {
+      grid-template-columns: minmax(0, 1fr);
+      align-content: start;
+      min-height: 22rem;
+    }
+  }
+</style>

@@ -1,0 +1,16 @@
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import StepsStage from './StepsStage.svelte';
+import { recoverySteps } from './scenario.ts';
+</script>
+
+<Figure
+  scenario={recoverySteps}
+  question="What does a store do before it answers?"
+  stageLabel="Steps"
+  stageHeight="25rem"
+>
+  {#snippet stage(player)}
+    <StepsStage {player} />
+  {/snippet}
+</Figure>

@@ -1,0 +1,68 @@
+<script lang="ts">
+import Buckets from '../../../marks/Buckets.svelte';
+import HashBits from '../../../marks/HashBits.svelte';
+import Figure from '../../../player/Figure.svelte';
+import { Player, type PlayerOf } from '../../../player/player.svelte.ts';
+import { hashCount } from '../../../projections/hash.ts';
+import Console from './Console.svelte';
+import { hashTable } from './scenario.ts';
+
+interface Props {
+  /** An exercise brings its own, and an id beside it. */
+  player?: PlayerOf<typeof hashTable>;
+  id?: string;
+  question?: string;
+}
+let {
+  player = new Player(hashTable),
+  id = hashTable.id,
+  question = 'Where does a key go, and how is it found again?',
+}: Props = $props();
+</script>
+
+<Figure scenario={hashTable} {player} {id} {question} stageLabel="Table" stageHeight="23rem" actions="none">
+  {#snippet stage(player)}
+    {@const { table, gone } = player.state}
+    <div class="stage">
+      <Console {player} />
+      <div class="table">
+        <HashBits look={gone ? undefined : table.look} buckets={table.buckets.length} />
+        <Buckets state={table} {gone} label="Buckets" />
+        <p class="counts">
+          {#if gone}
+            Entries that were here: {hashCount(table)}.
+          {:else}
+            Entries: {hashCount(table)}, in {table.buckets.length} buckets. So far: keys hashed {table.picks}, looked at {table.probes},
+            moved {table.moves}.
+          {/if}
+        </p>
+      </div>
+    </div>
+  {/snippet}
+</Figure>
+
+<style>
+  .stage {
+    display: grid;
+    grid-template-columns: minmax(0, 19rem) minmax(0, 1fr);
+    gap: var(--space-4) var(--space-6);
+  }
+
+  .table {
+    display: grid;
+    grid-template-rows: auto minmax(17rem, auto) auto;
+    gap: var(--space-2);
+  }
+
+  .counts {
+    margin: 0;
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+  }
+
+  @container figure (width < 48rem) {
+    .stage {
+      grid-template-columns: minmax(0, 1fr);
+    }
+  }
+</style>

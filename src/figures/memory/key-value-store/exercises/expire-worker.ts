@@ -1,0 +1,4 @@
+import { serve } from '../../../../runner/serve.ts';
+import { harness } from './expire-harness.ts';
+
+serve(harness);

@@ -1,0 +1,4 @@
+import { serve } from '../../../../runner/serve.ts';
+import { harness } from './prefix-scan-harness.ts';
+
+serve(harness);

@@ -1,0 +1,31 @@
+// What the editor knows of the table that the reader gets (text-table.ts).
+
+import type { KnownName } from '../../../../runner/known-names.ts';
+
+export const TABLE_NAMES: readonly KnownName[] = [
+  {
+    of: 'Table',
+    name: 'put',
+    signature: 'put(key: string, value: string): void',
+    say: 'Keeps a value under a key, in place of the old one.',
+  },
+  {
+    of: 'Table',
+    name: 'get',
+    signature: 'get(key: string): string | undefined',
+    say: 'The value of a key, or undefined if there is none.',
+  },
+  {
+    of: 'Table',
+    name: 'delete',
+    signature: 'delete(key: string): boolean',
+    say: 'Takes a key out, and says whether it was there.',
+  },
+  {
+    of: 'Table',
+    name: 'entries',
+    signature: 'entries(): [key: string, value: string][]',
+    say: 'All keys with their values, in no order.',
+  },
+  { of: 'Table', name: 'count', signature: 'count: number', say: 'How many keys there are.' },
+];

@@ -1,0 +1,76 @@
+<script lang="ts">
+import Buckets from '../../../marks/Buckets.svelte';
+import Figure from '../../../player/Figure.svelte';
+import Asking from './Asking.svelte';
+import Costs from './Costs.svelte';
+import SortedList from './SortedList.svelte';
+import { order } from './scenario.ts';
+</script>
+
+<Figure
+  scenario={order}
+  question="All names from d up to h, in order: where do you look?"
+  stageLabel="Both"
+  stageHeight="35rem"
+  actions="none"
+>
+  {#snippet stage(player)}
+    {@const { hash, efforts } = player.state}
+    <div class="stage">
+      <Asking {player} />
+      <div class="sides">
+        <section>
+          <p class="name">Hash table</p>
+          <Buckets
+            state={hash}
+            label="Buckets"
+            values={false}
+            columns={1}
+            low
+            visited={efforts.hash.buckets}
+            toneOf={(key) => efforts.hash.tones.get(key)}
+          />
+          <Costs effort={efforts.hash} side="hash" />
+        </section>
+        <section>
+          <p class="name">Sorted</p>
+          <SortedList state={player.state} />
+          <Costs effort={efforts.sorted} side="sorted" />
+        </section>
+      </div>
+    </div>
+  {/snippet}
+</Figure>
+
+<style>
+  .stage {
+    display: grid;
+    gap: var(--space-3);
+  }
+
+  .sides {
+    display: grid;
+    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
+    gap: var(--space-6);
+  }
+
+  section {
+    display: grid;
+    grid-template-rows: auto minmax(26rem, auto) auto;
+    gap: var(--space-1);
+    align-content: start;
+  }
+
+  .name {
+    margin: 0;
+    font-family: var(--font-ui);
+    font-size: var(--text-ui);
+    font-weight: 600;
+  }
+
+  @container figure (width < 34rem) {
+    .sides {
+      gap: var(--space-3);
+    }
+  }
+</style>

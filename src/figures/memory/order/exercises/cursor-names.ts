@@ -1,0 +1,28 @@
+// What the editor knows of the cursor that the reader gets.
+
+import type { KnownName } from '../../../../runner/known-names.ts';
+
+export const CURSOR_NAMES: readonly KnownName[] = [
+  {
+    of: 'Cursor',
+    name: 'seek',
+    signature: 'seek(key: string): void',
+    say: 'Goes to the first entry at or after this key.',
+  },
+  {
+    of: 'Cursor',
+    name: 'seekBefore',
+    signature: 'seekBefore(key: string): void',
+    say: 'Goes to the last entry before this key.',
+  },
+  { of: 'Cursor', name: 'next', signature: 'next(): void', say: 'Goes to the next entry.' },
+  { of: 'Cursor', name: 'prev', signature: 'prev(): void', say: 'Goes to the entry before.' },
+  {
+    of: 'Cursor',
+    name: 'valid',
+    signature: 'valid: boolean',
+    say: 'Whether the cursor is at an entry. Beyond either end it is false, and only seeks are allowed.',
+  },
+  { of: 'Cursor', name: 'key', signature: 'key: string', say: 'The key of the entry.' },
+  { of: 'Cursor', name: 'value', signature: 'value: string', say: 'The value of the entry.' },
+];

@@ -1,0 +1,17 @@
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import { readingVarint } from './scenario.ts';
+import TwinStage from './TwinStage.svelte';
+</script>
+
+<Figure
+  scenario={readingVarint}
+  question="Which line does the same in your language?"
+  stageLabel="Code"
+  stageHeight="32rem"
+  source={false}
+>
+  {#snippet stage(player)}
+    <TwinStage state={player.state} />
+  {/snippet}
+</Figure>

@@ -1,0 +1,39 @@
+// Mend `readVarint(bytes)`: the engine writes the bytes.
+
+import { Random, varintSize, writeVarint } from '../../../../../engine/index.ts';
+import type { Answer, Case, Harness } from '../../../../runner/harness.ts';
+import { shown } from '../../../../runner/shown.ts';
+
+function bytesOf(value: number): Uint8Array {
+  const bytes = new Uint8Array(varintSize(value));
+  writeVarint(bytes, 0, value);
+  return bytes;
+}
+
+function all(title: string, values: readonly number[]): Case {
+  const run = (answer: Answer) => {
+    for (const value of values) {
+      const read = answer(bytesOf(value));
+      if (!Object.is(read, value))
+        return `The engine wrote ${value}, and readVarint gives ${shown(read)}.`;
+    }
+    return undefined;
+  };
+  return { title, run };
+}
+
+const random = new Random(3);
+
+export const harness: Harness = {
+  functionName: 'readVarint',
+  cases: [
+    all('5 and 300', [5, 300]),
+    all('2147483647, the largest of 31 bits', [2 ** 31 - 1]),
+    all('2147483648', [2 ** 31]),
+    all('4294967295, the largest of all', [2 ** 32 - 1]),
+    all(
+      'a thousand numbers of any size',
+      Array.from({ length: 1000 }, () => random.below(2 ** 31) * 2),
+    ),
+  ],
+};

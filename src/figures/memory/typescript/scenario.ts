@@ -1,0 +1,129 @@
+// The engine's `readVarint` at work on a few bytes. It is handed bytes that tell when they are looked
+// at, so each step of the figure is something that the function has really done.
+
+import { hex, isFerrisError, type Recorded, readVarint } from '../../../../engine/index.ts';
+import type { Caption } from '../../../player/caption.ts';
+import type { Context, Scenario } from '../../../player/scenario.ts';
+import { INPUTS } from './inputs.ts';
+import { ENGINE } from './ports.ts';
+
+export interface ReadAction {
+  readonly do: 'read';
+  /** One of the inputs, as hexadecimal digits. */
+  readonly hex: string;
+}
+
+export type ReadEvent =
+  | { readonly type: 'varint.given'; readonly hex: string }
+  | { readonly type: 'varint.byte'; readonly at: number; readonly value: number }
+  | { readonly type: 'varint.value'; readonly value: number; readonly size: number }
+  | { readonly type: 'varint.refused'; readonly message: string };
+
+export interface ReadState {
+  readonly hex: string;
+  /** Of the engine's listing, counted from 0. */
+  readonly line: number | undefined;
+  /** What the function gave back, or why it didn't. */
+  readonly result: string | undefined;
+}
+
+const bytesOf = (digits: string) =>
+  Uint8Array.from(digits.match(/../g) ?? [], (two) => Number.parseInt(two, 16));
+
+function read(digits: string, trace: Context<ReadEvent>['trace']): void {
+  trace({ type: 'varint.given', hex: digits });
+  const bytes = bytesOf(digits);
+  const told = new Proxy(bytes, {
+    get(_, name) {
+      const at = Number(name);
+      const value = bytes[at];
+      if (value !== undefined) trace({ type: 'varint.byte', at, value });
+      return value;
+    },
+  });
+  try {
+    trace({ type: 'varint.value', value: readVarint(told, 0), size: bytes.length });
+  } catch (error) {
+    if (!isFerrisError(error)) throw error;
+    trace({ type: 'varint.refused', message: error.message });
+  }
+}
+
+const lineWith = (words: string) => ENGINE.lines.findIndex((line) => line.includes(words));
+
+/** Where the function was when this happened. */
+function lineOf(event: ReadEvent): number {
+  switch (event.type) {
+    case 'varint.given':
+      return 0;
+    case 'varint.byte':
+      return lineWith(event.at === 0 ? 'from[offset]' : 'from[offset + i]');
+    case 'varint.value':
+      return lineWith(event.size === 1 ? 'return first' : 'return value');
+    case 'varint.refused':
+      return ENGINE.lines.findIndex((line) => {
+        const [, what] = /bad\('(.*?)'/.exec(line) ?? [];
+        return what !== undefined && event.message.includes(what);
+      });
+  }
+}
+
+export const readingVarint: Scenario<
+  Context<ReadEvent>['trace'],
+  ReadAction,
+  ReadState,
+  ReadEvent
+> = {
+  id: 'read-varint',
+  version: 1,
+  seed: 1,
+  script: [
+    { do: 'read', hex: '05' },
+    { do: 'read', hex: 'ac02' },
+  ],
+  create: ({ trace }) => trace,
+  apply: (trace, action) => read(action.hex, trace),
+  initial: { hex: '', line: undefined, result: undefined },
+  project: (state, { event }) => {
+    const line = lineOf(event);
+    if (event.type === 'varint.given') return { hex: event.hex, line, result: undefined };
+    if (event.type === 'varint.byte') return { ...state, line };
+    const result = event.type === 'varint.value' ? String(event.value) : event.message;
+    return { ...state, line, result };
+  },
+  opening: ['The function of the engine, and the same in another language.'],
+  caption,
+  mark: ({ event }) => {
+    if (event.type === 'varint.value') return { kind: 'sync', label: `it returns ${event.value}` };
+    return event.type === 'varint.refused' ? { kind: 'error', label: event.message } : undefined;
+  },
+  label: ({ hex: digits }) => `Read ${INPUTS.find((one) => one.hex === digits)?.label}`,
+  offers: () => INPUTS.map(({ hex: digits }) => ({ action: { do: 'read', hex: digits } })),
+  parse(given) {
+    const { do: verb, hex: digits } = given as Record<string, unknown>;
+    const known = INPUTS.find((one) => one.hex === digits);
+    return verb === 'read' && known ? { do: 'read', hex: known.hex } : undefined;
+  },
+};
+
+function caption({ event }: Recorded<ReadEvent>): Caption {
+  switch (event.type) {
+    case 'varint.given':
+      return ['The engine is given ', { code: event.hex.replace(/..(?=.)/g, '$& ') }, '.'];
+    case 'varint.byte': {
+      const digits = hex(Uint8Array.of(event.value));
+      const share = (event.value % 128) * 128 ** event.at;
+      const more =
+        event.value < 128 ? 'It is the last one' : 'Its highest bit says that another follows';
+      return [
+        `Byte ${event.at} is `,
+        { code: digits },
+        `. ${more}, and the other seven are worth ${share}.`,
+      ];
+    }
+    case 'varint.value':
+      return [`The engine returns ${event.value}.`];
+    case 'varint.refused':
+      return [`The engine throws an error: ${event.message}.`];
+  }
+}

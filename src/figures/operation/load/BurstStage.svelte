@@ -1,0 +1,203 @@
+<script lang="ts">
+// Each answer is a dot, by when it came and how long it took; and the two limits.
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import { scaleOf } from '../../../sweep/scale.ts';
+import { LIMIT_MS } from './burst.ts';
+import QueuePicture from './QueuePicture.svelte';
+import { BURST_MS, RUN_MS } from './requests.ts';
+import { CONNECTIONS, type LoadAction, type LoadScenario, QUEUES } from './scenario.ts';
+
+let { player }: { player: PlayerOf<LoadScenario> } = $props();
+
+const uid = $props.id();
+const now = $derived(player.state);
+/** From 1 ms to 1 s. */
+const scale = scaleOf([1, 1000], 'log');
+const dots = $derived(
+  now.answers
+    .map(({ atMs, ms }) => `M${atMs.toFixed(1)} ${(1 - scale.place(ms)).toFixed(3)}h0`)
+    .join(''),
+);
+
+function change(part: Partial<LoadAction>): void {
+  const action: LoadAction = { do: 'run', ...now.setup, ...part };
+  player.replace({ ...player.run.history, actions: [action] }, 'other limits');
+  player.seek(player.length);
+}
+
+const queueText = (max: number | null) => (max === null ? 'any number' : String(max));
+</script>
+
+<div class="both">
+  <div class="answers">
+    <div class="hands">
+      <span class="knob"><label for="{uid}-connections">Connections</label>
+      <select
+        id="{uid}-connections"
+        value={now.setup.connections}
+        onchange={({ currentTarget }) => change({ connections: Number(currentTarget.value) })}
+      >
+        {#each CONNECTIONS as count (count)}<option value={count}>{count}</option>{/each}
+      </select></span>
+      <span class="knob"><label for="{uid}-queue">May wait for one</label>
+      <select
+        id="{uid}-queue"
+        value={queueText(now.setup.queueMax)}
+        onchange={({ currentTarget }) => change({ queueMax: QUEUES[currentTarget.selectedIndex] ?? null })}
+      >
+        {#each QUEUES as max (max)}<option>{queueText(max)}</option>{/each}
+      </select></span>
+    </div>
+    <p class="name">Each answer, by how long it took</p>
+    <div class="plot" aria-hidden="true">
+      <div class="scale">
+        {#each scale.ticks as tick (tick)}
+          <span style:bottom="{scale.place(tick) * 100}%">{tick < 1000 ? `${tick} ms` : '1 s'}</span>
+        {/each}
+      </div>
+      <svg viewBox="0 0 {RUN_MS} 1" preserveAspectRatio="none">
+        <rect x={BURST_MS} width={BURST_MS} height="1" />
+        {#each scale.ticks as tick (tick)}
+          <path class="grid" d="M0 {1 - scale.place(tick)}H{RUN_MS}" />
+        {/each}
+        <path class="limit" d="M0 {1 - scale.place(LIMIT_MS)}H{RUN_MS}" />
+        <path class="dots" d={dots} />
+      </svg>
+      <span class="limit-name" style:bottom="{scale.place(LIMIT_MS) * 100}%">limit: {LIMIT_MS} ms</span>
+    </div>
+    <p class="times" aria-hidden="true"><span>0 s</span><span>the burst</span><span></span><span>2 s</span></p>
+  </div>
+  <QueuePicture state={now} limitMs={LIMIT_MS} />
+</div>
+
+<style>
+  .both {
+    display: grid;
+    grid-template-columns: minmax(0, 3fr) minmax(0, 2fr);
+    gap: var(--space-8);
+  }
+
+  .answers {
+    --scale-width: 3.5rem;
+
+    min-width: 0;
+  }
+
+  .hands {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2) var(--space-3);
+    align-items: center;
+  }
+
+  select {
+    min-height: var(--target);
+    padding: 0 var(--space-3);
+    background: var(--surface);
+    border: var(--stroke) solid var(--line-strong);
+    border-radius: var(--radius);
+    color: var(--ink);
+  }
+
+  p {
+    margin: 0;
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+  }
+
+  .name {
+    margin-block: var(--space-3) var(--space-2);
+  }
+
+  .knob {
+    display: inline-flex;
+    gap: var(--space-2);
+    align-items: center;
+  }
+
+  .limit-name {
+    position: absolute;
+    left: calc(var(--scale-width) + 0.25rem);
+    margin-block-end: 3px;
+    font-size: var(--text-min);
+  }
+
+  .plot {
+    position: relative;
+    display: grid;
+    grid-template-columns: var(--scale-width) minmax(0, 1fr);
+    height: 15rem;
+  }
+
+  .scale {
+    position: relative;
+  }
+
+  .scale span {
+    position: absolute;
+    right: 0.4rem;
+    font-family: var(--font-mono);
+    font-size: var(--text-min);
+    color: var(--ink-soft);
+    white-space: nowrap;
+    translate: 0 50%;
+  }
+
+  svg {
+    display: block;
+    width: 100%;
+    height: 100%;
+    overflow: visible;
+  }
+
+  rect {
+    fill: var(--band);
+  }
+
+  path {
+    fill: none;
+    vector-effect: non-scaling-stroke;
+  }
+
+  .grid {
+    stroke: var(--line);
+    stroke-width: 1px;
+  }
+
+  .limit {
+    stroke: var(--ink);
+    stroke-width: 2px;
+    stroke-dasharray: 7 4;
+  }
+
+  .dots {
+    stroke: var(--s-replicated);
+    stroke-width: 4px;
+    stroke-linecap: round;
+  }
+
+  .times {
+    display: grid;
+    grid-template-columns: repeat(4, 1fr);
+    margin-inline-start: var(--scale-width);
+  }
+
+  .times :last-child {
+    text-align: end;
+  }
+
+  @container figure (width < 40rem) {
+    .both {
+      grid-template-columns: minmax(0, 1fr);
+      gap: var(--space-3);
+    }
+
+    .answers {
+      --scale-width: 3.25rem;
+    }
+
+    .plot {
+      height: 9rem;
+    }
+  }
+</style>

@@ -1,0 +1,205 @@
+<script lang="ts">
+// The reader's key, three zooms of its time, and ten pieces that lead to the figures of this book.
+import { scriptOf } from '../../../player/history.ts';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import { keyedLink, type PieceLink } from './keyed-link.ts';
+import { PIECES, type PieceId } from './pieces.ts';
+import Strips, { type Zoom } from './Strips.svelte';
+import { FIRST_KEY, KEY, type PutScenario, timeText } from './scenario.ts';
+import Thumbnail from './Thumbnail.svelte';
+
+interface Props {
+  player: PlayerOf<PutScenario>;
+  links: Readonly<Record<PieceId, PieceLink>>;
+  /** How long a memtable takes for one entry, as measured. */
+  insertUs: number;
+}
+let { player, links, insertUs }: Props = $props();
+
+const uid = $props.id();
+const base = import.meta.env.BASE_URL.replace(/\/*$/, '/');
+const SECOND = 1_000_000;
+const FIRST_TICKS = 5_000;
+
+const now = $derived(player.state);
+const key = $derived(now.key || FIRST_KEY);
+let typed = $state('');
+
+const points = $derived(
+  PIECES.flatMap(({ id }, index) => {
+    const atTicks = now.began[id];
+    if (atTicks === undefined) return [];
+    const isFlag = id === 'done';
+    const name = isFlag ? 'done' : String(index + 1);
+    return [{ id, name, atTicks, isFlag, isCurrent: now.current === id }];
+  }),
+);
+const late = $derived(points.filter(({ atTicks, isFlag }) => isFlag || atTicks > FIRST_TICKS));
+/** Two that begin at once are one point. */
+const early = $derived(
+  points.flatMap((point) => {
+    const same = points.filter(({ atTicks }) => atTicks === point.atTicks);
+    if (point.atTicks > FIRST_TICKS || same[0] !== point) return [];
+    const isCurrent = same.some((one) => one.isCurrent);
+    return [{ ...point, isCurrent, name: same.map(({ name }) => name).join(', ') }];
+  }),
+);
+/** Where the third strip is cut out, also before it has come to that. */
+const inserted = $derived(now.began.memtable ?? FIRST_TICKS * 0.68);
+
+const zooms: readonly Zoom[] = $derived([
+  { label: 'one second', ticks: SECOND, magnified: [0, FIRST_TICKS / SECOND], points: late },
+  {
+    label: 'its first 5 milliseconds',
+    ticks: FIRST_TICKS,
+    points: early,
+    magnified: [inserted / FIRST_TICKS, inserted / FIRST_TICKS],
+  },
+  {
+    label: 'one microsecond of them',
+    ticks: 1,
+    points: [],
+    bar: { name: `into a memtable: ${insertUs.toFixed(1)} µs`, to: insertUs },
+  },
+]);
+
+function put(event: SubmitEvent): void {
+  event.preventDefault();
+  const wanted = typed.trim().toLowerCase();
+  if (!KEY.test(wanted)) return;
+  player.replace({ ...scriptOf(player.scenario), actions: [{ do: 'put', key: wanted }] }, wanted);
+  player.seek(0);
+  player.play();
+}
+</script>
+
+<form onsubmit={put}>
+  <label for="{uid}-key">Your key</label>
+  <input
+    id="{uid}-key"
+    type="text"
+    placeholder={key}
+    maxlength="8"
+    pattern="[A-Za-z0-9]+"
+    title="Up to eight letters and digits"
+    autocomplete="off"
+    autocapitalize="none"
+    spellcheck="false"
+    required
+    bind:value={typed}
+  />
+  <button class="action" type="submit">Put</button>
+</form>
+
+<Strips {zooms} />
+<ol>
+  {#each PIECES as { id, label }, index (id)}
+    {@const at = now.began[id]}
+    <li data-piece={id} data-begun={at === undefined ? undefined : ''} data-current={now.current === id ? '' : undefined}>
+      <a href={base + keyedLink(links[id], key)}>
+        <Thumbnail piece={id} {key} />
+        <span>{index + 1}. {label}</span>
+        <small>{at === undefined ? '…' : timeText(at)}</small>
+      </a>
+    </li>
+  {/each}
+</ol>
+
+<style>
+  form {
+    display: flex;
+    gap: var(--space-3);
+    align-items: center;
+    margin-bottom: var(--space-2);
+  }
+
+  input {
+    width: 8rem;
+    min-height: var(--target);
+    padding: 0 var(--space-2);
+    background: var(--ground);
+    border: 0;
+    border-bottom: var(--stroke) solid var(--ink);
+    font-family: var(--font-mono);
+    font-size: 1rem;
+    color: var(--ink);
+  }
+
+  ol {
+    display: grid;
+    grid-template-columns: repeat(5, 1fr);
+    gap: var(--space-2);
+    margin: var(--space-3) 0 0;
+    padding: 0;
+    list-style: none;
+  }
+
+  li {
+    margin: 0;
+    border: 1px dashed var(--line-strong);
+  }
+
+  li[data-begun] {
+    border-style: solid;
+  }
+
+  li[data-current] {
+    outline: 2px solid var(--c-current);
+  }
+
+  a {
+    display: grid;
+    grid-template-columns: 1fr auto;
+    height: 100%;
+    padding: var(--space-1) var(--space-2);
+    color: inherit;
+    text-decoration: none;
+  }
+
+  a:hover span {
+    text-decoration: underline;
+  }
+
+  a :global(svg) {
+    grid-column: 1 / -1;
+  }
+
+  span {
+    line-height: 1.25;
+  }
+
+  small {
+    align-self: end;
+    font-family: var(--font-mono);
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+  }
+
+  @container figure (width < 44rem) {
+    ol {
+      grid-template-columns: 1fr 1fr;
+      gap: var(--space-1);
+    }
+
+    a {
+      column-gap: var(--space-1);
+      align-items: center;
+      min-height: var(--target);
+      padding-inline: 0.375rem;
+    }
+
+    span {
+      font-size: var(--text-ui);
+    }
+
+    small {
+      align-self: center;
+      font-size: var(--text-min);
+      letter-spacing: -0.03em;
+    }
+
+    a :global(svg) {
+      display: none;
+    }
+  }
+</style>

@@ -1,0 +1,38 @@
+// Judges where the reader has put the flag "the client may be answered".
+
+import type { Verdict } from '../../../exercise/check.ts';
+import type { HistoryMade } from '../../../exercise/history.ts';
+import type { PieceId } from './pieces.ts';
+import { type PutAction, type PutState, timeText } from './scenario.ts';
+import type { PutEvent } from './world.ts';
+
+/** Where the flag may stand. */
+export const PLACES: readonly { readonly piece: PieceId; readonly label: string }[] = [
+  { piece: 'message', label: 'k has sent it to A, the leader' },
+  { piece: 'log', label: 'A has written it into its log' },
+  { piece: 'sync', label: 'A has synced its log' },
+  { piece: 'majority', label: 'A hears that another coordinator has synced it, too' },
+  { piece: 'memtable', label: 'a storage server has it in its memtable' },
+  { piece: 'group', label: 'a storage server has synced it' },
+];
+
+export function isAnsweredInTime({ state }: HistoryMade<PutAction, PutState, PutEvent>): Verdict {
+  const { flag, found, began } = state;
+  const { majority = 0 } = began;
+  const toldTicks = flag && began[flag];
+  if (toldTicks === undefined || found === undefined)
+    return { verdict: 'open', say: 'Put the flag somewhere, and see what happens.' };
+  const told = `k was told “done” after ${timeText(toldTicks)}`;
+  if (found === 'nothing')
+    return { verdict: 'wrong', say: [`${told}, and its put is `, { concept: 'lost' }, '.'] };
+  if (flag === 'majority')
+    return {
+      verdict: 'right',
+      say: `${told}. One server and its disk are gone, and the put is still there.`,
+    };
+  const waitedTicks = toldTicks - majority;
+  return {
+    verdict: 'wrong',
+    say: `Nothing is lost, but ${told}. The put was safe ${timeText(waitedTicks)} earlier.`,
+  };
+}

@@ -1,0 +1,64 @@
+// Where each piece leads: a figure of another page, at the moment that explains it. Figures that take
+// any key get the reader's. Only the page that is built ahead imports this: it needs all of them.
+
+import { FIRST_CLIENT, TICKS_PER_MS } from '../../../../engine/index.ts';
+import { EVENTS_MAX, run, scriptOf } from '../../../player/history.ts';
+import type { AnyAction, AnyScenario } from '../../../player/scenario.ts';
+import { committed } from '../../distribution/commit/facts.ts';
+import { transfer } from '../../distribution/commit/transfer.ts';
+import { messages } from '../../distribution/messages/scenario.ts';
+import { replication } from '../../distribution/replication/scenario.ts';
+import { promise } from '../../durability/acknowledged-writes/scenario.ts';
+import { groupCommit } from '../../durability/group-commit/scenario.ts';
+import { logBytes } from '../../durability/log-bytes/scenario.ts';
+import { NAMES, order } from '../../memory/order/scenario.ts';
+import { compaction } from '../../tree/compaction/scenario.ts';
+import { memtable } from '../../tree/memtable/scenario.ts';
+import { tableLookup } from '../../tree/table/scenario.ts';
+import { ANY_KEY, type PieceLink } from './keyed-link.ts';
+import type { PieceId } from './pieces.ts';
+
+interface Moment {
+  /** All of the history; the figure's script if absent. */
+  readonly actions?: readonly AnyAction[];
+  /** How many events in; if absent, where the figure opens. */
+  readonly cursor?: number;
+}
+
+function link(page: string, scenario: AnyScenario, { actions, cursor }: Moment = {}): PieceLink {
+  const script = scriptOf(scenario);
+  const opens = () => {
+    const { entries } = run(scenario, script);
+    return scenario.poster?.(entries) ?? entries.length;
+  };
+  return {
+    page,
+    figure: scenario.id,
+    history: actions ? { ...script, actions } : script,
+    cursor: cursor ?? opens(),
+  };
+}
+
+const END = { cursor: EVENTS_MAX };
+const puts = NAMES.slice(0, 9).map((key) => ({ do: 'put', key }));
+const wait = { do: 'run', ticks: 330 * TICKS_PER_MS };
+const replicated = {
+  ...{ do: 'put', client: FIRST_CLIENT, key: ANY_KEY, value: '1' },
+  forTicks: 70 * TICKS_PER_MS,
+};
+const synced = { do: 'write', sync: 'full' };
+
+export const LINKS: Readonly<Record<PieceId, PieceLink>> = {
+  bytes: link('memory/order/', order, { actions: [...puts, { do: 'put', key: ANY_KEY }], ...END }),
+  message: link('distribution/messages/', messages),
+  log: link('durability/log-bytes/', logBytes),
+  sync: link('durability/acknowledged-writes/', promise, { actions: [synced], ...END }),
+  majority: link('distribution/replication/', replication, {
+    ...{ actions: [wait, replicated], ...END },
+  }),
+  memtable: link('tree/memtable/', memtable),
+  done: link('distribution/commit/', transfer, committed),
+  group: link('durability/group-commit/', groupCommit),
+  table: link('tree/table/', tableLookup, END),
+  merge: link('tree/compaction/', compaction),
+};

@@ -1,0 +1,194 @@
+// Two figures of one put: its whole life, and the exercise in which the reader says when its client
+// may be answered.
+
+import type { Recorded } from '../../../../engine/index.ts';
+import { letterOf, msText } from '../../../marks/nodes.ts';
+import type { Caption } from '../../../player/caption.ts';
+import type { Mark, Scenario } from '../../../player/scenario.ts';
+import { PIECES, type PieceId, pieceOf } from './pieces.ts';
+import { type PutEvent, PutWorld } from './world.ts';
+
+export type PutAction =
+  | { readonly do: 'put'; readonly key: string }
+  /** The client is told "done" at this piece, and the worst happens right after. */
+  | { readonly do: 'answer'; readonly key: string; readonly piece: PieceId };
+
+export interface PutState {
+  readonly key: string;
+  /** Virtual time when it was typed; all other times count from here. */
+  readonly beganTicks: number;
+  readonly nowTicks: number;
+  /** When each piece began, of those that have. */
+  readonly began: Readonly<Partial<Record<PieceId, number>>>;
+  readonly current: PieceId | undefined;
+  /** Where the reader has put the flag. */
+  readonly flag: PieceId | undefined;
+  /** What was found after the disaster. */
+  readonly found: string | undefined;
+  /** How many files have it, and how many ever had. */
+  readonly files: number;
+  readonly written: number;
+}
+
+export type PutScenario = Scenario<PutWorld, PutAction, PutState, PutEvent>;
+
+const NOTHING: PutState = {
+  ...{ key: '', beganTicks: 0, nowTicks: 0, began: {}, current: undefined },
+  ...{ flag: undefined, found: undefined, files: 0, written: 0 },
+};
+
+/** What every figure that a piece leads to can take, too. */
+export const KEY = /^[a-z0-9]{1,8}$/;
+export const FIRST_KEY = 'crab';
+
+function project(before: PutState, { event, timeTicks }: Recorded<PutEvent>): PutState {
+  if (event.type === 'put.begin')
+    return {
+      ...NOTHING,
+      key: event.key,
+      beganTicks: timeTicks,
+      began: { bytes: 0 },
+      current: 'bytes',
+    };
+  const nowTicks = timeTicks - before.beganTicks;
+  const piece = pieceOf(event);
+  const began =
+    piece && before.began[piece] === undefined
+      ? { ...before.began, [piece]: nowTicks }
+      : before.began;
+  const state = { ...before, nowTicks, began, current: piece ?? before.current };
+  if (event.type === 'put.write')
+    return { ...state, files: state.files + 1, written: state.written + 1 };
+  if (event.type === 'put.delete') return { ...state, files: state.files - 1 };
+  if (event.type === 'flag.answer') return { ...state, flag: event.piece };
+  return event.type === 'flag.read' ? { ...state, found: event.value } : state;
+}
+
+const USES = {
+  'raft log': 'its log',
+  'store log': 'the log of its store',
+  table: 'a table',
+  other: 'another file',
+} as const;
+
+function caption({ event, node }: Recorded<PutEvent>, state: PutState): Caption {
+  const who = letterOf(node);
+  const at = `${timeText(state.nowTicks)}: `;
+  switch (event.type) {
+    case 'put.begin':
+      return ['You press Put. Client k has the key ', { code: event.key }, '.'];
+    case 'put.send':
+      return [`${at}${who} sends it to ${letterOf(event.to)}, in ${event.sizeBytes} bytes.`];
+    case 'put.write': {
+      const into = event.isMerge ? 'a merged table' : USES[event.use];
+      return [
+        `${at}${who} writes it into ${into}, `,
+        { code: event.file },
+        `, with ${event.sizeBytes} bytes. It is `,
+        { concept: 'volatile' },
+        '.',
+      ];
+    }
+    case 'put.durable':
+      return [
+        `${at}${who} has it on its disk: `,
+        { code: event.file },
+        ' is ',
+        { concept: 'durable' },
+        '.',
+      ];
+    case 'put.delete':
+      return [`${at}${who} deletes `, { code: event.file }, '. The put is in another file by now.'];
+    case 'put.commit':
+      return [
+        `${at}${who} hears that a majority has it. It is `,
+        { concept: 'committed' },
+        ` as version ${event.version}.`,
+      ];
+    case 'put.apply':
+      return [`${at}${who} has followed the log, and has it in its memtable. Readers can find it.`];
+    case 'put.answer':
+      return [`${at}client k is told “done”.`];
+    case 'put.count':
+      return [
+        `${at}all disks are searched. ${event.files} files hold your put, and it was written ${state.written} times.`,
+      ];
+    case 'flag.answer':
+      return [`${at}you tell client k that it is done.`];
+    case 'flag.disaster':
+      return [
+        `Server ${letterOf(event.leader)} burns down. The power fails everywhere, and the others come back with what was `,
+        { concept: 'durable' },
+        '.',
+      ];
+    case 'flag.read':
+      return event.value === 'nothing'
+        ? [
+            'Another client reads ',
+            { code: state.key },
+            ', and finds ',
+            { concept: 'lost', text: 'nothing' },
+            '.',
+          ]
+        : ['Another client reads ', { code: state.key }, ', and finds it.'];
+  }
+}
+
+/** `0.4 ms`, `204 ms` */
+export function timeText(ticks: number): string {
+  if (ticks === 0) return '0 ms';
+  return ticks < 10_000 ? msText(ticks) : `${Math.round(ticks / 1000)} ms`;
+}
+
+function mark({ event }: Recorded<PutEvent>): Mark | undefined {
+  if (event.type === 'put.answer' || event.type === 'flag.answer')
+    return { kind: 'fork', label: 'the client is answered' };
+  if (event.type === 'put.commit') return { kind: 'sync', label: 'it is committed' };
+  if (event.type === 'flag.disaster') return { kind: 'crash', label: 'the leader burns down' };
+  return event.type === 'put.write' && event.use === 'table'
+    ? { kind: 'write', label: 'into a table' }
+    : undefined;
+}
+
+function parse(given: unknown): PutAction | undefined {
+  const { do: verb, key, piece } = given as Record<string, unknown>;
+  if (typeof key !== 'string' || !KEY.test(key)) return undefined;
+  if (verb === 'put') return { do: verb, key };
+  const known = PIECES.find(({ id }) => id === piece);
+  return verb === 'answer' && known ? { do: verb, key, piece: known.id } : undefined;
+}
+
+const common = {
+  version: 1,
+  seed: 7,
+  create: (context) => new PutWorld(context),
+  apply(world, action) {
+    if (action.do === 'put') world.follow(action.key);
+    else world.answerAt(action.key, action.piece);
+  },
+  initial: NOTHING,
+  project,
+  caption,
+  mark,
+  label: (action) =>
+    action.do === 'put'
+      ? `Put ${action.key}`
+      : `Done at “${PIECES.find(({ id }) => id === action.piece)?.label}”`,
+  offers: () => [],
+  parse,
+} satisfies Partial<PutScenario>;
+
+export const onePut: PutScenario = {
+  ...common,
+  id: 'one-put',
+  script: [{ do: 'put', key: FIRST_KEY }],
+  opening: ['Three coordinators and three storage servers are waiting for your put.'],
+  poster: (entries) => entries.findIndex(({ event }) => event.type === 'put.answer') + 1,
+};
+
+export const whenToAnswer: PutScenario = {
+  ...common,
+  id: 'when-to-answer',
+  script: [],
+  opening: ['A put is about to begin. When may its client be told “done”?'],
+};

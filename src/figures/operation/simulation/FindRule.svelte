@@ -1,0 +1,239 @@
+<script lang="ts">
+// An engine lacks a rule: a worker looks for a seed that shows it, and makes the run short; the reader
+// looks at the run, and names the rule.
+import { onMount, type Snippet } from 'svelte';
+import Exercise from '../../../exercise/Exercise.svelte';
+import { scriptOf } from '../../../player/history.ts';
+import { figureOfLink } from '../../../player/link-figure.ts';
+import { Player, type PlayerOf } from '../../../player/player.svelte.ts';
+import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
+import type { ClusterScenario } from '../../shared/cluster/world.ts';
+import { bugScenario } from './bug-scenario.ts';
+import { BUGS, type Bug, RULES, type RuleId } from './bugs.ts';
+import { type Named, namesRule } from './names-rule.ts';
+import { actionsOf, type Faults, type MakeSwarm } from './search.ts';
+import type { Found, Report, Work } from './search-worker.ts';
+
+let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+
+const uid = $props.id();
+const FAULT_NAMES: Readonly<Record<Faults, string>> = {
+  everything: 'everything',
+  'no crashes': 'everything but crashes',
+};
+const HINTS = [
+  'Shrink the run first. If it is still long, look for another seed.',
+  'Violation has a button for each event that shows it. Go there, and then back, event by event: who voted for whom, and in which term?',
+  'Two leaders in a term have two majorities. Of three servers, one must have been counted for both.',
+];
+
+let bug: Bug = $state.raw(BUGS[0]!);
+let faults: Faults = $state('everything');
+let phase: 'ready' | 'working' | 'failed' = $state('ready');
+let report: Report | undefined = $state.raw();
+let found: Found | undefined = $state.raw();
+let named: RuleId | undefined = $state();
+let shown: { readonly make: MakeSwarm; readonly player: PlayerOf<ClusterScenario> } | undefined =
+  $state.raw();
+let worker: Worker | undefined;
+
+onMount(() => {
+  const linked = BUGS.find(({ id }) => id === figureOfLink(location.hash));
+  if (linked) void open(linked);
+  return end;
+});
+
+function end(): void {
+  worker?.terminate();
+  worker = undefined;
+  phase = 'ready';
+}
+
+/** Everything that is there is about another engine. */
+function choose(id: string, changed: () => void): void {
+  end();
+  bug = BUGS.find((one) => one.id === id) ?? bug;
+  [report, found, shown, named] = [undefined, undefined, undefined, undefined];
+  changed();
+}
+
+function start(what: Work['do'], seed: number): void {
+  end();
+  report = undefined;
+  phase = 'working';
+  const mine = new Worker(new URL('./search-worker.ts', import.meta.url), { type: 'module' });
+  worker = mine;
+  mine.onmessage = ({ data }: MessageEvent<Report>) => {
+    if (mine === worker) hear(data);
+  };
+  mine.onerror = (event) => {
+    event.preventDefault();
+    if (mine !== worker) return;
+    end();
+    phase = 'failed';
+  };
+  mine.postMessage({ do: what, bug: bug.id, faults, seed } satisfies Work);
+}
+
+function hear(told: Report): void {
+  report = told;
+  if (told.kind === 'searching' || told.kind === 'shrinking') return;
+  end();
+  if (told.kind !== 'found') return;
+  found = told.found;
+  void open(bug, found);
+}
+
+/** Shows what was found, or leaves it to the link in the address. */
+async function open(which: Bug, run?: Found): Promise<void> {
+  const { swarmWorld: make } = await which.load();
+  bug = which;
+  const scenario = bugScenario(which.id, make);
+  const player = new Player(scenario);
+  if (run) {
+    const history = { ...scriptOf(scenario), seed: run.seed, actions: actionsOf(run.run) };
+    player.replace(history, `seed ${run.seed}`);
+    player.seek(player.length);
+  }
+  shown = { make, player };
+}
+
+function name(rule: RuleId, judge: (made: Named) => void): void {
+  if (!found || !shown) return;
+  named = rule;
+  judge({ bug, make: shown.make, seed: found.seed, run: found.run, rule });
+}
+
+const status = $derived.by(() => {
+  if (phase === 'failed') return 'The worker could not be started.';
+  if (phase === 'working' && !report) return 'The engine is being fetched.';
+  if (report?.kind === 'searching') return `Seed ${report.seed}: nothing goes wrong.`;
+  if (report?.kind === 'shrinking')
+    return `${report.runs} shorter runs tried. ${things(report.actions)} left.`;
+  if (report?.kind === 'nothing') return `In ${report.seeds} runs, nothing goes wrong.`;
+  if (found)
+    return `Seed ${found.seed}: ${found.message}, after ${things(found.run.actions.length)}.`;
+  return 'No seed tried yet.';
+});
+
+function things(count: number): string {
+  return count === 1 ? '1 fault or call' : `${count} faults and calls`;
+}
+</script>
+
+<Exercise
+  id="simulation/find-rule"
+  {label}
+  title="Find a seed, shrink the run, name the rule"
+  check={namesRule}
+  hints={HINTS}
+  {solution}
+  {children}
+>
+  {#snippet arena(judge: (made: Named) => void, changed: () => void)}
+    <div class="search" data-opens={BUGS.map(({ id }) => id).join(' ')} data-phase={phase}>
+      <div class="hands">
+        <label>
+          <span class="sr-only">Engine</span>
+          <select value={bug.id} onchange={({ currentTarget }) => choose(currentTarget.value, changed)}>
+            {#each BUGS as { id, name } (id)}<option value={id}>{name}</option>{/each}
+          </select>
+        </label>
+        <label>
+          <span>The simulator tries</span>
+          <select bind:value={faults}>
+            {#each Object.entries(FAULT_NAMES) as [id, text] (id)}<option value={id}>{text}</option>{/each}
+          </select>
+        </label>
+        <button
+          class="action"
+          type="button"
+          disabled={phase === 'working'}
+          onclick={() => start('search', found ? found.seed + 1 : bug.firstSeed)}
+          >{found ? 'Find another seed' : 'Find a seed'}</button
+        >
+        <button
+          class="action"
+          type="button"
+          disabled={!found || phase === 'working'}
+          title={found ? undefined : 'There is no run yet.'}
+          onclick={() => found && start('shrink', found.seed)}>Shrink the run</button
+        >
+        <button class="action" type="button" disabled={phase !== 'working'} onclick={end}>Stop</button>
+      </div>
+      <p class="status" role="status">{status}</p>
+      {#if shown}
+        {#key shown}
+          <ClusterFigure
+            scenario={shown.player.scenario}
+            player={shown.player}
+            question="What went wrong, and which rule would have kept it from happening?"
+          />
+        {/key}
+      {/if}
+      <div class="predict-choices" role="group" aria-labelledby="{uid}-which">
+        <p id="{uid}-which">Which rule does {bug.name} lack?</p>
+        {#each Object.entries(RULES) as [id, text] (id)}
+          <button
+            class="choice"
+            type="button"
+            aria-pressed={named === id}
+            disabled={!found || phase === 'working'}
+            onclick={() => name(id as RuleId, judge)}>{text}</button
+          >
+        {/each}
+      </div>
+    </div>
+  {/snippet}
+</Exercise>
+
+{#snippet solution()}
+  <ul>
+    {#each BUGS as { id, name, missing } (id)}<li>{name} lacks this rule: {RULES[missing]}</li>{/each}
+  </ul>
+{/snippet}
+
+<style>
+  .search {
+    font-family: var(--font-ui);
+    font-size: 1rem;
+  }
+
+  .hands {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2) var(--space-4);
+    align-items: center;
+  }
+
+  label {
+    display: flex;
+    gap: var(--space-2);
+    align-items: center;
+    color: var(--ink-soft);
+  }
+
+  select {
+    min-height: var(--target);
+    padding: 0 var(--space-3);
+    background: var(--surface);
+    border: var(--stroke) solid var(--line-strong);
+    border-radius: var(--radius);
+    color: var(--ink);
+  }
+
+  .status {
+    min-height: 1.6em;
+    margin: var(--space-2) 0 var(--space-3);
+    font-variant-numeric: tabular-nums;
+  }
+
+  .predict-choices {
+    margin-block-start: var(--space-4);
+  }
+
+  .predict-choices p {
+    margin: 0;
+    font-weight: 600;
+  }
+</style>

@@ -1,0 +1,208 @@
+<script lang="ts">
+// The last events of both runs, side by side, and between them whether they are the same.
+import { msText } from '../../../marks/nodes.ts';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import { type Line, runInSteps } from './twin-run.ts';
+import { type Clocks, isSame, type TwinsAction, twins } from './twins.ts';
+
+let { player }: { player: PlayerOf<typeof twins> } = $props();
+
+const now = $derived(player.state);
+const last = $derived(now.rows.at(-1));
+const SIDES = [0, 1] as const;
+
+/** What the clock says when the first run begins, and when the second does: after the first. */
+function readClocks(): Clocks {
+  const first = Date.now();
+  for (const _ of runInSteps(twins.seed, first));
+  return [first, Date.now()];
+}
+
+function runBoth(withClock: boolean): void {
+  const action: TwinsAction = {
+    ...{ do: 'run', number: now.number + 2 },
+    ...(withClock && { clocks: readClocks() }),
+  };
+  player.replace({ ...player.run.history, actions: [action] }, player.scenario.label(action));
+  const parted = player.marks.find(({ kind }) => kind === 'error');
+  player.seek(parted?.cursor ?? player.length);
+}
+
+const timeText = (ms: number) => new Date(ms).toISOString().slice(11, 23);
+</script>
+
+<div class="hands">
+  <button class="action" type="button" onclick={() => runBoth(now.clocks !== undefined)}
+    >Run it twice again</button
+  >
+  <label>
+    <input
+      type="checkbox"
+      checked={now.clocks !== undefined}
+      onchange={({ currentTarget }) => runBoth(currentTarget.checked)}
+    />
+    <span>Server C uses <code>Date.now()</code></span>
+  </label>
+</div>
+<div class="heads">
+  {#each SIDES as side (side)}
+    <p data-same={now.partedAt === undefined ? '' : undefined}>
+      <b>Run {now.number + side}</b>
+      {#if now.clocks}<span class="clock">at {timeText(now.clocks[side])}</span>{/if}
+      <span class="hash">hash <code>{last?.lines[side]?.hash ?? '00000000'}</code></span>
+    </p>
+  {/each}
+</div>
+<ol>
+  {#each now.rows as row, i (now.count - now.rows.length + i)}
+    {@const [first, second] = row.lines}
+    <li data-current={i === now.rows.length - 1 ? '' : undefined} data-same={isSame(row) ? '' : undefined}>
+      {@render event(first)}
+      <span class="sign">{isSame(row) ? '=' : '≠'}</span>
+      {@render event(second)}
+    </li>
+  {/each}
+</ol>
+
+{#snippet event(line: Line | undefined)}
+  <p>{#if line}<span class="ms">{msText(line.timeTicks)}</span> {line.text}{/if}</p>
+{/snippet}
+
+<style>
+  .hands {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-1) var(--space-6);
+    align-items: center;
+  }
+
+  label {
+    display: flex;
+    gap: var(--space-2);
+    align-items: center;
+    min-height: var(--target);
+  }
+
+  input {
+    width: 1.25rem;
+    height: 1.25rem;
+    margin: 0;
+    accent-color: var(--accent);
+  }
+
+  .heads,
+  li {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: 0 var(--space-8);
+  }
+
+  li {
+    grid-template-columns: minmax(0, 1fr) 1rem minmax(0, 1fr);
+    gap: 0 var(--space-2);
+  }
+
+  .heads {
+    margin-block-start: var(--space-3);
+    border-block-end: 1px solid var(--line-strong);
+  }
+
+  .heads p {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--space-3);
+    align-items: baseline;
+    margin: 0;
+    padding-block-end: var(--space-1);
+  }
+
+  .clock,
+  .ms {
+    font-family: var(--font-mono);
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+  }
+
+  .hash {
+    margin-inline-start: auto;
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+  }
+
+  .hash code {
+    font-size: 1rem;
+    font-weight: 600;
+    color: var(--c-corrupt);
+  }
+
+  [data-same] .hash code {
+    color: var(--right);
+  }
+
+  ol {
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+
+  li {
+    align-items: center;
+    height: 2.8rem;
+    margin: 0;
+    border-block-end: 1px solid var(--line);
+    font-size: var(--text-ui);
+    line-height: 1.3;
+  }
+
+  li[data-current] {
+    background: var(--accent-wash);
+  }
+
+  li p {
+    display: -webkit-box;
+    margin: 0 0 0 var(--space-1);
+    overflow: hidden;
+    -webkit-box-orient: vertical;
+    -webkit-line-clamp: 2;
+    line-clamp: 2;
+  }
+
+  .sign {
+    font-family: var(--font-mono);
+    font-weight: 600;
+    text-align: center;
+    color: var(--c-corrupt);
+  }
+
+  [data-same] .sign {
+    color: var(--right);
+  }
+
+  @container figure (width < 40rem) {
+    .heads p {
+      display: grid;
+    }
+
+    .hash {
+      margin: 0;
+    }
+
+    .heads {
+      gap: 0 var(--space-6);
+    }
+
+    li {
+      height: 3.5rem;
+      font-size: var(--text-label);
+    }
+
+    li:nth-last-child(n + 6) {
+      display: none;
+    }
+
+    li p {
+      -webkit-line-clamp: 3;
+      line-clamp: 3;
+    }
+  }
+</style>

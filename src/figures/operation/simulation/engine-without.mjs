@@ -1,0 +1,53 @@
+// Gives a page the engine with one of its rules taken out, for real: a deliberate bug of the tests.
+//
+//     import { swarmWorld } from 'virtual:engine-without/two-votes-in-one-term';
+//     import { Deployment } from 'virtual:database-without/a-wiped-disk-is-admitted';
+//
+// Each module of such an engine is the file on disk, changed as scripts/mutants/mutants.ts says. It
+// imports modules of the same engine, which its query keeps apart from the sound one.
+
+import { readFileSync } from 'node:fs';
+import { dirname, resolve } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { MUTANTS } from '../../../../scripts/mutants/mutants.ts';
+
+const QUERY = '?without=';
+const root = fileURLToPath(new URL('../../../..', import.meta.url));
+/** The module that each import prefix stands for. */
+const ENTRIES = {
+  'virtual:engine-without/': `${root}engine/sim/swarm-world.ts`,
+  'virtual:database-without/': `${root}engine/sim/database/deployment.ts`,
+};
+
+/** @returns {import('vite').Plugin} */
+export function engineWithout() {
+  return {
+    name: 'engine-without',
+    enforce: 'pre',
+    resolveId(id, importer = '') {
+      for (const [prefix, entry] of Object.entries(ENTRIES))
+        if (id.startsWith(prefix)) return entry + QUERY + id.slice(prefix.length);
+      const at = importer.indexOf(QUERY);
+      if (at < 0 || !id.startsWith('.')) return undefined;
+      return resolve(dirname(importer.slice(0, at)), id) + importer.slice(at);
+    },
+    load(id) {
+      const [file, name] = id.split(QUERY);
+      if (name === undefined) return undefined;
+      this.addWatchFile(file);
+      return edited(file, name);
+    },
+  };
+}
+
+/** @param {string} file @param {string} name of a mutant, with hyphens for its spaces */
+function edited(file, name) {
+  const mutant = MUTANTS.find((one) => one.name.replaceAll(' ', '-') === name);
+  if (!mutant) throw new Error(`scripts/mutants has no ${name}`);
+  return mutant.edits
+    .filter((edit) => root + edit.file === file)
+    .reduce(
+      (text, { find, replace }) => text.replace(find, () => replace),
+      readFileSync(file, 'utf8'),
+    );
+}

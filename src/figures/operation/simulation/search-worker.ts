@@ -1,0 +1,61 @@
+// The worker's side of the search: it runs seeds until one goes wrong, or makes such a run short. It
+// tells how far it is, and is ended from outside.
+
+import type { TimedRun } from '../../../../engine/index.ts';
+import { BUGS } from './bugs.ts';
+import { type Faults, type MakeSwarm, runSeed, SEEDS_MAX, shrink, wholeRun } from './search.ts';
+
+export interface Work {
+  /** Look from this seed on, or make its run short. */
+  readonly do: 'search' | 'shrink';
+  readonly bug: string;
+  readonly faults: Faults;
+  readonly seed: number;
+}
+
+/** What was found: a run that goes wrong. */
+export interface Found {
+  readonly seed: number;
+  readonly message: string;
+  readonly run: TimedRun;
+}
+
+export type Report =
+  | { readonly kind: 'searching'; readonly seed: number }
+  | { readonly kind: 'shrinking'; readonly runs: number; readonly actions: number }
+  | { readonly kind: 'found'; readonly found: Found }
+  | { readonly kind: 'nothing'; readonly seeds: number };
+
+interface Port {
+  postMessage(report: Report): void;
+  onmessage: ((event: MessageEvent<Work>) => void) | null;
+}
+
+const port = self as unknown as Port;
+
+port.onmessage = async ({ data }) => {
+  const bug = BUGS.find(({ id }) => id === data.bug);
+  if (bug === undefined) return;
+  const { swarmWorld } = await bug.load();
+  port.postMessage(data.do === 'search' ? searched(swarmWorld, data) : shrunk(swarmWorld, data));
+};
+
+function searched(make: MakeSwarm, { faults, seed: first }: Work): Report {
+  for (let seed = first; seed < first + SEEDS_MAX; seed++) {
+    port.postMessage({ kind: 'searching', seed });
+    const outcome = runSeed(make, faults, seed);
+    if (outcome.violation !== undefined) {
+      const { message } = outcome.violation;
+      return { kind: 'found', found: { seed, message, run: wholeRun(faults, seed, outcome) } };
+    }
+  }
+  return { kind: 'nothing', seeds: SEEDS_MAX };
+}
+
+function shrunk(make: MakeSwarm, { faults, seed }: Work): Report {
+  const run = shrink(make, faults, seed, (runs, actions) =>
+    port.postMessage({ kind: 'shrinking', runs, actions }),
+  );
+  const { violation } = runSeed(make, faults, seed, run);
+  return { kind: 'found', found: { seed, message: violation?.message ?? '', run } };
+}

@@ -1,0 +1,102 @@
+// One run of a small cluster: three servers elect a leader, then a client writes and reads. The seed
+// decides all of it, unless server C takes its random numbers from the clock.
+
+import {
+  client,
+  FIRST_CLIENT,
+  nameSent,
+  type Program,
+  Random,
+  Recorder,
+  replica,
+  STRETCHED_DISK,
+  STRETCHED_NETWORK,
+  TICKS_PER_MS,
+  World,
+  type WorldEvent,
+} from '../../../../engine/index.ts';
+import { captionText } from '../../../player/caption.ts';
+import { clusterProjection } from '../../../projections/cluster.ts';
+import { clusterCaption } from '../../shared/cluster/captions.ts';
+
+const SERVERS = [1, 2, 3] as const;
+const SERVER_C = 3;
+const WRITE_MS = 500;
+const RUN_MS = 700;
+const STEP_MS = 50;
+
+/** An event of a run, as it is compared and shown. */
+export interface Line {
+  readonly node: number;
+  readonly timeTicks: number;
+  readonly text: string;
+  /** Stands for all events up to this one. */
+  readonly hash: string;
+  readonly isElection: boolean;
+}
+
+const RAFT = {
+  configuration: {
+    ...{ voters: SERVERS, outgoing: [], learners: [], learnersNext: [] },
+    autoLeave: false,
+  },
+  electionTicksMin: 150 * TICKS_PER_MS,
+  electionTicksMax: 300 * TICKS_PER_MS,
+  heartbeatTicks: 50 * TICKS_PER_MS,
+};
+
+/** The one line that differs: `random: new Random(Date.now())`. */
+function withClock(program: Program, dateNow: number): Program {
+  return (environment) => program({ ...environment, random: new Random(dateNow) });
+}
+
+/**
+ * A page may do something else between the steps.
+ * @param dateNow what `Date.now()` says to server C; without it, C has random numbers of the seed
+ */
+export function* runInSteps(seed: number, dateNow?: number): Generator<void, readonly Line[]> {
+  const recorder = new Recorder<WorldEvent>();
+  const server = replica({ raft: RAFT });
+  const world = new World({
+    seed,
+    nodes: [
+      ...SERVERS.map((id) => {
+        const isOdd = id === SERVER_C && dateNow !== undefined;
+        return { id, program: isOdd ? withClock(server, dateNow) : server };
+      }),
+      { id: FIRST_CLIENT, program: client({ servers: SERVERS }) },
+    ],
+    network: STRETCHED_NETWORK,
+    disk: STRETCHED_DISK,
+    describe: nameSent,
+    trace: recorder.trace,
+    stamp: (node, timeTicks) => Object.assign(recorder, { node, timeTicks }),
+  });
+  yield* runFor(world, WRITE_MS);
+  const command = { call: 'put', key: 'crab', value: 'orange' };
+  world.act({ do: 'command', node: FIRST_CLIENT, command });
+  yield* runFor(world, RUN_MS - WRITE_MS);
+  return linesOf(recorder.entries);
+}
+
+function* runFor(world: World, ms: number): Generator<void> {
+  for (let passedMs = 0; passedMs < ms; passedMs += STEP_MS) {
+    world.run(STEP_MS * TICKS_PER_MS);
+    yield;
+  }
+}
+
+function linesOf(entries: Recorder<WorldEvent>['entries']): readonly Line[] {
+  const { initial, project } = clusterProjection({ servers: SERVERS, clients: [FIRST_CLIENT] });
+  const again = new Recorder<WorldEvent>();
+  let state = initial;
+  return entries.map((entry) => {
+    const { node, timeTicks, event } = entry;
+    state = project(state, entry);
+    Object.assign(again, { node, timeTicks });
+    again.trace(event);
+    const isElection = event.type === 'raft.role' && event.role === 'leader';
+    const text = captionText(clusterCaption(entry, state));
+    return { node, timeTicks, text, hash: again.hash, isElection };
+  });
+}

@@ -1,0 +1,130 @@
+// Two runs of one seed, compared event by event: the n-th event of the first stands beside the n-th
+// of the second.
+
+import type { Recorded } from '../../../../engine/index.ts';
+import { letterOf, msText } from '../../../marks/nodes.ts';
+import type { Caption } from '../../../player/caption.ts';
+import type { Context, Mark, Scenario } from '../../../player/scenario.ts';
+import { type Line, runInSteps } from './twin-run.ts';
+
+/** What `Date.now()` said in the first run, and in the second. */
+export type Clocks = readonly [first: number, second: number];
+
+export interface TwinsAction {
+  readonly do: 'run';
+  /** Of the first of the two; they are counted. */
+  readonly number: number;
+  /** Server C takes its random numbers from the clock. A link keeps what that was. */
+  readonly clocks?: Clocks;
+}
+
+export type TwinsEvent =
+  | { readonly type: 'twins.begin'; readonly number: number; readonly clocks: Clocks | undefined }
+  | ({ readonly type: 'twins.event' } & Row);
+
+/** The n-th event of both runs; one of them may have ended. */
+export interface Row {
+  readonly lines: readonly [first: Line | undefined, second: Line | undefined];
+  /** It is the first that differs. */
+  readonly parts: boolean;
+}
+
+export interface TwinsState {
+  readonly number: number;
+  readonly clocks: Clocks | undefined;
+  /** Pairs of events so far. */
+  readonly count: number;
+  /** The last few of them. */
+  readonly rows: readonly Row[];
+  /** The first pair that differs, counted from 1. */
+  readonly partedAt: number | undefined;
+}
+
+/** How many rows are seen at once. */
+export const ROWS = 7;
+
+const NUMBERS_MAX = 1_000_000;
+const BEGUN = { count: 0, rows: [], partedAt: undefined };
+
+export const twins: Scenario<Context<TwinsEvent>, TwinsAction, TwinsState, TwinsEvent> = {
+  id: 'twins',
+  version: 1,
+  seed: 7,
+  script: [{ do: 'run', number: 1 }],
+  create: (context) => context,
+  *apply({ seed, trace, stamp }, { number, clocks }) {
+    trace({ type: 'twins.begin', number, clocks });
+    const first = yield* runInSteps(seed, clocks?.[0]);
+    const second = yield* runInSteps(seed, clocks?.[1]);
+    const partsAt = first.findIndex(({ hash }, i) => hash !== second[i]?.hash);
+    for (let i = 0; i < Math.max(first.length, second.length); i++) {
+      const { node = 0, timeTicks = 0 } = first[i] ?? second[i] ?? {};
+      stamp(node, timeTicks);
+      trace({ type: 'twins.event', lines: [first[i], second[i]], parts: i === partsAt });
+    }
+  },
+  initial: { number: 1, clocks: undefined, ...BEGUN },
+  project,
+  opening: ['The same cluster is about to run twice.'],
+  caption,
+  mark,
+  label: ({ number, clocks }) =>
+    `Runs ${number} and ${number + 1}${clocks ? ', with a clock' : ''}`,
+  offers: () => [], // the stage has its own
+  parse,
+};
+
+/** What the two say; their hashes stay different once one event was. */
+export function isSame({ lines: [first, second], parts }: Row): boolean {
+  return !parts && first?.timeTicks === second?.timeTicks && first?.text === second?.text;
+}
+
+function project(state: TwinsState, { event }: Recorded<TwinsEvent>): TwinsState {
+  if (event.type === 'twins.begin') return { number: event.number, clocks: event.clocks, ...BEGUN };
+  const count = state.count + 1;
+  const { lines, parts } = event;
+  return {
+    ...state,
+    count,
+    rows: [...state.rows, { lines, parts }].slice(-ROWS),
+    partedAt: parts ? count : state.partedAt,
+  };
+}
+
+function caption({ event }: Recorded<TwinsEvent>, { count, partedAt }: TwinsState): Caption {
+  if (event.type === 'twins.begin')
+    return event.clocks
+      ? ['Server C takes its random numbers from the clock. Everything else has the same seed.']
+      : ['Both runs begin with the same seed.'];
+  const [first, second] = event.lines;
+  if (partedAt === undefined)
+    return [`Event ${count} of both runs, after ${msText(first?.timeTicks ?? 0)}: ${first?.text}`];
+  const which = partedAt === count ? `Event ${count} is the first that differs` : `Event ${count}`;
+  return [`${which}. First run: ${said(first)} Second run: ${said(second)}`];
+}
+
+function said(line: Line | undefined): string {
+  return line?.text ?? 'it has ended.';
+}
+
+function mark({ event }: Recorded<TwinsEvent>): Mark | undefined {
+  if (event.type === 'twins.begin') return undefined;
+  if (event.parts) return { kind: 'error', label: 'the runs part' };
+  const elected = event.lines.find((line) => line?.isElection);
+  return elected && { kind: 'sync', label: `${letterOf(elected.node)} is elected` };
+}
+
+function parse(given: unknown): TwinsAction | undefined {
+  const { do: what, number, clocks } = given as Record<string, unknown>;
+  if (what !== 'run' || !isCount(number, NUMBERS_MAX)) return undefined;
+  if (clocks === undefined) return { do: what, number };
+  if (!Array.isArray(clocks) || clocks.length !== 2) return undefined;
+  const [first, second] = clocks;
+  if (!isCount(first, Number.MAX_SAFE_INTEGER) || !isCount(second, Number.MAX_SAFE_INTEGER))
+    return undefined;
+  return { do: what, number, clocks: [first, second] };
+}
+
+function isCount(given: unknown, max: number): given is number {
+  return Number.isSafeInteger(given) && (given as number) >= 0 && (given as number) <= max;
+}

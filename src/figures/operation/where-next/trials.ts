@@ -1,0 +1,143 @@
+// What a decision does, tried on the engine: small runs, done when the reader chooses.
+
+import {
+  Batch,
+  BTree,
+  Committer,
+  crc32,
+  FaultyFiles,
+  type Files,
+  HashTable,
+  type Isolation,
+  MemoryFiles,
+  Random,
+  Store,
+  StoreTransaction,
+  tracedFiles,
+  utf8,
+} from '../../../../engine/index.ts';
+import type { Choices, DecisionId } from './products.ts';
+
+const WRITES = 200;
+const VALUE = utf8('x'.repeat(92));
+const SERVERS = 3;
+const NEIGHBORS = 10;
+
+/** Keys of eight bytes, in no order. */
+function keys(): Uint8Array[] {
+  const random = new Random(1);
+  return Array.from({ length: WRITES }, () =>
+    utf8(String(random.below(100_000_000)).padStart(8, '0')),
+  );
+}
+
+function put(store: Store, key: Uint8Array, value: Uint8Array): void {
+  const batch = new Batch();
+  batch.put(key, value);
+  store.write(batch);
+}
+
+/** Writes, a power failure, and a count of what is left. */
+function afterPowerFailure(sync: 'full' | 'none'): string {
+  const disk = new FaultyFiles({ random: new Random(1) });
+  const store = Store.open({ files: disk, sync });
+  for (const key of keys()) put(store, key, VALUE);
+  disk.powerCut();
+  const again = Store.open({ files: disk.restart({ policy: 'lose-all' }) });
+  const scan = again.scan({});
+  let left = 0;
+  while (scan.next()) left++;
+  scan.close();
+  return `${WRITES} writes are answered, then the power fails: ${left} are left.`;
+}
+
+/** Bytes written to files for each byte of the program's. */
+function written(write: (files: Files, all: readonly Uint8Array[]) => void): string {
+  let bytes = 0;
+  const files = tracedFiles(new MemoryFiles(), (event) => {
+    if (event.type === 'file.append') bytes += event.bytes.length;
+  });
+  write(files, keys());
+  const times = bytes / (WRITES * (8 + VALUE.length));
+  return `${WRITES} writes of 100 bytes, one after the other: the disk gets ${times.toFixed(1)} times as much.`;
+}
+
+function inLsmTree(files: Files, all: readonly Uint8Array[]): void {
+  const store = Store.open({ files, memtableBytes: 4096 });
+  for (const key of all) put(store, key, VALUE);
+}
+
+function inBTree(files: Files, all: readonly Uint8Array[]): void {
+  const tree = BTree.open({ files });
+  for (const key of all) tree.write([[key, VALUE]]);
+}
+
+/** Two doctors are on call, and each goes if the other stays. Both look first. */
+function doctors(isolation: Isolation): string {
+  const store = Store.open({ files: new MemoryFiles() });
+  const committer = new Committer(store);
+  const [ann, bob] = [utf8('ann'), utf8('bob')];
+  for (const name of [ann, bob]) put(store, name, utf8('on call'));
+  const leave = [ann, bob].map((name) => {
+    const transaction = new StoreTransaction(store, committer, isolation);
+    transaction.get(ann);
+    transaction.get(bob);
+    transaction.writes.delete(name);
+    return transaction;
+  });
+  const refused = leave.filter((transaction) => transaction.commit() !== undefined).length;
+  const left = refused === 0 ? 'nobody is' : 'one of them is';
+  return `Ann and Bob go off call if the other stays. Both look, both go: ${left} on call.`;
+}
+
+/** What has no order has to be looked at from end to end. */
+function looked(): string {
+  const table = new HashTable();
+  for (const key of keys()) table.put(key, VALUE);
+  const all = [...table.entries()].length;
+  return `To find ${NEIGHBORS} neighboring keys, all ${all} have to be looked at.`;
+}
+
+function scanned(): string {
+  const places = new Set(
+    Array.from({ length: NEIGHBORS }, (_, i) => crc32(utf8(`order/${i}`)) % SERVERS),
+  );
+  return `${NEIGHBORS} neighboring keys are on ${places.size} of ${SERVERS} servers, so a scan asks them all.`;
+}
+
+const TRIALS: { readonly [Id in DecisionId]: Readonly<Record<Choices[Id], () => string>> } = {
+  log: { synced: () => afterPowerFailure('full'), later: () => afterPowerFailure('none') },
+  tree: {
+    lsm: () => written(inLsmTree),
+    btree: () => written(inBTree),
+    hash: looked,
+  },
+  files: {
+    program: () =>
+      'No network is between your program and its data, and no other machine has them.',
+    server: () => 'Many machines share the data, and none can read them without a network.',
+  },
+  copies: {
+    first: () => 'A server and its disk are lost, and no answered write is.',
+    later: () => 'A server is lost, and with it what it had answered and not passed on.',
+    none: () => 'A disk is lost, and with it everything since your last backup.',
+  },
+  cut: {
+    ranges: () => `${NEIGHBORS} neighboring keys are on one server, and so is the load on them.`,
+    hashes: scanned,
+    whole: () => 'One server has all keys. There is nothing to route, until it is full.',
+  },
+  isolation: {
+    serializable: () => doctors('serializable'),
+    committed: () => doctors('read committed'),
+    rows: () => doctors('read committed'),
+  },
+  language: {
+    keys: () => 'You choose how data are found, in your own code.',
+    sql: () => 'You say what you want, and the database chooses how to find it.',
+  },
+};
+
+export function tryOut<Id extends DecisionId>(id: Id, option: Choices[Id]): string {
+  return TRIALS[id][option]();
+}

@@ -1,0 +1,6 @@
+<script lang="ts">
+import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
+import { hangingDisk } from './hanging-disk.ts';
+</script>
+
+<ClusterFigure scenario={hangingDisk} question="Two of three servers are healthy. Why does the client get no response?" />

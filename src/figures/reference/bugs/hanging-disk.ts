@@ -1,0 +1,17 @@
+// A leader whose disk hangs goes on leading, and its clients wait: a fault that was found and mended,
+// and happens here again.
+
+import { swarmWorld } from 'virtual:engine-without/a-leader-whose-disk-hangs-leads-on';
+import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { foundScenario, put, START } from './world.ts';
+
+export const hangingDisk = foundScenario({
+  id: 'hanging-disk',
+  make: swarmWorld,
+  opening: ['Three servers, whose leader doesn’t look after its own disk.'],
+  script: [
+    ...START,
+    { do: 'disk', node: 1, fault: 'stuck', forTicks: 10 * TICKS_PER_MS },
+    put('2', 2_100),
+  ],
+});

@@ -1,0 +1,23 @@
+// A leader makes a change of members that can never be committed: a fault that was found and mended,
+// and happens here again.
+
+import { swarmWorld } from 'virtual:engine-without/a-change-of-members-that-gets-no-majority';
+import { TICKS_PER_MS } from '../../../../engine/index.ts';
+import { CLIENT, foundScenario, put, START } from './world.ts';
+
+export const mistypedMember = foundScenario({
+  id: 'mistyped-member',
+  make: swarmWorld,
+  opening: ['Three servers, whose leader makes every change of members that it is asked for.'],
+  script: [
+    ...START,
+    { do: 'crash', node: 3, forTicks: 100 * TICKS_PER_MS },
+    {
+      do: 'command',
+      node: CLIENT,
+      command: { call: 'configure', voters: [1, 2, 3, 4] },
+      forTicks: 400 * TICKS_PER_MS,
+    },
+    put('2', 3_900),
+  ],
+});

@@ -1,0 +1,242 @@
+<script lang="ts" module>
+export type LensId = 'ring' | 'space-time' | 'logs' | 'clients' | 'bytes';
+</script>
+
+<script lang="ts">
+// A cluster under several lenses, over one timeline: ring, space-time diagram, logs, client
+// history, and the bytes of each server's files, for scenarios with `traceFiles`. What the reader picks in one is picked in all; what may be done to it stands beside it.
+//
+//     <ClusterFigure scenario={election} question="Who leads, and who says so?" />
+//
+// Keys, anywhere in the figure:
+//     1 2 3      the telling states that it offers, in their order
+//     c p o k    the picked server: crash or restart, pause or resume, cut off, clock
+//     d l u      the picked message: drop, delay, duplicate
+import type { Component, Snippet } from 'svelte';
+import { liveHistory } from '../../../marks/client-history.ts';
+import type { Selection } from '../../../marks/cluster-selection.ts';
+import LogMatrix from '../../../marks/LogMatrix.svelte';
+import RingKey from '../../../marks/RingKey.svelte';
+import Ring from '../../../marks/Ring.svelte';
+import TermTape from '../../../marks/TermTape.svelte';
+import Figure from '../../../player/Figure.svelte';
+import Lazy from '../../../player/Lazy.svelte';
+import { Player, type PlayerOf } from '../../../player/player.svelte.ts';
+import type { ClusterAction } from './actions.ts';
+import { beforeActing, offersFor } from './picked.ts';
+import Picked from './Picked.svelte';
+import type { BytesProps } from './server-bytes.ts';
+import Violation from './Violation.svelte';
+import type { ClusterScenario } from './world.ts';
+
+type ClusterPlayer = PlayerOf<ClusterScenario>;
+
+interface Props {
+  scenario: ClusterScenario;
+  question: string;
+  id?: string;
+  player?: ClusterPlayer;
+  /** Which lens is on the stage; the others are tabs. */
+  stage?: LensId;
+  /** Default: all that make sense for the scenario. */
+  lenses?: readonly LensId[];
+  stageHeight?: string;
+  /** How much time the space-time diagram shows. */
+  windowTicks?: number;
+  /** Time that goes by after a button of a server or of a message. */
+  forTicks?: number;
+  /** The server that is picked at first. */
+  pick?: number;
+  /** What draws the lens of bytes; given by figures that begin with it, else it is fetched. */
+  drawing?: Component<BytesProps>;
+  /** Stands beside the ring, above what is picked; by default the tape of terms. */
+  beside?: Snippet<[ClusterPlayer]>;
+}
+let {
+  scenario,
+  question,
+  id = scenario.id,
+  player = new Player(scenario),
+  stage = 'ring',
+  lenses = scenario.initial.clients.length > 0
+    ? ['ring', 'space-time', 'logs', 'clients']
+    : ['ring', 'space-time', 'logs'],
+  stageHeight = '28.6rem',
+  windowTicks = 160_000,
+  forTicks = 400_000,
+  pick,
+  drawing: Drawing,
+  beside,
+}: Props = $props();
+
+const LABELS: Readonly<Record<LensId, string>> = {
+  ring: 'Ring',
+  'space-time': 'Space-time',
+  logs: 'Logs',
+  clients: 'Clients',
+  bytes: 'Bytes',
+};
+
+// svelte-ignore state_referenced_locally (where the reader begins)
+let selected: Selection | undefined = $state.raw(pick ? { kind: 'node', id: pick } : undefined);
+/** Whose files are shown: the server that is picked, or was last. */
+const server = $derived(selected?.kind === 'node' ? selected.id : (pick ?? 1));
+
+/** The usual shapes, and those of a page whose servers send each other snapshots. */
+const kinds = $derived([
+  ...(['election', 'entries', 'heartbeat'] as const),
+  ...(player.entries.some(({ event }) => event.type === 'raft.compact') ? (['snapshot'] as const) : []),
+  'client' as const,
+]);
+
+function onselect(selection: Selection | undefined): void {
+  player.pause();
+  selected = selection;
+}
+
+/** Does it now, or, to a message that was sent before, right after it was sent. */
+function act(action: ClusterAction): void {
+  const cursor = beforeActing(player, action);
+  if (cursor !== player.cursor) player.seek(cursor);
+  player.act(action);
+}
+
+function actionOf(key: string): ClusterAction | undefined {
+  const telling = player.offers.filter(({ action }) => action.do === 'tell');
+  const offer =
+    telling[Number(key) - 1] ??
+    offersFor(player.state, selected, forTicks).find((one) => one.key === key);
+  return offer?.unavailable === undefined ? offer?.action : undefined;
+}
+
+function onkeydown(event: KeyboardEvent): void {
+  const isTyped = (event.target as HTMLElement).closest('input:not([type="range"]), textarea, select');
+  if (event.ctrlKey || event.altKey || event.metaKey || isTyped) return;
+  const action = actionOf(event.key);
+  if (!action) return;
+  event.preventDefault();
+  act(action);
+}
+
+const bodies: Readonly<Record<LensId, Snippet<[ClusterPlayer]>>> = {
+  ring,
+  'space-time': spaceTime,
+  logs,
+  clients,
+  bytes,
+};
+const tabs = $derived(
+  lenses
+    .filter((lens) => lens !== stage)
+    .map((lens) => ({ id: lens, label: LABELS[lens], body: bodies[lens] })),
+);
+</script>
+
+<!-- svelte-ignore a11y_no_static_element_interactions (only hears keys that nothing inside has used) -->
+<div class="cluster" {onkeydown}>
+  <Figure
+    {scenario}
+    {player}
+    {id}
+    {question}
+    {stageHeight}
+    stageLabel={LABELS[stage]}
+    stage={bodies[stage]}
+    lenses={tabs}
+    source={false}
+  />
+</div>
+
+{#snippet ring(player: ClusterPlayer)}
+  <div class="ring-and-words">
+    <Ring
+      state={player.state}
+      nowTicks={player.nowTicks}
+      {selected}
+      {onselect}
+      onpartition={(groups) => act({ do: 'partition', groups, forTicks })}
+    />
+    <div class="beside">
+      {@render violation(player)}
+      {#if beside}{@render beside(player)}{:else}<TermTape terms={player.state.terms} nodes={player.state.nodes} shown={4} />{/if}
+      <Picked state={player.state} {selected} {forTicks} {act} canCut />
+      <RingKey {kinds} />
+    </div>
+  </div>
+{/snippet}
+
+{#snippet spaceTime(player: ClusterPlayer)}
+  <Lazy
+    load={() => import('../../../marks/SpaceTime.svelte')}
+    props={{ state: player.state, nowTicks: player.nowTicks, windowTicks, selected, onselect }}
+  />
+  <Picked state={player.state} {selected} {forTicks} {act} />
+{/snippet}
+
+{#snippet logs(player: ClusterPlayer)}
+  <TermTape terms={player.state.terms} nodes={player.state.nodes} />
+  <div class="small gap"></div>
+  <LogMatrix state={player.state} />
+{/snippet}
+
+{#snippet bytes(player: ClusterPlayer)}
+  {@const onserver = (id: number) => onselect({ kind: 'node', id })}
+  {@render violation(player)}
+  {@const props = { state: player.state, entry: player.entry, server, onserver }}
+  {#if Drawing}
+    <Drawing {...props} />
+  {:else}
+    <Lazy load={() => import('./ServerBytes.svelte')} {props} />
+  {/if}
+{/snippet}
+
+{#snippet violation(player: ClusterPlayer)}
+  {@const { violation } = player.state}
+  {#if violation}<Violation {violation} onshow={(entry) => player.seek(entry + 1)} />{/if}
+{/snippet}
+
+{#snippet clients(player: ClusterPlayer)}
+  {@const { operations, clients: all, nowTicks } = player.state}
+  <Lazy
+    load={() => import('../../../marks/ClientHistory.svelte')}
+    props={{ picture: liveHistory(operations, all, nowTicks, 1_000_000) }}
+  />
+  <div class="gap"></div>
+  <Lazy load={() => import('../../../marks/OperationTable.svelte')} props={{ operations }} />
+{/snippet}
+
+<style>
+  .ring-and-words {
+    display: grid;
+    grid-template-columns: minmax(0, 30rem) minmax(0, 1fr);
+    gap: var(--space-6);
+    align-items: start;
+  }
+
+  .beside {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-4);
+    isolation: isolate; /* painted once, and kept while the ring moves */
+  }
+
+  .gap {
+    height: var(--space-4);
+  }
+
+  .small {
+    height: var(--space-2);
+  }
+
+  @container figure (width < 46rem) {
+    .ring-and-words {
+      grid-template-columns: minmax(0, 1fr);
+      gap: var(--space-3);
+    }
+
+    .beside {
+      display: flex;
+      flex-direction: column-reverse;
+    }
+  }
+</style>

@@ -1,0 +1,185 @@
+// What is said of each event of the database: one sentence, from the event and the state after it.
+
+import { type Recorded, show, type WorldEvent } from '../../../../engine/index.ts';
+import { letterOf } from '../../../marks/nodes.ts';
+import type { Caption } from '../../../player/caption.ts';
+import { clusterCaption } from '../cluster/captions.ts';
+import type { DatabaseWorldEvent, KeysView, LookEvent } from './machine.ts';
+import type { DatabaseState, VersionView } from './state.ts';
+
+type Of<T extends WorldEvent['type']> = Extract<WorldEvent, { type: T }>;
+
+export function databaseCaption(
+  entry: Recorded<DatabaseWorldEvent>,
+  state: DatabaseState,
+): Caption {
+  const { event, node } = entry;
+  const who = letterOf(node);
+  switch (event.type) {
+    case 'coordinator.apply':
+      return applied(event, node, state);
+    case 'coordinator.evict':
+      return [
+        `${who} evicts the failed storage server ${letterOf(event.node)}, so that the log can be trimmed.`,
+      ];
+    case 'coordinator.clock':
+      return event.change === 'behind'
+        ? [`The wall clock of ${who} is ${event.byMs} ms behind cluster time.`]
+        : [`The wall clock of ${who} has jumped forward by ${event.byMs} ms.`];
+    case 'storage.corrupt':
+      return [`${who} finds that its store is `, { concept: 'corrupt' }, `: ${event.reason}.`];
+    case 'storage.rebuild':
+      return [`${who} ${REBUILD_STAGES[event.stage]}.`];
+    case 'storage.start':
+      return [`${who} is a storage server, and has the log up to version ${event.version}.`];
+    case 'storage.apply': {
+      const { after, upTo, versions } = event;
+      return [`${who} follows the log from ${after} to ${upTo}: ${versions} of it for its ranges.`];
+    }
+    case 'storage.read':
+      return [
+        `${who} answers as of version ${event.version}: `,
+        { code: `${show(event.start)} to ${event.end ? show(event.end) : 'the end'}` },
+        '.',
+      ];
+    case 'storage.trimmed':
+      return [`${who} was away for too long: the log goes on without it, and it begins again.`];
+    case 'database.change':
+      return [`The operator’s “${event.change}”: ${event.outcome}.`];
+    case 'watch.begin':
+      return [`Client ${who} watches `, { code: show(event.key) }, '.'];
+    case 'watch.end':
+      return [`Client ${who} is told that what it watches has changed.`];
+    case 'backup.end': {
+      const { version, outcome, sum } = event;
+      const became = outcome === 'ok' ? `is complete, with ${sum} in all accounts` : 'has failed';
+      return [`The backup of client ${who}, as of version ${version}, ${became}.`];
+    }
+    case 'transaction.begin':
+      return [`Client ${who} begins a transaction: ${event.call}.`];
+    case 'transaction.version':
+      return [`${who} reads as of `, { concept: 'version', text: `version ${event.version}` }, '.'];
+    case 'transaction.end':
+      return ended(event, who);
+    default:
+      if (event.type.startsWith('look.')) return looked(event as LookEvent, who);
+      return clusterCaption(entry as Recorded<WorldEvent>, state.cluster);
+  }
+}
+
+/** Keys from here to there, in a few letters. */
+export function keysText({ start, end }: KeysView): string {
+  if (start === '' && end === undefined) return 'all keys';
+  if (start === '') return `keys before ${end}`;
+  return end === undefined ? `keys from ${start}` : `${start} to ${end}`;
+}
+
+function applied({ version }: Of<'coordinator.apply'>, node: number, state: DatabaseState) {
+  const who = letterOf(node);
+  const entry = state.log.findLast((one) => one.version === version);
+  if (entry?.node !== node) return [`${who} applies version ${version} as well.`];
+  return [`${who} applies version ${version}: `, ...versionCaption(entry, state), '.'];
+}
+
+/** What a version was, in a few words. */
+export function versionCaption(entry: VersionView, state: DatabaseState): Caption {
+  const { record, outcome, writes, transaction } = entry;
+  if (record !== 'commit') return [`${RECORDS[record] ?? record}${OUTCOMES[outcome] ?? ''}`];
+  if (outcome !== 'done')
+    return ['a commit is ', { concept: 'aborted', text: 'refused' }, OUTCOMES[outcome] ?? ''];
+  const one = state.transactions.find(
+    ({ client, id }) => client === transaction?.client && id === transaction.id,
+  );
+  const what = one ? `the ${one.call} of ${letterOf(one.client)} ` : 'a transaction ';
+  const written = writes.map(({ key, value }) => `${key} = ${value ?? 'nothing'}`).join(', ');
+  return [what, 'is ', { concept: 'committed' }, ', ', { code: written }];
+}
+
+const REBUILD_STAGES: Readonly<Record<Of<'storage.rebuild'>['stage'], string>> = {
+  blocked: 'cannot replace its damaged store yet, because some ranges have no intact replica',
+  started: 'starts to copy its ranges from its peers into a new store',
+  finished: 'has rebuilt its store and deletes the damaged one',
+};
+
+const RECORDS: Readonly<Record<string, string>> = {
+  open: 'a client opens a session',
+  floor: 'old versions can’t be read any more',
+  trim: 'the beginning of the log isn’t needed any more',
+  enlist: 'a storage server reports itself',
+  found: 'the first map, one range for all keys',
+  join: 'a server begins to copy a range',
+  serve: 'a copy is complete, and answers reads',
+  leave: 'a server gives up a range',
+  split: 'a range is split',
+  merge: 'two ranges become one',
+  lost: 'a server has lost its disk',
+  drain: 'a server is to give up its ranges, or may have some again',
+  time: 'cluster time advances, so that values can expire',
+  'no-op': 'nothing, as at the beginning of a term',
+};
+
+const OUTCOMES: Readonly<Record<string, string>> = {
+  conflict: ': what it read has changed since',
+  'too old': ': it read too long ago',
+  'session expired': ': its session is gone',
+  'no effect': ', which changes nothing by now',
+  stale: ', and no client waits for it',
+};
+
+function ended({ call, outcome, version, value }: Of<'transaction.end'>, who: string): Caption {
+  const given = value === '' ? '' : `: ${value}`;
+  switch (outcome) {
+    case 'committed':
+      return [`${who}: its ${call} is `, { concept: 'committed' }, ` at ${version}${given}.`];
+    case 'conflict':
+      return [
+        `${who}: its ${call} has met a `,
+        { concept: 'aborted', text: 'conflict' },
+        ', and starts over.',
+      ];
+    case 'unknown':
+      return [`${who} gives up. Whether its ${call} is committed, it doesn’t know.`];
+    case 'failed':
+      return [`${who}: its ${call} has failed${given}.`];
+  }
+}
+
+function looked(event: LookEvent, who: string): Caption {
+  switch (event.type) {
+    case 'look.map': {
+      const parts = event.ranges.map(
+        (range) =>
+          `${keysText(range)} on ${range.copies.map(({ node }) => letterOf(node)).join(', ')}`,
+      );
+      return [`The map of version ${event.version}: ${parts.join('; ')}.`];
+    }
+    case 'look.floor':
+      return [`Transactions can read as of version ${event.floor} and later.`];
+    case 'look.drained': {
+      const { nodes } = event;
+      if (nodes.length === 0) return ['Every storage server may have ranges.'];
+      return [`${nodes.map(letterOf).join(', ')} is to give up its ranges.`];
+    }
+    case 'look.followed':
+      return [`${who} has followed the log to ${event.version}; nothing new was for it.`];
+    case 'look.oldest':
+      return [`${who} forgets all versions before ${event.version}.`];
+    case 'look.copies':
+      return copiesCaption(event, who);
+    case 'look.load':
+      if (event.perSecond === 0) return ['Clients ask for nothing more.'];
+      return [`Clients begin ${event.perSecond} transactions a second.`];
+    case 'look.metrics':
+      return ['All nodes that are up tell their metrics.'];
+  }
+}
+
+function copiesCaption({ copies }: Extract<LookEvent, { type: 'look.copies' }>, who: string) {
+  const here = copies.filter(({ until }) => until === undefined);
+  if (here.length === 0) return [`${who} has no range.`];
+  const told = here.map((copy) => {
+    if (copy.copiedTo === undefined) return keysText(copy);
+    return `${keysText(copy)} (copied up to ${copy.copiedTo || 'nothing yet'})`;
+  });
+  return [`${who} has ${told.join('; ')}.`];
+}

@@ -1,0 +1,320 @@
+// The world of a figure: the whole database in the simulator, a load on it, and a look at what its
+// servers don't say by themselves.
+//
+// 1. After each step the machine looks at the node that made it. What is new there becomes an event
+//    of the figure's own (`look.*`), so that the state of a picture comes from events alone.
+// 2. Every answer of a storage server is held against a replay of the log; the first wrong one stops
+//    the world.
+
+import {
+  type CoordinatorView,
+  type DatabaseMetrics,
+  DatabaseTruth,
+  databaseMetrics,
+  databaseNodes,
+  databaseWorld,
+  type DatabaseSetup as NodesSetup,
+  Random,
+  type StorageView,
+  type StoredCopy,
+  text,
+  type World,
+  type WorldAction,
+  type WorldEvent,
+} from '../../../../engine/index.ts';
+import type { Context } from '../../../player/scenario.ts';
+import type { DatabaseAction } from './actions.ts';
+
+/** Keys from `start` up to `end`, not included; undefined: to the last one. */
+export interface KeysView {
+  readonly start: string;
+  readonly end: string | undefined;
+}
+
+export interface RangeView extends KeysView {
+  /** The version that changed it last. */
+  readonly changed: number;
+  readonly copies: readonly RangeCopyView[];
+}
+
+export interface RangeCopyView {
+  /** Its server, by node. */
+  readonly node: number;
+  /** False while the copy is being made. */
+  readonly serves: boolean;
+  /** Whose place it will take; undefined: nobody's. */
+  readonly replaces: number | undefined;
+}
+
+/** A copy as its server has it. */
+export interface StoredCopyView extends KeysView {
+  /** Keys before this one are there; undefined: all of them. */
+  readonly copiedTo: string | undefined;
+  /** The oldest version that it can answer for. */
+  readonly from: number;
+  /** The version at which it left the map; undefined: it is on it. */
+  readonly until: number | undefined;
+}
+
+/** What the machine has seen. */
+export type LookEvent =
+  | { readonly type: 'look.map'; readonly version: number; readonly ranges: readonly RangeView[] }
+  /** Transactions can't read as of an older version. */
+  | { readonly type: 'look.floor'; readonly floor: number }
+  /** Whose ranges are to move away. */
+  | { readonly type: 'look.drained'; readonly nodes: readonly number[] }
+  /** A storage server has followed the log over versions that aren't for it. */
+  | { readonly type: 'look.followed'; readonly version: number }
+  /** It has forgotten the versions before this one. */
+  | { readonly type: 'look.oldest'; readonly version: number }
+  | { readonly type: 'look.copies'; readonly copies: readonly StoredCopyView[] }
+  | { readonly type: 'look.load'; readonly perSecond: number }
+  /** What all nodes that are up say of themselves. */
+  | { readonly type: 'look.metrics'; readonly metrics: DatabaseMetrics };
+
+export type DatabaseWorldEvent = WorldEvent | LookEvent;
+
+export interface DatabaseOptions extends NodesSetup {
+  /** Another world than the usual one, of the same nodes. */
+  readonly make?: (options: Parameters<typeof databaseWorld>[0]) => World;
+  /** What a figure can do besides: the action `stage` names one. */
+  readonly stages?: Readonly<Record<string, (machine: DatabaseMachine) => void>>;
+  /** Metrics are looked at this often; by default never. */
+  readonly metricsTicks?: number;
+}
+
+type CoordinatorState = NonNullable<CoordinatorView['machine']>['state'];
+
+const SECOND_TICKS = 1_000_000;
+/** Of the transactions of a load, one in so many counts all the money. */
+const SUM_EVERY = 8;
+
+interface Stored {
+  applied: number;
+  oldest: number;
+  copies: readonly StoredCopy[];
+}
+
+export class DatabaseMachine {
+  readonly world: World;
+  readonly nodes: ReturnType<typeof databaseNodes>;
+  readonly #stages: NonNullable<DatabaseOptions['stages']>;
+  readonly #trace: (event: DatabaseWorldEvent) => void;
+  readonly #stamp: (node: number, timeTicks: number) => void;
+  readonly #truth = new DatabaseTruth();
+  readonly #random: Random;
+  #wrong: string | undefined;
+  #heard = 0;
+  #heardMax = Number.POSITIVE_INFINITY;
+
+  // What was told of the nodes.
+  #map: readonly RangeView[] = [];
+  #floor = 0;
+  #drained = '';
+  readonly #stored = new Map<number, Stored>();
+
+  readonly #metricsTicks: number | undefined;
+  #metricsAtTicks = 0;
+
+  // The load.
+  #accounts = 0;
+  #perSecond = 0;
+  #loadAtTicks = Number.POSITIVE_INFINITY;
+  #asked = 0;
+
+  constructor({ seed, trace, stamp }: Context<DatabaseWorldEvent>, options: DatabaseOptions) {
+    const { stages = {}, make = databaseWorld, metricsTicks, ...setup } = options;
+    this.#metricsTicks = metricsTicks;
+    this.#stages = stages;
+    this.#trace = (event) => {
+      this.#heard++;
+      trace(event);
+    };
+    this.#stamp = stamp;
+    this.#random = new Random(seed).fork('load');
+    this.nodes = databaseNodes(setup);
+    let speaker = 0;
+    this.world = make({
+      ...setup,
+      seed,
+      trace: (event) => this.#hear(event, speaker),
+      stamp: (node, timeTicks) => {
+        speaker = node;
+        stamp(node, timeTicks);
+      },
+      onStep: (node) => this.#look(node),
+    });
+  }
+
+  apply({ forTicks = 0, events, ...action }: DatabaseAction): void {
+    this.#heard = 0;
+    this.#heardMax = events ?? Number.POSITIVE_INFINITY;
+    if (action.do === 'run') this.run(action.ticks);
+    else if (action.do === 'load') this.#load(action.perSecond);
+    else if (action.do === 'link') this.#link(action.between, action.isCut);
+    else if (action.do === 'isolate') this.#isolate(action.node);
+    else if (action.do === 'stage') this.#stages[action.stage]?.(this);
+    else this.act(action as WorldAction);
+    if (forTicks > 0) this.run(forTicks);
+  }
+
+  get isOver(): boolean {
+    return this.#heard >= this.#heardMax || this.world.violation !== undefined;
+  }
+
+  act(action: WorldAction): void {
+    if (this.isOver) return;
+    const { accounts } = action.do === 'command' ? (action.command as { accounts?: number }) : {};
+    this.#accounts = accounts ?? this.#accounts;
+    this.world.act(action);
+  }
+
+  run(ticks: number): void {
+    const { world } = this;
+    const endTicks = world.nowTicks + ticks;
+    while (!this.isOver && world.nowTicks < endTicks) {
+      const untilTicks = Math.min(endTicks, this.#loadAtTicks);
+      if (world.nowTicks < untilTicks) world.run(untilTicks - world.nowTicks, 1);
+      else this.#ask();
+    }
+  }
+
+  #link([a, b]: readonly [number, number], isCut: boolean): void {
+    this.act({ do: isCut ? 'sever' : 'mend', from: a, to: b });
+    this.act({ do: isCut ? 'sever' : 'mend', from: b, to: a });
+  }
+
+  /** Clients still reach it. */
+  #isolate(node: number): void {
+    const { coordinators, storage } = this.nodes;
+    const others = [...coordinators, ...storage].filter((id) => id !== node);
+    this.act({ do: 'partition', groups: [[node], others] });
+  }
+
+  /** Who has a copy of the range that holds the key, or is about to. */
+  serversOf(key: string): readonly number[] {
+    const range = this.#map.findLast(({ start }) => start <= key);
+    return range?.copies.map(({ node }) => node) ?? [];
+  }
+
+  // The load.
+
+  #load(perSecond: number): void {
+    this.#perSecond = perSecond;
+    this.#stamp(0, this.world.nowTicks);
+    this.#trace({ type: 'look.load', perSecond });
+    this.#plan();
+  }
+
+  #plan(): void {
+    const pauseTicks = Math.round(SECOND_TICKS / this.#perSecond);
+    this.#loadAtTicks = this.world.nowTicks + pauseTicks;
+  }
+
+  /** One transaction more, from each client in turn. */
+  #ask(): void {
+    const { clients } = this.nodes;
+    const random = this.#random;
+    const accounts = this.#accounts;
+    const node = clients[this.#asked++ % clients.length] as number;
+    this.#plan();
+    if (accounts < 2) return;
+    const from = random.below(accounts);
+    const to = (from + 1 + random.below(accounts - 1)) % accounts;
+    const command =
+      this.#asked % SUM_EVERY === 0
+        ? { run: 'sum', accounts }
+        : { run: 'transfer', from, to, amount: random.between(1, 20) };
+    this.world.act({ do: 'command', node, command });
+  }
+
+  // What is seen.
+
+  #hear(event: WorldEvent, node: number): void {
+    if (event.type === 'coordinator.apply') this.#wrong ??= this.#truth.apply(event);
+    else if (event.type === 'storage.read') this.#wrong ??= this.#truth.check(event);
+    else if (event.type === 'storage.apply') this.#storedOn(node).applied = event.upTo;
+    else if (event.type === 'storage.start') this.#storedOn(node).applied = event.version;
+    this.#trace(event);
+  }
+
+  #storedOn(node: number): Stored {
+    const known = this.#stored.get(node) ?? { applied: 0, oldest: 0, copies: [] };
+    this.#stored.set(node, known);
+    return known;
+  }
+
+  #look(node: number): void {
+    const { coordinators, storage } = this.nodes;
+    const isCoordinator = coordinators.includes(node);
+    if (isCoordinator || storage.includes(node)) {
+      const { program } = this.world.node(node);
+      this.#stamp(node, this.world.nowTicks);
+      if (program !== undefined && isCoordinator) this.#lookAtMap(program as CoordinatorView);
+      else if (program !== undefined) this.#lookAtCopies(node, program as StorageView);
+    }
+    if (this.#metricsTicks !== undefined && this.world.nowTicks >= this.#metricsAtTicks) {
+      this.#metricsAtTicks = this.world.nowTicks + this.#metricsTicks;
+      this.#stamp(0, this.world.nowTicks);
+      this.#trace({ type: 'look.metrics', metrics: databaseMetrics(this.world) });
+    }
+    if (this.#wrong !== undefined)
+      this.world.violate({ invariant: 'answers are right', message: this.#wrong, entries: [] });
+  }
+
+  /** Only who has applied as much as anybody has news. */
+  #lookAtMap({ machine }: CoordinatorView): void {
+    if (machine === undefined || machine.state.version < this.#truth.version) return;
+    const { version, floor, map, servers } = machine.state;
+    const isChanged =
+      map.ranges.length !== this.#map.length ||
+      map.ranges.some((range, i) => range.changed !== this.#map[i]?.changed);
+    if (isChanged) {
+      this.#map = rangesOf(machine.state);
+      this.#trace({ type: 'look.map', version, ranges: this.#map });
+    }
+    const drained = [...servers.values()].filter(({ isDraining }) => isDraining);
+    const nodes = drained.map(({ node }) => node);
+    if (nodes.join() !== this.#drained) {
+      this.#drained = nodes.join();
+      this.#trace({ type: 'look.drained', nodes });
+    }
+    if (floor === this.#floor) return;
+    this.#floor = floor;
+    this.#trace({ type: 'look.floor', floor });
+  }
+
+  #lookAtCopies(node: number, { applied, oldest, copies }: StorageView): void {
+    const known = this.#storedOn(node);
+    if (applied !== known.applied) this.#trace({ type: 'look.followed', version: applied });
+    if (oldest !== known.oldest) this.#trace({ type: 'look.oldest', version: oldest });
+    const isNew = copies !== known.copies && copies.length + known.copies.length > 0;
+    Object.assign(known, { applied, oldest, copies });
+    if (!isNew) return;
+    this.#trace({
+      type: 'look.copies',
+      copies: copies.map((copy) => ({
+        ...keysOf(copy),
+        copiedTo: copy.copiedTo && text(copy.copiedTo),
+        from: copy.from,
+        until: copy.until === Number.POSITIVE_INFINITY ? undefined : copy.until,
+      })),
+    });
+  }
+}
+
+function rangesOf({ map, servers }: CoordinatorState): RangeView[] {
+  const nodeOf = (server: number) => servers.get(server)?.node ?? 0;
+  return map.ranges.map((range) => ({
+    ...keysOf(range),
+    changed: range.changed,
+    copies: range.copies.map(({ server, serves, replaces }) => ({
+      ...{ node: nodeOf(server), serves },
+      replaces: replaces === 0 ? undefined : nodeOf(replaces),
+    })),
+  }));
+}
+
+function keysOf({ start, end }: { start: Uint8Array; end: Uint8Array | undefined }): KeysView {
+  return { start: text(start), end: end && text(end) };
+}

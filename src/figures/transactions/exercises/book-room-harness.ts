@@ -1,0 +1,95 @@
+// Meetings of an hour, which may begin at every half hour: two bookings of different keys can
+// overlap. The reader's function must look at the range in which they would, and at no more of it.
+
+import { type Database, memoryFiles, open } from '../../../../engine/index.ts';
+import type { Answer, Case, Harness } from '../../../runner/harness.ts';
+import { inEveryOrder, type Ran } from './every-order.ts';
+
+const PREFIX = 'room/';
+const HOUR = 60;
+const clock = (minutes: number) =>
+  `${Math.floor(minutes / HOUR)}:${String(minutes % HOUR).padStart(2, '0')}`;
+
+/** When the booked meetings begin, in minutes. */
+async function booked(db: Database<'utf8'>): Promise<number[]> {
+  const entries = await db.scan({ prefix: PREFIX }).all();
+  return entries.map(([key]) => Number(key.slice(PREFIX.length)));
+}
+
+async function withDatabase(
+  use: (db: Database<'utf8'>) => Promise<string | undefined>,
+): Promise<string | undefined> {
+  const db = await open({ files: memoryFiles(), encoding: 'utf8' });
+  try {
+    return await use(db);
+  } finally {
+    await db.close();
+  }
+}
+
+/** Bookings one after the other. */
+function inTurn(title: string, starts: readonly number[], right: readonly number[]): Case {
+  const run = (book: Answer) =>
+    withDatabase(async (db) => {
+      for (const start of starts) await db.transact((tx) => book(tx, start) as Promise<void>);
+      const found = await booked(db);
+      if (found.join() === right.join()) return undefined;
+      return `After requests for ${starts.map(clock).join(', ')}, these are booked: ${found.map(clock).join(', ') || 'none'}.`;
+    });
+  return { title, run };
+}
+
+/** Two bookings at once, in every order. @param judge gets what is booked then */
+function atOnce(
+  title: string,
+  starts: readonly [number, number],
+  judge: (found: readonly number[], ran: Ran) => string | undefined,
+): Case {
+  const run = (book: Answer) =>
+    withDatabase((db) =>
+      inEveryOrder(
+        {
+          db,
+          isolation: 'serializable',
+          names: starts.map(clock),
+          run: (tx, name) =>
+            book(
+              tx,
+              starts.find((start) => clock(start) === name),
+            ),
+        },
+        () => db.deleteRange({ prefix: PREFIX }).then(() => {}),
+        async (ran) => judge(await booked(db), ran),
+      ),
+    );
+  return { title, run };
+}
+
+const oneOfThem = (found: readonly number[], { told }: Ran) =>
+  found.length === 1
+    ? undefined
+    : `Booked: ${found.map(clock).join(' and ') || 'none'}. The order was: ${told}.`;
+
+const TEN = 10 * HOUR;
+
+export const harness: Harness = {
+  functionName: 'book',
+  cases: [
+    inTurn(
+      'a meeting that overlaps with none is booked',
+      [TEN, TEN + HOUR, TEN - HOUR],
+      [TEN - HOUR, TEN, TEN + HOUR],
+    ),
+    inTurn('one that would overlap is not', [TEN, TEN + 30, TEN - 30, TEN], [TEN]),
+    atOnce('10:00 and 10:30 at the same time: one of them is booked', [TEN, TEN + 30], oneOfThem),
+    atOnce(
+      '9:00 and 15:00 at the same time: neither has to run again',
+      [9 * HOUR, 15 * HOUR],
+      (found, { runs, told }) => {
+        if (found.length < 2) return `Booked: ${found.map(clock).join(', ') || 'none'}.`;
+        if (runs === 2) return undefined;
+        return `One was refused and ran again, because it had read what the other wrote. The order was: ${told}.`;
+      },
+    ),
+  ],
+};

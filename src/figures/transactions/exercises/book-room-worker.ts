@@ -1,0 +1,4 @@
+import { serve } from '../../../runner/serve.ts';
+import { harness } from './book-room-harness.ts';
+
+serve(harness);

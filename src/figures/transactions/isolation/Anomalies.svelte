@@ -1,0 +1,17 @@
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import Stage from './Stage.svelte';
+import { anomalies } from './scenario.ts';
+</script>
+
+<Figure
+  scenario={anomalies}
+  question="Which level prevents which anomaly?"
+  stageLabel="Steps"
+  stageHeight="32rem"
+  actions="none"
+>
+  {#snippet stage(player)}
+    <Stage {player} isGallery />
+  {/snippet}
+</Figure>

@@ -1,0 +1,17 @@
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import Stage from './Stage.svelte';
+import { isolation } from './scenario.ts';
+</script>
+
+<Figure
+  scenario={isolation}
+  question="Can both doctors go home?"
+  stageLabel="Steps"
+  stageHeight="28rem"
+  actions="none"
+>
+  {#snippet stage(player)}
+    <Stage {player} />
+  {/snippet}
+</Figure>

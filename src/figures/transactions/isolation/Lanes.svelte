@@ -1,0 +1,237 @@
+<script lang="ts">
+// The steps of each program as cards in its column, the first to be done on top. A card is moved by
+// dragging it, or with the arrow keys; each move is a new run, shown at its end.
+//
+// Cards are positioned, not put in order in the page: one that is held stays the same element.
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import type { IsolationScenario } from './scenario.ts';
+import { moved, placed } from './schedule.ts';
+import { type ProgramStep, storyOf } from './stories.ts';
+
+interface Props {
+  player: PlayerOf<IsolationScenario>;
+  onorder: (order: string) => void;
+}
+let { player, onorder }: Props = $props();
+
+const state = $derived(player.state);
+const plan = $derived(state.plan);
+const clients = $derived(storyOf(plan.story).clients);
+const places = $derived(placed(plan.order));
+const programs = $derived(clients.map((client) => client.program()));
+
+let lanes: HTMLElement;
+/** The card that is held: its column and number. */
+let held: string | undefined = $state.raw();
+
+const placeOf = (client: number, step: number) =>
+  places.findIndex((at) => at.client === client && at.step === step);
+
+function textOf(client: number, step: number): string {
+  return programs[client]?.[step]?.text ?? clients[client]?.end ?? '';
+}
+
+function move(from: number, to: number): void {
+  const order = moved(plan.order, from, to);
+  if (order !== plan.order) onorder(order);
+}
+
+function onkeydown(event: KeyboardEvent, place: number): void {
+  const by = { ArrowUp: -1, ArrowDown: 1 }[event.key];
+  if (by === undefined) return;
+  event.preventDefault();
+  // Past the next step of another program: among its own a step keeps its place.
+  let to = place + by;
+  while (plan.order[to] === plan.order[place]) to += by;
+  if (to >= 0 && to < plan.order.length) move(place, to);
+}
+
+function onpointerdown(event: PointerEvent, key: string): void {
+  const card = event.currentTarget as HTMLElement;
+  const isOnGrip = (event.target as Element).closest('.grip') !== null;
+  if (event.button !== 0 || (event.pointerType !== 'mouse' && !isOnGrip)) return;
+  card.setPointerCapture(event.pointerId);
+  held = key;
+}
+
+function onpointermove(event: PointerEvent, key: string, place: number): void {
+  if (held !== key) return;
+  const { top, height } = lanes.getBoundingClientRect();
+  const to = Math.floor(((event.clientY - top) / height) * plan.order.length);
+  const target = Math.min(Math.max(to, 0), plan.order.length - 1);
+  if (target !== place) move(place, target);
+}
+</script>
+
+{#snippet card(client: number, step: number)}
+  {@const place = placeOf(client, step)}
+  {@const key = `${client}-${step}`}
+  {@const end = step === programs[client]?.length ? state.ends[client] : undefined}
+  <button
+    class="card"
+    type="button"
+    data-moves
+    data-done={place < state.said.length}
+    data-current={place === state.said.length - 1 && state.finding === undefined}
+    data-end={end}
+    data-held={held === key}
+    style:transform="translateY({place * 100}%)"
+    onkeydown={(event) => onkeydown(event, place)}
+    onpointerdown={(event) => onpointerdown(event, key)}
+    onpointermove={(event) => onpointermove(event, key, place)}
+    onlostpointercapture={() => (held = undefined)}
+  >
+    <span class="sheet">
+      <span class="text">{textOf(client, step)}</span>
+      <span class="said">{state.said[place] ?? ' '}</span>
+      <span class="sr-only">, step {place + 1} of {places.length} of all; Up and Down move it</span>
+    </span>
+    <svg class="grip" viewBox="0 0 16 24" aria-hidden="true"
+      ><path d="M4 9l4-4 4 4M4 15l4 4 4-4" /></svg
+    >
+  </button>
+{/snippet}
+
+<div class="lanes" class:isNarrow={clients.length > 2} style:--lanes={clients.length} style:--rows={places.length}>
+  {#each clients as client, i (client.name)}
+    <p id="lane-{player.scenario.id}-{i}">{client.name}</p>
+  {/each}
+  <div class="rows" bind:this={lanes}>
+    {#each programs as steps, client (client)}
+      <div class="lane" role="group" aria-labelledby="lane-{player.scenario.id}-{client}">
+        {#each [...(steps as readonly ProgramStep[]), null] as _, step (step)}
+          {@render card(client, step)}
+        {/each}
+      </div>
+    {/each}
+  </div>
+</div>
+
+<style>
+  .lanes {
+    --row: 3.25rem;
+    display: grid;
+    grid-template-columns: repeat(var(--lanes), minmax(0, 1fr));
+    column-gap: var(--space-2);
+  }
+
+  p {
+    margin: 0;
+    padding-inline: var(--space-2);
+    font-weight: 600;
+  }
+
+  .rows {
+    display: grid;
+    grid-column: 1 / -1;
+    grid-template-columns: subgrid;
+    height: calc(var(--rows) * var(--row));
+    background: repeating-linear-gradient(
+      transparent 0 calc(var(--row) - 1px),
+      var(--line) calc(var(--row) - 1px) var(--row)
+    );
+  }
+
+  .lane {
+    position: relative;
+  }
+
+  .card {
+    position: absolute;
+    inset: 0 0 auto;
+    display: flex;
+    height: var(--row);
+    padding: 2px 0;
+    background: none;
+    border: 0;
+    text-align: start;
+    cursor: grab;
+  }
+
+  .card[data-held='true'] {
+    z-index: 1;
+    cursor: grabbing;
+  }
+
+  .sheet {
+    flex: 1;
+    min-width: 0;
+    padding: 2px var(--space-2);
+    background: var(--surface);
+    border: var(--stroke) dashed var(--line-strong);
+    border-inline-end: 0;
+    border-radius: var(--radius) 0 0 var(--radius);
+    line-height: 1.35;
+  }
+
+  .text,
+  .said {
+    display: block;
+    overflow: hidden;
+    font-family: var(--font-mono);
+    font-size: var(--text-label);
+    text-overflow: ellipsis;
+    white-space: nowrap;
+  }
+
+  .said {
+    color: var(--ink-soft);
+  }
+
+  .grip {
+    flex: none;
+    width: 1.75rem;
+    height: 100%;
+    padding-inline: 0.375rem;
+    background: var(--surface);
+    border: var(--stroke) dashed var(--line-strong);
+    border-inline-start: 0;
+    border-radius: 0 var(--radius) var(--radius) 0;
+    fill: none;
+    stroke: var(--ink-soft);
+    stroke-width: 1.5;
+    touch-action: none;
+  }
+
+  [data-done='true'] > :is(.sheet, .grip) {
+    border-style: solid;
+    border-color: var(--ink);
+  }
+
+  [data-end='committed'] .said {
+    font-weight: 600;
+    color: var(--s-committed);
+  }
+
+  [data-end='refused'] .said {
+    font-weight: 600;
+    color: var(--c-corrupt);
+  }
+
+  [data-current='true'] > :is(.sheet, .grip),
+  [data-held='true'] > :is(.sheet, .grip) {
+    border-color: var(--c-current);
+    background: var(--accent-wash);
+  }
+
+  .card:focus-visible {
+    z-index: 1;
+    outline-offset: -2px;
+  }
+
+  @container figure (width < 40rem) {
+    .lanes {
+      column-gap: var(--space-1);
+    }
+
+    .sheet {
+      padding-inline: var(--space-1);
+    }
+
+    /* Three columns leave room for a word or two. */
+    .isNarrow .grip {
+      width: 1.5rem;
+      padding-inline: 0.25rem;
+    }
+  }
+</style>

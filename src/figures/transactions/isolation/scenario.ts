@@ -1,0 +1,104 @@
+// Two or three programs, an order for their steps, and an isolation level. A change of any of them
+// is another run, from the first step to the verdict.
+
+import type { Isolation, Recorded, SerializableVerdict } from '../../../../engine/index.ts';
+import type { Scenario } from '../../../player/scenario.ts';
+import { isolationCaption } from './caption.ts';
+import { isOrderOf, serialOrder } from './schedule.ts';
+import { type Finding, STORIES, STORY_NAMES } from './stories.ts';
+import { type End, type IsolationAction, type IsolationEvent, IsolationWorld } from './world.ts';
+
+/** From weak to strong. */
+export const LEVELS: readonly Isolation[] = ['read committed', 'snapshot', 'serializable'];
+
+export interface IsolationState {
+  readonly plan: IsolationAction;
+  /** What each step said, in the order in which they were done. */
+  readonly said: readonly string[];
+  /** By the number of the client. */
+  readonly ends: Readonly<Record<number, End>>;
+  readonly finding: Finding | undefined;
+  readonly verdict: SerializableVerdict | undefined;
+}
+
+export type IsolationScenario = Scenario<
+  IsolationWorld,
+  IsolationAction,
+  IsolationState,
+  IsolationEvent
+>;
+
+function isolationScenario(id: string, plan: IsolationAction): IsolationScenario {
+  return {
+    id,
+    version: 1,
+    seed: 1,
+    script: [plan],
+    create: (context) => new IsolationWorld(context),
+    apply: (world, action) => world.run(action),
+    initial: begun(plan),
+    project,
+    opening: ['Each column is a program in a transaction. The steps are done from top to bottom.'],
+    caption: isolationCaption,
+    mark: ({ event }) =>
+      event.type === 'client.end'
+        ? { kind: event.end === 'committed' ? 'sync' : 'error', label: event.end }
+        : undefined,
+    label: ({ story, isolation, order }) => `${story}, ${isolation}, ${order}`,
+    // Its controls are on the stage: they stand for the whole run, not for one more thing in it.
+    offers: () => [],
+    parse,
+  };
+}
+
+const doctors: IsolationAction = {
+  do: 'run',
+  story: 'Write skew',
+  isolation: 'snapshot',
+  order: serialOrder(STORIES['Write skew']),
+};
+
+/** Two doctors, one after the other: the reader is to mix their steps. */
+export const isolation = isolationScenario('isolation', doctors);
+
+/** The order in which both leave. */
+export const BOTH_LEAVE: IsolationAction = { ...doctors, order: STORIES['Write skew'].order };
+
+export const anomalies = isolationScenario('anomalies', {
+  do: 'run',
+  story: 'Lost update',
+  isolation: 'read committed',
+  order: STORIES['Lost update'].order,
+});
+
+function begun(plan: IsolationAction): IsolationState {
+  return { plan, said: [], ends: {}, finding: undefined, verdict: undefined };
+}
+
+function project(state: IsolationState, { event }: Recorded<IsolationEvent>): IsolationState {
+  switch (event.type) {
+    case 'schedule.begin':
+      return begun(event.plan);
+    case 'client.step':
+      return { ...state, said: [...state.said, event.said] };
+    case 'client.end': {
+      const ends = { ...state.ends, [event.at.client]: event.end };
+      return { ...state, said: [...state.said, event.end], ends };
+    }
+    case 'rule.check':
+      return { ...state, finding: { holds: event.holds, found: event.found } };
+    case 'check.verdict':
+      return { ...state, verdict: event.verdict };
+    default:
+      return state;
+  }
+}
+
+function parse(given: unknown): IsolationAction | undefined {
+  if (typeof given !== 'object' || given === null) return undefined;
+  const { do: verb, story, isolation: level, order } = given as Record<string, unknown>;
+  const name = STORY_NAMES.find((one) => one === story);
+  const known = LEVELS.find((one) => one === level);
+  if (verb !== 'run' || !name || !known || !isOrderOf(STORIES[name], order)) return undefined;
+  return { do: verb, story: name, isolation: known, order };
+}

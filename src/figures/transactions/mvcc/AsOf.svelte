@@ -1,0 +1,17 @@
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import AsOfStage from './AsOfStage.svelte';
+import { asOf } from './as-of.ts';
+</script>
+
+<Figure
+  scenario={asOf}
+  question="What does a reader see that began before the last writes?"
+  stageLabel="Versions"
+  stageHeight="22rem"
+  source={false}
+>
+  {#snippet stage(player)}
+    <AsOfStage state={player.state} />
+  {/snippet}
+</Figure>

@@ -1,0 +1,23 @@
+<script lang="ts" module>
+import { prepare } from '../../../player/history.ts';
+import { bloat } from './bloat.ts';
+
+await prepare(bloat);
+</script>
+
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import BloatStage from './BloatStage.svelte';
+</script>
+
+<Figure
+  scenario={bloat}
+  question="What does it cost to forget one reader?"
+  stageLabel="Bytes"
+  stageHeight="20rem"
+  source={false}
+>
+  {#snippet stage(player)}
+    <BloatStage state={player.state} />
+  {/snippet}
+</Figure>

@@ -1,0 +1,126 @@
+// A price list that is written again and again, and readers of every version of it.
+//
+// After each write the store is scanned as of each number from 1 on. So what lights up in the
+// figure is what the engine has just found, and that old answers stay the same is seen, not assumed.
+
+import { Batch, MemoryFiles, type Recorded, Store, text, utf8 } from '../../../../engine/index.ts';
+import type { Caption } from '../../../player/caption.ts';
+import type { Context, Offer, Scenario } from '../../../player/scenario.ts';
+import { isKey, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
+
+export type AsOfAction = { readonly do: 'put' | 'delete'; readonly key: string };
+
+/** What a reader finds: a number of a version for each key that is there. */
+export type Found = readonly number[];
+
+export interface AsOfEvent {
+  readonly type: 'client.version';
+  readonly version: Version;
+  /** For the readers of 1, 2 and so on. */
+  readonly found: readonly Found[];
+}
+
+export interface AsOfState {
+  readonly versions: readonly Version[];
+  readonly found: readonly Found[];
+}
+
+export class AsOfWorld {
+  readonly #trace: (event: AsOfEvent) => void;
+  readonly #store: Store;
+  #versions: readonly Version[] = [];
+
+  constructor({ seed, trace }: Context<AsOfEvent>) {
+    this.#trace = trace;
+    this.#store = Store.open({ files: new MemoryFiles(), seed, compaction: 'none' });
+  }
+
+  apply({ do: what, key }: AsOfAction): void {
+    const value = what === 'delete' ? null : nextPrice(this.#versions, key);
+    const batch = new Batch();
+    if (value === null) batch.delete(utf8(key));
+    else batch.put(utf8(key), utf8(value));
+    const version = { key, sequence: this.#store.write(batch), value };
+    this.#versions = [...this.#versions, version];
+    const readers = this.#versions.map(({ sequence }) => this.#scan(sequence));
+    this.#trace({ type: 'client.version', version, found: readers });
+  }
+
+  /** Reads all there is, as of a number: it is all that the store is told. */
+  #scan(sequence: number): Found {
+    const scan = this.#store.scan({}, { sequence });
+    const found: number[] = [];
+    while (scan.next()) found.push(this.#versionOf(text(scan.key), text(scan.value)));
+    scan.close();
+    return found;
+  }
+
+  #versionOf(key: string, value: string): number {
+    const version = this.#versions.find((one) => one.key === key && one.value === value);
+    if (version === undefined) throw new Error(`no version of ${key} is ${value}`);
+    return version.sequence;
+  }
+}
+
+const put = (key: string): AsOfAction => ({ do: 'put', key });
+
+export const asOf: Scenario<AsOfWorld, AsOfAction, AsOfState, AsOfEvent> = {
+  id: 'as-of',
+  version: 1,
+  seed: 1,
+  script: [
+    put('crab'),
+    put('eel'),
+    put('ray'),
+    put('crab'),
+    put('eel'),
+    { do: 'delete', key: 'ray' },
+    put('tuna'),
+    put('crab'),
+  ],
+  create: (context) => new AsOfWorld(context),
+  apply: (world, action) => world.apply(action),
+  initial: { versions: [], found: [] },
+  project: ({ versions }, { event }) => ({
+    versions: [...versions, event.version],
+    found: event.found,
+  }),
+  opening: ['A price list, still empty. Each write gets the next number.'],
+  caption,
+  mark: ({ event: { version } }) =>
+    version.value === null ? { kind: 'write', label: `${version.key} is deleted` } : undefined,
+  label: ({ do: what, key }) => (what === 'put' ? `Raise the price of ${key}` : `Delete ${key}`),
+  offers,
+  parse,
+};
+
+function caption({ event: { version } }: Recorded<AsOfEvent>, { versions }: AsOfState): Caption {
+  const { key, sequence, value } = version;
+  const older = versions.filter((one) => one.key === key).length - 1;
+  const what: Caption =
+    value === null
+      ? [`Write ${sequence} deletes `, { code: key }]
+      : [`Write ${sequence} sets `, { code: key }, ` to ${value}`];
+  if (older === 0) return [...what, ': its first ', { concept: 'version' }, '.'];
+  const rest = older === 1 ? 'the older one stays' : `${older} older ones stay`;
+  return [...what, ', in a new ', { concept: 'version' }, `; ${rest}.`];
+}
+
+function offers({ versions }: AsOfState): Offer<AsOfAction>[] {
+  const isFull = versions.length >= VERSIONS_MAX;
+  const newest = versions.findLast(({ key }) => key === 'eel');
+  const full = 'The figure has no room for more.';
+  const gone = 'There is no eel to delete.';
+  return [
+    { action: put('crab'), ...(isFull && { unavailable: full }) },
+    {
+      action: { do: 'delete', key: 'eel' },
+      ...(isFull ? { unavailable: full } : !newest?.value && { unavailable: gone }),
+    },
+  ];
+}
+
+function parse(given: unknown): AsOfAction | undefined {
+  const { do: what, key } = given as Record<string, unknown>;
+  return (what === 'put' || what === 'delete') && isKey(key) ? { do: what, key } : undefined;
+}

@@ -1,0 +1,57 @@
+// Whether the reader of the page knows what a compaction may drop. The compaction itself has said it.
+
+import type { Verdict } from '../../../exercise/check.ts';
+import type { HistoryMade } from '../../../exercise/history.ts';
+import {
+  type Compacted,
+  listed,
+  type ReadersAction,
+  type ReadersEvent,
+  type ReadersState,
+  readers,
+} from './readers.ts';
+
+/** The version that two readers hold. */
+const TWICE = 3;
+
+export function knowsWhatMayGo({
+  state: { compactions, held },
+}: HistoryMade<ReadersAction, ReadersState, ReadersEvent>): Verdict {
+  const wrong = compactions.map(mistakeIn).find((say) => say !== undefined);
+  if (wrong !== undefined)
+    return { verdict: 'wrong', say: `${wrong} Go back to before the compaction, and mark again.` };
+  const last = compactions.at(-1);
+  if (last === undefined) return { verdict: 'open', say: 'Mark versions, then press Compact.' };
+  const readersOf = (at: readonly number[]) => at.filter((version) => version === TWICE).length;
+  const right = last.dropped.length === 0 ? 'Right: nothing.' : `Right: ${listed(last.dropped)}.`;
+  if (compactions.some((one) => readersOf(one.held) === 1))
+    return {
+      verdict: 'right',
+      say: `${right} The other reader of ${TWICE} still needs what the first one needed.`,
+    };
+  if (readersOf(held) === 0)
+    return { verdict: 'open', say: `Both readers of ${TWICE} are closed. Go back, and close one.` };
+  const next = readersOf(held) === 2 ? `Now close one reader of ${TWICE}, mark` : 'Now mark';
+  return { verdict: 'open', say: `${right} ${next} what may go by that, and compact again.` };
+}
+
+/** What was marked and kept, or dropped and not marked. */
+function mistakeIn({ marked, dropped, held }: Compacted): string | undefined {
+  const kept = marked.filter((sequence) => !dropped.includes(sequence));
+  const missed = dropped.filter((sequence) => !marked.includes(sequence));
+  if (kept.length > 0) {
+    const [version = 0] = kept;
+    const reader = held.find((one) => one >= version);
+    const who = reader === undefined ? 'a reader who comes now' : `a reader of ${reader}`;
+    return `The compaction has kept ${listed(kept)}: ${who} finds version ${version}.`;
+  }
+  if (missed.length === 0) return undefined;
+  return `The compaction has also dropped ${listed(missed)}, which no reader can find.`;
+}
+
+export const SOLUTION: readonly ReadersAction[] = [
+  ...readers.script,
+  { do: 'compact', marked: [1, 4, 8] },
+  { do: 'close', version: TWICE },
+  { do: 'compact', marked: [] },
+];

@@ -1,0 +1,11 @@
+<script lang="ts">
+import SweepPlot from '../../../sweep/SweepPlot.svelte';
+import type { Values } from '../../../sweep/sweep.ts';
+import { againstThinking } from './sweeps.ts';
+
+let { known }: { known: readonly Values[] } = $props();
+
+const worker = () => new Worker(new URL('./sweep-worker.ts', import.meta.url), { type: 'module' });
+</script>
+
+<SweepPlot sweep={againstThinking} question="Where is the cliff?" {known} {worker} />

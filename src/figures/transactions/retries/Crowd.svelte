@@ -1,0 +1,24 @@
+<script lang="ts" module>
+import { prepare } from '../../../player/history.ts';
+import { crowd } from './scenario.ts';
+
+await prepare(crowd);
+</script>
+
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import CrowdStage from './CrowdStage.svelte';
+</script>
+
+<Figure
+  scenario={crowd}
+  question="Twenty clients count together. What if each of them thinks longer?"
+  stageLabel="Clients"
+  stageHeight="25rem"
+  actions="none"
+  source={false}
+>
+  {#snippet stage(player)}
+    <CrowdStage {player} />
+  {/snippet}
+</Figure>

@@ -1,0 +1,206 @@
+<script lang="ts">
+// A row for each client, time across: a bar is one try, from its read to its verdict.
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import { CLIENTS, type CrowdSetup, PROGRAMS, type Program, RUN_MS, type Try } from './crowd.ts';
+import { type CrowdAction, type crowd, PROGRAM_NAMES, THINK_MS, WINDOW_MS } from './scenario.ts';
+
+let { player }: { player: PlayerOf<typeof crowd> } = $props();
+
+const uid = $props.id();
+const now = $derived(player.state);
+const startMs = $derived(Math.max(0, now.nowMs - WINDOW_MS));
+const busyShare = $derived(Math.round((100 * now.busyMs) / Math.max(now.nowMs, 1)));
+const sums = $derived([
+  ['increments', String(now.committed)],
+  ['tries thrown away', String(now.refused)],
+  ['store busy', `${Math.min(busyShare, 100)} %`],
+]);
+const placeOf = ({ client, beganMs, endedMs }: Try) => {
+  const fromMs = Math.max(beganMs - startMs, 0);
+  return {
+    x: fromMs,
+    y: client + 0.12,
+    width: Math.max(endedMs - startMs - fromMs, 0),
+    height: 0.76,
+  };
+};
+
+/** The same second with other settings, seen at its end. */
+function change(part: Partial<CrowdSetup>): void {
+  const action: CrowdAction = { do: 'run', ...now.setup, ...part };
+  player.replace({ ...player.run.history, actions: [action] }, 'other settings');
+  player.seek(player.length);
+}
+</script>
+
+<div class="knobs">
+  <label for="{uid}-think">Each thinks for <b>{now.setup.thinkMs} ms</b></label>
+  <input
+    id="{uid}-think"
+    type="range"
+    min="0"
+    max={THINK_MS.length - 1}
+    step="1"
+    value={THINK_MS.indexOf(now.setup.thinkMs)}
+    aria-valuetext="{now.setup.thinkMs} ms"
+    onkeydown={(event) => event.stopPropagation()}
+    oninput={({ currentTarget }) => change({ thinkMs: THINK_MS[Number(currentTarget.value)] ?? 0 })}
+  />
+  <label for="{uid}-program">Program</label>
+  <select
+    id="{uid}-program"
+    value={now.setup.program}
+    onchange={({ currentTarget }) => change({ program: currentTarget.value as Program })}
+  >
+    {#each PROGRAMS as program (program)}
+      <option value={program}>{PROGRAM_NAMES[program]}</option>
+    {/each}
+  </select>
+</div>
+<dl>
+  {#each sums as [name, value] (name)}
+    <div><dt>{name}</dt><dd>{value}</dd></div>
+  {/each}
+</dl>
+<svg viewBox="0 0 {WINDOW_MS} {CLIENTS}" preserveAspectRatio="none" aria-hidden="true">
+  {#each { length: CLIENTS }, client}
+    <path class="row" d="M0 {client + 1}H{WINDOW_MS}" />
+  {/each}
+  {#each now.recent as one (`${one.client} ${one.beganMs}`)}
+    <rect data-concept={one.isCommitted ? 'version' : 'aborted'} {...placeOf(one)} />
+  {/each}
+</svg>
+<p class="note">
+  <span>{startMs.toFixed(0)} ms</span>
+  <span class="key">
+    A row for each client{now.setup.longMs === undefined ? '' : `; the first thinks for ${now.setup.longMs} ms`}.
+    <span class="concept" data-concept="version">committed</span>
+    <span class="concept" data-concept="aborted">thrown away</span>
+  </span>
+  <span>{Math.min(Math.max(now.nowMs, WINDOW_MS), RUN_MS).toFixed(0)} ms</span>
+</p>
+
+<style>
+  .knobs {
+    display: grid;
+    grid-template-columns: 11rem minmax(6rem, 1fr) auto auto;
+    gap: var(--space-2) var(--space-4);
+    align-items: center;
+  }
+
+  b,
+  dd {
+    font-family: var(--font-mono);
+  }
+
+  input {
+    min-height: var(--target);
+    margin: 0;
+    accent-color: var(--accent);
+  }
+
+  select {
+    min-height: var(--target);
+    padding: 0 var(--space-3);
+    background: var(--surface);
+    border: var(--stroke) solid var(--line-strong);
+    border-radius: var(--radius);
+    color: var(--ink);
+  }
+
+  dl {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--space-8);
+    margin: var(--space-2) 0;
+  }
+
+  dl div {
+    display: flex;
+    gap: var(--space-2);
+    align-items: baseline;
+  }
+
+  dt {
+    color: var(--ink-soft);
+  }
+
+  dd {
+    margin: 0;
+    font-size: 1.25rem;
+    font-weight: 600;
+  }
+
+  svg {
+    display: block;
+    width: 100%;
+    height: 15rem;
+    border-block: 1px solid var(--line-strong);
+  }
+
+  .row {
+    stroke: var(--line);
+    stroke-width: 1px;
+    vector-effect: non-scaling-stroke;
+  }
+
+  rect {
+    fill: none;
+    stroke: var(--tone);
+    stroke-width: 1px;
+    vector-effect: non-scaling-stroke;
+  }
+
+  rect[data-concept='version'] {
+    fill: var(--tone);
+  }
+
+  .note {
+    display: flex;
+    justify-content: space-between;
+    gap: var(--space-3);
+    margin: var(--space-1) 0 0;
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+  }
+
+  .note > :not(.key) {
+    white-space: nowrap;
+  }
+
+  .key {
+    text-align: center;
+  }
+
+  .key .concept {
+    margin-inline-start: var(--space-2);
+  }
+
+  @container figure (width < 40rem) {
+    .knobs {
+      grid-template-columns: auto minmax(0, 1fr);
+    }
+
+    select {
+      width: 100%;
+      padding: 0 var(--space-1);
+    }
+
+    dl {
+      display: grid;
+      grid-template-columns: repeat(3, auto);
+      gap: var(--space-3);
+    }
+
+    dl div {
+      display: grid;
+      align-content: end;
+      gap: 0;
+      font-size: var(--text-label);
+    }
+
+    svg {
+      height: 12rem;
+    }
+  }
+</style>

@@ -1,0 +1,45 @@
+<script lang="ts">
+// Twenty clients that think at the same time: how many get through? Asked of the engine.
+import { madeBy } from '../../../exercise/history.ts';
+import Prediction from '../../../exercise/Prediction.svelte';
+import { scriptOf } from '../../../player/history.ts';
+import { showRun } from '../../../sweep/show-run.ts';
+import { CLIENTS, REST_MS, RUN_MS } from './crowd.ts';
+import { type CrowdAction, crowd } from './scenario.ts';
+
+const THINK_MS = 20;
+const actions: readonly CrowdAction[] = [{ do: 'run', thinkMs: THINK_MS, program: 'pauses' }];
+
+const oneByOne = RUN_MS / THINK_MS;
+const allAtOnce = Math.round((CLIENTS * RUN_MS) / (REST_MS + THINK_MS));
+
+/** What is nearest to what the engine counts. */
+function answer(): string {
+  const { committed } = madeBy(crowd, actions).state;
+  return committed > (allAtOnce + oneByOne) / 2 ? 'all' : committed > 1 ? 'one' : 'none';
+}
+</script>
+
+<Prediction
+  id="retries/thinking"
+  question="Each client thinks for {THINK_MS} ms between reading the counter and writing it, and rests about {REST_MS} ms after each success. How many increments do {CLIENTS} clients get through in a second?"
+  choices={[
+    {
+      id: 'all',
+      text: `About ${allAtOnce}: they all think at the same time.`,
+      why: 'They do think at the same time, but about the same counter. The first to write makes the others’ reading worthless.',
+    },
+    {
+      id: 'one',
+      text: `Fewer than ${oneByOne}: one for each ${THINK_MS} ms, at best.`,
+      why: `Only a client that has read after the last commit can be the next. So commits are at least ${THINK_MS} ms apart, however many clients there are.`,
+    },
+    {
+      id: 'none',
+      text: 'Hardly any: they keep each other from committing.',
+      why: 'In each crowd one client is first, and it does commit. A conflict always means that another transaction has got through.',
+    },
+  ]}
+  {answer}
+  onsee={() => showRun(crowd.id, { ...scriptOf(crowd), actions })}
+/>

@@ -1,0 +1,164 @@
+// Twenty clients add one to the same counter for a second of virtual time. The store and the
+// transactions are real; only the time that things take is made up.
+//
+//     client   rest ─── read ─── think ─── commit ───> committed, rest
+//                         ^                  └───────> conflict, pause
+//                         └──────────────────────────────────┘
+//     store    serves one request after the other, and each takes a while
+//
+// So a try that is thrown away has taken the store's time twice, and the others have waited for it.
+
+import {
+  Committer,
+  MemoryFiles,
+  Random,
+  Retries,
+  Store,
+  StoreTransaction,
+  text,
+  utf8,
+} from '../../../../engine/index.ts';
+import { Agenda } from './agenda.ts';
+
+export const CLIENTS = 20;
+export const RUN_MS = 1000;
+const STEP_MS = 50;
+/** What a request takes of the store's time, in a quick store and in one half as fast. */
+export const REQUEST_MS = [0.5, 1] as const;
+/** Between two increments of a client, from half to one and a half of it. */
+export const REST_MS = 100;
+
+/** What a client does: read and write, with or without pauses after a conflict; or add blindly. */
+export const PROGRAMS = ['pauses', 'at-once', 'add'] as const;
+export type Program = (typeof PROGRAMS)[number];
+
+export interface CrowdSetup {
+  /** Between reading and committing. */
+  readonly thinkMs: number;
+  readonly program: Program;
+  /** The first client thinks so long instead. */
+  readonly longMs?: number;
+  /** Without it the store is the quick one. */
+  readonly requestMs?: number;
+}
+
+/** One try of a transaction, told when it is decided. */
+export interface Try {
+  readonly client: number;
+  readonly beganMs: number;
+  readonly endedMs: number;
+  readonly isCommitted: boolean;
+  /** Of the same increment. */
+  readonly number: number;
+}
+
+export type CrowdEvent =
+  | ({ readonly type: 'crowd.begin' } & CrowdSetup)
+  | ({ readonly type: 'client.try'; readonly busyMs: number } & Try)
+  | { readonly type: 'crowd.end'; readonly counter: number; readonly busyMs: number };
+
+const COUNTER = utf8('counter');
+const ONE = Uint8Array.of(1, 0, 0, 0);
+const LIMITS = { triesMax: 100, retryMsMax: 10_000 };
+
+export class Crowd {
+  readonly #setup: CrowdSetup;
+  readonly #trace: (event: CrowdEvent) => void;
+  readonly #random: Random;
+  readonly #agenda = new Agenda();
+  readonly #store: Store;
+  readonly #committer: Committer;
+  #freeMs = 0;
+  #busyMs = 0;
+
+  constructor(setup: CrowdSetup, seed: number, trace: (event: CrowdEvent) => void) {
+    this.#setup = setup;
+    this.#trace = trace;
+    this.#random = new Random(seed);
+    this.#store = Store.open({ files: new MemoryFiles(), seed, compaction: 'none' });
+    this.#committer = new Committer(this.#store);
+  }
+
+  /** In steps, so that a page may do something else between them. */
+  *run(): Generator<void> {
+    this.#trace({ type: 'crowd.begin', ...this.#setup });
+    for (let client = 0; client < CLIENTS; client++) this.#rest(client, 0, REST_MS);
+    for (let ms = STEP_MS; ms <= RUN_MS; ms += STEP_MS) {
+      this.#agenda.runUntil(ms);
+      yield;
+    }
+    const value = this.#store.get(COUNTER);
+    const counter = value === undefined ? 0 : this.#numberOf(value);
+    this.#trace({ type: 'crowd.end', counter, busyMs: Math.min(this.#busyMs, RUN_MS) });
+  }
+
+  /** Then it wants to add one. */
+  #rest(client: number, nowMs: number, restMs: number): void {
+    const ms = nowMs + (restMs * this.#random.below(1000)) / 1000;
+    this.#agenda.at(ms, (then) => {
+      this.#try(client, then, new Retries(LIMITS, this.#random, then));
+    });
+  }
+
+  #try(client: number, nowMs: number, retries: Retries): void {
+    this.#request(nowMs, (beganMs) => {
+      const tx = new StoreTransaction(this.#store, this.#committer);
+      this.#addOne(tx);
+      this.#agenda.at(beganMs + this.#thinkMs(client), (askedMs) => {
+        this.#request(askedMs, (endedMs) => {
+          const isCommitted = tx.commit() === undefined;
+          const number = retries.tries + 1;
+          const busyMs = this.#busyMs;
+          this.#trace({
+            type: 'client.try',
+            client,
+            beganMs,
+            endedMs,
+            isCommitted,
+            number,
+            busyMs,
+          });
+          if (isCommitted) this.#rest(client, endedMs + REST_MS / 2, REST_MS);
+          else this.#tryAgain(client, endedMs, retries);
+        });
+      });
+    });
+  }
+
+  #tryAgain(client: number, nowMs: number, retries: Retries): void {
+    const pauseMs = retries.pauseMs(nowMs);
+    if (pauseMs === undefined) {
+      this.#rest(client, nowMs, REST_MS);
+      return;
+    }
+    const againMs = this.#setup.program === 'at-once' ? nowMs : nowMs + pauseMs;
+    this.#agenda.at(againMs, (then) => this.#try(client, then, retries));
+  }
+
+  #thinkMs(client: number): number {
+    const { longMs, thinkMs } = this.#setup;
+    return client === 0 ? (longMs ?? thinkMs) : thinkMs;
+  }
+
+  #addOne(tx: StoreTransaction): void {
+    if (this.#setup.program === 'add') {
+      tx.writes.merge(COUNTER, 'add', ONE);
+      return;
+    }
+    const value = tx.get(COUNTER);
+    tx.writes.put(COUNTER, utf8(String(value === undefined ? 1 : this.#numberOf(value) + 1)));
+  }
+
+  #numberOf(value: Uint8Array): number {
+    if (this.#setup.program !== 'add') return Number(text(value));
+    return new DataView(value.buffer, value.byteOffset).getUint32(0, true);
+  }
+
+  /** The store does `serve` when its turn has come, and time has passed for it. */
+  #request(nowMs: number, serve: (doneMs: number) => void): void {
+    const { requestMs = REQUEST_MS[0] } = this.#setup;
+    this.#freeMs = Math.max(nowMs, this.#freeMs) + requestMs;
+    this.#busyMs += requestMs;
+    this.#agenda.at(this.#freeMs, serve);
+  }
+}

@@ -1,0 +1,64 @@
+// Twenty increments, exactly once each, over a network that loses requests and answers.
+
+import { memoryFiles, open } from '../../../../../engine/index.ts';
+import type { Answer, Case, Harness } from '../../../../runner/harness.ts';
+import { behindNetwork, type Db, type Fate } from './network.ts';
+
+const CLICKS = 20;
+const COUNTER = 'clicks';
+
+interface Network {
+  readonly title: string;
+  /** By call of `transact`. */
+  readonly fates: readonly Fate[];
+  /** Clicks that another client counts whenever something is lost. */
+  readonly others?: number;
+}
+
+const ANSWER: Fate = 'answer lost';
+const REQUEST: Fate = 'request lost';
+const FINE: Fate = 'arrives';
+
+const NETWORKS: readonly Network[] = [
+  { title: 'nothing is lost', fates: [] },
+  { title: 'the third answer is lost', fates: [FINE, FINE, ANSWER] },
+  { title: 'the third request is lost', fates: [FINE, FINE, REQUEST] },
+  {
+    title: 'three answers in a row are lost, and a request between two others',
+    fates: [ANSWER, ANSWER, ANSWER, FINE, FINE, ANSWER, REQUEST, ANSWER],
+  },
+  {
+    title: 'others count too, just when an answer is lost',
+    fates: [FINE, ANSWER, FINE, REQUEST, FINE, ANSWER],
+    others: 2,
+  },
+];
+
+function caseOf({ title, fates, others = 0 }: Network): Case {
+  const run = async (count: Answer) => {
+    const db = await open({ files: memoryFiles(), encoding: 'utf8' });
+    try {
+      let byOthers = 0;
+      const far = behindNetwork(db, fates, async () => {
+        byOthers += others;
+        if (others > 0) await db.add(COUNTER, others);
+      });
+      for (let click = 1; click <= CLICKS; click++) await count(far, `click ${click}`);
+      return await wrong(db, byOthers);
+    } finally {
+      await db.close();
+    }
+  };
+  return { title, run };
+}
+
+async function wrong(db: Db, byOthers: number): Promise<string | undefined> {
+  const counted = Number((await db.getNumber(COUNTER)) ?? 0n);
+  const expected = CLICKS + byOthers;
+  if (counted === expected) return undefined;
+  const whose = byOthers === 0 ? '' : `, and ${byOthers} of others`;
+  const why = counted > expected ? 'Something was counted twice.' : 'Something was never counted.';
+  return `There were ${CLICKS} clicks${whose}, but the counter is ${counted}. ${why}`;
+}
+
+export const harness: Harness = { functionName: 'count', cases: NETWORKS.map(caseOf) };

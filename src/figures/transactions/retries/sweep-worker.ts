@@ -1,0 +1,4 @@
+import { serveSweep } from '../../../sweep/serve.ts';
+import { againstThinking } from './sweeps.ts';
+
+serveSweep(againstThinking);

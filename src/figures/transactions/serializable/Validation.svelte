@@ -1,0 +1,17 @@
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import { validation } from './scenario.ts';
+import ValidationStage from './ValidationStage.svelte';
+</script>
+
+<Figure
+  scenario={validation}
+  question="Has anything changed that it has read?"
+  stageLabel="Keys"
+  stageHeight="20rem"
+  actions="none"
+>
+  {#snippet stage(player)}
+    <ValidationStage {player} />
+  {/snippet}
+</Figure>

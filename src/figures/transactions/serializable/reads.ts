@@ -1,0 +1,46 @@
+// The calendar of a meeting room: a key for each hour that is booked. And the ways in which a
+// transaction may look at it before it books one.
+
+import { type StoreTransaction, text, utf8 } from '../../../../engine/index.ts';
+
+export const FIRST_HOUR = 9;
+export const HOURS: readonly number[] = [9, 10, 11, 12, 13, 14, 15, 16];
+/** There from the start. */
+export const BOOKED_HOUR = 14;
+/** What the transaction of the figure books. */
+export const WANTED_HOUR = 10;
+
+export const clock = (hour: number): string => `${hour}:00`;
+export const keyOf = (hour: number): string => `room ${clock(hour).padStart(5, '0')}`;
+
+const range = (from: number, to: number) => ({ gte: utf8(keyOf(from)), lt: utf8(keyOf(to)) });
+
+/** Each reads through the transaction and says how many bookings it saw. */
+export const READS = {
+  nothing: () => 0,
+  'get 10:00': (tx) => (tx.get(utf8(keyOf(WANTED_HOUR))) === undefined ? 0 : 1),
+  'scan 9:00 to 12:00': (tx) => [...tx.scan(range(9, 12))].length,
+  'scan to the first booking': (tx) => [...tx.scan({ ...range(9, 17), limit: 1 })].length,
+  'scan the whole day': (tx) => [...tx.scan(range(9, 17))].length,
+} as const satisfies Readonly<Record<string, (tx: StoreTransaction) => number>>;
+
+export type ReadName = keyof typeof READS;
+export const READ_NAMES = Object.keys(READS) as ReadName[];
+
+/** Hours from `from` up to `to`, not included: where a range of keys lies in the calendar. */
+export interface HourSpan {
+  readonly from: number;
+  readonly to: number;
+}
+
+/** A bound lies before its key, or, with a zero byte at its end, right behind it. */
+export function hourSpan(start: Uint8Array, end: Uint8Array | 'alone' | undefined): HourSpan {
+  const from = hourAt(start);
+  if (end === 'alone') return { from, to: from + 1 };
+  return { from, to: end === undefined ? FIRST_HOUR + HOURS.length : hourAt(end) };
+}
+
+export function hourAt(bound: Uint8Array): number {
+  const key = text(bound);
+  return Number(key.slice('room '.length, 'room 00'.length)) + (key.endsWith('\0') ? 1 : 0);
+}

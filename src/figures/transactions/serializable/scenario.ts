@@ -1,0 +1,136 @@
+// What a transaction has read, as ranges on the line of keys, and the commits of others that fall
+// onto them or beside them.
+
+import type { Recorded } from '../../../../engine/index.ts';
+import type { Caption } from '../../../player/caption.ts';
+import type { Scenario } from '../../../player/scenario.ts';
+import { clock, HOURS, type HourSpan, hourAt, hourSpan, READ_NAMES, WANTED_HOUR } from './reads.ts';
+import { type ValidationAction, type ValidationEvent, ValidationWorld } from './world.ts';
+
+export interface ValidationState {
+  readonly plan: ValidationAction;
+  /** What it reads as of; undefined before it has begun. */
+  readonly since: number | undefined;
+  readonly spans: readonly HourSpan[];
+  readonly others: readonly { readonly hour: number; readonly version: number }[];
+  readonly hasAsked: boolean;
+  readonly result: 'committed' | 'refused' | undefined;
+  /** Where another transaction has written what this one had read. */
+  readonly conflictHour: number | undefined;
+}
+
+export type ValidationScenario = Scenario<
+  ValidationWorld,
+  ValidationAction,
+  ValidationState,
+  ValidationEvent
+>;
+
+const SCRIPT: ValidationAction = { do: 'run', read: 'scan 9:00 to 12:00', others: [15, 11] };
+
+export const validation: ValidationScenario = {
+  id: 'validation',
+  version: 1,
+  seed: 1,
+  script: [SCRIPT],
+  create: (context) => new ValidationWorld(context),
+  apply: (world, action) => world.run(action),
+  initial: planned(SCRIPT),
+  project,
+  opening: ['The calendar of a room. A transaction is about to look at it and to book 10:00.'],
+  caption,
+  mark: ({ event }) =>
+    event.type === 'client.other'
+      ? { kind: 'write', label: `${clock(event.hour)} is booked` }
+      : event.type === 'transaction.conflict'
+        ? { kind: 'error', label: 'refused' }
+        : undefined,
+  label: ({ read, others }) => `${read}; others: ${others.map(clock).join(', ') || 'none'}`,
+  // Its controls are on the stage: they stand for the whole run.
+  offers: () => [],
+  parse,
+  poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.ask') + 1,
+};
+
+function planned(plan: ValidationAction): ValidationState {
+  return {
+    plan,
+    since: undefined,
+    spans: [],
+    others: [],
+    hasAsked: false,
+    result: undefined,
+    conflictHour: undefined,
+  };
+}
+
+function project(state: ValidationState, { event }: Recorded<ValidationEvent>): ValidationState {
+  switch (event.type) {
+    case 'client.begin':
+      return { ...planned(event.plan), since: event.since };
+    case 'client.read':
+      return { ...state, spans: event.spans };
+    case 'client.other': {
+      const { hour, version } = event;
+      return { ...state, others: [...state.others, { hour, version }] };
+    }
+    case 'client.ask':
+      return { ...state, hasAsked: true };
+    case 'transaction.check':
+      return event.changed ? { ...state, conflictHour: hourAt(event.changed) } : state;
+    case 'transaction.commit':
+      return { ...state, result: 'committed' };
+    case 'transaction.conflict':
+      return { ...state, result: 'refused' };
+  }
+}
+
+function caption({ event }: Recorded<ValidationEvent>, { plan }: ValidationState): Caption {
+  switch (event.type) {
+    case 'client.begin':
+      return [
+        `A transaction begins. It reads as of version ${event.since}, whatever is written later.`,
+      ];
+    case 'client.read': {
+      if (event.spans.length === 0) return ['It reads nothing before it writes.'];
+      const found = event.found === 1 ? '1 booking' : `${event.found || 'no'} bookings`;
+      const what = event.spans.map(spanText).join(' and ');
+      return [{ code: plan.read }, `: ${found}. It has now read ${what}, free hours included.`];
+    }
+    case 'client.other':
+      return [
+        `Another transaction books ${clock(event.hour)} and commits: version ${event.version}.`,
+      ];
+    case 'client.ask':
+      return [
+        `It books ${clock(WANTED_HOUR)} and asks to commit. Has anything changed that it has read?`,
+      ];
+    case 'transaction.check': {
+      const read = spanText(hourSpan(event.start, event.end));
+      return event.changed
+        ? [`In ${read}, ${clock(hourAt(event.changed))} was written after version ${event.since}.`]
+        : [`In ${read}, nothing was written after version ${event.since}.`];
+    }
+    case 'transaction.commit':
+      return ['It is ', { concept: 'committed' }, ` as version ${event.version}.`];
+    case 'transaction.conflict':
+      return [
+        { concept: 'corrupt', text: 'Refused' },
+        `: what it has seen of ${clock(hourAt(event.key))} is no longer true. Its function runs again.`,
+      ];
+  }
+}
+
+function spanText({ from, to }: HourSpan): string {
+  return to === from + 1 ? clock(from) : `${clock(from)} up to ${clock(to)}`;
+}
+
+function parse(given: unknown): ValidationAction | undefined {
+  if (typeof given !== 'object' || given === null) return undefined;
+  const { do: verb, read, others } = given as Record<string, unknown>;
+  const name = READ_NAMES.find((one) => one === read);
+  if (verb !== 'run' || !name || !Array.isArray(others)) return undefined;
+  const isKnown =
+    others.every((hour) => HOURS.includes(hour)) && new Set(others).size === others.length;
+  return isKnown ? { do: verb, read: name, others: [...others] } : undefined;
+}

@@ -1,0 +1,99 @@
+// One transaction that looks at a calendar and books an hour, while others book hours, too.
+//
+//     read version    │ 9 │10 │11 │12 │13 │14 │15 │16 │
+//     #2              │░░░░░░░░░░░│           │   │ ● │     outside of what was read: no matter
+//     #3              │░░░░░░░ ● ░│                         inside: the commit is refused
+//     commit          └───────────┘
+
+import {
+  Batch,
+  Committer,
+  type EngineEvent,
+  MemoryFiles,
+  Store,
+  StoreTransaction,
+  utf8,
+} from '../../../../engine/index.ts';
+import type { Context } from '../../../player/scenario.ts';
+import {
+  BOOKED_HOUR,
+  type HourSpan,
+  hourSpan,
+  keyOf,
+  READS,
+  type ReadName,
+  WANTED_HOUR,
+} from './reads.ts';
+
+export interface ValidationAction {
+  readonly do: 'run';
+  readonly read: ReadName;
+  /** Hours that others book meanwhile, in this order. */
+  readonly others: readonly number[];
+}
+
+type Decision = Extract<
+  EngineEvent,
+  { type: 'transaction.check' | 'transaction.commit' | 'transaction.conflict' }
+>;
+
+export type ValidationEvent =
+  | { readonly type: 'client.begin'; readonly plan: ValidationAction; readonly since: number }
+  /** `spans`: what counts as read. */
+  | { readonly type: 'client.read'; readonly found: number; readonly spans: readonly HourSpan[] }
+  | { readonly type: 'client.other'; readonly hour: number; readonly version: number }
+  | { readonly type: 'client.ask' }
+  | Decision;
+
+export class ValidationWorld {
+  readonly #trace: (event: ValidationEvent) => void;
+
+  constructor({ trace }: Context<ValidationEvent>) {
+    this.#trace = trace;
+  }
+
+  /** Each run begins with a calendar of its own. */
+  run(plan: ValidationAction): void {
+    const { read, others } = plan;
+    const store = calendar();
+    const transaction = new StoreTransaction(store, new Committer(store, this.#hear));
+    this.#trace({ type: 'client.begin', plan, since: transaction.since });
+    const found = READS[read](transaction);
+    this.#trace({ type: 'client.read', found, spans: spansOf(read) });
+    for (const hour of others) {
+      const other = new StoreTransaction(store, new Committer(store));
+      other.writes.put(utf8(keyOf(hour)), utf8('another'));
+      other.commit();
+      this.#trace({ type: 'client.other', hour, version: store.lastSequence });
+    }
+    transaction.writes.put(utf8(keyOf(WANTED_HOUR)), utf8('ann'));
+    this.#trace({ type: 'client.ask' });
+    transaction.commit();
+    store.close();
+  }
+
+  readonly #hear = (event: EngineEvent): void => {
+    if (event.type.startsWith('transaction.')) this.#trace(event as Decision);
+  };
+}
+
+function calendar(): Store {
+  const store = Store.open({ files: new MemoryFiles() });
+  store.write(new Batch().put(utf8(keyOf(BOOKED_HOUR)), utf8('cy')));
+  return store;
+}
+
+/** The engine's own word for it: what it looks at when the same transaction commits undisturbed. */
+function spansOf(read: ReadName): HourSpan[] {
+  const spans: HourSpan[] = [];
+  const store = calendar();
+  const committer = new Committer(store, (event) => {
+    if (event.type === 'transaction.check') spans.push(hourSpan(event.start, event.end));
+  });
+  const transaction = new StoreTransaction(store, committer);
+  READS[read](transaction);
+  transaction.writes.put(utf8(keyOf(WANTED_HOUR)), utf8('ann'));
+  transaction.commit();
+  store.close();
+  return spans;
+}

@@ -1,0 +1,22 @@
+<script lang="ts" module>
+import { prepare } from '../../../player/history.ts';
+import { both } from './scenario.ts';
+
+await prepare(both);
+</script>
+
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import BothStage from './BothStage.svelte';
+</script>
+
+<Figure
+  scenario={both}
+  question="The same keys in two trees. Which one writes more?"
+  stageLabel="Both"
+  stageHeight="29.5rem"
+>
+  {#snippet stage(player)}
+    <BothStage {player} />
+  {/snippet}
+</Figure>

@@ -1,0 +1,24 @@
+<script lang="ts">
+import Figure, { type Brought } from '../../../player/Figure.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import BloomStage from './BloomStage.svelte';
+import { bloom } from './scenario.ts';
+
+interface Props extends Brought<PlayerOf<typeof bloom>> {
+  fixedKeys?: boolean;
+}
+let { fixedKeys = false, question = 'Is this key in the table?', ...brought }: Props = $props();
+</script>
+
+<Figure
+  scenario={bloom}
+  {question}
+  {...brought}
+  stageLabel="Bits"
+  stageHeight="28rem"
+  source={false}
+>
+  {#snippet stage(player)}
+    <BloomStage {player} {fixedKeys} />
+  {/snippet}
+</Figure>

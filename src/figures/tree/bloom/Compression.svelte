@@ -1,0 +1,17 @@
+<script lang="ts">
+import Figure, { type Brought } from '../../../player/Figure.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import CompressionStage from './CompressionStage.svelte';
+import { blocks } from './tables.ts';
+
+let {
+  question = 'What does a lookup read, with and without compression?',
+  ...brought
+}: Brought<PlayerOf<typeof blocks>> = $props();
+</script>
+
+<Figure scenario={blocks} {question} {...brought} stageLabel="Blocks" stageHeight="20rem">
+  {#snippet stage(player)}
+    <CompressionStage {player} />
+  {/snippet}
+</Figure>

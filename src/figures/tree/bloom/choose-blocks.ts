@@ -1,0 +1,47 @@
+// The exercise "choose the size of a block": a small table, and little to read for a get.
+
+import type { Verdict } from '../../../exercise/check.ts';
+import type { HistoryMade } from '../../../exercise/history.ts';
+import {
+  blocks,
+  orderKey,
+  PACKED,
+  type TablesAction,
+  type TablesEvent,
+  type TablesState,
+} from './tables.ts';
+
+/** Bytes of all compressed blocks together. */
+export const STORED_MAX = 1600;
+/** Bytes that one get reads of them. */
+export const READ_MAX = 300;
+
+const ordersIn = (blockBytes: number): readonly TablesAction[] => [
+  { do: 'write', values: 'orders', blockBytes },
+  { do: 'get', key: orderKey(40) },
+];
+
+export const chooseBlocks: typeof blocks = {
+  ...blocks,
+  id: 'choose-blocks',
+  script: ordersIn(4096),
+};
+
+/** The only size that is good for both. */
+export const SOLUTION = ordersIn(1024);
+
+export function fitsBoth({ state }: HistoryMade<TablesAction, TablesState, TablesEvent>): Verdict {
+  const row = state.tables.findIndex(({ number }) => number === PACKED);
+  const stored = state.tables[row]?.blocks ?? [];
+  const read = stored[state.read[row] ?? -1]?.size;
+  if (state.values !== 'orders')
+    return { verdict: 'wrong', say: 'These are other values; the task is about the orders.' };
+  if (read === undefined)
+    return { verdict: 'open', say: 'Look up an order, to see how much is read for it.' };
+  const storedBytes = stored.reduce((sum, { size }) => sum + size, 0);
+  const found = `The compressed blocks take ${storedBytes} bytes, and a get reads ${read} of them.`;
+  if (storedBytes > STORED_MAX)
+    return { verdict: 'wrong', say: `${found} They may take ${STORED_MAX}.` };
+  if (read > READ_MAX) return { verdict: 'wrong', say: `${found} It may read ${READ_MAX}.` };
+  return { verdict: 'right', say: found };
+}

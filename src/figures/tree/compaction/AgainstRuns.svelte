@@ -1,0 +1,11 @@
+<script lang="ts">
+import SweepPlot from '../../../sweep/SweepPlot.svelte';
+import type { Values } from '../../../sweep/sweep.ts';
+import { againstRuns } from './sweeps.ts';
+
+let { known }: { known: readonly Values[] } = $props();
+
+const worker = () => new Worker(new URL('./sweep-worker.ts', import.meta.url), { type: 'module' });
+</script>
+
+<SweepPlot sweep={againstRuns} question="What does it save to allow more runs?" {known} {worker} />

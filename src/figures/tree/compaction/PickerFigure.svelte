@@ -1,0 +1,22 @@
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import PickerStage from './PickerStage.svelte';
+import { beatThePicker } from './picker-scenario.ts';
+
+let { player }: { player: PlayerOf<typeof beatThePicker> } = $props();
+</script>
+
+<Figure
+  scenario={player.scenario}
+  {player}
+  id={beatThePicker.id}
+  question="Which tables do you merge, and into which level?"
+  stageLabel="Tree"
+  stageHeight="31rem"
+  source={false}
+>
+  {#snippet stage(player)}
+    <PickerStage {player} />
+  {/snippet}
+</Figure>

@@ -1,0 +1,65 @@
+<script lang="ts">
+// A tombstone while a snapshot is held: when does it go? Asked of the engine.
+import Prediction from '../../../exercise/Prediction.svelte';
+import { run, scriptOf } from '../../../player/history.ts';
+import { showRun } from '../../../sweep/show-run.ts';
+import { keeper } from './keeper-scenario.ts';
+import type { KeeperAction } from './keeper-world.ts';
+
+const steps: readonly KeeperAction[] = [
+  { do: 'put', key: 'a' },
+  { do: 'put', key: 'b' },
+  { do: 'snapshot' },
+  { do: 'delete', key: 'a' },
+  { do: 'flush' },
+  { do: 'compact', what: 'everything' },
+];
+const whole: readonly KeeperAction[] = [
+  ...steps,
+  { do: 'put', key: 'c' },
+  { do: 'flush' },
+  { do: 'release' },
+  { do: 'compact', what: 'everything' },
+];
+const historyOf = (actions: readonly KeeperAction[]) => ({ ...scriptOf(keeper), actions });
+
+/** What the engine has kept of key a, after each compaction. */
+function deletesKept(): boolean[] {
+  const { entries } = run(keeper, historyOf(whole));
+  return entries.flatMap(({ event }) =>
+    event.type === 'keeper.ran'
+      ? event.judged.filter(({ isDelete }) => isDelete).map(({ isKept }) => isKept)
+      : [],
+  );
+}
+
+function answer(): string {
+  const [whileHeld, ...later] = deletesKept();
+  if (whileHeld === false) return 'at-once';
+  return later.at(-1) === false ? 'after-release' : 'never';
+}
+</script>
+
+<Prediction
+  id="compaction/tombstone"
+  question="A snapshot is held. Then key a is deleted, and everything is compacted into one run. What happens to the tombstone?"
+  choices={[
+    {
+      id: 'at-once',
+      text: 'It goes: no older run is left that could hold the key.',
+      why: 'There is no older run, but the old value is in this very run, because the snapshot sees it. Without the tombstone every other reader would see it, too.',
+    },
+    {
+      id: 'after-release',
+      text: 'It stays, and goes with a compaction after the snapshot is released.',
+      why: 'The old value stays for the snapshot, so the tombstone stays to hide it from everyone else. Once it is released, the next compaction drops both.',
+    },
+    {
+      id: 'never',
+      text: 'It stays forever: nothing is left to merge it with.',
+      why: 'It stays for now, but tables are compacted again when something newer comes, or when you ask for it.',
+    },
+  ]}
+  {answer}
+  onsee={() => showRun(keeper.id, historyOf(whole))}
+/>

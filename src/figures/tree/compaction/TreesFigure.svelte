@@ -1,0 +1,32 @@
+<script lang="ts" module>
+import { prepare } from '../../../player/history.ts';
+import { compaction } from './scenario.ts';
+
+await prepare(compaction); // it writes for a second on a phone
+</script>
+
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import Lazy from '../../../player/Lazy.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import TreesStage from './TreesStage.svelte';
+</script>
+
+<Figure
+  scenario={compaction}
+  question="The same writes, merged in two ways. What does each cost?"
+  stageLabel="Trees"
+  stageHeight="26rem"
+  lenses={[{ id: 'costs', label: 'Costs', body: costs }]}
+>
+  {#snippet stage(player)}
+    <TreesStage {player} />
+  {/snippet}
+</Figure>
+
+{#snippet costs(player: PlayerOf<typeof compaction>)}
+  <Lazy
+    load={() => import('./CostCharts.svelte')}
+    props={{ points: player.state.points, all: player.stateAt(player.length).points }}
+  />
+{/snippet}

@@ -1,0 +1,23 @@
+<script lang="ts" module>
+import { prepare } from '../../../player/history.ts';
+import { damage } from './damage.ts';
+
+await prepare(damage);
+</script>
+
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import DamageStage from './DamageStage.svelte';
+</script>
+
+<Figure
+  scenario={damage}
+  question="A bit flips in one file. What can still be read?"
+  stageLabel="Files"
+  stageHeight="29rem"
+  source={false}
+>
+  {#snippet stage(player)}
+    <DamageStage {player} />
+  {/snippet}
+</Figure>

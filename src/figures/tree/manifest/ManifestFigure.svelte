@@ -1,0 +1,27 @@
+<script lang="ts">
+import Figure, { type Brought } from '../../../player/Figure.svelte';
+import Lazy from '../../../player/Lazy.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import ManifestStage from './ManifestStage.svelte';
+import { manifest } from './scenario.ts';
+
+type Props = Brought<PlayerOf<typeof manifest>>;
+let { question = 'Which of these files are the database?', ...brought }: Props = $props();
+</script>
+
+<Figure
+  scenario={manifest}
+  {question}
+  {...brought}
+  stageLabel="Versions"
+  stageHeight="29rem"
+  lenses={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
+>
+  {#snippet stage(player)}
+    <ManifestStage {player} />
+  {/snippet}
+</Figure>
+
+{#snippet bytes(player: PlayerOf<typeof manifest>)}
+  <Lazy load={() => import('./ManifestBytes.svelte')} props={{ player }} />
+{/snippet}

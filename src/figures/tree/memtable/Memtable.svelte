@@ -1,0 +1,31 @@
+<script lang="ts" module>
+import { prepare } from '../../../player/history.ts';
+import { memtable } from './scenario.ts';
+
+await prepare(memtable);
+</script>
+
+<script lang="ts">
+import Figure, { type Brought } from '../../../player/Figure.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import MemtableStage from './MemtableStage.svelte';
+
+interface Props extends Brought<PlayerOf<typeof memtable>> {
+  /** The reader may write and ask. */
+  open?: boolean;
+}
+let { open = true, question = 'You delete a key. What is deleted?', ...brought }: Props = $props();
+</script>
+
+<Figure
+  scenario={memtable}
+  {question}
+  {...brought}
+  stageLabel="Lanes"
+  stageHeight="28rem"
+  actions={open ? 'row' : 'none'}
+>
+  {#snippet stage(player)}
+    <MemtableStage {player} {open} />
+  {/snippet}
+</Figure>

@@ -1,0 +1,82 @@
+<script lang="ts">
+// The head of a place where entries are: its name, and what a lookup got there.
+import type { Concept } from '../../../player/caption.ts';
+import type { Asked } from './projection.ts';
+
+interface Props {
+  name: string;
+  note: string;
+  concept: Concept;
+  /** Its turn in the lookup, counted from 1, and its answer. */
+  turn: number;
+  asked: Asked | undefined;
+  isCurrent: boolean;
+}
+let { name, note, concept, turn, asked, isCurrent }: Props = $props();
+
+const WORDS: Readonly<Record<Asked['answer'], string>> = {
+  put: 'here',
+  expiring: 'here',
+  merge: 'a change',
+  delete: 'a tombstone',
+  'range delete': 'range deleted',
+  nothing: 'nothing',
+};
+</script>
+
+<p class="shape" data-concept={concept} data-current={isCurrent ? '' : undefined}>
+  <b>{name}</b>
+  <span>{note}</span>
+</p>
+{#if asked}
+  <p class="asked" data-ends={asked.ends ? '' : undefined}>
+    <span class="turn"><span class="sr-only">asked as number </span>{turn}</span>
+    {WORDS[asked.answer]}{asked.ends ? ': done' : ''}
+  </p>
+{/if}
+
+<style>
+  p {
+    margin: 0;
+  }
+
+  .shape {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--space-2);
+    align-items: baseline;
+    justify-content: space-between;
+    padding: var(--space-1) var(--space-2);
+    font-size: var(--text-label);
+  }
+
+  .shape span {
+    font-family: var(--font-mono);
+    font-size: var(--text-min);
+  }
+
+  .asked {
+    display: flex;
+    gap: var(--space-2);
+    align-items: center;
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+  }
+
+  .asked[data-ends] {
+    font-weight: 600;
+    color: var(--c-current);
+  }
+
+  .turn {
+    display: grid;
+    place-items: center;
+    width: 1.4rem;
+    height: 1.4rem;
+    border: 2px solid currentColor;
+    border-radius: 50%;
+    font-family: var(--font-mono);
+    font-size: var(--text-min);
+    font-weight: 700;
+  }
+</style>

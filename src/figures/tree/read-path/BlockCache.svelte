@@ -1,0 +1,22 @@
+<script lang="ts" module>
+import { prepare } from '../../../player/history.ts';
+import { blockCache } from './scenario.ts';
+
+await prepare(blockCache);
+</script>
+
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import CacheStage from './CacheStage.svelte';
+</script>
+
+<Figure
+  scenario={blockCache}
+  question="A report reads everything once. What is left in the cache?"
+  stageLabel="Queues"
+  stageHeight="22rem"
+>
+  {#snippet stage(player)}
+    <CacheStage {player} />
+  {/snippet}
+</Figure>

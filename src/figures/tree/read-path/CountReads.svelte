@@ -1,0 +1,108 @@
+<script lang="ts">
+// How many blocks are read? Seven numbers, then the engine does what was asked.
+import type { Snippet } from 'svelte';
+import Exercise from '../../../exercise/Exercise.svelte';
+import { scriptOf } from '../../../player/history.ts';
+import { Player } from '../../../player/player.svelte.ts';
+import {
+  type Counts,
+  checkCounts,
+  countReads,
+  countsIn,
+  firstWrong,
+  QUESTIONS,
+  readsOf,
+} from './check.ts';
+import ReadPath from './ReadPath.svelte';
+
+let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+
+const player = new Player(countReads);
+let typed: Record<string, string> = $state(Object.fromEntries(QUESTIONS.map(({ id }) => [id, ''])));
+
+/** Plays what was counted wrong, or the last of all. */
+function show(counts: Counts): void {
+  const question = firstWrong(counts) ?? QUESTIONS.at(-1);
+  if (question === undefined || Object.values(counts).includes(undefined)) return;
+  player.replace({ ...scriptOf(countReads), actions: question.actions }, 'the engine');
+  const begins = /^client\.(get|scan)$/;
+  player.seek(player.entries.findLastIndex(({ event }) => begins.test(event.type)) + 1);
+  player.play();
+}
+</script>
+
+{#snippet solution()}
+  <ol>
+    {#each QUESTIONS as question (question.id)}
+      <li>{question.ask}: {readsOf(question)}</li>
+    {/each}
+  </ol>
+{/snippet}
+
+<Exercise
+  id="read-path/count-reads"
+  {label}
+  title="Count block reads"
+  check={checkCounts}
+  hints={[
+    'What is in a memtable costs nothing. A filter that says no costs nothing. A block that is cached costs nothing.',
+    'A value or a tombstone ends a lookup. A change doesn’t: what is changed lies further down.',
+    'A scan has a cursor in each table of level 0 and in one table of each deeper level, if they reach so far. Each stands in a block.',
+  ]}
+  {solution}
+  {children}
+>
+  {#snippet arena(judge, changed)}
+    <ReadPath {player} id="count-reads" question="How many blocks are read from files?" open={false} />
+    <form
+      oninput={changed}
+      onsubmit={(event) => {
+        event.preventDefault();
+        const counts = countsIn(typed);
+        judge(counts);
+        show(counts);
+      }}
+    >
+      {#each QUESTIONS as { id, ask }, index (id)}
+        <label>
+          <span>{index + 1}. {ask}</span>
+          <input type="text" inputmode="numeric" maxlength="3" autocomplete="off" bind:value={typed[id]} />
+        </label>
+      {/each}
+      <button class="action" type="submit">Let the engine count</button>
+    </form>
+  {/snippet}
+</Exercise>
+
+<style>
+  form {
+    display: grid;
+    gap: var(--space-2);
+    justify-items: start;
+    margin-top: var(--space-4);
+  }
+
+  label {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) 4rem;
+    gap: var(--space-3);
+    align-items: center;
+    width: 100%;
+    max-width: 36rem;
+    font-size: var(--text-ui);
+  }
+
+  input {
+    box-sizing: border-box;
+    width: 100%;
+    height: var(--target);
+    padding: 0 var(--space-2);
+    background: var(--surface);
+    border: var(--stroke) solid var(--line-strong);
+    border-radius: var(--radius);
+    font-family: var(--font-mono);
+    font-size: 1rem;
+    text-align: end;
+    color: var(--ink);
+  }
+</style>

@@ -1,0 +1,17 @@
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import MergeStage from './MergeStage.svelte';
+import { race } from './merge-scenario.ts';
+</script>
+
+<Figure
+  scenario={race}
+  question="Five sorted runs, read as one. Whose turn is it?"
+  stageLabel="Cursors"
+  stageHeight="33rem"
+  source={false}
+>
+  {#snippet stage(player)}
+    <MergeStage {player} />
+  {/snippet}
+</Figure>

@@ -1,0 +1,40 @@
+<script lang="ts" module>
+import { prepare } from '../../../player/history.ts';
+import { readPath } from './scenario.ts';
+
+await prepare(readPath);
+</script>
+
+<script lang="ts">
+import Figure, { type Brought } from '../../../player/Figure.svelte';
+import Lazy from '../../../player/Lazy.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import RaceStage from './RaceStage.svelte';
+
+interface Props extends Brought<PlayerOf<typeof readPath>> {
+  open?: boolean;
+}
+let {
+  open = true,
+  question = 'Ten tables. How many are read for one key?',
+  ...brought
+}: Props = $props();
+</script>
+
+<Figure
+  scenario={readPath}
+  {question}
+  {...brought}
+  stageLabel="Levels"
+  stageHeight="28rem"
+  lenses={open ? [{ id: 'cache', label: 'Cache', body: cache }] : []}
+  actions={open ? 'row' : 'none'}
+>
+  {#snippet stage(player)}
+    <RaceStage {player} {open} />
+  {/snippet}
+</Figure>
+
+{#snippet cache(player: PlayerOf<typeof readPath>)}
+  <Lazy load={() => import('./CacheStage.svelte')} props={{ player }} />
+{/snippet}

@@ -1,0 +1,135 @@
+<script lang="ts">
+// The reader names the links that an insert changes; then the engine's own insert is asked.
+import type { Snippet } from 'svelte';
+import Exercise from '../../../exercise/Exercise.svelte';
+import { COMING, checkInsert, NO_ANSWERS, NOTHING, solutionLines, TOWERS } from './insert.ts';
+import Lists from './Lists.svelte';
+import { linksOf } from './projection.ts';
+import { END, HEAD, LEVELS } from './world.ts';
+
+let { label, children }: { label: string; children?: Snippet | undefined } = $props();
+
+let answers = $state.raw(NO_ANSWERS);
+
+const set = (level: number, change: { from?: string; to?: string }) => {
+  answers = answers.map((answer, i) => (i === level ? { ...answer, ...change } : answer));
+};
+const levelsDown = Array.from({ length: LEVELS }, (_, i) => LEVELS - 1 - i);
+const onLevel = (level: number) =>
+  TOWERS.filter(({ height }) => height > level).map(({ name }) => name);
+
+/** The links that the reader has named wear a sign. */
+const links = $derived(
+  linksOf(TOWERS, LEVELS).map((link) => ({
+    ...link,
+    tone: answers[link.level]?.from === link.from ? ('lit' as const) : undefined,
+  })),
+);
+</script>
+
+{#snippet solution()}
+  {#each solutionLines() as line (line)}<p>{line}</p>{/each}
+{/snippet}
+
+<Exercise
+  id="skip-list/insert-by-hand"
+  {label}
+  title="Insert by hand"
+  check={checkInsert}
+  hints={[
+    `Search for ${COMING.name} first, as the figure does. On each level the search stops at one node and goes down.`,
+    'Where it stops on a level, there the new node comes in: after the last node that is smaller.',
+    `The new node has height ${COMING.height}. The levels are counted from 0.`,
+  ]}
+  {solution}
+  {children}
+>
+  {#snippet arena(judge, changed)}
+    <div class="arena not-content">
+      <Lists
+        columns={TOWERS}
+        {links}
+        levels={LEVELS}
+        label="Skip list: {TOWERS.map(({ name, height }) => `${name} has height ${height}`).join(', ')}"
+      />
+      <form
+        onchange={changed}
+        onsubmit={(event) => {
+          event.preventDefault();
+          judge(answers);
+        }}
+      >
+        {#each levelsDown as level (level)}
+          {@const from = answers[level]?.from}
+          <fieldset>
+            <legend>Level {level}</legend>
+            <select
+              aria-label="Level {level}: whose link changes"
+              value={from ?? ''}
+              onchange={({ currentTarget }) => set(level, { from: currentTarget.value })}
+            >
+              <option value="" disabled>whose link?</option>
+              <option value={NOTHING}>no link</option>
+              <option value={HEAD}>{HEAD}</option>
+              {#each onLevel(level) as name (name)}<option value={name}>{name}</option>{/each}
+            </select>
+            <span>{from === NOTHING ? 'changes' : `leads to ${COMING.name}, and ${COMING.name} leads to`}</span>
+            {#if from !== NOTHING}
+              <select
+                aria-label="Level {level}: where the new node leads"
+                value={answers[level]?.to ?? ''}
+                onchange={({ currentTarget }) => set(level, { to: currentTarget.value })}
+              >
+                <option value="" disabled>where?</option>
+                {#each onLevel(level) as name (name)}<option value={name}>{name}</option>{/each}
+                <option value={END}>the {END}</option>
+              </select>
+            {/if}
+          </fieldset>
+        {/each}
+        <button class="action" type="submit">Insert {COMING.name}</button>
+      </form>
+    </div>
+  {/snippet}
+</Exercise>
+
+<style>
+  .arena {
+    container: figure / inline-size;
+  }
+
+  form {
+    display: grid;
+    gap: var(--space-2);
+    justify-items: start;
+    margin-top: var(--space-4);
+  }
+
+  fieldset {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2);
+    align-items: center;
+    margin: 0;
+    padding: 0;
+    border: 0;
+    font-size: var(--text-ui);
+  }
+
+  legend {
+    float: left;
+    min-width: 4.2rem;
+    padding: 0;
+    color: var(--ink-soft);
+  }
+
+  select {
+    min-height: var(--target);
+    padding: 0 var(--space-2);
+    background: var(--surface);
+    border: var(--stroke) solid var(--line-strong);
+    border-radius: var(--radius);
+    font-family: var(--font-mono);
+    color: var(--ink);
+  }
+</style>

@@ -1,0 +1,25 @@
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import NodeBytes from './NodeBytes.svelte';
+import SkipListStage from './SkipListStage.svelte';
+import { skipList } from './scenario.ts';
+</script>
+
+{#snippet bytes(player: PlayerOf<typeof skipList>)}
+  <NodeBytes {player} />
+{/snippet}
+
+<Figure
+  scenario={skipList}
+  question="How many keys do you look at to find one?"
+  stageLabel="Towers"
+  stageHeight="26rem"
+  lenses={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
+  actions="none"
+  source={false}
+>
+  {#snippet stage(player)}
+    <SkipListStage {player} />
+  {/snippet}
+</Figure>

@@ -1,0 +1,16 @@
+<script lang="ts">
+import Figure from '../../../player/Figure.svelte';
+import { tableLookup } from './scenario.ts';
+import TableStage from './TableStage.svelte';
+</script>
+
+<Figure
+  scenario={tableLookup}
+  question="How much of a file is read to find one key?"
+  stageLabel="Bytes and tree"
+  stageHeight="36rem"
+>
+  {#snippet stage(player)}
+    <TableStage {player} />
+  {/snippet}
+</Figure>

@@ -1,0 +1,40 @@
+<script lang="ts">
+// What clients did lately, and what a checker says of all of it. It is asked when time stands still.
+
+import type { DatabaseScenario } from '../../figures/shared/database/scenario.ts';
+import ClientHistory from '../../marks/ClientHistory.svelte';
+import Stamp from '../../marks/Stamp.svelte';
+import type { PlayerOf } from '../../player/player.svelte.ts';
+import { barsOf, judge } from './judged.ts';
+
+let { player }: { player: PlayerOf<DatabaseScenario> } = $props();
+
+const WINDOW_TICKS = 200_000;
+
+const judged = $derived(player.playing ? undefined : judge(player.entries.slice(0, player.cursor)));
+const isRight = $derived(judged?.verdict === 'strictly serializable' && !judged.lie);
+const word = $derived(judged ? (judged.lie ? 'not the truth' : judged.verdict) : 'time goes on');
+</script>
+
+<Stamp verdict={judged ? (isRight ? 'right' : 'wrong') : 'open'} {word} />
+<ClientHistory picture={barsOf(player.state, player.nowTicks, WINDOW_TICKS)} />
+<p>
+  {#if !judged}
+    The checker judges when time stands still.
+  {:else if judged.lie}
+    {judged.lie}.
+  {:else if judged.anomaly}
+    {judged.anomaly.name}: {judged.anomaly.reasons.join('; ')}.
+  {:else}
+    {judged.count} transactions, as if they had run one after the other, and none before one that had
+    ended when it began.
+  {/if}
+</p>
+
+<style>
+  p {
+    min-height: 3em;
+    margin: var(--space-2) 0 0;
+    font-size: var(--text-ui);
+  }
+</style>

@@ -1,0 +1,36 @@
+<script lang="ts">
+// The database with as many storage servers as the reader likes, or a swarm run by its seed.
+import type { DatabaseScenario } from '../../figures/shared/database/scenario.ts';
+import Worlds from '../world/Worlds.svelte';
+import LabFigure from './LabFigure.svelte';
+import { CONSOLE_SIZES, consoleOf, labOf, SIZES } from './scenario.ts';
+
+const SWARM = 'swarm-database';
+const worlds = [
+  ...SIZES.map((size) => ({
+    id: `lab-${size}`,
+    label: `${size} storage servers`,
+    isOffered: true,
+  })),
+  { id: SWARM, label: 'swarm run: database', isOffered: true },
+  ...CONSOLE_SIZES.map((size) => ({
+    ...{
+      id: `database-${size}`,
+      label: `from the console, ${size} storage servers`,
+      isOffered: false,
+    },
+  })),
+];
+
+async function find(id: string): Promise<DatabaseScenario | undefined> {
+  if (id === SWARM) return (await import('./swarm.ts')).databaseSwarm();
+  const size = Number(/\d$/.exec(id)?.[0]);
+  return worlds.some((world) => world.id === id)
+    ? (id.startsWith('lab') ? labOf : consoleOf)(size)
+    : undefined;
+}
+</script>
+
+<Worlds first={labOf(5)} {worlds} {find}>
+  {#snippet figure(scenario)}<LabFigure {scenario} />{/snippet}
+</Worlds>

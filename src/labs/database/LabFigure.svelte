@@ -1,0 +1,174 @@
+<script lang="ts">
+// The whole database under several lenses: itself, the space-time diagram of its messages, the bytes
+// of the one that is picked or that the current event is about, and what its clients saw.
+//
+// Keys, anywhere in the figure:
+//     c p o s g   the picked server: crash or restart, pause or resume, cut off, disk, drain
+//     d l u       the picked message: drop, delay, duplicate
+
+import Violation from '../../figures/shared/cluster/Violation.svelte';
+import type { DatabaseAction } from '../../figures/shared/database/actions.ts';
+import type { DatabaseScenario } from '../../figures/shared/database/scenario.ts';
+import type { Selection } from '../../marks/cluster-selection.ts';
+import Figure from '../../player/Figure.svelte';
+import Lazy from '../../player/Lazy.svelte';
+import { Player, type PlayerOf } from '../../player/player.svelte.ts';
+import Picked from './Picked.svelte';
+import { messageSentence, offersOf } from './picked.ts';
+import Stage from './Stage.svelte';
+
+type LabPlayer = PlayerOf<DatabaseScenario>;
+
+let { scenario }: { scenario: DatabaseScenario } = $props();
+
+const FOR_TICKS = 300_000;
+const WINDOW_TICKS = 40_000;
+const LOADS = [0, 20, 50, 100, 200] as const;
+
+// svelte-ignore state_referenced_locally (a new scenario is a new figure)
+const player = new Player(scenario);
+const uid = $props.id();
+let selected: Selection | undefined = $state.raw();
+
+const message = $derived(
+  selected?.kind === 'message'
+    ? player.state.cluster.network.messages.find(({ id }) => id === selected?.id)
+    : undefined,
+);
+
+function onselect(selection: Selection | undefined): void {
+  player.pause();
+  selected = selection;
+}
+
+/** Does it now, or, to a message that was sent before, right after it was sent. */
+function act(action: DatabaseAction): void {
+  const cursor = message && 'message' in action ? message.entry + 1 : player.cursor;
+  if (cursor !== player.cursor) player.seek(cursor);
+  player.act(action);
+}
+
+function onkeydown(event: KeyboardEvent): void {
+  const isTyped = (event.target as HTMLElement).closest(
+    'input:not([type="range"]), textarea, select',
+  );
+  if (event.ctrlKey || event.altKey || event.metaKey || isTyped) return;
+  const offer = offersOf(player.state, selected, FOR_TICKS).find(({ key }) => key === event.key);
+  if (!offer || offer.unavailable !== undefined) return;
+  event.preventDefault();
+  act(offer.action);
+}
+</script>
+
+<!-- svelte-ignore a11y_no_static_element_interactions (only hears keys that nothing inside has used) -->
+<div {onkeydown}>
+  <Figure
+    {scenario}
+    {player}
+    question="Can you make it lose a single coin?"
+    stageHeight="40rem"
+    stageLabel="Database"
+    {stage}
+    lenses={[
+      { id: 'space-time', label: 'Space-time', body: spaceTime },
+      { id: 'bytes', label: 'Bytes', body: bytes },
+      { id: 'clients', label: 'Clients', body: clients },
+      { id: 'metrics', label: 'Metrics', body: metrics },
+    ]}
+    actions="none"
+    source={false}
+  />
+</div>
+
+{#snippet controls(player: LabPlayer)}
+  <div class="controls">
+    <label for="{uid}-load">Transactions a second</label>
+    <select
+      id="{uid}-load"
+      value={player.state.perSecond}
+      onchange={({ currentTarget }) =>
+        act({ do: 'load', perSecond: Number(currentTarget.value), forTicks: FOR_TICKS })}
+    >
+      {#each LOADS as perSecond (perSecond)}<option value={perSecond}>{perSecond}</option>{/each}
+    </select>
+    <button class="action" type="button" onclick={() => act({ do: 'run', ticks: FOR_TICKS })}>
+      Run {FOR_TICKS / 1000} ms
+    </button>
+  </div>
+{/snippet}
+
+{#snippet violation(player: LabPlayer)}
+  {@const { violation } = player.state.cluster}
+  {#if violation}<Violation {violation} onshow={(entry) => player.seek(entry + 1)} />{/if}
+{/snippet}
+
+{#snippet stage(player: LabPlayer)}
+  {@render violation(player)}
+  <Stage {player} {selected} {onselect} forTicks={FOR_TICKS} {act}>
+    {@render controls(player)}
+  </Stage>
+{/snippet}
+
+{#snippet spaceTime(player: LabPlayer)}
+  <Lazy
+    load={() => import('../../marks/SpaceTime.svelte')}
+    props={{
+      state: player.state.cluster,
+      nowTicks: player.nowTicks,
+      windowTicks: WINDOW_TICKS,
+      hidden: ['heartbeat'],
+      selected,
+      onselect,
+    }}
+  />
+  <Picked state={player.state} {selected} forTicks={FOR_TICKS} {act}>
+    {#if !selected}Select a message or a lane to act on it.{/if}
+  </Picked>
+{/snippet}
+
+{#snippet bytes(player: LabPlayer)}
+  {@const { event } = player.entry ?? {}}
+  {@const id = message?.id ?? (event && 'message' in event && typeof event.message === 'number' ? event.message : 0)}
+  {@const one = player.state.cluster.network.messages.find((known) => known.id === id)}
+  {#if player.playing}
+    <p>A message is shown when time stands still.</p>
+  {:else if one}
+    <p><b>{one.name}</b>, {messageSentence(one)}</p>
+    {#key id}
+      <Lazy
+        load={() => import('./MessageBytes.svelte')}
+        props={{ scenario, history: player.run.history, message: id, name: one.name }}
+      />
+    {/key}
+  {:else}
+    <p>Step to an event of a message, or pick a message under Space-time.</p>
+  {/if}
+{/snippet}
+
+{#snippet clients(player: LabPlayer)}
+  <Lazy load={() => import('./Judged.svelte')} props={{ player }} />
+{/snippet}
+
+{#snippet metrics(player: LabPlayer)}
+  <Lazy load={() => import('./Metrics.svelte')} props={{ state: player.state }} />
+{/snippet}
+
+<style>
+  p {
+    margin: 0 0 var(--space-3);
+  }
+
+  .controls {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2) var(--space-3);
+    align-items: center;
+  }
+
+  select {
+    min-height: var(--target);
+    padding: 0 var(--space-2);
+    background: var(--surface);
+    border: var(--stroke) solid var(--line-strong);
+  }
+</style>

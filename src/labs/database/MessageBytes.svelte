@@ -1,0 +1,25 @@
+<script lang="ts">
+// What the picked message is made of, byte by byte.
+import { describeDatabaseMessage } from '../../../engine/index.ts';
+import type { DatabaseAction } from '../../figures/shared/database/actions.ts';
+import type { DatabaseScenario } from '../../figures/shared/database/scenario.ts';
+import HexGrid from '../../marks/HexGrid.svelte';
+import type { History } from '../../player/history.ts';
+import { bytesOfMessage } from './message-bytes.ts';
+
+interface Props {
+  scenario: DatabaseScenario;
+  history: History<DatabaseAction>;
+  message: number;
+  name: string;
+}
+let { scenario, history, message, name }: Props = $props();
+
+const bytes = $derived(bytesOfMessage(scenario, history, message));
+</script>
+
+{#if bytes}
+  <HexGrid {bytes} label="The message {name}" spans={describeDatabaseMessage(bytes).children ?? []} />
+{:else}
+  <p>This message was lost as it was sent.</p>
+{/if}

@@ -1,0 +1,61 @@
+// What clients did, as bars along time, and whether it is as if one came after the other.
+
+import {
+  checkSerializable,
+  DatabaseHistory,
+  type Recorded,
+  type SerializableVerdict,
+  type WorldEvent,
+} from '../../../engine/index.ts';
+import type { DatabaseWorldEvent } from '../../figures/shared/database/machine.ts';
+import type { DatabaseState } from '../../figures/shared/database/state.ts';
+import type { HistoryBar, HistoryShape } from '../../marks/client-history.ts';
+import { letterOf } from '../../marks/nodes.ts';
+
+export interface Judgment extends SerializableVerdict {
+  readonly count: number;
+  /** What a client was told, and the log doesn't say. */
+  readonly lie: string | undefined;
+}
+
+export function judge(entries: readonly Recorded<DatabaseWorldEvent>[]): Judgment {
+  const history = new DatabaseHistory();
+  for (const entry of entries) history.see(entry as Recorded<WorldEvent>);
+  return { ...checkSerializable(history.records()), count: history.count, lie: history.lie() };
+}
+
+const OUTCOMES = {
+  committed: 'ok',
+  conflict: 'failed',
+  failed: 'failed',
+  unknown: 'unknown',
+  open: 'open',
+} as const;
+
+/** The transactions of the last `windowTicks`. */
+export function barsOf(
+  { transactions, cluster }: DatabaseState,
+  nowTicks: number,
+  windowTicks: number,
+): HistoryShape {
+  const { clients } = cluster;
+  const fromTicks = Math.max(0, nowTicks - windowTicks);
+  const seen = transactions.filter(({ endedAtTicks = nowTicks }) => endedAtTicks >= fromTicks);
+  const bars = seen.map((one): HistoryBar => {
+    // `transfer → transferred` says nothing.
+    const isNews = one.value !== '' && !one.value.startsWith(one.call.slice(0, 4));
+    const told = isNews ? ` → ${one.value}` : '';
+    return {
+      id: one.id * 16 + clients.indexOf(one.client),
+      lane: clients.indexOf(one.client),
+      label: `${one.call}${told}`,
+      outcome: OUTCOMES[one.outcome],
+      fromTicks: one.beganAtTicks,
+      toTicks: one.endedAtTicks,
+      point: undefined,
+      mark: 'none',
+    };
+  });
+  const toTicks = Math.max(nowTicks, windowTicks);
+  return { lanes: clients.map(letterOf), bars, fromTicks, toTicks };
+}

@@ -1,0 +1,90 @@
+// What may be done to the node that is picked. Of messages, the cluster's figures know.
+
+import { VIOLATED } from '../../figures/shared/cluster/actions.ts';
+import { offersFor } from '../../figures/shared/cluster/picked.ts';
+import type { DatabaseAction } from '../../figures/shared/database/actions.ts';
+import type { DatabaseState } from '../../figures/shared/database/state.ts';
+import type { Selection } from '../../marks/cluster-selection.ts';
+import { letterOf, msText } from '../../marks/nodes.ts';
+import type { Offer } from '../../player/scenario.ts';
+import { nodeOf } from '../../projections/cluster.ts';
+import type { MessageView } from '../../projections/cluster-network.ts';
+import type { NodeView } from '../../projections/cluster-node.ts';
+
+export interface PickedOffer extends Offer<DatabaseAction> {
+  readonly label: string;
+  /** The key that does it. */
+  readonly key: string;
+}
+
+const SLOW_TICKS = 60_000;
+const FAULT = { kind: 'fault' } as const;
+
+/** All that may be done to what is picked; nothing once the world stands still. */
+export function offersOf(
+  state: DatabaseState,
+  selected: Selection | undefined,
+  forTicks: number,
+): PickedOffer[] {
+  if (selected?.kind === 'message')
+    return offersFor(state.cluster, selected, forTicks) as PickedOffer[];
+  const node = selected && nodeOf(state.cluster, selected.id);
+  const offers = node ? nodeOffers(node, state, forTicks) : [];
+  if (!state.cluster.violation) return offers;
+  return offers.map((offer) => ({ ...offer, unavailable: VIOLATED }));
+}
+
+function nodeOffers(
+  { id: node, machine, diskSlowTicks }: NodeView,
+  { storage, drained }: DatabaseState,
+  forTicks: number,
+): PickedOffer[] {
+  const isUp = machine === 'up' || machine === 'paused';
+  const down = isUp ? {} : { unavailable: 'It is down.' };
+  const offers: PickedOffer[] = [
+    isUp
+      ? { key: 'c', label: 'Crash', action: { do: 'crash', node, forTicks }, ...FAULT }
+      : { key: 'c', label: 'Restart', action: { do: 'restart', node, forTicks } },
+    machine === 'paused'
+      ? { key: 'p', label: 'Resume', action: { do: 'resume', node, forTicks } }
+      : { key: 'p', label: 'Pause', action: { do: 'pause', node, forTicks }, ...FAULT, ...down },
+    { key: 'o', label: 'Cut off', action: { do: 'isolate', node, forTicks }, ...FAULT },
+    diskSlowTicks > 0
+      ? { key: 's', label: 'Disk well', action: { do: 'disk', node, fault: 'well', forTicks } }
+      : {
+          ...{ key: 's', label: 'Slow disk', ...FAULT },
+          action: { do: 'disk', node, fault: 'slow', syncTicks: SLOW_TICKS, forTicks },
+        },
+  ];
+  if (!storage.some((one) => one.node === node)) return offers;
+  const isWanted = !drained.includes(node);
+  const command = { admin: 'drain', node, isWanted } as const;
+  const label = isWanted ? 'Drain' : 'Use again';
+  const action = { do: 'command', node: 100, command, forTicks } as const;
+  return [...offers, { key: 'g', label, action }];
+}
+
+/** The node in a sentence. */
+export function nodeSentence(state: DatabaseState, node: NodeView): string {
+  const { id, machine, role, term, diskSlowTicks } = node;
+  const followed = state.storage.find((one) => one.node === id);
+  if (machine === 'down')
+    return `is down${followed ? `. It had followed the log to ${followed.applied}` : ''}.`;
+  const is = machine === 'paused' ? 'stands still' : 'is up';
+  const disk = diskSlowTicks > 0 ? ` Its disk takes ${msText(diskSlowTicks)} for a sync.` : '';
+  if (followed === undefined) return `${is}, ${role} in term ${term}.${disk}`;
+  const { applied, oldest } = followed;
+  const drains = state.drained.includes(id) ? ' It gives up its ranges.' : '';
+  return `${is}, and answers as of versions ${oldest} to ${applied}.${disk}${drains}`;
+}
+
+export function messageSentence(message: MessageView): string {
+  const { from, to, note, sentAtTicks, arrivesAtTicks, endedAtTicks = 0, fate, reason } = message;
+  const became = {
+    flying: `arrives at ${msText(arrivesAtTicks)}`,
+    delivered: `arrived at ${msText(endedAtTicks)}`,
+    dropped: `lost: ${reason}`,
+  };
+  const said = note ? `: ${note}` : '';
+  return `${letterOf(from)} to ${letterOf(to)}${said}. Sent at ${msText(sentAtTicks)}, ${became[fate]}.`;
+}

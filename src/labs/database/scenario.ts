@@ -1,0 +1,78 @@
+// The database to do anything with: what the page "A database to break" shows.
+
+import { DATABASE_CONSOLE_SETUP, FIRST_CLIENT, TICKS_PER_MS } from '../../../engine/index.ts';
+import type { DatabaseMachine } from '../../figures/shared/database/machine.ts';
+import {
+  type DatabaseScenario,
+  databaseMark,
+  databaseScenario,
+  opened,
+} from '../../figures/shared/database/scenario.ts';
+
+/** Numbers of storage servers. */
+export const SIZES = [3, 5, 8] as const;
+export const CONSOLE_SIZES = [3, 4, 5, 6, 7, 8] as const;
+const ACCOUNTS = 8;
+const RANGES = 4;
+const COPIES = 3;
+export const METRICS_TICKS = 50 * TICKS_PER_MS;
+
+export function labOf(storage: number): DatabaseScenario {
+  return databaseScenario({
+    id: `lab-${storage}`,
+    seed: 7,
+    storage,
+    clients: 3,
+    metricsTicks: METRICS_TICKS,
+    coordinator: {
+      balances: false, // else it would join again what the reader has cut
+      silentTicks: 600 * TICKS_PER_MS,
+      dutyTicks: 150 * TICKS_PER_MS,
+      windowTicks: 1_000 * TICKS_PER_MS,
+    },
+    server: { windowTicks: 1_000 * TICKS_PER_MS, syncTicks: 20 * TICKS_PER_MS },
+    stages: { spread },
+    // Under a load there are too many transactions to mark.
+    mark: (entry) => (entry.event.type === 'transaction.end' ? undefined : databaseMark(entry)),
+    script: [
+      ...opened(ACCOUNTS),
+      { do: 'stage', stage: 'spread' },
+      { do: 'load', perSecond: 50, forTicks: 300 * TICKS_PER_MS },
+    ],
+    opening: ['Coordinators, storage servers and clients, and everything that can happen to them.'],
+  });
+}
+
+/** What `ferrisdb.distributed({ storage })` has, and its links open. */
+export function consoleOf(storage: number): DatabaseScenario {
+  return databaseScenario({
+    ...DATABASE_CONSOLE_SETUP,
+    id: `database-${storage}`,
+    seed: 1,
+    storage,
+    metricsTicks: METRICS_TICKS,
+    script: [{ do: 'run', ticks: 500 * TICKS_PER_MS }],
+    opening: ['A database out of the console.'],
+  });
+}
+
+/** Four ranges, each on three servers in a row. */
+function spread(machine: DatabaseMachine): void {
+  const { storage } = machine.nodes;
+  const ask = (command: object, ticks: number) => {
+    machine.act({ do: 'command', node: FIRST_CLIENT, command });
+    machine.run(ticks * TICKS_PER_MS);
+  };
+  const keyOf = (range: number) =>
+    `account/${String((range * ACCOUNTS) / RANGES).padStart(4, '0')}`;
+  for (let range = 1; range < RANGES; range++) ask({ admin: 'split', at: keyOf(range) }, 10);
+  for (let range = 0; range < RANGES; range++) {
+    const first = Math.floor((range * storage.length) / RANGES);
+    const wanted = Array.from({ length: COPIES }, (_, i) => storage[(first + i) % storage.length]);
+    const has = machine.serversOf(keyOf(range));
+    const leaving = has.filter((node) => !wanted.includes(node));
+    for (const to of wanted.filter((node) => !has.includes(node as number)))
+      ask({ admin: 'move', key: keyOf(range), from: leaving.shift(), to }, 10);
+  }
+  machine.run(100 * TICKS_PER_MS);
+}

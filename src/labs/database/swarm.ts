@@ -1,0 +1,40 @@
+// A swarm run of the database to look at: its nodes, options and faults are drawn from the seed.
+//
+// It is the same world that `npm run sim -- --scenario database --from SEED --seeds 1` runs.
+
+import { databaseWorld, drawDatabase } from '../../../engine/index.ts';
+import type { DatabaseMachine } from '../../figures/shared/database/machine.ts';
+import { type DatabaseScenario, databaseScenario } from '../../figures/shared/database/scenario.ts';
+import { METRICS_TICKS } from './scenario.ts';
+
+export const SWARM = 'swarm-database';
+
+/** As many storage servers as a seed may draw. */
+const STORAGE_MAX = 6;
+
+export function databaseSwarm(): DatabaseScenario {
+  return databaseScenario({
+    id: SWARM,
+    seed: 1,
+    storage: STORAGE_MAX,
+    clients: 3,
+    metricsTicks: METRICS_TICKS,
+    make: (options) => databaseWorld({ ...options, ...drawDatabase(options.seed).setup }),
+    stages: { plan: follow },
+    script: [{ do: 'stage', stage: 'plan' }],
+    opening: ['A swarm run of the database: everything goes wrong, and every answer is checked.'],
+    ticksPerMs: 400,
+  });
+}
+
+/** Does all that was drawn, each at its time, until all is well again. */
+function follow(machine: DatabaseMachine): void {
+  const { world } = machine;
+  const { actions, healTicks } = drawDatabase(world.seed);
+  for (const { atTicks, action } of actions) {
+    if (machine.isOver) return;
+    machine.run(atTicks - world.nowTicks);
+    machine.act(action);
+  }
+  machine.run(healTicks - world.nowTicks);
+}

@@ -1,0 +1,36 @@
+<script lang="ts">
+// A cluster of any size, or a swarm run by its seed.
+
+import ClusterFigure from '../../figures/shared/cluster/ClusterFigure.svelte';
+import type { ClusterScenario } from '../../figures/shared/cluster/world.ts';
+import { Player } from '../../player/player.svelte.ts';
+import { OFFERED_SIZES, SIZES, worldOf } from './scenario.ts';
+import { isSwarm, SWARM_NAMES, swarmId } from './swarm-names.ts';
+import Worlds from './Worlds.svelte';
+
+const worlds = [
+  ...SIZES.map((size) => ({
+    ...{ id: `world-${size}`, label: `${size} servers` },
+    isOffered: (OFFERED_SIZES as readonly number[]).includes(size),
+  })),
+  ...SWARM_NAMES.map((name) => ({
+    ...{ id: swarmId(name), label: `swarm run: ${name}`, isOffered: true },
+  })),
+];
+
+async function find(id: string): Promise<ClusterScenario | undefined> {
+  const size = SIZES.find((one) => id === `world-${one}`);
+  if (size !== undefined) return worldOf(size);
+  return isSwarm(id) ? (await import('./swarm.ts')).swarmOf(id) : undefined;
+}
+</script>
+
+<Worlds first={worldOf(5)} {worlds} {find}>
+  {#snippet figure(scenario)}
+    <ClusterFigure
+      {scenario}
+      player={new Player(scenario)}
+      question="What happens next, and who is to blame?"
+    />
+  {/snippet}
+</Worlds>

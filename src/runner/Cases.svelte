@@ -1,0 +1,144 @@
+<script lang="ts">
+// What came of each case, while the others still run: those keep what they had the last time, so that
+// nothing moves. What an earlier exercise asked for is one line, as long as it passes.
+import Lazy from '../player/Lazy.svelte';
+import type { CaseResult } from './harness.ts';
+import LineButton from './LineButton.svelte';
+
+interface Props {
+  results: readonly CaseResult[];
+  /** Of the run before this one. */
+  last: readonly CaseResult[];
+  /** What was run. */
+  code: string;
+  /** Shows a line of the reader's code. */
+  onselect: (line: number) => void;
+  /** Hears which line is at work in the run that is stepped through. */
+  online: (line: number | undefined) => void;
+}
+let { results, last, code, onselect, online }: Props = $props();
+
+/** The case whose run is stepped through. */
+let opened: CaseResult | undefined = $state.raw();
+
+const titles = $derived(new Set(results.map(({ title }) => title)));
+const waiting = $derived(last.filter(({ title }) => !titles.has(title)));
+const all = $derived([...results, ...waiting]);
+const folded = $derived(all.filter(({ isEarlier, passed }) => isEarlier && passed));
+const shown = $derived(all.filter((result) => !folded.includes(result)));
+</script>
+
+{#snippet row(result: CaseResult)}
+  <li data-passed={result.passed} data-waits={waiting.includes(result) ? '' : undefined}>
+    <span>{result.passed ? 'passes' : 'fails'}</span>
+    <div>
+      {result.title}
+      {#if result.say}
+        <p>{result.say} <LineButton line={result.line} {onselect} /></p>
+      {/if}
+      {#if result.run}
+        {@const isOpened = result === opened}
+        <button
+          class="action"
+          type="button"
+          aria-expanded={isOpened}
+          onclick={() => (opened = isOpened ? undefined : result)}
+          >{isOpened ? 'Close' : 'Step through it'}</button
+        >
+      {/if}
+    </div>
+    {#if result === opened && result.run}
+      <div class="run">
+        <Lazy load={() => import('./run/RunFigure.svelte')} props={{ run: result.run, code, online }} />
+      </div>
+    {/if}
+  </li>
+{/snippet}
+
+{#if all.length > 0}
+  <ul class="cases" aria-label="Cases">
+    {#each shown as result, index (index)}{@render row(result)}{/each}
+    {#if folded.length > 0}
+      <li data-passed="true" data-waits={folded.some((one) => waiting.includes(one)) ? '' : undefined}>
+        <span>passes</span>
+        <details>
+          <summary>
+            {folded.length === 1 ? 'One case' : `${folded.length} cases`} of earlier steps
+          </summary>
+          <ul class="cases">
+            {#each folded as result, index (index)}<li>{result.title}</li>{/each}
+          </ul>
+        </details>
+      </li>
+    {/if}
+  </ul>
+{/if}
+
+<style>
+  .cases {
+    padding: 0;
+    margin: var(--space-4) 0 0;
+    border-top: 1px solid var(--line);
+    font-family: var(--font-ui);
+    font-size: var(--text-ui);
+    line-height: 1.45;
+    list-style: none;
+  }
+
+  .cases li {
+    padding-block: var(--space-2);
+    border-bottom: 1px solid var(--line);
+  }
+
+  .cases li[data-passed] {
+    display: grid;
+    grid-template-columns: 4.5rem minmax(0, 1fr);
+  }
+
+  .cases li:last-child {
+    border-bottom: 0;
+  }
+
+  .cases li > span {
+    color: var(--right);
+  }
+
+  .cases [data-passed='false'] > span {
+    color: var(--wrong);
+    font-weight: 600;
+  }
+
+  .cases [data-waits] {
+    opacity: 0.5;
+  }
+
+  .cases p {
+    margin: var(--space-1) 0 0;
+    color: var(--ink-soft);
+    overflow-wrap: anywhere;
+  }
+
+  .cases .action {
+    margin-top: var(--space-2);
+  }
+
+  .run {
+    grid-column: 1 / -1;
+    min-width: 0;
+  }
+
+  .cases .cases {
+    margin-top: var(--space-2);
+  }
+
+  summary {
+    cursor: pointer;
+  }
+
+  @media (pointer: coarse) {
+    summary {
+      padding-block: var(--space-3);
+      margin-block: calc(-1 * var(--space-3)); /* the words stay on their line */
+    }
+  }
+</style>

@@ -1,0 +1,30 @@
+// What is said of a reader's code, from what came of running it.
+
+import type { Verdict } from '../exercise/check.ts';
+import type { CodeReport } from './harness.ts';
+import type { WrongLine } from './line-marks.ts';
+
+export function codeVerdict({ kind, cases, message, line, limitMs = 0 }: CodeReport): Verdict {
+  if (kind === 'failed') return { verdict: 'open', say: `Your code was not run. ${message}` };
+  if (kind === 'broken') {
+    const where = line === undefined ? '' : ` at line ${line}`;
+    return { verdict: 'wrong', say: `The code stops${where} before any case can run.` };
+  }
+  const during = message ? ` in the case “${message}”` : '';
+  if (kind === 'cancelled') return { verdict: 'open', say: `You stopped it${during}.` };
+  if (kind === 'stopped') {
+    const say = `Stopped after ${limitMs / 1000} seconds${during}. What takes so long?`;
+    return { verdict: 'wrong', say };
+  }
+  const passed = cases.filter((result) => result.passed).length;
+  if (passed === cases.length) return { verdict: 'right', say: `All ${passed} cases pass.` };
+  return { verdict: 'wrong', say: `${passed} of ${cases.length} cases pass.` };
+}
+
+/** Where the editor shows what went wrong: of several cases, the first whose line is known. */
+export function wrongLine(report: CodeReport | undefined): WrongLine | undefined {
+  const { line, message, cases = [] } = report ?? {};
+  if (line !== undefined) return { line, say: message ?? '' };
+  const failed = cases.find((result) => result.line !== undefined);
+  return failed?.line === undefined ? undefined : { line: failed.line, say: failed.say ?? '' };
+}

@@ -1,0 +1,104 @@
+// What happens in a recorded run, a sentence for each event. The last one says what is wrong.
+
+import type { EngineEvent, Recorded } from '../../../engine/index.ts';
+import type { Caption } from '../../player/caption.ts';
+import type { RunEvent, RunState } from './scenario.ts';
+
+type PowerFile = Extract<EngineEvent, { type: 'power.file' }>;
+
+const VOLATILE = { concept: 'volatile' } as const;
+const DURABLE = { concept: 'durable' } as const;
+
+export function caption({ event }: Recorded<RunEvent>, state: RunState): Caption {
+  const call = { code: state.call };
+  switch (event.type) {
+    case 'program.start':
+      return state.starts === 1
+        ? ['Your program starts. The disk is empty.']
+        : ['Your program starts again. All that it knows is on the disk.'];
+    case 'program.call':
+      return [call, ' is called.'];
+    case 'program.return':
+      return [call, ' returns ', { code: event.value }, '.'];
+    case 'program.throw':
+      return [call, ' throws: ', event.message];
+    case 'program.wrong':
+      return [event.say];
+    case 'file.create':
+      return [call, ' creates the file ', { code: event.file }, '. Its name is ', VOLATILE, '.'];
+    case 'file.append':
+      return [
+        ...[call, ` appends ${bytes(event.bytes.length)} to `, { code: event.file }],
+        ...[event.bytes.length === 1 ? '. It is ' : '. They are ', VOLATILE, '.'],
+      ];
+    case 'file.read':
+      return [call, ` reads ${bytes(event.size)} of `, { code: event.file }, '.'];
+    case 'file.sync':
+      return [call, ' syncs ', { code: event.file }, ', and waits for the disk.'];
+    case 'file.durable':
+      return [`${bytes(event.durableBytes)} of `, { code: event.file }, ' are ', DURABLE, '.'];
+    case 'file.delete':
+      return [
+        ...[call, ' deletes ', { code: event.file }],
+        '. Until the directory is synced, it may come back.',
+      ];
+    case 'directory.sync':
+      return [call, ' syncs the directory, which holds the names of the files.'];
+    case 'directory.durable':
+      return ['The names of all files are ', DURABLE, '.'];
+    case 'disk.error':
+      return ['The disk refuses: ', { code: event.code }, '.'];
+    case 'power.cut':
+      return powerCut(event, state);
+    case 'power.file':
+      return afterPowerCut(event);
+    case 'power.restored':
+      return ['The power is back. This is what the disk has kept.'];
+    default:
+      return [event.type];
+  }
+}
+
+/** A cut that a line of the program has met came in the middle of a call. */
+function powerCut({ line }: RunEvent, { files, call, deleted }: RunState): Caption {
+  const volatile = files.files
+    .flatMap(({ segments }) => segments)
+    .filter(({ state }) => state === 'volatile' || state === 'asked')
+    .reduce((sum, { size }) => sum + size, 0);
+  const created = files.files.filter(({ named }) => named === 'volatile').map(({ name }) => name);
+  const when: Caption =
+    line === undefined ? ['The power goes. '] : ['The power goes during ', { code: call }, '. '];
+  const unsynced = 'The directory was not synced: ';
+  if (created.length > 0) return [...when, unsynced, ...list(created), ' may be lost.'];
+  if (volatile > 0) return [...when, `${bytes(volatile)} were `, VOLATILE, '.'];
+  if (deleted.length > 0)
+    return [...when, unsynced, ...list(deleted), ' may come back, though deleted.'];
+  return [...when, 'All bytes were ', DURABLE, '.'];
+}
+
+function list(names: readonly string[]): Caption {
+  return names.flatMap((name, index) => (index === 0 ? [{ code: name }] : [', ', { code: name }]));
+}
+
+function afterPowerCut({ file, outcome, sectors, tail }: PowerFile): Caption {
+  const name = { code: file };
+  if (outcome === 'vanished')
+    return ['The file ', name, ' is ', { concept: 'lost' }, ': its name was not on the disk.'];
+  if (outcome === 'returned')
+    return ['The file ', name, ' is there again: that it was deleted was not on the disk.'];
+  if (sectors.length === 0) return ['All of ', name, ' was ', DURABLE, ' and is there.'];
+  const torn = sectors.some(({ fate }) => fate === 'torn');
+  if (torn) return [`A part of what was volatile in `, name, ' is ', { concept: 'corrupt' }, '.'];
+  const kept = sectors.filter(({ fate }) => fate === 'kept').length;
+  if (kept === sectors.length)
+    return [
+      `${bytes(tail.length)} of `,
+      name,
+      ' got to the disk in time, though nothing was synced.',
+    ];
+  return ['What was volatile in ', name, ' is ', { concept: 'lost' }, kept > 0 ? ' in part.' : '.'];
+}
+
+function bytes(count: number): string {
+  return count === 1 ? '1 byte' : `${count.toLocaleString('en-US')} bytes`;
+}

@@ -1,0 +1,35 @@
+// The worker's side of a code exercise. An exercise's own worker is two lines:
+//
+//     import { serve } from './serve.ts';
+//     serve(harness);
+//
+// The page sends the reader's code as the text of a module (program-text.ts). It does so when the
+// reader presses Run, and never otherwise.
+
+import type { CodeMessage, Harness, Program } from './harness.ts';
+import { judgeCode } from './judge-code.ts';
+import { keepDeepStacks, loadProgram } from './program.ts';
+
+interface Port {
+  postMessage(message: CodeMessage): void;
+  onmessage: ((event: MessageEvent<string>) => void) | null;
+}
+
+/** Waits for the code, runs all cases with it, and says how each went. */
+export function serve(harness: Harness): void {
+  const { functionName } = harness;
+  const port = self as unknown as Port;
+  const post = port.postMessage.bind(port);
+  keepDeepStacks();
+  port.onmessage = ({ data }) => void judgeCode(harness, () => load(data, functionName), post);
+  post({ kind: 'ready', functionName });
+}
+
+async function load(text: string, functionName: string): Promise<Program> {
+  const url = URL.createObjectURL(new Blob([text], { type: 'text/javascript' }));
+  try {
+    return await loadProgram(url, functionName);
+  } finally {
+    URL.revokeObjectURL(url);
+  }
+}

@@ -1,4 +1,0 @@
-import { serveSweep } from '../../sweep/serve.ts';
-import { readShare } from './sweeps.ts';
-
-serveSweep(readShare);

@@ -1,4 +1,0 @@
-import { serveSweep } from '../../sweep/serve.ts';
-import { falsePositiveMap, falsePositives } from './sweeps.ts';
-
-serveSweep(falsePositives, falsePositiveMap);

@@ -1,4 +1,0 @@
-import { serveSweep } from '../../sweep/serve.ts';
-import { againstFanout, againstRuns } from './sweeps.ts';
-
-serveSweep(againstRuns, againstFanout);

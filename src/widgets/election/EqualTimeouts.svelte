@@ -1,6 +1,0 @@
-<script lang="ts">
-import ClusterFigure from '../cluster/ClusterFigure.svelte';
-import { equalTimeouts } from './scenario.ts';
-</script>
-
-<ClusterFigure scenario={equalTimeouts} question="All five wait equally long. Which one wins?" />

@@ -1,6 +1,0 @@
-<script lang="ts">
-import ClusterFigure from '../cluster/ClusterFigure.svelte';
-import { hangingDisk } from './hanging-disk.ts';
-</script>
-
-<ClusterFigure scenario={hangingDisk} question="Two of three servers are healthy. Why does the client get no response?" />

@@ -1,6 +1,0 @@
-<script lang="ts">
-import ClusterFigure from '../cluster/ClusterFigure.svelte';
-import { mistypedMember } from './mistyped-member.ts';
-</script>
-
-<ClusterFigure scenario={mistypedMember} question="A and B are well. Why can’t they go on?" />

@@ -1,4 +1,0 @@
-import { serveSweep } from '../../sweep/serve.ts';
-import { latencyAgainstGroup, waitingForCompany } from './sweeps.ts';
-
-serveSweep(latencyAgainstGroup, waitingForCompany);

@@ -1,4 +1,0 @@
-import { serveSweep } from '../../sweep/serve.ts';
-import { readsByBits, readsByCache } from './sweeps.ts';
-
-serveSweep(readsByCache, readsByBits);

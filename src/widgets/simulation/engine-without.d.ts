@@ -1,8 +1,0 @@
-// What engine-without.mjs makes at build time.
-declare module 'virtual:engine-without/*' {
-  export { swarmWorld } from '../../../engine/index.ts';
-}
-
-declare module 'virtual:database-without/*' {
-  export const Deployment: typeof import('../../../engine/index.ts').Deployment;
-}

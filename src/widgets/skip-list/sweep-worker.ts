@@ -1,4 +1,0 @@
-import { serveSweep } from '../../sweep/serve.ts';
-import { costSweep } from './sweep.ts';
-
-serveSweep(costSweep);
