@@ -118,7 +118,8 @@ function judgeBeside({ suite, sizes: { records } }: SuiteResult, workload: Workl
   const { peers, unit, name } = workload;
   return BESIDE.flatMap(({ ours, peer, wanted, ...place }): Mark[] => {
     if (place.suite !== suite || place.records !== records || place.workload !== name) return [];
-    const [mine, theirs] = [peers[ours], peers[peer]];
+    const mine = peers[ours];
+    const theirs = peers[peer];
     if (!mine || !theirs) return [];
     const reached = ratio(mine, theirs, unit);
     const passed = reached >= wanted;

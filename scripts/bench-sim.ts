@@ -69,7 +69,8 @@ function lineOf(name: string, silent: Cost, told: Cost, recorded: Cost): string 
 function writesAtGoal(costs: readonly Cost[]): number {
   const all = costs.toSorted((a, b) => a.writes - b.writes);
   const at = all.findIndex(({ seconds }) => seconds > 1 / GOAL);
-  const [low, high] = [all[at - 1], all[at]];
+  const low = all[at - 1];
+  const high = all[at];
   if (low === undefined || high === undefined) return at === 0 ? 0 : (all.at(-1)?.writes ?? 0);
   const part = (1 / GOAL - low.seconds) / (high.seconds - low.seconds);
   return low.writes + part * (high.writes - low.writes);

@@ -28,7 +28,7 @@ const TEXT = [
 const PROJECT = [
   ...TEXT,
   'scripts/**/*.mjs',
-  'tests/**/*.{ts,mjs}',
+  '{tests,bench}/**/*.{ts,mjs}',
   'docs/**/*.md',
   '*.{md,mjs,ts}',
 ];
@@ -231,7 +231,7 @@ test('no dead exports: what the engine exports, another file imports', () => {
     '{engine,cli}/**/*.ts',
     'package/**/*.{ts,cts}',
     'src/**/*.{ts,svelte,astro}',
-    'tests/**/*.ts',
+    '{tests,bench}/**/*.ts',
     'scripts/**/*.ts',
     '*.ts',
   );
@@ -304,6 +304,21 @@ test(`no function over ${FUNCTION_LINES_MAX} lines`, () => {
 });
 
 // ------------------------------------------------------------------------------------- words
+
+test('no object literal is spread into another to save lines', () => {
+  const problems = sources(
+    '{engine,cli,package,scripts,bench}/**/*.ts',
+    'src/**/*.{ts,svelte,astro}',
+  ).flatMap((source) => {
+    const found: string[] = [];
+    walk(source, (node) => {
+      if (ts.isSpreadAssignment(node) && ts.isObjectLiteralExpression(node.expression))
+        found.push(at(source, node));
+    });
+    return found;
+  });
+  expectNone(problems, 'List the properties directly; a spread hides them from the type checker.');
+});
 
 test('nothing is left to be done later', () => {
   const problems = mentions(/\b(TODO|FIXME|XXX|HACK)\b.*/g, ...PROJECT);

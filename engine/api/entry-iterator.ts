@@ -117,7 +117,8 @@ export class EntryIterator<E extends Encoding> implements AsyncGenerator<ScanEnt
   /** What lies between two places, in memory of its own. */
   #own(at: number): Encoded<E> {
     const { entries } = this.#page as ScanPage;
-    const [from, to] = [this.#places[at], this.#places[at + 1]];
+    const from = this.#places[at];
+    const to = this.#places[at + 1];
     const isText = this.#encoding === 'utf8';
     return encode(isText ? entries.subarray(from, to) : entries.slice(from, to), this.#encoding);
   }

@@ -110,7 +110,9 @@ export class DatabaseConsole {
     this.#coordinators = nodes.coordinators;
     this.#servers = [...nodes.coordinators, ...nodes.storage];
     this.#cluster = new SimulatedCluster({
-      ...{ ...DATABASE_CONSOLE_SETUP, seed, storage },
+      ...DATABASE_CONSOLE_SETUP,
+      seed,
+      storage,
       trace: (event) => {
         if (isEnd(event)) this.#lastTold = event;
       },

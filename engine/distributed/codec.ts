@@ -67,7 +67,8 @@ const BODIES: Bodies<DatabaseMessage> = {
       writeEnd(w, m.key);
     },
     read(r) {
-      const [request, before] = [r.u64(), r.u8() === 1];
+      const request = r.u64();
+      const before = r.u8() === 1;
       return { type: 'locate', request, before, key: readEnd(r) };
     },
     describeRest: rest('key', 'key', 'whose range is wanted'),
@@ -88,7 +89,10 @@ const BODIES: Bodies<DatabaseMessage> = {
       }
     },
     read(r) {
-      const [request, start, end, changed] = [r.u64(), readBytes(r), readEnd(r), r.u64()];
+      const request = r.u64();
+      const start = readBytes(r);
+      const end = readEnd(r);
+      const changed = r.u64();
       const places = readMany(r, r.u16(), readPlace);
       return { type: 'located', request, start, end, changed, places };
     },
@@ -97,7 +101,9 @@ const BODIES: Bodies<DatabaseMessage> = {
   read: {
     kind: 68,
     fixed: layout('read', {
-      ...{ request, version, timeMs },
+      request,
+      version,
+      timeMs,
       limit: u32('entries at most', 'length'),
       flags: u8('1: downwards; 2: as stored; 4: with times of expiry', 'type'),
     }),
@@ -111,10 +117,15 @@ const BODIES: Bodies<DatabaseMessage> = {
       writeEnd(w, m.end);
     },
     read(r) {
-      const [request, version, timeMs] = [r.u64(), r.u64(), r.u64()];
-      const [limit, flags] = [r.u32(), r.u8()];
-      const [reverse, form] = [(flags & 1) > 0, known(FORMS[flags >> 1])];
-      const [start, end] = [readBytes(r), readEnd(r)];
+      const request = r.u64();
+      const version = r.u64();
+      const timeMs = r.u64();
+      const limit = r.u32();
+      const flags = r.u8();
+      const reverse = (flags & 1) > 0;
+      const form = known(FORMS[flags >> 1]);
+      const start = readBytes(r);
+      const end = readEnd(r);
       return { type: 'read', request, version, timeMs, limit, reverse, form, start, end };
     },
     describeRest: rest('range', 'key', 'the keys wanted'),
@@ -133,7 +144,8 @@ const BODIES: Bodies<DatabaseMessage> = {
       w.raw(m.entries);
     },
     read(r) {
-      const [request, outcome] = [r.u64(), known(PAGES[r.u8() - 1])];
+      const request = r.u64();
+      const outcome = known(PAGES[r.u8() - 1]);
       return { type: 'page', request, outcome, more: r.u8() === 1, entries: r.rest() };
     },
     describeRest: rest('entries', 'value', 'a batch of puts'),
@@ -149,7 +161,9 @@ const BODIES: Bodies<DatabaseMessage> = {
       writeEnd(w, m.seen);
     },
     read(r) {
-      const [request, version, timeMs] = [r.u64(), r.u64(), r.u64()];
+      const request = r.u64();
+      const version = r.u64();
+      const timeMs = r.u64();
       return { type: 'watch', request, version, timeMs, key: readBytes(r), seen: readEnd(r) };
     },
     describeRest: rest('key', 'key', 'what is watched, and what was seen there'),
@@ -200,7 +214,10 @@ const BODIES: Bodies<DatabaseMessage> = {
       for (const load of m.loads ?? []) writeLoad(w, load);
     },
     read(r) {
-      const [request, server, after, durable] = [r.u64(), r.u64(), r.u64(), r.u64()];
+      const request = r.u64();
+      const server = r.u64();
+      const after = r.u64();
+      const durable = r.u64();
       const count = r.u32();
       const loads = count === AS_BEFORE ? undefined : readMany(r, count, readLoad);
       return { type: 'pull', request, server, after, durable, loads };
@@ -225,7 +242,10 @@ const BODIES: Bodies<DatabaseMessage> = {
       for (const entry of m.entries) writeTailEntry(w, entry);
     },
     read(r) {
-      const [request, after, upTo, timeMs] = [r.u64(), r.u64(), r.u64(), r.u64()];
+      const request = r.u64();
+      const after = r.u64();
+      const upTo = r.u64();
+      const timeMs = r.u64();
       const entries = readMany(r, r.u32(), readTailEntry);
       return { type: 'versions', request, after, upTo, timeMs, entries };
     },
@@ -244,7 +264,10 @@ const BODIES: Bodies<DatabaseMessage> = {
       w.u8(m.isMissed ? 1 : 0);
     },
     read: (r) => ({
-      ...{ type: 'trimmed', request: r.u64(), version: r.u64(), isMissed: r.u8() === 1 },
+      type: 'trimmed',
+      request: r.u64(),
+      version: r.u64(),
+      isMissed: r.u8() === 1,
     }),
   },
   refused: {
@@ -260,7 +283,8 @@ const BODIES: Bodies<DatabaseMessage> = {
       w.u16(m.leader);
     },
     read(r) {
-      const [request, reason] = [r.u64(), known(REFUSALS[r.u8() - 1])];
+      const request = r.u64();
+      const reason = known(REFUSALS[r.u8() - 1]);
       return { type: 'refused', request, reason, leader: r.u16() };
     },
   },
@@ -342,7 +366,9 @@ function writeLoad(writer: ByteWriter, load: RangeLoad): void {
 }
 
 function readLoad(reader: ByteReader): RangeLoad {
-  const [start, bytes, middle] = [readBytes(reader), reader.u64(), readEnd(reader)];
+  const start = readBytes(reader);
+  const bytes = reader.u64();
+  const middle = readEnd(reader);
   return { start, bytes, middle, perSecond: reader.u32(), busyMiddle: readEnd(reader) };
 }
 

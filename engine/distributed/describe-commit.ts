@@ -28,8 +28,12 @@ export function describeCommit(bytes: Uint8Array, offset: number, sizes: CommitS
   const writesAt = placesAt + placesBytes;
   if (writesAt > bytes.length) return [damaged(offset, bytes.length)];
   const named = (name: string, from: number, size: number, doc: string): Span => ({
-    ...{ name, kind: 'key', offset: offset + from, size, doc },
-    ...{ value: showRanges(bytes.subarray(from, from + size)) },
+    name,
+    kind: 'key',
+    offset: offset + from,
+    size,
+    doc,
+    value: showRanges(bytes.subarray(from, from + size)),
   });
   const places = { name: 'places', offset: offset + placesAt, size: placesBytes };
   return [

@@ -26,7 +26,9 @@ export const HOLD_BODIES: Pick<Bodies<DatabaseMessage>, 'hold' | 'held'> = {
       w.u8(m.isWanted ? 1 : 0);
     },
     read(r) {
-      const [request, version, timeMs] = [r.u64(), r.u64(), r.u64()];
+      const request = r.u64();
+      const version = r.u64();
+      const timeMs = r.u64();
       return { type: 'hold', request, version, timeMs, hold: r.u32(), isWanted: r.u8() === 1 };
     },
   },
@@ -47,7 +49,9 @@ export const HOLD_BODIES: Pick<Bodies<DatabaseMessage>, 'hold' | 'held'> = {
       }
     },
     read(r) {
-      const [request, lapseMs, count] = [r.u64(), r.u32(), r.u32()];
+      const request = r.u64();
+      const lapseMs = r.u32();
+      const count = r.u32();
       const parts = readMany(r, count, () => ({ start: readBytes(r), end: readEnd(r) }));
       return { type: 'held', request, lapseMs, parts };
     },

@@ -173,9 +173,15 @@ const RECORDS: { readonly [T in RecordType]: RecordBody<OfType<T>> } = {
       w.raw(r.writes);
     },
     read(r) {
-      const [session, request, readVersion] = [r.u64(), r.u64(), r.u64()];
-      const [readsBytes, touchedBytes, stamps, openEnded] = [r.u32(), r.u32(), r.u32(), r.u32()];
-      const [reads, touched] = [r.raw(readsBytes), r.raw(touchedBytes)];
+      const session = r.u64();
+      const request = r.u64();
+      const readVersion = r.u64();
+      const readsBytes = r.u32();
+      const touchedBytes = r.u32();
+      const stamps = r.u32();
+      const openEnded = r.u32();
+      const reads = r.raw(readsBytes);
+      const touched = r.raw(touchedBytes);
       return {
         type: 'commit',
         session,
@@ -231,7 +237,9 @@ const RECORDS: { readonly [T in RecordType]: RecordBody<OfType<T>> } = {
       w.raw(r.start);
     },
     read(r) {
-      const [basedOn, server, replaces] = [r.u64(), r.u64(), r.u64()];
+      const basedOn = r.u64();
+      const server = r.u64();
+      const replaces = r.u64();
       return { type: 'join', basedOn, server, replaces, start: r.rest() };
     },
   },

@@ -185,7 +185,8 @@ export class Flusher {
       throw error;
     }
     const added = finished.map((info) => recordOf(info, 0));
-    const [logNumber, lastSequence] = [this.#logNumber, this.#frozenSequence];
+    const logNumber = this.#logNumber;
+    const lastSequence = this.#frozenSequence;
     this.commit({ added, logNumber, lastSequence }, true);
     this.#parts.garbage.born([this.#tableNumber]);
     this.#finished = undefined;

@@ -33,7 +33,9 @@ const context = u64('which read this is about', 'sequence');
 
 const PreVoteBody = layout('pre-vote', { term, lastIndex, lastTerm });
 const VoteBody = layout('vote', {
-  ...{ term, lastIndex, lastTerm },
+  term,
+  lastIndex,
+  lastTerm,
   transfer: u8('1: the old leader asked for this election', 'type'),
 });
 const VoteReplyBody = layout('vote reply', { term, granted });
@@ -46,19 +48,22 @@ export const AppendBody = layout('append', {
   count: u32('how many entries follow; 0: a heartbeat', 'length'),
 });
 export const AppendReplyBody = layout('append reply', {
-  ...{ term, round },
+  term,
+  round,
   index: u64('the logs agree up to here; or the previous index that was refused', 'sequence'),
   conflictTerm: u64('refused: the term found there', 'sequence'),
   conflictIndex: u64('refused: try from here', 'sequence'),
   rejected: u8('1: refused', 'type'),
 });
 const SnapshotBody = layout('snapshot chunk', {
-  ...{ term, round },
+  term,
+  round,
   offsetBytes: u64('where in the snapshot these bytes belong', 'offset'),
   totalBytes: u64('bytes of the whole snapshot', 'length'),
 });
 const SnapshotReplyBody = layout('snapshot reply', {
-  ...{ term, round },
+  term,
+  round,
   index: u64('the snapshot that this is about', 'sequence'),
   offsetBytes: u64('the next byte wanted', 'offset'),
   installed: u8('1: it is installed and durable', 'type'),
@@ -71,7 +76,8 @@ const AmnesiaBody = layout('amnesia', {
 });
 const ReadIndexBody = layout('read index', { term, context });
 const ReadIndexReplyBody = layout('read index reply', {
-  ...{ term, context },
+  term,
+  context,
   index: u64('answer once this is applied; 0: refused', 'sequence'),
 });
 
@@ -107,7 +113,10 @@ export const RAFT_BODIES: Bodies<Message> = {
       w.u8(Number(m.transfer));
     },
     read: (r) => ({
-      ...{ type: 'vote', term: r.u64(), lastIndex: r.u64(), lastTerm: r.u64() },
+      type: 'vote',
+      term: r.u64(),
+      lastIndex: r.u64(),
+      lastTerm: r.u64(),
       transfer: flag(r),
     }),
   },
@@ -195,8 +204,12 @@ export const RAFT_BODIES: Bodies<Message> = {
       w.u8(Number(m.installed));
     },
     read: (r) => ({
-      ...{ type: 'snapshot-reply', term: r.u64(), round: r.u64(), index: r.u64() },
-      ...{ offsetBytes: r.u64(), installed: flag(r) },
+      type: 'snapshot-reply',
+      term: r.u64(),
+      round: r.u64(),
+      index: r.u64(),
+      offsetBytes: r.u64(),
+      installed: flag(r),
     }),
   },
   amnesia: {
@@ -243,7 +256,10 @@ export const RAFT_BODIES: Bodies<Message> = {
       w.u64(m.index);
     },
     read: (r) => ({
-      ...{ type: 'read-index-reply', term: r.u64(), context: r.u64(), index: r.u64() },
+      type: 'read-index-reply',
+      term: r.u64(),
+      context: r.u64(),
+      index: r.u64(),
     }),
   },
 };

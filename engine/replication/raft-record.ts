@@ -88,7 +88,8 @@ export function readChange(payload: Uint8Array): RaftChange {
     isWhole: (flags & WHOLE) !== 0,
     ...head,
     truncateAfter: (flags & TRUNCATES) === 0 ? undefined : truncateAfter,
-    ...{ snapshot, entries },
+    snapshot,
+    entries,
   };
 }
 

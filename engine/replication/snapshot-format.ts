@@ -47,7 +47,9 @@ export function describeSnapshot(
   const crc = crc32(bytes, HEADER_BYTES, trailerAt + SnapshotTrailer.at.crc);
   const isSound = view.getUint32(trailerAt + SnapshotTrailer.at.crc, true) === crc;
   const trailer: Span = {
-    ...{ name: 'trailer', offset: trailerAt, size: SnapshotTrailer.size },
+    name: 'trailer',
+    offset: trailerAt,
+    size: SnapshotTrailer.size,
     kind: isSound ? 'header' : 'corrupt',
     doc: isSound ? 'says that the snapshot is whole' : 'its checksum is wrong',
     children: SnapshotTrailer.spans(view, trailerAt),

@@ -49,7 +49,8 @@ function withAccounts(world: World): World {
 
 function transfer(world: World, seconds: number): void {
   for (let i = 0; i < seconds * PER_SECOND; i++) {
-    const [from, to] = [(i * 7) % ACCOUNTS, (i * 13 + 1) % ACCOUNTS];
+    const from = (i * 7) % ACCOUNTS;
+    const to = (i * 13 + 1) % ACCOUNTS;
     ask(world, FIRST_CLIENT + (i % SETUP.clients), { run: 'transfer', from, to, amount: 1 });
     world.run(SECOND / PER_SECOND);
   }
@@ -149,7 +150,8 @@ export async function moving(megabytes: number): Promise<{ seconds: number; comm
   const [from] = nodes();
   const to = [11, 12, 13, 14].find((node) => !nodes().includes(node));
   const command = { admin: 'move', key: 'data/', from, to };
-  const [beganTicks, before] = [world.nowTicks, committed];
+  const beganTicks = world.nowTicks;
+  const before = committed;
   world.act({ do: 'command', node: FIRST_CLIENT, command });
   for (let i = 0; i < 100_000 && (i < 100 || nodes().length > 3); i++) {
     ask(world, FIRST_CLIENT + 1, {

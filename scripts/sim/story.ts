@@ -57,7 +57,8 @@ export function shrinkSeed(
 
 /** What clients asked and were told in the run of a seed, as JSON Lines. */
 export function clientHistory(name: string, seed: number): string {
-  const [calls, transactions] = [new ClientHistory(), new DatabaseHistory()];
+  const calls = new ClientHistory();
+  const transactions = new DatabaseHistory();
   swarmRun(name, seed).run({
     onEntry(entry) {
       calls.see(entry);

@@ -102,7 +102,8 @@ function beginCut(event: PointerEvent): void {
 }
 
 function endCut(): void {
-  const [from, to] = [cutFrom, cutTo];
+  const from = cutFrom;
+  const to = cutTo;
   cutFrom = undefined;
   cutTo = undefined;
   if (!from || !to || Math.hypot(to.x - from.x, to.y - from.y) < WALL_PX_MIN) return;

@@ -18,8 +18,10 @@ function distancePx(line: SVGPathElement, x: number, y: number): number {
   const onScreen = line.getScreenCTM() ?? undefined;
   const end = (length: number) =>
     DOMPoint.fromPoint(line.getPointAtLength(length)).matrixTransform(onScreen);
-  const [from, to] = [end(0), end(line.getTotalLength())];
-  const [dx, dy] = [to.x - from.x, to.y - from.y];
+  const from = end(0);
+  const to = end(line.getTotalLength());
+  const dx = to.x - from.x;
+  const dy = to.y - from.y;
   const part = ((x - from.x) * dx + (y - from.y) * dy) / (dx * dx + dy * dy || 1);
   const at = Math.min(Math.max(part, 0), 1);
   return Math.hypot(from.x + dx * at - x, from.y + dy * at - y);

@@ -17,7 +17,8 @@ export interface Stretch {
 const LETTERS_MIN = 24;
 
 export function compared(yours: string, solution: string): readonly Stretch[] {
-  const [a, b] = [linesOf(yours), linesOf(solution)];
+  const a = linesOf(yours);
+  const b = linesOf(solution);
   const stretches: Stretch[] = [];
   let [fromA, fromB] = [0, 0];
   const change = (toA: number, toB: number) => {

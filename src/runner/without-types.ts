@@ -143,7 +143,8 @@ class Eraser {
     if ((type === 'Identifier' && optional) || (type === 'VariableDeclarator' && definite))
       this.#eraseMark(start);
     const interfaces = (fields['implements'] ?? []) as readonly Node[];
-    const [first, last] = [interfaces[0], interfaces.at(-1)];
+    const first = interfaces[0];
+    const last = interfaces.at(-1);
     if (first && last) this.#erase(this.text.lastIndexOf('implements', first.start), last.end);
   }
 

@@ -169,7 +169,10 @@ describe.each(readdirSync(RELEASED))('version %s', (version) => {
     const site = sources.map((name) => readFileSync(join(ROOT, name), 'utf8')).join('\n');
     for (const [id, { attempts, hints, solved, answer, draft }] of parsed.progress) {
       expect({ attempts, hints, solved, answer }, id).toEqual({
-        ...{ attempts: 2, hints: 1, solved: '2026-01-02', answer: 'an answer' },
+        attempts: 2,
+        hints: 1,
+        solved: '2026-01-02',
+        answer: 'an answer',
       });
       expect(site.includes(`id="${id}"`), `the exercise ${id} is still there`).toBe(true);
       if (draft === undefined) continue;

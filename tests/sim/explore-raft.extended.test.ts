@@ -27,7 +27,10 @@ function election(syncLies: boolean): World {
   };
   let broken: World['violation'];
   const configuration = {
-    ...{ voters: [1, 2, 3], outgoing: NOBODY, learners: NOBODY, learnersNext: NOBODY },
+    voters: [1, 2, 3],
+    outgoing: NOBODY,
+    learners: NOBODY,
+    learnersNext: NOBODY,
     autoLeave: true,
   };
   const ticks = { electionTicksMin: 1000, electionTicksMax: 2000, heartbeatTicks: 500 };

@@ -57,7 +57,10 @@ export function randomRun(seed: number): { readonly problems: string[]; readonly
     reorderPpm: 200_000,
   };
   const { world, recorder, initial, pay, run, judge } = listened({
-    ...{ seed, participants, coordinators: random.between(1, 2), clients: 3 },
+    seed,
+    participants,
+    coordinators: random.between(1, 2),
+    clients: 3,
     network: {
       ...network,
       latency: [

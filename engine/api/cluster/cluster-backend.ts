@@ -243,7 +243,8 @@ export class ClusterBackend {
    * stays if it fails.
    */
   async addToImport(_id: ImportId, batch: Uint8Array): Promise<void> {
-    const [nowMs, writes] = [SYSTEM_CLOCK.nowMs(), new Batch(batch.length)];
+    const nowMs = SYSTEM_CLOCK.nowMs();
+    const writes = new Batch(batch.length);
     readBatch(batch, (kind, key, value) => {
       if (kind !== KIND_EXPIRING) writes.put(key, value);
       else writes.putExpiring(key, expiringValue(value), Math.max(0, expiresMsOf(value) - nowMs));

@@ -23,7 +23,8 @@ export class TurnPost<M> {
   }
 
   #send(): void {
-    const [messages, transfer] = [this.#messages, this.#transfer];
+    const messages = this.#messages;
+    const transfer = this.#transfer;
     this.#messages = [];
     this.#transfer = [];
     try {

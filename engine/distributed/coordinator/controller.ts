@@ -127,9 +127,11 @@ class Controller {
     const isKnown = [...this.#eligible.keys()].every((id) => heard.get(id)?.loads !== undefined);
     if (this.#isBusy || !isKnown) return undefined;
     const byBurden = [...this.#eligible].sort(([, a], [, b]) => a - b);
-    const [idlest, busiest] = [byBurden[0], byBurden.at(-1)];
+    const idlest = byBurden[0];
+    const busiest = byBurden.at(-1);
     if (idlest === undefined || busiest === undefined) return undefined;
-    const [[server, has], [replaces, had]] = [idlest, busiest];
+    const [server, has] = idlest;
+    const [replaces, had] = busiest;
     if (had < BURDEN_MIN) return undefined;
     for (const range of this.#ranges) {
       const servers = range.copies.map((copy) => copy.server);
@@ -145,15 +147,18 @@ class Controller {
   merge(): LogRecord | undefined {
     const { rangeBytesMax, rangePerSecondMax } = this.#options;
     for (let i = 1; i < this.#ranges.length; i++) {
-      const [left, right] = [this.#ranges[i - 1] as Range, this.#ranges[i] as Range];
-      const [a, b] = [this.#loadOf(left), this.#loadOf(right)];
+      const left = this.#ranges[i - 1] as Range;
+      const right = this.#ranges[i] as Range;
+      const a = this.#loadOf(left);
+      const b = this.#loadOf(right);
       if (a === undefined || b === undefined) continue;
       const isSmall =
         (a.bytes + b.bytes) * MERGE_PART < rangeBytesMax &&
         (a.perSecond + b.perSecond) * MERGE_PART < rangePerSecondMax;
       if (!isSmall || !haveSameServers(left, right) || isBeingCopied(left) || isBeingCopied(right))
         continue;
-      const [leftBasedOn, rightBasedOn] = [left.changed, right.changed];
+      const leftBasedOn = left.changed;
+      const rightBasedOn = right.changed;
       return { type: 'merge', at: right.start, leftBasedOn, rightBasedOn };
     }
     return undefined;

@@ -153,7 +153,10 @@ export class RangeMap {
   #found(servers: readonly ServerId[], version: Version): readonly RoleChange[] {
     if (this.#ranges.length > 0 || servers.length === 0) return NOTHING;
     const copies = servers.map((server) => ({
-      ...{ server, serves: true, joined: version, replaces: 0 },
+      server,
+      serves: true,
+      joined: version,
+      replaces: 0,
     }));
     const all = { start: EMPTY_BYTES, end: undefined };
     this.#ranges = [{ ...all, changed: version, copies, former: [] }];
@@ -222,7 +225,8 @@ export class RangeMap {
 
   #merge(record: Extract<MapRecord, { type: 'merge' }>, version: Version): readonly RoleChange[] {
     const index = this.#indexOf(record.at);
-    const [left, right] = [this.#ranges[index - 1], this.#ranges[index]];
+    const left = this.#ranges[index - 1];
+    const right = this.#ranges[index];
     if (left === undefined || right === undefined || !equalBytes(right.start, record.at))
       return NOTHING;
     if (left.changed !== record.leftBasedOn || right.changed !== record.rightBasedOn)

@@ -179,7 +179,9 @@ function writeSessions(writer: ByteWriter, { sessions }: CoordinatorState): void
 }
 
 function readSession(reader: ByteReader): [number, Session] {
-  const [id, request, usedMs] = [reader.u64(), reader.u64(), reader.u64()];
+  const id = reader.u64();
+  const request = reader.u64();
+  const usedMs = reader.u64();
   const decision = reader.u8() === 0 ? undefined : readDecision(reader);
   return [id, { request, decision, usedMs }];
 }
@@ -195,7 +197,9 @@ function writeServers(writer: ByteWriter, { servers }: CoordinatorState): void {
 }
 
 function readServer(reader: ByteReader) {
-  const [id, node, nonce] = [reader.u64(), reader.u16(), reader.u64()];
+  const id = reader.u64();
+  const node = reader.u16();
+  const nonce = reader.u64();
   return [id, { node, nonce, isDraining: reader.u8() === 1 }] as const;
 }
 
@@ -229,9 +233,13 @@ function writeRange(writer: ByteWriter, range: Range): void {
 
 /** @throws FERRIS_CORRUPTION */
 function readRange(reader: ByteReader): Range {
-  const [start, end, changed] = [readKey(reader), readEnd(reader), reader.u64()];
+  const start = readKey(reader);
+  const end = readEnd(reader);
+  const changed = reader.u64();
   const copies = list(reader, () => {
-    const [server, joined, replaces] = [reader.u64(), reader.u64(), reader.u64()];
+    const server = reader.u64();
+    const joined = reader.u64();
+    const replaces = reader.u64();
     return { server, joined, replaces, serves: reader.u8() === 1 };
   });
   const former = list(reader, () => ({ server: reader.u64(), until: reader.u64() }));

@@ -163,7 +163,8 @@ export class Gate {
     const own = this.#identity;
     const mismatch = findMismatch(own, witness);
     if (mismatch === undefined) return;
-    const [entry, recorded] = [ownEntry(own), witness.members[own.node as NodeId]];
+    const entry = ownEntry(own);
+    const recorded = witness.members[own.node as NodeId];
     if (!this.#isRunning || (entry && recorded && supersedes(recorded, entry)))
       this.#refuse(mismatch, witness);
   }

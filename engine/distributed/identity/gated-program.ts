@@ -39,7 +39,9 @@ const Header = layout('gated message', {
   sender: u32('the session of the sender'),
   check: u32('data: the session of the receiver; hello: CRC32 of the body'),
 });
-const [DATA, REQUEST, RESPONSE] = [0, 1, 2];
+const DATA = 0;
+const REQUEST = 1;
+const RESPONSE = 2;
 
 /** The duration of a round of hellos, and the minimum interval between requests to one peer. */
 const ROUND_TICKS = 100 * TICKS_PER_MS;

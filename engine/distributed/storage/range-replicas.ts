@@ -260,7 +260,11 @@ function encodeCopy(copy: StoredCopy): Uint8Array {
 function decodeCopy(bytes: Uint8Array): StoredCopy {
   const reader = new ByteReader(copyOf(bytes));
   const serves = reader.u8() === 1;
-  const [start, end, copiedTo] = [readBytes(reader), readEnd(reader), readEnd(reader)];
-  const [joined, from, until] = [reader.u64(), reader.u64(), reader.u64()];
+  const start = readBytes(reader);
+  const end = readEnd(reader);
+  const copiedTo = readEnd(reader);
+  const joined = reader.u64();
+  const from = reader.u64();
+  const until = reader.u64();
   return { start, end, joined, copiedTo, from, until: until === 0 ? ON_THE_MAP : until, serves };
 }

@@ -329,7 +329,8 @@ export class Compactor {
     this.#commit(inputs, outputs);
     this.#job = undefined;
     this.#parts.garbage.born(job.rewrite.numbers);
-    const [bytesIn, bytesOut] = [totalBytes(inputs), totalBytes(outputs)];
+    const bytesIn = totalBytes(inputs);
+    const bytesOut = totalBytes(outputs);
     this.#stats.compactions++;
     this.#stats.compactedBytesIn += bytesIn;
     this.#stats.compactedBytesOut += bytesOut;

@@ -179,9 +179,15 @@ class Recovery {
     const droppedBytes = Math.max(0, contentEnd(log, endBytes) - headerBytes(log) - replayedBytes);
     const sizeBytes = log.reader?.sizeBytes ?? 0;
     this.#reports.push({
-      ...{ log: fileNumber, fileName, sizeBytes, endBytes, records, verdict },
+      log: fileNumber,
+      fileName,
+      sizeBytes,
+      endBytes,
+      records,
+      verdict,
       ...(first && { bad: { offset: first.offset, reason: first.reason, vouched: first.vouched } }),
-      ...{ droppedRecords, droppedBytes },
+      droppedRecords,
+      droppedBytes,
     });
     this.#trace?.({ type: 'wal.replay.end', log: fileNumber, endBytes, records, verdict });
   }

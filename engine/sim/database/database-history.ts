@@ -95,7 +95,8 @@ export class DatabaseHistory {
     let twice: string | undefined;
     readBatch(batch, (kind, bytes, stored) => {
       if (kind !== KIND_PUT) return;
-      const [key, value] = [text(bytes), text(stored)];
+      const key = text(bytes);
+      const value = text(stored);
       const mark = /[\d.]+$/.exec(value)?.[0];
       if (!mark?.includes('.')) return;
       const logged = this.#logged.get(mark) ?? { version, writes: new Map() };

@@ -144,7 +144,8 @@ function drawAdmin(
   if (random.chance(1, 3)) return actions;
   for (let atTicks = random.between(1, pauseTicksMax); atTicks < endTicks; ) {
     const key = random.pick(['account/0002', 'account/0004', 'list/1', 'ring/2', 'scratch/10']);
-    const [from, to] = [random.pick(storage), random.pick(storage)];
+    const from = random.pick(storage);
+    const to = random.pick(storage);
     const command: AdminCall = random.pick<AdminCall>([
       { admin: 'split', at: key },
       { admin: 'move', key, from, to },
@@ -177,7 +178,8 @@ export function drawWatches(
 function drawBackups(random: Random, clients: readonly NodeId[], endTicks: number): TimedAction[] {
   if (random.chance(1, 2)) return [];
   return Array.from({ length: random.between(1, 4) }, () => {
-    const [pageEntries, pauseMs] = [random.between(1, 6), random.pick([20, 100, 300])];
+    const pageEntries = random.between(1, 6);
+    const pauseMs = random.pick([20, 100, 300]);
     const command: BackupCall = { backup: 'slow', pageEntries, pauseMs };
     const node = random.pick(clients);
     return { atTicks: random.below(endTicks), action: { do: 'command', node, command } };
@@ -200,7 +202,8 @@ function drawReplacement(random: Random, node: NodeId, endTicks: number): TimedA
 
 function drawCall(random: Random): ProgramCall {
   const drawn = random.below(20);
-  const [from, to] = [random.below(ACCOUNTS), random.below(ACCOUNTS)];
+  const from = random.below(ACCOUNTS);
+  const to = random.below(ACCOUNTS);
   if (drawn < 7) return { run: 'transfer', from, to, amount: random.between(1, 30) };
   if (drawn < 9) return { run: 'sum', accounts: ACCOUNTS };
   if (drawn < 11) return { run: 'swap', keys: [random.below(4), random.below(4)] };

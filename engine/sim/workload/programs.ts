@@ -96,7 +96,8 @@ function* open(tx: ToldTransaction, accounts: number, amount: number): Steps<str
 }
 
 function* transfer(tx: ToldTransaction, from: number, to: number, amount: number): Steps<string> {
-  const [source, target] = [accountKey(from), accountKey(to)];
+  const source = accountKey(from);
+  const target = accountKey(to);
   const has = Number((yield* tx.get(source)) ?? 0);
   if (has < amount || from === to) return 'refused';
   const had = Number((yield* tx.get(target)) ?? 0);

@@ -174,7 +174,8 @@ export class Change {
   #cutNode(node: Node, isAppend: boolean): { right: Node; separator: Uint8Array } {
     const made = node.cut(cutPlace(node, isAppend));
     const { level, keys } = node;
-    const [left, right] = [keys.length, made.right.keys.length];
+    const left = keys.length;
+    const right = made.right.keys.length;
     this.#trace?.({ type: 'btree.split', level, left, right, separator: made.separator });
     return made;
   }

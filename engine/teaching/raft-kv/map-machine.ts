@@ -116,7 +116,8 @@ class MapMachine implements StateMachine {
       this.#sessions.set(client, readSession(reader));
     }
     for (let i = 0; i < counts.keys; i++) {
-      const [keyBytes, valueBytes] = [reader.u32(), reader.u32()];
+      const keyBytes = reader.u32();
+      const valueBytes = reader.u32();
       this.#keys.put(reader.raw(keyBytes), reader.raw(valueBytes));
     }
     reader.finish();
@@ -179,8 +180,11 @@ export function describeMap(body: Uint8Array, offset: number): Span[] {
     const values = parts.map((size, i): Span => {
       const isKey = parts.length === 2 && i === 0;
       const span: Span = {
-        ...{ name: isKey ? 'key' : 'value', kind: isKey ? 'key' : 'value' },
-        ...{ offset: partAt, size, doc: isKey ? 'the key' : 'the value' },
+        name: isKey ? 'key' : 'value',
+        kind: isKey ? 'key' : 'value',
+        offset: partAt,
+        size,
+        doc: isKey ? 'the key' : 'the value',
       };
       partAt += size;
       return span;

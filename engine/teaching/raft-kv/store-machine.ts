@@ -81,7 +81,11 @@ class StoreMachine implements StateMachine, KeyValues {
     const trace = traced === true ? place.trace : undefined;
     this.#store = Store.open({
       ...TUNING,
-      ...{ files, trace, sync: 'none', driven: true, blockCacheBytes: 1 << 20 },
+      files,
+      trace,
+      sync: 'none',
+      driven: true,
+      blockCacheBytes: 1 << 20,
       ...tuning,
     });
     const { index, stateHash } = progressIn(this.#store.get(PROGRESS_KEY));

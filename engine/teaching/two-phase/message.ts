@@ -55,7 +55,8 @@ const MESSAGES = {
   reply: {
     kind: 70,
     body: layout('what became of a request', {
-      ...{ run, request },
+      run,
+      request,
       committed: u8('1: committed; 0: aborted', 'type'),
     }),
   },

@@ -14,11 +14,9 @@ const worlds = [
   })),
   { id: SWARM, label: 'swarm run: database', isOffered: true },
   ...CONSOLE_SIZES.map((size) => ({
-    ...{
-      id: `database-${size}`,
-      label: `from the console, ${size} storage servers`,
-      isOffered: false,
-    },
+    id: `database-${size}`,
+    label: `from the console, ${size} storage servers`,
+    isOffered: false,
   })),
 ];
 

@@ -52,7 +52,9 @@ function nodeOffers(
     diskSlowTicks > 0
       ? { key: 's', label: 'Disk well', action: { do: 'disk', node, fault: 'well', forTicks } }
       : {
-          ...{ key: 's', label: 'Slow disk', ...FAULT },
+          key: 's',
+          label: 'Slow disk',
+          ...FAULT,
           action: { do: 'disk', node, fault: 'slow', syncTicks: SLOW_TICKS, forTicks },
         },
   ];

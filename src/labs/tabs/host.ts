@@ -123,7 +123,9 @@ export class Host {
     const bank = this.#bank && { ...this.#bank, isMoving: this.#isMoving ?? this.#bank.isMoving };
     this.#send({
       report: {
-        ...{ taken: this.#taken, tabs, bank },
+        taken: this.#taken,
+        tabs,
+        bank,
         usualMs: this.#departures.usualMs,
         departures: this.#departures.at(nowMs),
       },

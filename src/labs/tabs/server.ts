@@ -28,7 +28,11 @@ import { clientOf, filesOf, isServer, SERVERS, storageOf } from './slots.ts';
  */
 const RAFT = {
   configuration: {
-    ...{ voters: SERVERS, outgoing: [], learners: [], learnersNext: [], autoLeave: false },
+    voters: SERVERS,
+    outgoing: [],
+    learners: [],
+    learnersNext: [],
+    autoLeave: false,
   },
   electionTicksMin: 1_000 * TICKS_PER_MS,
   electionTicksMax: 2_000 * TICKS_PER_MS,

@@ -10,11 +10,14 @@ import Worlds from './Worlds.svelte';
 
 const worlds = [
   ...SIZES.map((size) => ({
-    ...{ id: `world-${size}`, label: `${size} servers` },
+    id: `world-${size}`,
+    label: `${size} servers`,
     isOffered: (OFFERED_SIZES as readonly number[]).includes(size),
   })),
   ...SWARM_NAMES.map((name) => ({
-    ...{ id: swarmId(name), label: `swarm run: ${name}`, isOffered: true },
+    id: swarmId(name),
+    label: `swarm run: ${name}`,
+    isOffered: true,
   })),
 ];
 

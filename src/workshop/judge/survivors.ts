@@ -105,6 +105,7 @@ function mixed(timeline: Timeline, found: Writes, since: number): string {
   };
   const keys = [...found.keys()].sort((a, b) => newestFit(a) - newestFit(b));
   const [old = '', recent = ''] = [keys[0], keys.at(-1)];
-  const [was, is] = [shown(found.get(old)), shown(found.get(recent))];
+  const was = shown(found.get(old));
+  const is = shown(found.get(recent));
   return `${shown(old)} has ${was} and ${shown(recent)} has ${is}, which the store never held together: an earlier write is lost, and a later one is there.`;
 }

@@ -25,7 +25,10 @@ export function zipOf(code: string, step: number): Uint8Array<ArrayBuffer> {
     // For editors: nothing is compiled.
     'tsconfig.json': json({
       compilerOptions: {
-        ...{ target: 'esnext', module: 'nodenext', strict: true, noEmit: true },
+        target: 'esnext',
+        module: 'nodenext',
+        strict: true,
+        noEmit: true,
         paths: { ferrisdb: ['./ferrisdb.d.ts'] },
       },
       include: ['*.ts'],

@@ -13,7 +13,9 @@ const endpoint = new Endpoint({ cluster: addresses, nodes: [id] });
 await endpoint.listen(addressOf(addresses.split(',')[id - 1] as string));
 const volume = await nodeFiles(directory, { syncs: 'later' }).mount();
 const driven = drive(scribe, {
-  ...{ id, volume, network: endpoint.network(id) },
+  id,
+  volume,
+  network: endpoint.network(id),
   trace: (event) => event.type === 'database.answer' && console.log(JSON.stringify(event.answer)),
 });
 createInterface({ input: process.stdin }).on('line', (line) => driven.command(JSON.parse(line)));

@@ -42,7 +42,9 @@ parentPort?.on('message', async (word: Word) => {
 async function begin({ id, directory, isTab }: Extract<Word, { id: number }>): Promise<Driven> {
   const volume = await nodeFiles(directory).mount();
   const one = drive(scribe, {
-    ...{ id, volume, network: isTab ? tabNetworks('conformance')(id) : changing },
+    id,
+    volume,
+    network: isTab ? tabNetworks('conformance')(id) : changing,
     trace: (event) => event.type === 'database.answer' && parentPort?.postMessage(event.answer),
   });
   one.ended.then(() => parentPort?.close());

@@ -68,7 +68,10 @@ test('/system tells map, members and health, and a link still holds the run', as
     at(`/system/servers/${i}/state`),
   ]);
   expect(Object.fromEntries(states)).toEqual({
-    ...{ 11: 'serves', 12: 'serves', 13: 'silent', 14: 'serves' },
+    11: 'serves',
+    12: 'serves',
+    13: 'silent',
+    14: 'serves',
   });
   expect(d.link()).toContain('#f=database-4.');
   for (const node of [1, 2]) d.crash(node);

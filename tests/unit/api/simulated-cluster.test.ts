@@ -138,7 +138,8 @@ test('a watch that is aborted, or whose database is closed, leaves nothing behin
 test('a server forgets who watched before: one change is told once, or twice', async () => {
   let told = 0;
   const cluster = new SimulatedCluster({
-    ...{ seed: 3, storage: 4 },
+    seed: 3,
+    storage: 4,
     trace(event) {
       if (event.type === 'net.send' && event.name === 'changed') told++;
     },

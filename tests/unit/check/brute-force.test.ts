@@ -160,8 +160,12 @@ describe('small histories', () => {
   test.each([12394, 13373, 16574])('nothing more can be left out: seed %i', (seed) => {
     const random = new Random(seed);
     const shape = {
-      ...{ operations: random.between(6, 40), clients: random.between(2, 5), keys: 1 },
-      ...{ values: random.between(1, 3), unknownPercent: random.pick([0, 10]), failedPercent: 0 },
+      operations: random.between(6, 40),
+      clients: random.between(2, 5),
+      keys: 1,
+      values: random.between(1, 3),
+      unknownPercent: random.pick([0, 10]),
+      failedPercent: 0,
     };
     let history = realHistory(random, shape);
     for (let times = 1 + random.below(3); times > 0; times--)

@@ -32,16 +32,35 @@ describe('a history', () => {
     const facts = { result: undefined, returnedTicks: undefined, returnedOrder: undefined };
     expect(builder.operations()).toEqual([
       {
-        ...{ id: 0, client: 'a', call: PUT, outcome: 'unknown', ...facts },
-        ...{ invokedTicks: 3, invokedOrder: 0 },
+        id: 0,
+        client: 'a',
+        call: PUT,
+        outcome: 'unknown',
+        ...facts,
+        invokedTicks: 3,
+        invokedOrder: 0,
       },
       {
-        ...{ id: 1, client: 'b', call: GET, outcome: 'ok', result: null },
-        ...{ invokedTicks: 3, returnedTicks: 4, invokedOrder: 1, returnedOrder: 2 },
+        id: 1,
+        client: 'b',
+        call: GET,
+        outcome: 'ok',
+        result: null,
+        invokedTicks: 3,
+        returnedTicks: 4,
+        invokedOrder: 1,
+        returnedOrder: 2,
       },
       {
-        ...{ id: 2, client: 'b', call: GET, outcome: 'failed', result: undefined },
-        ...{ invokedTicks: 9, returnedTicks: 9, invokedOrder: 3, returnedOrder: 4 },
+        id: 2,
+        client: 'b',
+        call: GET,
+        outcome: 'failed',
+        result: undefined,
+        invokedTicks: 9,
+        returnedTicks: 9,
+        invokedOrder: 3,
+        returnedOrder: 4,
       },
     ]);
   });

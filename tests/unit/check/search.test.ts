@@ -157,7 +157,10 @@ function hopeless(count: number, one: (i: number) => RegisterCall): RegisterCall
 describe('it takes few steps to find that there is no order', () => {
   test('of many unknown writes that nobody reads', () => {
     const history = hopeless(200, (i) => ({
-      ...{ call: put(i), invoked: i, returned: undefined, result: undefined },
+      call: put(i),
+      invoked: i,
+      returned: undefined,
+      result: undefined,
     }));
     const { found, steps } = search(REGISTER, history, { stepsMax: 1_000_000 });
     expect(found).toBe('none');
@@ -166,7 +169,10 @@ describe('it takes few steps to find that there is no order', () => {
 
   test('of many writes at once: as many as there are sets of them, not orders', () => {
     const history = hopeless(9, (i) => ({
-      ...{ call: put(i), invoked: i, returned: 200, result: undefined },
+      call: put(i),
+      invoked: i,
+      returned: 200,
+      result: undefined,
     }));
     const { found, steps } = search(REGISTER, history, { stepsMax: 1_000_000 });
     expect(found).toBe('none');
@@ -175,7 +181,10 @@ describe('it takes few steps to find that there is no order', () => {
 
   test('of many reads at once: no more than there are', () => {
     const history = hopeless(20, (i) => ({
-      ...{ call: GET, invoked: i, returned: 200, result: null },
+      call: GET,
+      invoked: i,
+      returned: 200,
+      result: null,
     }));
     const { found, steps } = search(REGISTER, history, { stepsMax: 1_000_000 });
     expect(found).toBe('none');

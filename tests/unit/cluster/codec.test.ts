@@ -26,7 +26,10 @@ const ids = fc.uniqueArray(id, { maxLength: 5 }).map((list) => list.sort((a, b) 
 const bytes = fc.uint8Array({ maxLength: 40 });
 const flag = fc.boolean();
 const configuration: fc.Arbitrary<Configuration> = fc.record({
-  ...{ voters: ids, outgoing: ids, learners: ids, learnersNext: ids },
+  voters: ids,
+  outgoing: ids,
+  learners: ids,
+  learnersNext: ids,
   autoLeave: flag,
 });
 const entries = (first: number): fc.Arbitrary<Entry[]> =>
@@ -42,8 +45,12 @@ const entries = (first: number): fc.Arbitrary<Entry[]> =>
     .map((list) => list.map((entry, i) => ({ index: first + i, ...entry }) as Entry));
 const append = fc.nat(1 << 30).chain((previousIndex) =>
   fc.record({
-    ...{ type: fc.constant('append' as const), term: number, commitIndex: number, round: number },
-    ...{ previousIndex: fc.constant(previousIndex), previousTerm: number },
+    type: fc.constant('append' as const),
+    term: number,
+    commitIndex: number,
+    round: number,
+    previousIndex: fc.constant(previousIndex),
+    previousTerm: number,
     entries: entries(previousIndex + 1),
   }),
 );
@@ -62,12 +69,20 @@ const MESSAGES = [
   of('vote-reply', { term: number, granted: flag }),
   append,
   of('append-reply', {
-    ...{ term: number, round: number, index: number, rejected: flag },
-    ...{ conflictTerm: number, conflictIndex: number },
+    term: number,
+    round: number,
+    index: number,
+    rejected: flag,
+    conflictTerm: number,
+    conflictIndex: number,
   }),
   of('snapshot', { term: number, round: number, meta, ...place, bytes }),
   of('snapshot-reply', {
-    ...{ term: number, round: number, index: number, offsetBytes: number, installed: flag },
+    term: number,
+    round: number,
+    index: number,
+    offsetBytes: number,
+    installed: flag,
   }),
   of('amnesia', { term: number, index: number, entryTerm: number }),
   of('timeout-now', { term: number }),
@@ -78,7 +93,9 @@ const MESSAGES = [
   of('configure', {
     request: number,
     change: fc.record({
-      ...{ voters: ids, learners: ids, how: fc.constantFrom('auto', 'joint', 'leave') },
+      voters: ids,
+      learners: ids,
+      how: fc.constantFrom('auto', 'joint', 'leave'),
     }),
   }),
   of('transfer', { request: number, to: id }),
@@ -167,11 +184,18 @@ test('a table names what is written and read, field by field', () => {
 });
 
 const COMMAND = encodeCommand({
-  ...{ client: 100, request: 7, call: 'cas', key: utf8('fruit') },
-  ...{ expected: utf8('apple'), value: utf8('pear') },
+  client: 100,
+  request: 7,
+  call: 'cas',
+  key: utf8('fruit'),
+  expected: utf8('apple'),
+  value: utf8('pear'),
 });
 const MEMBERS: Configuration = {
-  ...{ voters: [1, 2, 4], outgoing: [1, 2, 3], learners: [5], learnersNext: [] },
+  voters: [1, 2, 4],
+  outgoing: [1, 2, 3],
+  learners: [5],
+  learnersNext: [],
   autoLeave: true,
 };
 
@@ -179,7 +203,12 @@ const MEMBERS: Configuration = {
 const EXAMPLES: Record<string, ClusterMessage> = {
   vote: { type: 'vote', term: 4, lastIndex: 9, lastTerm: 3, transfer: false },
   append: {
-    ...{ type: 'append', term: 4, previousIndex: 9, previousTerm: 3, commitIndex: 8, round: 21 },
+    type: 'append',
+    term: 4,
+    previousIndex: 9,
+    previousTerm: 3,
+    commitIndex: 8,
+    round: 21,
     entries: [
       { index: 10, term: 4, kind: 'noop', data: new Uint8Array(0) },
       { index: 11, term: 4, kind: 'command', data: COMMAND },
@@ -187,7 +216,11 @@ const EXAMPLES: Record<string, ClusterMessage> = {
     ],
   },
   snapshot: {
-    ...{ type: 'snapshot', term: 4, round: 22, offsetBytes: 16, totalBytes: 40 },
+    type: 'snapshot',
+    term: 4,
+    round: 22,
+    offsetBytes: 16,
+    totalBytes: 40,
     meta: { index: 9, term: 3, configuration: MEMBERS },
     bytes: utf8('sixteen bytes...'),
   },

@@ -13,7 +13,11 @@ import { expectGolden } from '../../golden.ts';
 const MS = 1000;
 const CLIENT = 100;
 const FOUNDING = {
-  ...{ voters: [1, 2, 3], outgoing: [], learners: [], learnersNext: [], autoLeave: false },
+  voters: [1, 2, 3],
+  outgoing: [],
+  learners: [],
+  learnersNext: [],
+  autoLeave: false,
 };
 
 type Entry = Recorded<WorldEvent>;
@@ -25,7 +29,9 @@ function run(command: object, seed: number): readonly Entry[] {
     replica({
       raft: {
         configuration,
-        ...{ electionTicksMin: 150 * MS, electionTicksMax: 300 * MS, heartbeatTicks: 50 * MS },
+        electionTicksMin: 150 * MS,
+        electionTicksMax: 300 * MS,
+        heartbeatTicks: 50 * MS,
       },
     });
   const servers = [1, 2, 3, 4, 5, 6];

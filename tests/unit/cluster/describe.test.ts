@@ -20,10 +20,17 @@ function exampleDisk(): FaultyFiles {
   const disk = new FaultyFiles();
   const command = (request: number, key: string, value: string) =>
     encodeCommand({
-      ...{ client: 100, request, call: 'put', key: utf8(key), expected: null, value: utf8(value) },
+      client: 100,
+      request,
+      call: 'put',
+      key: utf8(key),
+      expected: null,
+      value: utf8(value),
     });
   const entries = ['apple', 'pear', 'plum'].map((key, i) => ({
-    ...{ index: i + 1, term: 1, kind: 'command' as const },
+    index: i + 1,
+    term: 1,
+    kind: 'command' as const,
     data: command(i + 1, key, `${i}`),
   }));
   for (const [kind, count] of [

@@ -32,7 +32,8 @@ class Cluster {
         ...timeouts,
         heartbeatTicks: 50 * MS,
       },
-      ...{ machine, snapshotEntries: 20 },
+      machine,
+      snapshotEntries: 20,
     });
     const workload = { calls: 100_000, mix: { get: 1, put: 4, add: 2 } };
     const asks = client({ servers: SERVERS, workload });

@@ -16,7 +16,10 @@ const KIND = storeMachine({ memtableBytes: 1 << 20, logBytes: 1024 });
 /** Entry `index` of one log; all servers apply the same ones. */
 function entry(index: number): Entry {
   const data = encodeCommand({
-    ...{ client: 101, request: index, call: 'put', key: utf8(`key ${index}`) },
+    client: 101,
+    request: index,
+    call: 'put',
+    key: utf8(`key ${index}`),
     value: utf8(`value ${index}`),
     expected: null,
   });

@@ -35,7 +35,10 @@ class Log {
     expected: string | null = null,
   ): Entry {
     const data = encodeCommand({
-      ...{ client, request, call, key: utf8(key) },
+      client,
+      request,
+      call,
+      key: utf8(key),
       value: value === null ? null : utf8(value),
       expected: expected === null ? null : utf8(expected),
     });

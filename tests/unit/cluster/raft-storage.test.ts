@@ -16,7 +16,10 @@ import { hexdump } from '../../../engine/trace/hexdump.ts';
 import { expectGolden } from '../../golden.ts';
 
 const MEMBERS: Configuration = {
-  ...{ voters: [1, 2, 3], outgoing: [], learners: [], learnersNext: [] },
+  voters: [1, 2, 3],
+  outgoing: [],
+  learners: [],
+  learnersNext: [],
   autoLeave: false,
 };
 
@@ -27,7 +30,10 @@ function entry(index: number, term: number, size = 3): Entry {
 /** What an image says, to compare. */
 function stateOf({ term, vote, generation, snapshot, entries }: RaftImage) {
   return JSON.stringify({
-    ...{ term, vote, generation, snapshot },
+    term,
+    vote,
+    generation,
+    snapshot,
     entries: entries.map(({ index, term: at, data }) => `${index}/${at}+${data.length}`),
   });
 }
@@ -60,7 +66,10 @@ class Requests {
       entry(after + 1 + i, term, random.pick([0, 10, 600, 6000])),
     );
     const request: PersistRequest = {
-      ...{ sequence: ++this.#sequence, term, vote, entries },
+      sequence: ++this.#sequence,
+      term,
+      vote,
+      entries,
       ...(cuts && { truncateAfter: after }),
       ...(marks && {
         snapshot: {

@@ -47,7 +47,9 @@ class Cluster {
       replica({
         raft: {
           configuration: configurationOf(founding),
-          ...{ electionTicksMin: 150 * MS, electionTicksMax: 300 * MS, heartbeatTicks: 50 * MS },
+          electionTicksMin: 150 * MS,
+          electionTicksMax: 300 * MS,
+          heartbeatTicks: 50 * MS,
         },
         ...options,
       });
@@ -174,8 +176,11 @@ for (const [name, machine] of Object.entries(MACHINES))
       const options = { machine, snapshotEntries: 10 };
       const raft = {
         configuration: configurationOf([1, 2, 3]),
-        ...{ electionTicksMin: 150 * MS, electionTicksMax: 300 * MS, heartbeatTicks: 50 * MS },
-        ...{ keptEntriesMax: 5, chunkBytes: 200 },
+        electionTicksMin: 150 * MS,
+        electionTicksMax: 300 * MS,
+        heartbeatTicks: 50 * MS,
+        keptEntriesMax: 5,
+        chunkBytes: 200,
       };
       const cluster = new Cluster({ ...options, raft });
       cluster.run(1000);
@@ -316,7 +321,9 @@ test('members come and go, and leadership is handed over', () => {
   for (let i = 0; i < 20; i++) expect(cluster.ask({ call: 'get', key: `k${i}` })).toBe(`ok ${i}`);
   cluster.run(1000);
   expect(cluster.view(cluster.leader)?.raft?.status().configuration).toMatchObject({
-    ...{ voters: [2, 4, 5], outgoing: [], learners: [1] },
+    voters: [2, 4, 5],
+    outgoing: [],
+    learners: [1],
   });
 });
 

@@ -17,7 +17,9 @@ const TAIL_BYTES_MAX = 20_000;
 test('a server that is paused holds the log back, but not for ever', () => {
   const ends: string[] = [];
   const world = databaseWorld({
-    ...{ seed: 5, storage: 3, clients: 1 },
+    seed: 5,
+    storage: 3,
+    clients: 1,
     coordinator: { tailBytesMax: TAIL_BYTES_MAX, silentTicks: 1e12 },
     trace: (event: WorldEvent) => {
       if (event.type === 'transaction.end') ends.push(event.outcome);

@@ -25,7 +25,8 @@ test('a new leader joins no ranges before it has heard how large they are', () =
   const { coordinators } = databaseNodes({});
   const merged: number[] = [];
   const world = databaseWorld({
-    ...{ seed: 1, server: { store: { memtableBytes: 4_096 } } },
+    seed: 1,
+    server: { store: { memtableBytes: 4_096 } },
     coordinator: { rangeBytesMax: 40_000 },
     trace: (event) => {
       if (event.type === 'coordinator.apply' && event.record === 'merge')
@@ -53,7 +54,9 @@ test('reads spread over the copies, whoever had one before', () => {
   const reads = new Map<number, number>();
   let at = 0;
   const world = databaseWorld({
-    ...{ seed: 1, storage: 5, coordinator: { balances: false } },
+    seed: 1,
+    storage: 5,
+    coordinator: { balances: false },
     stamp: (node) => {
       at = node;
     },

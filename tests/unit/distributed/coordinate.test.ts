@@ -14,7 +14,9 @@ const none = { outgoing: [], learners: [], learnersNext: [], autoLeave: false };
 test('a coordinator that is lost for good is replaced by a new one, which then counts', () => {
   const recorder = new Recorder<WorldEvent>();
   const world = databaseWorld({
-    ...{ seed: 1, coordinators: 4, trace: (event) => recorder.trace(event) },
+    seed: 1,
+    coordinators: 4,
+    trace: (event) => recorder.trace(event),
     coordinator: { raft: { configuration: { voters: [1, 2, 3], ...none } } as never },
   });
   const ask = (command: object) => {
@@ -48,7 +50,9 @@ test('a change is done when those that leave are needed no more', () => {
     if (event.type === 'raft.configuration') leader ||= speaker; // it writes it first
   };
   const world = databaseWorld({
-    ...{ seed: 1, coordinators: 4, trace: (event) => hear(event) },
+    seed: 1,
+    coordinators: 4,
+    trace: (event) => hear(event),
     stamp: (node) => {
       speaker = node;
     },

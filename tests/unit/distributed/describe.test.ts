@@ -24,8 +24,15 @@ function transfer(): LogRecord {
   writes.put(utf8('account/0'), utf8('70'));
   writes.deleteRange(utf8('account/1'), utf8('account/3'));
   return {
-    ...{ type: 'commit', session: 5, request: 1, readVersion: 5, reads: reads.bytes },
-    ...{ touched: new Uint8Array(0), stamps: [], openEnded: [], writes: writes.bytes },
+    type: 'commit',
+    session: 5,
+    request: 1,
+    readVersion: 5,
+    reads: reads.bytes,
+    touched: new Uint8Array(0),
+    stamps: [],
+    openEnded: [],
+    writes: writes.bytes,
   };
 }
 
@@ -42,7 +49,9 @@ const RECORDS: readonly LogRecord[] = [
 function exampleDisk(): FaultyFiles {
   const disk = new FaultyFiles();
   const entries = RECORDS.map((record, i) => ({
-    ...{ index: i + 1, term: 1, kind: 'command' as const },
+    index: i + 1,
+    term: 1,
+    kind: 'command' as const,
     data: stampRecord(encodeRecord(record), 1_000 + i),
   }));
   const machine = COORDINATOR_MACHINE.open({ files: disk, generation: 0 });

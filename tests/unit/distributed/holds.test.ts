@@ -19,7 +19,9 @@ const VALUE = 'v'.repeat(1_000);
 
 function start({ server, ...setup }: DatabaseSetup = {}) {
   const cluster = new SimulatedCluster({
-    ...{ seed: 9, storage: 3, ...setup },
+    seed: 9,
+    storage: 3,
+    ...setup,
     server: { store: SMALL, ...server },
   });
   const run = (ms: number) => cluster.act({ do: 'run', ticks: ms * TICKS_PER_MS });
@@ -66,7 +68,8 @@ test('a client that is gone holds nothing for long, and one that lives holds it 
 
 test('a disk that is full lets go of what is held, and the database goes on', async () => {
   const { db, run, held, metrics } = start({
-    ...{ disk: { capacityBytes: 14 << 20 }, server: { store: {} } },
+    disk: { capacityBytes: 14 << 20 },
+    server: { store: {} },
     client: { patienceTicks: 5_000 * TICKS_PER_MS },
   });
   const random = new Random(1);

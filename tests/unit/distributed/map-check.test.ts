@@ -26,7 +26,11 @@ function readWithOldMap(checksMap: boolean | undefined) {
   };
   let speaker = 0;
   const world = databaseWorld({
-    ...{ seed: 3, coordinators: 1, storage: 2, clients: 2, coordinator: { copies: 1 } },
+    seed: 3,
+    coordinators: 1,
+    storage: 2,
+    clients: 2,
+    coordinator: { copies: 1 },
     server: checksMap === undefined ? {} : { checksMap },
     trace: (event) => hear(event, speaker),
     stamp: (node) => {

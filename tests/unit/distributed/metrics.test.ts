@@ -18,7 +18,9 @@ import {
 } from '../../../engine/index.ts';
 
 const SETUP = {
-  ...{ storage: 4, clients: 2, coordinator: { balances: false } },
+  storage: 4,
+  clients: 2,
+  coordinator: { balances: false },
   server: { store: { memtableBytes: 1 << 11 } }, // sizes are those of tables
 };
 const NODES = databaseNodes(SETUP);
@@ -40,7 +42,8 @@ beforeEach(() => {
   events = [];
   let node = 0;
   world = databaseWorld({
-    ...{ seed: 11, ...SETUP },
+    seed: 11,
+    ...SETUP,
     stamp: (speaker) => {
       node = speaker;
     },

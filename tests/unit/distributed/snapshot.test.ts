@@ -30,9 +30,15 @@ function drawRecord(random: Random, version: number): LogRecord {
   if (random.chance(1, 5)) writes.deleteRange(utf8('c'), utf8('e'));
   if (random.chance(1, 5)) writes.putExpiring(key, utf8('soon'), 50);
   return {
-    ...{ type: 'commit', session: random.between(1, 12), request: random.between(1, 6) },
-    ...{ readVersion: Math.max(0, version - random.below(12)), reads: reads.bytes },
-    ...{ touched: NOTHING, stamps: [], openEnded: [], writes: writes.bytes },
+    type: 'commit',
+    session: random.between(1, 12),
+    request: random.between(1, 6),
+    readVersion: Math.max(0, version - random.below(12)),
+    reads: reads.bytes,
+    touched: NOTHING,
+    stamps: [],
+    openEnded: [],
+    writes: writes.bytes,
   };
 }
 

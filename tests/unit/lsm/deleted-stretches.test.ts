@@ -40,8 +40,10 @@ test('random range deletes, over all runs and as of any snapshot', () => {
     const random = new Random(seed);
     const store = Store.open({
       files: new MemoryFiles(),
-      ...{ memtableBytes: random.pick([1 << 10, 1 << 14, 1 << 20]), tableBytes: 2048 },
-      ...{ levelBytes: 4096, blockBytes: 256 },
+      memtableBytes: random.pick([1 << 10, 1 << 14, 1 << 20]),
+      tableBytes: 2048,
+      levelBytes: 4096,
+      blockBytes: 256,
     });
     const model = new Model();
     const moments = [{ snapshot: store.snapshot(), model: model.copy() }];

@@ -63,7 +63,11 @@ test('an election is won or lost when nothing can change it any more', () => {
   fc.assert(
     fc.property(election, ({ votes, voters, outgoing }) => {
       const configuration: Configuration = {
-        ...{ voters, outgoing, learners: [], learnersNext: [], autoLeave: false },
+        voters,
+        outgoing,
+        learners: [],
+        learnersNext: [],
+        autoLeave: false,
       };
       const counted = new Map<number, boolean>();
       for (const [i, vote] of votes.entries()) if (vote !== undefined) counted.set(i + 1, vote);

@@ -60,7 +60,12 @@ test('figure 8: an entry of an old term, on a majority, is not committed and can
   const entry: Entry = { index: 2, term: 2, kind: 'command', data: utf8('2/2') };
   for (const to of [2, 3])
     cluster.receive(1, to, {
-      ...{ type: 'append', term: 4, previousIndex: 1, previousTerm: 1, commitIndex: 0, round: 1 },
+      type: 'append',
+      term: 4,
+      previousIndex: 1,
+      previousTerm: 1,
+      commitIndex: 0,
+      round: 1,
       entries: [entry],
     });
   cluster.settle(({ to }) => to === 1);
@@ -175,8 +180,13 @@ test('lagging commit: a follower commits no further than its log agrees', () => 
   cluster.note('a heartbeat that proves nothing about its log commits nothing there');
   cluster.heal();
   cluster.receive(1, 2, {
-    ...{ type: 'append', term: cluster.server(1).raft.status().term, round: 9, entries: [] },
-    ...{ previousIndex: 0, previousTerm: 0, commitIndex: 3 },
+    type: 'append',
+    term: cluster.server(1).raft.status().term,
+    round: 9,
+    entries: [],
+    previousIndex: 0,
+    previousTerm: 0,
+    commitIndex: 3,
   });
   expect(cluster.server(2).raft.status().commitIndex).toBe(0);
   cluster.note('the probe does');

@@ -151,8 +151,13 @@ test('a snapshot that the log agrees with only moves the commit index', () => {
   cluster.drop();
   const { configuration } = cluster.server(1).raft.status();
   cluster.receive(1, 3, {
-    ...{ type: 'snapshot', term: 1, round: 1, offsetBytes: 0, totalBytes: 6 },
-    ...{ meta: { index: 2, term: 1, configuration }, bytes: new TextEncoder().encode('a = 1\n') },
+    type: 'snapshot',
+    term: 1,
+    round: 1,
+    offsetBytes: 0,
+    totalBytes: 6,
+    meta: { index: 2, term: 1, configuration },
+    bytes: new TextEncoder().encode('a = 1\n'),
   });
   const { log, commitIndex } = cluster.server(3).raft.status();
   expect([log.lastIndex, commitIndex]).toEqual([3, 2]);
@@ -187,7 +192,10 @@ test('a snapshot brings the configuration that counted at its index, not the new
 test('a snapshot replaces a longer log that conflicts with it', () => {
   const cluster = new Cluster({
     logs: { 1: [1, 2, 2], 2: [1, 2, 2], 3: [1, 1, 1, 1, 1, 1] },
-    ...{ keptEntriesMax: 0, chunkBytes: 100, preVote: false, checkQuorum: false },
+    keptEntriesMax: 0,
+    chunkBytes: 100,
+    preVote: false,
+    checkQuorum: false,
   });
   cluster.isolate(3);
   cluster.elect(1);

@@ -51,8 +51,13 @@ test('bytes by kind of file', () => {
 
 test('bytes written for each byte of keys and values', () => {
   const finish: EngineEvent = {
-    ...{ type: 'table.finish', table: 4, size: 20, entries: 2, blocks: 1 },
-    ...{ smallestKey: utf8('k'), largestKey: utf8('k') },
+    type: 'table.finish',
+    table: 4,
+    size: 20,
+    entries: 2,
+    blocks: 1,
+    smallestKey: utf8('k'),
+    largestKey: utf8('k'),
   };
   const flush: EngineEvent = { type: 'store.flush.end', memtable: 1, table: 4, size: 20 };
   const metrics = fold(append, insert('put', 'four.'), insert('delete', ''), finish, flush);

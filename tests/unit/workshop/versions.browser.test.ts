@@ -6,7 +6,10 @@ import { passedOf, type Version, Versions } from '../../../src/workshop/versions
 import released from '../../fixtures/released/11223b8/workshop.json';
 
 const version = (atMs: number, fields: Partial<Version> = {}): Version => ({
-  ...{ step: 1, code: `code ${atMs}`, outcome: 'failed', atMs },
+  step: 1,
+  code: `code ${atMs}`,
+  outcome: 'failed',
+  atMs,
   ...fields,
 });
 

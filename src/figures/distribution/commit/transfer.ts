@@ -54,7 +54,10 @@ export const PAY = ask(PAYER, { run: 'transfer', from: 0, to: 1, amount: AMOUNT 
 const COUNT = ask(COUNTER, { run: 'sum', accounts: ACCOUNTS }, 600);
 
 const options = {
-  ...{ seed: 22, coordinators: COORDINATORS.length, storage: STORAGE.length, clients: 2 },
+  seed: 22,
+  coordinators: COORDINATORS.length,
+  storage: STORAGE.length,
+  clients: 2,
   coordinator: { copies: 2 },
 };
 

@@ -13,7 +13,8 @@ import { type PairEvent, pairScenario } from '../../shared/cluster/pair.ts';
 import { clusterScenario } from '../../shared/cluster/world.ts';
 
 const MS = TICKS_PER_MS;
-const [K, L] = [100, 101];
+const K = 100;
+const L = 101;
 /** Leads first, with this seed. */
 export const LEADER = 3;
 /** As slow as a clock of the simulator can be: a tenth of the right pace. */

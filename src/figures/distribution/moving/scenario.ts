@@ -24,7 +24,9 @@ type Told = Pick<MovingScenario, 'id' | 'opening' | 'script' | 'offers'>;
 
 const movingScenario = (told: Told) =>
   ({
-    ...{ ...told, version: 1, seed: 1 },
+    ...told,
+    version: 1,
+    seed: 1,
     create: (context) => new MovingWorld(context),
     apply: (world, action) => world.apply(action),
     initial: { load: 'products', seconds: [], splits: 0, moves: 0 },

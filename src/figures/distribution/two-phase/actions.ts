@@ -90,7 +90,11 @@ export interface NamedAction {
 
 /** A transfer through each coordinator, both from the same account. */
 export const PAYMENTS: readonly TwoPhaseAction[] = COORDINATORS.map((coordinator, i) => ({
-  ...{ do: 'pay', coordinator, from: 101, to: 201 + i, amount: 30 - 20 * i },
+  do: 'pay',
+  coordinator,
+  from: 101,
+  to: 201 + i,
+  amount: 30 - 20 * i,
   forTicks: FOR_TICKS,
 }));
 

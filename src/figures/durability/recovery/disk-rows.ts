@@ -141,7 +141,8 @@ function tablePart(state: CrashState, number: number, file: FileState): Part {
 }
 
 function rangeText(ids: readonly number[]): string {
-  const [first, last] = [ids[0], ids.at(-1)];
+  const first = ids[0];
+  const last = ids.at(-1);
   if (first === undefined || last === undefined) return 'being written';
   return first === last ? `write ${first + 1}` : `writes ${first + 1} to ${last + 1}`;
 }

@@ -56,7 +56,9 @@ function port(
 ): Port {
   const { version, printed: lines } = printed[key];
   return {
-    ...{ name, version, printed: lines },
+    name,
+    version,
+    printed: lines,
     lines: functionIn(source, head),
     twins: twins.split(' ').map((line) => line.split('+').map(Number)),
   };

@@ -17,8 +17,11 @@ export const LIMIT_MS = 50;
 export const ANSWERED_MIN = 480;
 
 const SCRIPT: LoadAction = {
-  ...{ do: 'run', perSecond: 200, burstPerSecond: 1000 },
-  ...{ connections: 8, queueMax: null },
+  do: 'run',
+  perSecond: 200,
+  burstPerSecond: 1000,
+  connections: 8,
+  queueMax: null,
 };
 
 export const burst = loadScenario('burst', SCRIPT, [

@@ -93,9 +93,13 @@ export class Requests {
     this.#random = new Random(seed);
     let speaker = 0;
     this.#world = clusterWorld({
-      ...{ seed, servers: SERVERS.length, clients: setup.connections },
-      ...{ network: NETWORK, disk: DISK },
-      ...{ clientTimeoutTicks: NEVER_TICKS, clientGiveUpTicks: NEVER_TICKS },
+      seed,
+      servers: SERVERS.length,
+      clients: setup.connections,
+      network: NETWORK,
+      disk: DISK,
+      clientTimeoutTicks: NEVER_TICKS,
+      clientGiveUpTicks: NEVER_TICKS,
       stamp: (node) => {
         speaker = node;
       },

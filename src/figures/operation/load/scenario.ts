@@ -37,7 +37,11 @@ export type LoadScenario = Scenario<Context<LoadEvent>, LoadAction, LoadState, L
 /** The same for the exercise, under another load. */
 export function loadScenario(id: string, script: LoadAction, opening: Caption): LoadScenario {
   return {
-    ...{ id, version: 1, seed: 1, script: [script], opening },
+    id,
+    version: 1,
+    seed: 1,
+    script: [script],
+    opening,
     create: (context) => context,
     *apply({ seed, trace, stamp }, { do: _, ...setup }) {
       trace({ type: 'load.begin', ...setup });
@@ -88,7 +92,13 @@ function begun({ perSecond, burstPerSecond, connections, queueMax }: LoadSetup):
   const burst = burstPerSecond === undefined ? {} : { burstPerSecond };
   return {
     setup: { perSecond, ...burst, connections, queueMax },
-    ...{ nowMs: 0, answers: [], refused: 0, sent: 0, waiting: 0, oldestMs: 0, ages: [] },
+    nowMs: 0,
+    answers: [],
+    refused: 0,
+    sent: 0,
+    waiting: 0,
+    oldestMs: 0,
+    ages: [],
   };
 }
 
@@ -96,7 +106,11 @@ function project(state: LoadState, { event }: Recorded<LoadEvent>): LoadState {
   if (event.type === 'load.begin') return begun(event);
   const { nowMs, answers, refused, sent, waiting, oldestMs } = event;
   return {
-    ...{ setup: state.setup, nowMs, sent, waiting, oldestMs },
+    setup: state.setup,
+    nowMs,
+    sent,
+    waiting,
+    oldestMs,
     answers: answers.length === 0 ? state.answers : [...state.answers, ...answers],
     refused: state.refused + refused,
     ages: [...state.ages, oldestMs],

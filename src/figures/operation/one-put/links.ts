@@ -43,7 +43,10 @@ const END = { cursor: EVENTS_MAX };
 const puts = NAMES.slice(0, 9).map((key) => ({ do: 'put', key }));
 const wait = { do: 'run', ticks: 330 * TICKS_PER_MS };
 const replicated = {
-  ...{ do: 'put', client: FIRST_CLIENT, key: ANY_KEY, value: '1' },
+  do: 'put',
+  client: FIRST_CLIENT,
+  key: ANY_KEY,
+  value: '1',
   forTicks: 70 * TICKS_PER_MS,
 };
 const synced = { do: 'write', sync: 'full' };
@@ -54,7 +57,8 @@ export const LINKS: Readonly<Record<PieceId, PieceLink>> = {
   log: link('durability/log-bytes/', logBytes),
   sync: link('durability/acknowledged-writes/', promise, { actions: [synced], ...END }),
   majority: link('distribution/replication/', replication, {
-    ...{ actions: [wait, replicated], ...END },
+    actions: [wait, replicated],
+    ...END,
   }),
   memtable: link('tree/memtable/', memtable),
   done: link('distribution/commit/', transfer, committed),

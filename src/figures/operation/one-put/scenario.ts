@@ -33,8 +33,15 @@ export interface PutState {
 export type PutScenario = Scenario<PutWorld, PutAction, PutState, PutEvent>;
 
 const NOTHING: PutState = {
-  ...{ key: '', beganTicks: 0, nowTicks: 0, began: {}, current: undefined },
-  ...{ flag: undefined, found: undefined, files: 0, written: 0 },
+  key: '',
+  beganTicks: 0,
+  nowTicks: 0,
+  began: {},
+  current: undefined,
+  flag: undefined,
+  found: undefined,
+  files: 0,
+  written: 0,
 };
 
 /** What every figure that a piece leads to can take, too. */

@@ -87,7 +87,11 @@ export class PutWorld {
   constructor(context: Context<PutEvent>) {
     this.#context = context;
     this.world = databaseWorld({
-      ...{ seed: context.seed, coordinators: 3, storage: 3, clients: 2, traceFiles: true },
+      seed: context.seed,
+      coordinators: 3,
+      storage: 3,
+      clients: 2,
+      traceFiles: true,
       server: { store: STORE },
       stamp: (node) => {
         this.#node = node;

@@ -20,7 +20,8 @@ function readClocks(): Clocks {
 
 function runBoth(withClock: boolean): void {
   const action: TwinsAction = {
-    ...{ do: 'run', number: now.number + 2 },
+    do: 'run',
+    number: now.number + 2,
     ...(withClock && { clocks: readClocks() }),
   };
   player.replace({ ...player.run.history, actions: [action] }, player.scenario.label(action));

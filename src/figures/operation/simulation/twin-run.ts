@@ -37,7 +37,10 @@ export interface Line {
 
 const RAFT = {
   configuration: {
-    ...{ voters: SERVERS, outgoing: [], learners: [], learnersNext: [] },
+    voters: SERVERS,
+    outgoing: [],
+    learners: [],
+    learnersNext: [],
     autoLeave: false,
   },
   electionTicksMin: 150 * TICKS_PER_MS,

@@ -37,7 +37,9 @@ export interface DecisionState {
 type Tell = Context<DecisionEvent>['trace'];
 
 const decide = (decision: DecisionId, option: string): DecideAction => ({
-  ...{ do: 'decide', decision, option },
+  do: 'decide',
+  decision,
+  option,
 });
 
 export const decisionOf = (id: DecisionId) => DECISIONS.find((one) => one.id === id) as Decision;

@@ -76,7 +76,8 @@ function inBTree(files: Files, all: readonly Uint8Array[]): void {
 function doctors(isolation: Isolation): string {
   const store = Store.open({ files: new MemoryFiles() });
   const committer = new Committer(store);
-  const [ann, bob] = [utf8('ann'), utf8('bob')];
+  const ann = utf8('ann');
+  const bob = utf8('bob');
   for (const name of [ann, bob]) put(store, name, utf8('on call'));
   const leave = [ann, bob].map((name) => {
     const transaction = new StoreTransaction(store, committer, isolation);

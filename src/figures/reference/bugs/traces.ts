@@ -51,7 +51,8 @@ export function editsThatOutlive(cuts: number): Survivors {
   let outlived = 0;
   for (let seed = 1; seed <= cuts; seed++) {
     const files = new FaultyFiles({ random: new Random(seed), durability: 'manual' });
-    const [table, manifest] = [files.create('table'), files.create('manifest')];
+    const table = files.create('table');
+    const manifest = files.create('manifest');
     files.syncDirectory();
     files.completeSync();
     table.append(new Uint8Array(TABLE_BYTES).fill(1));

@@ -38,7 +38,10 @@ const cuts = $derived(new Set(ranges.map(({ start }) => columnAt(columns, start)
 const cells = $derived(
   servers.flatMap((server, row) =>
     ranges.map((range) => ({
-      ...{ id: `${server.node} ${range.start}`, server, range, row },
+      id: `${server.node} ${range.start}`,
+      server,
+      range,
+      row,
       copy: range.copies.find(({ node }) => node === server.node),
     })),
   ),

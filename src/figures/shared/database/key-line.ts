@@ -47,7 +47,8 @@ export function columnAt(columns: readonly string[], key: string | undefined): n
 /** How much of a copy is there, from 0 to 1. */
 export function partOf(columns: readonly string[], range: KeyRange, copy: KeyCopy): number {
   if (copy.serves) return 1;
-  const [from, to] = [columnAt(columns, range.start), columnAt(columns, range.end)];
+  const from = columnAt(columns, range.start);
+  const to = columnAt(columns, range.end);
   const at = Math.min(Math.max(columnAt(columns, copy.copiedTo ?? range.start), from), to);
   return (at - from) / (to - from);
 }

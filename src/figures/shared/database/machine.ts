@@ -309,7 +309,8 @@ function rangesOf({ map, servers }: CoordinatorState): RangeView[] {
     ...keysOf(range),
     changed: range.changed,
     copies: range.copies.map(({ server, serves, replaces }) => ({
-      ...{ node: nodeOf(server), serves },
+      node: nodeOf(server),
+      serves,
       replaces: replaces === 0 ? undefined : nodeOf(replaces),
     })),
   }));

@@ -53,9 +53,14 @@ export class SmallWorld {
     this.#operator = FIRST_CLIENT + clients;
     let speaker = 0;
     this.world = databaseWorld({
-      ...{ seed, clients: clients + 1, coordinators: 1, storage: STORAGE.length },
+      seed,
+      clients: clients + 1,
+      coordinators: 1,
+      storage: STORAGE.length,
       coordinator: {
-        ...{ copies: 1, balances: false, windowTicks: WINDOW_TICKS },
+        copies: 1,
+        balances: false,
+        windowTicks: WINDOW_TICKS,
         // They then speak several times a second, also when there is nothing to follow.
         silentTicks: SILENT_TICKS,
       },

@@ -113,9 +113,16 @@ export function databaseProjection({ coordinators, storage, clients }: DatabaseN
     cluster: cluster.initial,
     coordinators: coordinators.map((node) => ({ node, applied: 0 })),
     storage: storage.map((node) => ({ node, applied: 0, oldest: 0, copies: [] })),
-    ...{ log: [], version: 0, floor: 0, ranges: [], drained: [], transactions: [] },
+    log: [],
+    version: 0,
+    floor: 0,
+    ranges: [],
+    drained: [],
+    transactions: [],
     ended: { committed: 0, conflict: 0, unknown: 0, failed: 0 },
-    ...{ accounts: {}, perSecond: 0, metrics: undefined },
+    accounts: {},
+    perSecond: 0,
+    metrics: undefined,
   };
   const project = (before: DatabaseState, entry: Recorded<DatabaseWorldEvent>): DatabaseState => {
     const { event, node, timeTicks } = entry;
@@ -136,7 +143,8 @@ export function coordinatorsIn({ cluster, coordinators }: DatabaseState) {
 /** The storage servers with their machines. */
 export function storageIn({ cluster, storage, drained }: DatabaseState) {
   return storage.map((one) => ({
-    ...{ ...one, isDrained: drained.includes(one.node) },
+    ...one,
+    isDrained: drained.includes(one.node),
     machine: machineOf(cluster, one.node).machine,
   }));
 }
@@ -223,8 +231,16 @@ function databaseEvent(
     case 'transaction.begin': {
       const { id, call } = event;
       const begun: TransactionView = {
-        ...{ client: node, id, call, beganAtTicks: nowTicks, readVersion: undefined },
-        ...{ outcome: 'open', endedAtTicks: undefined, version: 0, value: '', steps: [] },
+        client: node,
+        id,
+        call,
+        beganAtTicks: nowTicks,
+        readVersion: undefined,
+        outcome: 'open',
+        endedAtTicks: undefined,
+        version: 0,
+        value: '',
+        steps: [],
       };
       return { ...state, transactions: [...state.transactions.slice(1 - TRANSACTIONS_MAX), begun] };
     }

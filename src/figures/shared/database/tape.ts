@@ -80,7 +80,9 @@ function appended(state: DatabaseState): TapeEntry[] {
   return entries
     .filter(({ index }) => index > state.version)
     .map(({ index, kind }) => ({
-      ...{ version: index, label: kind === 'command' ? '?' : kind, state: 'appended' },
+      version: index,
+      label: kind === 'command' ? '?' : kind,
+      state: 'appended',
     }));
 }
 

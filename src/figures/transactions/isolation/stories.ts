@@ -137,7 +137,8 @@ export const STORIES = {
         name: 'bob',
         program: () => [
           step('move 50 to savings', (tx) => {
-            const [cash, savings] = [Number(tx.get('cash')), Number(tx.get('savings'))];
+            const cash = Number(tx.get('cash'));
+            const savings = Number(tx.get('savings'));
             return `${tx.put('cash', String(cash - 50))}, ${tx.put('savings', String(savings + 50))}`;
           }),
         ],
@@ -209,7 +210,8 @@ export const STORIES = {
     ],
     rule: 'ann pays no fee if cy saw 10 or more.',
     judge({ value, read }) {
-      const [x, y] = [Number(read('cy', 'x')), Number(read('cy', 'y'))];
+      const x = Number(read('cy', 'x'));
+      const y = Number(read('cy', 'y'));
       const hadFee = value('x') === '-11';
       const found = `cy saw ${x} and ${y}, and ann paid ${hadFee ? 'a fee' : 'no fee'}`;
       return { holds: !(hadFee && x === 0 && y === 20), found };

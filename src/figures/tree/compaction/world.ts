@@ -223,7 +223,8 @@ export class TreesWorld {
   /** The middle half of all keys. */
   *#deleteRange(): Generator<void> {
     const keys = keyCountOf(this.#setup as Setup, this.#batch);
-    const [from, to] = [keyOf(Math.floor(keys / 4)), keyOf(Math.floor((3 * keys) / 4))];
+    const from = keyOf(Math.floor(keys / 4));
+    const to = keyOf(Math.floor((3 * keys) / 4));
     const gone = [...this.#promised.keys()].filter((key) => key >= from && key < to);
     const batch = new Batch().deleteRange(utf8(from), utf8(to));
     this.#batch++;

@@ -6,7 +6,8 @@ import { afterCut, historyOfCut } from './facts.ts';
 import { manifest } from './scenario.ts';
 
 function answer(): string {
-  const [lost, kept] = [afterCut('nothing'), afterCut('everything')];
+  const lost = afterCut('nothing');
+  const kept = afterCut('everything');
   if (lost.wrong + kept.wrong > 0) return 'neither';
   return String(lost.tables) === String(kept.tables) ? 'inputs' : 'either';
 }

@@ -37,7 +37,8 @@ const at = (name: string) => place.get(name) ?? 0;
 
 /** The line of a link: from the middle of one column to the middle of another. */
 function lineOf({ level, from, to }: Drawn): string {
-  const [first, last] = [at(from) + 1, at(to) + 1];
+  const first = at(from) + 1;
+  const last = at(to) + 1;
   const half = `calc(50% / ${last - first + 1})`;
   return `grid-row:${levels - level};grid-column:${first}/${last + 1};margin-inline:${half}`;
 }

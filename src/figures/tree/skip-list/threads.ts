@@ -144,7 +144,8 @@ export class ThreadsWorld {
     if (op === 'allocate') this.#known.set(node, { ...COMING[thread], stored: new Set() });
     if (op === 'store') this.#known.get(node)?.stored.add(level);
     const told = { op, level, node: this.#name(node), value: this.#name(value), succeeded };
-    const [nodes, next] = [this.#nodes(), this.#next()];
+    const nodes = this.#nodes();
+    const next = this.#next();
     this.#trace({ type: 'thread.step', thread, ...told, nodes, next });
     this.#endOnce();
   }
@@ -169,7 +170,8 @@ export class ThreadsWorld {
     const of = (thread: Thread): Next => {
       const insert = this.#inserts[thread];
       const { phase, level } = insert;
-      const [before, after] = [insert.before(level), insert.after(level)];
+      const before = insert.before(level);
+      const after = insert.after(level);
       return { phase, level, before: this.#name(before), after: this.#name(after) };
     };
     return { A: of('A'), B: of('B') };

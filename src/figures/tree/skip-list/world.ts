@@ -116,7 +116,8 @@ export class ListWorld {
     for (const { level, entries } of this.#list.pathTo(utf8(key), SEQUENCE_MAX)) {
       for (const node of entries) {
         order = this.#orderOf(node, key);
-        const [from, to] = [this.#name(before), this.#name(node)];
+        const from = this.#name(before);
+        const to = this.#name(node);
         this.#trace({ type: 'search.compare', level, from, to, order });
         if (order === 'before') before = node;
       }
@@ -135,7 +136,8 @@ export class ListWorld {
       const to = this.#name(this.#list.next(address, level));
       this.#trace({ type: 'list.link', key, level, from: this.#before(address, level), to });
     }
-    const [node, nodes] = [this.#nodeAt(address), this.#nodes()];
+    const node = this.#nodeAt(address);
+    const nodes = this.#nodes();
     this.#trace({ type: 'list.grown', node, nodes, memory: this.#memory() });
   }
 
