@@ -24,7 +24,7 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
     'a deposed leader gives versions',
     'a transaction that only reads misses what was acknowledged',
     [
-      'coordinator/desk.ts',
+      'coordinator/request-handler.ts',
       "raft.step(this.#nowTicks, { type: 'read', context });",
       'this.#beginnings.push({ from, request, index: 0 });',
     ],
@@ -82,17 +82,17 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
     '',
   ]),
   bug('no map', 'a server that has left goes on answering, without what came since', [
-    'storage/copies.ts',
+    'storage/range-replicas.ts',
     'return version < until || !this.#checksMap;',
     'return true;',
   ]),
   bug('old data kept', 'a server that joins again has keys that were deleted meanwhile', [
-    'storage/copies.ts',
+    'storage/range-replicas.ts',
     'this.#put({ ...copy, start: span.end }, batch);\n    }\n    deleteUserRange(span, batch);',
     'this.#put({ ...copy, start: span.end }, batch);\n    }',
   ]),
   bug('a piece as of any version', 'changes made while it was on its way are lost', [
-    'storage/copying.ts',
+    'storage/replica-fetcher.ts',
     'for (const writes of since) applyWrites(writes, [part], batch);',
     '',
   ]),
@@ -102,7 +102,7 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
     'copy.joined < 0',
   ]),
   bug('a copy is offered before it is durable', 'a crash leaves a hole where others count on it', [
-    'storage/copying.ts',
+    'storage/replica-fetcher.ts',
     '!this.#isClaiming && this.#host.isDurable(this.#writtenTo)',
     '!this.#isClaiming',
   ]),
@@ -112,7 +112,7 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
     '!hasReplica(range, record.server)',
   ]),
   bug('who joins isn’t counted', 'the log is cut before it has what it needs', [
-    'coordinator/duties.ts',
+    'coordinator/leader-tasks.ts',
     'for (const { copies } of map.ranges) for (const { server } of copies) ids.add(server);',
     'for (const { copies } of map.ranges) for (const { server, serves } of copies) if (serves) ids.add(server);',
   ]),
@@ -147,7 +147,7 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
     'list(reader, readSession);',
   ]),
   bug('an answer when it is proposed', 'another leader cuts off what a client was told', [
-    'coordinator/desk.ts',
+    'coordinator/request-handler.ts',
     "else if (answer.type === 'proposed')",
     "else if (answer.type === 'proposed' && asked.from !== 0) this.#outbox.send(asked.from, { type: 'decided', request: asked.request, decision: { outcome: 'done', version: answer.index, key: EMPTY_BYTES } });\n    else if (answer.type === 'proposed')",
   ]),
@@ -172,7 +172,7 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
     'clock.ms = timeMs + 300;',
   ]),
   bug('a range delete without an end stops at its start', 'what it deletes stays on the servers', [
-    'storage/applying.ts',
+    'storage/apply-writes.ts',
     'const end = openEnded.includes(index) ? undefined : bytes.subarray(valueAt, valueEnd);',
     'const end = bytes.subarray(keyAt, keyEnd);',
   ]),
@@ -213,7 +213,7 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
       'this.#marks = [{ version, sequence, timeMs, atTicks: nowTicks }];',
       'this.#marks = [{ version: 0, sequence, timeMs, atTicks: nowTicks }];',
     ],
-    ['storage/copies.ts', 'isWhole(copy) ? { ...copy, from: version } : copy', 'copy'],
+    ['storage/range-replicas.ts', 'isWhole(copy) ? { ...copy, from: version } : copy', 'copy'],
   ),
   bug('a hold sees what is newest', 'a backup is of no version at all', [
     'storage/holds.ts',
@@ -231,12 +231,12 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
     'this.#clock.ms = timeMs;',
   ]),
   bug('a hold of a copy that had left', 'what was written since is missing in a backup', [
-    'storage/copies.ts',
+    'storage/range-replicas.ts',
     '!isWhole(copy) || !this.#wasListed(copy, version) || copy.from > version',
     '!isWhole(copy) || copy.from > version',
   ]),
   bug('a hold of a copy that came later', 'what was overwritten or moved before is missing', [
-    'storage/copies.ts',
+    'storage/range-replicas.ts',
     '!isWhole(copy) || !this.#wasListed(copy, version) || copy.from > version',
     '!isWhole(copy) || !this.#wasListed(copy, version)',
   ]),
