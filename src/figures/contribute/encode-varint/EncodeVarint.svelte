@@ -1,5 +1,5 @@
 <script lang="ts">
-// Write the encoder of a varint; the engine's own reader takes apart what it gives.
+// Exercise: write a varint encoder, whose output is checked with the engine's decoder.
 import type { Snippet } from 'svelte';
 import CodeExercise from '../../../runner/CodeExercise.svelte';
 import { SOLUTION, START } from './answers.ts';

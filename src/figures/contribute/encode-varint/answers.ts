@@ -1,4 +1,4 @@
-// What the reader begins with, and what solves it. Both are run by the tests.
+// Starter code and solution for the varint exercise. The tests run both.
 
 export const START = `// Gives the bytes of a number from 0 to 4294967295, lowest seven bits first.
 // All but the last byte have their highest bit set.

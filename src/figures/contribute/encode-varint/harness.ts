@@ -1,10 +1,11 @@
-// Write `encodeVarint(value)`: the engine itself reads back what it gives.
+// Test cases for the varint exercise. They decode the output of `encodeVarint(value)` with the
+// engine's `readVarint`.
 
 import { hex, Random, readVarint, varintSize } from '../../../../engine/index.ts';
 import type { Answer, Case, Harness } from '../../../runner/harness.ts';
 import { listOf, shown } from '../../../runner/shown.ts';
 
-/** Says what is wrong with the bytes of one value, as the engine's reader sees them. */
+/** Encodes and decodes `value`. Returns a description of the failure, if there is one. */
 function wrong(value: number, answer: Answer): string | undefined {
   const result = answer(value);
   const given = listOf(result);
@@ -25,7 +26,7 @@ function wrong(value: number, answer: Answer): string | undefined {
   return undefined;
 }
 
-/** As the page writes bytes: `ac 02`. */
+/** Formats bytes as the page does: `ac 02`. */
 function hexText(bytes: Uint8Array): string {
   return bytes.length === 0 ? 'no bytes' : hex(bytes).replace(/..(?=.)/g, '$& ');
 }

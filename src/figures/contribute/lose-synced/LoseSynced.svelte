@@ -1,5 +1,5 @@
 <script lang="ts">
-// Lose bytes that were synced; the reader has to find out that a name is data too.
+// Exercise: lose synced bytes. The reader discovers that a file's name must be synced too.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import Disk from '../../shared/disk/Disk.svelte';

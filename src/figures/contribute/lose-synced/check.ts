@@ -1,4 +1,4 @@
-// Lose bytes that a program was told are durable, on a disk that never lies.
+// The check for the exercise of losing synced bytes on a disk that honors every sync.
 
 import type { EngineEvent } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
@@ -47,7 +47,7 @@ function lost(synced: number): Verdict {
   };
 }
 
-/** All actions of a run that is right. */
+/** The complete action list of a run that passes the check. */
 export const SOLUTION: readonly DiskAction[] = [
   { do: 'append' },
   { do: 'sync' },

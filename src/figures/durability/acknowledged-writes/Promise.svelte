@@ -1,11 +1,13 @@
 <script lang="ts">
+// The acknowledged-writes figure, which shows the acknowledgment that each write received and
+// whether the write survives a power cut.
 import Figure from '../../../player/Figure.svelte';
 import { Player, type PlayerOf } from '../../../player/player.svelte.ts';
 import PromiseStage from './PromiseStage.svelte';
 import { promise } from './scenario.ts';
 
 interface Props {
-  /** An exercise brings its own, and an id beside it. */
+  /** An exercise passes its own player, along with a distinct `id`. */
   player?: PlayerOf<typeof promise>;
   id?: string;
   question?: string;

@@ -1,5 +1,6 @@
 <script lang="ts">
-// A client above, a disk below, and what each of them believes about every order.
+// The stage of the acknowledged-writes figure: the client's view of each order above, and the state
+// of its log record below.
 import type { Recorded } from '../../../../engine/index.ts';
 import { currentWrite, layoutPromises } from './layout.ts';
 import type { PromiseEvent, PromiseState } from './projection.ts';
@@ -182,7 +183,7 @@ const current = $derived(currentWrite(state.store, entry));
     color: var(--c-corrupt);
   }
 
-  /* A promise that was broken is torn off below, and the word under it says so. */
+  /* A broken promise has a torn bottom edge, in addition to its text label. */
   .told[data-verdict='broken'] {
     clip-path: polygon(
       0 0, 100% 0, 100% 92%, 92% 72%, 81% 98%, 70% 76%, 58% 100%, 46% 74%, 33% 96%, 22% 72%, 10% 100%, 0 78%
@@ -231,7 +232,7 @@ const current = $derived(currentWrite(state.store, entry));
 
   @container figure (width < 40rem) {
     .promises {
-      --gap: 2rem; /* a line of text, and below it the tip of the watermark */
+      --gap: 2rem; /* one line of text plus the tip of the watermark */
       grid-template:
         'orders' auto
         'cache' 1.5rem

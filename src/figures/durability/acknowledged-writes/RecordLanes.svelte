@@ -1,16 +1,16 @@
 <script lang="ts">
-// The records of the log, the page cache above the disk, each under its own order. It lies
-// in two areas of the grid around it, `strip` and `scale`, which says how high a lane is.
+// The log's records in two lanes, page cache above disk, with each record under its order. The
+// parent grid provides the areas `strip` and `scale` and sets the lane height.
 import CacheAndDisk from '../../../marks/CacheAndDisk.svelte';
 import type { PromiseLayout } from './layout.ts';
 
 interface Props {
   layout: PromiseLayout;
-  /** The write that the current event is about. */
+  /** The write that the current event refers to. */
   current: number | undefined;
-  /** Without power there is no memory. */
+  /** True while the power is off, when the page cache does not exist. */
   isOff: boolean;
-  /** The disk says more than it does. */
+  /** True if the disk acknowledges syncs without writing the data. */
   lies: boolean;
 }
 let { layout, current, isOff, lies }: Props = $props();

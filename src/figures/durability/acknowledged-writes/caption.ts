@@ -1,4 +1,4 @@
-// The sentence for every event: who says what to whom, and what is true meanwhile.
+// Captions for the events of the acknowledged-writes figure.
 
 import type { EventOf, Recorded } from '../../../../engine/index.ts';
 import type { Caption, CaptionPart } from '../../../player/caption.ts';
@@ -89,7 +89,7 @@ function ofStore(event: StoreSays): Caption {
   }
 }
 
-/** An error's message begins with its code, which is said already. */
+/** Strips the error code from the message, because the caption shows it separately. */
 function plain({ code, message }: { readonly code: string; readonly message: string }): string {
   return message.replace(`${code}: `, '');
 }
@@ -202,7 +202,7 @@ function afterPowerCut({ sectors, outcome }: EventOf<'power.file'>): Caption {
   ];
 }
 
-/** What the client finds, compared with what it was told. */
+/** Compares the recovered writes with the acknowledgments that the client received. */
 function afterRestart(store: StoreState): Caption {
   const writes = clientWrites(store);
   const kept = writes.filter((write) => verdictOf(write, store) === 'kept').length;

@@ -1,15 +1,15 @@
-// Where everything of the figure stands: a column for each write, top to bottom what was
-// asked, what was told, where its record is, and what a restart has shown.
+// Layout of the acknowledged-writes figure. Each write has a column that shows, from top to bottom,
+// the request, the acknowledgment, the location of its record and the outcome of a restart.
 //
 //     order 1     order 2     order 3
-//     written     durable     written        told
+//     written     durable     written        acknowledgment
 //                             [-- 3 --]      page cache      row 0
 //     [== 1 ==]   [== 2 ==]                  disk            row 1
 //                           ^ 721            durable up to here
 //     kept        kept        lost           after a restart
 //
-// Records of one log touch each other and all have the same size, so the columns are the
-// log itself, to scale; a second log, begun after a restart, goes on to the right.
+// The records of a log are contiguous and equal in size, so the columns also draw the log to scale.
+// A second log, created after a restart, continues to the right.
 
 import { type Recorded, SECTOR_BYTES } from '../../../../engine/index.ts';
 import type { LaneBox } from '../../../marks/file-lanes.ts';
@@ -40,9 +40,9 @@ export interface Column {
 
 export interface PromiseLayout {
   readonly columns: readonly Column[];
-  /** Sector edges, with the byte of the log they stand at. */
+  /** Sector boundaries, labeled with their offset in the log. */
   readonly ticks: readonly { readonly x: number; readonly label: string }[];
-  /** How far the log is durable, as the disk has it. */
+  /** The end of the log's durable prefix, as reported by the disk. */
   readonly watermark: { readonly x: number; readonly label: string };
 }
 
@@ -60,7 +60,7 @@ const VERDICTS: Partial<Record<PromiseVerdict, Concept>> = {
   lost: 'lost',
 };
 
-/** @param columnsMax how many columns the width is divided into */
+/** Lays out the figure with its width divided into `columnsMax` columns. */
 export function layoutPromises(store: StoreState, columnsMax: number): PromiseLayout {
   const width = 1 / columnsMax;
   const placed = clientWrites(store).map((write, index) => ({
@@ -122,7 +122,7 @@ function ticksIn({ offset, size }: Place, x: number, width: number): PromiseLayo
   return [{ x: x + ((first - offset) / size) * width, label: String(first) }];
 }
 
-/** At the end of the last durable record of the newest log. */
+/** Places the watermark at the end of the last durable record of the newest log. */
 function watermarkOf(
   { files }: StoreState,
   placed: readonly { readonly x: number; readonly place: Place | undefined }[],
@@ -139,7 +139,7 @@ function watermarkOf(
   return { x, label: String(log?.durableBytes ?? 0) };
 }
 
-/** The write that the current event is about. */
+/** Returns the ID of the write that the current event refers to. */
 export function currentWrite(
   { writes, logs, phase }: StoreState,
   entry: Recorded<PromiseEvent> | undefined,

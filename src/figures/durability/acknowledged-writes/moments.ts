@@ -1,10 +1,10 @@
-// Histories that the page points to.
+// Histories of the acknowledged-writes figure that the page links to.
 
 import type { PromiseAction } from './scenario.ts';
 
 const FULL: PromiseAction = { do: 'write', sync: 'full' };
 
-/** The power goes while an order waits for its sync; by chance it is kept. Nobody was told. */
+/** The power fails while an order waits for its sync. The order survives unacknowledged. */
 export const KEPT_UNTOLD: readonly PromiseAction[] = [
   FULL,
   FULL,
@@ -12,7 +12,7 @@ export const KEPT_UNTOLD: readonly PromiseAction[] = [
   { do: 'restart', survive: 'everything' },
 ];
 
-/** A disk that lies writes later sectors and not the earlier ones. Recovery sees through it. */
+/** A lying disk persists later sectors but not earlier ones, and recovery detects the damage. */
 export const FOUND_OUT = {
   seed: 1,
   actions: [

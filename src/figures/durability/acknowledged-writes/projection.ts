@@ -1,22 +1,22 @@
-// What became of every promise: the state of a store, and of the disk's word.
+// State of the acknowledged-writes figure: the store, the disk's faults and a verdict per write.
 //
-//     told        after a restart      verdict
-//     durable     gone                 broken     the promise that counts
-//     written     gone                 lost       acknowledged, and nobody said "durable"
-//     nothing     gone                 gone       nobody was told, nobody is wronged
-//     anything    there                kept
+//     acknowledged as   after a restart   verdict
+//     durable           missing           broken    violates the durability guarantee
+//     written           missing           lost      acknowledged, but never as durable
+//     (not at all)      missing           gone      harmless: the client was promised nothing
+//     (any)             present           kept
 //
-// A store that refuses to open is as good as a store that has lost everything.
+// If the store fails to open, every write counts as missing.
 
 import type { Projection, Recorded } from '../../../../engine/index.ts';
 import type { FileState, Segment } from '../../../projections/files.ts';
 import { projectStore, type StoreState, type WriteState } from '../../../projections/store.ts';
 import type { StoreFigureEvent } from '../../shared/store/world.ts';
 
-/** What this figure says of the disk. */
+/** Events that this figure emits when the reader injects a disk fault. */
 export type DiskEvent =
   | { readonly type: 'disk.habit'; readonly lies: boolean }
-  /** The next sync will fail, and say so. */
+  /** The next sync will fail with an error. */
   | { readonly type: 'disk.plan' };
 
 export type PromiseEvent = StoreFigureEvent | DiskEvent;
@@ -37,7 +37,7 @@ export const projectPromise: Projection<PromiseState, Recorded<PromiseEvent>> = 
   return { ...state, store, syncWillFail: state.syncWillFail && !spent };
 };
 
-/** What the client has heard of a write. */
+/** The acknowledgment that the client has received for a write. */
 export type Told = 'waiting' | 'durable' | 'written' | 'error' | 'nothing';
 
 export function toldOf({ stage, promised }: WriteState): Told {
@@ -48,7 +48,7 @@ export function toldOf({ stage, promised }: WriteState): Told {
 
 export type PromiseVerdict = 'kept' | 'broken' | 'lost' | 'gone';
 
-/** Undefined until a restart has shown it. */
+/** Returns the write's verdict, or undefined until a restart has decided it. */
 export function verdictOf(write: WriteState, { phase }: StoreState): PromiseVerdict | undefined {
   const fate = phase === 'refused' ? 'lost' : write.fate;
   if (fate !== 'lost') return fate && 'kept';
@@ -57,22 +57,22 @@ export function verdictOf(write: WriteState, { phase }: StoreState): PromiseVerd
   return told === 'written' ? 'lost' : 'gone';
 }
 
-/** The client's writes: all but the one that was there before the figure begins. */
+/** Returns the client's writes, which exclude the write made during setup. */
 export function clientWrites({ writes }: StoreState): readonly WriteState[] {
   return writes.slice(1);
 }
 
-/** Writes of the client by verdict. */
+/** Returns the client's writes that have the given verdict. */
 export function writesThatAre(store: StoreState, verdict: PromiseVerdict): WriteState[] {
   return clientWrites(store).filter((write) => verdictOf(write, store) === verdict);
 }
 
-/** Where the record of a write lies, or lay; undefined before it was appended. */
+/** The location of a write's log record, whether or not the record survived. */
 export interface Place {
   readonly file: FileState;
   readonly offset: number;
   readonly size: number;
-  /** What became of its bytes, in order. */
+  /** The file segments that overlap the record, in order. */
   readonly pieces: readonly Segment[];
 }
 

@@ -1,12 +1,12 @@
-// Can this history lose anything that was acknowledged? Nobody says so: it is run again
-// and again, with the power cut after every single event of the engine, and each time the
-// disk keeps, loses and tears what it likes.
+// An exhaustive crash test that checks whether a history can lose an acknowledged write. It reruns
+// the history with a power cut after each engine event, and the disk keeps, loses or tears the
+// unsynced sectors.
 //
 //     write write write          the history, up to its first power cut
-//     |.|.|.|.|.|.|.|.|          cut here, or here, or here ...
-//       `-> restart, by chance   ... and with as many seeds as are asked for
+//     |.|.|.|.|.|.|.|.|          every crash point
+//       `-> restart              once per seed
 //
-// A generator, so that a page can stop for breath between two runs, or for good.
+// The test is a generator, so the page can pause or cancel it between runs.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import { actionsAt, type History, isCut, run } from '../../../player/history.ts';
@@ -26,29 +26,29 @@ export interface Loss {
   readonly told: 'durable' | 'written';
 }
 
-/** What has been found out so far. */
+/** The results accumulated so far. */
 export interface Proof {
   readonly runs: number;
   readonly runsInAll: number;
-  /** Places at which the power was cut, or will be. */
+  /** The total number of crash points, including those not yet tried. */
   readonly cuts: number;
-  /** Orders that the client had been told are done, over all runs, and how many of them were gone. */
+  /** Acknowledged orders, summed over all runs, and how many of them were lost. */
   readonly acknowledged: number;
   readonly lost: number;
-  /** Orders that nobody was told about, and how many of those were there all the same. */
+  /** Unacknowledged orders, and how many of them survived anyway. */
   readonly untold: number;
   readonly untoldKept: number;
-  /** The first run that lost something. */
+  /** The first run that lost an acknowledged order. */
   readonly loss: Loss | undefined;
-  /** Of the history itself: orders acknowledged by its end. */
+  /** The number of orders acknowledged when the history runs without a power cut. */
   readonly orders: number;
 }
 
 const FIXED: readonly Survival[] = ['nothing', 'torn', 'everything'];
 
 /**
- * Tries every cut of `history` with `seeds` seeds and three fixed ways to lose, and yields
- * what it knows after each run.
+ * Tries every crash point of `history` with three fixed disk outcomes and `seeds` random ones.
+ * Yields the accumulated results after each run.
  */
 export function* prove(history: History<PromiseAction>, seeds: number): Generator<Proof, Proof> {
   const firstCut = history.actions.findIndex(isCut);

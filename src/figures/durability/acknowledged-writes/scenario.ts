@@ -1,12 +1,11 @@
-// A client that is told something, a store that tells it, and a disk under the store.
+// The scenario of the acknowledged-writes figure: a client, a store and a faulty disk.
 //
-// Every write is one order of 180 bytes and says how it is to be synced: none, normal or
-// full. A log record is 219 bytes then, so that records and sectors never line up.
+// Each write is a 180-byte order with sync mode none, normal or full. Its log record is 219 bytes,
+// so records never line up with sectors.
 //
-// The store has been open for a while: it was opened and order 0 was written, durable,
-// before the picture begins. So the log exists, and the first event is the client's.
-// Of the engine's events, those about other files than logs are left out (there is one
-// manifest, and it doesn't change here), and what recovery reads on its way.
+// Setup opens the store and durably writes order 0, so the log already exists and the first visible
+// event comes from the client. The figure omits file reads and events about files other than logs
+// (the only manifest does not change here).
 
 import { type Recorded, Recorder, type SyncMode } from '../../../../engine/index.ts';
 import type { Context, Cut, Mark, Offer, Scenario } from '../../../player/scenario.ts';
@@ -27,12 +26,12 @@ import {
   projectPromise,
 } from './projection.ts';
 
-/** As many as the figure draws. */
+/** The number of columns in the figure. */
 export const WRITES_MAX = 6;
-/** With sync 'normal', the store lets this much go unsynced. Tiny: the default is 1 MiB. */
+/** The limit on unsynced bytes with sync 'normal'. The engine's default is 1 MiB. */
 export const SYNC_EVERY_BYTES = 512;
 
-/** Room for all that the figure can write; a restart makes one of these. */
+/** Large enough for all of the figure's writes. Every restart allocates a new memtable. */
 const MEMTABLE_BYTES = 16 << 10;
 const SEED = 7;
 const VALUE = 'one crab, boiled. '.repeat(10);
@@ -41,7 +40,7 @@ const SURVIVALS: readonly Survival[] = ['everything', 'nothing', 'torn', 'chance
 
 export type PromiseAction =
   | { readonly do: 'write'; readonly sync: SyncMode }
-  /** From here on the disk says "durable" and writes nothing, or is honest again. */
+  /** Sets whether the disk acknowledges syncs without writing the data. */
   | { readonly do: 'lie'; readonly lies: boolean }
   | { readonly do: 'fail-sync' }
   | { readonly do: 'restart'; readonly survive: Survival }
@@ -62,7 +61,7 @@ function create({ seed, trace, stamp }: Context<PromiseEvent>): World {
   return { store, trace };
 }
 
-/** A store that holds order 0. */
+/** Opens a store and writes order 0. */
 function openShop(context: Context<StoreFigureEvent>): StoreWorld {
   const world = createStoreWorld(context, {
     syncEveryBytes: SYNC_EVERY_BYTES,
@@ -82,7 +81,7 @@ function isShown(event: StoreFigureEvent): boolean {
   return !/^(manifest|superblock|table)\./.test(event.type);
 }
 
-/** What has happened before the first event that is shown. */
+/** Computes the state after setup, before the first visible event. */
 function before(): PromiseState {
   const recorder = new Recorder<StoreFigureEvent>();
   const trace = (event: StoreFigureEvent) => recorder.trace(event);
@@ -139,7 +138,7 @@ export const promise: Scenario<World, PromiseAction, PromiseState, PromiseEvent>
   parse,
 };
 
-/** The same with nothing written yet: where exercises begin. */
+/** The same scenario with an empty script, as the starting point for exercises. */
 export const promiseAtStart: typeof promise = { ...promise, script: [] };
 
 function mark({ event }: Recorded<PromiseEvent>): Mark | undefined {

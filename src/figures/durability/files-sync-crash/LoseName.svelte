@@ -1,5 +1,5 @@
 <script lang="ts">
-// Bytes that are safe, under a name that is not.
+// Exercise: lose a synced file because its directory entry was never synced.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import { losesSynced, SOLUTION } from '../../contribute/lose-synced/check.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Lose a write of which the client was told that it is durable.
+// Exercise: lose a write that was acknowledged as durable.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import Promises from '../acknowledged-writes/Promise.svelte';

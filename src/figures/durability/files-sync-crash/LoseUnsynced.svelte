@@ -1,5 +1,5 @@
 <script lang="ts">
-// Lose a write of which the client was told that it is written.
+// Exercise: lose a write that was acknowledged as written but not synced.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import Promises from '../acknowledged-writes/Promise.svelte';

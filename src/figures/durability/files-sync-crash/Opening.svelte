@@ -1,5 +1,5 @@
 <script lang="ts">
-// The page's first figure; PredictCut.svelte shows its answer in it.
+// The page's first figure. PredictCut.svelte also plays its answer here.
 import Disk from '../../shared/disk/Disk.svelte';
 import { openingPlayer } from './opening-player.svelte.ts';
 </script>

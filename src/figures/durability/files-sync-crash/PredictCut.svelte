@@ -1,5 +1,6 @@
 <script lang="ts">
-// What does the first power cut leave? It is not known here, but found out by running it.
+// Prediction: which appends survive the first power cut? The answer comes from running the
+// scenario.
 
 import Prediction from '../../../exercise/Prediction.svelte';
 import { scriptOf } from '../../../player/history.ts';

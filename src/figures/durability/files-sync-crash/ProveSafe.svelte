@@ -1,5 +1,6 @@
 <script lang="ts">
-// On an honest disk: every cut of the reader's own history, tried in the page.
+// Exercise: write a history that loses no acknowledged write. The page tests the reader's history
+// at every crash point.
 import { onDestroy, type Snippet, untrack } from 'svelte';
 import Exercise from '../../../exercise/Exercise.svelte';
 import { scriptOf } from '../../../player/history.ts';
@@ -12,7 +13,7 @@ import { losesNothing, PROOF_ORDERS_MIN, SAFE } from './checks.ts';
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 
 const SEEDS = 50;
-/** How long the runs may hold the page before it draws again. */
+/** The time for which the test may block the main thread before it yields for rendering. */
 const SLICE_MS = 12;
 
 const player = new Player(promiseAtStart);
@@ -22,7 +23,7 @@ let exercise: ReturnType<typeof Exercise<Proof>>;
 
 onDestroy(stop);
 
-// Another history needs another proof, and has no verdict yet.
+// Discard the results and the verdict when the history changes.
 $effect(() => {
   player.run;
   untrack(() => {
@@ -36,7 +37,7 @@ function stop(): void {
   running = false;
 }
 
-/** Runs slice by slice until it is done, or stopped; then it is judged. */
+/** Runs the test in time slices until it is stopped or finishes, and judges a finished test. */
 async function tryAll(): Promise<void> {
   const { run } = player;
   const runs = prove(run.history, SEEDS);

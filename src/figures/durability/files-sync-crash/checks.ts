@@ -1,5 +1,6 @@
-// Lose an acknowledged write, in three faults, and show that without them there is no way.
-// (The third fault, a name that was never synced, is lose-synced/check.ts.)
+// Checks for the durability exercises. Three exercises each lose an acknowledged write to a
+// different fault, and a fourth shows that nothing is lost without those faults. The check for the
+// third fault, an unsynced directory entry, is in contribute/lose-synced/check.ts.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import type { HistoryMade } from '../../../exercise/history.ts';
@@ -20,10 +21,10 @@ type Made = HistoryMade<PromiseAction, PromiseState, PromiseEvent>;
 const DURABLE: CaptionPart = { concept: 'durable' };
 const LOST: CaptionPart = { concept: 'lost' };
 
-/** The store was opened once before the reader had done anything. */
+/** Setup opens the store once, so only a second open is a restart. */
 const wasRestarted = ({ opens }: StoreState) => opens > 1;
 
-/** Whether the disk lied while anything was written, or when the power went. */
+/** Reports whether the disk was lying during any write or power cut. */
 function hasLied({ history }: Made): boolean {
   let lies = false;
   return history.actions.some((action) => {
@@ -40,7 +41,7 @@ function tooEarly(store: StoreState): Verdict | undefined {
   };
 }
 
-/** An acknowledged write is gone, and the disk has told the truth all the time. */
+/** Passes if an acknowledged write was lost although the disk never lied. */
 export function losesUnsynced(made: Made): Verdict {
   const { store } = made.state;
   const early = tooEarly(store);
@@ -64,7 +65,7 @@ export function losesUnsynced(made: Made): Verdict {
   };
 }
 
-/** A write that was acknowledged as durable is gone. */
+/** Passes if a write that was acknowledged as durable was lost. */
 export function losesPromised({ state: { store } }: Made): Verdict {
   const early = tooEarly(store);
   if (early) return early;
@@ -99,10 +100,10 @@ function nothingMissing(store: StoreState): string {
   return `Every acknowledged order is there: ${told.map(({ id }) => id).join(', ')}.`;
 }
 
-/** How many orders a history needs for its proof to be worth something. */
+/** The minimum number of acknowledged orders for a meaningful crash test. */
 export const PROOF_ORDERS_MIN = 3;
 
-/** No power cut, anywhere, loses anything that was acknowledged. */
+/** Passes if no acknowledged write was lost at any crash point. */
 export function losesNothing({ orders, runs, cuts, acknowledged, lost, loss }: Proof): Verdict {
   if (orders < PROOF_ORDERS_MIN)
     return {
@@ -124,7 +125,7 @@ export function losesNothing({ orders, runs, cuts, acknowledged, lost, loss }: P
   };
 }
 
-// Runs that are right.
+// Solutions.
 
 export const UNSYNCED: readonly PromiseAction[] = [
   { do: 'write', sync: 'none' },

@@ -1,16 +1,16 @@
-// The first prediction of the page, answered by the engine.
+// Computes the answer to the page's first prediction by running the engine.
 
 import { madeBy } from '../../../exercise/history.ts';
 import { type DiskAction, disk, RECORD_BYTES } from '../../shared/disk/scenario.ts';
 
-/** The script of the figure, and then the power goes. */
+/** The figure's script, followed by a power cut and a restart. */
 export const CUT: readonly DiskAction[] = [
   ...disk.script,
   { do: 'cut' },
   { do: 'restart', luck: 'any' },
 ];
 
-/** Which choice is right of this very power cut: by how much of the file is there. */
+/** Returns the correct choice for this power cut, based on the size of the surviving file. */
 export function survivors(): 'all' | 'synced' | 'some' {
   const size = madeBy(disk, CUT).state.files[0]?.size ?? 0;
   if (size === 4 * RECORD_BYTES) return 'all';

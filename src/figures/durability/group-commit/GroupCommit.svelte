@@ -1,4 +1,5 @@
 <script lang="ts">
+// The group commit figure, which shows how long each client waits when writes share syncs.
 import Figure, { type Brought } from '../../../player/Figure.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import GroupStage from './GroupStage.svelte';

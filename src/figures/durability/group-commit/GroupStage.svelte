@@ -1,5 +1,6 @@
 <script lang="ts">
-// Clients above, the disk below, on one axis of time; under it the end of the log, and the sums.
+// The stage of the group commit figure: clients and disk syncs on one time axis, followed by the
+// tail of the log and summary statistics.
 import LogRow from '../../../marks/LogRow.svelte';
 import type { Player } from '../../../player/player.svelte.ts';
 import { msText } from './caption.ts';
@@ -19,12 +20,12 @@ import {
 
 interface Props {
   player: Player<Machine, GroupAction, GroupState, GroupEvent>;
-  /** The load can't be changed where it is the task. */
+  /** Hides the controls for the load and the disk, which an exercise fixes. */
   fixedLoad?: boolean;
 }
 let { player, fixedLoad = false }: Props = $props();
 
-/** Records at the end of the log that are drawn. */
+/** The number of records drawn from the tail of the log. */
 const RECORDS_SHOWN = 8;
 const KIND_LABELS = { records: 'sync', header: 'header', name: 'name' } as const;
 
@@ -111,11 +112,11 @@ const knobs = $derived<Knob[]>([
 ]);
 const shownKnobs = $derived(fixedLoad ? knobs.slice(2) : knobs);
 
-/** A link may hold a value that isn't offered; it is then one choice more. */
+/** Adds the current value to the choices, because a share link may contain any value. */
 const choicesOf = ({ values, value }: Knob) =>
   values.includes(value) ? values : [...values, value].sort((a, b) => a - b);
 
-/** The same clients under other rules; the run begins again, and is shown where it stood. */
+/** Reruns the same clients with new settings and preserves the cursor position. */
 function change(rule: Partial<Rules>, everyTicks?: number): void {
   const { history } = player.run;
   const actions = history.actions.map((action): GroupAction => {

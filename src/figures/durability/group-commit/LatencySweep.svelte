@@ -1,4 +1,5 @@
 <script lang="ts">
+// A plot of write latency against the maximum group size.
 import SweepPlot from '../../../sweep/SweepPlot.svelte';
 import type { Values } from '../../../sweep/sweep.ts';
 import { latencyAgainstGroup } from './sweeps.ts';

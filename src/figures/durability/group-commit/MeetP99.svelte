@@ -1,5 +1,5 @@
 <script lang="ts">
-// Find the rules under which nobody waits too long and the disk doesn't work too much.
+// Exercise: choose group commit settings that meet limits on both p99 latency and sync count.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import { meetsP99, SOLUTION } from './check.ts';

@@ -1,5 +1,6 @@
 <script lang="ts">
-// What becomes of the last client when nobody shares? The answer is the run itself.
+// Prediction: how long does the last client wait without group commit? The answer comes from
+// running the scenario.
 
 import Prediction from '../../../exercise/Prediction.svelte';
 import { run, scriptOf } from '../../../player/history.ts';
@@ -10,7 +11,7 @@ import { groupCommit, loadUnder, RULES } from './scenario.ts';
 const actions = loadUnder({ groupMax: 1 }, {});
 const history = { ...scriptOf(groupCommit), actions };
 
-/** In syncs, how long the last client waits. */
+/** Returns the last client's latency as a multiple of the sync time. */
 function lastWait(): number {
   const { entries } = run(groupCommit, history);
   const last = entries.findLast(({ event }) => event.type === 'client.answer')?.event;

@@ -1,4 +1,5 @@
 <script lang="ts">
+// The log rotation figure, which shows how each log's header links it to the previous log.
 import {
   describeBatch,
   describeLog,
@@ -37,7 +38,7 @@ import { rotation } from './rotation.ts';
         bytes: contents,
         label: file.name,
         spans: describeLog(WAL_FORMAT, contents, describeBatch).children ?? [],
-        // What the client says is of no file.
+        // The cast is safe because client events refer to no file.
         current: currentBytes(file.name, player.entry as Recorded<EngineEvent> | undefined),
         rowsMax: 8,
       }}

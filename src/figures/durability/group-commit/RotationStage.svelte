@@ -1,5 +1,6 @@
 <script lang="ts">
-// The logs, one below the other, each with what its header says of the one before.
+// The stage of the log rotation figure: one row per log, with its header's link to the previous
+// log.
 import { FileHeader } from '../../../../engine/index.ts';
 import LogRow from '../../../marks/LogRow.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';

@@ -1,4 +1,5 @@
 <script lang="ts">
+// A plot of sync count and latency against the group commit delay and the arrival rate.
 import SweepPlot from '../../../sweep/SweepPlot.svelte';
 import type { Values } from '../../../sweep/sweep.ts';
 import { waitingForCompany } from './sweeps.ts';

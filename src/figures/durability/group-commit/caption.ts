@@ -1,11 +1,11 @@
-// The sentence for each event of the figure of groups, and how times are written.
+// Captions and time formatting for the group commit figure.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
 import { type GroupEvent, TICKS_PER_MS } from './machine.ts';
 import { type GroupState, type SyncState, waitingCount } from './projection.ts';
 
-/** Ticks as people read them: `2.4 ms`. */
+/** Formats ticks as milliseconds: `2.4 ms`. */
 export function msText(ticks: number): string {
   return `${(ticks / TICKS_PER_MS).toFixed(1)} ms`;
 }

@@ -1,4 +1,4 @@
-// The exercise "meet a p99": two limits that pull in opposite directions.
+// The check for the "Meet a p99" exercise, which trades latency against the number of syncs.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import type { HistoryMade } from '../../../exercise/history.ts';
@@ -10,7 +10,7 @@ import { type GroupAction, loadUnder, meetP99 } from './scenario.ts';
 export const P99_TICKS_MAX = 65;
 export const SYNCS_MAX = 14;
 
-/** The same clients as in the task: answering fewer of them is no merit. */
+/** Reports whether the history uses the exercise's disk and load. An easier load must not pass. */
 function isTask({ history }: HistoryMade<GroupAction, GroupState, GroupEvent>): boolean {
   const [rules, load, ...rest] = history.actions;
   const [asked, given] = meetP99.script;
@@ -39,5 +39,5 @@ export function meetsP99(made: HistoryMade<GroupAction, GroupState, GroupEvent>)
   return { verdict: 'wrong', say: `${found} But ${faults.join(', and ')}.` };
 }
 
-/** Rules that keep both limits. */
+/** Settings that meet both limits. */
 export const SOLUTION = loadUnder({ groupMax: 8, waitTicks: 40 }, { clients: 60, everyTicks: 10 });

@@ -1,5 +1,4 @@
-// The numbers in the prose of the page and where its links lead, found by running the engine
-// when the page is built.
+// Numbers and link targets for the group commit page, computed at build time by running the engine.
 
 import { run, scriptOf } from '../../../player/history.ts';
 import { measureAll, measureAt } from '../../../sweep/sweep.ts';
@@ -16,13 +15,13 @@ const load = groupCommit.script.find((action) => action.do === 'serve');
 export const SYNC = msText(RULES.syncTicks);
 export const CLIENTS = load?.clients ?? 0;
 export const EVERY = msText(load?.everyTicks ?? 0);
-/** How many single syncs fit in a second, and how many clients come. */
+/** The disk's maximum sync rate, and the clients' arrival rate. */
 export const SYNCS_A_SECOND = (1000 * TICKS_PER_MS) / RULES.syncTicks;
 export const CLIENTS_A_SECOND = Math.round((1000 * TICKS_PER_MS) / (load?.everyTicks ?? 1));
 
-/** The clients of the first figure, each with a sync of its own. */
+/** The first figure's load, with a separate sync for each client. */
 export const ALONE = loadUnder({ groupMax: 1 }, {});
-/** And with a log that is soon at its size. */
+/** The same load with a log small enough to rotate. */
 export const ROTATING = loadUnder({ logBytes: 512 }, {});
 
 const runOf = (actions: typeof ALONE) => run(groupCommit, { ...scriptOf(groupCommit), actions });
@@ -36,11 +35,11 @@ export const ALONE_P99 = msText(alone['p99'] ?? 0);
 export const ROTATING_P99 = msText(rotating['p99'] ?? 0);
 export const TOGETHER_SYNCS = Math.round(((together['syncs'] ?? 0) * CLIENTS) / 100);
 
-/** Where the first new log of that run begins. */
+/** The cursor at the first log rotation in `ROTATING`. */
 export const ROTATION_CURSOR =
   runOf(ROTATING).entries.findIndex(({ event }) => event.type === 'file.create') + 1;
 
-/** Two places of the map: an idle store and a busy one, without waiting and with it. */
+/** Measures one point of the `waitingForCompany` sweep. */
 function placed(everyTicks: number, waitTicks: number) {
   const values = measureAt(waitingForCompany, { everyTicks, waitTicks });
   return { p99: msText(values['p99'] ?? 0), syncs: values['syncs'] ?? 0 };

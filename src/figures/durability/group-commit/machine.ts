@@ -1,19 +1,20 @@
-// A store on a disk whose syncs take time, and clients who wait for them. Time is virtual.
+// A virtual-time simulation of group commit: clients write to a store whose disk takes time to
+// sync.
 //
 //     clients ──> queue ──> Store.writeGroup ──> log, memtable
 //        ^                                         | sync
-//        └── answered <── onDurable <── disk: one sync after the other, `syncTicks` each
+//        └── acknowledged <── onDurable <── disk: one sync at a time, `syncTicks` each
 //
-// The store, its log and its files are the engine's. What is added here is a clock: the disk is
-// told to complete its oldest sync when `syncTicks` have passed since it began with it. Nothing
-// else takes time: what a program writes into the page cache costs a thousandth of a sync.
+// The store, its log and its files are engine code. This file adds a clock, which completes the
+// disk's oldest sync `syncTicks` after that sync started. Nothing else takes time, because a write
+// to the page cache costs about a thousandth of a sync.
 //
-// 1. While the disk is busy, writes wait in the queue. When it is done, those that wait form a
-//    group: one append, one sync (engine/api/local/store-driver.ts does the same with real time).
-// 2. A group has `groupMax` members at most. The first in line waits for more company until it
-//    has waited `waitTicks`; with 0 the disk is never idle while somebody waits.
-// 3. At equal times a sync completes before a client arrives, and a client arrives before a
-//    group sets out.
+// 1. Writes are queued while the disk is busy. When it becomes idle, the queued writes form a group
+//    that shares one append and one sync (engine/api/local/store-driver.ts does the same in real
+//    time).
+// 2. A group has at most `groupMax` writes. A smaller group is delayed until its first write has
+//    waited `waitTicks`. With a delay of 0, the disk is never idle while a write is queued.
+// 3. Within one tick, a sync completes first, then clients arrive, and then a group is committed.
 
 import {
   Batch,
@@ -33,16 +34,16 @@ export interface Rules {
   readonly syncTicks: number;
   readonly groupMax: number;
   readonly waitTicks: number;
-  /** A log of this size is followed by the next one. */
+  /** The size at which the log is rotated. */
   readonly logBytes: number;
 }
 
-/** Clients that come one after the other, each with one write. */
+/** A stream of clients that each make one write. */
 export interface Load {
   readonly clients: number;
-  /** Mean time between two of them; 0: all at once. */
+  /** The mean time between arrivals. With 0, all clients arrive at once. */
   readonly everyTicks: number;
-  /** Every client exactly `everyTicks` after the one before, instead of by chance. */
+  /** Spaces arrivals exactly `everyTicks` apart instead of randomly. */
   readonly even: boolean;
 }
 
@@ -50,24 +51,24 @@ export type GroupEvent =
   | EngineEvent
   | ({ readonly type: 'client.rules' } & Rules)
   | { readonly type: 'client.arrive'; readonly client: number; readonly bytes: number }
-  /** Its write would survive a power cut from now on, and it is told so. */
+  /** The client's write is acknowledged as durable. */
   | { readonly type: 'client.answer'; readonly client: number; readonly waitedTicks: number };
 
 interface Waiting {
   readonly client: number;
   readonly arrivedTicks: number;
   readonly payload: Uint8Array;
-  /** Of its write, once it is in the log. */
+  /** The sequence number of the write, assigned when its group is committed. */
   sequence: number;
 }
 
-/** Never: no event is due. */
+/** The due time of an event that is not scheduled. */
 const NEVER = Number.POSITIVE_INFINITY;
 
 export class Machine {
   readonly #context: Context<GroupEvent>;
   readonly #random: Random;
-  /** What is told of the store and its disk; nothing while the machine is set up. */
+  /** Forwards events to the trace, except during setup. */
   readonly #trace = (event: GroupEvent) => {
     if (this.#begun) this.#context.trace(event);
   };
@@ -79,7 +80,7 @@ export class Machine {
   #clients = 0;
   #queue: Waiting[] = [];
   #committing: Waiting[] = [];
-  /** When the sync that the disk is at will be done. */
+  /** The time at which the sync in progress completes. */
   #syncDoneTicks = NEVER;
 
   constructor(context: Context<GroupEvent>) {
@@ -87,7 +88,7 @@ export class Machine {
     this.#random = new Random(context.seed);
   }
 
-  /** A new machine with an empty store, whose first files are on the disk before time begins. */
+  /** Starts over with a new disk and store. The store's first files are durable at time 0. */
   start(rules: Rules): void {
     const trace = this.#trace;
     const { seed } = this.#context;
@@ -112,7 +113,7 @@ export class Machine {
     trace({ type: 'client.rules', syncTicks, groupMax, waitTicks, logBytes });
   }
 
-  /** Lets clients arrive, and time pass until the last of them has its answer. */
+  /** Runs the load until every client's write is acknowledged. */
   serve(load: Load): void {
     const arrivals = this.#arrivalsOf(load);
     while (arrivals.length > 0 || this.#queue.length > 0 || this.#committing.length > 0) {
@@ -136,7 +137,7 @@ export class Machine {
     });
   }
 
-  /** Clients know nothing of each other: in every tick the next one may come. */
+  /** Draws a geometrically distributed gap, because clients arrive independently. */
   #gapTicks(meanTicks: number): number {
     let ticks = 0;
     while (meanTicks > 0 && !this.#random.chance(1, meanTicks + 1)) ticks++;
@@ -150,7 +151,7 @@ export class Machine {
     this.#trace({ type: 'client.arrive', client, bytes: payload.length });
   }
 
-  /** When the next group sets out, if nobody else comes. */
+  /** Returns the time at which the next group is committed if no more clients arrive. */
   #groupDueTicks(): number {
     const [first] = this.#queue;
     if (first === undefined || this.#syncDoneTicks !== NEVER) return NEVER;
@@ -171,7 +172,7 @@ export class Machine {
     this.#beginSync();
   }
 
-  /** The disk turns to the oldest sync that waits, if there is one. */
+  /** Starts the oldest pending sync, if there is one. */
   #beginSync(): void {
     const waits = (this.#disk as FaultyFiles).syncsPending > 0;
     this.#syncDoneTicks = waits ? this.#nowTicks + this.#rules.syncTicks : NEVER;

@@ -1,4 +1,4 @@
-// What the figure knows of clients, groups and the disk, folded from the events of a run.
+// State of the group commit figure (clients, groups and syncs), folded from the events of a run.
 //
 //     client    arrived ───── queue ─────> written ── its group's sync ──> answered
 //     disk                 idle           busy: one sync after the other
@@ -6,29 +6,29 @@
 import type { EventOf, Recorded } from '../../../../engine/index.ts';
 import type { GroupEvent, Rules } from './machine.ts';
 
-/** A time that has not come yet. */
+/** The timestamp of something that has not happened yet. */
 export const NOT_YET = -1;
 
 export interface ClientState {
   readonly id: number;
   readonly arrivedTicks: number;
-  /** When its write was appended to the log. */
+  /** The time at which the client's write was appended to the log. */
   readonly writtenTicks: number;
   readonly answeredTicks: number;
-  /** Which group it was in, counted from 0. */
+  /** The zero-based index of the client's group. */
   readonly group: number;
 }
 
-/** `records`: of a group. `header` and `name`: of a new log. */
+/** The purpose of a sync: a group's records, or the header or directory entry of a new log. */
 export type SyncKind = 'records' | 'header' | 'name';
 
 export interface SyncState {
   readonly kind: SyncKind;
   readonly askedTicks: number;
-  /** When the disk turned to it: it does one at a time. */
+  /** The time at which the disk started this sync. The disk performs one sync at a time. */
   readonly beganTicks: number;
   readonly doneTicks: number;
-  /** The group that it was for. */
+  /** The index of the group that caused the sync. */
   readonly group: number;
 }
 
@@ -45,9 +45,9 @@ export interface GroupState {
   readonly clients: readonly ClientState[];
   readonly syncs: readonly SyncState[];
   readonly records: readonly GroupedRecord[];
-  /** How many groups have set out. */
+  /** The number of groups started. */
   readonly groups: number;
-  /** Logs begun since the first. */
+  /** The number of logs created after the first. */
   readonly rotations: number;
   readonly log: number;
   readonly durableBytes: number;
@@ -96,7 +96,7 @@ export function projectGroups(given: GroupState, entry: Recorded<GroupEvent>): G
   }
 }
 
-/** A log that holds nothing but its header is synced when it is begun. */
+/** The size of a log header. A sync of exactly this size belongs to a newly created log. */
 const HEADER_BYTES = 64;
 
 function arrived(id: number, arrivedTicks: number): ClientState {
@@ -110,7 +110,7 @@ function changeClient(state: GroupState, id: number, change: Partial<ClientState
   return { ...state, clients };
 }
 
-/** Records are appended in the order in which their clients came. */
+/** Assigns the record to the oldest queued client, because writes are appended in arrival order. */
 function appended(state: GroupState, { log, offset, size }: EventOf<'wal.append'>): GroupState {
   const next = state.clients.find(({ writtenTicks }) => writtenTicks === NOT_YET);
   if (next === undefined) return state;
@@ -127,7 +127,7 @@ function asked(state: GroupState, kind: SyncKind): GroupState {
   return { ...state, syncs: [...state.syncs, sync] };
 }
 
-/** Syncs are done in the order in which they were asked for; the disk turns to the next at once. */
+/** Completes the oldest pending sync and starts the next one. */
 function done(state: GroupState): GroupState {
   const at = state.syncs.findIndex(({ doneTicks }) => doneTicks === NOT_YET);
   if (at < 0) return state;
@@ -138,9 +138,9 @@ function done(state: GroupState): GroupState {
   return { ...state, syncs };
 }
 
-// What the picture, the checks and the sweeps read off.
+// Queries used by the figure, the checks and the sweeps.
 
-/** Of those that were answered, in ticks, shortest first. */
+/** Returns the latencies of the acknowledged writes, in ticks and in ascending order. */
 export function latenciesOf({ clients }: GroupState): number[] {
   return clients
     .filter(({ answeredTicks }) => answeredTicks !== NOT_YET)
@@ -148,7 +148,7 @@ export function latenciesOf({ clients }: GroupState): number[] {
     .sort((a, b) => a - b);
 }
 
-/** The smallest value that `percent` of all values don't exceed; undefined of none. */
+/** Returns the nearest-rank percentile of `sorted`, or undefined if it is empty. */
 export function percentile(sorted: readonly number[], percent: number): number | undefined {
   return sorted[Math.max(Math.ceil((sorted.length * percent) / 100) - 1, 0)];
 }

@@ -1,7 +1,8 @@
-// A store whose logs are tiny: one is followed by the next, and a flush retires them.
+// The scenario of the log rotation figure: a store with tiny logs that rotate often and are deleted
+// after a flush.
 //
-// The store was opened and written to before the picture begins, so there is a log. Of the
-// engine's events, those about other files than logs are left out.
+// The store is opened before the first visible event, and the first write creates the first log.
+// The figure omits file events that do not concern logs.
 
 import type { EventOf, Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -18,7 +19,7 @@ import {
 
 export type RotationAction = Extract<StoreAction, { do: 'write' | 'flush' }>;
 
-/** Tiny: the default is 16 MiB. */
+/** The log size limit. The engine's default is 16 MiB. */
 export const LOG_BYTES = 256;
 const WRITES_MAX = 24;
 const CUSTOMERS = ['ann', 'bob', 'cy', 'dee', 'eve'];
@@ -47,7 +48,7 @@ function create({ seed, trace, stamp }: Context<StoreFigureEvent>): World {
   return { store };
 }
 
-/** Files that aren't logs are another page's business, and so is what readers see. */
+/** Filters out events that other pages cover, such as those about files other than logs. */
 function isShown(event: StoreFigureEvent): boolean {
   if ('file' in event) return String(event.file).endsWith('.wal');
   if (event.type === 'manifest.edit') return event.added.length > 0;

@@ -1,4 +1,4 @@
-// Clients, a store and a slow disk in virtual time: who shares a sync, and who waits how long.
+// The scenario of the group commit figure: clients, a store and a slow disk in virtual time.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Mark, Offer, Scenario } from '../../../player/scenario.ts';
@@ -10,15 +10,15 @@ export type GroupAction = ({ readonly do: 'rules' } & Rules) | ({ readonly do: '
 
 export type GroupScenario = Scenario<Machine, GroupAction, GroupState, GroupEvent>;
 
-/** More clients than a figure can tell apart; a sweep has fewer than this. */
+/** The limit on clients: more than a figure can show distinctly, and more than a sweep uses. */
 export const CLIENTS_MAX = 400;
-/** Large enough that no log is followed by another, unless somebody asks for it. */
+/** Large enough that the log does not rotate. */
 export const LOG_BYTES = 1 << 20;
 
 export const RULES: Rules = { syncTicks: 20, groupMax: 64, waitTicks: 0, logBytes: LOG_BYTES };
 const LOAD: Load = { clients: 24, everyTicks: 6, even: false };
 
-/** A history of one load, for figures, sweeps and links. */
+/** Returns the actions that run one load under the given rules. Omitted fields use the defaults. */
 export function loadUnder(rules: Partial<Rules>, load: Partial<Load>): GroupAction[] {
   return [
     { do: 'rules', ...RULES, ...rules },
@@ -47,14 +47,14 @@ export const groupCommit: GroupScenario = {
   poster: (entries) => afterArrival(entries, 9),
 };
 
-/** The task of the exercise: forty clients, one every millisecond or so. */
+/** The exercise's scenario: 60 clients that arrive about one millisecond apart. */
 export const meetP99: GroupScenario = {
   ...groupCommit,
   id: 'meet-p99',
   script: loadUnder({ groupMax: 1 }, { clients: 60, everyTicks: 10 }),
 };
 
-/** Where the `count`-th client has just come. */
+/** Returns the cursor just after client number `count` arrives. */
 function afterArrival(entries: readonly Recorded<GroupEvent>[], count: number): number {
   const at = entries.findIndex(
     ({ event }) => event.type === 'client.arrive' && event.client === count,
@@ -91,7 +91,7 @@ function offers({ clients, rules }: GroupState): Offer<GroupAction>[] {
   ];
 }
 
-/** What the numbers of an action may be; anything else is refused. */
+/** The valid range of each numeric action field. `parse` rejects other values. */
 const BOUNDS = {
   syncTicks: [1, 1000],
   groupMax: [1, CLIENTS_MAX],

@@ -1,4 +1,4 @@
-// What is measured of many loads: latency against the size of a group, and against waiting.
+// Parameter sweeps for group commit: latency against the group size and against the commit delay.
 
 import { Fold, type Recorded } from '../../../../engine/index.ts';
 import type { Coordinates, Measure, Sweep, Values } from '../../../sweep/sweep.ts';
@@ -14,7 +14,7 @@ import {
 } from './projection.ts';
 import { groupCommit, loadUnder, RULES } from './scenario.ts';
 
-/** Enough for a 99th percentile: two of them may be slower. */
+/** Enough clients for a 99th percentile, which excludes the slowest two. */
 const CLIENTS = 200;
 
 const P50: Measure = { id: 'p50', label: 'half are answered within', show: msText };
@@ -25,10 +25,10 @@ const SYNCS: Measure = { id: 'syncs', label: 'syncs for 100 writes', show: Strin
 const perSecond = (ticks: number) =>
   `every ${msText(ticks)}, ${Math.round((TICKS_PER_MS * 1000) / ticks)} a second`;
 
-/** A client comes, in the mean, every so many ticks. */
+/** Mean times between client arrivals, in ticks. */
 const ARRIVALS = [2, 4, 6, 10, 20, 40];
 
-/** A run that goes on until everybody is answered, in numbers. */
+/** Computes the latency percentiles, throughput and syncs per 100 writes of a completed run. */
 export function measureLoad(entries: readonly Recorded<GroupEvent>[]): Values {
   const state: GroupState = new Fold(NO_GROUPS, projectGroups, entries).at(entries.length);
   const latencies = latenciesOf(state);

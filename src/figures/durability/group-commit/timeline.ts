@@ -1,10 +1,10 @@
-// Where clients and syncs stand on the axis of time: a window that follows the current moment.
+// Positions of clients and syncs on the time axis, in a window that follows the current time.
 
 import { type ClientState, type GroupState, NOT_YET, type SyncState } from './projection.ts';
 
-/** Rows of clients. If more than this wait at once, rows are given out in turn, and lines overlap. */
+/** The number of client lanes. With more concurrent clients, lanes are shared round-robin. */
 export const LANES_MAX = 10;
-/** Where the current moment stands in a window that moves. */
+/** The position of the current time in a scrolling window, as a fraction of its width. */
 const NOW_AT = 0.8;
 const WINDOW_TICKS_MIN = 160;
 const SYNCS_IN_WINDOW = 6;
@@ -14,7 +14,7 @@ export interface TimeWindow {
   readonly toTicks: number;
 }
 
-/** A bar from one share of the window to another, 0 to 1. */
+/** A horizontal extent, in fractions of the window from 0 to 1. */
 export interface Bar {
   readonly from: number;
   readonly to: number;
@@ -23,9 +23,9 @@ export interface Bar {
 export interface ClientBar {
   readonly client: ClientState;
   readonly lane: number;
-  /** Nobody has taken its write yet. */
+  /** The time that the write spent in the queue. */
   readonly queued: Bar;
-  /** In the log; on the disk once it is answered. */
+  /** The time from the log append to the acknowledgment. */
   readonly written: Bar | undefined;
 }
 
@@ -45,10 +45,10 @@ export function placeOf({ fromTicks, toTicks }: TimeWindow, ticks: number): numb
   return Math.min(Math.max((ticks - fromTicks) / (toTicks - fromTicks), 0), 1);
 }
 
-/** What the last label needs at the end of the axis. */
+/** The fraction of the axis reserved for the last label. */
 const LABEL_SHARE = 0.03;
 
-/** Round times in the window, about eight of them. */
+/** Returns up to about eight round times in the window, for the axis labels. */
 export function ticksOf({ fromTicks, toTicks }: TimeWindow): number[] {
   const rough = (toTicks - fromTicks) / 8;
   const step = [10, 20, 50, 100, 200, 500].find((candidate) => candidate >= rough) ?? 1000;
@@ -58,13 +58,13 @@ export function ticksOf({ fromTicks, toTicks }: TimeWindow): number[] {
   return Array.from({ length: Math.max(count, 0) }, (_, index) => first + index * step);
 }
 
-/** True when at some moment more wait than there are rows. */
+/** Reports whether the waiting clients ever outnumber the lanes. */
 export function isCrowded({ clients }: GroupState): boolean {
   const freeFrom: number[] = [];
   return clients.some((client) => takeLane(freeFrom, client) >= LANES_MAX);
 }
 
-/** Everybody who can be seen in the window, in a row that stays the same. */
+/** Returns the bars of the clients in the window. A client keeps its lane as the window moves. */
 export function clientBars(state: GroupState, window: TimeWindow, crowded: boolean): ClientBar[] {
   const freeFrom: number[] = [];
   return state.clients.flatMap((client) => {
@@ -82,7 +82,7 @@ export function clientBars(state: GroupState, window: TimeWindow, crowded: boole
   });
 }
 
-/** The first row that is free when the client comes. */
+/** Assigns the first lane that is free when the client arrives. */
 function takeLane(freeFrom: number[], { arrivedTicks, answeredTicks }: ClientState): number {
   const free = freeFrom.findIndex((ticks) => ticks <= arrivedTicks);
   const lane = free < 0 ? freeFrom.length : free;

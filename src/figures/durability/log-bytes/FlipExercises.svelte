@@ -1,5 +1,6 @@
 <script lang="ts">
-// Three exercises on one log: the reader changes its bytes until recovery does as asked.
+// Three exercises on one shared log. The reader edits its bytes to produce a given recovery
+// outcome.
 import { untrack } from 'svelte';
 import type { Check } from '../../../exercise/check.ts';
 import Exercise from '../../../exercise/Exercise.svelte';
@@ -64,13 +65,13 @@ const TASKS: readonly Task[] = [
   },
 ];
 
-/** A label for each task. */
+/** One label per task. */
 let { labels }: { labels: readonly string[] } = $props();
 
 const player = new Player(logBytes);
 const exercises: ReturnType<typeof Exercise<Made>>[] = [];
 
-// All three are about the log as it is; a change of it takes back what was said.
+// All three verdicts depend on the log's contents, so any change resets them.
 $effect(() => {
   player.run;
   untrack(() => {

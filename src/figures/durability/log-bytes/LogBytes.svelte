@@ -1,4 +1,5 @@
 <script lang="ts">
+// The log bytes figure, in which the reader edits a log and sees how recovery handles the damage.
 import Figure from '../../../player/Figure.svelte';
 import LogStage from './LogStage.svelte';
 import { logBytes } from './scenario.ts';

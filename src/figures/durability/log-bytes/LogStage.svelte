@@ -1,6 +1,6 @@
 <script lang="ts">
-// The bytes of one log, to be changed, and under them what recovery makes of it: in the default
-// mode first, in all four if the reader wants to compare.
+// The stage of the log bytes figure: a hex editor for one log, above the result of recovering it.
+// It shows the default recovery mode, or all four modes on request.
 import HexGrid from '../../../marks/HexGrid.svelte';
 import { leafAt, leavesOf } from '../../../marks/hex-grid.ts';
 import type { Player } from '../../../player/player.svelte.ts';
@@ -13,9 +13,9 @@ import type { LogAction, LogEvent, LogWorld } from './world.ts';
 
 interface Props {
   player: Player<LogWorld, LogAction, LogBytesState, LogEvent>;
-  /** Byte that the reader finds selected. */
+  /** The offset of the initially selected byte. */
   start?: number;
-  /** Rows of 16 bytes before the grid scrolls: all of the script's log by default. */
+  /** The number of 16-byte rows shown without scrolling. The default fits the script's log. */
   rows?: number;
 }
 let { player, start = 0, rows = 7 }: Props = $props();
@@ -41,7 +41,7 @@ const row = $derived(rowsOf(log).find(({ offset, size }) => at >= offset && at <
 const isRecord = $derived(row?.key.startsWith('record') ?? false);
 const isWhole = $derived(player.offers[0]?.unavailable !== undefined);
 
-/** The place that the current event is about. */
+/** The byte range that the current event refers to. */
 const current = $derived.by(() => {
   const event = player.entry?.event;
   if (event?.type === 'file.append') return { offset: event.offset, size: event.bytes.length };
@@ -50,7 +50,7 @@ const current = $derived.by(() => {
   return undefined;
 });
 
-/** Does it and shows the result at once; the steps between stay on the scrubber. */
+/** Applies the action and skips to its result. The scrubber keeps the intermediate steps. */
 function change(action: LogAction): void {
   player.act(action);
   player.seek(player.length);
@@ -125,8 +125,10 @@ const conceptAt = (offset: number) =>
     gap: var(--space-2);
   }
 
-  /* As high as when all is written, so that nothing moves while the log grows: a row of the
-     grid is 28 px, the editor of a byte 60. */
+  /*
+   * Reserve the final height so that the layout does not shift as the log grows. A grid row is 28
+   * px high and the byte editor 60 px.
+   */
   .stage :global(.hex) {
     min-height: calc(var(--rows) * 28px + 60px);
   }
@@ -162,11 +164,11 @@ const conceptAt = (offset: number) =>
     .stage :global(.hex) {
       min-height: calc(var(--rows-narrow) * 28px + 7rem);
     }
-    /* The line below the bytes names the selected one. */
+    /* Hide the field list, because the line below the grid names the selected field. */
     .stage :global(.hex .body > ul) {
       display: none;
     }
-    /* The page comes with the wide grid's height; no script has measured the screen yet. */
+    /* Override the wide layout's height, which applies until a script measures the screen. */
     .stage :global(.hex .grid) {
       max-height: calc(var(--rows-narrow) * 28px) !important;
     }

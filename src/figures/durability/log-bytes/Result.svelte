@@ -1,6 +1,6 @@
 <script lang="ts">
-// What a reader of the store gets after this recovery, beside what was written; or the
-// error with which the store refused to open.
+// The result of one recovery: the store's contents compared with what was written, or the error
+// that prevented the store from opening.
 import { resultOf } from './outcome.ts';
 import type { CaseState, LogState } from './projection.ts';
 

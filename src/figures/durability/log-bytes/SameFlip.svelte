@@ -1,5 +1,6 @@
 <script lang="ts">
-// The same byte is changed in two logs of the same writes: one synced after each, one never.
+// A figure that flips the same bit in two logs with the same writes. One log was synced after every
+// write, and the other was never synced.
 import { showMoment } from '../../../exercise/show-moment.ts';
 import Figure from '../../../player/Figure.svelte';
 import { Player } from '../../../player/player.svelte.ts';
@@ -16,7 +17,7 @@ function change(action: LogAction): void {
   player.seek(player.length);
 }
 
-/** A flip of a log that is otherwise as it was written. */
+/** Restores the original log and then flips one bit. */
 function flip(state: LogBytesState, write: number, part: 'frame' | 'payload'): void {
   if (!player.offers[0]?.unavailable) player.act({ do: 'mend' });
   player.seek(player.length);

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Two predictions about the figure below them; the engine is asked for the answers.
+// Two predictions for the figure in SameFlip.svelte. The answers come from running the engine.
 import { madeBy } from '../../../exercise/history.ts';
 import Prediction from '../../../exercise/Prediction.svelte';
 import { keptWrites } from './outcome.ts';
@@ -8,7 +8,7 @@ import { flipOf, SCRIPT, sameFlip } from './scenario.ts';
 
 let { onsee }: { onsee: (write: number) => void } = $props();
 
-/** `refuses`, or `opens-` and how many writes come back. */
+/** Returns `refuses`, or `opens-N` where N is the number of recovered writes. */
 function outcomeOfFlip(write: number): string {
   const { state: before } = madeBy(sameFlip, SCRIPT);
   const { state } = madeBy(sameFlip, [...SCRIPT, flipOf(before, write, 'payload')]);

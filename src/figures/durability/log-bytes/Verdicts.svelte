@@ -1,7 +1,7 @@
 <script lang="ts">
-// What recovery makes of each part of the log, one column a case. Choosing a column
-// shows what it gives back; choosing a row selects its bytes. The columns are one tab stop, the
-// rows another; arrow keys move within.
+// A table of recovery outcomes, with a row per part of the log and a column per case. Selecting a
+// column shows the recovered data, and selecting a row selects its bytes. The columns form one tab
+// stop and the rows another; arrow keys move within each.
 import { rove } from '../../../marks/roving.ts';
 import { FATE_CONCEPTS, fateOf, type Row, rowsOf, verdictText } from './outcome.ts';
 import type { CaseState, LogState } from './projection.ts';
@@ -9,7 +9,7 @@ import type { CaseState, LogState } from './projection.ts';
 interface Props {
   log: LogState;
   cases: readonly CaseState[];
-  /** Id of the case that is looked at. */
+  /** The ID of the selected case. */
   chosen: string;
   /** Offset of the selected byte. */
   selected: number;

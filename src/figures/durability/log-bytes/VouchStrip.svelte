@@ -1,5 +1,5 @@
 <script lang="ts">
-// One log as a strip of records, and under it how much was durable according to each.
+// One log drawn as a strip of records, above the durable length that each record attests to.
 import type { CaseState, LogState } from './projection.ts';
 import { vouchPicture } from './vouch.ts';
 import { WRITES } from './world.ts';
@@ -7,7 +7,7 @@ import { WRITES } from './world.ts';
 interface Props {
   log: LogState;
   each: CaseState;
-  /** Of the log when all is written. */
+  /** The final size of the log, which sets the scale. */
   sizeBytes: number;
 }
 let { log, each, sizeBytes }: Props = $props();

@@ -1,4 +1,5 @@
-// The exercises of the log's bytes: what recovery must make of the bytes that the reader leaves.
+// Checks for the log bytes exercises. Each requires a particular recovery outcome for the log that
+// the reader has edited.
 
 import type { RecoveryMode } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
@@ -11,7 +12,7 @@ type Made = HistoryMade<LogAction, LogBytesState, LogEvent>;
 
 interface Outcome {
   readonly each: CaseState;
-  /** Writes, not records: those that came back, and all. */
+  /** The number of original writes that were recovered, out of `all`. */
   readonly kept: number;
   readonly all: number;
 }
@@ -25,7 +26,7 @@ function outcome(state: LogBytesState, mode: RecoveryMode): Outcome {
 const wrong = (say: string): Verdict => ({ verdict: 'wrong', say });
 const open = (say: string): Verdict => ({ verdict: 'open', say });
 
-/** All five writes must be in the log, and something of it changed: as much as the task says. */
+/** Returns a verdict unless the log has all five writes and 1 to `bytesMax` changed bytes. */
 function tooEarly({ state, error }: Made, bytesMax = Number.POSITIVE_INFINITY) {
   if (error !== undefined) return open(`The run stopped: ${error.message}`);
   const { records, bytes, written } = logOf(state, 'full');
@@ -37,7 +38,7 @@ function tooEarly({ state, error }: Made, bytesMax = Number.POSITIVE_INFINITY) {
   return wrong(`${changed} bytes are changed, and one has to do. Put every byte back first.`);
 }
 
-/** The default mode refuses, and yet 'skip-corrupt' gives back every write. */
+/** Passes if the default mode fails to open but 'skip-corrupt' recovers every write. */
 export function losesNothing(made: Made): Verdict {
   const early = tooEarly(made, 1);
   if (early !== undefined) return early;
@@ -52,7 +53,7 @@ export function losesNothing(made: Made): Verdict {
   return { verdict: 'right', say };
 }
 
-/** 'skip-corrupt' loses one write, and a deleted key is back. */
+/** Passes if 'skip-corrupt' loses exactly one write and so resurrects a deleted key. */
 export function raisesTheDead(made: Made): Verdict {
   const early = tooEarly(made, 1);
   if (early !== undefined) return early;
@@ -70,7 +71,7 @@ export function raisesTheDead(made: Made): Verdict {
   };
 }
 
-/** The default mode opens without the last two writes, from a file as long as it was. */
+/** Passes if the default mode opens without the last two writes and the file size is unchanged. */
 export function losesTheLastTwo(made: Made): Verdict {
   const early = tooEarly(made);
   if (early !== undefined) return early;
@@ -91,7 +92,7 @@ export function losesTheLastTwo(made: Made): Verdict {
   };
 }
 
-/** Runs that the checks find right; offsets are those of the script's log. */
+/** Actions that pass each check. The offsets refer to the script's log. */
 export const SOLUTIONS = {
   losesNothing: [{ do: 'set', offset: 24, value: 1 }],
   raisesTheDead: [{ do: 'set', offset: 208, value: 0x6d }],

@@ -1,4 +1,4 @@
-// The numbers and tables in the prose of the page: from the engine, and from the figure's log.
+// Numbers and tables for the log bytes page, taken from the engine and from the figure's log.
 
 import {
   BatchHeader,
@@ -27,14 +27,14 @@ export const FIRST_RECORD_BYTES = first.size;
 export const LAST_RECORD_OFFSET = last.offset;
 export const LOG_BYTES = log.written.length;
 
-/** What the two links mean in a write-ahead log. */
+/** The meaning of the file header's two link fields in a write-ahead log. */
 export const LINK_DOCS = { linkA: WAL_FORMAT.links[0], linkB: WAL_FORMAT.links[1] };
 
 /** The payload of the first record, and its fields. */
 export const PAYLOAD = log.written.slice(first.offset + FRAME_BYTES, first.offset + first.size);
 export const PAYLOAD_SPANS = describeBatch(PAYLOAD);
 
-/** The length of that payload as the frame holds it: four bytes, the lowest first. */
+/** The payload's length as stored in the frame: four bytes, little-endian. */
 export const LENGTH_BYTES = spaced(
   log.written.slice(
     first.offset + RecordFrame.at.length,
@@ -44,7 +44,7 @@ export const LENGTH_BYTES = spaced(
 
 export const MODES = Object.entries(RECOVERY_MODES);
 
-/** The bytes of a number as a varint: `ac 02`. */
+/** Formats the varint encoding of a number: `ac 02`. */
 export function varintText(value: number): string {
   const bytes = new Uint8Array(5);
   return spaced(bytes.subarray(0, writeVarint(bytes, 0, value)));

@@ -1,13 +1,16 @@
-// What the state of a figure means, in the words that the drawing and the captions share.
+// Recovery outcomes derived from the figure's state, shared by the drawing and the captions.
 
 import type { Concept } from '../../../player/caption.ts';
 import type { CaseState, LogState, WrittenRecord } from './projection.ts';
 import { WRITES } from './world.ts';
 
-/** What recovery made of a range of the log. `bad`: no record is there now. `unread`: the store didn't open. */
+/**
+ * The outcome of recovery for a range of the log. `bad` means that the range is not a valid record,
+ * and `unread` that the store failed to open.
+ */
 export type Fate = 'kept' | 'bad' | 'lost' | 'unread';
 
-/** The sign that each fate wears; what recovery has replayed, it has synced as well. */
+/** The visual concept for each fate. Kept records are durable because recovery syncs them. */
 export const FATE_CONCEPTS: Record<Fate, Concept | undefined> = {
   kept: 'durable',
   bad: 'corrupt',
@@ -15,7 +18,7 @@ export const FATE_CONCEPTS: Record<Fate, Concept | undefined> = {
   unread: undefined,
 };
 
-/** A part of the log that is judged as a whole. */
+/** A part of the log that has a single fate. */
 export interface Row {
   readonly key: string;
   readonly label: string;
@@ -23,13 +26,13 @@ export interface Row {
   readonly size: number;
 }
 
-/** `put crab = red` or `delete eel`. */
+/** Formats a write: `put crab = red` or `delete eel`. */
 export function writeText(write: number): string {
   const [key, value] = WRITES[write] ?? ['?', '?'];
   return value === null ? `delete ${key}` : `put ${key} = ${value}`;
 }
 
-/** The header, the records, and what was appended to the file behind the store's back. */
+/** Returns rows for the header, the records and any bytes that the reader appended. */
 export function rowsOf({ bytes, written, records }: LogState): Row[] {
   if (written.length === 0) return [];
   const header = { key: 'header', label: 'header', offset: 0, size: records[0]?.offset ?? 64 };
@@ -47,7 +50,7 @@ function rowOf({ write, offset, size }: WrittenRecord): Row {
   return { key: `record ${write + 1}`, label: writeText(write), offset, size };
 }
 
-/** What became of a part of the log in this case; undefined while nobody knows. */
+/** Returns the fate of a part of the log in this case, or undefined if it is not yet known. */
 export function fateOf(
   each: CaseState,
   log: LogState,
@@ -63,34 +66,34 @@ export function fateOf(
   return isDamaged(log, offset, size) ? 'bad' : 'lost';
 }
 
-/** True when some of these bytes are there and are not what was written. */
+/** Reports whether the range starts within the file and differs from what was written. */
 function isDamaged({ bytes, written }: LogState, offset: number, size: number): boolean {
   if (offset >= bytes.length) return false;
   for (let at = offset; at < offset + size; at++) if (bytes[at] !== written[at]) return true;
   return false;
 }
 
-/** How many of the writes came back. */
+/** Returns the number of recovered writes. */
 export function keptWrites(each: CaseState, { records }: LogState): number {
   return records.filter(({ offset }) => each.replayed.includes(offset)).length;
 }
 
-/** Two words for the foot of a case's column: does the store open, and how was the log judged? */
+/** Returns the footer of a case's column: whether the store opens, and the verdict on the log. */
 export function verdictText({ phase, verdict }: CaseState): { opens: string; verdict: string } {
   if (phase === 'waiting' || phase === 'opening') return { opens: '', verdict: '' };
   return { opens: phase === 'opened' ? 'opens' : 'refuses', verdict: verdict ?? '' };
 }
 
-/** A key of the store that was opened, beside what it should be. */
+/** A key of the recovered store, compared with its expected value. */
 export interface ResultRow {
   readonly key: string;
-  /** What a reader gets now; undefined when the key isn't there. */
+  /** The recovered value, or undefined if the key is absent. */
   readonly value: string | undefined;
   readonly remark: string;
   readonly right: boolean;
 }
 
-/** All keys that were ever written, as this case gives them back. */
+/** Returns a row for each key that is present after recovery or should be. */
 export function resultOf({ entries }: CaseState, { records }: LogState): ResultRow[] {
   const now = new Map(entries);
   const last = new Map<string, string | null>();

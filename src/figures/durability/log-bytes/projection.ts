@@ -1,8 +1,8 @@
-// What a log holds, and what recovery made of it in each case, folded from events.
+// State of the log bytes figures: each log's contents and each case's recovery, folded from events.
 //
-//     log.write, file.append, wal.append     the log as it is written, record by record
-//     log.change                             the log as it is now
-//     log.open, wal.replay.*, log.outcome    one case: record by record, then the outcome
+//     log.write, file.append, wal.append     build the log, record by record
+//     log.change                             edits the log's current bytes
+//     log.open, wal.replay.*, log.outcome    recover one case and report its outcome
 
 import type {
   BadRecordReason,
@@ -14,21 +14,21 @@ import type {
 } from '../../../../engine/index.ts';
 import type { Case, LogEvent, LogFigureEvent } from './world.ts';
 
-/** One record as the store wrote it, whatever has become of its bytes. */
+/** A record as the store wrote it, regardless of later edits to its bytes. */
 export interface WrittenRecord {
   /** Index of the write that it holds. */
   readonly write: number;
   readonly offset: number;
   readonly size: number;
-  /** How much of the log it vouches for. */
+  /** The length of the log that was durable when the record was written. */
   readonly durableBytes: number;
 }
 
 export interface LogState {
   readonly sync: SyncMode;
-  /** The log's number, 0 before its first record: checksums are seeded with it. */
+  /** The log's file number, which seeds its checksums. It is 0 before the first record. */
   readonly number: number;
-  /** The file now, and as it was written. */
+  /** The current contents of the file. `written` holds the original contents. */
   readonly bytes: Uint8Array;
   readonly written: Uint8Array;
   readonly records: readonly WrittenRecord[];
@@ -36,14 +36,14 @@ export interface LogState {
 
 export type Phase = 'waiting' | 'opening' | 'opened' | 'refused';
 
-/** What recovery made of a log in one case, so far. */
+/** The progress of recovery in one case. */
 export interface CaseState {
   readonly id: string;
   readonly sync: SyncMode;
   readonly phase: Phase;
-  /** Offsets of the records replayed. */
+  /** Offsets of the replayed records. */
   readonly replayed: readonly number[];
-  /** Places that are no record, first to last. */
+  /** Offsets at which recovery found no valid record, in order. */
   readonly bad: readonly { readonly offset: number; readonly reason: BadRecordReason }[];
   readonly verdict: LogVerdict | undefined;
   readonly entries: readonly (readonly [key: string, value: string])[];
@@ -53,15 +53,15 @@ export interface CaseState {
 export interface LogBytesState {
   readonly logs: readonly LogState[];
   readonly cases: readonly CaseState[];
-  /** The log being written and the write that goes to it. */
+  /** The write in progress and the sync mode that identifies its log. */
   readonly writing: { readonly sync: SyncMode; readonly write: number } | undefined;
-  /** The case being opened. */
+  /** The ID of the case being recovered. */
   readonly opening: string | undefined;
 }
 
 const NOTHING = new Uint8Array(0);
 
-/** Before anything was written. */
+/** Returns the state before the first write. */
 export function initialState(cases: readonly Case[]): LogBytesState {
   const syncs = [...new Set(cases.map(({ sync }) => sync))];
   return {
@@ -144,7 +144,7 @@ function recorded(
   return { ...log, number, records: [...log.records, record] };
 }
 
-/** The file has changed: what was recovered from it before says nothing any more. */
+/** Applies an edit to a log and discards the recovery results for that log. */
 function changed(
   state: LogBytesState,
   { sync, offset, bytes, size }: Extract<LogFigureEvent, { type: 'log.change' }>,
@@ -176,7 +176,7 @@ function changeLog(
   return { ...state, logs: state.logs.map((log) => (log.sync === sync ? how(log) : log)) };
 }
 
-/** Changes the case being opened. */
+/** Updates the case being recovered. */
 function changeCase(state: LogBytesState, how: (each: CaseState) => CaseState): LogBytesState {
   const { opening } = state;
   return { ...state, cases: state.cases.map((each) => (each.id === opening ? how(each) : each)) };

@@ -1,4 +1,4 @@
-// The figures of the log's bytes: one log in four recovery modes, and one flip in two logs.
+// Scenarios of the log bytes figures: one log in four recovery modes, and one bit flip in two logs.
 
 import type { BadRecordReason, EventOf, Recorded, RecoveryMode } from '../../../../engine/index.ts';
 import { equalBytes, hex, RecordFrame } from '../../../../engine/index.ts';
@@ -26,7 +26,7 @@ import {
 
 export type LogScenario = Scenario<LogWorld, LogAction, LogBytesState, LogEvent>;
 
-/** Opened in this order, so that the default is the last word; figures show it first. */
+/** The default mode runs last so that a run ends on its caption. Figures list it first. */
 const MODES: readonly RecoveryMode[] = [
   'skip-corrupt',
   'point-in-time',
@@ -34,7 +34,7 @@ const MODES: readonly RecoveryMode[] = [
   'tolerate-torn-tail',
 ];
 
-/** All writes, and a first look at what comes back. */
+/** All writes, followed by an initial recovery. */
 export const SCRIPT: readonly LogAction[] = [
   ...WRITES.map((_, write) => ({ do: 'write', write }) as const),
   { do: 'recover' },
@@ -46,7 +46,7 @@ export const logBytes = logScenario(
   MODES.map((mode) => ({ id: mode, sync: 'full', mode })),
 );
 
-/** Two logs of the same writes, one synced after each of them and one never; the default mode. */
+/** Two logs with the same writes, one always synced and one never, in the default recovery mode. */
 export const sameFlip = logScenario('same-flip', [
   { id: 'sync full', sync: 'full', mode: 'tolerate-torn-tail' },
   { id: 'sync none', sync: 'none', mode: 'tolerate-torn-tail' },
@@ -203,7 +203,7 @@ function outcomeCaption(
   ];
 }
 
-/** One log is opened in several modes; of two logs each has the name of its sync mode. */
+/** Names a case by its recovery mode, or by its sync mode if the figure compares two logs. */
 function opened(id: string): Caption {
   return id.startsWith('sync')
     ? ['The store with ', { code: id }]
@@ -228,7 +228,7 @@ function refusalCaption({ id, bad, verdict }: CaseState): Caption {
   ];
 }
 
-/** The write whose record was written at this offset, in the log of the case being opened. */
+/** Describes the write that was logged at `offset` in the case being recovered. */
 function writeAt(state: LogBytesState, offset: number): string {
   const sync = state.cases.find(({ id }) => id === state.opening)?.sync ?? 'full';
   const record = logOf(state, sync).records.find((each) => each.offset === offset);
@@ -291,7 +291,7 @@ function isBelow(given: unknown, limit: number): given is number {
   return Number.isInteger(given) && (given as number) >= 0 && (given as number) < limit;
 }
 
-/** Flips the lowest bit of the last byte of a record's frame or payload, as it is now. */
+/** Returns the action that flips the lowest bit of the last byte of a record's frame or payload. */
 export function flipOf(
   { logs }: LogBytesState,
   write: number,

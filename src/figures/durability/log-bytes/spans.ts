@@ -1,9 +1,9 @@
-// The fields of a log as the hex grid shows them: those of `describeLog`, records numbered.
+// The fields of a log for the hex grid: the spans from `describeLog`, with the records numbered.
 
 import { describeBatch, describeLog, type Span, WAL_FORMAT } from '../../../../engine/index.ts';
 import type { LogState } from './projection.ts';
 
-/** Header, records and damage, in order; each record has the number of the write it holds. */
+/** Returns the header, records and damaged ranges in order. A record is named by its write. */
 export function spansOf({ bytes, number, records }: LogState): readonly Span[] {
   const { children = [] } = describeLog(WAL_FORMAT, bytes, describeBatch, number);
   return children.map((span) => {

@@ -1,21 +1,21 @@
-// The picture of who vouches for what: a log as a strip, and under it one bar for each
-// record, from the start of the file to where that record saw it durable.
+// Layout of the diagram that distinguishes corruption from a torn tail. It draws a log as a strip,
+// with one bar per record for the prefix that was durable when that record was written.
 //
 //     |header| 1 | 2 |~3~| 4 | 5 |        3 is damaged
-//     |======|                            what 1 vouches for
-//     |==========|                        2
-//                                         3 says nothing any more
-//     |==================|                4: reaches beyond the start of 3, so 3 had been durable
+//     |======|                            durable prefix according to 1
+//     |==========|                        according to 2
+//                                         3 is unreadable
+//     |==================|                according to 4: it includes 3, so 3 was durable
 //
-// 'Reaches' is the engine's own rule (wal/replay.ts): corruption if somebody saw more
-// durable than the place where reading stopped.
+// The engine applies the same rule (wal/replay.ts): a log is corrupt if a later record's durable
+// prefix extends past the offset where reading stopped.
 
 import type { Concept } from '../../../player/caption.ts';
 import { FATE_CONCEPTS, type Fate, fateOf, rowsOf } from './outcome.ts';
 import type { CaseState, LogState } from './projection.ts';
 import { spansOf } from './spans.ts';
 
-/** A range of the log, in parts of its whole width. */
+/** A range of the log, positioned in fractions of the strip's width. */
 export interface StripBox {
   readonly key: string;
   readonly label: string;
@@ -27,24 +27,24 @@ export interface StripBox {
 
 export interface VouchBar {
   readonly key: string;
-  /** Of the record, counted from 1. */
+  /** The one-based record number. */
   readonly number: number;
   readonly durableBytes: number;
   readonly width: number;
-  /** Its frame is damaged: nobody believes it. */
+  /** True if the record's frame is damaged, so its durable length cannot be trusted. */
   readonly silent: boolean;
-  /** It comes after the bad place and reaches beyond it. */
+  /** True if the record follows the damage and its durable prefix covers the damage. */
   readonly convicts: boolean;
 }
 
 export interface VouchPicture {
   readonly boxes: readonly StripBox[];
   readonly bars: readonly VouchBar[];
-  /** Where reading stopped. */
+  /** The position at which reading stopped. */
   readonly badAt: { readonly x: number; readonly offset: number } | undefined;
 }
 
-/** @param sizeBytes of the whole width: of the log when it is complete, so that nothing moves */
+/** Lays out the diagram. Pass the log's final size as `sizeBytes` to keep the scale fixed. */
 export function vouchPicture(
   log: LogState,
   each: CaseState,

@@ -1,13 +1,13 @@
-// A store whose log lies open: five writes, and then any byte of the file may be changed.
+// The simulation behind the log bytes figures. A store logs five writes, and the reader can then
+// edit any byte of the log.
 //
-//     writes ──> Store ──> log  ──change──>  log'  ──copy──> Store.open(mode)   one a case
-//                         as written        as it is                └──> what came back
+//     writes ──> Store ──> log  ──change──>  log'  ──copy──> Store.open(mode)   one per case
+//                        original           edited                └──> recovered data
 //
-// A case is one way of writing and of recovering. Figures compare several: one log in four
-// recovery modes, or two logs in one. Every case opens a store of its own on a copy of all
-// files with the log as it is now, so nothing that recovery does can change the log shown.
-// From the engine's events only those of the logs are passed on; the others (memtable,
-// manifest) are no part of this story.
+// A case is a combination of sync mode and recovery mode. A figure compares several cases: one log
+// in four recovery modes, or two logs in one mode. Each case opens its own store on a copy of the
+// files, so recovery cannot modify the log on display. Only events about logs are forwarded;
+// memtable and manifest events are dropped.
 
 import {
   Batch,
@@ -30,7 +30,7 @@ import type { Context } from '../../../player/scenario.ts';
 /** A key and its value; null deletes the key. */
 export type Write = readonly [key: string, value: string | null];
 
-/** What the script writes, one batch and so one record each. */
+/** The script's writes. Each is a separate batch and therefore a separate record. */
 export const WRITES: readonly Write[] = [
   ['crab', 'red'],
   ['eel', '7'],
@@ -39,10 +39,10 @@ export const WRITES: readonly Write[] = [
   ['ray', '42'],
 ];
 
-/** A log doesn't grow beyond this, so that a link can't fill a page. */
+/** The limit on the log's size, so that a share link cannot flood the page. */
 export const SHOWN_BYTES_MAX = 512;
 
-/** One way of writing a log and of recovering it. */
+/** A combination of sync mode and recovery mode. */
 export interface Case {
   readonly id: string;
   readonly sync: SyncMode;
@@ -50,22 +50,22 @@ export interface Case {
 }
 
 export type LogAction =
-  /** One of `WRITES`; the log is open for writing until it is first recovered or changed. */
+  /** Performs one of `WRITES`. Ignored once the log has been recovered or edited. */
   | { readonly do: 'write'; readonly write: number }
-  /** Opens the store on the log as it is. Every change does so too. */
+  /** Recovers from the log's current bytes. Every edit also triggers a recovery. */
   | { readonly do: 'recover' }
   | { readonly do: 'set'; readonly offset: number; readonly value: number }
   | { readonly do: 'truncate'; readonly size: number }
-  /** Appends a copy of bytes of the log to it. */
+  /** Appends a copy of a range of the log. */
   | { readonly do: 'copy'; readonly offset: number; readonly size: number }
-  /** Puts back every byte as it was written. */
+  /** Restores the original bytes. */
   | { readonly do: 'mend' };
 
-/** What the figure itself says. */
+/** Events that the figure emits in addition to the engine's. */
 export type LogFigureEvent =
-  /** A write goes to the log that is written with this sync mode. */
+  /** A write is sent to the log with this sync mode. */
   | { readonly type: 'log.write'; readonly sync: SyncMode; readonly write: number }
-  /** Bytes of a file were changed behind the store's back. */
+  /** The reader edited a log's bytes directly. */
   | {
       readonly type: 'log.change';
       readonly sync: SyncMode;
@@ -74,7 +74,7 @@ export type LogFigureEvent =
       readonly size: number;
     }
   | { readonly type: 'log.open'; readonly case: string }
-  /** What came back: all keys and values, or the error. */
+  /** The result of a recovery: all keys and values, or the error. */
   | {
       readonly type: 'log.outcome';
       readonly case: string;
@@ -84,12 +84,12 @@ export type LogFigureEvent =
 
 export type LogEvent = EngineEvent | LogFigureEvent;
 
-/** Everything tiny: each recovery makes a memtable of its own. */
+/** The memtable is tiny because every recovery allocates a new one. */
 const OPTIONS: Omit<StoreOptions, 'files'> = { memtableBytes: 4096 };
 const HEARD = /^wal\./;
 const WAL = /\.wal$/;
 
-/** One log: the store that writes it, and its bytes when it no longer does. */
+/** One log: the store that writes it, and the editable bytes once writing has stopped. */
 class Subject {
   readonly sync: SyncMode;
   readonly #files = new MemoryFiles();
@@ -129,7 +129,7 @@ class Subject {
     this.#trace({ type: 'log.change', sync: this.sync, offset, bytes, size: after.length });
   }
 
-  /** Opens a store on a copy of all files, the log as it is now, and says what it finds. */
+  /** Opens a store on a copy of the files, including the edited log, and traces the outcome. */
   recover({ id, mode }: Case): void {
     this.#stopWriting();
     this.#trace({ type: 'log.open', case: id });
@@ -148,7 +148,9 @@ class Subject {
     if (HEARD.test(event.type)) this.#trace(event);
   }
 
-  /** The program is gone; what it wrote stays as it is, synced or not. */
+  /**
+   * Simulates a process exit, which preserves all written bytes whether or not they were synced.
+   */
   #stopWriting(): void {
     if (!this.#open) return;
     this.#open = false;
@@ -171,7 +173,7 @@ class Subject {
   }
 }
 
-/** All logs that the cases need, each once. */
+/** The logs of a figure, one for each sync mode that its cases use. */
 export class LogWorld {
   readonly #cases: readonly Case[];
   readonly #subjects: readonly Subject[];
@@ -193,7 +195,7 @@ export class LogWorld {
   }
 }
 
-/** The log after a change; undefined where the change means nothing, or nothing new. */
+/** Returns the log's bytes after the action, or undefined if the action does not apply. */
 function changed(
   action: LogAction,
   before: Uint8Array<ArrayBuffer>,
@@ -226,7 +228,7 @@ function firstDifference(a: Uint8Array, b: Uint8Array): number {
   return shorter;
 }
 
-/** One past the last byte in which two arrays of one length differ. */
+/** Returns the index after the last byte at which two arrays of equal length differ. */
 function lastDifference(a: Uint8Array, b: Uint8Array): number {
   let end = a.length;
   while (end > 0 && a[end - 1] === b[end - 1]) end--;

@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// The crash figure, which shows what recovery would find after a power cut at any event of a run.
 import { prepare } from '../../../player/history.ts';
 import { crashAnywhere } from './scenario.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-// The moment at which the power goes, and what recovery makes of it: the disk before and
-// after, the client's side, the verdict, and the same for every other moment of the run.
+// The stage of the crash figure. For a power cut at the cursor, it shows the disk before and after
+// recovery, the client's writes and the verdict. A chart summarizes all other crash points.
 
 import { captionOf } from '../../../exercise/check.ts';
 import CaptionText from '../../../player/CaptionText.svelte';
@@ -61,7 +61,7 @@ const stepsHref = $derived.by(() => {
   try {
     return encodeLink(recoverySteps.id, { history, cursor: player.cursor + restored + 1 });
   } catch {
-    return undefined; // too long for a link, so it can't be looked into
+    return undefined; // the history is too long for a share link
   }
 });
 
@@ -71,7 +71,7 @@ const KEEPS = [
   ['everything', 'everything'],
 ] as const;
 
-/** The same run on another disk; the cursor stays. */
+/** Reruns the history with different disk behavior and preserves the cursor position. */
 function change(disk: Partial<DiskChoice>): void {
   const { history } = player.run;
   const rest = history.actions.filter((action) => action.do !== 'disk');
@@ -246,7 +246,7 @@ const roll = () =>
   }
 
   @container figure (width < 40rem) {
-    /* The figure of the steps shows the files; here the transport must be near the staircase. */
+    /* Keep the playback controls near the chart. The recovery steps figure shows the files. */
     .disk {
       display: none;
     }

@@ -1,13 +1,13 @@
 <script lang="ts">
-// The files of the database, one row each: what is on the disk, and beside it, where it
-// is asked for, what recovery finds there.
+// A table of the database's files. Each row shows a file's contents on disk and, optionally, what
+// recovery finds in it.
 import type { DiskBox, DiskRow } from './disk-rows.ts';
 
 interface Props {
   rows: readonly DiskRow[];
-  /** What recovery found: the same files in the same order. */
+  /** The files after recovery, in the same order as `rows`. */
   found?: readonly DiskRow[];
-  /** The place that the current event is about. */
+  /** The file position that the current event refers to. */
   current?: { readonly file: string; readonly offset?: number } | undefined;
   title: string;
   foundTitle?: string;
@@ -113,7 +113,7 @@ const NAMED: Record<DiskRow['named'], string> = {
     box-shadow: inset 3px 0 var(--c-current);
   }
 
-  /* The name wears the sign of what is sure of it. */
+  /* The style of a file name shows the state of its directory entry. */
   [data-named='absent'] th {
     color: var(--ink-soft);
   }
@@ -173,7 +173,7 @@ const NAMED: Record<DiskRow['named'], string> = {
     color: var(--ink-soft);
   }
 
-  /* On a phone each file takes the width, its two cells side by side below the name. */
+  /* On narrow screens, a file's two cells appear side by side below its name. */
   @container figure (width < 40rem) {
     [data-columns='2'] :is(thead, tbody),
     table[data-columns='2'] {
@@ -202,7 +202,7 @@ const NAMED: Record<DiskRow['named'], string> = {
       min-height: calc(1.6rem + 3px);
     }
 
-    /* What recovery says of a log has a line of its own, said or not. */
+    /* Reserve a line for a log's recovery note, even when there is none. */
     [data-columns='2'] [data-log] td {
       min-height: calc(1.6rem + 2px + 1.2em + 3px);
     }

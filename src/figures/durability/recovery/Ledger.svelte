@@ -1,14 +1,14 @@
 <script lang="ts">
-// The client's side: what it wrote, what it was told, and what is left of it.
+// A table of the client's writes, with the acknowledgment of each and whether it survives recovery.
 import type { WriteState } from '../../../projections/store.ts';
 import { operationsText } from './caption.ts';
 
 interface Props {
-  /** Every write of the run, asked for or not, so that rows keep their places. */
+  /** Every write of the run, including future ones, so that rows do not move. */
   writes: readonly WriteState[];
-  /** Those that were asked for until now. */
+  /** The writes requested so far. */
   asked: readonly WriteState[];
-  /** Ids of those that the recovered store has; undefined when it refuses to open. */
+  /** IDs of the recovered writes, or undefined if the store fails to open. */
   survivors: ReadonlySet<number> | undefined;
 }
 let { writes, asked, survivors }: Props = $props();

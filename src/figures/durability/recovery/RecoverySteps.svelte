@@ -1,4 +1,5 @@
 <script lang="ts">
+// The recovery steps figure, which follows one recovery event by event.
 import Figure from '../../../player/Figure.svelte';
 import StepsStage from './StepsStage.svelte';
 import { recoverySteps } from './scenario.ts';

@@ -1,7 +1,7 @@
 <script lang="ts">
-// For every event of a run: how many writes were asked for, how many were acknowledged as
-// durable, and how many survive if the power goes there. What survives stays between the
-// two others, whatever the disk does; if it doesn't, somebody was lied to.
+// A step chart of three counts at every event of a run: writes requested, writes acknowledged as
+// durable, and writes that survive a power cut there. The third count must lie between the other
+// two; otherwise the durability guarantee was violated.
 import type { Outcome } from './outcome.ts';
 import type { Steps } from './verdict.ts';
 
@@ -15,7 +15,7 @@ let { steps, outcomes, cursor, onseek }: Props = $props();
 
 const count = $derived(steps.asked.length);
 const top = $derived(Math.max(...steps.asked, 4));
-/** Half a write of air above and below. */
+/** Includes half a unit of padding above and below. */
 const height = $derived(top + 1);
 const y = (writes: number) => top + 0.5 - writes;
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-// One recovery, event by event: the files in the order in which they are read, and the memory
-// that fills.
+// The stage of the recovery steps figure: the files in the order in which recovery reads them, and
+// the memtable that it rebuilds.
 import type { Player } from '../../../player/player.svelte.ts';
 import DiskRows from './DiskRows.svelte';
 import { diskRows, fileNamesOf, placeOf } from './disk-rows.ts';
@@ -30,7 +30,7 @@ const step = $derived(isOpen ? 'open' : moment.step);
 const reached = $derived(
   step === undefined ? (moment.map ? STEPS.length : -1) : STEPS.indexOf(step),
 );
-/** The recoveries of this history that found something, oldest first. */
+/** The history's recoveries, oldest first, without the initial open of the empty store. */
 const outcomes = $derived(moment.outcomes.slice(1));
 </script>
 
@@ -138,7 +138,7 @@ const outcomes = $derived(moment.outcomes.slice(1));
     align-content: start;
   }
 
-  /* As the head of the files beside it. */
+  /* Matches the header of the adjacent file table. */
   .head {
     height: 1.75rem;
     margin: 0;

@@ -1,4 +1,5 @@
-// The sentence for every event of a store's life, from its first write to its recovery.
+// Captions for the recovery figures, covering every event from a store's first write to its
+// recovery.
 
 import { type EventOf, type Recorded, text } from '../../../../engine/index.ts';
 import type { Caption, CaptionPart } from '../../../player/caption.ts';
@@ -205,7 +206,7 @@ export function caption({ event }: Recorded<CrashEvent>, state: CrashState): Cap
   return says(event, state);
 }
 
-/** `ann = 50, cy deleted` */
+/** Formats a write's operations: `ann = 50, delete cy`. */
 export function operationsText(
   operations: Extract<StoreFigureEvent, { type: 'client.write' }>['operations'],
 ): string {

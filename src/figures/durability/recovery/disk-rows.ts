@@ -1,12 +1,12 @@
-// The files of a database as rows of boxes, in the order in which recovery reads them.
+// Layout of a database's files as rows of boxes, in the order in which recovery reads them.
 //
 //     superblock-0   [ 000001.man ]
 //     000001.man     [ empty ][ +4 ]
 //     000004.sst     [ writes 1 to 6 ]
 //     000002.wal     [1][2][3][4][5][6]
 //
-// Whether a record is whole is not guessed from the fate of its sectors: the engine's
-// own reader is asked (`describeLog`).
+// The engine's log reader (`describeLog`) decides whether a record is intact. The fate of the
+// record's sectors is not used to infer that.
 
 import { describeLog, FileHeader, WAL_FORMAT } from '../../../../engine/index.ts';
 import type { Concept } from '../../../player/caption.ts';
@@ -16,39 +16,39 @@ import type { CrashState, ManifestState } from './projection.ts';
 import type { CrashEvent } from './world.ts';
 
 export interface DiskBox {
-  /** The same as long as it is the same bytes. */
+  /** A key that is stable as long as the box represents the same bytes. */
   readonly key: string;
   readonly label: string;
   readonly offset: number;
   readonly size: number;
   readonly concept: Extract<Concept, 'volatile' | 'durable' | 'lost' | 'corrupt'>;
-  /** There, and not made part of the database by the last recovery. */
+  /** True if the data is on disk but the last recovery did not use it. */
   readonly idle: boolean;
   readonly title: string;
 }
 
 export interface DiskRow {
   readonly file: string;
-  /** What is sure of its name; `absent` before it was created. */
+  /** The state of the file's directory entry, or `absent` before the file is created. */
   readonly named: FileState['named'] | 'absent';
   readonly boxes: readonly DiskBox[];
-  /** What recovery said of it, in a few words. */
+  /** A short summary of how recovery treated the file. */
   readonly note: string;
 }
 
-/** Every file that a run ever makes, in the order of reading, so that rows keep their places. */
+/** Lists every file that a run creates, in recovery's reading order, so that rows do not move. */
 export function fileNamesOf(entries: readonly { readonly event: CrashEvent }[]): string[] {
   const names = new Set<string>();
   for (const { event } of entries) if (event.type === 'file.create') names.add(event.file);
   return [...names].sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1));
 }
 
-/** One row for each of `names`, as the disk is in `state`. */
+/** Returns a row for each of `names`, showing the disk as of `state`. */
 export function diskRows(state: CrashState, names: readonly string[]): DiskRow[] {
   return names.map((name) => rowOf(state, name));
 }
 
-/** The file that an event is about, and the byte where it says which. */
+/** Returns the file that an event refers to, and the offset if the event has one. */
 export function placeOf(
   event: CrashEvent | undefined,
 ): { readonly file: string; readonly offset?: number } | undefined {
@@ -163,7 +163,7 @@ function logParts(state: CrashState, log: LogState): Part[] {
   });
 }
 
-/** True from the moment at which a recovery has begun until the next power cut. */
+/** Reports whether a recovery has started since the last power cut. */
 function recovered({ step, map, store }: CrashState): boolean {
   return step !== undefined || map !== undefined || store.phase === 'refused';
 }
@@ -172,7 +172,7 @@ function endOf({ segments, size }: FileState): number {
   return segments.reduce((end, segment) => Math.max(end, segment.offset + segment.size), size);
 }
 
-/** Offsets of the records that the engine's reader finds whole; undefined where none was in doubt. */
+/** Returns the offsets of the intact records, or undefined if the file needs no check. */
 function wholeRecords(file: FileState): ReadonlySet<number> | undefined {
   const doubtful = file.segments.some(
     ({ state, append }) => state === 'lost' || state === 'torn' || append < 0,

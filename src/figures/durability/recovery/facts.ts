@@ -1,5 +1,4 @@
-// What the page says in numbers and where its links lead, found by running the scenarios
-// when the page is built.
+// Numbers and link targets for the recovery page, computed at build time by running the scenarios.
 
 import crashTest from '../../../../tests/crash/store.test.ts?raw';
 import { run, scriptOf } from '../../../player/history.ts';
@@ -8,7 +7,7 @@ import type { CrashAction, CrashEvent } from './world.ts';
 
 const { entries } = run(crashAnywhere, scriptOf(crashAnywhere));
 
-/** Places to cut the power in the script, before the first event included. */
+/** The number of crash points in the script, including the one before the first event. */
 export const POSITIONS = entries.length + 1;
 export const WRITES = entries.filter(({ event }) => event.type === 'client.write').length;
 
@@ -18,7 +17,7 @@ export const CRASH_POINTS = (/sampleSize\([\d_]+, ([\d_]+)/.exec(crashTest)?.[1]
   ',',
 );
 
-/** The cursor right after the first event of a kind. */
+/** Returns the cursor just after the first matching event. */
 function after(is: (event: CrashEvent) => boolean): number {
   return (entries.find(({ event }) => is(event))?.index ?? -1) + 1;
 }
@@ -27,7 +26,7 @@ const isManifest = (event: CrashEvent) => 'file' in event && event.file === '000
 const isEdit = (event: CrashEvent) =>
   event.type === 'file.append' && isManifest(event) && event.offset > 64;
 
-/** The steps of the flush, in the order in which they happen. */
+/** The cursor at each step of the flush, in order. */
 export const FLUSH = {
   tableWritten: after(({ type }) => type === 'table.block.write') + 1,
   tableSynced: after(({ type }) => type === 'table.open'),
@@ -36,13 +35,13 @@ export const FLUSH = {
   logDeleted: after(({ type }) => type === 'file.delete'),
 } as const;
 
-/** The cursor right after the last event of a kind that comes before the flush's edit. */
+/** Returns the cursor just after the last matching event before the last event of `type`. */
 function lastBefore(type: CrashEvent['type'], is: (event: CrashEvent) => boolean): number {
   const end = entries.findLastIndex(({ event }) => event.type === type);
   return entries.slice(0, end).findLastIndex(({ event }) => is(event)) + 1;
 }
 
-/** A write that the client was told is written, and that the worst disk loses. */
+/** A write that is acknowledged as written and then lost by a disk that keeps no unsynced data. */
 export const TOLD_WRITTEN = {
   actions: [
     { do: 'disk', keeps: 'nothing', roll: 0, lies: false },
@@ -51,7 +50,7 @@ export const TOLD_WRITTEN = {
   cursor: crashAnywhere.poster?.(entries) ?? 0,
 };
 
-/** A write that is in the log and in no answer yet, on a disk that keeps it. */
+/** A write that is logged but not yet acknowledged, on a disk that keeps all unsynced data. */
 export const NOT_TOLD = {
   actions: [
     { do: 'disk', keeps: 'everything', roll: 0, lies: false },
@@ -60,7 +59,7 @@ export const NOT_TOLD = {
   cursor: TOLD_WRITTEN.cursor - 2,
 };
 
-/** The same run on a disk that lies, at its end. */
+/** The complete script on a lying disk. */
 export const LIED_TO: readonly CrashAction[] = [
   { do: 'disk', keeps: 'nothing', roll: 0, lies: true },
   ...crashAnywhere.script.slice(1),
@@ -74,7 +73,7 @@ export const DECREED: readonly CrashAction[] = [
   { do: 'restart', survive: 'nothing' },
 ];
 
-/** Where a history of the second figure stands when the power is back for the last time. */
+/** Returns the cursor just after power is last restored in a `recoverySteps` history. */
 export function lastRestart(actions: readonly CrashAction[]): number {
   const lived = run(recoverySteps, { ...scriptOf(recoverySteps), actions });
   return lived.entries.findLastIndex(({ event }) => event.type === 'power.restored') + 1;

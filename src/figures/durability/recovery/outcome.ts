@@ -1,9 +1,9 @@
-// What a power cut at one event comes to: the machine is run again up to that event,
-// loses power there, and recovers. Then what the store answers is judged:
+// Computes the outcome of a power cut at one event. The history is rerun up to that event, the
+// power is cut, and the recovered contents are checked:
 //
-//     asked     1  2  3  4  5  6          what the client wrote, in order
-//     told            ^ durable           what it was told is safe: 1, 2 and 3
-//     survived  1  2  3  4                must be a prefix, and reach at least that far
+//     asked     1  2  3  4  5  6          the client's writes, in order
+//     promised        ^                   acknowledged as durable: 1, 2 and 3
+//     survived  1  2  3  4                must be a prefix that includes all promised writes
 
 import type { Recorded } from '../../../../engine/index.ts';
 import { actionsAt, type Run, run } from '../../../player/history.ts';
@@ -14,26 +14,28 @@ import type { CrashAction, CrashEvent, DiskChoice, MapEntry } from './world.ts';
 
 export type CrashRun = Run<CrashAction, CrashEvent>;
 
-/** The power goes at one event, and comes back. */
+/** The result of a power cut at one event and the subsequent recovery. */
 export interface Outcome {
-  /** All actions: what was done, the cut, the restart. */
+  /** The complete action list, including the power cut and the restart. */
   readonly actions: readonly CrashAction[];
-  /** What happened from the cut on. */
+  /** The events from the power cut onward. */
   readonly entries: readonly Recorded<CrashEvent>[];
-  /** What the client had asked for, and how much of it was acknowledged as durable. */
+  /** The number of writes requested, and how many of them were acknowledged as durable. */
   readonly asked: number;
   readonly promised: number;
-  /** How many writes the store still has; undefined when it refuses to open. */
+  /** The number of recovered writes, or undefined if the store fails to open. */
   readonly survived: number | undefined;
-  /** The store holds exactly what those writes make, and no less than was promised. */
+  /** True if the store holds exactly a prefix of the writes that includes all promised ones. */
   readonly kept: boolean;
   readonly error: string | undefined;
 }
 
-/** Every chance at every event is another one. */
+/** Spaces the seeds so that each combination of roll and cursor gets a different one. */
 const CHANCES_PER_ROLL = 100_000;
 
-/** Cuts the power at `cursor` of a run, restarts, and judges. `before` is the state there. */
+/**
+ * Cuts the power at `cursor`, restarts and checks the result. `before` is the state at `cursor`.
+ */
 export function crashAt(
   scenario: CrashScenario,
   whole: CrashRun,
@@ -50,12 +52,12 @@ export function crashAt(
   return judge(actions, entries.slice(cursor), before, error?.message);
 }
 
-/** The state when recovery is done. */
+/** Returns the state after recovery. */
 export function stateAfter(before: CrashState, { entries }: Outcome): CrashState {
   return entries.reduce(projectCrash, before);
 }
 
-/** What a store holds after the first `count` of these writes. */
+/** Returns the store's expected contents after the first `count` writes. */
 export function mapAfter(writes: readonly WriteState[], count: number): MapEntry[] {
   const map = new Map<string, string>();
   for (const { operations } of writes.slice(0, count)) {

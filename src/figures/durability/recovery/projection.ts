@@ -1,5 +1,5 @@
-// What the figures about recovery show: the store and its disk, what the manifest and the
-// superblocks say, and how far a recovery has come.
+// State of the recovery figures: the store and its disk, the contents of the manifests and
+// superblocks, and the progress of recovery.
 
 import type { EventOf, Recorded } from '../../../../engine/index.ts';
 import {
@@ -16,7 +16,7 @@ import { type CrashEvent, type DiskChoice, HONEST_DISK, type MapEntry } from './
 export interface EditState {
   readonly offset: number;
   readonly size: number;
-  /** Tables that it adds; undefined until the manifest has said so. */
+  /** The tables that the edit adds. Undefined until its `manifest.edit` event. */
   readonly added: readonly number[] | undefined;
 }
 
@@ -25,7 +25,7 @@ export interface ManifestState {
   readonly edits: readonly EditState[];
 }
 
-/** A superblock as it was written last, or as it was read. */
+/** A superblock as it was last written or read. */
 export interface SuperblockState {
   readonly slot: number;
   readonly generation: number;
@@ -33,14 +33,14 @@ export interface SuperblockState {
   readonly verdict: 'unread' | 'valid' | 'damaged';
 }
 
-/** What the header of a log says of the one before it. */
+/** The link from a log's header to the previous log. */
 export interface LinkState {
   readonly log: number;
   readonly previousLog: number;
   readonly previousEndBytes: number;
 }
 
-/** The stages of opening, in order. */
+/** The stages of opening a store, in order. */
 export const STEPS = [
   'list',
   'superblocks',
@@ -52,7 +52,7 @@ export const STEPS = [
 ] as const;
 export type Step = (typeof STEPS)[number];
 
-/** What one recovery, of possibly several, came to. */
+/** The result of one completed recovery. */
 export interface RecoveryOutcome {
   readonly lastSequence: number;
   readonly records: number;
@@ -64,20 +64,20 @@ export interface CrashState {
   readonly manifests: readonly ManifestState[];
   readonly superblocks: readonly SuperblockState[];
   readonly links: readonly LinkState[];
-  /** Logs that the store has deleted; a power cut may bring them back. */
+  /** Logs that the store has deleted. A power cut can undo the deletion. */
   readonly retired: readonly LogState[];
-  /** Which writes went into a table, by its number. */
+  /** The IDs of the writes in each table. */
   readonly tableWrites: readonly { readonly table: number; readonly writes: readonly number[] }[];
-  /** The manifest that recovery reads, how much of it, and the first log it needs. */
+  /** The manifest that recovery loaded, with its edit count and the first log to replay. */
   readonly loaded: EventOf<'manifest.load'> | undefined;
-  /** First log that is not in a table, as the newest edit has it. */
+  /** The first log that has not been flushed to a table, according to the newest edit. */
   readonly fromLog: number;
-  /** Where recovery is; undefined when none is under way. */
+  /** The current stage of recovery, or undefined if no recovery is in progress. */
   readonly step: Step | undefined;
   readonly outcomes: readonly RecoveryOutcome[];
-  /** How often the power went in the middle of a recovery. */
+  /** The number of recoveries that a power cut interrupted. */
   readonly cutShort: number;
-  /** What the store answered when it was asked for everything; undefined before a recovery. */
+  /** The result of a full scan after recovery. Undefined before a recovery. */
   readonly map: readonly MapEntry[] | undefined;
 }
 
@@ -97,7 +97,7 @@ export const NO_CRASH: CrashState = {
   map: undefined,
 };
 
-/** A pure fold. */
+/** Folds one event into the state without mutating it. */
 export function projectCrash(state: CrashState, entry: Recorded<CrashEvent>): CrashState {
   const { event } = entry;
   if (event.type === 'client.disk') {
@@ -110,7 +110,7 @@ export function projectCrash(state: CrashState, entry: Recorded<CrashEvent>): Cr
   return projectOpening(projectFormats({ ...before, store }, event, before.store), event);
 }
 
-/** A log that was deleted, came back and is read after all. */
+/** Restores a deleted log that reappeared after a power cut and is being replayed. */
 function recalled(state: CrashState, number: number): CrashState {
   const back = state.retired.filter((log) => log.number === number);
   if (back.length === 0) return state;
@@ -118,17 +118,17 @@ function recalled(state: CrashState, number: number): CrashState {
   return { ...state, retired, store: { ...state.store, logs: [...state.store.logs, ...back] } };
 }
 
-/** Writes of the client that are or may be part of the database, oldest first. */
+/** Returns the client's writes that were neither rejected nor lost, oldest first. */
 export function livingWrites({ store }: CrashState): WriteState[] {
   return store.writes.filter(({ stage, fate }) => stage !== 'refused' && fate !== 'lost');
 }
 
-/** How many of the living writes were acknowledged as durable: a prefix of them. */
+/** Returns the length of the prefix of `livingWrites` that was acknowledged as durable. */
 export function promisedCount(state: CrashState): number {
   return livingWrites(state).findLastIndex(({ promised }) => promised) + 1;
 }
 
-/** How many of the living writes the disk says are durable, acknowledged or not. */
+/** Returns how many of `livingWrites` the disk reports as durable, acknowledged or not. */
 export function durableCount(state: CrashState): number {
   const { store, tableWrites } = state;
   const safe = new Set<number>();
@@ -145,7 +145,7 @@ export function durableCount(state: CrashState): number {
   return livingWrites(state).findLastIndex(({ id }) => safe.has(id)) + 1;
 }
 
-/** Tables, manifests, superblocks and the links between logs. `before`: the store one event ago. */
+/** Tracks tables, manifests, superblocks and log links. `before` is the store before `event`. */
 function projectFormats(state: CrashState, event: CrashEvent, before: StoreState): CrashState {
   switch (event.type) {
     case 'file.append':
@@ -174,7 +174,7 @@ function projectFormats(state: CrashState, event: CrashEvent, before: StoreState
   }
 }
 
-/** How far a recovery has come. */
+/** Tracks the progress of recovery. */
 function projectOpening(state: CrashState, event: CrashEvent): CrashState {
   switch (event.type) {
     case 'power.cut':
@@ -205,7 +205,10 @@ function projectOpening(state: CrashState, event: CrashEvent): CrashState {
   }
 }
 
-/** Superblock and manifest are synced as they are read; the stage of that name is the logs'. */
+/**
+ * Returns the stage after `event`. Only syncs of logs count as the `sync` stage, because the
+ * superblock and the manifest are synced as they are read.
+ */
 function stepAt(step: Step, event: CrashEvent): Step {
   const reads = event.type === 'file.read' ? event.file : '';
   if (event.type === 'superblock.read' || reads.startsWith('superblock')) return 'superblocks';
@@ -256,7 +259,7 @@ function changeManifest(
   return { ...state, manifests };
 }
 
-/** A table holds what the frozen memtable held. */
+/** Records that the table holds the writes of the frozen memtable. */
 function withTable(state: CrashState, table: number, { frozen, writes }: StoreState): CrashState {
   const sequences = new Set(frozen.map(({ sequence }) => sequence));
   const held = writes
@@ -266,7 +269,7 @@ function withTable(state: CrashState, table: number, { frozen, writes }: StoreSt
   return { ...state, tableWrites: [...others, { table, writes: held }] };
 }
 
-/** Logs that the store had one event ago and has no longer. */
+/** Returns the logs that the latest event removed from the store. */
 function retiredBy({ store }: CrashState, before: StoreState): LogState[] {
   return before.logs.filter((log) => !store.logs.some(({ number }) => number === log.number));
 }

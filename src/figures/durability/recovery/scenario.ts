@@ -1,4 +1,5 @@
-// Two scenarios on one world: a run to cut anywhere, and a recovery to look into.
+// The two scenarios of the recovery figures: a run that can crash at any event, and a single
+// recovery shown step by step.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Mark, Offer, Scenario } from '../../../player/scenario.ts';
@@ -19,14 +20,14 @@ import {
 export type CrashScenario = Scenario<CrashWorld, CrashAction, CrashState, CrashEvent>;
 
 const WRITES_MAX = 12;
-/** What a reader adds goes under a key of its own. */
+/** The key for writes that the reader adds. The script does not use it. */
 const READERS_KEY = 'flo';
 
 function write(sync: 'none' | 'normal' | 'full', ...operations: ClientOperation[]): CrashAction {
   return { do: 'write', operations, sync };
 }
 
-/** Eight writes, a flush between the sixth and the seventh; mixed sync modes. */
+/** Eight writes with mixed sync modes, and a flush after the sixth. */
 const EIGHT_WRITES: readonly CrashAction[] = [
   { do: 'disk', ...HONEST_DISK },
   write('none', ['ann', '10']),
@@ -55,7 +56,7 @@ const BASE = {
   parse: parseCrashAction,
 } as const;
 
-/** A run that loses its power wherever the reader looks. */
+/** A run for which the figure simulates a power cut at the cursor. */
 export const crashAnywhere: CrashScenario = {
   ...BASE,
   id: 'crash-anywhere',
@@ -85,7 +86,7 @@ export const recoverySteps: CrashScenario = {
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'wal.replay.bad') + 1,
 };
 
-/** The cursor right after the `count`-th event of a kind. */
+/** Returns the cursor just after matching event number `count`. */
 function after(
   entries: readonly Recorded<CrashEvent>[],
   is: (event: CrashEvent) => boolean,

@@ -1,13 +1,13 @@
-// A power cut at every event of a run, computed in the background: some positions at a
-// time, so that the page never stutters, and the one that is looked at first of all.
+// Simulates a power cut at every event of a run. The work is done in time slices to keep the page
+// responsive, and the position at the cursor is computed on demand.
 
 import { type CrashRun, crashAt, type Outcome } from './outcome.ts';
 import type { CrashState } from './projection.ts';
 import type { CrashScenario } from './scenario.ts';
 
-/** How long one slice may take; a frame has 16 ms. */
+/** The time budget of one slice. A frame lasts 16 ms. */
 const SLICE_MS = 6;
-/** A slice takes four times as long on a phone: in between, the figure draws what it plays. */
+/** The pause between slices, for rendering. A slice takes four times as long on a phone. */
 const PAUSE_MS = 30;
 
 export class Sweep {
@@ -16,7 +16,7 @@ export class Sweep {
   readonly #stateAt: (cursor: number) => CrashState;
   readonly #outcomes: (Outcome | undefined)[];
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** How many positions are known; drawings depend on it. */
+  /** The number of positions computed. It is reactive, so that the chart updates. */
   #known = $state(0);
 
   constructor(scenario: CrashScenario, run: CrashRun, stateAt: (cursor: number) => CrashState) {
@@ -26,12 +26,12 @@ export class Sweep {
     this.#outcomes = new Array(run.entries.length + 1).fill(undefined);
   }
 
-  /** Positions: one more than there are events. */
+  /** The number of crash points, which is one more than the number of events. */
   get length(): number {
     return this.#outcomes.length;
   }
 
-  /** What is known so far, undefined where the power has not been cut yet. */
+  /** The outcome at each position, or undefined where it has not been computed yet. */
   get outcomes(): readonly (Outcome | undefined)[] {
     return this.#known >= 0 ? this.#outcomes : [];
   }
@@ -40,19 +40,19 @@ export class Sweep {
     return this.#known === this.length;
   }
 
-  /** Cuts the power at `cursor` if that hasn't been done. */
+  /** Returns the outcome of a power cut at `cursor`, computing it if necessary. */
   at(cursor: number): Outcome {
     this.#outcomes[cursor] ??= crashAt(this.#scenario, this.#run, cursor, this.#stateAt(cursor));
     return this.#outcomes[cursor];
   }
 
-  /** Everything at once: where nobody waits for a frame. */
+  /** Computes all positions synchronously, for server-side rendering. */
   finish(): void {
     for (let cursor = 0; cursor < this.length; cursor++) this.at(cursor);
     this.#known = this.length;
   }
 
-  /** Goes on in slices until all is known. Returns what stops it. */
+  /** Starts computing all positions in the background. Returns a function that cancels the work. */
   start(): () => void {
     let next = 0;
     const slice = () => {

@@ -1,5 +1,4 @@
-// What a power cut came to, in one sentence with its own numbers; and the staircase of
-// all of them.
+// The verdict on a power cut as a sentence, and the data for the chart of all crash points.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -8,7 +7,7 @@ import { type CrashState, durableCount, livingWrites, promisedCount } from './pr
 
 const DURABLE = { concept: 'durable' } as const;
 
-/** Whether the recovered store keeps every promise, and what it has. */
+/** Describes which writes survived and whether they include every write acknowledged as durable. */
 export function verdictOf(outcome: Outcome, { disk }: CrashState): Verdict {
   const { survived, promised, kept, error } = outcome;
   if (survived === undefined)
@@ -40,11 +39,11 @@ function promiseOf({ asked, promised }: Outcome): Caption {
   return [' Everything acknowledged as ', DURABLE, ` is there: ${upTo}.`];
 }
 
-/** How many writes, at every position of a run. */
+/** Write counts at every position of a run. */
 export interface Steps {
   readonly asked: readonly number[];
   readonly promised: readonly number[];
-  /** Where writes became durable, and which, counted from 1. */
+  /** The positions at which writes became durable, with the one-based numbers of those writes. */
   readonly durable: readonly { readonly at: number; readonly writes: readonly number[] }[];
 }
 

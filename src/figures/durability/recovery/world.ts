@@ -1,14 +1,13 @@
-// A store, its client, and a disk that the reader chooses: the world of the figures about
-// recovery.
+// The simulation behind the recovery figures: a store, a client and a configurable disk.
 //
-//     disk     what it keeps of volatile bytes when the power goes, and whether it lies
-//     ...      writes, flushes, power cuts, restarts of src/figures/shared/store/world.ts
+//     disk     sets which unsynced bytes survive a power cut, and whether the disk lies
+//     ...      the writes, flushes, power cuts and restarts of src/figures/shared/store/world.ts
 //
-// After each restart the client reads everything back, so that what a figure shows as
-// recovered is what the store answers, and not what anybody thinks it should.
+// After each restart the client scans the whole store, so the figures show the data that was
+// actually recovered rather than a model of it.
 //
-// Sizes are tiny: a log is followed by the next one after 256 bytes, and with sync
-// 'normal' it is synced every 64. A real store has them in mebibytes.
+// The sizes are tiny: logs rotate after 256 bytes, and sync 'normal' syncs every 64 bytes. In a
+// real store both are measured in mebibytes.
 
 import { FerrisError, text } from '../../../../engine/index.ts';
 import type { Context } from '../../../player/scenario.ts';
@@ -24,12 +23,12 @@ import {
   type Survival,
 } from '../../shared/store/world.ts';
 
-/** What the disk does with bytes that it was not made to keep. */
+/** The disk's treatment of unsynced bytes in a power cut. */
 export interface DiskChoice {
   readonly keeps: Survival;
-  /** Which of many chances, where `keeps` is left to chance. */
+  /** Selects the random outcome when `keeps` is 'chance'. */
   readonly roll: number;
-  /** It says "durable" and has written nothing. */
+  /** True if the disk acknowledges syncs without writing the data. */
   readonly lies: boolean;
 }
 
@@ -38,7 +37,7 @@ export type CrashAction = StoreAction | ({ readonly do: 'disk' } & DiskChoice);
 export type CrashEvent =
   | StoreFigureEvent
   | ({ readonly type: 'client.disk' } & DiskChoice)
-  /** All that the store answers when it is asked for every key, after recovery. */
+  /** The result of a full scan after recovery. */
   | { readonly type: 'client.map'; readonly entries: readonly MapEntry[] };
 
 export type MapEntry = readonly [key: string, value: string];
@@ -96,7 +95,7 @@ function readEverything({ context, machine }: CrashWorld): void {
 const KEEPS: readonly Survival[] = ['nothing', 'torn', 'chance', 'everything'];
 export const ROLL_MAX = 9999;
 
-/** A valid action out of untrusted data, or undefined. */
+/** Validates an action from untrusted data. Returns undefined if it is invalid. */
 export function parseCrashAction(given: unknown): CrashAction | undefined {
   const { do: name, keeps, roll, lies } = given as Record<string, unknown>;
   if (name !== 'disk') return parseStoreAction(given);

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Where the reader types: a key, a value, a call; and what the last calls answered.
+// The console of the hash table figure: a form for making calls, and the results of recent calls.
 import Icon from '../../../identity/Icon.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { hashCount } from '../../../projections/hash.ts';

@@ -1,4 +1,5 @@
 <script lang="ts">
+// The hash table figure, which shows how a key is assigned to a bucket and found again.
 import Buckets from '../../../marks/Buckets.svelte';
 import HashBits from '../../../marks/HashBits.svelte';
 import Figure from '../../../player/Figure.svelte';
@@ -8,7 +9,7 @@ import Console from './Console.svelte';
 import { hashTable } from './scenario.ts';
 
 interface Props {
-  /** An exercise brings its own, and an id beside it. */
+  /** An exercise passes its own player, along with a distinct `id`. */
   player?: PlayerOf<typeof hashTable>;
   id?: string;
   question?: string;

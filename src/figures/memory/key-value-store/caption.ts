@@ -1,4 +1,4 @@
-// Each event of the table in one sentence.
+// Captions for the events of the hash table figure.
 
 import { type EventOf, type Recorded, text } from '../../../../engine/index.ts';
 import type { Caption, CaptionPart } from '../../../player/caption.ts';

@@ -1,5 +1,5 @@
-// What the page says in numbers and where its links lead: found by running the table when
-// the page is built.
+// Numbers and link targets for the key-value store page, computed at build time by running the hash
+// table.
 
 import { HashTable, utf8 } from '../../../../engine/index.ts';
 import { run, scriptOf } from '../../../player/history.ts';
@@ -7,12 +7,12 @@ import { type HashFigureEvent, hashTable } from './scenario.ts';
 
 const { entries } = run(hashTable, scriptOf(hashTable));
 
-/** The cursor right after the first event of a kind. */
+/** Returns the cursor just after the first matching event. */
 function after(is: (event: HashFigureEvent) => boolean): number {
   return entries.findIndex(({ event }) => is(event)) + 1;
 }
 
-/** Moments of the script. */
+/** Cursor positions in the script that the page links to. */
 export const MOMENTS = {
   collision: after((event) => event.type === 'hash.probe' && !event.found),
   growth: after(({ type }) => type === 'hash.grow'),
@@ -22,7 +22,7 @@ export const MOMENTS = {
   nothingThere: entries.length,
 } as const;
 
-/** A table that counts what it does. */
+/** A hash table with operation counters. */
 class Counted {
   probes = 0;
   moves = 0;
@@ -54,7 +54,7 @@ class Counted {
     for (const key of keys) this.table.put(key, key);
   }
 
-  /** Entries looked at for each key, on average. */
+  /** Looks up all `keys` and returns the mean number of probes per lookup. */
   probesOfGets(keys: readonly Uint8Array[]): number {
     this.probes = 0;
     for (const key of keys) this.table.get(key);
@@ -65,7 +65,7 @@ class Counted {
 const number = (value: number) => value.toLocaleString('en-US');
 const users = (count: number) => Array.from({ length: count }, (_, i) => utf8(`user-${i}`));
 
-/** What a lookup costs as the table grows: one row a size. */
+/** The cost of lookups and resizing, with one row per table size. */
 export const COSTS = [10, 1_000, 100_000].map((count) => {
   const keys = users(count);
   const counted = new Counted();
@@ -82,7 +82,7 @@ export const COSTS = [10, 1_000, 100_000].map((count) => {
   };
 });
 
-/** What somebody does who chooses the keys: a thousand that all belong into one bucket. */
+/** The cost of a hash-flooding attack: 1,000 keys chosen to collide in one bucket. */
 export const FLOOD = (() => {
   const probe = new HashTable({ buckets: 1024 });
   const keys: Uint8Array[] = [];

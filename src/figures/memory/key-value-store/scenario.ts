@@ -1,9 +1,10 @@
-// A key-value store in the memory of a page: a hash table, and somebody who types at it.
+// The scenario of the hash table figure: an in-memory key-value store that the reader calls from a
+// console.
 //
-//     client ──call──> HashTable ──events──> buckets, chains, answers
+//     client ──call──> HashTable ──events──> buckets, chains, results
 //
-// The table begins with four buckets and takes one entry to a bucket, so that it grows
-// after four keys; a real one begins with more. Reloading the page takes it all away.
+// The table starts with only four buckets and has a maximum load factor of 1, so it grows after
+// four keys. A simulated page reload discards all of its contents.
 
 import {
   type EngineEvent,
@@ -23,29 +24,29 @@ import {
 import { caption, OPENING } from './caption.ts';
 
 export const BUCKETS = 4;
-/** As many as the figure has room for. */
+/** The maximum number of keys that fit in the figure. */
 export const KEYS_MAX = 16;
 export const KEY_CHARACTERS_MAX = 12;
 export const VALUE_CHARACTERS_MAX = 8;
-/** Calls that the console shows. */
+/** The number of recent calls that the console shows. */
 const CALLS_MAX = 5;
 
 export type HashAction =
   | { readonly do: 'put'; readonly key: string; readonly value: string }
   | { readonly do: 'get' | 'delete'; readonly key: string }
   | { readonly do: 'list' }
-  /** The page is reloaded. */
+  /** Simulates a page reload. */
   | Cut;
 
 export type HashFigureEvent =
   | EngineEvent
-  /** Somebody typed a call. */
+  /** The client made a call. */
   | { readonly type: 'client.call'; readonly call: string }
-  /** Every key, as the table gave them. */
+  /** The result of listing all keys, in the table's iteration order. */
   | { readonly type: 'client.list'; readonly keys: readonly string[] }
   | { readonly type: 'page.reload' };
 
-/** A call, and what came of it once it is done. */
+/** A call and, once it has completed, its result. */
 export interface Call {
   readonly id: number;
   readonly call: string;
@@ -54,14 +55,14 @@ export interface Call {
 
 export interface HashFigureState {
   readonly table: HashState;
-  /** The newest last. */
+  /** Recent calls, oldest first. */
   readonly calls: readonly Call[];
-  /** The page was just reloaded, and what `table` shows is gone. */
+  /** True right after a reload, when `table` holds the contents that were lost. */
   readonly gone: boolean;
   readonly reloads: number;
 }
 
-/** A page: its memory ends with it. */
+/** A simulated page, whose table is lost on reload. */
 export class PageWorld {
   readonly #trace: Context<HashFigureEvent>['trace'];
   #table: HashTable;
@@ -125,7 +126,7 @@ export const hashTable: Scenario<PageWorld, HashAction, HashFigureState, HashFig
   poster: lastPickBeforeReload,
 };
 
-/** The call as one would type it. */
+/** Formats an action as a JavaScript call. */
 export function callText(action: HashAction): string {
   switch (action.do) {
     case 'put':

@@ -1,5 +1,5 @@
 <script lang="ts">
-// What the reader asks of both sides.
+// The forms that send the reader's requests to both the hash table and the sorted list.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { type order, RANGE } from './scenario.ts';
 import { KEY_CHARACTERS_MAX, KEYS_MAX } from './world.ts';

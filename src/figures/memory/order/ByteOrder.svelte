@@ -1,5 +1,5 @@
 <script lang="ts">
-// Type some keys, and see them as the engine sorts them: by their bytes.
+// A figure that sorts the reader's keys in byte order, as the engine does.
 import { compareBytes, hex, text, utf8 } from '../../../../engine/index.ts';
 
 const KEYS_MAX = 12;

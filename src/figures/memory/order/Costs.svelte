@@ -1,5 +1,5 @@
 <script lang="ts">
-// What the call under way has cost one side, counted from events.
+// The cost of the current call in one of the two structures, counted from events.
 import type { Effort } from './projection.ts';
 import type { Side } from './world.ts';
 

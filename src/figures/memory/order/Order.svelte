@@ -1,4 +1,5 @@
 <script lang="ts">
+// The order figure, which compares lookups and range scans in a hash table and a sorted list.
 import Buckets from '../../../marks/Buckets.svelte';
 import Figure from '../../../player/Figure.svelte';
 import Asking from './Asking.svelte';

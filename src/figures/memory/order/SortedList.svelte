@@ -1,5 +1,5 @@
 <script lang="ts">
-// Keys in order, one below the other; what lies in the range asked for has a rule beside it.
+// The sorted list as a column of keys. A vertical rule marks the keys in the requested range.
 import type { Effort, OrderState } from './projection.ts';
 import { compareKeys } from './world.ts';
 

@@ -1,4 +1,4 @@
-// Each event of the two structures in one sentence.
+// Captions for the events of the order figure.
 
 import { type Recorded, text } from '../../../../engine/index.ts';
 import type { Caption, CaptionPart } from '../../../player/caption.ts';

@@ -1,5 +1,4 @@
-// What the page says in numbers and where its links lead: found by running both structures
-// when the page is built.
+// Numbers and link targets for the order page, computed at build time by running both structures.
 
 import {
   HashTable,
@@ -16,11 +15,11 @@ import type { OrderAction } from './world.ts';
 
 const whole = run(order, scriptOf(order));
 
-/** Where the script is over, and both answers are there. */
+/** The cursor at the end of the script, where both structures have returned their results. */
 export const END = whole.entries.length;
-/** What the range of the figure costs each side. */
+/** The cost of the figure's range scan in each structure. */
 export const COST = costOf({ do: 'scan', ...RANGE });
-/** The same range backwards. */
+/** The script followed by a reverse scan of the same range. */
 export const BACK: readonly OrderAction[] = [...order.script, { do: 'back', ...RANGE }];
 
 function costOf(action: OrderAction) {
@@ -39,7 +38,7 @@ function costOf(action: OrderAction) {
 
 const number = (value: number) => value.toLocaleString('en-US');
 
-/** Both structures with so many keys, in mixed order: what a get and a range of ten cost. */
+/** Measures the cost of a get and of a ten-key scan in both structures, with `count` keys. */
 function pricesOf(count: number) {
   const keys = Array.from({ length: count }, (_, i) => utf8(`user-${mixed(i, count)}`));
   let probes = 0;
@@ -68,12 +67,12 @@ function pricesOf(count: number) {
 
 const EMPTY = new Uint8Array(0);
 
-/** Numbers from 0 in an order that looks like none; 7919 divides none of the counts. */
+/** Permutes the integers below `count`. The prime 7919 is coprime to every count used here. */
 function mixed(i: number, count: number): number {
   return (i * 7919) % count;
 }
 
-/** Keys compared and entries looked at by a range of ten that begins here; 0 if fewer follow. */
+/** Counts the comparisons and entries of a ten-key scan from `first`, or 0 if fewer remain. */
 function touchedBy(memtable: Memtable, first: Uint8Array): number {
   const cursor = memtable.cursor();
   let looked = 0;
@@ -87,7 +86,7 @@ function mean(all: readonly number[]): string {
 
 export const PRICES = [10, 1_000, 100_000].map(pricesOf);
 
-/** Comparisons more for a hundred times as many keys. */
+/** The additional comparisons for each hundredfold increase in the number of keys. */
 export const MORE_COMPARED = [1, 2].map((i) =>
   (Number(PRICES[i]?.compared) - Number(PRICES[i - 1]?.compared)).toFixed(0),
 );

@@ -1,35 +1,35 @@
-// What both sides hold, and what the call under way has cost each of them so far.
+// State of the order figure: the contents of both structures and the cost of the current call.
 
 import { type Recorded, text } from '../../../../engine/index.ts';
 import { emptyHash, type HashState, isHashEvent, projectHash } from '../../../projections/hash.ts';
 import { BUCKETS, compareKeys, type OrderEvent, type Range, type Side } from './world.ts';
 
-/** What became of an entry in the call under way: compared or looked at, or part of the answer. */
+/** The highlight of an entry in the current call: part of the result, or only examined. */
 export type Tone = 'taken' | 'touched';
 
-/** The cost of the call under way, and its outcome, on one side. */
+/** The cost and result of the current call in one structure. */
 export interface Effort {
   readonly tones: ReadonlyMap<string, Tone>;
-  /** Keys hashed. */
+  /** The number of keys hashed. */
   readonly hashed: number;
   readonly buckets: ReadonlySet<number>;
-  /** Entries of the hash table probed, or keys compared by a search. */
+  /** The number of hash table probes, or of key comparisons in a search. */
   readonly compared: number;
-  /** Entries that the client looked at. */
+  /** The number of entries that the client examined. */
   readonly looked: number;
   readonly sorted: boolean;
-  /** The answer, once it is there. */
+  /** The result, once the call has returned. */
   readonly answer: readonly string[] | undefined;
 }
 
 export interface OrderState {
   readonly hash: HashState;
-  /** In order. */
+  /** The keys of the sorted list, in order. */
   readonly sorted: readonly string[];
   readonly call: string | undefined;
   readonly range: Range | undefined;
   readonly efforts: Readonly<Record<Side, Effort>>;
-  /** Where the current event is, on the sorted side. */
+  /** The key in the sorted list that the current event refers to. */
   readonly at: string | undefined;
 }
 
@@ -140,7 +140,7 @@ function looked(
   return { ...next, hash: { ...next.hash, at: { bucket, position } } };
 }
 
-/** A key that is there already gets another version, which changes nothing to be seen here. */
+/** Adds a key to the sorted list. A new version of an existing key is not shown separately. */
 function inserted(state: OrderState, key: string): OrderState {
   const sorted = state.sorted.includes(key)
     ? state.sorted

@@ -1,4 +1,5 @@
-// Twelve names, a lookup, and a range: asked of a hash table and of a sorted list.
+// The scenario of the order figure: twelve inserts, a lookup and a range scan, each performed on
+// both a hash table and a sorted list.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Mark, Offer, Scenario } from '../../../player/scenario.ts';
@@ -13,7 +14,7 @@ import {
   OrderWorld,
 } from './world.ts';
 
-/** In the order in which they arrive. */
+/** The keys, in insertion order. */
 export const NAMES = 'hal cy kim ann gus lou dee jon bob flo ida eve'.split(' ');
 export const RANGE = { from: 'd', to: 'h' } as const;
 

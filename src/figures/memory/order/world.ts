@@ -1,10 +1,11 @@
-// The same keys in two structures, and a client that asks both for the same thing.
+// The simulation behind the order figure: a client sends each request to two structures that hold
+// the same keys.
 //
 //     client ──> HashTable   buckets, by hash             engine/teaching/hash
 //        └─────> Memtable    one list, sorted by key      engine/lsm/memtable
 //
-// Both are the engine's own. What the client looks at while it walks is said by the
-// client; which keys a search compares is what the memtable's own search wrote down.
+// Both structures are engine code. The client emits an event for each entry that it examines in a
+// scan, and the comparisons of a search come from the memtable's recorded search path.
 
 import {
   compareBytes,
@@ -20,7 +21,7 @@ import {
 import type { AnyAction, Context } from '../../../player/scenario.ts';
 
 export const BUCKETS = 16;
-/** As many as fit without another doubling. */
+/** The maximum number of keys that fit without resizing the hash table. */
 export const KEYS_MAX = 16;
 export const KEY_CHARACTERS_MAX = 8;
 
@@ -29,16 +30,16 @@ export type Side = 'hash' | 'sorted';
 export type OrderAction = AnyAction &
   (
     | { readonly do: 'put' | 'get'; readonly key: string }
-    /** Keys from `from`, included, up to `to`, not included. */
+    /** Scans the half-open range [`from`, `to`), forward or backward. */
     | { readonly do: 'scan' | 'back'; readonly from: string; readonly to: string }
   );
 
 export type OrderEvent =
   | EngineEvent
   | { readonly type: 'client.call'; readonly call: string; readonly range?: Range }
-  /** A search of the memtable compared what is sought with `key`, which sorts `order` it. */
+  /** A memtable search examined `key`. `order` is its position relative to the search key. */
   | { readonly type: 'sorted.compare'; readonly key: string; readonly order: Order }
-  /** The client looked at an entry, and took it or not. */
+  /** The client examined an entry. `taken` is true if the entry is in the range. */
   | {
       readonly type: 'client.look';
       readonly side: Side;
@@ -46,7 +47,7 @@ export type OrderEvent =
       readonly taken: boolean;
     }
   | { readonly type: 'client.answer'; readonly side: Side; readonly keys: readonly string[] }
-  /** The client has put the keys that it took from the hash table into order. */
+  /** The client sorted the keys that it collected from the hash table. */
   | { readonly type: 'client.sort'; readonly keys: readonly string[] };
 
 export type Order = 'before' | 'at' | 'after';
@@ -103,7 +104,7 @@ export class OrderWorld {
     this.#trace({ type: 'client.answer', side: 'sorted', keys });
   }
 
-  /** All buckets, all entries: nothing says where the range is. */
+  /** Scans every bucket, because a hash table cannot locate a range. */
   #scanHash(range: Range): string[] {
     const taken: string[] = [];
     for (const { key } of this.#hash.entries()) {
@@ -112,7 +113,7 @@ export class OrderWorld {
     return taken;
   }
 
-  /** One search, then from neighbor to neighbor; the first key after the range ends it. */
+  /** Seeks to the start of the range and iterates until the first key beyond it. */
   #walk(range: Range): string[] {
     const taken: string[] = [];
     const cursor = this.#sorted.cursor();
@@ -125,7 +126,7 @@ export class OrderWorld {
     return taken;
   }
 
-  /** One search for the end of the range, and from neighbor to neighbor down to its beginning. */
+  /** Seeks to the end of the range and iterates backward to its start. */
   #walkBack(range: Range): string[] {
     const taken: string[] = [];
     const cursor = this.#sorted.cursor();
@@ -156,7 +157,7 @@ export class OrderWorld {
   }
 }
 
-/** Steps on to another key: one that was put twice lies there twice. */
+/** Steps to the next distinct key. A key has one entry for each time that it was written. */
 function skipVersions(
   cursor: { readonly valid: boolean; readonly key: Uint8Array },
   step: () => void,
@@ -170,7 +171,7 @@ export function compareKeys(a: string, b: string): number {
   return compareBytes(utf8(a), utf8(b));
 }
 
-/** The call as one would type it. */
+/** Formats an action as a JavaScript call. */
 export function callText(action: OrderAction): string {
   if ('key' in action) return `${action.do}(${JSON.stringify(action.key)})`;
   const { from, to } = action;

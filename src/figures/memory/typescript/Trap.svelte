@@ -1,5 +1,5 @@
 <script lang="ts">
-// A few lines that surprise, and a button that runs them in this page.
+// A code sample that demonstrates a JavaScript pitfall, with a button that runs it in the page.
 import { codeOf, outputOf, type TrapName } from './traps.ts';
 
 let { name, because }: { name: TrapName; because: string } = $props();

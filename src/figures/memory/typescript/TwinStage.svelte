@@ -1,6 +1,7 @@
 <script lang="ts">
-// Two listings side by side. The line that is pointed at lights up in both, and so does the one at
-// which the engine stands. On a phone the second listing gives way to the twin of one line.
+// Two listings of `readVarint` side by side. The line under the pointer and the line being executed
+// are highlighted in both. On narrow screens, the second listing is reduced to the counterpart of
+// the highlighted line.
 import { INPUTS } from './inputs.ts';
 import { ENGINE, type Listing, PORTS } from './ports.ts';
 import type { ReadState } from './scenario.ts';
@@ -9,7 +10,7 @@ let { state: now }: { state: ReadState } = $props();
 
 const uid = $props.id();
 let language = $state(PORTS[0]?.name);
-/** Lines of the engine's. */
+/** The lines of the engine's listing that correspond to the line under the pointer. */
 let pointed: readonly number[] | undefined = $state.raw();
 
 const port = $derived(PORTS.find(({ name }) => name === language));
@@ -142,7 +143,7 @@ const input = $derived(INPUTS.find(({ hex }) => hex === now.hex));
     overflow-wrap: anywhere;
   }
 
-  /* A wrapped line hangs, so that it isn't taken for two. */
+  /* A hanging indent distinguishes a wrapped line from two separate lines. */
   li code {
     padding-inline-start: calc(var(--indent) + 4ch);
     text-indent: -4ch;

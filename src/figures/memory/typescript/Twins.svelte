@@ -1,4 +1,5 @@
 <script lang="ts">
+// A figure that steps through the engine's `readVarint` next to a port in another language.
 import Figure from '../../../player/Figure.svelte';
 import { readingVarint } from './scenario.ts';
 import TwinStage from './TwinStage.svelte';

@@ -1,4 +1,4 @@
-// What the engine is written in, counted in its files while the page is built.
+// Statistics on the language features that the engine uses, counted from its source at build time.
 
 import { globSync, readFileSync } from 'node:fs';
 import ts from 'typescript';
@@ -24,7 +24,7 @@ const { lines, of } = count();
 
 export const LINES = lines;
 
-/** What there is, the most frequent first. */
+/** Counts of the constructs that the engine uses, most frequent first. */
 export const USED = [
   { what: 'functions', count: of(SyntaxKind.FunctionDeclaration) + of(SyntaxKind.ArrowFunction) },
   { what: 'interfaces', count: of(SyntaxKind.InterfaceDeclaration) },
@@ -39,5 +39,5 @@ const ABSENT: readonly (readonly [string, ts.SyntaxKind])[] = [
   ['with', SyntaxKind.WithStatement],
 ];
 
-/** What a reader of the engine doesn't have to know. */
+/** Language features that never appear in the engine. */
 export const UNUSED = ABSENT.filter(([, kind]) => of(kind) === 0).map(([name]) => name);

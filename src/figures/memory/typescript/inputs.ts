@@ -1,8 +1,8 @@
-// What all five programs were given: varints as hexadecimal digits.
+// The varints, in hexadecimal, that all five implementations of `readVarint` were run on.
 
 export interface Input {
   readonly hex: string;
-  /** On its button. */
+  /** The text of the input's button. */
   readonly label: string;
 }
 

@@ -1,7 +1,7 @@
-// The engine's `readVarint`, and the same function in four more languages, line by line.
+// Listings of the engine's `readVarint` and of its ports to four languages, matched line by line.
 //
-// The programs in ports/ are whole: scripts/record-ports.ts compiles and runs them, and writes down
-// what they printed. A test holds their sources against that record.
+// The files in ports/ are complete programs. scripts/record-ports.ts compiles and runs them and
+// records their output, and a test checks that the recording matches the current sources.
 
 import varint from '../../../../engine/base/varint.ts?raw';
 import printed from './ports/printed.json';
@@ -10,27 +10,27 @@ import go from './ports/varint.go?raw';
 import python from './ports/varint.py?raw';
 import rust from './ports/varint.rs?raw';
 
-/** A function, cut out of its file. */
+/** A function extracted from its source file. */
 export interface Listing {
   readonly name: string;
   readonly lines: readonly string[];
-  /** For each line, those of the engine's that it does the work of, counted from 0. */
+  /** For each line, the zero-based numbers of the corresponding lines in the engine's listing. */
   readonly twins: readonly (readonly number[])[];
 }
 
 export interface Port extends Listing {
-  /** What the compiler says of itself. */
+  /** The version that the compiler reported. */
   readonly version: string;
-  /** By the bytes that it was given. */
+  /** The program's output for each hexadecimal input. */
   readonly printed: Readonly<Record<string, string>>;
 }
 
-/** From the line that begins with these words to the one that closes it. */
+/** Extracts the function whose first line starts with `head`. */
 function functionIn(source: string, head: string): string[] {
   const lines = source.replaceAll('\t', '    ').split('\n');
   const first = lines.findIndex((line) => line.trimStart().startsWith(head));
   const indent = /^ */.exec(lines[first] ?? '')?.[0].length ?? 0;
-  // Python closes nothing: what is indented less than its body is the next thing.
+  // Python has no closing brace, so a blank line also ends a function.
   const isOver = (line: string) => line.startsWith(`${' '.repeat(indent)}}`) || line === '';
   const end = lines.findIndex((line, index) => index > first && isOver(line));
   const isClosed = lines[end] !== '';
@@ -38,7 +38,7 @@ function functionIn(source: string, head: string): string[] {
 }
 
 const own = functionIn(varint, 'export function readVarint').map((line) =>
-  // A remark for readers of the file; here the caption says such things.
+  // Strip trailing comments, because the figure's captions explain the code.
   line.replace(/ \/\/.*$/, ''),
 );
 

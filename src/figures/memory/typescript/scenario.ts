@@ -1,5 +1,5 @@
-// The engine's `readVarint` at work on a few bytes. It is handed bytes that tell when they are looked
-// at, so each step of the figure is something that the function has really done.
+// The scenario that steps through the engine's `readVarint`. The input is wrapped in a proxy that
+// traces each byte access, so every step of the figure reflects the function's real execution.
 
 import { hex, isFerrisError, type Recorded, readVarint } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -9,7 +9,7 @@ import { ENGINE } from './ports.ts';
 
 export interface ReadAction {
   readonly do: 'read';
-  /** One of the inputs, as hexadecimal digits. */
+  /** One of `INPUTS`, in hexadecimal. */
   readonly hex: string;
 }
 
@@ -21,9 +21,9 @@ export type ReadEvent =
 
 export interface ReadState {
   readonly hex: string;
-  /** Of the engine's listing, counted from 0. */
+  /** The current zero-based line of the engine's listing. */
   readonly line: number | undefined;
-  /** What the function gave back, or why it didn't. */
+  /** The function's return value or error message. */
   readonly result: string | undefined;
 }
 
@@ -51,7 +51,7 @@ function read(digits: string, trace: Context<ReadEvent>['trace']): void {
 
 const lineWith = (words: string) => ENGINE.lines.findIndex((line) => line.includes(words));
 
-/** Where the function was when this happened. */
+/** Returns the line of the listing at which the event occurred. */
 function lineOf(event: ReadEvent): number {
   switch (event.type) {
     case 'varint.given':

@@ -1,5 +1,5 @@
-// Functions that surprise people who come from another language. What the page shows is cut out
-// of this file, so it is what runs.
+// Examples of JavaScript pitfalls for programmers who come from other languages. The page extracts
+// its listings from this file, so the code shown is the code that runs.
 
 import { utf8 } from '../../../../engine/index.ts';
 import source from './traps.ts?raw';
@@ -36,13 +36,13 @@ export const TRAPS = {
 
 export type TrapName = keyof typeof TRAPS;
 
-/** The lines between the braces. */
+/** Returns the source of an example's body. */
 export function codeOf(name: TrapName): string {
   const [, body = ''] = new RegExp(`^  ${name}\\(.*\\n([^]*?)^  },`, 'm').exec(source) ?? [];
   return body.replace(/^ {4}/gm, '').trimEnd();
 }
 
-/** Runs it; a line for each `print`. */
+/** Runs an example and returns its output, one line per `print` call. */
 export function outputOf(name: TrapName): string {
   const lines: string[] = [];
   TRAPS[name]((...values) => lines.push(values.map((value) => JSON.stringify(value)).join(' ')));

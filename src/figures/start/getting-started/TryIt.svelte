@@ -1,13 +1,12 @@
 <script lang="ts">
-// A database of the reader's own, in this page: the console, with buttons.
+// A button-driven console for a real database in the page.
 //
-// The engine is loaded by the first press, from the same address that any page may
-// import it from. What was put is there after a reload; who has been here before
-// finds the database open.
+// The engine is loaded on the first button press, from the public URL that any page can import. The
+// data survives a reload, and the database opens automatically for returning visitors.
 import { onMount } from 'svelte';
 import type { FerrisConsole } from '../../../../engine/index.ts';
 
-/** One call and what came of it, as the console would show it. */
+/** A call and its result, as the console displays them. */
 interface Line {
   readonly id: number;
   readonly call: string;
@@ -15,7 +14,7 @@ interface Line {
   readonly failed: boolean;
 }
 
-/** As much of the module as is used here. */
+/** The part of the engine module that this component uses. */
 interface EngineModule {
   readonly FerrisConsole: new () => FerrisConsole;
 }
@@ -39,7 +38,10 @@ onMount(() => {
   if (hasBeenHere()) scan();
 });
 
-/** A browser that forbids storage throws at its mention: then there is nothing to come back to. */
+/**
+ * Reports whether the reader has opened the database before. If the browser blocks storage,
+ * accessing `localStorage` throws, and there is no saved data to reopen.
+ */
 function hasBeenHere(): boolean {
   try {
     return localStorage.getItem(BEEN_HERE) !== null;
@@ -52,7 +54,7 @@ function remember(): void {
   try {
     localStorage.setItem(BEEN_HERE, 'yes');
   } catch {
-    // The next visit begins with a closed database.
+    // Without the flag, the database simply starts closed on the next visit.
   }
 }
 
@@ -65,19 +67,19 @@ function open(): Promise<FerrisConsole> {
 }
 
 async function openFirst(): Promise<FerrisConsole> {
-  // The global of every page (src/site/Console.astro) knows the address of the module.
+  // The `ferrisdb` global (src/site/Console.astro) knows the module's URL.
   const { ferrisdb } = window as unknown as { ferrisdb: { load(): Promise<EngineModule> } };
   const engine = await ferrisdb.load();
   const shell = new engine.FerrisConsole();
   const { kind, runsIn, notice } = await shell.open({ name: NAME });
-  // Why it is somewhere else follows in parentheses, in words for programmers.
+  // Drop the technical reason for a fallback, which the notice gives in parentheses.
   place =
     notice?.split(' (')[0] ?? `The database, on ${kind === 'opfs' ? 'OPFS' : kind}, in ${runsIn}`;
   remember();
   return shell;
 }
 
-/** Does one thing, shows its answer, and then what the database holds. */
+/** Runs one call, shows its result and refreshes the list of entries. */
 async function run(call: string, act: (shell: FerrisConsole) => Promise<string>): Promise<void> {
   busy = true;
   try {

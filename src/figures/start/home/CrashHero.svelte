@@ -1,4 +1,7 @@
 <script lang="ts" module>
+// The home page's hero figure, in which the reader cuts the power to a store at any moment. It
+// plays once automatically, unless the reader prefers reduced motion or followed a link to a
+// specific moment.
 import { prepare } from '../../../player/history.ts';
 import { type CrashAction, crashHero } from './scenario.ts';
 
@@ -6,9 +9,6 @@ await prepare(crashHero);
 </script>
 
 <script lang="ts">
-// The hero of the home page. It begins to play by itself, once, because the question
-// is about any moment; it stays still for readers who asked for less motion, and
-// where a link shows another moment.
 import { onMount } from 'svelte';
 import Figure from '../../../player/Figure.svelte';
 import { figureOfLink } from '../../../player/link-figure.ts';
@@ -32,7 +32,7 @@ function isUntouched(): boolean {
   return player.cursor === player.posterCursor && player.branches.list.length === 1;
 }
 
-/** What can be done, and why not now if it can't. */
+/** Returns a button's handler and, if its action is unavailable, the reason. */
 function offer(name: CrashAction['do']) {
   const found = player.offers.find(({ action }) => action.do === name);
   return { unavailable: found?.unavailable, press: () => player.act({ do: name }) };

@@ -1,5 +1,6 @@
 <script lang="ts">
-// Who asked for what, what they were told, and, after a crash, whether it is there.
+// The customer list of the hero figure: each order, its acknowledgment and whether it survived a
+// crash.
 
 import type { StoreFigureEvent } from '../../shared/store/world.ts';
 import { type CrashState, newestOrder, type OrderState } from './projection.ts';
@@ -19,7 +20,7 @@ const current = $derived(
     ? newestOrder(state)
     : undefined,
 );
-/** Recovery has spoken: what customers were told can be held against what is there. */
+/** True after recovery, when acknowledgments can be compared with the recovered data. */
 const judged = $derived(state.cuts > 0 && state.phase === 'running');
 
 function fate({ inMemory, answer }: OrderState): string {
@@ -95,7 +96,7 @@ function fate({ inMemory, answer }: OrderState): string {
     font-weight: 600;
   }
 
-  /* A promise is a stamp: a full square. Without an answer it is an empty one. */
+  /* A confirmed order has a filled square, and an unconfirmed order an empty one. */
   .answer::before {
     display: inline-block;
     width: 0.62em;

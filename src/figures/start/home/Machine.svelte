@@ -1,8 +1,8 @@
 <script lang="ts">
-// The machine: memory above, the log on the disk below. An order travels from its
-// customer into the log, and from the log's end into memory. Every order has two
-// elements that never leave the page, so that they can travel both ways: its record,
-// and its row in memory, which lies behind the record while memory doesn't have it.
+// The machine in the hero figure, with memory above and the on-disk log below. An order moves from
+// its customer into the log, and from there into memory. Each order has two elements that stay in
+// the DOM so that they can animate in both directions: its log record, and its memory entry, which
+// is hidden behind the record while the order is not in memory.
 import type { Concept } from '../../../player/caption.ts';
 import type { StoreFigureEvent } from '../../shared/store/world.ts';
 import {
@@ -34,7 +34,7 @@ const currentRecord = $derived(recordOf(event));
 const currentEntry = $derived(
   event?.type === 'memtable.insert' ? new TextDecoder().decode(event.key) : undefined,
 );
-/** The first record of each log carries the name of its file. */
+/** The log file names, each placed at the file's first record. */
 const files = $derived(
   state.orders.flatMap(({ log }, index) =>
     log > 0 && state.orders.findIndex((other) => other.log === log) === index
@@ -57,7 +57,7 @@ function recordOf(now: StoreFigureEvent | undefined): OrderState | undefined {
   }
 }
 
-/** What is on a record's box, for those who can't see its shape. */
+/** Returns the text alternative for a record's box. */
 function spoken(order: OrderState): string {
   const bytes = order.size > 0 ? `, ${order.size} bytes at ${order.offset}` : '';
   return `Record of order ${order.number}: ${order.place}${bytes}`;
@@ -165,7 +165,7 @@ function spoken(order: OrderState): string {
     background: var(--surface);
   }
 
-  /* The lights go out in memory alone. These two colors are the same in both themes. */
+  /* Only the memory goes dark. These two colors are the same in both themes. */
   [data-power='off'] .memory {
     background: #080c0a;
     color: #a8b5ac;

@@ -1,5 +1,5 @@
 <script lang="ts">
-// The cable, and the one big button: it pulls the plug, and puts it back.
+// The power cord of the hero figure, and the button that cuts and restores the power.
 import Icon from '../../../identity/Icon.svelte';
 import type { CrashState } from './projection.ts';
 
@@ -14,7 +14,7 @@ const off = $derived(state.phase === 'off');
 
 <section class="power" aria-label="Power">
   <svg viewBox="0 0 168 120" aria-hidden="true" data-off={off ? '' : undefined}>
-    <!-- The wall: a plate with two holes. -->
+    <!-- The wall outlet. -->
     <path class="plate" d="M122 20h44v56h-44z" />
     <path class="hole" d="M136 40h16M136 56h16" />
     <path class="cord" data-end="in" d="M0 34C46 34 20 100 62 92C92 86 70 48 98 48" />

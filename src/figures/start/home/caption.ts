@@ -1,4 +1,4 @@
-// What each event means to somebody who waits for an answer.
+// Captions for the hero figure, which explain each event from a customer's point of view.
 
 import type { EventOf, Recorded } from '../../../../engine/index.ts';
 import type { Caption, CaptionPart } from '../../../player/caption.ts';
@@ -77,7 +77,7 @@ function powerCaption(event: StoreFigureEvent, state: CrashState): Caption {
   }
 }
 
-/** The verdict of the figure: what was promised, and what is there. */
+/** Compares the confirmed orders with the recovered ones. */
 function opened(state: CrashState): Caption {
   if (state.cuts === 0) return ['The store is open, and waits for orders.'];
   const promised = confirmed(state);
@@ -89,7 +89,7 @@ function opened(state: CrashState): Caption {
   return [verdict, ...unanswered(state).flatMap(afterwards)];
 }
 
-/** An order that nobody was promised may go either way. */
+/** Describes an unconfirmed order, which may or may not have survived. */
 function afterwards(order: OrderState): CaptionPart[] {
   const who = ` ${name(order)} was never confirmed, `;
   return order.inMemory

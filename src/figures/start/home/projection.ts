@@ -1,52 +1,52 @@
-// What customers were told, what memory holds, and what is on the disk.
+// State of the hero figure: the customers' acknowledgments and the contents of memory and disk.
 //
-//     customers   asked ──────────────────────────────────────> told
-//     log            appended ──> durable      after a cut: replayed, or lost
-//     memory                             inserted      replayed: inserted again
+//     customers   requested ──────────────────────────────────> confirmed
+//     log            appended ──> durable      after a power cut: replayed or lost
+//     memory                             inserted      on replay: inserted again
 //
-// 1. A record is `volatile` until the file system says how far the log is durable.
-// 2. A power cut empties memory and nothing else.
-// 3. Once recovery is done, a record that it did not replay is lost.
+// 1. A record is `volatile` until the file system reports that the log is durable up to its end.
+// 2. A power cut empties memory and leaves the log in place.
+// 3. When recovery ends, any record that it did not replay is lost.
 
 import { type EventOf, type Recorded, text } from '../../../../engine/index.ts';
 import type { StoreFigureEvent } from '../../shared/store/world.ts';
 
-/** What one customer knows: the request went out; the answer came; it never will. */
+/** The status of a customer's request. `none` means that no response will ever arrive. */
 export type Answer = 'waiting' | 'confirmed' | 'none';
 
-/** Where an order's record is. `sent`: on its way to the log. `torn`: a part of it got there. */
+/** The state of an order's record. `sent` means not yet appended, and `torn` partly persisted. */
 export type Place = 'sent' | 'volatile' | 'durable' | 'lost' | 'torn';
 
-/** One order from the customer's pen to the log. */
+/** The state of one order, from the request to its log record. */
 export interface OrderState {
   readonly number: number;
   readonly key: string;
   readonly value: string;
   readonly answer: Answer;
   readonly place: Place;
-  /** The log that its record was appended to, and where; 0 before. */
+  /** The number of the log that holds the record, or 0 before it is appended. */
   readonly log: number;
   readonly offset: number;
   readonly size: number;
-  /** Found whole by the recovery under way, or by the last one. */
+  /** True if the current or most recent recovery replayed the record. */
   readonly replayed: boolean;
-  /** The table in memory has it. */
+  /** True if the order is in the memtable. */
   readonly inMemory: boolean;
 }
 
 export type Phase = 'running' | 'off' | 'dark' | 'recovering';
 
 export interface CrashState {
-  /** `dark`: the power is back, and nothing has been opened yet. */
+  /** `dark` means that the power is back but the store has not been opened yet. */
   readonly phase: Phase;
   readonly orders: readonly OrderState[];
-  /** How often the power was cut. */
+  /** The number of power cuts so far. */
   readonly cuts: number;
 }
 
 export const NO_ORDERS: CrashState = { phase: 'running', orders: [], cuts: 0 };
 
-/** Pure; the events it doesn't know change nothing. */
+/** Folds one event into the state without mutating it. Other event types are ignored. */
 export function projectCrash(state: CrashState, { event }: Recorded<StoreFigureEvent>): CrashState {
   switch (event.type) {
     case 'client.write':
@@ -66,22 +66,22 @@ export function projectCrash(state: CrashState, { event }: Recorded<StoreFigureE
   }
 }
 
-/** The order that `state` is busy with: the newest one. */
+/** Returns the most recent order. */
 export function newestOrder(state: CrashState): OrderState | undefined {
   return state.orders.at(-1);
 }
 
-/** The order whose record starts there. */
+/** Returns the order whose record starts at `offset` in `log`. */
 export function orderAt(state: CrashState, log: number, offset: number): OrderState | undefined {
   return state.orders.findLast((order) => order.log === log && order.offset === offset);
 }
 
-/** Orders whose customers have an answer. */
+/** Returns the orders that were acknowledged. */
 export function confirmed(state: CrashState): OrderState[] {
   return state.orders.filter(({ answer }) => answer === 'confirmed');
 }
 
-/** Orders whose customers were left waiting when the power went. */
+/** Returns the orders that were not acknowledged. */
 export function unanswered(state: CrashState): OrderState[] {
   return state.orders.filter(({ answer }) => answer !== 'confirmed');
 }
@@ -144,7 +144,7 @@ function cutShort(order: OrderState): OrderState {
   return { ...order, answer, place, inMemory: false };
 }
 
-/** What the disk made of a record that was not durable when the power went. */
+/** Applies the effect of a power cut to a record that was not yet durable. */
 function inDoubt(order: OrderState, { file, sectors }: EventOf<'power.file'>): OrderState {
   if (order.place !== 'volatile' || logOf(file) !== order.log) return order;
   const end = order.offset + order.size;
@@ -160,13 +160,13 @@ function replayed(state: CrashState, { log, offset }: EventOf<'wal.replay.record
   return each(state, (order) => (order === found ? { ...order, replayed: true } : order));
 }
 
-/** A record that recovery has read is on the disk, and recovery has synced the log. */
+/** Settles an order after recovery. A replayed record is durable because recovery syncs the log. */
 function judged(order: OrderState): OrderState {
   if (order.replayed) return { ...order, place: 'durable' };
   return order.place === 'torn' ? order : { ...order, place: 'lost' };
 }
 
-/** `000002.wal` is log 2. */
+/** Parses a log's number from its file name: `000002.wal` is log 2. */
 function logOf(file: string): number {
   return Number.parseInt(file, 10);
 }

@@ -1,10 +1,9 @@
-// A crash survived: customers send orders, the store confirms each when it is durable,
-// and at any event of that the reader pulls the plug.
+// The scenario of the hero figure. Customers send orders, the store confirms each one once it is
+// durable, and the reader can cut the power at any event.
 //
-// The world is a real store on a disk that can die. Of its many events this figure
-// keeps those that change the picture: the orders, their records, what is durable,
-// what is in memory, the power, recovery. (How the log and the manifest come to be
-// is left to the chapters.) So a cut can be made at any event that can be seen.
+// The simulation runs a real store on a faulty disk. It keeps only the events that change the
+// picture: orders, log records, syncs, memtable inserts, power changes and recovery. The chapters
+// cover the creation of the log and the manifest. Every visible event is a possible crash point.
 
 import { FileHeader, Random, type Recorded } from '../../../../engine/index.ts';
 import type { Context, Cut, Mark, Offer, Scenario } from '../../../player/scenario.ts';
@@ -18,7 +17,7 @@ import {
 import { caption } from './caption.ts';
 import { type CrashState, NO_ORDERS, projectCrash } from './projection.ts';
 
-/** What customers order, in turn. When all is sold the shop is closed. */
+/** The customers' orders, in sequence. No more orders are accepted after the last one. */
 export const ORDERS = [
   'two coffees',
   'lemon cake',
@@ -32,17 +31,17 @@ export const ORDERS = [
 
 export type CrashAction = { readonly do: 'order' } | { readonly do: 'restart' } | Cut;
 
-/** The store, and how much of the story has been told. */
+/** The simulated store and a count of its visible events. */
 interface Shop {
   readonly world: StoreWorld;
-  /** Events so far. What the disk does in a power cut depends on the moment, as luck does. */
+  /** The event count seeds the disk, so the outcome of a power cut depends on its timing. */
   readonly told: { events: number };
   readonly seed: number;
 }
 
 type CrashScenario = Scenario<Shop, CrashAction, CrashState, StoreFigureEvent>;
 
-/** The order that is under way while the page asks its question. */
+/** The number of the order that is in flight in the figure's initial still frame. */
 const ASKING_ORDER = 4;
 
 export const crashHero: CrashScenario = {
@@ -94,7 +93,7 @@ function order(world: StoreWorld): void {
   applyStoreAction(world, { do: 'write', operations, sync: 'full' });
 }
 
-/** Of the files only the log, and of its life only what comes after its header. */
+/** Keeps the events in `SHOWN`, and file events about a log except for the sync of its header. */
 function isShown(event: StoreFigureEvent): boolean {
   switch (event.type) {
     case 'file.sync':
@@ -127,7 +126,7 @@ function isLog(file: string): boolean {
   return file.endsWith('.wal');
 }
 
-/** In the log, not durable, not confirmed: the moment that poses the question. */
+/** Matches the still frame's event: `ASKING_ORDER` is appended but not durable or confirmed. */
 function isQuestion(
   { event }: Recorded<StoreFigureEvent>,
   index: number,

@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// The figure that compares an LSM tree and a B-tree under the same workload.
 import { prepare } from '../../../player/history.ts';
 import { both } from './scenario.ts';
 

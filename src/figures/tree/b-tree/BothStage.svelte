@@ -1,5 +1,5 @@
 <script lang="ts">
-// Both trees side by side over one load, and below them what each has cost so far.
+// The stage of the comparison figure: both trees side by side, above charts of their costs so far.
 import LevelTree from '../../../marks/LevelTree.svelte';
 import type { Player } from '../../../player/player.svelte.ts';
 import GrowthCharts from './GrowthCharts.svelte';
@@ -23,7 +23,7 @@ const batch = $derived(
   player.run.history.actions.find((action) => action.do === 'load')?.batch ?? BATCH,
 );
 
-/** Keys begin with k and seven digits, those that came in order with z. */
+/** Maps a key to a position from 0 to 1. Random keys start with k, and sequential keys with z. */
 function placeOf(key: string): number {
   const part = Number(key.slice(1)) / 10_000_000;
   return key.startsWith('z') ? 0.85 + Math.min(part * 10_000, 1) * 0.15 : part * 0.85;
@@ -37,7 +37,7 @@ function resize(change: Partial<Sizes>): void {
   player.seek(player.length);
 }
 
-/** The same operations, so many keys at a time. */
+/** Reruns the same operations with `keys` keys per batch. */
 function regroup(keys: number): void {
   const actions = player.run.history.actions.map(
     (action): BothAction => (action.do === 'load' ? { ...action, batch: keys } : action),
@@ -46,7 +46,7 @@ function regroup(keys: number): void {
   player.seek(player.length);
 }
 
-/** A link may hold a size that no menu offers. */
+/** Adds the current size to the menu's choices, because a share link may contain other sizes. */
 function offered(sizesOffered: readonly number[], size: number): readonly number[] {
   return sizesOffered.includes(size) ? sizesOffered : [...sizesOffered, size].sort((a, b) => a - b);
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Three jobs, a structure and a size for each; then the engine does them.
+// Exercise: choose a structure and a size for each of three workloads, which the engine then runs.
 import type { Snippet } from 'svelte';
 import Exercise from '../../../exercise/Exercise.svelte';
 import {

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Bytes written, bytes read, and space, as they grow: a line for each structure.
+// Line charts of bytes written, bytes read and disk space over time, with one line per structure.
 import '../../../marks/line-charts.css';
 import { shortBytes } from '../../../marks/level-tree.ts';
 import Lazy from '../../../player/Lazy.svelte';
@@ -8,7 +8,7 @@ import type { Point } from './projection.ts';
 import { SIDES, type SideName } from './sides.ts';
 
 interface Props {
-  /** Up to now, and of the whole run. */
+  /** The points up to the cursor. `all` covers the whole run and sets the scales. */
   points: readonly Point[];
   all: readonly Point[];
 }
@@ -24,7 +24,7 @@ const NAMES: Record<SideName, string> = { lsm: 'log-structured', btree: 'B-tree'
 let tableOpen = $state(false);
 const width = $derived(Math.max(all.at(-1)?.operations ?? 1, 1));
 const last = $derived(points.at(-1));
-/** Of each chart the highest value of the run, rounded up: the top of its scale. */
+/** The top of each chart's scale: the highest value of the run, rounded up. */
 const tops = $derived(
   Object.fromEntries(
     CHARTS.map(([chart]) => [
@@ -34,7 +34,7 @@ const tops = $derived(
   ) as Record<keyof Counted, number>,
 );
 
-/** To two digits, the second of them even. */
+/** Rounds up to two significant digits, the second of which is even. */
 function roundUp(value: number): number {
   const step = 2 * 10 ** (String(Math.ceil(value)).length - 2);
   return Math.max(Math.ceil(value / step) * step, 2);

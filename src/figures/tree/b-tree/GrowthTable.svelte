@@ -1,5 +1,5 @@
 <script lang="ts">
-// What the charts show, in numbers; fetched when somebody opens it.
+// The data of GrowthCharts.svelte as a table, loaded when the reader opens it.
 import type { Point } from './projection.ts';
 
 let { points }: { points: readonly Point[] } = $props();

@@ -1,15 +1,15 @@
 <script lang="ts">
-// A B-tree as it stands, level by level, and its file, page by page: what is alive, what is garbage.
+// A drawing of a B-tree by level, and a map of its file that distinguishes live pages from garbage.
 import type { TreeState } from './projection.ts';
 
 interface Props {
   tree: TreeState;
-  /** Page that the event reads or writes. */
+  /** The page that the current event reads or writes. */
   current: number | undefined;
 }
 let { tree, current }: Props = $props();
 
-/** More boxes than this are too narrow for numbers. */
+/** A level with more pages than this has no room for page numbers. */
 const LABELS_MAX = 12;
 const COLUMNS = 60;
 

@@ -1,10 +1,11 @@
 <script lang="ts">
-// How much more does a B-tree write for keys in no order? The answer is what the figure counts.
+// Prediction: how much more does a B-tree write for random keys? The answer comes from the figure's
+// measurements.
 import Prediction from '../../../exercise/Prediction.svelte';
 import { both } from './scenario.ts';
 
 interface Props {
-  /** Bytes of the B-tree for each byte of the other, and where that is seen. */
+  /** The ratio of B-tree to LSM bytes written. `cursor` is the point at which it is measured. */
   ratio: number;
   cursor: number;
 }

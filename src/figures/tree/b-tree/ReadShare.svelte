@@ -1,4 +1,5 @@
 <script lang="ts">
+// A plot of the bytes transferred per operation against the percentage of reads, for both trees.
 import SweepPlot from '../../../sweep/SweepPlot.svelte';
 import type { Values } from '../../../sweep/sweep.ts';
 import { readShare } from './sweeps.ts';

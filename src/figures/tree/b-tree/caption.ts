@@ -1,4 +1,4 @@
-// The sentence for each event of the two structures.
+// Captions for the events of the figure that compares an LSM tree and a B-tree.
 
 import { type EventOf, type Recorded, text } from '../../../../engine/index.ts';
 import { shortBytes } from '../../../marks/level-tree.ts';

@@ -1,4 +1,5 @@
-// Three jobs with bounds, and what each structure and size needs for them: by doing the job.
+// The "Choose by workload" exercise: three jobs with I/O limits, and a check that runs each job on
+// the chosen structure.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import type { Counted } from './counted-files.ts';
@@ -15,7 +16,7 @@ export interface Job {
   readonly readMax: number;
 }
 
-/** A structure and the size of its parts: `lsm 4096`, `btree 512`. */
+/** A structure and its memtable or page size: `lsm 4096`, `btree 512`. */
 export type ChoiceName = `${SideName} ${number}`;
 
 export const MEMORY_BYTES = 24576;
@@ -60,10 +61,10 @@ export const JOBS: readonly Job[] = [
   },
 ];
 
-/** What the reader has chosen for each job, by its id. */
+/** The reader's choice for each job, by job ID. */
 export type Choices = Readonly<Record<string, ChoiceName | undefined>>;
 
-/** Does a job with a structure; the same each time. */
+/** Runs a job on the chosen structure and returns its I/O counts. The result is deterministic. */
 export function doJob(job: Job, choice: ChoiceName): Counted {
   const [name, size] = choice.split(' ') as [SideName, string];
   const bytes = Number(size);

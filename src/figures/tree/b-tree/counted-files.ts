@@ -1,8 +1,8 @@
-// Files in memory that count what is appended to them, and what is read.
+// An in-memory storage backend that counts the bytes appended and read.
 
 import { type File, MemoryFiles } from '../../../../engine/index.ts';
 
-/** Bytes, since the beginning; `spaceBytes` is what the files take now. */
+/** Cumulative bytes written and read, and the current total size of the files. */
 export interface Counted {
   readonly writtenBytes: number;
   readonly readBytes: number;

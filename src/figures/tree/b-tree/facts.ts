@@ -1,4 +1,4 @@
-// What the page says in numbers, found by running the engine when the page is built.
+// Numbers and link targets for the B-tree page, computed at build time by running the engine.
 
 import { run, scriptOf } from '../../../player/history.ts';
 import { measureAll, type Values } from '../../../sweep/sweep.ts';
@@ -22,7 +22,7 @@ function stateAt(cursor: number): BothState {
 const inserted = stateAt(loadAt(whole.entries, 1));
 const last = inserted.points.at(-1);
 
-/** After the inserts of the script. */
+/** Measurements taken after the script's inserts. */
 export const INSERTED = {
   cursor: loadAt(whole.entries, 1),
   operations: last?.operations ?? 0,
@@ -33,21 +33,23 @@ export const INSERTED = {
   livePages: inserted.tree.live.size,
 } as const;
 
-/** Bytes that the B-tree has written for each byte of the other. */
+/** The ratio of the bytes written by the B-tree to those written by the LSM tree. */
 export const RATIO =
   Math.round((INSERTED.btreeWritten * 10) / Math.max(INSERTED.lsmWritten, 1)) / 10;
 
-/** The same for batches of other sizes. */
+/** The same ratio for each batch size. */
 export const RATIOS = BATCHES.map((batch) => {
   const { lsm, btree } = writtenBy([loadOf('inserts', INSERTED.operations, 0, batch)]);
   return { batch, lsm, btree, ratio: (btree / lsm).toFixed(1) };
 });
 
-/** The first batch that splits a leaf. */
+/** The cursor at the first leaf split. */
 export const SPLIT_CURSOR = cursorOf('btree.split');
 export const VACUUM_CURSOR = cursorOf('btree.vacuum');
 
-/** How many reads of 100 it takes until the B-tree moves fewer bytes, of those that were tried. */
+/**
+ * The lowest measured read percentage from which the B-tree transfers no more bytes than the LSM.
+ */
 export const CROSSING: number = (() => {
   const { values } = readShare.x;
   const at = values.findLastIndex((_, i) => {
@@ -57,7 +59,7 @@ export const CROSSING: number = (() => {
   return values[at + 1] ?? 100;
 })();
 
-/** The same number of inserts in no order and in order. */
+/** Bytes written for the same number of inserts in sequential and in random order. */
 export const IN_ORDER = writtenBy([loadOf('in order', INSERTED.operations)]);
 export const AT_RANDOM = writtenBy([loadOf('inserts', INSERTED.operations)]);
 

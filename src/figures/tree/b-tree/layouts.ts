@@ -1,3 +1,3 @@
-// The layout tables of a page, for the page that prints them.
+// Re-exports the B-tree page layouts for the chapter that prints them.
 
 export { CommitPage, PageHeader } from '../../../../engine/index.ts';

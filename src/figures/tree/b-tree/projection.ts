@@ -1,9 +1,12 @@
-// Both shapes, folded from the events of both, and what has been counted.
+// State of the comparison figure: the shapes of both trees and their I/O counts, folded from
+// events.
 //
-//     btree.page.write --> a new page    btree.commit --> pages freed    btree.vacuum --> a new file
+//     btree.page.write --> a new page
+//     btree.commit     --> pages freed
+//     btree.vacuum     --> a new file
 //
-// A page of the B-tree lives from its commit until a commit frees it. What lies in the file and is
-// not alive is garbage.
+// A B-tree page is live from its commit until a later commit frees it. Any other page in the file
+// is garbage.
 
 import type { EngineEvent, EventOf, Recorded } from '../../../../engine/index.ts';
 import { text } from '../../../../engine/index.ts';
@@ -21,22 +24,22 @@ export interface TreePage {
 }
 
 export interface TreeState {
-  /** Number of its file. */
+  /** The number of the tree's file. */
   readonly file: number;
-  /** Nodes that can be reached from the root; those of a commit under way too. */
+  /** The pages reachable from the root, including those of a commit in progress. */
   readonly live: ReadonlyMap<number, TreePage>;
-  /** Pages of the file. */
+  /** The number of pages in the file. */
   readonly pages: number;
   readonly root: number;
   readonly commits: number;
   readonly splits: number;
-  /** Pages that the last write has made. */
+  /** The pages created by the latest write. */
   readonly fresh: readonly number[];
-  /** Pages of the file that a vacuum is filling. */
+  /** The pages that a vacuum in progress has copied to the new file. */
   readonly copied: ReadonlyMap<number, TreePage>;
 }
 
-/** What was counted after so many operations. */
+/** The I/O counts of both trees after a number of operations. */
 export interface Point {
   readonly operations: number;
   readonly lsm: Counted;
@@ -50,7 +53,7 @@ export interface BothState {
   readonly tree: TreeState;
   readonly points: readonly Point[];
   readonly keys: number;
-  /** What this event reads or writes: a table, a page. */
+  /** The table or page that the current event reads or writes. */
   readonly table: number | undefined;
   readonly page: number | undefined;
 }
@@ -144,7 +147,7 @@ function written(tree: TreeState, event: EventOf<'btree.page.write'>): TreeState
   return { ...tree, live, pages: Math.max(tree.pages, page + 1), fresh: [...tree.fresh, page] };
 }
 
-/** The copy is the tree from now on. */
+/** Replaces the tree with the copy that the vacuum made. */
 function vacuumed(tree: TreeState, { to, pages }: EventOf<'btree.vacuum'>): TreeState {
   const root = [...tree.copied.values()].reduce((top, page) =>
     page.level >= top.level ? page : top,

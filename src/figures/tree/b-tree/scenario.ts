@@ -1,4 +1,4 @@
-// The figure of both, and the places of its sweep.
+// The scenario that compares an LSM tree and a B-tree. The sweep in sweeps.ts also uses it.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Mark, Offer, Scenario } from '../../../player/scenario.ts';
@@ -11,7 +11,7 @@ import { type BothAction, type BothEvent, BothWorld } from './world.ts';
 export const SIZES: Sizes = { memtableBytes: 4096, pageBytes: 512, memoryBytes: 16384 };
 export const PAGE_SIZES: readonly number[] = [256, 512, 1024, 2048];
 export const MEMTABLE_SIZES: readonly number[] = [1024, 4096, 16384];
-/** Keys written at once, unless the reader chooses otherwise. */
+/** The default number of keys per write batch. */
 export const BATCH = 8;
 export const BATCHES: readonly number[] = [1, 8, 32, 100];
 
@@ -49,7 +49,7 @@ export const both: Scenario<BothWorld, BothAction, BothState, BothEvent> = {
   poster: (entries) => loadAt(entries, 1),
 };
 
-/** How many events in the load number `index` begins. */
+/** Returns the cursor at which load number `index` (zero-based) begins. */
 export function loadAt(entries: readonly Recorded<BothEvent>[], index: number): number {
   const loads = entries.filter(({ event }) => event.type === 'client.load');
   return loads[index]?.index ?? entries.length;
@@ -85,7 +85,7 @@ function label(action: BothAction): string {
   return LABELS[action.kind];
 }
 
-/** What one press does. */
+/** The number of operations per button press. */
 const PRESSES: Record<Kind, number> = {
   inserts: 160,
   'in order': 160,

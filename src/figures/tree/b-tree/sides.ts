@@ -1,12 +1,12 @@
-// The two structures behind one interface, each on a disk of its own whose bytes are counted.
+// The LSM store and the B-tree behind one interface, each on its own byte-counting storage.
 //
-//     write, get, scan ──> Store ──> counted files      written, read, space: what the files
-//     write, get, scan ──> BTree ──> counted files      were asked for
+//     write, get, scan ──> Store ──> counted files      bytes written, bytes read and
+//     write, get, scan ──> BTree ──> counted files      space are measured at the files
 //
-// 1. Both sync every batch, and both may keep the same number of bytes in memory: the store as
-//    memtable and block cache, the B-tree as pages.
-// 2. Work that is due is done at once: the store's compactions, and a vacuum of the B-tree when
-//    its file has so many pages for each one that can be reached. So what is counted is the whole.
+// 1. Both sync every batch and have the same memory budget. The store spends it on its memtable and
+//    block cache, and the B-tree on cached pages.
+// 2. Background work runs as soon as it is due, so the counts include it. For the store that is
+//    compaction; for the B-tree, a vacuum when the file exceeds `VACUUM_AT` pages per live page.
 
 import { Batch, BTree, type EngineEvent, Store, utf8 } from '../../../../engine/index.ts';
 import { type Counted, CountedFiles } from './counted-files.ts';
@@ -16,23 +16,23 @@ export type SideName = 'lsm' | 'btree';
 export const SIDES: readonly SideName[] = ['lsm', 'btree'];
 
 export interface Sizes {
-  /** Of the store: what fills up before it is written as a table. */
+  /** The size at which the store flushes its memtable. */
   readonly memtableBytes: number;
-  /** Of the B-tree. */
+  /** The B-tree's page size. */
   readonly pageBytes: number;
-  /** What either may keep in memory. */
+  /** The memory budget of each structure. */
   readonly memoryBytes: number;
 }
 
 export interface Side {
   write(operations: readonly Operation[]): void;
   get(key: string): boolean;
-  /** Reads so many keys from here on; returns how many there were. */
+  /** Reads up to `limit` keys starting at `from`, and returns the number read. */
   scan(from: string, limit: number): number;
   readonly counted: Counted;
 }
 
-/** A vacuum is due when the file has this many pages for each that can be reached. */
+/** A vacuum runs when the file has more than this many pages per live page. */
 export const VACUUM_AT = 4;
 const VACUUM_PAGES_MIN = 64;
 const BLOCK_BYTES = 512;

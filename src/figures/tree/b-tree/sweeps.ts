@@ -1,4 +1,4 @@
-// What reads and writes cost in each, against how many of the operations are reads.
+// A parameter sweep of each tree's I/O per operation against the percentage of reads.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Measure, Sweep, Values } from '../../../sweep/sweep.ts';
@@ -52,7 +52,7 @@ export const readShare: Sweep = {
   measure: measureBoth,
 };
 
-/** Bytes written and read for each operation of the last load. */
+/** Computes the bytes written and read per operation during the last load. */
 export function measureBoth(entries: readonly Recorded<BothEvent>[]): Values {
   const at = entries.findLastIndex(({ event }) => event.type === 'client.load');
   const counts = (from: number, to: number) =>

@@ -1,8 +1,8 @@
-// What is asked of both structures: the same operations for whoever asks with the same seed.
+// The workload generator for both trees. The same seed always produces the same operations.
 //
-//     inserts     new keys, in no order           overwrites   keys that are there, again
-//     in order    new keys, ascending             reads, scans of keys that are there
-//     mixed       reads and overwrites, so many of a hundred reads
+//     inserts     new keys, in random order       overwrites     writes to existing keys
+//     in order    new keys, ascending             reads, scans   start at existing keys
+//     mixed       a given percentage of reads; the rest are overwrites
 
 import { Random } from '../../../../engine/index.ts';
 
@@ -16,10 +16,10 @@ export const KINDS: readonly Kind[] = [
   'mixed',
 ];
 
-/** A key, and what it becomes; null: it is deleted. */
+/** A key and its new value. A null value deletes the key. */
 export type Operation = readonly [key: string, value: string | null];
 
-/** One thing that is done: a batch written, a key read, some keys scanned. */
+/** One request: a batch write, a point read or a scan. */
 export type Step =
   | { readonly do: 'write'; readonly operations: readonly Operation[] }
   | { readonly do: 'get'; readonly key: string }
@@ -28,18 +28,18 @@ export type Step =
 export const SCAN_KEYS = 20;
 const VALUE_CHARACTERS = 40;
 
-/** What is to be done. */
+/** The parameters of one phase of a workload. */
 export interface Load {
   readonly kind: Kind;
-  /** Keys that are written or read, scans that are made. */
+  /** The number of operations. Each key written, key read or scan counts as one. */
   readonly operations: number;
-  /** Keys that are written at once. */
+  /** The number of keys per write batch. */
   readonly batch: number;
-  /** Of a hundred operations of a mixture. */
+  /** The percentage of reads in a mixed load. */
   readonly reads: number;
 }
 
-/** Makes loads, one after the other: it knows which keys there are. */
+/** Generates successive loads and tracks which keys exist. */
 export class Workload {
   readonly #random: Random;
   readonly #keys: string[] = [];
@@ -54,7 +54,7 @@ export class Workload {
     return this.#keys.length;
   }
 
-  /** The steps of a load. Reads of an empty database read what isn't there. */
+  /** Yields the steps of a load. Reads of an empty database use a key that does not exist. */
   *steps({ kind, operations, batch, reads }: Load): Generator<Step, void, void> {
     let batched: Operation[] = [];
     for (let i = 0; i < operations; i++) {

@@ -1,8 +1,9 @@
-// The same loads into a log-structured tree and into a B-tree, step by step.
+// The simulation behind the comparison figure, which applies each step of a workload to both an LSM
+// tree and a B-tree.
 //
-// 1. Every event is stamped with who said it: node 1 is the store, node 2 the B-tree, 0 the client.
-// 2. Only what changes the shape of either is told, and pages and blocks that are read. After each
-//    batch, and after some reads, the client says what has been counted so far.
+// 1. Every event is stamped with its source: node 0 is the client, 1 the store and 2 the B-tree.
+// 2. Only structural changes and reads of pages and blocks are traced. The client reports the I/O
+//    counts after each batch or scan, and after every few point reads.
 
 import type { EngineEvent } from '../../../../engine/index.ts';
 import type { Context } from '../../../player/scenario.ts';
@@ -20,7 +21,7 @@ export type ClientEvent =
   | { readonly type: 'client.scan'; readonly from: string; readonly limit: number }
   | {
       readonly type: 'client.measure';
-      /** Operations so far: keys written, keys read, scans. */
+      /** The total so far of keys written, keys read and scans. */
       readonly operations: number;
       readonly keys: number;
       readonly counted: readonly [lsm: Counted, btree: Counted];
@@ -45,7 +46,7 @@ const TOLD: ReadonlySet<string> = new Set<EngineEvent['type']>([
   'store.flush.end',
 ]);
 
-/** Reads between two measurements. */
+/** The number of point reads between two measurements. */
 const READS_MEASURED = 8;
 
 export class BothWorld {
@@ -119,7 +120,7 @@ function said(step: Step): ClientEvent {
   return { type: 'client.scan', from: step.from, limit: SCAN_KEYS };
 }
 
-/** Does a step on one side. */
+/** Applies a step to one structure. */
 export function done(side: Side, step: Step): void {
   if (step.do === 'write') side.write(step.operations);
   else if (step.do === 'get') side.get(step.key);

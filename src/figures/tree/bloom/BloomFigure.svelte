@@ -1,4 +1,5 @@
 <script lang="ts">
+// The Bloom filter figure, which shows the bits that each key sets and each lookup tests.
 import Figure, { type Brought } from '../../../player/Figure.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import BloomStage from './BloomStage.svelte';

@@ -1,5 +1,6 @@
 <script lang="ts">
-// The bits of the filter, those of the current key among them, and what it has answered so far.
+// The stage of the Bloom filter figure: the bit array with the current key's probes marked, and the
+// false positive count so far.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import type { FilterAction } from './filter.ts';
 import { isSet, setCount } from './projection.ts';
@@ -11,9 +12,9 @@ interface Props {
 }
 let { player, fixedKeys = false }: Props = $props();
 
-/** A larger filter is drawn with several bits in a cell. */
+/** A filter with more bits than this is drawn with several bits per cell. */
 const CELLS_MAX = 256;
-/** Up to so many, cells are larger. */
+/** Up to this many cells are drawn at a larger size. */
 const FEW_CELLS = 160;
 const KEYS_SHOWN = 16;
 
@@ -26,7 +27,7 @@ const perCell = $derived.by(() => {
   while (now.bitCount / bits > CELLS_MAX) bits *= 2;
   return bits;
 });
-/** Of each cell, how many of its bits are set. */
+/** The number of set bits in each cell. */
 const cells = $derived(
   Array.from({ length: Math.ceil(now.bitCount / perCell) }, (_, cell) => {
     let count = 0;
@@ -34,7 +35,7 @@ const cells = $derived(
     return count;
   }),
 );
-/** Cell -> which of the key's bits it holds, counted from 1, and whether one of them is 0. */
+/** Maps a cell to the one-based numbers of the probes that hit it, and whether one found a 0. */
 const probed = $derived.by(() => {
   const found = new Map<number, { numbers: number[]; zero: boolean; looked: boolean }>();
   for (const [index, place] of (now.shown?.places ?? []).entries()) {
@@ -49,7 +50,7 @@ const probed = $derived.by(() => {
   }
   return found;
 });
-/** Places of one key may coincide. */
+/** Labels a cell with its probe numbers. Several probes of one key can hit the same cell. */
 const textOf = (numbers: readonly number[]) =>
   numbers.length > 2 ? `${numbers.length}×` : numbers.join(' ');
 const verdict = $derived(now.shown?.verdict);
@@ -69,7 +70,7 @@ const bitsPerKey = $derived(build?.do === 'build' ? build.bitsPerKey : 8);
 const withCurrent = (values: readonly number[], value: number) =>
   values.includes(value) ? values : [...values, value].sort((a, b) => a - b);
 
-/** The same questions to another filter. */
+/** Reruns the same lookups against a filter with different parameters. */
 function rebuild(change: { keys?: number; bitsPerKey?: number }): void {
   const { history } = player.run;
   const actions = history.actions.map(

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Find the block size at which the table is small and a lookup reads little.
+// Exercise: choose a block size that keeps both the compressed table and each lookup's read small.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import Compression from './Compression.svelte';

@@ -1,4 +1,5 @@
 <script lang="ts">
+// The compression figure, which compares lookups in an uncompressed and a compressed table.
 import Figure, { type Brought } from '../../../player/Figure.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import CompressionStage from './CompressionStage.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Two tables on one scale of bytes, block over block.
+// The stage of the compression figure: the blocks of both tables, drawn to the same scale.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import {
   BLOCK_BYTES,
@@ -19,11 +19,11 @@ const LABELS: Record<ValueKind, string> = {
   mixed: 'some of each',
 };
 
-/** A block of less than this share of the row has no room for its size on a phone. */
+/** A block smaller than 1/12 of the row has no room for its size label on a narrow screen. */
 const SMALL_SHARE = 12;
 
 const now = $derived(player.state);
-/** Of the larger table when it is whole, so that nothing moves while blocks come. */
+/** The final size of the larger table, so that the scale stays fixed as blocks are added. */
 const scaleBytes = $derived(Math.max(...player.stateAt(player.length).tables.map(dataBytes), 1));
 const write = $derived(player.run.history.actions.find((action) => action.do === 'write'));
 
@@ -31,7 +31,7 @@ function dataBytes({ blocks: all }: TableState): number {
   return all.reduce((sum, { size }) => sum + size, 0);
 }
 
-/** The two tables have their entries in the same blocks. */
+/** Reports whether a block was left uncompressed, by comparing it with the plain table's block. */
 function isRaw(table: TableState, index: number): boolean {
   return table.number !== PLAIN && table.blocks[index]?.size === now.tables[0]?.blocks[index]?.size;
 }

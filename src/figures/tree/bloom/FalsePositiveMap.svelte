@@ -1,4 +1,5 @@
 <script lang="ts">
+// A plot of the false positive rate against both bits per key and the number of keys.
 import SweepPlot from '../../../sweep/SweepPlot.svelte';
 import type { Values } from '../../../sweep/sweep.ts';
 import { falsePositiveMap } from './sweeps.ts';

@@ -1,4 +1,5 @@
 <script lang="ts">
+// A plot of the measured and the theoretical false positive rate against bits per key.
 import SweepPlot from '../../../sweep/SweepPlot.svelte';
 import type { Values } from '../../../sweep/sweep.ts';
 import { falsePositives } from './sweeps.ts';

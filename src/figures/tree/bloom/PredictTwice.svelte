@@ -1,5 +1,6 @@
 <script lang="ts">
-// Twice the bits: how many mistakes are left? The answer is counted.
+// Prediction: how does doubling the bits per key change the false positive rate? The answer is
+// measured on real filters.
 import Prediction from '../../../exercise/Prediction.svelte';
 import { run, scriptOf } from '../../../player/history.ts';
 import { showRun } from '../../../sweep/show-run.ts';
@@ -14,7 +15,7 @@ const historyOf = (bits: number) => ({
   actions: filterAsked(KEYS, bits, ASKED),
 });
 
-/** How many times fewer mistakes a filter of twice the size makes. */
+/** Returns the factor by which doubling the filter's size reduces false positives. */
 function ratio(): number {
   const [few = 0, twice = 1] = [BITS, 2 * BITS].map(
     (bits) => measureFilter(run(bloom, historyOf(bits)).entries)['measured'],

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Find the size at which one answer in a hundred is wrong, and not a byte more than allowed.
+// Exercise: size a Bloom filter for a 1% false positive rate within a byte limit.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import BloomFigure from './BloomFigure.svelte';

@@ -1,4 +1,4 @@
-// The exercise "reach 1 %": few mistakes, in few bytes.
+// The check for the "Reach 1 %" exercise, which limits both false positives and the filter's size.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import type { HistoryMade } from '../../../exercise/history.ts';
@@ -30,5 +30,5 @@ export function reachesOnePercent({
   return { verdict: 'right', say: found };
 }
 
-/** The fewest bits that will do. */
+/** The fewest bits per key that pass the check. */
 export const SOLUTION = filterAsked(KEYS, 10, 10_000);

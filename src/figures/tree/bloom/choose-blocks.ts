@@ -1,4 +1,5 @@
-// The exercise "choose the size of a block": a small table, and little to read for a get.
+// The scenario and check for the block size exercise, which limits both the compressed table's size
+// and the bytes read per get.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import type { HistoryMade } from '../../../exercise/history.ts';
@@ -11,9 +12,9 @@ import {
   type TablesState,
 } from './tables.ts';
 
-/** Bytes of all compressed blocks together. */
+/** The limit on the total size of the compressed blocks, in bytes. */
 export const STORED_MAX = 1600;
-/** Bytes that one get reads of them. */
+/** The limit on the compressed bytes that one get reads. */
 export const READ_MAX = 300;
 
 const ordersIn = (blockBytes: number): readonly TablesAction[] => [
@@ -27,7 +28,7 @@ export const chooseBlocks: typeof blocks = {
   script: ordersIn(4096),
 };
 
-/** The only size that is good for both. */
+/** The only block size that meets both limits. */
 export const SOLUTION = ordersIn(1024);
 
 export function fitsBoth({ state }: HistoryMade<TablesAction, TablesState, TablesEvent>): Verdict {

@@ -1,4 +1,5 @@
-// The numbers in the prose of the page, found by running the engine when the page is built.
+// Numbers for the text about Bloom filters and compression, computed at build time by running the
+// engine.
 
 import { run, scriptOf } from '../../../player/history.ts';
 import { measureAll, measureAt, type Values } from '../../../sweep/sweep.ts';
@@ -23,18 +24,18 @@ export const FIRST = {
 
 const percentOf = (values: Values) => `${Number((values['measured'] ?? 0).toPrecision(2))} %`;
 
-/** Of 1024 keys, with so many bits for each. */
+/** Returns the measured false positive rate of a filter of 1,024 keys. */
 export function measuredAt(bitsPerKey: number): string {
   return percentOf(measureAt(falsePositives, { bitsPerKey, keys: 1024 }));
 }
 
-/** By the formula, at sizes that no count of thousands can see. */
+/** Returns the theoretical rate, for rates too low to measure with a few thousand lookups. */
 export function expectedAt(bitsPerKey: number, probes: number): string {
   const percent = expectedPercent(1000, probes, bitsPerKey * 1000);
   return `${Number(percent.toPrecision(2))} %`;
 }
 
-/** Bytes of blocks in the plain and in the compressed table. */
+/** Returns the total size of the blocks in the plain and in the compressed table. */
 export function blockBytesOf(write: TablesAction): { plain: number; packed: number } {
   const { entries } = run(blocks, { ...scriptOf(blocks), actions: [write] });
   const { tables } = entries.reduce(blocks.project, NO_TABLES);
@@ -47,12 +48,12 @@ export function blockBytesOf(write: TablesAction): { plain: number; packed: numb
 export const ORDERS_SMALL = blockBytesOf({ do: 'write', values: 'orders', blockBytes: 512 });
 export const ORDERS_LARGE = blockBytesOf({ do: 'write', values: 'orders', blockBytes: 4096 });
 
-/** `38 %`: what is left of it. */
+/** Formats the compressed size as a percentage of the plain size: `38 %`. */
 export function shareText({ plain, packed }: { plain: number; packed: number }): string {
   return `${Math.round((packed * 100) / plain)} %`;
 }
 
-/** A small filter, and a key all of whose places are one. */
+/** A small filter and a missing key whose probes all hit the same bit. */
 export const ONE_PLACE: readonly FilterAction[] = [
   { do: 'build', keys: 16, bitsPerKey: 8 },
   { do: 'ask', key: 'ghost 35' },

@@ -1,17 +1,16 @@
-// A real bloom filter, some keys in it, and somebody who asks: for keys that are there, for keys
-// that aren't, for any key that the reader types.
+// The simulation behind the Bloom filter figure: a real filter, and lookups of present keys,
+// missing keys and keys that the reader types.
 //
-// The engine knows all keys of a table before it sets the first bit, because the size of the
-// filter depends on how many there are. So the filter is built at once, and the picture of one
-// key after another shows the bits that each of them has in the finished filter; together they
-// are all of its bits (a test holds that).
+// A filter's size depends on its number of keys, so the engine collects all keys before it sets any
+// bit. The figure therefore builds the filter at once, and animates insertion by revealing each
+// key's bits in the finished filter. A test checks that this reveals every set bit.
 
 import { Bloom, BloomBuilder, bitPlacesOf, utf8 } from '../../../../engine/index.ts';
 import type { Context } from '../../../player/scenario.ts';
 
 export type FilterAction =
   | { readonly do: 'build'; readonly keys: number; readonly bitsPerKey: number }
-  /** Asks for the first `count` keys that are there, or for so many more that aren't. */
+  /** Looks up the first `count` present keys, or the next `count` missing keys. */
   | { readonly do: 'ask-many'; readonly there: boolean; readonly count: number }
   | { readonly do: 'ask'; readonly key: string };
 
@@ -22,9 +21,9 @@ export type FilterEvent =
       readonly bitsPerKey: number;
       readonly probes: number;
       readonly bitCount: number;
-      /** The filter's bits, without the byte that says how many probes there are. */
+      /** The filter's bit array, without the trailing byte that holds the probe count. */
       readonly bits: Uint8Array;
-      /** The bits are shown key by key; of many keys they are shown at once. */
+      /** True if the bits are revealed key by key. With many keys, they all appear at once. */
       readonly oneByOne: boolean;
     }
   | { readonly type: 'filter.add'; readonly key: string; readonly places: readonly number[] }
@@ -33,14 +32,14 @@ export type FilterEvent =
       readonly key: string;
       readonly places: readonly number[];
       readonly verdict: 'no' | 'maybe';
-      /** Whether it is one of the keys in the filter: what the filter doesn't know. */
+      /** True if the key was really added, which the filter itself cannot tell. */
       readonly there: boolean;
-      /** One of many questions, of which only the wrong answers are told. */
+      /** True if the lookup is part of a large series, of which only wrong answers are traced. */
       readonly many: boolean;
-      /** Missing keys that this filter was asked for so far, whether told or not. */
+      /** The number of missing keys looked up so far, including untraced lookups. */
       readonly missingAsked: number;
     }
-  /** Of many questions only those are told that were answered wrongly; here are their numbers. */
+  /** The totals of a large series of lookups. */
   | {
       readonly type: 'filter.asked';
       readonly there: boolean;
@@ -49,20 +48,20 @@ export type FilterEvent =
       readonly missingAsked: number;
     };
 
-/** Up to so many keys or questions are told one by one. */
+/** The maximum number of keys or lookups that are traced individually. */
 export const ONE_BY_ONE_MAX = 64;
 
 export const keyOf = (number: number) => `order ${number}`;
-/** Keys that are never put into a filter. */
+/** Returns a key that is never added to a filter. */
 export const missingKeyOf = (number: number) => `ghost ${number}`;
 
 export class FilterWorld {
   readonly #trace: (event: FilterEvent) => void;
   #filter = new Bloom(new Uint8Array(9));
   readonly #keys = new Set<string>();
-  /** How many missing keys of ours were asked for; the next one has the next number. */
+  /** The number of missing keys generated so far, which also numbers the next one. */
   #ghosts = 0;
-  /** With those that the reader typed. */
+  /** The number of missing keys looked up, including those that the reader typed. */
   #missingAsked = 0;
 
   constructor({ trace }: Context<FilterEvent>) {
@@ -106,7 +105,7 @@ export class FilterWorld {
       this.#trace({ type: 'filter.asked', there, count, maybe, missingAsked });
   }
 
-  /** What the filter says; told if it is wrong, or if each answer is. */
+  /** Queries the filter. With `many`, the lookup is traced only if the answer is wrong. */
   #ask(key: string, many: boolean): boolean {
     const bytes = utf8(key);
     const maybe = this.#filter.mayContain(bytes);

@@ -1,13 +1,13 @@
-// What the figure knows of a filter and of the questions it was asked.
+// State of the Bloom filter figure: the filter's bits and its lookup counts.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { FilterEvent } from './filter.ts';
 
-/** The key that the current event is about, and its bits. */
+/** The key that the current event refers to, and its bit positions. */
 export interface KeyShown {
   readonly key: string;
   readonly places: readonly number[];
-  /** Where the first of its bits that is 0 stands among `places`; -1 if there is none. */
+  /** The index in `places` of the first bit that is 0, or -1 if all are set. */
   readonly firstZero: number;
   readonly verdict: 'added' | 'no' | 'maybe';
   readonly there: boolean;
@@ -18,14 +18,14 @@ export interface FilterState {
   readonly bitsPerKey: number;
   readonly probes: number;
   readonly bitCount: number;
-  /** As far as they are set. */
+  /** The bits revealed so far. */
   readonly bits: Uint8Array;
   readonly added: readonly string[];
   readonly shown: KeyShown | undefined;
-  /** Questions for keys that aren't there, and how many were answered `maybe`. */
+  /** The number of lookups of missing keys, and how many of them returned `maybe`. */
   readonly missingAsked: number;
   readonly falsePositives: number;
-  /** Questions for keys that are there. */
+  /** The number of lookups of present keys. */
   readonly thereAsked: number;
 }
 
@@ -82,7 +82,7 @@ function asked(state: FilterState, event: Of<'filter.ask'>): FilterState {
   };
 }
 
-/** The wrong answers among them have been counted one by one. */
+/** Records the totals of a series. Its false positives were already counted individually. */
 function counted(state: FilterState, event: Of<'filter.asked'>): FilterState {
   const thereAsked = state.thereAsked + (event.there ? event.count : 0);
   return { ...state, shown: undefined, thereAsked, missingAsked: event.missingAsked };

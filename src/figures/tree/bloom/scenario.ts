@@ -1,4 +1,5 @@
-// A filter of few keys to look at bit by bit; the same scenario serves sweeps over large ones.
+// The scenario of the Bloom filter figure. Its script builds a filter small enough to inspect bit
+// by bit, and the sweeps use it with large filters.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -12,13 +13,13 @@ export const KEYS_MAX = 4096;
 export const BITS_MAX = 32;
 const ASKED_MAX = 10_000;
 const KEY_CHARACTERS_MAX = 40;
-/** No figure has a filter of fewer keys. */
+/** The number of present keys that the button looks up. No figure's filter has fewer. */
 const THERE = 4;
-/** Questions that are told one by one. */
+/** Few enough lookups to be traced individually. */
 const FEW = 20;
 const MANY = 2000;
 
-/** A filter, and missing keys that are asked for. */
+/** Returns the actions that build a filter and look up `count` missing keys. */
 export function filterAsked(keys: number, bitsPerKey: number, count: number): FilterAction[] {
   return [
     { do: 'build', keys, bitsPerKey },
@@ -48,13 +49,13 @@ export const bloom: FilterScenario = {
   poster: firstFalsePositive,
 };
 
-/** The task of the exercise: a thousand keys, and a filter that is too small for them. */
+/** The exercise's scenario: 1,000 keys in a filter that is too small for them. */
 export const reachOnePercent: FilterScenario = {
   ...bloom,
   id: 'reach-one-percent',
   script: filterAsked(1000, 4, ASKED_MAX),
   opening: ['A thousand keys are about to be put into a filter.'],
-  poster: ({ length }) => length, // with the share of mistakes that is to become smaller
+  poster: ({ length }) => length, // shows the false positive rate that the reader must reduce
 };
 
 function firstFalsePositive(entries: readonly Recorded<FilterEvent>[]): number {
@@ -111,7 +112,7 @@ function answered(key: string, there: boolean, { shown, probes }: FilterState): 
   ];
 }
 
-/** `0.82 %`; two digits that count. */
+/** Formats a percentage with two significant digits (`0.82 %`), or three from 10% up. */
 export function percentText(part: number, whole: number): string {
   if (whole === 0) return '–';
   const percent = (part * 100) / whole;

@@ -1,11 +1,11 @@
-// False positives, counted by the engine, against bits for each key and the number of keys.
+// Parameter sweeps of the measured false positive rate against bits per key and the number of keys.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Coordinates, Measure, Sweep, Values } from '../../../sweep/sweep.ts';
 import type { FilterEvent } from './filter.ts';
 import { bloom, filterAsked } from './scenario.ts';
 
-/** Enough to see one in a thousand. */
+/** Enough lookups to measure a rate of one in a thousand. */
 export const ASKED = 10_000;
 
 const percent = (value: number) =>
@@ -15,7 +15,7 @@ const FORMULA: Measure = { id: 'formula', label: 'the formula', show: percent };
 const PROBES: Measure = { id: 'probes', label: 'probes', show: String };
 const BYTES: Measure = { id: 'bytes', label: 'bytes of filter', show: String };
 
-/** Percent of the missing keys that the filter says "maybe" of. */
+/** Returns a run's measured and theoretical false positive percentages and its filter's size. */
 export function measureFilter(entries: readonly Recorded<FilterEvent>[]): Values {
   const built = entries.find(({ event }) => event.type === 'filter.build')?.event;
   const asked = entries.find(({ event }) => event.type === 'filter.asked')?.event;
@@ -30,8 +30,9 @@ export function measureFilter(entries: readonly Recorded<FilterEvent>[]): Values
 }
 
 /**
- * After `keys` keys a bit is 0 with the chance (1 - 1/m)^(k n); a key that isn't there meets k
- * bits that are 1. Rounded, because no two machines need agree on the last bit of a power.
+ * Returns the theoretical false positive percentage. With n keys, k probes and m bits, a bit is 0
+ * with probability (1 - 1/m)^(k n), and a false positive requires k bits that are 1. The result is
+ * rounded because the last bit of a power can differ between platforms.
  */
 export function expectedPercent(keys: number, probes: number, bitCount: number): number {
   const zero = (1 - 1 / bitCount) ** (probes * keys);

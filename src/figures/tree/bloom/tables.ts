@@ -1,5 +1,5 @@
-// The same entries in two real tables, one with its blocks as they are and one with its blocks
-// compressed, and lookups that go to both.
+// The scenario of the compression figure. It writes the same entries to two real tables, one
+// uncompressed and one compressed, and sends each lookup to both.
 
 import {
   type EngineEvent,
@@ -18,7 +18,7 @@ import {
 import type { Caption } from '../../../player/caption.ts';
 import type { Context, Mark, Offer, Scenario } from '../../../player/scenario.ts';
 
-/** What the values are: text that repeats itself, bytes by chance, or some of each. */
+/** The kinds of values: repetitive text, random bytes, or a mix of both. */
 export const VALUES = ['orders', 'noise', 'mixed'] as const;
 export type ValueKind = (typeof VALUES)[number];
 
@@ -32,9 +32,9 @@ export type TablesEvent =
   | { readonly type: 'client.get'; readonly key: string };
 
 export const ENTRIES = 96;
-/** Runs of one kind of value, where they are mixed. */
+/** The number of consecutive values of one kind in a mixed table. */
 const MIXED_RUN = 24;
-/** Table numbers: the one as it is, and the one with compressed blocks. */
+/** The file numbers of the uncompressed and the compressed table. */
 export const PLAIN = 1;
 export const PACKED = 2;
 export const BLOCK_BYTES = [512, 1024, 2048, 4096] as const;
@@ -75,7 +75,7 @@ class Tables {
     for (const table of this.#open) table.find(utf8(key), SEQUENCE_MAX, new Found());
   }
 
-  /** What the picture is about. */
+  /** Forwards the events that the figure displays. */
   readonly #heard = (event: EngineEvent) => {
     if (/^table\.(block|bloom|finish)/.test(event.type)) this.#context.trace(event);
   };
@@ -90,7 +90,7 @@ function valueAt(values: ValueKind, entry: number, random: Random): Uint8Array {
 
 export interface BlockState {
   readonly offset: number;
-  /** With its trailer, as it is in the file. */
+  /** The block's size in the file, including its trailer. */
   readonly size: number;
   readonly entries: number;
 }
@@ -109,7 +109,7 @@ export interface TablesState {
   readonly lookups: number;
   readonly key: string | undefined;
   readonly verdict: 'no' | 'maybe' | undefined;
-  /** The block that the current lookup has read, in each table so far. */
+  /** The index of the block that the current lookup read in each table so far. */
   readonly read: readonly number[];
 }
 

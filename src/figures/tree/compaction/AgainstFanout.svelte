@@ -1,4 +1,5 @@
 <script lang="ts">
+// A plot of the costs of leveled compaction against the level fanout.
 import SweepPlot from '../../../sweep/SweepPlot.svelte';
 import type { Values } from '../../../sweep/sweep.ts';
 import { againstFanout } from './sweeps.ts';

@@ -1,4 +1,5 @@
 <script lang="ts">
+// A plot of the write amplification of both compaction policies against the number of runs allowed.
 import SweepPlot from '../../../sweep/SweepPlot.svelte';
 import type { Values } from '../../../sweep/sweep.ts';
 import { againstRuns } from './sweeps.ts';

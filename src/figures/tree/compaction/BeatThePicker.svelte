@@ -1,5 +1,5 @@
 <script lang="ts">
-// The store compacts nothing by itself: the reader picks.
+// Exercise: choose compactions by hand and rewrite fewer bytes than the engine's picker.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import PickerFigure from './PickerFigure.svelte';

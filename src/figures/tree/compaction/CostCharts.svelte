@@ -1,5 +1,6 @@
 <script lang="ts">
-// Three small charts, a line for each policy; as far as the run has come, over the whole run.
+// Line charts of write, read and space amplification over time, with one line per compaction
+// policy.
 import '../../../marks/line-charts.css';
 import { scaleOf } from '../../../sweep/scale.ts';
 import { factor } from './caption.ts';
@@ -7,7 +8,7 @@ import { COST_NAMES, COST_TITLES, type CostName, type Point } from './projection
 import { POLICIES, type Policy } from './world.ts';
 
 interface Props {
-  /** Up to now, and of the whole run. */
+  /** The points up to the cursor. `all` covers the whole run and sets the scales. */
   points: readonly Point[];
   all: readonly Point[];
 }

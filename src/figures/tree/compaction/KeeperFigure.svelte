@@ -1,4 +1,5 @@
 <script lang="ts">
+// The retention figure, which shows the entries that a compaction keeps and drops.
 import Figure from '../../../player/Figure.svelte';
 import KeeperStage from './KeeperStage.svelte';
 import { keeper } from './keeper-scenario.ts';

@@ -1,5 +1,6 @@
 <script lang="ts">
-// Keys across, sequence numbers down, newest on top; a snapshot is a line between two groups of versions.
+// The stage of the retention figure: a table with a column per key and a row per entry, newest
+// first. Each snapshot is a line that separates two groups of versions.
 import { KEYS_OF_KEEPER, type KeeperEntry, type KeeperState } from './keeper-scenario.ts';
 
 let { state }: { state: KeeperState } = $props();
@@ -12,11 +13,11 @@ type Row =
 
 const rows = $derived.by(() => {
   const entries = state.entries.slice(0, ROWS_MAX).map((entry): Row => ({ kind: 'entry', entry }));
-  // Snapshots of the same moment are one line: they see the same.
+  // Snapshots at the same sequence number see the same data, so they share a line.
   const lines = [...new Set(state.snapshots)].map(
     (sequence): Row => ({ kind: 'snapshot', sequence }),
   );
-  // A snapshot sees the entry with its number, so it stands above it.
+  // A snapshot sees the entry with its own sequence number, so it is drawn above that entry.
   return [...entries, ...lines].sort((a, b) => heightOf(b) - heightOf(a));
 });
 const heightOf = (row: Row) => (row.kind === 'entry' ? row.entry.sequence : row.sequence + 0.5);

@@ -1,5 +1,5 @@
 <script lang="ts">
-// What both stores are told, and what the client writes. A change runs the same history again.
+// Controls for the workload and for the options of both stores. A change reruns the history.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { CHOICES, type ChoiceName, type compaction } from './scenario.ts';
 import { WORKLOADS, type Workload } from './workload.ts';
@@ -36,7 +36,7 @@ function change(part: Partial<Setup>): void {
   player.seek(atEnd ? player.length : Math.round(share * player.length));
 }
 
-/** A link may hold a value that no menu offers. */
+/** Adds the current value to the menu's choices, because a share link may contain other values. */
 function offered(name: ChoiceName): readonly number[] {
   const value = setup[name];
   const choices: readonly number[] = CHOICES[name];

@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// The first figure of the compaction page, which shows the levels of one store as it compacts.
 import { prepare } from '../../../player/history.ts';
 import { oneTree } from './one-tree.ts';
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+// The figure of the "Beat the picker" exercise.
 import Figure from '../../../player/Figure.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import PickerStage from './PickerStage.svelte';

@@ -1,5 +1,6 @@
 <script lang="ts">
-// A tree whose tables can be picked, and where to compact them.
+// The stage of the "Beat the picker" exercise: a tree with selectable tables, and buttons that
+// compact the selection into a level.
 import LevelTree from '../../../marks/LevelTree.svelte';
 import { shortBytes } from '../../../marks/level-tree.ts';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
@@ -18,7 +19,7 @@ let { player }: { player: PlayerOf<typeof beatThePicker> } = $props();
 
 let chosen: readonly number[] = $state.raw([]);
 const now = $derived(player.state);
-/** What is picked and still there. */
+/** The selected tables that are still live. */
 const picked = $derived(
   chosen.filter((number) => liveTables(now.tree).some((table) => table.number === number)),
 );

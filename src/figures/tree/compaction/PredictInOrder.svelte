@@ -1,5 +1,5 @@
 <script lang="ts">
-// New keys, in order: who writes more? The answer is counted.
+// Prediction: which policy writes more for sequential keys? The answer is measured by running both.
 import Prediction from '../../../exercise/Prediction.svelte';
 import { run, scriptOf } from '../../../player/history.ts';
 import { showRun } from '../../../sweep/show-run.ts';

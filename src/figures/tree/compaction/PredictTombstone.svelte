@@ -1,5 +1,6 @@
 <script lang="ts">
-// A tombstone while a snapshot is held: when does it go? Asked of the engine.
+// Prediction: when is a tombstone dropped if an older snapshot is held? The answer comes from
+// running the engine.
 import Prediction from '../../../exercise/Prediction.svelte';
 import { run, scriptOf } from '../../../player/history.ts';
 import { showRun } from '../../../sweep/show-run.ts';
@@ -23,7 +24,7 @@ const whole: readonly KeeperAction[] = [
 ];
 const historyOf = (actions: readonly KeeperAction[]) => ({ ...scriptOf(keeper), actions });
 
-/** What the engine has kept of key a, after each compaction. */
+/** Reports, for each flush or compaction that processed the tombstone, whether it was kept. */
 function deletesKept(): boolean[] {
   const { entries } = run(keeper, historyOf(whole));
   return entries.flatMap(({ event }) =>

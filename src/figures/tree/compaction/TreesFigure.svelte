@@ -1,8 +1,9 @@
 <script lang="ts" module>
+// The main compaction figure, which compares leveled and tiered compaction on the same writes.
 import { prepare } from '../../../player/history.ts';
 import { compaction } from './scenario.ts';
 
-await prepare(compaction); // it writes for a second on a phone
+await prepare(compaction); // the script takes about a second to run on a phone
 </script>
 
 <script lang="ts">

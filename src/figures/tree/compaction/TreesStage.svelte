@@ -1,5 +1,6 @@
 <script lang="ts">
-// Two trees over one key space, and below each what it has cost so far.
+// The stage of the main compaction figure: both trees over the same key space, each above its
+// costs.
 import LevelTree from '../../../marks/LevelTree.svelte';
 import { shortBytes } from '../../../marks/level-tree.ts';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
@@ -18,7 +19,7 @@ const setup = $derived(end.setup ?? SETUP);
 const keyCount = $derived(keyCountOf(setup, end.batches));
 const place = (key: string) => Math.min(numberOf(key) / keyCount, 1);
 
-/** Levels that anything in this run goes to: each keeps its place from the start. */
+/** Returns the levels that the run uses, so that their rows can be reserved from the start. */
 function levelsOf(policy: Policy): number[] {
   const node = POLICIES.indexOf(policy) + 1;
   const used = new Set([0]);
@@ -29,7 +30,7 @@ function levelsOf(policy: Policy): number[] {
 }
 const shown = $derived({ leveled: levelsOf('leveled'), tiered: levelsOf('tiered') });
 
-/** What level `level` should hold, by the rule of leveled compaction. */
+/** Returns the target size of a level under leveled compaction. */
 function targetBytes(level: number): number | undefined {
   return level === 0 ? undefined : setup.levelBytes * setup.fanout ** (level - 1);
 }

@@ -1,4 +1,4 @@
-// The sentence for each event of the two stores.
+// Captions for the events of the leveled and tiered stores.
 
 import type { EngineEvent, EventOf, Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -57,7 +57,7 @@ function opened({ runs, fanout, levelBytes, tableBytes }: Setup): string {
   return `Both stores are opened: ${runs} tables or runs are merged, level 1 holds ${levelBytes / 1024} KiB, each level below ${fanout} times more, tables of ${tableBytes / 1024} KiB.`;
 }
 
-/** Of one store, without its name. */
+/** Returns the caption of a store's event, without the store's name in front. */
 export function captionOfStore(event: EngineEvent, side?: SideState): Caption {
   switch (event.type) {
     case 'store.open.begin':
@@ -148,7 +148,7 @@ function count(number: number, what: string): string {
   return `${number} ${what}${number === 1 ? '' : 's'}`;
 }
 
-/** `3.2`; of what isn't known, a dash. */
+/** Formats an amplification factor such as `3.2`, or a dash if it is undefined. */
 export function factor(value: number | undefined): string {
   return value === undefined ? '–' : String(Number(value.toFixed(value < 10 ? 2 : 1)));
 }

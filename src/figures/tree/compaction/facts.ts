@@ -1,4 +1,4 @@
-// The numbers in the prose of the page, found by running the engine when the page is built.
+// Numbers and link targets for the compaction page, computed at build time by running the engine.
 
 import { actionsAt, run, scriptOf } from '../../../player/history.ts';
 import { measureAll, type Values } from '../../../sweep/sweep.ts';
@@ -22,7 +22,7 @@ function outcome(actions: readonly TreesAction[]) {
   return { entries, state: entries.reduce(projectTrees, NO_TREES) };
 }
 
-/** `4.2` of the last point. */
+/** Formats a policy's final write amplification: `4.2`. */
 const writeOf = ({ points }: TreesState, policy: 'leveled' | 'tiered') =>
   factor(points.at(-1)?.[policy].write);
 
@@ -35,7 +35,7 @@ export const FIRST = {
 
 const ordered: readonly TreesAction[] = treesAfter({ workload: 'sequential' }, 3 * BURST_BATCHES);
 const inOrder = outcome(ordered);
-/** New keys in order: tables move, by edits alone. */
+/** A sequential workload, for which leveled compaction moves tables without rewriting them. */
 export const IN_ORDER = {
   actions: ordered,
   cursor: inOrder.entries.findIndex(({ event }) => event.type === 'compaction.move') + 1,
@@ -46,7 +46,7 @@ export const IN_ORDER = {
 
 const wholeRun = run(compaction, scriptOf(compaction));
 const amid = compaction.poster?.(first.entries) ?? 0;
-/** The power goes while outputs wait for their edit, and comes back. */
+/** A power cut between writing a compaction's outputs and its manifest edit, then a restart. */
 export const CUT_AMID: readonly TreesAction[] = [
   ...actionsAt(wholeRun, amid, { do: 'cut' }),
   { do: 'restart', survive: 'everything' },
@@ -61,7 +61,7 @@ export const CUT_KEYS = cutRun.reduce(
 export const HELD: readonly TreesAction[] = [...script, { do: 'snapshot' }, BURST, BURST];
 const held = outcome(HELD).state;
 const free = outcome([...script, BURST, BURST]).state;
-/** Entries in tables after two more bursts, with and without a snapshot from before them. */
+/** Entries in tables after two more bursts, with and without a snapshot taken before them. */
 export const SNAPSHOT = {
   keys: held.liveKeys,
   leveled: { held: entriesIn(held.leveled), free: entriesIn(free.leveled) },
@@ -75,19 +75,19 @@ export const STALL_CURSOR = hurried.findIndex(({ event }) => event.type === 'sto
 
 const numberOf = (values: Values | undefined, id: string) => values?.[id] ?? 0;
 
-/** A number of the sweep over runs: `at(2, 'tiered.write')`. */
+/** Formats one measurement of the `againstRuns` sweep: `atRuns(2, 'tiered.write')`. */
 export function atRuns(runs: (typeof CHOICES.runs)[number], id: string): string {
   return factor(numberOf(KNOWN_RUNS[CHOICES.runs.indexOf(runs)], id));
 }
 
-/** From so many runs on, tiered writes less than leveled does. */
+/** The number of allowed runs from which tiered compaction always writes less than leveled. */
 export const TIERED_WINS = CHOICES.runs.find((_, at) =>
   KNOWN_RUNS.slice(at).every(
     (values) => numberOf(values, 'tiered.write') < numberOf(values, 'leveled.write'),
   ),
 );
 
-/** What the formula allows, and what was measured. */
+/** The theoretical bound on write amplification and the measured value, for each fanout. */
 export const FORMULA = CHOICES.fanout.map((fanout, at) => {
   const levels = numberOf(KNOWN_FANOUT[at], 'levels');
   return {

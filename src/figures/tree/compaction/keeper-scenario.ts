@@ -1,4 +1,5 @@
-// What the keeper lets go: a few keys, every entry of them, and the snapshots between.
+// The scenario of the retention figure: all versions of a few keys, the snapshots between them, and
+// the versions that flushes and compactions drop.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -9,16 +10,16 @@ import { type KeeperAction, type KeeperEvent, KeeperWorld } from './keeper-world
 export const KEYS_OF_KEEPER = ['a', 'b', 'c', 'd'] as const;
 
 export interface KeeperEntry extends KeyEntry {
-  /** -1: in memory. */
+  /** The level of the entry's table, or -1 for the memtable. */
   readonly level: number;
   readonly fate: 'kept' | 'dropped' | undefined;
 }
 
 export interface KeeperState {
-  /** Newest first. What was dropped is shown until the keeper runs again. */
+  /** Newest first. A dropped entry remains visible until the next flush or compaction. */
   readonly entries: readonly KeeperEntry[];
   readonly snapshots: readonly number[];
-  /** Of the last run. */
+  /** The decisions of the latest flush or compaction. */
   readonly judged: readonly Judged[];
   readonly isFresh: boolean;
 }

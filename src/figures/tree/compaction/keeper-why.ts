@@ -1,12 +1,12 @@
-// Why an entry stays, or may go: the keeper's rules in words.
+// A model of compaction's retention rules that explains why each entry is kept or dropped.
 //
-//     versions of k    2   4  |S=4|  5  7     a snapshot cuts them into groups
-//     kept                 4            7     of each group, the newest
+//     versions of k    2   4  |S=4|  5  7     snapshots divide the versions into groups
+//     kept                 4            7     the newest version of each group
 //
-// What is kept is read back from the table that the engine wrote; this says why it had to be so,
-// and a test holds the two against each other.
+// The figure reads the kept entries back from the tables that the engine wrote. This model only
+// supplies the reasons, and a test checks that the two agree.
 
-/** An entry on its way through the keeper. */
+/** An input entry of a flush or compaction. */
 export interface KeyEntry {
   readonly key: string;
   readonly sequence: number;
@@ -19,9 +19,10 @@ export interface Judged extends KeyEntry {
 }
 
 /**
- * @param entries what goes in, in any order
- * @param snapshots sequence numbers that are held, ascending
- * @param isDeeper true when an older run may hold a key
+ * Decides whether each entry is kept, and gives the reason.
+ * @param entries the input entries, in any order
+ * @param snapshots the sequence numbers of the open snapshots, ascending
+ * @param isDeeper reports whether an older run may contain the key
  */
 export function judge(
   entries: readonly KeyEntry[],
@@ -36,7 +37,7 @@ export function judge(
     const seenBy = snapshots.find((snapshot) => snapshot >= entry.sequence);
     if (next !== undefined && (seenBy === undefined || next.sequence <= seenBy))
       return dropped(entry, `${next.sequence} hides it from every reader`);
-    // One that was taken before the first write sees nothing.
+    // A snapshot taken before the first write sees nothing.
     const below = snapshots.findLast((snapshot) => snapshot > 0 && snapshot < entry.sequence);
     if (entry.isDelete) return judgeDelete(entry, below, isDeeper(entry.key));
     if (next === undefined) return kept(entry, 'it is what readers see now');

@@ -1,7 +1,8 @@
-// A store of a few keys, whose every entry can be seen: in memory, in a table, or dropped.
+// The simulation behind the retention figure: a store with so few keys that every entry can be
+// shown.
 //
-// Nothing is compacted unless the reader says so. After each flush and compaction the tables that
-// came of it are read, entry by entry: what went in and did not come out, the keeper has dropped.
+// Automatic compaction is disabled. After each flush or compaction the output tables are read back,
+// and any input entry that is missing from them has been dropped.
 
 import {
   Batch,
@@ -24,16 +25,16 @@ import { type Judged, judge, type KeyEntry } from './keeper-why.ts';
 export type KeeperAction =
   | { readonly do: 'put' | 'delete'; readonly key: string }
   | { readonly do: 'snapshot' | 'release' | 'flush' }
-  /** Level 0 into level 1, or all there is into the deepest. */
+  /** Compacts level 0 into level 1, or all tables into the deepest level. */
   | { readonly do: 'compact'; readonly what: 'level0' | 'everything' }
-  /** Makes of what is there an older run. */
+  /** Compacts all tables into a middle level, so that they form an older run. */
   | { readonly do: 'sink' };
 
 export type KeeperEvent =
   | { readonly type: 'keeper.write'; readonly entry: KeyEntry }
   | { readonly type: 'keeper.snapshot'; readonly sequence: number }
   | { readonly type: 'keeper.release' }
-  /** Level 0 is where a flush goes. */
+  /** A flush or compaction finished. The output level of a flush is 0. */
   | {
       readonly type: 'keeper.ran';
       readonly work: 'flush' | 'compaction';
@@ -57,7 +58,7 @@ export class KeeperWorld {
   readonly #store: Store;
   #tree: LevelsState = NO_LEVELS;
   #moved: number | undefined;
-  /** In the memtable. */
+  /** The entries in the memtable. */
   #fresh: KeyEntry[] = [];
   #snapshots: { readonly sequence: number; release(): void }[] = [];
 
@@ -117,7 +118,7 @@ export class KeeperWorld {
     this.#fresh = [];
   }
 
-  /** Level 0 goes with what it overlaps in level 1. */
+  /** Returns the tables to compact. A compaction of level 0 also includes all of level 1. */
   #inputs(what: 'level0' | 'everything'): number[] {
     const { levels } = this.#tree;
     const chosen = what === 'everything' ? levels.flat() : [...(levels[0] ?? [])];
@@ -146,7 +147,7 @@ export class KeeperWorld {
       );
   }
 
-  /** What came out is read from the disk; why, is said beside it. */
+  /** Checks the model's decisions against the output tables, and traces them with their reasons. */
   #tell(
     work: 'flush' | 'compaction',
     outputLevel: number,
@@ -167,7 +168,9 @@ export class KeeperWorld {
     const snapshots = this.#snapshots.map(({ sequence }) => sequence);
     const judged = judge(entries, snapshots, isDeeper).map((entry) => {
       if (entry.isKept !== found.has(entry.sequence))
-        throw new Error(`the engine decides otherwise about ${entry.key} ${entry.sequence}`);
+        throw new Error(
+          `the engine and the retention model disagree on key ${entry.key} at sequence ${entry.sequence}`,
+        );
       return entry;
     });
     this.#say({ type: 'keeper.ran', work, outputLevel, judged });

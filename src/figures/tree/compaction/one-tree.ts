@@ -1,5 +1,5 @@
-// The first figure of the page: one store with levels, and one button. It is the leveled half of the
-// large figure.
+// The scenario of the compaction page's first figure: the leveled store of the main figure on its
+// own, with a single button.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -29,7 +29,7 @@ export const oneTree: TreesScenario = {
   poster: beforeCompaction,
 };
 
-/** Level 0 is full, and its tables are about to be merged. */
+/** Returns the cursor at the start of the last compaction into level 1, when level 0 is full. */
 function beforeCompaction(entries: readonly Recorded<TreesEvent>[]): number {
   return (
     entries.findLastIndex(
@@ -62,7 +62,7 @@ function caption({ event }: Recorded<TreesEvent>, state: TreesState): Caption {
   }
 }
 
-/** The store's sentences follow its name in the large figure. */
+/** Capitalizes a store caption, which in the main figure follows the store's name. */
 function capital([first = '', ...rest]: Caption): Caption {
   return typeof first === 'string'
     ? [first.replace(/^./, (letter) => letter.toUpperCase()), ...rest]

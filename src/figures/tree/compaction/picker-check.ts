@@ -1,4 +1,5 @@
-// Whether the picker is beaten: the same writes, fewer runs, and fewer bytes rewritten.
+// The check for the "Beat the picker" exercise. For the same writes, the reader must stay within
+// the limits on runs and rewrite at most half as many bytes as leveled compaction.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import type { HistoryMade } from '../../../exercise/history.ts';
@@ -6,14 +7,14 @@ import { runCount } from '../../../projections/levels.ts';
 import { beatThePicker, type PickerState, RUNS_MAX } from './picker-scenario.ts';
 import { leveledResult, type PickerAction, type PickerEvent, WRITES } from './picker-world.ts';
 
-/** So many runs may be left. */
+/** The maximum number of runs at the end. */
 export const RUNS_LEFT_MAX = 2;
 
 const leveled = leveledResult(beatThePicker.seed);
-/** What leveled compaction's own picker rewrites, and how many runs it leaves. */
+/** The bytes that leveled compaction rewrites, and the number of runs that it leaves. */
 export const PICKER = { bytes: leveled.compactedBytes, runs: runCount(leveled) - 1 };
 
-/** At most so many bytes may be rewritten: half of the picker's. */
+/** The limit on rewritten bytes: half of what leveled compaction rewrites. */
 export const BYTES_MAX = Math.floor(PICKER.bytes / 2);
 
 export function beatsThePicker({
@@ -33,7 +34,7 @@ export function beatsThePicker({
   return { verdict: 'right', say: `${runs} runs are left. ${found}` };
 }
 
-/** New keys move down for nothing; the hot ones are merged once, among themselves. */
+/** Moves tables of new keys down without rewriting them, and merges the hot tables only once. */
 export const SOLUTION: readonly PickerAction[] = [
   { do: 'next' },
   { do: 'compact', tables: [4], level: 1 },

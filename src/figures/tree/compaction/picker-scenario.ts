@@ -1,4 +1,5 @@
-// The exercise "beat the picker": which tables, when, and where to.
+// The scenario of the "Beat the picker" exercise, in which the reader chooses the inputs, timing
+// and output level of each compaction.
 
 import type { EngineEvent, Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -22,7 +23,7 @@ import {
 export interface PickerState {
   readonly tree: LevelsState;
   readonly writes: number;
-  /** Of tables; and the most there ever were. */
+  /** The current number of runs on disk. `runsMax` is the highest number so far. */
   readonly runs: number;
   readonly runsMax: number;
   readonly current: readonly number[];
@@ -38,9 +39,9 @@ export const NO_PICKER: PickerState = {
   refusal: undefined,
 };
 
-/** So many runs may stand at any time. */
+/** The maximum number of runs at any time. */
 export const RUNS_MAX = 5;
-/** Levels that the exercise offers. */
+/** The output levels that the exercise offers. */
 export const LEVELS_OFFERED = [0, 1, 2] as const;
 const TABLES_MAX = 40;
 
@@ -66,7 +67,7 @@ function project(state: PickerState, { event }: Recorded<PickerEvent>): PickerSt
     return { ...state, writes: event.write, current: [], refusal: undefined };
   if (event.type === 'picker.refused') return { ...state, current: [], refusal: event.message };
   const tree = projectLevels(state.tree, event as EngineEvent);
-  const runs = runCount(tree) - 1; // the memtable is no table
+  const runs = runCount(tree) - 1; // exclude the memtable
   return {
     ...state,
     tree,
@@ -78,8 +79,8 @@ function project(state: PickerState, { event }: Recorded<PickerEvent>): PickerSt
 }
 
 /**
- * `picked`, and every table that shares keys with one of them, and so on.
- * The result may go to any level that nothing of it comes from below.
+ * Extends `picked` with every table whose key range overlaps it, transitively. The result can be
+ * compacted into any level at or below that of its deepest table.
  */
 export function withOverlapping(tree: LevelsState, picked: readonly number[]): number[] {
   const all = liveTables(tree);

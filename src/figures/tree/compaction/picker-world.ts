@@ -1,10 +1,11 @@
-// A store that compacts nothing by itself, and ten writes that are waiting for it.
+// The simulation behind the "Beat the picker" exercise: a store without automatic compaction, and a
+// fixed series of ten writes.
 //
 //     write 1: new keys     write 2: the same few keys again     write 3: new keys ...
 //
-// The writes are of two kinds, as in many real loads: new keys in order, and a few keys that
-// change all the time. What to merge, and when, is up to whoever plays. The same writes to a store
-// with leveled compaction say what its picker would have cost.
+// Like many real workloads, the writes mix sequential new keys with a few hot keys. The reader
+// decides what to compact and when. Running the same writes with leveled compaction provides the
+// baseline.
 
 import {
   Batch,
@@ -28,7 +29,7 @@ export type PickerClientEvent =
   | { readonly type: 'picker.refused'; readonly code: string; readonly message: string };
 export type PickerEvent = EngineEvent | PickerClientEvent;
 
-/** Keys of a write: from, up to, and how many of them. */
+/** One write batch of `count` keys from the range [`from`, `to`). */
 interface Write {
   readonly what: string;
   readonly from: number;
@@ -87,7 +88,7 @@ export class PickerWorld {
     else this.#compact(action.tables, action.level);
   }
 
-  /** What the engine refuses becomes an event, for the reader to see. */
+  /** Runs a manual compaction. If the engine rejects it, the error is traced as an event. */
   #compact(tables: readonly number[], level: number): void {
     try {
       this.#store.compactTables(tables, level);
@@ -102,7 +103,7 @@ export class PickerWorld {
     }
   }
 
-  /** One write, flushed; then whatever is due, which is nothing where nobody compacts. */
+  /** Performs and flushes the next write, then runs any automatic compactions that are due. */
   #next(): void {
     const write = WRITES[this.#write];
     if (write === undefined) return;
@@ -125,7 +126,7 @@ export class PickerWorld {
   }
 }
 
-/** What leveled compaction makes of the same writes. */
+/** Returns the tree that leveled compaction produces from the same writes. */
 export function leveledResult(seed: number): LevelsState {
   let tree = NO_LEVELS;
   const trace = (event: PickerEvent) => {

@@ -1,10 +1,10 @@
-// Both trees, folded from the events of both stores, and how their costs have grown.
+// State of the main compaction figure: both trees and their costs over time, folded from events.
 //
-//     events of node 1 --> leveled: levels, files on the disk      client.measure --> a point
-//     events of node 2 --> tiered:  levels, files on the disk      of each line
+//     events of node 1 --> leveled: levels, files on disk      client.measure --> one point
+//     events of node 2 --> tiered:  levels, files on disk                         on each chart
 //
-// A file is on the disk from when it is whole until it is deleted: a compaction needs room for its
-// inputs and its outputs at once, and that is what the line of space shows.
+// A table file counts as on disk from its completion until its deletion. Space amplification
+// therefore reflects that a compaction needs room for its inputs and outputs at the same time.
 
 import type { EngineEvent, Recorded } from '../../../../engine/index.ts';
 import {
@@ -24,13 +24,13 @@ import {
   tableNumber,
 } from './world.ts';
 
-/** What one store has cost so far, as factors. */
+/** The amplification factors of one store. */
 export interface Costs {
-  /** Bytes handed to the disk for each byte that the client wrote. */
+  /** Bytes written to disk per byte that the client wrote. */
   readonly write: number;
-  /** Runs that a get may have to check, the memtable counted. */
+  /** The number of runs that a get may have to check, including the memtable. */
   readonly read: number;
-  /** Most bytes of table files since the point before, for each byte that a reader can see. */
+  /** The peak size of the table files since the previous point, per byte of live data. */
   readonly space: number;
 }
 export type CostName = keyof Costs;
@@ -41,7 +41,7 @@ export const COST_TITLES: Readonly<Record<CostName, string>> = {
   space: 'Disk space per byte of live data',
 };
 
-/** After one batch. */
+/** The costs of both stores after one batch. */
 export interface Point {
   readonly batch: number;
   readonly leveled: Costs;
@@ -50,11 +50,11 @@ export interface Point {
 
 export interface SideState {
   readonly tree: LevelsState;
-  /** Tables whose files are on the disk. */
+  /** The tables whose files are on disk. */
   readonly files: readonly LevelTable[];
-  /** Most bytes of them since the last point. */
+  /** The peak total size of `files` since the last point. */
   readonly peakBytes: number;
-  /** Tables that the current event is about. */
+  /** The tables that the current event refers to. */
   readonly current: readonly number[];
 }
 
@@ -65,7 +65,7 @@ export interface TreesState {
   readonly points: readonly Point[];
   readonly batches: number;
   readonly liveKeys: number;
-  /** Sequence numbers of snapshots that are held. */
+  /** The sequence numbers of the open snapshots. */
   readonly snapshots: readonly number[];
   readonly isOff: boolean;
 }
@@ -83,7 +83,7 @@ export const NO_TREES: TreesState = {
   isOff: false,
 };
 
-/** Files that no version names: a compaction is done with them, or was cut off before its edit. */
+/** Returns unreferenced files: inputs of finished compactions and outputs of interrupted ones. */
 export function garbageOf({ tree, files }: SideState): LevelTable[] {
   const needed = new Set([...liveTables(tree), ...tree.waiting].map(({ number }) => number));
   return files.filter(({ number }) => !needed.has(number));
@@ -153,7 +153,7 @@ function measured(
   };
 }
 
-/** Two digits behind the point, the same on every machine. */
+/** Divides and rounds to two decimal places, identically on every platform. */
 function hundredths(part: number, whole: number): number {
   return whole === 0 ? 0 : Math.round((part * 100) / whole) / 100;
 }

@@ -1,4 +1,5 @@
-// Leveled and tiered compaction, fed the same: the star figure of the page. Sweeps use it, too.
+// The scenario of the main compaction figure, which sends the same writes to a leveled and a tiered
+// store. The sweeps also use it.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Mark, Offer, Scenario } from '../../../player/scenario.ts';
@@ -9,9 +10,9 @@ import { type Setup, type TreesAction, type TreesEvent, TreesWorld } from './wor
 
 export type TreesScenario = Scenario<TreesWorld, TreesAction, TreesState, TreesEvent>;
 
-/** Batches of one press. */
+/** The number of batches per button press. */
 export const BURST_BATCHES = 12;
-/** Longest burst that a link may ask for. */
+/** The longest burst that a share link may request. */
 export const BATCHES_MAX = 200;
 
 export const SETUP: Setup = {
@@ -23,7 +24,7 @@ export const SETUP: Setup = {
   tableBytes: 4096,
 };
 
-/** What the menus offer; links are held to the ends of these. */
+/** The values in the menus. A share link may use any value between the first and the last. */
 export const CHOICES = {
   keys: [256, 512, 1024, 2048],
   runs: [2, 3, 4, 5, 6, 8, 10],
@@ -34,7 +35,7 @@ export const CHOICES = {
 export type ChoiceName = keyof typeof CHOICES;
 const CHOICE_NAMES = Object.keys(CHOICES) as ChoiceName[];
 
-/** Stores opened so, and so many batches. */
+/** Returns the actions that open both stores with `setup` and write `batches` batches. */
 export function treesAfter(setup: Partial<Setup>, batches: number): TreesAction[] {
   return [
     { do: 'open', ...SETUP, ...setup },
@@ -61,7 +62,10 @@ export const compaction: TreesScenario = {
   poster: amidCompaction,
 };
 
-/** In the last large compaction out of level 0: outputs wait, their inputs still count. */
+/**
+ * Returns a cursor in the last compaction into level 1, after an output table is written and before
+ * the manifest edit replaces the inputs.
+ */
 function amidCompaction(entries: readonly Recorded<TreesEvent>[]): number {
   const begun = entries.findLastIndex(
     ({ event, node }) => event.type === 'compaction.begin' && node === 1 && event.outputLevel === 1,

@@ -1,3 +1,5 @@
+// The worker that computes the compaction sweeps.
+
 import { serveSweep } from '../../../sweep/serve.ts';
 import { againstFanout, againstRuns } from './sweeps.ts';
 

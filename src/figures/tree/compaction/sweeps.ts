@@ -1,8 +1,9 @@
-// What both policies cost, swept: over the number of runs that may stand, and over the fanout.
+// Parameter sweeps of the costs of both compaction policies, against the number of runs allowed and
+// against the level fanout.
 //
-// A place is a run of the figure's own scenario with more keys and more batches. Write
-// amplification is that of the whole run; runs and space are looked at in its second half, when
-// the trees have grown.
+// Each point runs the main figure's scenario with more keys and more batches. Write amplification
+// covers the whole run. Read and space amplification cover only its second half, when the trees
+// have grown.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Coordinates, Measure, Sweep, Values } from '../../../sweep/sweep.ts';
@@ -18,7 +19,7 @@ const times = (value: number) => `${factor(value)}×`;
 const measure = (id: string, label: string, show = times): Measure => ({ id, label, show });
 const runsShown = (value: number) => `${factor(value)} runs`;
 
-/** Numbers of a run: `leveled.write` and so on. */
+/** Computes the measurements of a run, under keys such as `leveled.write`. */
 export function measureTrees(entries: readonly Recorded<TreesEvent>[]): Values {
   const { points, leveled } = entries.reduce(projectTrees, NO_TREES);
   const late = points.slice(Math.floor(points.length / 2));

@@ -1,38 +1,38 @@
-// What the client writes: the same batches for whoever asks with the same seed.
+// The workloads of the compaction figures. The same seed always produces the same batches.
 //
-//     overwrites   any key, again and again         versions pile up
-//     in order     each key once, ascending         nothing ever overlaps
-//     with deletes puts, and nearly as many deletes  tombstones pile up
+//     overwrite    random keys, repeatedly             old versions accumulate
+//     sequential   each key once, ascending            tables never overlap
+//     delete       puts, and almost as many deletes    tombstones accumulate
 
 import { Random } from '../../../../engine/index.ts';
 
 export type Workload = 'overwrite' | 'sequential' | 'delete';
 export const WORKLOADS: readonly Workload[] = ['overwrite', 'sequential', 'delete'];
 
-/** Puts and deletes of one batch: about what a memtable holds. */
+/** The number of operations per batch, which is roughly the capacity of a memtable. */
 export const BATCH_ENTRIES = 48;
 const VALUE_CHARACTERS = 48;
 
-/** A key, and what it becomes; null: it is deleted. */
+/** A key and its new value. A null value deletes the key. */
 export type Operation = readonly [key: string, value: string | null];
 
 export function keyOf(number: number): string {
   return `k${String(number).padStart(5, '0')}`;
 }
 
-/** The number in a key, for drawing it in its place. */
+/** Returns the number in a key, which determines its position in a drawing. */
 export function numberOf(key: string): number {
   return Number(key.slice(1));
 }
 
-/** Who writes what: a workload over so many keys. */
+/** A workload and the size of its key space. */
 export interface Load {
   readonly workload: Workload;
-  /** Keys that are written at random; in order, there is always a next one. */
+  /** The number of distinct keys. The sequential workload ignores it. */
   readonly keys: number;
 }
 
-/** Batch number `batch` of a workload, from 0. */
+/** Returns the operations of batch number `batch` (zero-based). */
 export function batchOf({ workload, keys }: Load, seed: number, batch: number): Operation[] {
   const random = new Random(seed).fork(`${workload} ${batch}`);
   return Array.from({ length: BATCH_ENTRIES }, (_, at): Operation => {
@@ -44,7 +44,7 @@ export function batchOf({ workload, keys }: Load, seed: number, batch: number): 
   });
 }
 
-/** Keys, from 0, that a run of so many batches may write. */
+/** Returns the size of the key space that `batches` batches can touch. */
 export function keyCountOf({ workload, keys }: Load, batches: number): number {
   return workload === 'sequential' ? Math.max(batches, 1) * BATCH_ENTRIES : keys;
 }

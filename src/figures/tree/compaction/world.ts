@@ -1,13 +1,14 @@
-// Two real stores on two disks of one machine, and a client that writes the same to both.
+// The simulation behind the main compaction figure: a client sends the same writes to two real
+// stores, each with its own disk in one machine.
 //
-//     client --batch--> leveled --> disk        each does its own work in slices,
-//            '--batch--> tiered --> disk        turn by turn, until nothing is due
+//     client --batch--> leveled --> disk        the stores take turns running slices of
+//            '--batch--> tiered --> disk        background work until none is due
 //
-// 1. Only what a compaction is about is told: not each byte and each record. Every event is
-//    stamped with the store that said it: node 1 is leveled, node 2 tiered, 0 the client.
-// 2. The client keeps its own account of what it was promised, and after a power cut reads
-//    every key of both stores and compares. A batch that the cut met halfway may be there or
-//    not; it is written again, since nobody was told.
+// 1. Only events relevant to compaction are traced. Each is stamped with its source: node 0 is the
+//    client, 1 the leveled store and 2 the tiered store.
+// 2. The client records its acknowledged writes and verifies every key in both stores after a power
+//    cut. A batch that was in flight may or may not have survived. It was never acknowledged, so
+//    the client retries it.
 
 import {
   Batch,
@@ -23,9 +24,9 @@ import { batchOf, keyCountOf, keyOf, type Load, type Operation } from './workloa
 export type Policy = 'leveled' | 'tiered';
 export const POLICIES: readonly Policy[] = ['leveled', 'tiered'];
 
-/** What the reader chooses for both stores. */
+/** The settings that the reader chooses for both stores. */
 export interface Setup extends Load {
-  /** Tables in level 0 that are due (leveled); runs that may stand (tiered). */
+  /** The compaction trigger: tables in level 0 (leveled), or the number of runs (tiered). */
   readonly runs: number;
   readonly fanout: number;
   readonly levelBytes: number;
@@ -34,7 +35,7 @@ export interface Setup extends Load {
 
 export type TreesAction =
   | ({ readonly do: 'open' } & Setup)
-  /** `hurried`: the client leaves no time between its batches. */
+  /** With `hurried`, the client leaves no time for background work between batches. */
   | { readonly do: 'burst'; readonly batches: number; readonly hurried: boolean }
   | { readonly do: 'delete-range' }
   | { readonly do: 'snapshot' }
@@ -42,10 +43,10 @@ export type TreesAction =
   | { readonly do: 'restart'; readonly survive: 'nothing' | 'everything' }
   | Cut;
 
-/** What a store has counted, as of one moment. */
+/** A store's cumulative write counters. */
 export interface Counted {
   readonly writtenBytes: number;
-  /** Handed to the disk: logs, flushes, compactions. */
+  /** Bytes written to disk by the log, flushes and compactions. */
   readonly diskBytes: number;
 }
 
@@ -57,18 +58,20 @@ export type ClientEvent =
       readonly deletes: number;
       readonly range: boolean;
     }
-  /** Both have taken the batch, and done the work that was due. */
+  /**
+   * Both stores have applied a batch and, unless it was hurried, finished their background work.
+   */
   | {
       readonly type: 'client.measure';
-      /** Of each store that there is, in the order of `POLICIES`. */
+      /** The counters of each store, in the order of `POLICIES`. */
       readonly counted: readonly Counted[];
       readonly liveKeys: number;
-      /** Of keys and values that a reader can see. */
+      /** The total size of the live keys and values. */
       readonly liveBytes: number;
     }
   | { readonly type: 'client.snapshot'; readonly sequence: number }
   | { readonly type: 'client.release'; readonly count: number }
-  /** After a restart, of one store: which tables are on the disk, and what reading all keys gave. */
+  /** One store's check after a restart: its table files and the result of reading every key. */
   | {
       readonly type: 'client.verify';
       readonly files: readonly number[];
@@ -78,10 +81,10 @@ export type ClientEvent =
 
 export type TreesEvent = EngineEvent | ClientEvent;
 
-/** Sizes are tiny, so that a tree grows in a picture; the figure says so. */
+/** The sizes are tiny so that a tree can grow within a figure, as the figure points out. */
 const MEMTABLE_BYTES = 4096;
 const BLOCK_BYTES = 1024;
-/** Entries that a compaction takes in one turn. */
+/** The number of entries that a compaction processes per slice. */
 const SLICE_ENTRIES = 24;
 
 const TOLD: ReadonlySet<string> = new Set<EngineEvent['type']>([
@@ -105,7 +108,7 @@ interface Side {
   readonly node: number;
   disk: FaultyFiles;
   store: Store | undefined;
-  /** What earlier stores on this disk counted. */
+  /** The counters accumulated before the latest power cut. */
   before: Counted;
 }
 
@@ -116,13 +119,13 @@ export class TreesWorld {
   readonly #sides: readonly Side[];
   #setup: Setup | undefined;
   #batch = 0;
-  /** What a reader must see, by what was acknowledged. */
+  /** The expected contents, according to the acknowledged writes. */
   readonly #promised = new Map<string, string>();
-  /** The batch that no answer has come for. */
+  /** The batch that has been sent but not yet acknowledged. */
   #underWay: readonly Operation[] = [];
   #releases: (() => void)[] = [];
 
-  /** A figure may show one of the stores alone, and make no other. */
+  /** Creates one store per policy. A figure can pass a single policy. */
   constructor(context: Context<TreesEvent>, policies = POLICIES) {
     this.#context = context;
     this.#sides = policies.map((policy) => {
@@ -158,7 +161,7 @@ export class TreesWorld {
     }
   }
 
-  /** One machine, one plug. */
+  /** Cuts the power to both disks, which share one machine. */
   cut(): void {
     for (const side of this.#sides) {
       side.before = countedBy(side);
@@ -220,7 +223,7 @@ export class TreesWorld {
     }
   }
 
-  /** The middle half of all keys. */
+  /** Deletes the middle half of the key space. */
   *#deleteRange(): Generator<void> {
     const keys = keyCountOf(this.#setup as Setup, this.#batch);
     const from = keyOf(Math.floor(keys / 4));
@@ -250,7 +253,7 @@ export class TreesWorld {
     this.#underWay = [];
   }
 
-  /** Turn by turn, a slice each, until nothing is due in either. */
+  /** Runs alternating slices of background work until neither store has any due. */
   *#work(): Generator<void> {
     while (this.#sides.some(({ store }) => store?.workDue))
       for (const { store } of this.#sides) {
@@ -300,7 +303,7 @@ export class TreesWorld {
     if (this.#underWay.length > 0) this.#write(this.#underWay, pointsOf(this.#underWay));
   }
 
-  /** Reads every key that was ever promised, or is in doubt. */
+  /** Reads every acknowledged or in-flight key and counts the wrong values. */
   #verify({ node, disk, store }: Side): void {
     const doubt = new Map(this.#underWay);
     const keys = new Set([...this.#promised.keys(), ...doubt.keys()]);
@@ -316,7 +319,7 @@ export class TreesWorld {
   }
 }
 
-/** `7` for `000007.sst`. */
+/** Parses a table's number from its file name: `7` for `000007.sst`. */
 export function tableNumber(fileName: string): number | undefined {
   return fileName.endsWith('.sst') ? Number.parseInt(fileName, 10) : undefined;
 }

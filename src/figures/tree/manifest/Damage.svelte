@@ -1,4 +1,6 @@
 <script lang="ts" module>
+// The damage figure, which shows what can be read, verified, repaired or restored after a file is
+// corrupted or deleted.
 import { prepare } from '../../../player/history.ts';
 import { damage } from './damage.ts';
 

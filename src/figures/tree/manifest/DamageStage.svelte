@@ -1,5 +1,6 @@
 <script lang="ts">
-// The database beside its copy, file by file, with what was found wrong; each file can be broken.
+// The stage of the damage figure: the files of the database and of its checkpoint, with the
+// problems found. Each database file has buttons that damage it.
 import { rove } from '../../../marks/roving.ts';
 import type { Player } from '../../../player/player.svelte.ts';
 import type { DamageState } from './damage.ts';
@@ -7,7 +8,7 @@ import type { DamageAction, DamageEvent, DamageWorld } from './damage-world.ts';
 
 let { player }: { player: Player<DamageWorld, DamageAction, DamageState, DamageEvent> } = $props();
 
-/** The tools of all files are one tab stop; arrows go from one to the next. */
+/** The buttons of all files form one tab stop, and arrow keys move between them. */
 let list: HTMLElement | undefined = $state.raw();
 let stop = $state('');
 
@@ -29,7 +30,7 @@ const CONCEPTS: Record<string, string> = {
   missing: 'lost',
   unused: 'volatile',
 };
-/** What was done to a file is seen here, also before the database finds it. */
+/** Marks a damaged file even before the database has detected the damage. */
 const conceptOf = (name: string, found: string) =>
   CONCEPTS[found] ?? (now.damaged.includes(name) ? 'corrupt' : 'durable');
 const reading = $derived(now.reading);

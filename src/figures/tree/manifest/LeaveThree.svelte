@@ -1,5 +1,5 @@
 <script lang="ts">
-// Find the steps between which a power cut leaves rubbish of each kind.
+// Exercise: find the crash points that leave behind each of three kinds of orphaned file.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import { leavesThree, SOLUTION } from './check.ts';

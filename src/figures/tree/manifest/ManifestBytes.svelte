@@ -1,5 +1,5 @@
 <script lang="ts">
-// The bytes of any file of the figure, named by the engine.
+// A hex view of any file in the manifest figure, with fields labeled by the engine.
 import { describeFile } from '../../../../engine/index.ts';
 import HexGrid from '../../../marks/HexGrid.svelte';
 import type { Player } from '../../../player/player.svelte.ts';
@@ -15,7 +15,7 @@ let { player }: Props = $props();
 const uid = $props.id();
 let wanted = $state('');
 
-// Of a log the figure follows only the name.
+// Logs are excluded because the figure tracks only their names.
 const files = $derived(
   player.state.files.files.filter(
     ({ name, named }) => !name.endsWith('.wal') && named !== 'lost' && named !== 'deleted',

@@ -1,4 +1,6 @@
 <script lang="ts">
+// The manifest figure, which shows how superblocks and manifest edits determine the files that make
+// up the database.
 import Figure, { type Brought } from '../../../player/Figure.svelte';
 import Lazy from '../../../player/Lazy.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';

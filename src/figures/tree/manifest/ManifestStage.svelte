@@ -1,6 +1,6 @@
 <script lang="ts">
-// Superblocks, edits, the version that they come to, and the files: one column each step of the
-// way from a name to a table. Picking an edit shows the version after it, whatever the moment.
+// The stage of the manifest figure. Its rows follow the chain of references: superblocks, manifest
+// edits, the resulting version and the files. Selecting an edit shows the version after that edit.
 import LevelTree from '../../../marks/LevelTree.svelte';
 import { rove } from '../../../marks/roving.ts';
 import type { Player } from '../../../player/player.svelte.ts';
@@ -20,7 +20,7 @@ interface Props {
 }
 let { player }: Props = $props();
 
-/** The edit that was picked: manifest and index. Nothing picked: the last one. */
+/** The selected edit. If it is undefined, the current manifest's last edit is shown. */
 let picked: { readonly manifest: string; readonly index: number } | undefined = $state.raw();
 let lists: Record<string, HTMLElement> = $state({});
 
@@ -266,7 +266,7 @@ const isCurrent = (name: string) => (player.state.current.includes(name) ? '' : 
     line-height: 1.3;
   }
 
-  /* Its own words say what the line across it would, and have no room beside one. */
+  /* No strike-through: the label already says that the file is deleted, and space is tight. */
   .file[data-concept='lost'] {
     background: var(--surface);
   }
@@ -285,7 +285,7 @@ const isCurrent = (name: string) => (player.state.current.includes(name) ? '' : 
     font-size: var(--text-min);
   }
 
-  /* What nobody needs is hatched, and not filled. */
+  /* Unneeded files are hatched instead of filled. */
   .file:not([data-needed]) {
     background-color: var(--surface);
     background-image: repeating-linear-gradient(

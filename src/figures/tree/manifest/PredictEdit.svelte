@@ -1,5 +1,6 @@
 <script lang="ts">
-// An edit is in the page cache when the power goes. The answer is what both restarts come to.
+// Prediction: what does recovery find if the power fails before a manifest edit is synced? The
+// answer comes from restarting both with and without the unsynced edit.
 import Prediction from '../../../exercise/Prediction.svelte';
 import { showRun } from '../../../sweep/show-run.ts';
 import { afterCut, historyOfCut } from './facts.ts';

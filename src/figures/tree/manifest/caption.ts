@@ -1,4 +1,4 @@
-// The sentence for each event of the manifest's figure.
+// Captions for the events of the manifest figure.
 
 import type { EventOf, Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';

@@ -1,4 +1,4 @@
-// Leave three kinds of rubbish behind, with two power cuts.
+// The check for the exercise of leaving three kinds of orphaned file with at most two power cuts.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import type { HistoryMade } from '../../../exercise/history.ts';
@@ -54,9 +54,13 @@ export function leavesThree({
 
 const COMPACT: ManifestAction = { do: 'compact' };
 
-/** Of the compaction's events, so many until its new manifest has a name and no superblock. */
+/**
+ * The number of events until the compaction's new manifest is durable but not yet in a superblock.
+ */
 const UNTIL_MANIFEST = 18;
-/** In the second one, which first deletes what the first left: the switch is done. */
+/**
+ * The events until the second compaction, which first deletes the orphans, switches superblocks.
+ */
 const UNTIL_SWITCH = 30;
 
 export const SOLUTION: readonly ManifestAction[] = [

@@ -1,10 +1,11 @@
-// A real database that is copied while it is written to, then broken, looked into and repaired.
+// The simulation behind the damage figure: a real database that is checkpointed during writes, and
+// then damaged, verified and repaired.
 //
-//     here   the database: store, or its files while nobody has it open
-//     copy   another directory, with what the last checkpoint has put there
+//     here   the database directory, in which a store is opened for each action
+//     copy   a second directory that holds the latest checkpoint
 //
-// Every event tells what lies in both places. What the store, verify and repair say is in it word
-// for word.
+// Every event lists the files in both directories. Reports and errors from the store, verify and
+// repair are included verbatim.
 
 import type { EngineEvent } from '../../../../engine/index.ts';
 import {
@@ -33,7 +34,7 @@ export type DamageAction =
   | { readonly do: 'read' }
   | { readonly do: 'verify' }
   | { readonly do: 'repair' }
-  /** The files of the copy in place of those that are there. */
+  /** Replaces the database's files with those of the checkpoint. */
   | { readonly do: 'restore' };
 
 export interface StoredFile {
@@ -41,13 +42,13 @@ export interface StoredFile {
   readonly size: number;
 }
 
-/** What reading every key comes to. */
+/** The result of reading every key. */
 export interface Reading {
   readonly right: number;
-  /** An older value than the one that was acknowledged last. */
+  /** The number of keys with a value older than the last acknowledged one. */
   readonly older: number;
   readonly missing: number;
-  /** Keys at which the store threw, and what it said first. */
+  /** The number of keys that could not be read. `code` and `message` describe the first error. */
   readonly refused: number;
   readonly code: string;
   readonly message: string;
@@ -65,10 +66,10 @@ export type ClientEvent =
   | { readonly type: 'client.verify'; readonly report: VerifyReport }
   | { readonly type: 'client.repair'; readonly report: RepairReport }
   | { readonly type: 'client.restore'; readonly files: number }
-  /** An action was refused as a whole. */
+  /** An action failed with an error. */
   | { readonly type: 'client.refused'; readonly code: string; readonly message: string };
 
-/** What lies in both places when it is said. */
+/** The files in both directories at the time of an event. */
 export interface Places {
   readonly here: readonly StoredFile[];
   readonly copy: readonly StoredFile[];
@@ -87,7 +88,7 @@ export class DamageWorld {
   readonly #copy: FaultyFiles;
   #here: FaultyFiles;
   #writes = 0;
-  /** Every value that a key has had, the last one last. */
+  /** The values written to each key, oldest first. */
   readonly #values = new Map<string, string[]>();
 
   constructor(context: Context<DamageEvent>) {
@@ -141,7 +142,7 @@ export class DamageWorld {
     }
   }
 
-  /** Four flushes; what is written last stays in the log. */
+  /** Writes and flushes four batches, then writes a fifth that remains in the log. */
   #begin(): void {
     this.#open((store) => {
       for (let i = 0; i < FIRST_WRITES; i++) {
@@ -152,7 +153,7 @@ export class DamageWorld {
     });
   }
 
-  /** Opens the store for some work. What it throws is what the reader sees. */
+  /** Opens the store, runs `work` and closes the store. Errors propagate to the figure. */
   #open(work: (store: Store) => void): void {
     const options = { files: this.#here, seed: this.#context.seed, compaction: 'none' } as const;
     const store = Store.open({ ...options, blockBytes: 128 });
@@ -177,7 +178,7 @@ export class DamageWorld {
     this.#say({ type: 'client.write', keys: WRITE_KEYS, copying });
   }
 
-  /** Between two slices of the copy the client writes on. */
+  /** Takes a checkpoint, and performs a client write after its first slice. */
   #checkpoint(store: Store): void {
     store.flush();
     const pinned = store.pinTables();

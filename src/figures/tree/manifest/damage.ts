@@ -1,4 +1,4 @@
-// The figure of copies and damage: what is where, what was found wrong, what can be read.
+// The scenario of the damage figure, with its state and captions.
 
 import type { Recorded, RepairedFile, VerifiedFile } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -14,11 +14,11 @@ import {
 export interface DamageState {
   readonly here: readonly StoredFile[];
   readonly copy: readonly StoredFile[];
-  /** What verify said of each file, as long as no file has changed since. */
+  /** The verification result for each file. Cleared when any file changes. */
   readonly verified: ReadonlyMap<string, VerifiedFile['state']>;
   readonly problems: readonly { readonly file: string; readonly message: string }[];
   readonly isVerified: boolean;
-  /** What repair made of each file. */
+  /** The repair result for each file. */
   readonly repaired: readonly RepairedFile[];
   readonly reading: Reading | undefined;
   readonly damaged: readonly string[];
@@ -90,7 +90,7 @@ function project(before: DamageState, { event }: Recorded<DamageEvent>): DamageS
   }
 }
 
-/** Something has changed: what was found before may not be so any more. */
+/** Discards verification and read results, which are stale after any change to the files. */
 function forgotten(state: DamageState): DamageState {
   return { ...state, verified: new Map(), problems: [], isVerified: false, reading: undefined };
 }
@@ -159,7 +159,7 @@ function verifyText(
   ];
 }
 
-/** Why nobody can notice what was done to the newest log. */
+/** Explains why verification cannot detect damage to the newest log. */
 function unnoticed({ damaged, here }: DamageState): Caption {
   const log = damaged.find((file) => file.endsWith('.wal'));
   if (log === undefined) return [];

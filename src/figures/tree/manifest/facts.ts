@@ -1,4 +1,4 @@
-// What the page says in numbers, found by running the figure's scenario.
+// Numbers and link targets for the manifest page, computed by running the figure's scenario.
 
 import { type History, run, scriptOf } from '../../../player/history.ts';
 import { manifest } from './scenario.ts';
@@ -7,7 +7,7 @@ import type { ManifestAction, Survival } from './world.ts';
 const whole = run(manifest, scriptOf(manifest));
 const { script } = manifest;
 
-/** Where the compaction's edit is appended and not synced. */
+/** Locates the point at which the compaction's edit is appended but not yet synced. */
 export function cutBeforeSync(): { cursor: number; action: number; after: number } {
   const action = script.findIndex(({ do: name }) => name === 'compact');
   const { first = 0, end = 0 } = whole.spans[action] ?? {};
@@ -28,7 +28,7 @@ export function historyOfCut(survive: Survival): History<ManifestAction> {
   return { ...scriptOf(manifest), actions };
 }
 
-/** The tables that recovery finds after that cut, and how many keys are wrong. */
+/** Returns the tables that recovery finds after a power cut there, and the count of wrong keys. */
 export function afterCut(survive: Survival): { tables: readonly number[]; wrong: number } {
   const { entries } = run(manifest, historyOfCut(survive));
   let tables: readonly number[] = [];
@@ -48,10 +48,12 @@ const edits = whole.entries.flatMap(({ event }) =>
 
 export const FACTS = {
   steps: whole.entries.length,
-  /** Bytes of the edit that adds the first table, and of the one that swaps three for one. */
+  /**
+   * The sizes of the edit that adds the first table and of the edit that replaces three with one.
+   */
   addBytes: edits[1] ?? 0,
   swapBytes: edits[4] ?? 0,
-  /** Where the compaction begins, where its edit is durable, where the superblocks are switched. */
+  /** Cursors: the compaction starts, its edit is durable, and the superblocks are switched. */
   compaction: cursorOf('compaction.begin'),
   deleting: whole.entries.findIndex(
     ({ event }) => event.type === 'store.obsolete' && event.file.endsWith('.sst'),

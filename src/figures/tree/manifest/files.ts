@@ -1,4 +1,4 @@
-// What the bytes of the files say, read by the engine: edits, superblocks, versions.
+// Decodes manifest edits, superblocks and versions from file contents, using the engine's formats.
 
 import {
   applyEdit,
@@ -12,12 +12,12 @@ import {
 import type { LevelsState, LevelTable } from '../../../projections/levels.ts';
 import { NO_LEVELS } from '../../../projections/levels.ts';
 
-/** The number in a file's name: 4 of `000004.sst`. */
+/** Returns the number in a file name: 4 for `000004.sst`. */
 export function numberOf(name: string): number {
   return Number(/\d+/.exec(name)?.[0] ?? 0);
 }
 
-/** The edits of a file, if it is a manifest. */
+/** Returns the edits in a manifest, or none for any other file. */
 export function editsIn(name: string, bytes: Uint8Array): readonly PlacedEdit[] {
   return name.endsWith('.man') ? readEdits(name, bytes) : [];
 }
@@ -27,7 +27,7 @@ export interface SuperblockSaid {
   readonly manifest: number;
 }
 
-/** What a superblock says; undefined when it isn't whole. */
+/** Decodes a superblock. Returns undefined if it is truncated or its checksum is wrong. */
 export function superblockIn(bytes: Uint8Array): SuperblockSaid | undefined {
   if (bytes.length < FileHeader.size) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
@@ -37,7 +37,7 @@ export function superblockIn(bytes: Uint8Array): SuperblockSaid | undefined {
   return { generation: fileNumber, manifest: linkA };
 }
 
-/** The version after the first `count` edits. */
+/** Returns the version after the first `count` edits. */
 export function versionAfter(edits: readonly PlacedEdit[], count: number): Version {
   return edits
     .slice(0, count)
@@ -45,9 +45,9 @@ export function versionAfter(edits: readonly PlacedEdit[], count: number): Versi
 }
 
 /**
- * A version as a tree to draw.
- * @param waiting tables that wait for their edit; one whose edit is in the file already is in the
- * version, although the store has not said so yet
+ * Converts a version to a tree for drawing.
+ * @param waiting tables whose edit is pending. If the edit is already in the file, the table is
+ *   drawn as part of the version even though the store has not reported the edit yet.
  */
 export function treeOf({ tables }: Version, waiting: readonly LevelTable[] = []): LevelsState {
   const decoder = new TextDecoder();

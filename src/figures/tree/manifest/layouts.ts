@@ -1,3 +1,3 @@
-// The layout tables of a version edit, for the page that prints them.
+// Re-exports the layouts of a version edit for the page that prints them.
 
 export { EditHeader, EditTable } from '../../../../engine/index.ts';

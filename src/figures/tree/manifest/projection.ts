@@ -1,4 +1,5 @@
-// What is on the disk, which of it counts, and what is being made, folded from events.
+// State of the manifest figure, folded from events: the files on disk, the current manifest and the
+// files being created.
 
 import type { EngineEvent, Recorded } from '../../../../engine/index.ts';
 import { type FilesState, NO_FILES, projectFiles } from '../../../projections/files.ts';
@@ -15,27 +16,27 @@ export type Phase = 'off' | 'opening' | 'running';
 export interface ManifestState {
   readonly phase: Phase;
   readonly files: FilesState;
-  /** Tables that are whole and wait for their edit. */
+  /** Finished tables whose manifest edit is pending. */
   readonly waiting: readonly LevelTable[];
-  /** Numbers of tables that are being written or wait. */
+  /** The numbers of the tables that are being written or whose edit is pending. */
   readonly unborn: readonly number[];
-  /** Number of the manifest that counts, as the store knows it; 0 before there is one. */
+  /** The number of the store's current manifest, or 0 if there is none yet. */
   readonly manifest: number;
-  /** The manifest that each superblock names, as the store has read or written it; 0: none. */
+  /** The manifest that each superblock refers to, as last read or written, or 0 for none. */
   readonly named: readonly [number, number];
-  /** Number of a manifest that is being made; 0: none is. */
+  /** The number of the manifest being created, or 0 for none. */
   readonly making: number;
-  /** Tables that a scan reads. */
+  /** The tables pinned by the open scan. */
   readonly scanned: readonly number[];
   readonly isScanning: boolean;
-  /** The level that a compaction under way writes to. */
+  /** The output level of the compaction in progress. */
   readonly outputLevel: number | undefined;
   readonly fills: number;
-  /** What the client found when the store was opened last. */
+  /** The result of the client's check after the store was last opened. */
   readonly check:
     | { readonly keys: number; readonly wrong: number; readonly leftovers: readonly Leftover[] }
     | undefined;
-  /** Files that the event is about. */
+  /** The files that the current event refers to. */
   readonly current: readonly string[];
 }
 
@@ -119,7 +120,7 @@ function projectStore(state: ManifestState, event: EngineEvent): ManifestState {
   }
 }
 
-/** Everything in memory is gone. */
+/** Clears the state that the store held only in memory. */
 function lost(state: ManifestState): ManifestState {
   const scan = { isScanning: false, scanned: [], outputLevel: undefined };
   return { ...state, ...scan, waiting: [], unborn: [], making: 0 };

@@ -1,4 +1,4 @@
-// The figure of the manifest, and the same disk with the exercise's beginning.
+// The scenarios of the manifest figure and of its exercise.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Mark, Offer, Scenario } from '../../../player/scenario.ts';
@@ -37,7 +37,9 @@ export const manifest: ManifestScenario = {
   poster: (entries) => firstDeletion(entries),
 };
 
-/** Three tables in level 0 and a store that has just been opened: the next edit begins a manifest. */
+/**
+ * The exercise: three tables in level 0 and a reopened store, whose next edit starts a manifest.
+ */
 export const betweenSteps: ManifestScenario = {
   ...manifest,
   id: 'between-two-steps',
@@ -46,7 +48,7 @@ export const betweenSteps: ManifestScenario = {
   poster: (entries) => entries.length,
 };
 
-/** Where the compaction’s edit is durable and its inputs are still there. */
+/** Returns the cursor at which the compaction's edit is durable but its inputs still exist. */
 function firstDeletion(entries: readonly Recorded<ManifestEvent>[]): number {
   const isOfTable = ({ event }: Recorded<ManifestEvent>) =>
     event.type === 'store.obsolete' && event.file.endsWith('.sst');

@@ -1,4 +1,5 @@
-// The state as the figure shows it: superblocks, manifests with their edits, files and who needs them.
+// The view model of the manifest figure: superblocks, manifests with their edits, and files with
+// the reason that each is needed.
 
 import type { PlacedEdit, VersionEdit } from '../../../../engine/index.ts';
 import type { Concept } from '../../../player/caption.ts';
@@ -14,7 +15,7 @@ export interface SlotView {
 }
 
 export interface EditView {
-  /** Edits before it. */
+  /** The edit's zero-based position in its manifest. */
   readonly index: number;
   readonly label: string;
   readonly title: string;
@@ -40,7 +41,7 @@ export interface View {
   readonly slots: readonly SlotView[];
   readonly manifests: readonly ManifestView[];
   readonly files: readonly FileView[];
-  /** The one that counts, or would if the store were opened now. */
+  /** The manifest that is in use, or would be if the store were opened now. */
   readonly current: ManifestView | undefined;
 }
 
@@ -83,7 +84,7 @@ function manifestOf(state: ManifestState, file: FileState): ManifestView {
   return { name: file.name, number, counts: number === state.manifest, edits, shown };
 }
 
-/** `+9 −4 −6`, or what else it says. The first edit of a manifest is the whole version of then. */
+/** Summarizes an edit, such as `+9 −4 −6`. A manifest's first edit lists the entire version. */
 export function editText({ added, removed, logNumber }: VersionEdit, index: number): string {
   const numbers = added.map(({ number }) => number);
   if (index === 0) return `all: ${numbers.length > 0 ? numbers.join(' ') : 'nothing'}`;
@@ -93,7 +94,7 @@ export function editText({ added, removed, logNumber }: VersionEdit, index: numb
 
 function conceptOf({ named, size, durableBytes, name }: FileState): Concept {
   if (named === 'deleted') return 'lost';
-  const isLog = name.endsWith('.wal'); // of a log only its name is followed here
+  const isLog = name.endsWith('.wal'); // the figure tracks only the names of logs
   return named === 'durable' && (isLog || durableBytes >= size) ? 'durable' : 'volatile';
 }
 
@@ -113,7 +114,7 @@ function fileOf(
   };
 }
 
-/** What a file is needed for; undefined: nothing. */
+/** Returns the reason that a file is needed, or undefined if it is garbage. */
 function needOf(
   state: ManifestState,
   name: string,

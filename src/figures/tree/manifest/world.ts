@@ -1,10 +1,11 @@
-// A real store on a simulated disk, seen by its files: manifest, superblocks, tables, logs.
+// The simulation behind the manifest figure: a real store on a simulated disk, observed through its
+// manifests, superblocks, tables and logs.
 //
-// 1. Told is what the manifest is about. What happens inside a log or a table is left out, so
-//    that a step is a step of the chain: table, name, edit, superblock, deletion.
-// 2. Only an action compacts, so a run does what its buttons say.
-// 3. After each opening the client reads every key, compares, and lists the files that the
-//    version doesn't need. It remembers which tables were in one.
+// 1. Only events relevant to the manifest are traced. The internals of logs and tables are omitted,
+//    so that each step is a link in the chain: table, name, edit, superblock, deletion.
+// 2. Automatic compaction is disabled, so a run does only what its actions say.
+// 3. After each open, the client verifies every key and lists the files that the version does not
+//    need. To classify them, it remembers which tables have ever been part of a version.
 
 import {
   Batch,
@@ -25,17 +26,17 @@ export type Survival = 'nothing' | 'everything';
 
 export type ManifestAction =
   | { readonly do: 'open' }
-  /** A few puts, and a flush: one more table. */
+  /** Writes a few keys and flushes them, which adds one table. */
   | { readonly do: 'fill' }
   | { readonly do: 'compact' }
   | { readonly do: 'scan' }
   | { readonly do: 'end-scan' }
-  /** Closes the store and opens it again: a new session. */
+  /** Closes and reopens the store, which starts a new session. */
   | { readonly do: 'reopen' }
   | { readonly do: 'restart'; readonly survive: Survival }
   | Cut;
 
-/** Why a file is on the disk that the database doesn't need. */
+/** The reason that a file on disk is not part of the database. */
 export type Why =
   | 'it was never part of a version'
   | 'a version has dropped it'
@@ -93,10 +94,10 @@ const TOLD: ReadonlySet<string> = new Set<EngineEvent['type']>([
   'power.restored',
 ]);
 
-/** Of a log only that it comes and goes. */
+/** The only file events traced for logs. */
 const OF_LOGS: ReadonlySet<string> = new Set(['file.create', 'file.delete', 'power.file']);
 
-/** Keys of one fill; every fill has some of those before. */
+/** The number of keys per fill. The key ranges of successive fills overlap. */
 const FILL_KEYS = 5;
 export const KEYS = 24;
 const FILL_STEP = 6;
@@ -107,12 +108,12 @@ export class ManifestWorld {
   #store: Store | undefined;
   #scan: Scan | undefined;
   #loaded: EventOf<'manifest.load'> | undefined;
-  /** Tables that were part of a version. */
+  /** The tables that have ever been part of a version. */
   readonly #known = new Set<number>();
   #fills = 0;
-  /** What a reader must see. */
+  /** The expected contents of the store. */
   readonly #promised = new Map<string, string>();
-  /** What the power cut met halfway: there or not, nobody was told. */
+  /** The unacknowledged write, which may or may not survive a power cut. */
   #underWay: readonly (readonly [string, string])[] = [];
 
   constructor(context: Context<ManifestEvent>) {
@@ -257,7 +258,7 @@ export function keyOf(number: number): string {
   return `k${String(number).padStart(2, '0')}`;
 }
 
-/** Where in the key space a key stands, from 0 to 1. */
+/** Returns a key's position in the key space, from 0 to 1. */
 export function placeOfKey(key: string): number {
   return Number(key.slice(1)) / KEYS;
 }

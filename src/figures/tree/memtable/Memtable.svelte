@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// The memtable figure, which follows puts and deletes from the memtable through a flush to level 0.
 import { prepare } from '../../../player/history.ts';
 import { memtable } from './scenario.ts';
 
@@ -11,7 +12,7 @@ import type { PlayerOf } from '../../../player/player.svelte.ts';
 import MemtableStage from './MemtableStage.svelte';
 
 interface Props extends Brought<PlayerOf<typeof memtable>> {
-  /** The reader may write and ask. */
+  /** Shows the controls for writing and reading. */
   open?: boolean;
 }
 let { open = true, question = 'You delete a key. What is deleted?', ...brought }: Props = $props();

@@ -1,5 +1,6 @@
 <script lang="ts">
-// Memtable, frozen memtable, level 0: an entry goes from left to right, a lookup asks in that order.
+// The stage of the memtable figure, with lanes for the memtable, the frozen memtable and level 0.
+// Entries move from left to right, and a lookup checks the lanes in the same order.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import Place from './Place.svelte';
 import type { Asked, MemoryLane } from './projection.ts';
@@ -9,7 +10,7 @@ import { KEYS, type MemtableAction } from './world.ts';
 
 interface Props {
   player: PlayerOf<typeof memtable>;
-  /** The reader may write and ask. */
+  /** Shows the controls for writing and reading. */
   open?: boolean;
 }
 let { player, open = true }: Props = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-// The head of a place where entries are: its name, and what a lookup got there.
+// The heading of a memtable or table: its name, and the result of the current lookup there.
 import type { Concept } from '../../../player/caption.ts';
 import type { Asked } from './projection.ts';
 
@@ -7,7 +7,7 @@ interface Props {
   name: string;
   note: string;
   concept: Concept;
-  /** Its turn in the lookup, counted from 1, and its answer. */
+  /** The one-based position of this memtable or table in the lookup's probe order. */
   turn: number;
   asked: Asked | undefined;
   isCurrent: boolean;

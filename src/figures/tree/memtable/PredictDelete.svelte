@@ -1,5 +1,6 @@
 <script lang="ts">
-// What does a delete do to the table that holds the value? Its bytes are compared.
+// Prediction: what does a delete do to the table that holds the value? The answer comes from
+// comparing the table's bytes before and after.
 import Prediction from '../../../exercise/Prediction.svelte';
 import { DELETED_KEY, FLUSHED, isTableChanged, LOOKUP_CURSOR } from './facts.ts';
 import { memtable } from './scenario.ts';

@@ -1,5 +1,6 @@
 <script lang="ts">
-// The reader names the places that a get asks, in order; then the engine's get is played.
+// Exercise: list, in order, the memtables and tables that a get checks. The figure then plays the
+// engine's lookup.
 import type { Snippet } from 'svelte';
 import Exercise from '../../../exercise/Exercise.svelte';
 import { Player } from '../../../player/player.svelte.ts';
@@ -27,7 +28,7 @@ function name(key: string, place: string): void {
   orders = { ...orders, [key]: next };
 }
 
-/** Shows the engine's lookup of the key that went wrong, or of the last one. */
+/** Plays the engine's lookup of the first key with a wrong answer, or else of the last key. */
 function show(): void {
   if (SOUGHT.some((key) => (orders[key] ?? []).length === 0)) return;
   player.replace(asking(firstMistake(orders) ?? (SOUGHT.at(-1) as string)), 'the engine');

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Entries, one a line: key, value or tombstone, sequence number.
+// A list of entries, each with its key, its value or a tombstone, and its sequence number.
 import { isHidden, type MemtableState } from './projection.ts';
 import type { Row } from './world.ts';
 
@@ -8,7 +8,7 @@ interface Props {
   now: MemtableState;
   /** The last key that the flush has written. */
   upTo?: string | undefined;
-  /** The entry that the current event is about. */
+  /** The sequence number of the entry that the current event refers to. */
   current?: number | undefined;
 }
 let { rows, now, upTo, current }: Props = $props();
@@ -79,7 +79,7 @@ const isKept = (row: Row) =>
     color: var(--f-value-ink);
   }
 
-  /* A tombstone is a thing, so it looks like one. */
+  /* A tombstone is drawn as an object, because it is a real entry. */
   .stone {
     padding: 0.1em 0.5em 0;
     background: var(--ink);
@@ -90,7 +90,7 @@ const isKept = (row: Row) =>
     color: var(--surface);
   }
 
-  /* Where a key and the word don't fit side by side, the stone's shape says it. */
+  /* If the label does not fit next to the key, the shape alone marks the tombstone. */
   @container (max-width: 10rem) {
     .stone {
       width: 1.3em;

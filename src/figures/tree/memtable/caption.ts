@@ -1,4 +1,4 @@
-// The sentence for every event: what moves from which lane to which, and what is safe meanwhile.
+// Captions for the events of the memtable figure.
 
 import { type EventOf, type Recorded, text } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';

@@ -1,4 +1,4 @@
-// Numbers that the page says in words, from runs of the engine.
+// Numbers and link targets for the memtable page, computed by running the engine.
 
 import type { EventOf, Recorded } from '../../../../engine/index.ts';
 import { madeBy } from '../../../exercise/history.ts';
@@ -30,7 +30,7 @@ function said<T extends MemtableFigureEvent['type']>(
 const [freeze] = said(script.entries, 'memtable.freeze') as [EventOf<'memtable.freeze'>];
 const [first, second] = said(script.entries, 'client.contents');
 
-/** The first memtable that is frozen, and its table. */
+/** The first memtable to be frozen, and the table that it is flushed to. */
 export const FLUSHED = {
   entries: freeze.entries,
   bytes: freeze.bytes,
@@ -40,10 +40,10 @@ export const FLUSHED = {
   tombstoneTable: second?.table ?? 0,
 } as const;
 
-/** Where in the script the lookup of the deleted key ends. */
+/** The cursor at which the lookup of the deleted key ends. */
 export const LOOKUP_CURSOR = script.entries.length;
 
-/** Bytes of the first table's file after these actions. */
+/** Returns the contents of the first table's file after these actions. */
 function bytesAfter(actions: readonly MemtableAction[]): string {
   const world = new MemtableWorld({ seed: memtable.seed, trace: () => {}, stamp: () => {} });
   for (const action of actions) world.apply(action);
@@ -54,7 +54,7 @@ function bytesAfter(actions: readonly MemtableAction[]): string {
   return bytes.join(' ');
 }
 
-/** Whether the table that holds a key's value is changed by deleting the key and flushing. */
+/** Reports whether deleting a key and flushing modifies the table that holds its value. */
 export function isTableChanged(): boolean {
   const deleted = memtable.script.findIndex((action) => action.do === 'delete');
   const before = memtable.script.slice(0, deleted);
@@ -64,12 +64,12 @@ export function isTableChanged(): boolean {
   );
 }
 
-/** Rows of the last table after these actions. */
+/** Returns the rows of the last table that these actions write. */
 export function lastTable(actions: readonly MemtableAction[]): readonly Row[] {
   return said(madeBy(memtable, actions).entries, 'client.contents').at(-1)?.rows ?? [];
 }
 
-/** The same six writes with a snapshot before the second version of a key. */
+/** The script's first six writes, with a snapshot taken before a key is overwritten. */
 export const WITH_SNAPSHOT: readonly MemtableAction[] = [
   ...memtable.script.slice(0, 4),
   { do: 'snapshot' },
@@ -85,7 +85,7 @@ export const ONLY_DELETE: readonly MemtableAction[] = [
   { do: 'flush' },
 ];
 
-/** A range delete over keys of a table, and a lookup below it. */
+/** A range delete over keys in a table, followed by a lookup of one of those keys. */
 export const RANGE_DELETED: readonly MemtableAction[] = [
   ...memtable.script.slice(0, 6),
   { do: 'flush' },
@@ -95,13 +95,13 @@ export const RANGE_DELETED: readonly MemtableAction[] = [
 ];
 
 export interface CutsTried {
-  /** Runs: one for each event after which the power was cut. */
+  /** The number of crash points tested. */
   readonly cuts: number;
-  /** Keys, over all runs, that read otherwise than was promised. */
+  /** The number of reads, over all runs, that returned a wrong value. */
   readonly wrong: number;
 }
 
-/** Cuts the power after every event of the script, loses all that is unsynced, and reads all keys. */
+/** Cuts the power after each event of the script, drops all unsynced data and reads every key. */
 export function cutEverywhere(): CutsTried {
   let wrong = 0;
   for (let cursor = 0; cursor <= script.entries.length; cursor++) {
@@ -115,7 +115,7 @@ export function cutEverywhere(): CutsTried {
   return { cuts: script.entries.length + 1, wrong };
 }
 
-/** Reads that give neither what was acknowledged nor what was under way. */
+/** Counts the reads that match neither the acknowledged value nor the in-flight write. */
 function wrongReads(entries: readonly Recorded<MemtableFigureEvent>[]): number {
   const promised = new Map<string, string | null>();
   let pending: readonly [string, string | null] | undefined;

@@ -1,4 +1,5 @@
-// "Name the probe order": which places does a get ask, in which order? The engine's trace says.
+// The scenario and check for the "Name the probe order" exercise. The reader's answers are compared
+// with the engine's trace of each get.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -11,7 +12,7 @@ const put = (key: string): MemtableAction => ({ do: 'put', key });
 const remove = (key: string): MemtableAction => ({ do: 'delete', key });
 const FLUSH: MemtableAction = { do: 'flush' };
 
-/** Three tables, a frozen memtable with a range delete, and one that takes writes. */
+/** Builds three tables, a frozen memtable with a range delete, and an active memtable. */
 const SETUP: readonly MemtableAction[] = [
   ...['crab', 'eel', 'lobster', 'ray', 'shrimp'].map(put),
   FLUSH,
@@ -29,7 +30,7 @@ const SETUP: readonly MemtableAction[] = [
   put('crab'),
 ];
 
-/** Keys that are asked for. */
+/** The keys that the exercise looks up. */
 export const SOUGHT: readonly string[] = ['eel', 'lobster', 'shrimp', 'ray'];
 
 export const probeOrder: MemtableScenario = {
@@ -41,10 +42,10 @@ export const probeOrder: MemtableScenario = {
   poster: (entries) => entries.length,
 };
 
-/** Places in the order in which the reader names them, for each key. */
+/** The reader's probe order for each key. */
 export type Orders = Readonly<Record<string, readonly string[]>>;
 
-/** The history in which the key is asked for. */
+/** Returns the history that looks up `key` after the setup. */
 export function asking(key: string) {
   const actions: readonly MemtableAction[] = [...SETUP, { do: 'get', key }];
   return { ...scriptOf(probeOrder), actions };
@@ -55,19 +56,19 @@ function stateOf(key?: string): MemtableState {
   return run(probeOrder, history).entries.reduce(probeOrder.project, NO_LANES);
 }
 
-/** Every place that there is, in no telling order. */
+/** Lists all memtables and tables, sorted by name so that the order gives no hint. */
 export function allPlaces(): string[] {
   const { memtable: active, frozen, tables } = stateOf();
   const memtables = [active, ...(frozen ? [frozen] : [])].map(({ number }) => `memtable ${number}`);
   return [...memtables, ...tables.map(({ number }) => `table ${number}`)].sort();
 }
 
-/** What the engine's lookup of `key` asked. */
+/** Returns the memtables and tables that the engine checks for `key`, in order. */
 export function askedFor(key: string): readonly Asked[] {
   return stateOf(key).lookup?.asked ?? [];
 }
 
-/** The first key whose order isn't the engine's; undefined when all are. */
+/** Returns the first key whose probe order differs from the engine's, if any. */
 export function firstMistake(orders: Orders): string | undefined {
   return SOUGHT.find((key) => {
     const places = askedFor(key).map(({ place }) => place);
@@ -86,7 +87,7 @@ export function checkOrders(orders: Orders): Verdict {
   return { verdict: 'right', say: `The engine checks the same places: ${counts.join(', ')}.` };
 }
 
-/** Says where it goes wrong, and leaves the rest to the figure. */
+/** Describes the first wrong step without revealing the correct one. */
 function mistakeOf(key: string, named: readonly string[]): Caption {
   const asked = askedFor(key);
   const at = asked.findIndex(({ place }, index) => place !== named[index]);

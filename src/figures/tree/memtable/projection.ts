@@ -1,9 +1,9 @@
-// The three lanes: what is in the memtable, in the frozen one, and in each table of level 0;
-// which log goes with which memtable; and where a lookup has asked.
+// State of the memtable figure: the contents of the memtable, the frozen memtable and each table in
+// level 0, the logs of each memtable, and the progress of a lookup.
 //
 //     memtable.insert ──> memtable ──memtable.freeze──> frozen
 //                                                         │ table.block.write, table.finish
-//     manifest.edit: the table counts, the log goes <─────┘
+//     manifest.edit: table is live, log is obsolete <─────┘
 
 import type { EventOf, Projection, Recorded } from '../../../../engine/index.ts';
 import { text } from '../../../../engine/index.ts';
@@ -11,7 +11,7 @@ import type { MemtableFigureEvent, Row } from './world.ts';
 
 export interface LogLane {
   readonly number: number;
-  /** The memtable whose entries it holds. */
+  /** The number of the memtable whose entries the log holds. */
   readonly memtable: number;
   readonly records: number;
   readonly bytes: number;
@@ -20,7 +20,7 @@ export interface LogLane {
 
 export interface MemoryLane {
   readonly number: number;
-  /** By key, newest version first; range deletes where they begin. */
+  /** Sorted by key, newest version first. A range delete sorts by its start key. */
   readonly rows: readonly Row[];
 }
 
@@ -29,11 +29,11 @@ export interface TableLane {
   readonly rows: readonly Row[];
   readonly size: number;
   readonly isDurable: boolean;
-  /** The manifest names it: it is part of the database. */
+  /** True once the manifest lists the table, which makes it part of the database. */
   readonly isNamed: boolean;
 }
 
-/** Where a table that is being written stands. */
+/** The progress of the table being written. */
 export interface Writing {
   readonly table: number;
   /** The last key of the blocks written so far. */
@@ -41,7 +41,7 @@ export interface Writing {
   readonly isDurable: boolean;
 }
 
-/** One place that a lookup has asked. */
+/** A memtable or table that a lookup has checked. */
 export interface Asked {
   /** `memtable 2` or `table 4`. */
   readonly place: string;
@@ -51,10 +51,10 @@ export interface Asked {
 
 export interface LookupLane {
   readonly key: string;
-  /** It sees entries up to this sequence number. */
+  /** The highest sequence number visible to the lookup. */
   readonly sequence: number;
   readonly asked: readonly Asked[];
-  /** Undefined while it is under way, null when there is none. */
+  /** The result: undefined while the lookup is in progress, and null if the key is absent. */
   readonly value: string | null | undefined;
 }
 
@@ -66,7 +66,7 @@ export interface MemtableState {
   /** Newest first. */
   readonly tables: readonly TableLane[];
   readonly writing: Writing | undefined;
-  /** Sequence number of the snapshot that is held. */
+  /** The sequence number of the open snapshot. */
   readonly snapshot: number | undefined;
   readonly lookup: LookupLane | undefined;
   readonly writes: number;
@@ -229,7 +229,7 @@ function inserted(state: MemtableState, row: Row): MemtableState {
   return { ...state, memtable: { ...memtable, rows } };
 }
 
-/** The log that was begun for the next memtable belongs to it. */
+/** Freezes the memtable and assigns the newest log, which was just created, to its successor. */
 function frozen(state: MemtableState): MemtableState {
   const { memtable, logs } = state;
   const number = memtable.number + 1;
@@ -276,13 +276,13 @@ function byKey(a: Row, b: Row): number {
   return b.sequence - a.sequence;
 }
 
-/** Every row of every place that counts. */
+/** Returns the rows of both memtables and of all live tables. */
 function allRows({ memtable, frozen: old, tables }: MemtableState): Row[] {
   const inTables = tables.filter(({ isNamed }) => isNamed).flatMap(({ rows }) => rows);
   return [...memtable.rows, ...(old?.rows ?? []), ...inTables];
 }
 
-/** Whether a reader of now can't see `row` any more: a newer entry of its key, or a range delete, hides it. */
+/** Reports whether `row` is shadowed by a newer version of its key or by a newer range delete. */
 export function isHidden(state: MemtableState, row: Row): boolean {
   if (row.end !== undefined) return false;
   return allRows(state).some(

@@ -1,4 +1,4 @@
-// Three lanes of one store: memtable, frozen memtable, level 0.
+// The scenario of the memtable figure: writes, a flush in slices, and a lookup of a deleted key.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Mark, Offer, Scenario } from '../../../player/scenario.ts';
@@ -9,7 +9,7 @@ import { KEYS, type MemtableAction, type MemtableFigureEvent, MemtableWorld } fr
 
 const WRITES_MAX = 30;
 const TABLES_MAX = 4;
-/** The key whose way down the figure shows. */
+/** The key that the script writes, deletes and then looks up. */
 export const DELETED_KEY = 'eel';
 const RANGE = { do: 'delete-range', start: 'krill', end: 'shrimp' } as const;
 const SURVIVALS: readonly Survival[] = ['everything', 'nothing', 'torn', 'chance'];
@@ -56,7 +56,7 @@ export const memtable: MemtableScenario = {
   poster: afterTheDelete,
 };
 
-/** The frozen memtable holds the value, the new one its tombstone. */
+/** Returns the cursor at which the frozen memtable has the value and the new one its tombstone. */
 function afterTheDelete(entries: readonly Recorded<MemtableFigureEvent>[]): number {
   const at = entries.findIndex(
     ({ event }) => event.type === 'memtable.insert' && event.kind === 'delete',
@@ -108,18 +108,18 @@ function label(action: MemtableAction): string {
   }
 }
 
-/** Why nothing can be written or asked, or undefined. */
+/** Returns the reason that the store accepts no requests, if there is one. */
 function stopped({ phase }: MemtableState): string | undefined {
   return phase === 'off' ? 'The machine has no power.' : undefined;
 }
 
-/** Why there can be no further write, or undefined. */
+/** Returns the reason that writing is unavailable, if there is one. */
 export function noWrite(state: MemtableState): string | undefined {
   const isFull = state.writes >= WRITES_MAX || state.tables.length > TABLES_MAX;
   return stopped(state) ?? (isFull ? 'The figure has no room for more.' : undefined);
 }
 
-/** Why nothing can be read, or undefined. */
+/** Returns the reason that reading is unavailable, if there is one. */
 export const noRead = stopped;
 
 function offers(state: MemtableState): Offer<MemtableAction>[] {

@@ -1,14 +1,14 @@
-// A store whose memtable holds about six entries, with a client that does one thing at a time.
+// The simulation behind the memtable figure: a store whose memtable holds about six entries, and a
+// client that makes one request at a time.
 //
 //     client ──> memtable ──freeze──> frozen memtable ──slices──> table in level 0
 //                 its log               its log                    (no compaction here)
 //
-// 1. Nothing is flushed by itself: the reader does the work, a slice of two entries at a time. So
-//    a frozen memtable can be looked at, and the power can go in the middle of its flush. (If the
-//    next memtable is full too, the engine finishes the flush: it allows one frozen memtable.)
-// 2. When a table is whole the figure reads it back, and says what is in it. What the lanes show
-//    of a table is what lies in its file.
-// 3. Events about the manifest's files, the directory, filters and blocks are left out.
+// 1. Flushes do not run automatically. The reader advances them two entries at a time, and so can
+//    inspect a frozen memtable or cut the power during its flush. (If the next memtable also fills
+//    up, the engine finishes the flush, because it allows only one frozen memtable.)
+// 2. The figure reads each finished table back, so the lanes show the real contents of its file.
+// 3. Events about the manifest's files, the directory, filters and block reads are omitted.
 
 import {
   Batch,
@@ -27,9 +27,9 @@ import {
   type Survival,
 } from '../../shared/store/world.ts';
 
-/** Tiny: the default is 4 MiB. */
+/** The memtable size limit. The engine's default is 4 MiB. */
 export const MEMTABLE_BYTES = 256;
-/** Entries that one slice of the flush takes. */
+/** The number of entries that one slice of a flush processes. */
 export const SLICE_ENTRIES = 2;
 export const KEYS: readonly string[] = [
   'crab',
@@ -45,9 +45,9 @@ export const KEYS: readonly string[] = [
 export type MemtableAction =
   | { readonly do: 'put'; readonly key: string }
   | { readonly do: 'delete'; readonly key: string }
-  /** `end` is not included. */
+  /** Deletes the half-open range [`start`, `end`). */
   | { readonly do: 'delete-range'; readonly start: string; readonly end: string }
-  /** `old`: as of the snapshot. */
+  /** With `old`, reads as of the snapshot. */
   | { readonly do: 'get'; readonly key: string; readonly old?: boolean }
   | { readonly do: 'work' }
   | { readonly do: 'flush' }
@@ -60,19 +60,19 @@ export type MemtableAction =
 export interface Row {
   readonly key: string;
   readonly sequence: number;
-  /** Null: deleted. */
+  /** The value, or null for a delete. */
   readonly value: string | null;
   readonly end?: string;
 }
 
-/** What the figure says besides the engine and its client. */
+/** Events that this figure adds to those of the shared store simulation. */
 export type LaneEvent =
   | { readonly type: 'client.delete-range'; readonly start: string; readonly end: string }
   | { readonly type: 'client.get'; readonly key: string; readonly sequence: number }
   | { readonly type: 'client.snapshot'; readonly sequence: number }
   | { readonly type: 'client.release'; readonly sequence: number }
   | { readonly type: 'client.work'; readonly entries: number }
-  /** What lies in the file of a table that was just written. */
+  /** The contents of a table that was just written, as read back from its file. */
   | { readonly type: 'client.contents'; readonly table: number; readonly rows: readonly Row[] };
 
 export type MemtableFigureEvent = StoreFigureEvent | LaneEvent;
@@ -161,7 +161,7 @@ export class MemtableWorld {
     if (event.type === 'table.finish') this.#readBack(event.table);
   }
 
-  /** See (2). */
+  /** Reads a finished table and traces its rows (see item 2 in the header). */
   #readBack(number: number): void {
     const name = `${String(number).padStart(6, '0')}.sst`;
     const table = Table.open(this.store.disk, name, number);

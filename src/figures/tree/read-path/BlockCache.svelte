@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// The block cache figure, which shows that hot blocks survive a full scan.
 import { prepare } from '../../../player/history.ts';
 import { blockCache } from './scenario.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-// The three queues of the block cache, and below them the list of the usual kind.
+// The stage of the block cache figure: the cache's three queues, above an LRU list for comparison.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import type { CachedBlock } from '../../../projections/cache.ts';
 import type { readPath } from './scenario.ts';
@@ -15,7 +15,7 @@ const current = $derived(
     ? `${event.table}:${event.block}`
     : undefined,
 );
-/** Blocks that were read before anybody scanned: the hot ones, where the script has made some. */
+/** The hot blocks, meaning those admitted before the first scan. Empty if there is no scan. */
 const hot = $derived.by(() => {
   const end = player.entries.findIndex(({ event: one }) => one.type === 'client.scan');
   const before = player.entries.slice(0, Math.max(end, 0)).map(({ event: one }) => one);

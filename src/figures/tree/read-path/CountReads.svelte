@@ -1,5 +1,5 @@
 <script lang="ts">
-// How many blocks are read? Seven numbers, then the engine does what was asked.
+// Exercise: predict the block reads of seven requests, which the engine then performs.
 import type { Snippet } from 'svelte';
 import Exercise from '../../../exercise/Exercise.svelte';
 import { scriptOf } from '../../../player/history.ts';
@@ -20,7 +20,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 const player = new Player(countReads);
 let typed: Record<string, string> = $state(Object.fromEntries(QUESTIONS.map(({ id }) => [id, ''])));
 
-/** Plays what was counted wrong, or the last of all. */
+/** Plays the first request with a wrong count, or else the last request. */
 function show(counts: Counts): void {
   const question = firstWrong(counts) ?? QUESTIONS.at(-1);
   if (question === undefined || Object.values(counts).includes(undefined)) return;

@@ -1,5 +1,6 @@
 <script lang="ts">
-// A column for each run, a row for each key: cursors go down, and who is first goes on.
+// The stage of the merge figure: a table with a column per sorted run and a row per key. The
+// cursors move down their columns, and the one with the smallest entry advances next.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { runOf, verdictOn } from './merge-projection.ts';
 import type { race } from './merge-scenario.ts';
@@ -21,7 +22,7 @@ const isAt = (run: number, { sequence }: Version) => now.cursors[run]?.sequence 
 const isCurrent = ({ sequence }: Version) => now.current?.sequence === sequence;
 const wasPassed = ({ sequence }: Version) => now.passed.includes(sequence);
 
-/** The same read, as of another moment. */
+/** Reruns the scan at a different snapshot. */
 function rescan(snapshot: number): void {
   const { history } = player.run;
   player.replace(

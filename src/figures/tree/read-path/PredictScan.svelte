@@ -1,5 +1,6 @@
 <script lang="ts">
-// What does a scan leave of the cache? The engine scans.
+// Prediction: how many hot blocks remain cached after a full scan? The answer comes from running
+// the engine.
 import Prediction from '../../../exercise/Prediction.svelte';
 import { keptByScan } from './facts.ts';
 import { blockCache } from './scenario.ts';

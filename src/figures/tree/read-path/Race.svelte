@@ -1,4 +1,5 @@
 <script lang="ts">
+// The merge figure, which shows how a scan merges five sorted runs into one.
 import Figure from '../../../player/Figure.svelte';
 import MergeStage from './MergeStage.svelte';
 import { race } from './merge-scenario.ts';

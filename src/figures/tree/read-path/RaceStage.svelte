@@ -1,5 +1,6 @@
 <script lang="ts">
-// All floors of the store, and a lookup on its way down.
+// The stage of the read path figure: the store's memtables and levels, and a lookup's progress
+// through them.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { cachedKeys } from '../../../projections/cache.ts';
 import type { AskedPlace } from './projection.ts';
@@ -9,7 +10,7 @@ import type { ReadAction } from './world.ts';
 
 interface Props {
   player: PlayerOf<typeof readPath>;
-  /** The reader may ask and change the store. */
+  /** Shows the controls for lookups and for the store's options. */
   open?: boolean;
 }
 let { player, open = true }: Props = $props();
@@ -44,7 +45,7 @@ function ask(event: SubmitEvent): void {
   if (typed !== '') player.act({ do: 'get', key: typed });
 }
 
-/** The same reads in another store. */
+/** Reruns the same reads with different store options. */
 function reopen(change: { cacheBlocks?: number; bitsPerKey?: number }): void {
   const { history } = player.run;
   const actions = history.actions.map(
@@ -214,7 +215,7 @@ function reopen(change: { cacheBlocks?: number; bitsPerKey?: number }): void {
     vertical-align: -0.15em;
   }
 
-  /* In memory as well: a dot in it. */
+  /* A dot marks a cached block. */
   :is(.block, .sample)[data-cached] {
     background: radial-gradient(circle at center, var(--c-volatile) 0 3.2px, transparent 3.8px)
       var(--c-volatile-wash);

@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// The read path figure, which shows the memtables, filters and blocks that a get checks.
 import { prepare } from '../../../player/history.ts';
 import { readPath } from './scenario.ts';
 

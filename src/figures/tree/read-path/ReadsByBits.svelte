@@ -1,4 +1,5 @@
 <script lang="ts">
+// A plot of the block reads for a missing key against the Bloom filter's bits per key.
 import SweepPlot from '../../../sweep/SweepPlot.svelte';
 import type { Values } from '../../../sweep/sweep.ts';
 import { readsByBits } from './sweeps.ts';

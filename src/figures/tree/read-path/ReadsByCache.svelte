@@ -1,4 +1,5 @@
 <script lang="ts">
+// A plot of the block reads per get against the size of the block cache.
 import SweepPlot from '../../../sweep/SweepPlot.svelte';
 import type { Values } from '../../../sweep/sweep.ts';
 import { readsByCache } from './sweeps.ts';

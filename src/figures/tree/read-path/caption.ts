@@ -1,4 +1,4 @@
-// The sentence for every event of a read: which place is checked, and what it costs.
+// Captions for the events of the read path and block cache figures.
 
 import { type EventOf, type Recorded, text } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';

@@ -1,4 +1,5 @@
-// "Count block reads": how many blocks does each of these read from files? The engine counts.
+// The scenario and check for the "Count block reads" exercise. The correct counts come from running
+// the engine.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import { madeBy } from '../../../exercise/history.ts';
@@ -6,7 +7,7 @@ import { costOf } from './projection.ts';
 import { KEYS, type ReadScenario, readPath } from './scenario.ts';
 import { orderKey, type ReadAction } from './world.ts';
 
-/** A cache that has room for everything, and nothing in it. */
+/** Opens the store with an empty cache that is large enough for every block. */
 const OPEN: ReadAction = { do: 'open', cacheBlocks: 32, bitsPerKey: 16 };
 
 const get = (key: string): ReadAction => ({ do: 'get', key });
@@ -14,7 +15,7 @@ const get = (key: string): ReadAction => ({ do: 'get', key });
 export const countReads: ReadScenario = {
   ...readPath,
   id: 'count-reads',
-  // What is in memory costs nothing, and shows what a lookup looks like.
+  // These gets demonstrate a lookup without caching any block, because they hit the memtable.
   script: [OPEN, get(orderKey(11)), get(orderKey(96))],
   opening: ['A store is about to be opened, with a cache for all of its blocks.'],
   poster: (entries) => entries.length,
@@ -24,13 +25,13 @@ export const countReads: ReadScenario = {
 export interface Question {
   readonly id: string;
   readonly ask: string;
-  /** The last of them is asked about. */
+  /** The history. The question is about its last action. */
   readonly actions: readonly ReadAction[];
-  /** Said when the answer is another one. */
+  /** Shown after a wrong answer. */
   readonly hint: string;
 }
 
-/** They happen one after the other, in one store. */
+/** The requests, which run in order against the same store. */
 const STEPS: readonly (readonly [id: string, ask: string, action: ReadAction, hint: string])[] = [
   [
     'fresh',
@@ -83,16 +84,16 @@ export const QUESTIONS: readonly Question[] = STEPS.map(([id, ask, , hint], inde
   actions: [OPEN, ...STEPS.slice(0, index + 1).map(([, , action]) => action)],
 }));
 
-/** Numbers by question; undefined where there is none yet. */
+/** The reader's count for each question ID, or undefined if it has not been answered. */
 export type Counts = Readonly<Record<string, number | undefined>>;
 
-/** The numbers in what the reader has typed. */
+/** Parses the counts that the reader typed. */
 export function countsIn(typed: Readonly<Record<string, string>>): Counts {
   const numberIn = (text = '') => (/^\s*\d+\s*$/.test(text) ? Number(text) : undefined);
   return Object.fromEntries(QUESTIONS.map(({ id }) => [id, numberIn(typed[id])]));
 }
 
-/** Blocks that the last action of a question reads from files. */
+/** Returns the number of blocks that a question's last action reads from files. */
 export function readsOf({ actions }: Question): number {
   return costOf(madeBy(countReads, actions).state.reading).reads;
 }

@@ -1,4 +1,4 @@
-// Numbers that the page says in words, from runs of the engine.
+// Numbers and link targets for the read path page, computed by running the engine.
 
 import { madeBy } from '../../../exercise/history.ts';
 import { run, scriptOf } from '../../../player/history.ts';
@@ -27,7 +27,7 @@ const blocksOf = ({ floors }: ReadState) =>
 
 const deep = after({ do: 'get', key: KEYS.deep });
 
-/** The store of the first figure, and what the deepest key costs there. */
+/** The first figure's store, and the cost of getting a key from its deepest level. */
 export const STORE = {
   tables: deep.floors.tables.length,
   blocks: blocksOf(deep),
@@ -38,13 +38,13 @@ export const STORE = {
   reads: costOf(deep.reading).reads,
 } as const;
 
-/** Blocks that placing a cursor at a key costs, and those of a get of it. */
+/** The block reads of a seek, and of a get that must apply merge operands. */
 export const SEEK_READS = costOf(after({ do: 'scan', key: KEYS.deep, limit: 1 }).reading).reads;
 export const COUNTER_READS = costOf(after({ do: 'get', key: KEYS.counter }).reading).reads;
 
 const blockNames = ({ cache }: ReadState) => cachedKeys(cache);
 
-/** Of the blocks that were hot before a scan of everything, how many each cache still has. */
+/** Measures how many hot blocks survive a full scan in the engine's cache and in an LRU list. */
 export function keptByScan() {
   const warm = madeBy(blockCache, WARM).state;
   const { entries } = run(blockCache, scriptOf(blockCache));
@@ -65,7 +65,7 @@ export function keptByScan() {
   };
 }
 
-/** `0.24`: block reads a get, with a cache of so many blocks. */
+/** Formats the block reads per get for a cache of `cacheBlocks` blocks: `0.24`. */
 export function readsWith(
   cacheBlocks: number,
   by: 'reads' | 'lru',
@@ -80,7 +80,7 @@ export function missingWith(bitsPerKey: number): string {
 }
 
 const scanned = madeBy(race, race.script).state;
-/** The scan of the race. */
+/** Statistics of the merge figure's scan. */
 export const RACE = {
   keys: scanned.shown.length,
   seeks: scanned.seeks,
@@ -88,13 +88,13 @@ export const RACE = {
   entries: scanned.passed.length,
 } as const;
 
-/** As of this moment the first key has another version, and the range is not deleted yet. */
+/** A snapshot that sees an older version of the first key and precedes the range delete. */
 export const EARLIER = 16;
 export const AS_OF_EARLIER: readonly RaceAction[] = [
   { do: 'scan', snapshot: EARLIER, backward: false },
 ];
 
-/** One step back, after one step on. */
+/** A change of direction: one step forward, then one step back. */
 export const TURN: readonly RaceAction[] = [
   { do: 'scan', snapshot: NEWEST, backward: false },
   { do: 'seek', key: 'lobster' },
@@ -102,7 +102,7 @@ export const TURN: readonly RaceAction[] = [
   { do: 'prev' },
 ];
 
-/** Seeks that the last step of `TURN` costs. */
+/** Returns the number of seeks that the last step of `TURN` needs. */
 export function turnSeeks(): number {
   const before = madeBy(race, TURN.slice(0, -1)).state;
   return madeBy(race, TURN).state.seeks - before.seeks;

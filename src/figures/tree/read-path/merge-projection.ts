@@ -1,19 +1,20 @@
-// Where each cursor of the race stands, who is first, and what is to be said of each entry.
+// State of the merge figure: the position of each cursor, the merge's current entry and the
+// visibility of each version.
 
 import type { Projection, Recorded } from '../../../../engine/index.ts';
 import { type MergeEvent, type Move, NEWEST, RUNS, type Version } from './merge-world.ts';
 
-/** Why an entry is shown, or not. */
+/** Whether a scan returns an entry and, if not, the reason. */
 export type Verdict = 'shown' | 'too new' | 'older version' | 'tombstone' | 'range deleted';
 
 export interface RaceState {
   readonly snapshot: number;
   readonly direction: 'forward' | 'backward' | 'by hand' | undefined;
-  /** Of each run: the entry that its cursor is at, null off its end, undefined before it was placed. */
+  /** Each run's current entry: null if its cursor is exhausted, undefined if not yet positioned. */
   readonly cursors: readonly (Version | null | undefined)[];
-  /** What the merge stands at. */
+  /** The merge cursor's current entry. */
   readonly current: Version | null | undefined;
-  /** Sequence numbers of the entries that the merge has been at. */
+  /** The sequence numbers of the entries that the merge has visited. */
   readonly passed: readonly number[];
   readonly shown: readonly { readonly key: string; readonly value: string }[];
   readonly isOver: boolean;
@@ -63,7 +64,7 @@ function passedBy({ passed }: RaceState, at: Version | null): readonly number[] 
   return [...passed, at.sequence];
 }
 
-/** A step goes to a neighbor; all else finds its place anew. */
+/** Reports whether a move is a step to an adjacent entry rather than a seek. */
 export function isStep(move: Move): boolean {
   return move === 'next' || move === 'prev';
 }
@@ -71,7 +72,7 @@ export function isStep(move: Move): boolean {
 const ALL: readonly Version[] = RUNS.flatMap(({ tables }) => tables.flat());
 const RANGES = RUNS.flatMap(({ ranges }) => ranges);
 
-/** What a reader as of `snapshot` makes of a version; the tests hold it against the engine's scan. */
+/** Classifies a version for a reader at `snapshot`. Tests compare this with the engine's scan. */
 export function verdictOn({ key, sequence, value }: Version, snapshot: number): Verdict {
   if (sequence > snapshot) return 'too new';
   const isOlder = ALL.some(
@@ -89,7 +90,7 @@ export function verdictOn({ key, sequence, value }: Version, snapshot: number): 
   return value === null ? 'tombstone' : 'shown';
 }
 
-/** Index of the run that holds a version. */
+/** Returns the index of the run that holds a version. */
 export function runOf({ sequence }: Version): number {
   return RUNS.findIndex(({ tables }) =>
     tables.flat().some((version) => version.sequence === sequence),

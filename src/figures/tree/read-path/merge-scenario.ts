@@ -1,4 +1,5 @@
-// A scan as a race of cursors: the one whose entry comes first moves on.
+// The scenario of the merge figure: a k-way merge in which the cursor with the smallest entry
+// advances next.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -34,7 +35,7 @@ export const race: Scenario<RaceWorld, RaceAction, RaceState, MergeEvent> = {
   poster: afterSome,
 };
 
-/** Something has been hidden already, and much is to come. */
+/** Returns the cursor after the scan's second key, when some versions have already been skipped. */
 function afterSome(entries: readonly Recorded<MergeEvent>[]): number {
   const shows = entries.flatMap(({ event }, at) => (event.type === 'race.show' ? [at + 1] : []));
   return shows[1] ?? entries.length;

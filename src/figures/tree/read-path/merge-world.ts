@@ -1,16 +1,17 @@
-// Seven sorted runs, a cursor in each, and the engine's merge of them.
+// The simulation behind the merge figure: five sorted runs, a cursor in each, and the engine's
+// merge of those cursors.
 //
-//     memtable   frozen   table 9   level 1    level 2          each a cursor that speaks
+//     memtable   frozen   table 9   level 1    level 2          one traced cursor each
 //         \         \        |         /          /
 //          '---------'--- MergeCursor ----------'               engine/lsm/merge.ts
 //                            |
-//                           Scan: what a reader may see         engine/lsm/scan.ts
+//                           Scan: the visible versions          engine/lsm/scan.ts
 //
-// 1. The runs are the engine's: memtables, and tables in files, put together as a store does it. So
-//    every version can be placed by hand, and the picture is small enough to read.
-// 2. The figure listens at each cursor, from outside: `Overheard` passes every call on.
-// 3. Two ways to move. A scan goes through in one direction and shows keys. By hand, the merge is
-//    moved an entry at a time, in either direction.
+// 1. The runs are real memtables and table files, combined as a store would combine them. Building
+//    them directly places each version exactly and keeps the figure small.
+// 2. `Overheard` wraps each cursor, forwards every call and traces the new position.
+// 3. There are two modes. A scan runs in one direction and returns keys. In manual mode, the reader
+//    moves the merge cursor one entry at a time in either direction.
 
 import {
   type Cursor,
@@ -32,14 +33,14 @@ import {
 } from '../../../../engine/index.ts';
 import type { Context } from '../../../player/scenario.ts';
 
-/** One version of a key. Null: it is deleted. */
+/** One version of a key. A null value is a tombstone. */
 export interface Version {
   readonly key: string;
   readonly sequence: number;
   readonly value: string | null;
 }
 
-/** A range of keys that is deleted, `end` not included. */
+/** A range delete of [`start`, `end`). */
 export interface DeletedRange {
   readonly start: string;
   readonly end: string;
@@ -48,7 +49,7 @@ export interface DeletedRange {
 
 export interface RunPlan {
   readonly name: string;
-  /** More than one where a level has several. */
+  /** The versions in each of the run's tables. A level can have several tables. */
   readonly tables: readonly (readonly Version[])[];
   readonly isMemtable: boolean;
   readonly ranges: readonly DeletedRange[];
@@ -57,7 +58,7 @@ export interface RunPlan {
 const put = (key: string, sequence: number, value: string): Version => ({ key, sequence, value });
 const gone = (key: string, sequence: number): Version => ({ key, sequence, value: null });
 
-/** Newest first. Of two versions of a key, the one further left is newer. */
+/** The runs, newest first. An earlier run always holds the newer version of a key. */
 export const RUNS: readonly RunPlan[] = [
   {
     name: 'memtable',
@@ -101,7 +102,7 @@ export const NEWEST = 21;
 export const RACE_KEYS: readonly string[] = [
   ...new Set(RUNS.flatMap(({ tables }) => tables.flat().map(({ key }) => key))),
 ].sort();
-/** Tiny: two entries or so. */
+/** Small enough that a block holds only about two entries. */
 const BLOCK_BYTES = 32;
 
 export type Move = 'first' | 'last' | 'seek' | 'seek before' | 'next' | 'prev';
@@ -109,18 +110,18 @@ export type Move = 'first' | 'last' | 'seek' | 'seek before' | 'next' | 'prev';
 export type RaceEvent =
   | {
       readonly type: 'race.begin';
-      /** Entries up to this sequence number may be seen. */
+      /** The highest visible sequence number. */
       readonly snapshot: number;
       readonly direction: 'forward' | 'backward' | 'by hand';
     }
-  /** The cursor of a run has moved; it stands at `at`, or off its end. */
+  /** A run's cursor moved to `at`, which is null if the cursor is exhausted. */
   | {
       readonly type: 'race.cursor';
       readonly run: number;
       readonly move: Move;
       readonly at: Version | null;
     }
-  /** The merge has chosen the run whose entry comes first. */
+  /** The merge cursor moved to the next entry in order among all runs. */
   | { readonly type: 'race.merge'; readonly move: Move; readonly at: Version | null }
   | { readonly type: 'race.show'; readonly key: string; readonly value: string }
   | { readonly type: 'race.end'; readonly keys: number };
@@ -200,7 +201,7 @@ export class RaceWorld {
   }
 }
 
-/** Fills a run, and gives what opens a cursor over it. */
+/** Builds a run and returns a function that opens a cursor over it. */
 function sourceOf(
   { tables, isMemtable, ranges }: RunPlan,
   index: number,
@@ -250,7 +251,7 @@ function boundsOf(versions: readonly Version[]) {
   return { smallestKey: utf8(keys[0] as string), largestKey: utf8(keys.at(-1) as string) };
 }
 
-/** Passes every call on, and says where the cursor is then. */
+/** A cursor wrapper that reports the new position after every move. */
 class Overheard implements Cursor {
   readonly #inner: Cursor;
   readonly #tell: (move: Move, at: Version | null) => void;

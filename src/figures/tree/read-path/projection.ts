@@ -1,5 +1,5 @@
-// Where a read stands: which places it has asked, which blocks it has touched, and whether they
-// came from the cache or from the file; and what the cache holds meanwhile.
+// State of the read path figures: the memtables and tables that a read has checked, the blocks that
+// it took from the cache or from files, and the contents of the cache.
 
 import type { EventOf, Projection, Recorded } from '../../../../engine/index.ts';
 import {
@@ -21,7 +21,7 @@ import {
 export interface AskedPlace {
   /** `memtable 9` or `table 23`. */
   readonly place: string;
-  /** What the filter said, where one was asked. */
+  /** The Bloom filter's answer, if one was consulted. */
   readonly filter: 'no' | 'maybe' | undefined;
   readonly answer: EventOf<'lookup.ask'>['answer'];
   readonly ends: boolean;
@@ -33,28 +33,28 @@ export interface Touched {
   readonly from: 'cache' | 'file';
 }
 
-/** The get or scan under way, or the last one. */
+/** The current or most recent get or scan. */
 export interface Reading {
   readonly kind: 'get' | 'scan';
-  /** The key, or where the scan began. */
+  /** The key of a get, or the start key of a scan. */
   readonly key: string;
   readonly asked: readonly AskedPlace[];
   readonly touched: readonly Touched[];
-  /** Undefined while it is under way, null when there is none. */
+  /** The result of a get: undefined while it is in progress, and null if the key is absent. */
   readonly value: string | null | undefined;
-  /** Of a scan that has ended. */
+  /** The number of keys that a finished scan returned. */
   readonly keys: number | undefined;
 }
 
-/** Over all gets so far; scans don't count. */
+/** Totals over all gets so far. Scans are not counted. */
 export interface Totals {
   readonly gets: number;
   readonly reads: number;
   readonly hits: number;
   readonly filterNos: number;
-  /** A filter said "maybe", and the key wasn't there. */
+  /** The number of Bloom filter false positives. */
   readonly filterMistakes: number;
-  /** Hits that the textbook's list would have had. */
+  /** The number of hits that an LRU cache would have had. */
   readonly lruHits: number;
 }
 
@@ -62,7 +62,7 @@ export interface ReadState {
   readonly setup: Setup;
   readonly floors: Floors;
   readonly reading: Reading | undefined;
-  /** The table whose filter was asked last, and what it said. */
+  /** The most recently consulted filter's table and answer. */
   readonly filter: { readonly table: number; readonly verdict: 'no' | 'maybe' } | undefined;
   readonly totals: Totals;
   readonly cache: CacheState;
@@ -186,7 +186,7 @@ function cached(
   return lru.hits > state.lru.hits ? counted(next, 'lruHits') : next;
 }
 
-/** Name of the block of a table that begins at `offset`. */
+/** Returns the `table:block` name of the block that starts at `offset`. */
 export function blockAt(
   { tables }: Floors,
   { table, offset }: Pick<EventOf<'table.block.read'>, 'table' | 'offset'>,
@@ -195,7 +195,7 @@ export function blockAt(
   return `${table}:${blocks.findIndex((block) => block.offset === offset)}`;
 }
 
-/** Blocks that the read under way has taken from the file, and from the cache. */
+/** Counts the blocks that a read took from files and from the cache. */
 export function costOf(reading: Reading | undefined): { reads: number; hits: number } {
   const all = reading?.touched ?? [];
   const reads = all.filter(({ from }) => from === 'file').length;

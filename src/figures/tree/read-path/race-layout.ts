@@ -1,5 +1,5 @@
-// Where everything of the race stands: across is the key space, the same on every floor; a line at
-// the key that is looked for goes down through all of them.
+// Layout of the read path figure. The horizontal axis of every row is the key space, and a vertical
+// line through all rows marks the lookup key.
 //
 //     memtable      |    '     '        '      keys as ticks
 //     level 0       |  [  |         ]          a row for each table, blocks in it
@@ -19,16 +19,16 @@ export interface BlockBox {
 export interface FloorRow {
   readonly id: string;
   readonly name: string;
-  /** Places on this floor: a memtable, or tables. */
+  /** The names of the memtable or tables in this row. */
   readonly places: readonly string[];
-  /** Of a memtable: its keys. */
+  /** The positions of a memtable's keys. */
   readonly ticks: readonly number[];
   readonly boxes: readonly BlockBox[];
-  /** What the read has got here. */
+  /** The read's probes in this row, with their one-based order. */
   readonly asked: readonly { readonly turn: number; readonly at: AskedPlace }[];
 }
 
-/** 0 to 1. Keys that aren't orders stand at the ends. */
+/** Maps a key to a position from 0 to 1. Keys other than orders are placed at the ends. */
 export function placeOfKey(key: string): number {
   const number = /^order (\d{3})/.exec(key)?.[1];
   if (number === undefined) return key < orderKey(0) ? 0.005 : 0.995;
@@ -73,7 +73,7 @@ export function layoutRace({ floors, reading }: ReadState): FloorRow[] {
   ];
 }
 
-/** So narrow a block can still be seen. */
+/** The minimum width at which a block remains visible. */
 const WIDTH_MIN = 0.012;
 
 function boxesOf({ number, blocks, largestKey }: TablePlan): BlockBox[] {
@@ -90,7 +90,7 @@ function boxesOf({ number, blocks, largestKey }: TablePlan): BlockBox[] {
   });
 }
 
-/** The sums of the read under way, for a row of numbers. */
+/** Returns the labeled statistics of the current read. */
 export function sumsOf(state: ReadState): readonly (readonly [name: string, value: string])[] {
   const { reading, totals } = state;
   const { reads, hits } = costOf(reading);

@@ -1,4 +1,4 @@
-// Reading: a get on its way down, and what the block cache makes of many.
+// The scenarios of the read path figure, which follows single gets, and of the block cache figure.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Mark, Offer, Scenario } from '../../../player/scenario.ts';
@@ -22,15 +22,15 @@ export const CACHE_BLOCKS_MAX = 32;
 const BITS_MAX = 20;
 const GETS_MAX = 400;
 
-/** Keys that the page speaks of. */
+/** Keys that the page refers to. */
 export const KEYS = {
-  /** In level 2 alone. */
+  /** Present only in level 2. */
   deep: orderKey(52),
   missing: orderKey(53),
   fresh: orderKey(54),
-  /** In level 0, and older versions below. */
+  /** Present in level 0, with older versions below. */
   rewritten: orderKey(60),
-  /** Its changes are in two levels, and what they change in a third. */
+  /** Has merge operands in two levels and its base value in a third. */
   counter: COUNTER,
 } as const;
 
@@ -61,12 +61,12 @@ export const readPath: ReadScenario = {
   poster: firstRead,
 };
 
-/** Keys in four blocks; each is asked for again and again. */
+/** Keys in four different blocks, which are read repeatedly. */
 export const HOT_KEYS: readonly string[] = [8, 40, 72, 104].map(orderKey);
 const ROUNDS = 3;
 const hotRound = HOT_KEYS.map(get);
 
-/** Up to where the hot blocks are known to be hot. */
+/** The actions that warm the cache with the hot blocks. */
 export const WARM: readonly ReadAction[] = [
   { do: 'open', cacheBlocks: 8, bitsPerKey: 10 },
   ...Array.from({ length: ROUNDS }, () => hotRound).flat(),
@@ -86,7 +86,7 @@ export const blockCache: ReadScenario = {
   poster: afterTheScan,
 };
 
-/** The block at the end of the longest way down. */
+/** Returns the cursor at the first block read, which ends the deepest lookup. */
 function firstRead(entries: readonly Recorded<ReadEvent>[]): number {
   return entries.findIndex(({ event }) => event.type === 'table.block.read') + 1 || entries.length;
 }
@@ -168,7 +168,7 @@ function parseScan({ key, limit }: Record<string, unknown>): ReadAction | undefi
 
 function parseGets({ count, asking, scanEvery }: Record<string, unknown>): ReadAction | undefined {
   if (!isCount(count, 1, GETS_MAX) || !isCount(scanEvery, 0, GETS_MAX)) return undefined;
-  if (scanEvery > 0 && scanEvery < 10) return undefined; // a scan makes a hundred events
+  if (scanEvery > 0 && scanEvery < 10) return undefined; // a scan emits about a hundred events
   return ASKINGS.includes(asking as Asking)
     ? { do: 'gets', count, asking: asking as Asking, scanEvery }
     : undefined;

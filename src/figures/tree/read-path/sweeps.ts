@@ -1,4 +1,5 @@
-// Block reads for each get, against the size of the cache and the bits of the filters.
+// Parameter sweeps of the block reads per get, against the cache size and the filter's bits per
+// key.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Coordinates, Measure, Sweep, Values } from '../../../sweep/sweep.ts';
@@ -6,13 +7,13 @@ import { NOTHING_READ, projectReads } from './projection.ts';
 import { blockCache, readPath } from './scenario.ts';
 import type { ReadEvent } from './world.ts';
 
-/** Of each place of a sweep. */
+/** The number of gets at each point of a sweep. */
 export const GETS = 300;
 
 const perGet = (value: number) => String(Number(value.toFixed(2)));
 const round = (value: number) => Number(value.toPrecision(6));
 
-/** Reads over gets, by the engine's cache and by the textbook's list. */
+/** Computes the block reads per get with the engine's cache and with an LRU list. */
 export function measureReads(entries: readonly Recorded<ReadEvent>[]): Values {
   const { totals } = entries.reduce(projectReads, NOTHING_READ);
   const { gets, reads, hits, lruHits, filterNos, filterMistakes } = totals;
@@ -34,7 +35,7 @@ const HITS: Measure = {
   show: (value) => `${Number(value.toPrecision(3))} %`,
 };
 
-/** Somebody scans everything after so many gets, or nobody does. */
+/** The number of gets between two full scans, when scans are enabled. */
 export const SCAN_EVERY = 25;
 
 export const readsByCache: Sweep = {

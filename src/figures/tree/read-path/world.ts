@@ -1,15 +1,16 @@
-// A store with something on every floor, and a client that looks things up.
+// The simulation behind the read path figures: a store with data at every level, and a client that
+// reads from it.
 //
 //     memtable          a few orders
-//     frozen memtable   a few
-//     level 0           three tables, one over the other
-//     level 1           two tables side by side
-//     level 2           four
+//     frozen memtable   a few orders
+//     level 0           three overlapping tables
+//     level 1           two disjoint tables
+//     level 2           four disjoint tables
 //
-// 1. It is built by writing, flushing and compacting, as any store is, before the figure begins to
-//    listen. What the figure draws of a table are the blocks that the engine said it wrote.
-// 2. Blocks hold a few entries each, so that there are many of them. The cache is as small.
-// 3. Nothing is written once it is open, and nothing is flushed: the floors stay as they are.
+// 1. The store is built by ordinary writes, flushes and compactions before tracing starts. The
+//    blocks in the drawing come from the engine's block write events.
+// 2. Each block holds only a few entries, so there are many blocks. The cache is equally small.
+// 3. Nothing is written or flushed after setup, so the shape of the tree never changes.
 
 import {
   Batch,
@@ -23,32 +24,32 @@ import {
 import type { Context } from '../../../player/scenario.ts';
 import { type LevelsState, NO_LEVELS, projectLevels } from '../../../projections/levels.ts';
 
-/** Orders have the numbers from 0 up to this one, not included. Not all of them are there. */
+/** The exclusive upper bound of order numbers. Not every number is present. */
 export const ORDERS = 120;
 export const COUNTER = 'counter';
-/** What a cached block counts for here, at most: its bytes, and what the cache takes beside them. */
+/** The maximum cache charge of one block here, including the cache's per-block overhead. */
 export const CACHED_BLOCK_BYTES = 512;
 
 export interface Setup {
-  /** Room for about so many blocks. */
+  /** The approximate capacity of the cache, in blocks. */
   readonly cacheBlocks: number;
   readonly bitsPerKey: number;
 }
 
-/** Which keys many gets ask for: most of the time a few; those that are there; those that are not. */
+/** The key distribution of a series of gets: mostly hot keys, any present key or missing keys. */
 export type Asking = 'hot' | 'there' | 'missing';
 export const ASKINGS: readonly Asking[] = ['hot', 'there', 'missing'];
 
 export type ReadAction =
   | ({ readonly do: 'open' } & Setup)
   | { readonly do: 'get'; readonly key: string }
-  /** A scan from `key` on, of so many keys. */
+  /** Scans up to `limit` keys starting at `key`. */
   | { readonly do: 'scan'; readonly key?: string; readonly limit?: number }
   | {
       readonly do: 'gets';
       readonly count: number;
       readonly asking: Asking;
-      /** After so many gets somebody scans everything; 0: nobody does. */
+      /** The number of gets between two full scans, or 0 for no scans. */
       readonly scanEvery: number;
     };
 
@@ -71,11 +72,11 @@ export interface MemoryPlan {
   readonly keys: readonly string[];
 }
 
-/** Where everything is. */
+/** The contents of the store's memtables and tables. */
 export interface Floors {
   readonly memtable: MemoryPlan;
   readonly frozen: MemoryPlan;
-  /** Level 0 first, and there the newest first; deeper levels by key. */
+  /** Level 0 comes first, newest table first. Deeper levels follow in key order. */
   readonly tables: readonly TablePlan[];
 }
 
@@ -90,7 +91,7 @@ export type ReadEvent = EngineEvent | ReaderEvent;
 
 export const orderKey = (number: number) => `order ${String(number).padStart(3, '0')}`;
 
-/** Which orders lie where: several versions of some, none of others. */
+/** Predicates that select the orders in each run. Some have several versions, and some none. */
 const LEVEL_2 = (n: number) => n % 2 === 0;
 const LEVEL_1 = (n: number) => n % 5 === 1;
 const LEVEL_0 = [
@@ -101,14 +102,14 @@ const LEVEL_0 = [
 const FROZEN = [7, 32, 68, 101];
 const ACTIVE = [11, 54, 96];
 
-/** Orders that are there. */
+/** The numbers of the orders that exist. */
 export const THERE: readonly number[] = orders(
   (n) =>
     [LEVEL_2, LEVEL_1, ...LEVEL_0].some((holds) => holds(n)) || [...FROZEN, ...ACTIVE].includes(n),
 );
-/** No key ends like this, so one that does is missing, wherever it would be. */
+/** Suffixes that no stored key has. Appending one yields a missing key near a present one. */
 const ENDINGS: readonly string[] = [...'abcdefghijklmnopqrstuvwxyz'];
-/** What is asked for most of the time: one in ten, from all over. */
+/** The hot orders: every tenth one, spread over the key space. */
 export const HOT: readonly number[] = THERE.filter((_, index) => index % 10 === 3);
 
 function orders(holds: (n: number) => boolean): number[] {
@@ -116,10 +117,10 @@ function orders(holds: (n: number) => boolean): number[] {
 }
 
 const BIG_BYTES = 1 << 20;
-/** What the frozen memtable is larger than. */
+/** A memtable limit small enough that the next write freezes the current memtable. */
 const MEMTABLE_BYTES_MIN = 256;
 type Shown = ReadonlySet<EngineEvent['type']>;
-/** What a figure about the cache needs to hear. */
+/** The events that the block cache figure needs. */
 export const OF_BLOCKS: Shown = new Set([
   'table.block.read',
   'cache.hit',
@@ -179,7 +180,7 @@ export class ReadWorld {
     this.#context.trace({ type: 'client.scanned', keys });
   }
 
-  /** Four of five gets are for what is hot. */
+  /** Picks a key from the distribution. With 'hot', four of five picks are hot keys. */
   #pick(asking: Asking): string {
     const random = this.#random;
     if (asking === 'missing') return `${orderKey(random.below(ORDERS))}${random.pick(ENDINGS)}`;
@@ -236,7 +237,7 @@ export class ReadWorld {
   }
 }
 
-/** From the bottom up; see the head. */
+/** Fills the store from the deepest level up, as drawn in the header. */
 function* build(
   store: Store,
   newTables: () => number[],
@@ -270,7 +271,10 @@ function* build(
   };
 }
 
-/** Two tables, so that a compaction has something to merge and cuts what comes out. */
+/**
+ * Writes two overlapping tables and compacts them into `level`. The overlap forces a real merge,
+ * which splits its output into several tables.
+ */
 function* sink(
   store: Store,
   holds: (n: number) => boolean,
@@ -296,7 +300,7 @@ function putAll(batch: Batch, numbers: readonly number[], how: string): Batch {
   return batch;
 }
 
-/** The counter is a number, all else is text. */
+/** Formats a value: the counter as a number, and anything else as text. */
 function shown(key: string, value: Uint8Array): string {
   return key === COUNTER ? String(value[0]) : text(value);
 }

@@ -1,4 +1,6 @@
 <script lang="ts" module>
+// The search cost figure, for skip lists too large to draw. It shows the number of nodes on each
+// level and the comparisons that a search makes there.
 import { prepare } from '../../../player/history.ts';
 import { cost, oddsText } from './cost-scenario.ts';
 
@@ -6,7 +8,6 @@ await prepare(cost);
 </script>
 
 <script lang="ts">
-// A list too large to draw: how many nodes each level has, and what a search compares on it.
 import Figure from '../../../player/Figure.svelte';
 import { COST_LEVELS, SEARCHES } from './cost.ts';
 

@@ -1,4 +1,5 @@
 <script lang="ts">
+// A plot of the comparisons per search against the number of keys in a skip list.
 import SweepPlot from '../../../sweep/SweepPlot.svelte';
 import type { Values } from '../../../sweep/sweep.ts';
 import { costSweep } from './sweep.ts';

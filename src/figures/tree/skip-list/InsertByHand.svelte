@@ -1,5 +1,5 @@
 <script lang="ts">
-// The reader names the links that an insert changes; then the engine's own insert is asked.
+// Exercise: name the links that an insert changes. The answer is compared with a real insert.
 import type { Snippet } from 'svelte';
 import Exercise from '../../../exercise/Exercise.svelte';
 import { COMING, checkInsert, NO_ANSWERS, NOTHING, solutionLines, TOWERS } from './insert.ts';
@@ -18,7 +18,7 @@ const levelsDown = Array.from({ length: LEVELS }, (_, i) => LEVELS - 1 - i);
 const onLevel = (level: number) =>
   TOWERS.filter(({ height }) => height > level).map(({ name }) => name);
 
-/** The links that the reader has named wear a sign. */
+/** The list's links, with the reader's choices highlighted. */
 const links = $derived(
   linksOf(TOWERS, LEVELS).map((link) => ({
     ...link,

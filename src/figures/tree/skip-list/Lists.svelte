@@ -1,14 +1,14 @@
 <script lang="ts">
-// Towers and the links between them: a column for each node, a row for each level.
+// A drawing of a skip list's towers and links, with a column per node and a row per level.
 //
-// A link that passes by a tower which it doesn't meet runs below it; two of them never lie upon
-// each other. `roomy` rows have a place for that.
+// A link that bypasses a tower is routed below it, and each such link gets its own depth so that
+// they never overlap. `roomy` makes the rows tall enough for that.
 import type { Snippet } from 'svelte';
 
 interface Column {
   readonly name: string;
   readonly height: number;
-  /** `at`: what is searched for. `too-far`: looked at, and not gone to. */
+  /** `at` is the search target. `too-far` is a node that the search examined but did not enter. */
   readonly tone?: 'passed' | 'too-far' | 'at' | 'fresh' | 'unlinked' | 'lost' | undefined;
 }
 interface Drawn {
@@ -23,7 +23,7 @@ interface Props {
   levels: number;
   label: string;
   roomy?: boolean;
-  /** Below each node. */
+  /** Content to render below each node. */
   foot?: Snippet<[name: string, index: number]>;
   footLabel?: string;
 }
@@ -35,7 +35,7 @@ const place = $derived(
 );
 const at = (name: string) => place.get(name) ?? 0;
 
-/** The line of a link: from the middle of one column to the middle of another. */
+/** Returns the CSS that spans a link from the middle of one column to the middle of another. */
 function lineOf({ level, from, to }: Drawn): string {
   const first = at(from) + 1;
   const last = at(to) + 1;
@@ -46,7 +46,9 @@ function lineOf({ level, from, to }: Drawn): string {
 const passes = ({ level, from, to }: Drawn) =>
   columns.slice(at(from), at(to) - 1).some(({ height }) => height > level);
 
-/** How deep a link runs: 0 from side to side, else which one it is of those below. */
+/**
+ * The depth of each link: 0 if it is direct, or else its rank among the level's bypassing links.
+ */
 const depths = $derived(
   links.map((link, i) =>
     passes(link)
@@ -213,7 +215,7 @@ const depths = $derived(
     color: var(--ink-soft);
   }
 
-  /* The column is narrower than the word. */
+  /* On narrow screens the label does not fit in its column. */
   @container figure (width < 40rem) {
     .foot-label {
       writing-mode: vertical-rl;

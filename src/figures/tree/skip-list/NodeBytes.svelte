@@ -1,5 +1,5 @@
 <script lang="ts">
-// The words of one node, out of the memory of the list: the node that was looked at last.
+// A hex view of one skip list node in memory. It defaults to the node that was examined last.
 import Lazy from '../../../player/Lazy.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { spansOf } from './bytes.ts';

@@ -1,5 +1,6 @@
 <script lang="ts">
-// Does it help if everyone is as high as can be? The answer is counted.
+// Prediction: is a search faster if every node has the maximum height? The answer is measured on
+// real lists.
 
 import { madeBy } from '../../../exercise/history.ts';
 import Prediction from '../../../exercise/Prediction.svelte';

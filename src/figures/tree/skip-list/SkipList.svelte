@@ -1,4 +1,5 @@
 <script lang="ts">
+// The skip list figure, which shows how node heights affect the comparisons in a search.
 import Figure from '../../../player/Figure.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import NodeBytes from './NodeBytes.svelte';

@@ -1,5 +1,6 @@
 <script lang="ts">
-// The list, the way of the search through it, and the coins below each node.
+// The stage of the skip list figure: the list, the search path, and the coin flips that determine
+// each node's height.
 import { rove } from '../../../marks/roving.ts';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import Lists from './Lists.svelte';
@@ -11,9 +12,9 @@ let { player }: { player: PlayerOf<typeof skipList> } = $props();
 
 const uid = $props.id();
 let typed = $state('m');
-/** Of the coins, the ones that Tab leads to. */
+/** The index of the coin button that is the tab stop. */
 let stop = $state(0);
-/** Of the next throw of all coins. */
+/** A counter that seeds the next coin flips. */
 let throws = 1;
 
 const now = $derived(player.state);
@@ -52,7 +53,7 @@ const searched = $derived(
     : `searching ${now.target}: ${now.steps.map(({ to }) => (to === END ? 'the end' : to)).join(', ')}`,
 );
 
-/** The same run with other heights. */
+/** Reruns the history with different heights. */
 function rebuild(change: (action: ListAction) => ListAction): void {
   const { history } = player.run;
   player.replace({ ...history, actions: history.actions.map(change) }, 'other coins');
@@ -65,7 +66,7 @@ function setAll(heights: readonly number[]): void {
 
 const next = (height: number) => (height % LEVELS) + 1;
 
-/** One coin more shows heads; after the last, none does. */
+/** Raises a node by one level, wrapping around to height 1 after the maximum. */
 function flip(key: string): void {
   const nth = KEYS.indexOf(key);
   rebuild((action) => {

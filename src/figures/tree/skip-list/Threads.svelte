@@ -1,5 +1,6 @@
 <script lang="ts">
-// The list in memory, what each thread does next, and the switch that breaks it.
+// The concurrent insert figure: the list in memory, each thread's next operation, and a switch that
+// replaces compare-and-swap with a plain store.
 import Figure from '../../../player/Figure.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import Lists from './Lists.svelte';
@@ -15,7 +16,7 @@ function toneOf(node: NodeSeen | undefined, lost: readonly string[] | undefined)
   return node.linked === 0 ? ('unlinked' as const) : ('fresh' as const);
 }
 
-/** A column for each key that is there or will be. */
+/** Returns a column for every key, including those not yet inserted. */
 function columnsOf({ nodes, lost }: ThreadsState) {
   return NAMES.map((name) => {
     const node = nodes.find((one) => one.name === name);
@@ -35,7 +36,7 @@ function linksOf({ nodes, touched }: ThreadsState) {
   );
 }
 
-/** The same turns, with the other way to change links. */
+/** Reruns the same interleaving with compare-and-swap or with plain stores. */
 function setSwap(player: PlayerOf<typeof threads>, swap: 'compare' | 'store'): void {
   const { history } = player.run;
   const actions = history.actions.map((action) =>

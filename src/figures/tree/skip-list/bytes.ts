@@ -1,11 +1,11 @@
-// A node's words, named: the picture at the head of engine/lsm/memtable/shared-nodes.ts.
+// The labeled words of a skip list node, as drawn in engine/lsm/memtable/shared-nodes.ts.
 
 import type { Span } from '../../../../engine/index.ts';
 import type { ListNode } from './world.ts';
 
 const WORD = 4;
 
-/** Fields of the node in its own bytes, which are a part of the list's memory. */
+/** Returns the fields of the node at `offset` in `memory`, with offsets relative to the node. */
 export function spansOf({ key, height }: ListNode, memory: Uint8Array, offset: number): Span[] {
   const view = new DataView(memory.buffer, memory.byteOffset + offset);
   const word = (index: number) => view.getUint32(index * WORD, true);

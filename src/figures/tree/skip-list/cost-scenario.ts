@@ -1,4 +1,5 @@
-// The figure that opens the runs of the sweep: three lists of the same keys, with other coins.
+// The scenario of the search cost figure and its sweep: three skip lists with the same keys and
+// different promotion probabilities.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -17,10 +18,10 @@ export interface CostState {
   readonly keys: number;
   readonly odds: Odds;
   readonly levels: readonly number[];
-  /** Of the search that is shown. */
+  /** The key of the current search, and its comparisons on each level. */
   readonly key: string | undefined;
   readonly compared: readonly number[];
-  /** Searches of this list so far, and keys they have compared. */
+  /** The number of searches in this list so far, and their total comparisons. */
   readonly searches: number;
   readonly sum: number;
 }

@@ -1,15 +1,16 @@
-// Larger lists, made and searched by the engine: how many keys does a search compare?
+// The simulation behind the search cost figure. It builds large skip lists with the engine and
+// counts the comparisons per search.
 
 import { KIND_PUT, Random, SEQUENCE_MAX, SharedSkipList, utf8 } from '../../../../engine/index.ts';
 import type { Context } from '../../../player/scenario.ts';
 
-/** One node in so many goes up a level; 1 means that none does. */
+/** A node is promoted with probability 1/`Odds`. The value 1 means that no node is promoted. */
 export type Odds = 1 | 2 | 4;
 export const ODDS: readonly Odds[] = [2, 4, 1];
-/** Enough for 2^12 keys, with half of them going up. */
+/** Enough levels for 2^12 keys at a promotion probability of 1/2. */
 export const COST_LEVELS = 12;
 export const COST_KEYS_MAX = 4096;
-/** Keys that are searched for, evenly spread. */
+/** The number of searches per list. Their keys are evenly spaced. */
 export const SEARCHES = 32;
 
 const NODE_BYTES = 96;
@@ -25,13 +26,13 @@ export type CostEvent =
       readonly type: 'cost.list';
       readonly keys: number;
       readonly odds: Odds;
-      /** Nodes on each level, from level 0 up. */
+      /** The number of nodes on each level, starting at level 0. */
       readonly levels: readonly number[];
     }
   | {
       readonly type: 'cost.search';
       readonly key: string;
-      /** Keys compared on each level, from level 0 up. */
+      /** The number of comparisons on each level, starting at level 0. */
       readonly compared: readonly number[];
     }
   | {
@@ -67,7 +68,7 @@ export class CostWorld {
     this.#trace({ type: 'cost.mean', keys, odds, mean: sum / SEARCHES });
   }
 
-  /** The last key first, which is the quickest; heights don't depend on it. */
+  /** Builds a list in descending key order, which is fastest and does not affect the heights. */
   #fill(keys: number, odds: Odds): SharedSkipList {
     const random = new Random(this.#seed);
     const heights = () => {

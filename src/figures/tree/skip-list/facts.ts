@@ -1,4 +1,4 @@
-// The numbers in the prose of the page, found by running the engine when the page is built.
+// Numbers and link targets for the skip list page, computed at build time by running the engine.
 
 import { codeOf, offsetOf, utf8 } from '../../../../engine/index.ts';
 import { madeBy } from '../../../exercise/history.ts';
@@ -15,13 +15,13 @@ export const allOf = (height: number): readonly ListAction[] => [
 
 const comparedIn = (actions: readonly ListAction[]) => comparisons(madeBy(skipList, actions).state);
 
-/** The coins are known, and the high nodes got the largest keys. */
+/** An adversary who knows the coin flips gives the tallest nodes the largest keys. */
 export const ATTACKED: readonly ListAction[] = [
   { do: 'build', heights: HEIGHTS.toSorted((a, b) => a - b) },
   { do: 'search', key: SOUGHT },
 ];
 
-/** Keys compared to find the same key, in lists of the same keys. */
+/** The comparisons needed to find the same key among the same keys, for each choice of heights. */
 export const COMPARED = {
   coins: comparedIn(skipList.script),
   lowest: comparedIn(allOf(1)),
@@ -29,7 +29,7 @@ export const COMPARED = {
   attacked: comparedIn(ATTACKED),
 };
 
-/** Links in the list of the figure, and for each node with all heights the greatest. */
+/** The number of links with the figure's heights, and with every node at the maximum height. */
 export const LINKS = {
   coins: HEIGHTS.reduce((sum, height) => sum + height, 0),
   highest: KEYS.length * LEVELS,
@@ -40,7 +40,7 @@ export const KNOWN_COST = measureAll(costSweep);
 const largest = KNOWN_COST.at(-1);
 const rounded = (value: number | undefined) => Math.round(value ?? 0).toLocaleString('en');
 
-/** In the largest list of the sweep, on average. */
+/** The mean comparisons per search in the sweep's largest list. */
 export const COST = {
   keys: rounded(costSweep.x.values.at(-1)),
   half: rounded(largest?.['half']),
@@ -54,7 +54,7 @@ export interface CodeRow {
   readonly code: string;
 }
 
-/** Each key and its code after the one before it, as the engine computes it. */
+/** Returns each key with the engine's code for it relative to the previous key. */
 export function codeRows(keys: readonly string[]): CodeRow[] {
   return keys.map((key, i) => {
     const bytes = utf8(key);
@@ -67,5 +67,5 @@ export function codeRows(keys: readonly string[]): CodeRow[] {
 }
 
 export const CODES = codeRows(['apple', 'apply', 'banana', 'bandit', 'bandsaw']);
-/** What a search for it knows after `banana`. */
+/** The code of the search key `bank` relative to `banana`. */
 export const PROBE = codeRows(['banana', 'bank'])[1] as CodeRow;

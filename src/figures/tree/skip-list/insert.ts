@@ -1,5 +1,5 @@
-// The exercise: which links change when a key comes in? The answer is read off a real insert,
-// by comparing every link of the list before and after.
+// The check for the "Insert by hand" exercise. It finds the links that an insert changes by
+// comparing every link of a real list before and after the insert.
 
 import { KIND_PUT, NO_NODE, SharedSkipList, text, utf8 } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
@@ -8,17 +8,17 @@ import { END, HEAD, KEYS, LEVELS } from './world.ts';
 
 const HEIGHTS: readonly number[] = [2, 1, 3, 1, 2, 1, 1, 4, 1, 2, 1, 2];
 
-/** The list as the reader finds it, and what comes in. */
+/** The initial list, and the node to insert. */
 export const TOWERS: readonly Tower[] = KEYS.map((name, i) => ({
   name,
   height: HEIGHTS[i] as number,
 }));
 export const COMING: Tower = { name: 'm', height: 3 };
 
-/** The reader's word for: on this level nothing changes. */
+/** The answer for a level on which no link changes. */
 export const NOTHING = 'none';
 
-/** For each level: whose link leads to the new node, and where the new node's link leads. */
+/** The new node's predecessor and successor on one level. */
 export interface Answer {
   readonly from: string;
   readonly to: string;
@@ -27,7 +27,7 @@ export type Answers = readonly Partial<Answer>[];
 
 export const NO_ANSWERS: Answers = Array.from({ length: LEVELS }, () => ({}));
 
-/** What the engine's insert does to the links of each level. */
+/** Performs the insert with the engine and returns the change on each level. */
 export function realAnswers(): Answer[] {
   const all = [...TOWERS, COMING];
   const heights = (nth: number) => (all[nth] as Tower).height;
@@ -45,7 +45,7 @@ export function realAnswers(): Answer[] {
   });
 }
 
-/** On each level, where the link of every node leads. */
+/** Returns each node's successor on each level. */
 function linksOfAll(list: SharedSkipList): Map<string, string>[] {
   const { head } = list.entries;
   return Array.from({ length: LEVELS }, (_, level) => {
@@ -88,7 +88,7 @@ function whyWrong(level: number, real: readonly Answer[], { from }: Partial<Answ
   return `${on} the link of ${from} is right. Where did it lead before? There ${COMING.name} has to lead now.`;
 }
 
-/** The engine's answers, as the reader would give them. */
+/** Formats the correct answers as one sentence per level. */
 export function solutionLines(): string[] {
   return realAnswers().map(({ from, to }, level) =>
     from === NOTHING

@@ -1,4 +1,4 @@
-// What the figure knows of the list: its nodes, and how far the search under way has come.
+// State of the skip list figure: the list's nodes and the progress of the current search.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import { END, HEAD, type ListEvent, type ListNode, type Order } from './world.ts';
@@ -11,18 +11,18 @@ export interface Step {
 }
 
 export interface ListState {
-  /** In order. */
+  /** The nodes in key order. */
   readonly nodes: readonly ListNode[];
-  /** What is searched for, and the height that it is to be inserted with. */
+  /** The search key and, for an insert, the height of the new node. */
   readonly target: string | undefined;
   readonly height: number | undefined;
-  /** Links that the search has read. */
+  /** The links that the search has read. */
   readonly steps: readonly Step[];
-  /** Once the search is over. */
+  /** The result, once the search has ended. */
   readonly found: boolean | undefined;
-  /** A node that is being linked: on how many levels it is by now. */
+  /** The node being inserted, and the number of levels on which it is linked so far. */
   readonly fresh: { readonly key: string; readonly levels: number } | undefined;
-  /** The whole list, as it lies in memory. */
+  /** A copy of the list's memory. */
   readonly memory: Uint8Array;
 }
 
@@ -57,25 +57,25 @@ export function projectList(state: ListState, { event }: Recorded<ListEvent>): L
   }
 }
 
-/** Keys that were compared; reading a link that leads to the end compares none. */
+/** Counts the key comparisons. Reading a link to the end of the list is not a comparison. */
 export function comparisons({ steps }: ListState): number {
   return steps.filter(({ order }) => order !== 'end').length;
 }
 
-/** A tower as it is drawn. */
+/** A node, as needed for drawing. */
 export interface Tower {
   readonly name: string;
   readonly height: number;
 }
 
-/** A link as it is drawn, from one column to another by name. */
+/** A link between two columns, which are identified by name. */
 export interface Link {
   readonly level: number;
   readonly from: string;
   readonly to: string;
 }
 
-/** The towers, with the one that is just being linked. */
+/** Returns the towers to draw, including the node being inserted. */
 export function towersOf({ nodes, fresh }: ListState): Tower[] {
   const towers = nodes.map(({ key, height }) => ({ name: key, height }));
   if (!fresh || nodes.some(({ key }) => key === fresh.key)) return towers;
@@ -84,7 +84,7 @@ export function towersOf({ nodes, fresh }: ListState): Tower[] {
   );
 }
 
-/** On each level, everyone as high leads to the next one as high. */
+/** Returns the links that connect consecutive towers on each level. */
 export function linksOf(towers: readonly Tower[], levels: number): Link[] {
   return Array.from({ length: levels }, (_, level) => {
     const names = towers.filter(({ height }) => height > level).map(({ name }) => name);

@@ -1,4 +1,5 @@
-// A list of twelve letters, and searches through it; the reader decides how high the nodes are.
+// The scenario of the skip list figure: searches in a list of twelve letters, whose node heights
+// the reader controls.
 
 import { Random, type Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -6,7 +7,7 @@ import type { Mark, Scenario } from '../../../player/scenario.ts';
 import { comparisons, type ListState, NO_LIST, projectList } from './projection.ts';
 import { KEYS, LEVELS, type ListAction, type ListEvent, ListWorld } from './world.ts';
 
-/** As twelve nodes got them from coins. */
+/** The initial heights of the twelve nodes, a typical result of coin flips. */
 export const HEIGHTS: readonly number[] = [1, 2, 1, 3, 1, 1, 2, 1, 4, 1, 2, 1];
 export const SOUGHT = 'p';
 
@@ -30,7 +31,7 @@ export const skipList: Scenario<ListWorld, ListAction, ListState, ListEvent> = {
   parse,
 };
 
-/** As many levels as coins in a row show heads, and one. */
+/** Returns a random height for each key: one plus the number of consecutive heads. */
 export function flipCoins(seed: number): number[] {
   const random = new Random(seed);
   return KEYS.map(() => {

@@ -1,3 +1,5 @@
+// The worker that computes the search cost sweep.
+
 import { serveSweep } from '../../../sweep/serve.ts';
 import { costSweep } from './sweep.ts';
 

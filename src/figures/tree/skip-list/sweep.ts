@@ -1,4 +1,4 @@
-// Keys compared by a search, against the number of keys in the list.
+// A parameter sweep of the comparisons per search against the number of keys in the skip list.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Measure, Sweep, Values } from '../../../sweep/sweep.ts';

@@ -1,4 +1,5 @@
-// Two inserts at one place, in an order in which one of them comes too late.
+// The scenario of the concurrent insert figure: two inserts at the same position, interleaved so
+// that one compare-and-swap fails.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -19,12 +20,12 @@ export interface ThreadsState {
   readonly swap: 'compare' | 'store';
   readonly nodes: readonly NodeSeen[];
   readonly next: NextOf | undefined;
-  /** What the last turn touched: a node's link on a level. */
+  /** The link that the latest step accessed. */
   readonly touched: { readonly node: string; readonly level: number } | undefined;
-  /** Swaps that came too late, and operations of each thread. */
+  /** The number of failed compare-and-swaps. `turns` counts each thread's operations. */
   readonly retries: number;
   readonly turns: Readonly<Record<Thread, number>>;
-  /** Once both are done. */
+  /** The keys that cannot be found, set once both threads have finished. */
   readonly lost: readonly string[] | undefined;
 }
 
@@ -41,7 +42,7 @@ export const NO_THREADS: ThreadsState = {
 const turns = (thread: Thread, count: number): ThreadsAction[] =>
   Array.from({ length: count }, () => ({ do: 'step', thread }));
 
-/** A finds its place; B is faster; A's swap fails, and A goes on from where it stands. */
+/** A finds its position, B inserts first, and A's swap fails and resumes from its predecessor. */
 const TOO_LATE: readonly ThreadsAction[] = [...turns('A', 5), ...turns('B', 6), ...turns('A', 6)];
 
 export const threads: Scenario<ThreadsWorld, ThreadsAction, ThreadsState, ThreadsEvent> = {
@@ -62,7 +63,7 @@ export const threads: Scenario<ThreadsWorld, ThreadsAction, ThreadsState, Thread
   poster: (entries) => entries.findIndex(isTooLate) + 1 || entries.length,
 };
 
-/** The same turns, with plain stores. */
+/** The same interleaving with plain stores. */
 export const BROKEN: readonly ThreadsAction[] = [{ do: 'begin', swap: 'store' }, ...TOO_LATE];
 
 export function projectThreads(
@@ -181,7 +182,7 @@ function stepCaption(
   }
 }
 
-/** What a thread does on its next turn, in a few words. */
+/** Describes a thread's next operation. */
 export function nextText({ phase, level, before, after }: NextOf[Thread], swap: string): string {
   switch (phase) {
     case 'allocate':

@@ -1,10 +1,10 @@
-// Two threads insert into one list at once, and the reader says whose turn it is: each turn is one
-// atomic operation of the engine's own insert.
+// The simulation behind the concurrent insert figure. Two threads insert into one skip list, and
+// the reader chooses the interleaving. Each step is one atomic operation of the engine's insert.
 //
-// The links that are shown are read from memory after each turn. "Broken" is an insert that
-// changes links by a plain store: it writes without asking whether the link still leads where it
-// did. The list's insert has no such mode, so its swap is made to succeed: what it expects is
-// written to the link right before it. What is in memory afterwards is what a store would leave.
+// The displayed links are read from memory after each step. The broken variant changes links with a
+// plain store, without checking that they are unchanged. The engine has no such mode, so the
+// simulation writes the expected value to the link just before the compare-and-swap. The swap then
+// always succeeds and leaves memory as a plain store would.
 
 import {
   Found,
@@ -24,7 +24,7 @@ export const THREAD_LEVELS = 2;
 export const THREADS = ['A', 'B'] as const;
 export type Thread = (typeof THREADS)[number];
 
-/** What is there, and what each thread brings. */
+/** The list's initial nodes, and the node that each thread inserts. */
 export const THERE = [
   { name: 'a', height: 2 },
   { name: 'f', height: 2 },
@@ -38,17 +38,17 @@ export type ThreadsAction =
   | { readonly do: 'begin'; readonly swap: 'compare' | 'store' }
   | { readonly do: 'step'; readonly thread: Thread };
 
-/** A node as it is in memory. */
+/** A node as read from memory. */
 export interface NodeSeen {
   readonly name: string;
   readonly height: number;
-  /** For each of its levels, where its link leads; undefined while nothing was written there. */
+  /** The successor on each level, or undefined if that link has not been written yet. */
   readonly links: readonly (string | undefined)[];
-  /** On how many levels, from 0 up, following links from the head comes by. */
+  /** The number of levels, starting at level 0, on which the node is reachable from the head. */
   readonly linked: number;
 }
 
-/** What a thread is about to do. */
+/** A thread's next operation. */
 export interface Next {
   readonly phase: InsertPhase;
   readonly level: number;
@@ -69,14 +69,14 @@ export type ThreadsEvent =
       readonly thread: Thread;
       readonly op: 'allocate' | 'load' | 'store' | 'cas';
       readonly level: number;
-      /** Whose link it was, and what was read or written. */
+      /** The node whose link was accessed, and the value that was read or written. */
       readonly node: string;
       readonly value: string;
       readonly succeeded: boolean;
       readonly nodes: readonly NodeSeen[];
       readonly next: NextOf;
     }
-  /** Both are done; searched for, these keys are not found. */
+  /** Both threads have finished. `lost` lists the keys that a search cannot find. */
   | { readonly type: 'threads.end'; readonly lost: readonly string[] };
 
 const MEMORY_BYTES = 1024;
@@ -92,7 +92,7 @@ export class ThreadsWorld {
   #swap: 'compare' | 'store' = 'compare';
   #list: SharedSkipList;
   #inserts: Record<Thread, SharedInsert>;
-  /** Nodes that are in memory by now, by address. */
+  /** The nodes allocated so far, by address. */
   #known = new Map<number, Known>();
   #isOver = false;
 
@@ -150,7 +150,7 @@ export class ThreadsWorld {
     this.#endOnce();
   }
 
-  /** Makes the swap that comes next succeed, whatever has happened in between. */
+  /** Forces the next compare-and-swap to succeed by resetting the link to the expected value. */
   #forceLink(insert: SharedInsert): void {
     const { entries } = this.#list;
     const at = entries.linkAt(insert.before(insert.level), insert.level);
@@ -177,7 +177,7 @@ export class ThreadsWorld {
     return { A: of('A'), B: of('B') };
   }
 
-  /** The head and all nodes that are in memory, linked or not. */
+  /** Returns the head and all allocated nodes, whether or not they are linked. */
   #nodes(): NodeSeen[] {
     const levels = this.#list.levels();
     const head = { name: HEAD, height: THREAD_LEVELS, stored: new Set([0, 1]) };

@@ -1,8 +1,8 @@
-// A real skip list of a few keys, whose heights the reader decides.
+// The simulation behind the skip list figure: a real skip list with a few keys and chosen heights.
 //
-// It is the shared one, used by one thread: its nodes are Pugh's, a tower of links each, so the
-// picture has the links that are in memory and nothing else. What is compared is what the list
-// says it has looked at.
+// It uses `SharedSkipList` from a single thread, because that list's nodes are plain towers of
+// links, as in Pugh's design. The drawing therefore shows exactly the links in memory, and the
+// comparisons come from the list's own search path.
 
 import {
   compareBytes,
@@ -15,31 +15,31 @@ import {
 } from '../../../../engine/index.ts';
 import type { Context } from '../../../player/scenario.ts';
 
-/** Levels of the lists here; the engine's have 12. */
+/** The maximum height in the figure. The engine's lists have 12 levels. */
 export const LEVELS = 4;
-/** Every other letter, so that there is a place between any two. */
+/** Every other letter, so that a new key fits between any two. */
 export const KEYS: readonly string[] = [...'bdfhjlnprtvx'];
-/** Columns that the figure has room for. */
+/** The maximum number of nodes that fit in the figure. */
 export const NODES_MAX = 14;
-/** What the names of the two ends are; no key is as long. */
+/** The names of the list's two ends. They cannot collide with keys, which are single letters. */
 export const HEAD = 'head';
 export const END = 'end';
 
 const MEMORY_BYTES = 4096;
 
 export type ListAction =
-  /** A list of `KEYS`, the nth of which has the nth height. */
+  /** Builds a list of `KEYS` with the corresponding heights. */
   | { readonly do: 'build'; readonly heights: readonly number[] }
   | { readonly do: 'search'; readonly key: string }
   | { readonly do: 'insert'; readonly key: string; readonly height: number };
 
-/** How what was looked at sorts: relative to what is searched for. */
+/** The position of an examined node relative to the search key. */
 export type Order = 'before' | 'at' | 'after' | 'end';
 
 export interface ListNode {
   readonly key: string;
   readonly height: number;
-  /** Of its first word; the links of a node lie before its address. */
+  /** The offset of the node's first word. A node's links precede its address. */
   readonly offsetBytes: number;
   readonly sizeBytes: number;
 }
@@ -51,7 +51,7 @@ export type ListEvent =
       readonly memory: Uint8Array;
     }
   | { readonly type: 'search.begin'; readonly key: string; readonly height: number | undefined }
-  /** The link of `from` was read; it leads to `to`. */
+  /** The search read the link of `from`, which points to `to`. */
   | {
       readonly type: 'search.compare';
       readonly level: number;
@@ -60,7 +60,7 @@ export type ListEvent =
       readonly order: Order;
     }
   | { readonly type: 'search.end'; readonly key: string; readonly found: boolean }
-  /** On this level the new node stands between two others now. */
+  /** The new node was linked between `from` and `to` on this level. */
   | {
       readonly type: 'list.link';
       readonly key: string;
@@ -108,7 +108,7 @@ export class ListWorld {
     return this.#list.insert(utf8(key), ++this.#sequence, KIND_PUT, utf8(key.toUpperCase()));
   }
 
-  /** The way of the list's own search, step by step. */
+  /** Traces each step of the list's search path, and reports whether the key was found. */
   #search(key: string, height?: number): boolean {
     this.#trace({ type: 'search.begin', key, height });
     let before: number = this.#list.entries.head;

@@ -1,14 +1,14 @@
 <script lang="ts">
-// Every byte of the file, a row of 32 after the other, tinted by what it is.
-// It is a picture of what the tree says in words, so it can be pointed at and not tabbed to.
+// A map of every byte in a table file, 32 per row, colored by field type. It is not keyboard
+// focusable, because Tree.svelte presents the same information as text.
 import { leavesOf, tintOf } from '../../../marks/hex-grid.ts';
 import { bytesOfId, idAt, type TableShape } from './shape.ts';
 
 interface Props {
   shape: TableShape;
-  /** Pointed at, here or in the tree. */
+  /** The ID of the part under the pointer, in this map or in the tree. */
   lit: string | undefined;
-  /** What the event is about, and what this lookup has read from the file. */
+  /** The parts that the current event refers to. `read` lists the parts read from the file. */
   current: readonly string[];
   read: readonly string[];
   narrow: boolean;
@@ -19,7 +19,7 @@ let { shape, lit, current, read, narrow, onpoint }: Props = $props();
 const CELL = 10;
 const COLUMNS = 32;
 
-/** On a phone rows are lower, and labels larger, because all is drawn smaller. */
+/** Narrow screens scale the drawing down, so rows are shorter and labels relatively larger. */
 const rowPx = $derived(narrow ? 14 : 16);
 const labelsPx = $derived(narrow ? 96 : 84);
 const rows = $derived(Math.ceil(shape.bytes.length / COLUMNS));
@@ -30,7 +30,7 @@ interface Run {
   readonly count: number;
 }
 
-/** A range of bytes as the pieces of rows that it takes. */
+/** Splits a byte range into one piece per row. */
 function runsOf(from: number, to: number): Run[] {
   const runs: Run[] = [];
   for (let at = from; at < to; ) {
@@ -56,7 +56,7 @@ const runsOfIds = (ids: readonly string[]) =>
     return range ? runsOf(range.from, range.to) : [];
   });
 
-/** A region is named at the row in which most of its first row lies. */
+/** Places each region's label at the free row nearest to its start. */
 const labels = $derived.by(() => {
   const taken = new Set<number>();
   return shape.regions.map(({ id, name, span }) => {
@@ -106,7 +106,7 @@ const labelAt = (row: number) => labels.find((label) => label.row === row)?.id;
 <style>
   svg {
     width: 100%;
-    max-width: 26rem; /* so that its labels stay as large as the text around it */
+    max-width: 26rem; /* keeps the labels the same size as the surrounding text */
     cursor: crosshair;
   }
 

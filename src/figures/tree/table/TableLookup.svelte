@@ -1,4 +1,5 @@
 <script lang="ts">
+// The table lookup figure, which shows the parts of a table file that are read to find one key.
 import Figure from '../../../player/Figure.svelte';
 import { tableLookup } from './scenario.ts';
 import TableStage from './TableStage.svelte';

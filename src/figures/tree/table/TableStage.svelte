@@ -1,5 +1,6 @@
 <script lang="ts">
-// The byte map beside the tree: pointing at either lights up the other, and a lookup lights both.
+// The stage of the table lookup figure: a byte map and a tree of the same file. Pointing at either
+// highlights the matching part of the other, and a lookup highlights both.
 import type { Player } from '../../../player/player.svelte.ts';
 import ByteMap from './ByteMap.svelte';
 import { docOf } from './doc-of.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-// The same file as a tree: footer, index, blocks, restart points, entries. One tab stop; Up and
-// Down go from thing to thing, and Home and End to the ends.
+// A table file as a tree of footer, index, blocks, restart points and entries. The tree is one tab
+// stop; Up and Down move between nodes, and Home and End go to the first and last.
 
 import { orderOfSeen } from './order-word.ts';
 import type { Seen } from './projection.ts';
@@ -11,14 +11,14 @@ interface Props {
   lit: string | undefined;
   current: readonly string[];
   seen: readonly Seen[];
-  /** The block that the lookup has come to. */
+  /** The index of the block that the lookup has read. */
   block: number | undefined;
   onpoint: (id: string | undefined) => void;
 }
 let { shape, lit, current, seen, block, onpoint }: Props = $props();
 
 let root: HTMLElement;
-/** What the tab stop is at. */
+/** The ID of the node that is the tab stop. */
 let stop = $state('footer');
 
 const verdicts = $derived(new Map(seen.map(({ id, order }) => [id, order])));
@@ -28,7 +28,7 @@ function onkeydown(event: KeyboardEvent): void {
   const step = { ArrowUp: -1, ArrowDown: 1, Home: -Infinity, End: Infinity }[event.key];
   if (step === undefined || event.shiftKey) return;
   event.preventDefault();
-  // On a phone only the block that is read is open.
+  // Skip hidden nodes. On narrow screens only the block being read is expanded.
   const nodes = [...root.querySelectorAll<HTMLElement>('[data-node]')].filter(
     (node) => node.offsetParent !== null,
   );
@@ -41,7 +41,7 @@ function onfocus(id: string): void {
   onpoint(id);
 }
 
-/** Restart points and what follows each, up to the next one. */
+/** Groups a block's entries by restart point. */
 function groupsOf(shown: BlockShape) {
   return shown.restarts.map((first, restart) => ({
     restart,
@@ -208,7 +208,7 @@ function groupsOf(shown: BlockShape) {
     font-weight: 600;
   }
 
-  /* Not stored: it is the beginning of the key before. */
+  /* The prefix shared with the previous key, which is not stored. */
   .shared {
     color: var(--ink-soft);
     text-decoration: underline;

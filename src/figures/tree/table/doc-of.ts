@@ -1,4 +1,4 @@
-// A sentence for anything that can be pointed at, from its span.
+// The name and description of the part of a table file that is under the pointer.
 
 import { bytesOfId, type TableShape } from './shape.ts';
 

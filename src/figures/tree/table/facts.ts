@@ -1,4 +1,4 @@
-// Numbers that the page says in words, from the engine.
+// Numbers and examples for the table format page, computed by running the engine.
 
 import { run, scriptOf } from '../../../player/history.ts';
 import { FIRST_KEY, tableLookup } from './scenario.ts';
@@ -19,7 +19,7 @@ export const FACTS = {
   separators: STOCK_SHAPE.blocks.map(({ separator }) => separator),
 } as const;
 
-/** What the script's lookup reads, and where in the figure it is seen. */
+/** Returns the reads of the script's lookup, and the cursor at its block read. */
 export function readsOf(): { blocks: number; bytes: number; cursor: number; key: string } {
   const { entries } = run(tableLookup, scriptOf(tableLookup));
   const state = entries.reduce(tableLookup.project, tableLookup.initial);
@@ -27,14 +27,14 @@ export function readsOf(): { blocks: number; bytes: number; cursor: number; key:
   return { blocks: state.reads, bytes: state.readBytes, cursor, key: FIRST_KEY };
 }
 
-/** The separator between two blocks, with the keys on either side. */
+/** Returns the separator before `block` and the keys on either side of it. */
 export function separatorFact(block: number): { last: string; first: string; separator: string } {
   const before = STOCK_SHAPE.blocks[block - 1]?.entries.at(-1)?.key ?? '';
   const { separator = '', entries = [] } = STOCK_SHAPE.blocks[block] ?? {};
   return { last: before, first: entries[0]?.key ?? '', separator };
 }
 
-/** Two neighbors of which the second shares the beginning of its key. */
+/** Returns the first two adjacent entries whose keys share a prefix. */
 export function sharedFact() {
   const entries = STOCK_SHAPE.blocks[0]?.entries ?? [];
   const at = entries.findIndex(({ shared }) => shared > 0);

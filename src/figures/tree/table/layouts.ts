@@ -1,3 +1,3 @@
-// The layout tables of a table file, for pages that print them.
+// Re-exports the layouts of a table file for the pages that print them.
 
 export { BlockTrailer, Footer, IndexRecord } from '../../../../engine/index.ts';

@@ -1,6 +1,8 @@
+// Labels for the comparisons that a table lookup makes.
+
 import type { Seen } from './projection.ts';
 
-/** How a thing that the lookup has looked at compares with the key: a sign, and the word for it. */
+/** Returns a symbol and a phrase for how an examined part compares with the lookup key. */
 export function orderOfSeen(
   id: string,
   order: Seen['order'] | undefined,

@@ -1,10 +1,10 @@
-// Where a lookup stands: what it has looked at, what it has read, what it found.
+// State of the table lookup figure: the parts examined, the bytes read and the result.
 
 import type { Projection, Recorded } from '../../../../engine/index.ts';
 import type { Order } from './search.ts';
 import { STOCK_SHAPE, type TableFigureEvent } from './world.ts';
 
-/** Something that was looked at, by the id that map and tree share. */
+/** An examined part of the file, identified by the ID that the byte map and the tree share. */
 export interface Seen {
   readonly id: string;
   readonly order: Order | 'read';
@@ -12,18 +12,18 @@ export interface Seen {
 
 export interface TableState {
   readonly isOpen: boolean;
-  /** What is being looked for, or was last. */
+  /** The key of the current or most recent lookup. */
   readonly key: string | undefined;
-  /** What this lookup has looked at, in order. */
+  /** The parts that this lookup has examined, in order. */
   readonly seen: readonly Seen[];
   readonly block: number | undefined;
-  /** Bytes that opening read, and that this lookup has read. */
+  /** The bytes read to open the table, and the bytes read by this lookup. */
   readonly openBytes: number;
   readonly readBytes: number;
   readonly reads: number;
-  /** Undefined while the lookup is under way. */
+  /** The result, or undefined while the lookup is in progress. */
   readonly answer: { readonly value: string | undefined; readonly byFilter: boolean } | undefined;
-  /** What the event is about. */
+  /** The ID of the part that the current event refers to. */
   readonly current: string | undefined;
 }
 
@@ -71,7 +71,7 @@ export const projectTable: Projection<TableState, Recorded<TableFigureEvent>> = 
   }
 };
 
-/** A read while the table is being opened is of its ends; after that, of a block. */
+/** Records a file read: of metadata while the table is being opened, and of a block afterward. */
 function readBytes(state: TableState, offset: number, size: number): TableState {
   if (!state.isOpen) {
     return see({ ...state, openBytes: state.openBytes + size }, placeOf(offset), 'read');
@@ -81,7 +81,7 @@ function readBytes(state: TableState, offset: number, size: number): TableState 
   return { ...seen, readBytes: state.readBytes + size, reads: state.reads + 1 };
 }
 
-/** The part of the file that begins at this byte; the directory is all from the filter on. */
+/** Returns the ID of the part at `offset`. `directory` is the filter, index and properties. */
 function placeOf(offset: number): string {
   const region = STOCK_SHAPE.regions.find(({ span }) => span.offset === offset);
   return region?.id === 'filter' ? 'directory' : (region?.id ?? 'header');

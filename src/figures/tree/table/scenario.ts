@@ -1,4 +1,4 @@
-// Looking up keys in one table, probe by probe.
+// The scenario of the table lookup figure, which steps through each probe of a lookup in one table.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -14,9 +14,9 @@ import {
   TableWorld,
 } from './world.ts';
 
-/** The lookup that the figure opens with. */
+/** The key that the script looks up. */
 export const FIRST_KEY = 'lobster:spiny';
-/** What the buttons look for: three that are there, one that isn't. */
+/** The keys on the buttons: three that are present and one that is missing. */
 export const OFFERED: readonly string[] = [FIRST_KEY, 'crab:hermit', 'squid:giant', 'eel:garden'];
 
 export const tableLookup: Scenario<TableWorld, TableAction, TableState, TableFigureEvent> = {

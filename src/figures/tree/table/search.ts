@@ -1,12 +1,11 @@
-// The two binary searches of a lookup, one probe at a time, over the bytes that the engine wrote.
+// Step-by-step versions of a lookup's two binary searches, over the bytes that the engine wrote.
 //
-// The engine does them in a few nanoseconds and says nothing about a single probe. So they are
-// done once more here, slowly; the world (scenario.ts) holds each against what the engine did,
-// and stops if they part ways.
+// The engine's searches take a few nanoseconds and do not trace individual probes, so the figure
+// repeats them here. world.ts compares each result with the engine's and throws if they differ.
 
 import type { BlockShape, TableShape } from './shape.ts';
 
-/** Of a place that was looked at: how what stands there compares with the key looked for. */
+/** The position of a probed key relative to the lookup key. */
 export type Order = 'before' | 'here' | 'after';
 
 export interface Probe {
@@ -14,13 +13,13 @@ export interface Probe {
   readonly order: Order;
 }
 
-/** Keys of the figure are ASCII, so their order as text is that of their bytes. */
+/** Compares two keys. The figure's keys are ASCII, so string order equals byte order. */
 export function orderOf(there: string, key: string): Order {
   if (there === key) return 'here';
   return there < key ? 'before' : 'after';
 }
 
-/** Which separators are looked at, and the block that is left: the last whose separator isn't after the key. */
+/** Searches the index for the last block whose separator is at or before `key`. */
 export function searchIndex(
   { blocks }: TableShape,
   key: string,
@@ -31,7 +30,7 @@ export function searchIndex(
   });
 }
 
-/** Which restart points are looked at, and the one that is left: the last whose key is before the key. */
+/** Searches a block for the last restart point whose key is before `key`. */
 export function searchRestarts(block: BlockShape, key: string): { probes: Probe[]; found: number } {
   return search(block.restarts.length, (at) => {
     const order = orderOf(block.entries[block.restarts[at] as number]?.key ?? '', key);
@@ -39,7 +38,7 @@ export function searchRestarts(block: BlockShape, key: string): { probes: Probe[
   });
 }
 
-/** The entries that are walked over from a restart point on: up to the key, or to the first after it. */
+/** Scans forward from a restart point to the first entry at or after `key`. */
 export function walk(block: BlockShape, restart: number, key: string): Probe[] {
   const probes: Probe[] = [];
   for (let at = block.restarts[restart] as number; at < block.entries.length; at++) {
@@ -50,7 +49,7 @@ export function walk(block: BlockShape, restart: number, key: string): Probe[] {
   return probes;
 }
 
-/** The last of `count` places that is lower; 0 if none is. Place 0 is never looked at. */
+/** Finds the last of `count` positions that is lower, or 0 if none is. Never probes position 0. */
 function search(
   count: number,
   look: (at: number) => { readonly order: Order; readonly isLower: boolean },

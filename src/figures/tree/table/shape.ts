@@ -1,7 +1,7 @@
-// A table file as the figure needs it: blocks, separators, restart points and entries, all read
-// from the engine's own tree of named bytes (`describeFile`), and from nowhere else.
+// The structure of a table file for the figure: blocks, separators, restart points and entries. All
+// of it is derived from the engine's span tree (`describeFile`).
 //
-// Everything that can be pointed at has an id, the same one in the byte map and in the tree:
+// Each part has an ID that the byte map and the tree share:
 //
 //     header  block:2  restart:2:1  entry:2:3  filter  index  separator:2  properties  footer
 
@@ -10,7 +10,7 @@ import { describeFile, type Span, text } from '../../../../engine/index.ts';
 export interface EntryShape {
   readonly id: string;
   readonly span: Span;
-  /** Bytes shared with the key before, and the bytes of the key that are stored. */
+  /** The length of the prefix shared with the previous key. `tail` is the stored remainder. */
   readonly shared: number;
   readonly tail: string;
   readonly key: string;
@@ -20,14 +20,14 @@ export interface EntryShape {
 export interface BlockShape {
   readonly id: string;
   readonly span: Span;
-  /** What the index says: not after the first key, after the last key before. */
+  /** The index key: greater than the previous block's last key, and at most this one's first. */
   readonly separator: string;
   readonly entries: readonly EntryShape[];
-  /** Which entries are restart points. */
+  /** The indexes of the entries that are restart points. */
   readonly restarts: readonly number[];
 }
 
-/** A named part of the file, for the map and the tree. */
+/** A named top-level part of the file. */
 export interface Region {
   readonly id: string;
   readonly name: string;
@@ -36,13 +36,13 @@ export interface Region {
 
 export interface TableShape {
   readonly bytes: Uint8Array;
-  /** Header, blocks, filter, index, properties, footer: they tile the file. */
+  /** The header, blocks, filter, index, properties and footer, which together tile the file. */
   readonly regions: readonly Region[];
   readonly blocks: readonly BlockShape[];
   readonly footer: Span;
 }
 
-/** The shape of a whole, sound, uncompressed table called `name`. */
+/** Parses a complete, undamaged and uncompressed table file called `name`. */
 export function shapeOf(name: string, bytes: Uint8Array): TableShape {
   const spans = describeFile(name, bytes).children ?? [];
   const index = spans.find((span) => span.name === 'index');
@@ -88,7 +88,7 @@ function childrenOf(span: Span | undefined, name: string): readonly Span[] {
   return span?.children?.filter((child) => child.name === name) ?? [];
 }
 
-/** The bytes that an id stands for: from, up to and without `to`; undefined where there is no such thing. */
+/** Returns the byte range [`from`, `to`) of a part, or undefined if the ID is unknown. */
 export function bytesOfId(
   shape: TableShape,
   id: string,
@@ -108,7 +108,7 @@ function rangeOf(span: Span | undefined) {
   return span && { from: span.offset, to: span.offset + span.size };
 }
 
-/** The innermost thing that holds a byte: an entry, a restart point, a separator, or else a region. */
+/** Returns the ID of the innermost part at `offset`: an entry, restart, separator or region. */
 export function idAt(shape: TableShape, offset: number): string | undefined {
   const holds = (span: Span) => span.offset <= offset && offset < span.offset + span.size;
   const region = shape.regions.find(({ span }) => holds(span));

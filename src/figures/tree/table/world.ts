@@ -1,7 +1,7 @@
-// One real table: written by the engine's writer, opened by its reader, asked for keys.
+// The simulation behind the table lookup figure: one real table, written and read by the engine.
 //
-// Blocks are tiny (a few entries) and every second entry is a restart point, so that both
-// searches have something to do in a file that fits on a screen. The figure says so.
+// Blocks hold only a few entries and every second entry is a restart point, so that both binary
+// searches take several steps in a file that fits on a screen. The figure points this out.
 
 import {
   type EngineEvent,
@@ -20,7 +20,7 @@ import type { Context } from '../../../player/scenario.ts';
 import { type Order, searchIndex, searchRestarts, walk } from './search.ts';
 import { shapeOf, type TableShape } from './shape.ts';
 
-/** Keys and values, in order: what a fishmonger has in stock. */
+/** The table's entries in key order: a fish market's inventory. */
 export const STOCK: readonly (readonly [key: string, value: string])[] = [
   ['crab:blue', '12'],
   ['crab:hermit', '3'],
@@ -48,12 +48,12 @@ export const TABLE_NUMBER = 4;
 export const FILE_NAME = '000004.sst';
 export const BLOCK_BYTES = 96;
 export const RESTART_INTERVAL = 2;
-/** Longest key that the figure looks for. */
+/** The maximum length of a lookup key. */
 export const KEY_CHARACTERS_MAX = 24;
 
 export type TableAction = { readonly do: 'open' } | { readonly do: 'get'; readonly key: string };
 
-/** What the figure itself says; see search.ts. */
+/** Events that the figure emits for the individual probes of a lookup (see search.ts). */
 export type LookupEvent =
   | { readonly type: 'lookup.begin'; readonly key: string }
   | {
@@ -80,7 +80,7 @@ export type LookupEvent =
 
 export type TableFigureEvent = EngineEvent | LookupEvent;
 
-/** Writes the table; the same bytes each time. */
+/** Writes the table. The bytes are the same on every call. */
 export function writeStock(files: Files): void {
   const writer = new TableWriter(files, FILE_NAME, TABLE_NUMBER, {
     blockBytes: BLOCK_BYTES,
@@ -91,7 +91,7 @@ export function writeStock(files: Files): void {
   writer.finish();
 }
 
-/** The bytes of the table, and what they are. */
+/** Writes the table in memory and returns its structure. */
 export function stockShape(): TableShape {
   const files = new MemoryFiles();
   writeStock(files);
@@ -101,14 +101,14 @@ export function stockShape(): TableShape {
   return shapeOf(FILE_NAME, bytes);
 }
 
-/** The table of the figure, for all that draws it or speaks of it. */
+/** The structure of the figure's table, shared by the drawings and the page text. */
 export const STOCK_SHAPE = stockShape();
 
 export class TableWorld {
   readonly #trace: (event: TableFigureEvent) => void;
   readonly #files: Files;
   #table: Table | undefined;
-  /** What the engine said during a lookup. */
+  /** The engine's events during the current operation. */
   #heard: EngineEvent[] = [];
 
   constructor({ trace }: Context<TableFigureEvent>) {
@@ -128,7 +128,7 @@ export class TableWorld {
     for (const event of this.#heard) this.#trace(event);
   }
 
-  /** Asks the engine, then tells what it said with the probes of its searches where they belong. */
+  /** Runs a real lookup, then replays its events with the search probes inserted in order. */
   get(key: string): void {
     const table = this.#table;
     if (table === undefined) return;
@@ -142,7 +142,8 @@ export class TableWorld {
       this.#trace(event);
     }
     const walked = block === undefined ? undefined : this.#searchBlock(block, key);
-    if (walked !== value) throw new Error(`the figure finds ${walked}, the engine ${value}`);
+    if (walked !== value)
+      throw new Error(`lookup mismatch: the figure found ${walked}, but the engine found ${value}`);
     this.#trace({ type: 'lookup.end', key, ...(value !== undefined && { value }) });
   }
 
@@ -154,7 +155,9 @@ export class TableWorld {
     }
     const offset = STOCK_SHAPE.blocks[found]?.span.offset;
     if (offset !== readOffset)
-      throw new Error(`the figure is led to byte ${offset}, the engine read byte ${readOffset}`);
+      throw new Error(
+        `block mismatch: the figure chose offset ${offset}, but the engine read ${readOffset}`,
+      );
     return found;
   }
 

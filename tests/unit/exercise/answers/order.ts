@@ -31,7 +31,7 @@ export const scansReverse = answers({
     'what is there': [START, 'is right, but took 5001 steps of the cursor for 10 entries.'],
     'seeks the end and steps back where nothing is': [
       change('cursor.seekBefore(end);', 'cursor.seek(end); cursor.prev();'),
-      'prev of a cursor that is at no entry',
+      'cannot use prev on an invalid cursor',
     ],
     'the end included': [
       change(
@@ -44,7 +44,7 @@ export const scansReverse = answers({
     'no start': [change('cursor.key >= start && ', ''), 'not ['],
     'no limit': [change(' && found.length < limit', ''), 'not [['],
     'one too many': [change('found.length < limit', 'found.length <= limit'), 'not [['],
-    'valid forgotten': [change('cursor.valid && ', ''), 'look at valid before'],
+    'valid forgotten': [change('cursor.valid && ', ''), 'check cursor.valid first'],
     forward: [change('cursor.prev()', 'cursor.next()'), 'not [['],
     'the last one first, forgotten': [
       change('found.push(', 'found.unshift('),

@@ -68,7 +68,7 @@ export const replaysTwice = answers({
     ],
     'it is async': [
       SOLUTION.replace('function', 'async function'),
-      'apply gives a promise, and the state is stored before it is done',
+      'apply returned a promise, but it must be synchronous',
     ],
     'it does nothing': ['function apply() {}', 'After one recovery, Ada has nothing'],
     'it deletes the balances': [

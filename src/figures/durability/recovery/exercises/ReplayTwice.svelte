@@ -1,5 +1,5 @@
 <script lang="ts">
-// Write what a recovery does with a record, so that it may be done twice.
+// Exercise: make log replay idempotent, so that a record can safely be replayed twice.
 import type { Snippet } from 'svelte';
 import CodeExercise from '../../../../runner/CodeExercise.svelte';
 import { SOLUTION, START } from './answers.ts';

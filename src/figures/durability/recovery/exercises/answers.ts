@@ -1,4 +1,4 @@
-// What the reader begins with, and what solves it. Both are run by the tests.
+// Starter code and solution for the idempotent replay exercise. The tests run both.
 
 export const START = `// Called for each record of the log, in order.
 // record: { offset, account, amount }

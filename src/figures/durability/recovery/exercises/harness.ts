@@ -1,14 +1,13 @@
-// Make a replay idempotent: write `apply(state, record)` so that a recovery which was
-// interrupted may run again.
+// Test cases for the idempotent replay exercise. The reader writes `apply(state, record)` so that
+// an interrupted recovery can safely run again.
 //
-//     log       | A +5 | B +2 | A +5 | ...        the engine's own, on a simulated disk
+//     log       | A +5 | B +2 | A +5 | ...        an engine log on a simulated disk
 //     recovery    apply, store the state, apply, store ... POWER CUT
-//     recovery    from the first record again, with the state that was stored
+//     recovery    from the first record again, with the stored state
 //
-// The log is written, cut and recovered by the engine. The state is the reader's own,
-// plain data, stored whole after each call; that a store can do so is the one thing
-// this exercise takes for granted. Each recovery begins with the reader's program started anew,
-// so what it kept in variables is lost with the power.
+// The engine writes and replays the log. The state is plain data defined by the reader, and the
+// exercise assumes that it is stored atomically after each call. Each recovery restarts the
+// reader's program, so its variables do not survive a power cut.
 
 import {
   FaultyFiles,
@@ -23,9 +22,9 @@ import {
 import type { Answer, Case, Harness, Program } from '../../../../runner/harness.ts';
 import { shown } from '../../../../runner/shown.ts';
 
-/** What the reader's function is given for each record of the log. */
+/** The argument that the reader's function receives for each log record. */
 interface Deposit {
-  /** Where in the log the record begins: no two records share it, and later ones have more. */
+  /** The record's offset in the log. Offsets are strictly increasing. */
   readonly offset: number;
   readonly account: string;
   readonly amount: number;
@@ -36,13 +35,13 @@ type Balances = Record<string, unknown>;
 
 const LOG = { fileNumber: 1, fileName: '000001.wal' } as const;
 
-/** A machine with a log on its disk and a state that the reader's function keeps. */
+/** A simulated machine with a log on disk and the state that the reader's function maintains. */
 class Machine {
-  /** It starts when the machine does. */
+  /** The reader's program, which is restarted for each recovery. */
   readonly #program: Program;
   #disk = new FaultyFiles({ random: new Random(1) });
   readonly #writer: LogWriter;
-  /** The state as it is stored. */
+  /** The stored state, as JSON. */
   #stored = '{"balances":{}}';
 
   constructor(program: Program) {
@@ -51,19 +50,19 @@ class Machine {
     this.#writer = LogWriter.create(this.#disk, { ...LOG, ...place, format: WAL_FORMAT });
   }
 
-  /** Writes payments to the log; they reach the state when it is replayed. */
+  /** Appends payments to the log. They affect the state only when the log is replayed. */
   log(payments: readonly Payment[]): void {
     for (const payment of payments) this.#writer.append(utf8(JSON.stringify(payment)));
     this.#writer.sync();
   }
 
-  /** Replays the log from its first record to its end. */
+  /** Replays the entire log. */
   recover(): void {
     const apply = this.#program.restart();
     this.#recover((record) => this.#replay(apply, record));
   }
 
-  /** Replays so many records; then the power goes, and the machine starts again. */
+  /** Replays `records` records, then cuts the power and restarts the disk. */
   recoverUntilCut(records: number): void {
     const apply = this.#program.restart();
     let replayed = 0;
@@ -71,7 +70,7 @@ class Machine {
       this.#recover((record) => {
         if (replayed++ < records) return this.#replay(apply, record);
         this.#disk.powerCut();
-        this.#disk.list(); // throws, as every call on a dead disk does
+        this.#disk.list(); // throws, like any call on a disk without power
       });
     } catch (error) {
       if (!isFerrisError(error, 'FERRIS_POWER_CUT')) throw error;
@@ -95,12 +94,12 @@ class Machine {
     );
   }
 
-  /** Stores the state that was changed, or the new one that was returned. */
+  /** Applies a record, then stores the returned state or else the mutated one. */
   #replay(apply: Answer, record: Deposit): void {
     const state: unknown = JSON.parse(this.#stored);
     const returned = apply(state, record);
     if (returned instanceof Promise)
-      throw new TypeError('apply gives a promise, and the state is stored before it is done');
+      throw new TypeError('apply returned a promise, but it must be synchronous');
     this.#stored = JSON.stringify(isState(returned) ? returned : state);
   }
 }
@@ -109,7 +108,7 @@ function isState(given: unknown): boolean {
   return typeof given === 'object' && given !== null && 'balances' in given;
 }
 
-/** What the balances are when each payment is applied once. */
+/** Returns the expected balances, with each payment applied exactly once. */
 function once(payments: readonly Payment[]): Map<string, number> {
   const balances = new Map<string, number>();
   for (const [account, amount] of payments)
@@ -136,7 +135,9 @@ const PAYMENTS: readonly Payment[] = [
   ['Ada', 300],
 ];
 
-/** Recovers with the power cut after each of these counts, then once to the end. */
+/**
+ * Builds a case in which each run interrupts recovery after the given counts, then completes it.
+ */
 function cuts(title: string, payments: readonly Payment[], runs: readonly number[][]): Case {
   const run = (_apply: Answer, program: Program) => {
     for (const counts of runs) {

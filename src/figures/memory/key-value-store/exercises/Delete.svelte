@@ -1,5 +1,5 @@
 <script lang="ts">
-// Write what takes a key out of a chain.
+// Exercise: delete a key from a hash chain.
 import type { Snippet } from 'svelte';
 import CodeExercise from '../../../../runner/CodeExercise.svelte';
 import { DELETE_SOLUTION, DELETE_START } from './answers.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Write a cache whose values end.
+// Exercise: write a cache whose entries expire.
 import type { Snippet } from 'svelte';
 import CodeExercise from '../../../../runner/CodeExercise.svelte';
 import { EXPIRE_SOLUTION, EXPIRE_START } from './answers.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Write a store to which Ann and ANN are one key.
+// Exercise: write a store with case-insensitive keys.
 import type { Snippet } from 'svelte';
 import CodeExercise from '../../../../runner/CodeExercise.svelte';
 import { FOLD_SOLUTION, FOLD_START } from './answers.ts';

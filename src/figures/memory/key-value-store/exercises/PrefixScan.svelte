@@ -1,5 +1,5 @@
 <script lang="ts">
-// Write a prefix scan over a table that has no order.
+// Exercise: write a prefix scan over an unordered hash table.
 import type { Snippet } from 'svelte';
 import CodeExercise from '../../../../runner/CodeExercise.svelte';
 import { PREFIX_SOLUTION, PREFIX_START } from './answers.ts';

@@ -1,4 +1,4 @@
-// What the reader begins with, and what solves it. All of it is run by the tests.
+// Starter code and solutions for the hash table exercises. The tests run all of them.
 
 export const DELETE_START = `// buckets: one chain each: its first entry, or null
 // entry:   { key, value, next }; next is the entry behind it, or null

@@ -1,5 +1,5 @@
-// Delete from a chain. The chains are laid out as the engine's table has them, and what
-// the reader's function leaves is compared with what the engine's own delete leaves.
+// Test cases for the exercise of deleting from a hash chain. The chains are copied from the
+// engine's hash table, and the reader's result is compared with that of the engine's own delete.
 
 import { HashTable, Random, text, utf8 } from '../../../../../engine/index.ts';
 import type { Answer, Case, Harness } from '../../../../runner/harness.ts';
@@ -14,14 +14,14 @@ type Chains = (Entry | null)[];
 
 const valueFor = (key: string) => `${key}!`;
 
-/** A table of these keys; `buckets: 1` puts them all into one chain. */
+/** Builds a table of these keys. With one bucket, all keys share a chain. */
 function tableOf(keys: readonly string[], buckets: number): HashTable {
   const table = new HashTable({ buckets, loadMax: keys.length });
   for (const key of keys) table.put(utf8(key), utf8(valueFor(key)));
   return table;
 }
 
-/** The table's chains as plain objects. */
+/** Copies the table's chains into plain objects. */
 function chainsOf(table: HashTable): Chains {
   const chains: Chains = Array.from({ length: table.bucketCount }, () => null);
   for (const { key, value } of [...table.entries()].reverse()) {
@@ -31,7 +31,7 @@ function chainsOf(table: HashTable): Chains {
   return chains;
 }
 
-/** Keys of a chain in order, or what is wrong with it. */
+/** Describes a chain by listing its keys in order, or by noting that it is empty or cyclic. */
 function keysOf(first: unknown, lengthMax: number): string {
   const keys: string[] = [];
   for (let entry = first as Entry | null | undefined; entry; entry = entry.next) {
@@ -41,7 +41,7 @@ function keysOf(first: unknown, lengthMax: number): string {
   return keys.length === 0 ? 'nothing' : keys.join(', ');
 }
 
-/** Deletes `wanted` one after the other, with the reader's function and with the engine. */
+/** Builds a case that deletes each of `wanted` with both the reader's function and the engine. */
 function deletes(
   title: string,
   keys: readonly string[],

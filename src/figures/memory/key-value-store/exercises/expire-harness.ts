@@ -1,5 +1,5 @@
-// Values that end. The reader's cache keeps its entries in the engine's table, and reads a
-// clock that the cases set.
+// Test cases for the expiring cache exercise. The reader's cache stores its entries in the engine's
+// hash table and reads a clock that the cases control.
 
 import type { Answer, Case, Harness } from '../../../../runner/harness.ts';
 import { shown } from '../../../../runner/shown.ts';
@@ -10,7 +10,7 @@ interface Cache {
   get(key: string): unknown;
 }
 
-/** A cache of the reader's, the table under it, and a clock. */
+/** The test fixture: the reader's cache, its underlying table and a fake clock. */
 class Setup {
   readonly table = new TextTable();
   readonly cache: Cache;
@@ -20,7 +20,7 @@ class Setup {
     this.cache = createCache(this.table, () => this.nowMs) as Cache;
   }
 
-  /** What is wrong with the value of a key so many milliseconds from now. */
+  /** Advances the clock by `ms` and reads `key`. Describes the failure if it is not `wanted`. */
   after(ms: number, key: string, wanted: string | undefined): string | undefined {
     this.nowMs += ms;
     const found = this.cache.get(key);

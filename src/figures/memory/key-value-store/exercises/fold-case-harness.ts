@@ -1,5 +1,5 @@
-// Keys that differ in case alone are one key. The reader's store keeps them in the engine's
-// table, whose keys are bytes and know no letters.
+// Test cases for the case-insensitive keys exercise. The reader's store is built on the engine's
+// hash table, which compares keys as raw bytes.
 
 import type { Answer, Case, Harness } from '../../../../runner/harness.ts';
 import { listOf, shown } from '../../../../runner/shown.ts';

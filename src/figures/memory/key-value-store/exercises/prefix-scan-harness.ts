@@ -1,4 +1,4 @@
-// All keys that begin alike, out of a table that has no order.
+// Test cases for the exercise of scanning an unordered hash table by key prefix.
 
 import type { Answer, Case, Harness } from '../../../../runner/harness.ts';
 import { listOf, shown } from '../../../../runner/shown.ts';
@@ -21,7 +21,7 @@ const ORDERS: readonly Pair[] = [
 ];
 const MANY: readonly Pair[] = Array.from({ length: 500 }, (_, i) => [`k${i % 10}/${i}`, `${i}`]);
 
-/** What a scan of a sorted table would give. */
+/** Returns the expected result: the matching pairs, sorted by key. */
 function wantedOf(pairs: readonly Pair[], prefix: string): Pair[] {
   return pairs.filter(([key]) => key.startsWith(prefix)).toSorted(([a], [b]) => (a < b ? -1 : 1));
 }

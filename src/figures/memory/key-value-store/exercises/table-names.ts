@@ -1,4 +1,4 @@
-// What the editor knows of the table that the reader gets (text-table.ts).
+// Editor completions for the table that the exercises pass to the reader's code (text-table.ts).
 
 import type { KnownName } from '../../../../runner/known-names.ts';
 

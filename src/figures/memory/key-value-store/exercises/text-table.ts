@@ -1,4 +1,4 @@
-// The engine's hash table with text in and out: what the exercises hand to the reader's code.
+// A string-based wrapper of the engine's hash table, which the exercises pass to the reader's code.
 
 import { HashTable, text, utf8 } from '../../../../../engine/index.ts';
 import { shown } from '../../../../runner/shown.ts';
@@ -23,7 +23,7 @@ export class TextTable {
     return this.#table.delete(utf8(wanted('key', key)));
   }
 
-  /** Every key with its value, in the order of the buckets. */
+  /** Returns all entries in bucket order. */
   entries(): [key: string, value: string][] {
     return Array.from(this.#table.entries(), ({ key, value }) => [text(key), text(value)]);
   }
@@ -31,5 +31,5 @@ export class TextTable {
 
 function wanted(what: string, given: unknown): string {
   if (typeof given === 'string') return given;
-  throw new TypeError(`the table takes text as a ${what}, and was given ${shown(given)}`);
+  throw new TypeError(`the ${what} must be a string, but got ${shown(given)}`);
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Write a scan that begins at the end.
+// Exercise: write a reverse range scan.
 import type { Snippet } from 'svelte';
 import CodeExercise from '../../../../runner/CodeExercise.svelte';
 import { SOLUTION, START } from './answers.ts';

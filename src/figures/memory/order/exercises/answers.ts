@@ -1,4 +1,4 @@
-// What the reader begins with, and what solves it. Both are run by the tests.
+// Starter code and solution for the reverse scan exercise. The tests run both.
 
 export const START = `// cursor: a place among sorted keys.
 //   seek(key), seekBefore(key)   to the first key at or after it; to the last one before it

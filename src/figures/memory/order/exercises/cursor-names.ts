@@ -1,4 +1,4 @@
-// What the editor knows of the cursor that the reader gets.
+// Editor completions for the cursor that the exercise passes to the reader's code.
 
 import type { KnownName } from '../../../../runner/known-names.ts';
 

@@ -1,5 +1,6 @@
-// Scan backwards over the engine's memtable, with a cursor of it in the reader's hands.
-// Every step of the cursor is counted: who walks the whole range to get its end is told so.
+// Test cases for the reverse scan exercise. The reader's code gets a cursor over the engine's
+// memtable. Cursor steps are counted, so a solution that walks the whole range to find its end
+// fails.
 
 import { KIND_PUT, Memtable, SEQUENCE_MAX, text, utf8 } from '../../../../../engine/index.ts';
 import type { Answer, Case, Harness } from '../../../../runner/harness.ts';
@@ -7,7 +8,10 @@ import { listOf, shown } from '../../../../runner/shown.ts';
 
 type Pair = readonly [key: string, value: string];
 
-/** The memtable's cursor with text in and out; it counts, and refuses a step from nowhere. */
+/**
+ * A string-based wrapper of the memtable's cursor. It counts steps and throws if it is used while
+ * invalid.
+ */
 class TextCursor {
   readonly #cursor;
   steps = 0;
@@ -48,16 +52,16 @@ class TextCursor {
 
   #demand(what: string): void {
     if (!this.#cursor.valid)
-      throw new Error(`${what} of a cursor that is at no entry: look at valid before`);
+      throw new Error(`cannot use ${what} on an invalid cursor; check cursor.valid first`);
   }
 }
 
 function wanted(key: unknown): string {
   if (typeof key === 'string') return key;
-  throw new TypeError('the cursor seeks text');
+  throw new TypeError(`the key to seek must be a string, but got ${shown(key)}`);
 }
 
-/** A scan: its range, its limit, and how many steps of the cursor are plenty. */
+/** The range and limit of one scan. */
 interface Scan {
   readonly start: string;
   readonly end: string;
@@ -96,7 +100,7 @@ function fault(
 }
 
 const NAMES = ['hal', 'cy', 'ann', 'gus', 'dee', 'bob', 'flo', 'eve'];
-/** Orders of one day, named by their time; in any order. */
+/** 5,000 orders with sequential keys, in scrambled insertion order. */
 const ORDERS = Array.from(
   { length: 5000 },
   (_, i) => `order/${String((i * 3571) % 5000).padStart(4, '0')}`,

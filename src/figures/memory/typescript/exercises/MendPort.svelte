@@ -1,5 +1,5 @@
 <script lang="ts">
-// Find out why a port of `readVarint` is wrong above 2147483647, and mend it.
+// Exercise: fix a port of `readVarint` that returns wrong results above 2147483647.
 import type { Snippet } from 'svelte';
 import CodeExercise from '../../../../runner/CodeExercise.svelte';
 import { SOLUTION, START } from './answers.ts';

@@ -1,4 +1,4 @@
-// What the reader begins with, and what solves it. Both are run by the tests.
+// Starter code and solution for the `readVarint` exercise. The tests run both.
 
 export const START = `// Taken over from a program in C, line by line.
 function readVarint(bytes) {

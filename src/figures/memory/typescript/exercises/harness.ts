@@ -1,4 +1,4 @@
-// Mend `readVarint(bytes)`: the engine writes the bytes.
+// Test cases for the `readVarint` exercise. The engine encodes each value for the reader to decode.
 
 import { Random, varintSize, writeVarint } from '../../../../../engine/index.ts';
 import type { Answer, Case, Harness } from '../../../../runner/harness.ts';

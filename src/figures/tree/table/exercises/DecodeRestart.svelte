@@ -1,5 +1,5 @@
 <script lang="ts">
-// Decode the entry at a restart point, and the one after it, from bare bytes.
+// Exercise: decode the entry at a restart point, and the following entry, from raw bytes.
 import type { Snippet } from 'svelte';
 import Exercise from '../../../../exercise/Exercise.svelte';
 import HexGrid from '../../../../marks/HexGrid.svelte';

@@ -1,5 +1,6 @@
 <script lang="ts">
-// How much of the file does a lookup read? The engine is asked.
+// Prediction: how much of a table file does a lookup read? The answer comes from running the
+// engine.
 
 import Prediction from '../../../../exercise/Prediction.svelte';
 import { readsOf } from '../facts.ts';

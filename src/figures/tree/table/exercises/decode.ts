@@ -1,4 +1,4 @@
-// Decode an entry at a restart point by hand: the block, and what the engine says of it.
+// The block and the check for the "Decode a restart point" exercise.
 
 import { KIND_PUT, MemoryFiles, TableWriter, utf8 } from '../../../../../engine/index.ts';
 import type { Check, Verdict } from '../../../../exercise/check.ts';
@@ -7,24 +7,24 @@ import { type BlockShape, type EntryShape, shapeOf } from '../shape.ts';
 const NAME = '000009.sst';
 const KEYS = ['harbor', 'hull', 'hullabaloo', 'keel', 'keelboat', 'kelp', 'knot', 'knotted'];
 const RESTART_INTERVAL = 3;
-/** Which restart point is to be decoded. */
+/** The index of the restart point to decode. */
 export const RESTART = 1;
 
-/** What can be read off the bytes. */
+/** The fields that the reader must decode. */
 export interface Decoded {
   readonly at: number;
   readonly shared: number;
   readonly unshared: number;
   readonly valueBytes: number;
   readonly key: string;
-  /** The whole key of the entry after it. */
+  /** The full key of the following entry. */
   readonly next: string;
 }
 
-/** What the reader has typed, field by field. */
+/** The reader's input for each field. */
 export type Typed = Readonly<Record<keyof Decoded, string>>;
 
-/** What the page calls each field. */
+/** The label of each field. */
 export const FIELDS: Readonly<Record<keyof Decoded, string>> = {
   at: 'begins at byte',
   shared: 'bytes shared',
@@ -36,12 +36,12 @@ export const FIELDS: Readonly<Record<keyof Decoded, string>> = {
 export const FIELD_NAMES = Object.keys(FIELDS) as (keyof Decoded)[];
 
 export interface Puzzle {
-  /** The contents of the block: its offsets count from its beginning. */
+  /** The block's contents. Its restart offsets are relative to the start of these bytes. */
   readonly bytes: Uint8Array;
   readonly answer: Decoded;
 }
 
-/** The only block of a real table, and the answer that the engine's own description gives. */
+/** Writes a one-block table, and derives the answer from the engine's description of its bytes. */
 export function puzzle(): Puzzle {
   const files = new MemoryFiles();
   const writer = new TableWriter(files, NAME, 9, { restartInterval: RESTART_INTERVAL });
@@ -57,7 +57,7 @@ export function puzzle(): Puzzle {
   return { bytes: bytes.subarray(offset, end), answer: answerIn(block) };
 }
 
-/** Codec and checksum, which no entry is in. */
+/** The size of the block trailer, which holds the codec and the checksum. */
 const TRAILER_BYTES = 5;
 
 function answerIn({ span, entries, restarts }: BlockShape): Decoded {
@@ -74,7 +74,7 @@ function answerIn({ span, entries, restarts }: BlockShape): Decoded {
   };
 }
 
-/** Where a wrong answer went wrong, without the right one. */
+/** A hint for each wrong field that does not reveal the answer. */
 const MISTAKES: readonly (readonly [field: keyof Decoded, say: string])[] = [
   [
     'at',
@@ -94,8 +94,8 @@ const MISTAKES: readonly (readonly [field: keyof Decoded, say: string])[] = [
 ];
 
 /**
- * What a number may mean: `36`, or the same as the grid shows it, `24`, `0x24` or `24 00 00 00`.
- * Where both readings make sense, either counts.
+ * Returns the possible values of a typed number. It can be decimal (`36`) or hexadecimal as in the
+ * grid (`24`, `0x24` or `24 00 00 00`). If both readings are valid, either is accepted.
  */
 export function readingsOf(typed: string): number[] {
   const text = typed
@@ -113,7 +113,7 @@ function isRight(typed: string, answer: string | number): boolean {
   return typed.trim().replace(/^["'“‘]|["'”’]$/g, '') === answer;
 }
 
-/** Judges by the engine's description of the same bytes. */
+/** Compares the reader's input with the engine's description of the same bytes. */
 export const checkDecoded: Check<Typed> = (typed): Verdict => {
   const { answer } = puzzle();
   const empty = FIELD_NAMES.find((field) => typed[field].trim() === '');
