@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../engine/index.ts';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { KEYS_OF_KEEPER, keeper } from '../../../src/figures/tree/compaction/keeper-scenario.ts';
+import { RETENTION_KEYS, keeper } from '../../../src/figures/tree/compaction/keeper-scenario.ts';
 import { judge } from '../../../src/figures/tree/compaction/keeper-why.ts';
-import type { KeeperAction } from '../../../src/figures/tree/compaction/keeper-world.ts';
+import type { RetentionAction } from '../../../src/figures/tree/compaction/keeper-world.ts';
 import { oneTree } from '../../../src/figures/tree/compaction/one-tree.ts';
 import {
   beatsThePicker,
@@ -197,8 +197,8 @@ describe('the keeper', () => {
   });
 });
 
-function anything(random: Random): KeeperAction[] {
-  const others: readonly KeeperAction[] = [
+function anything(random: Random): RetentionAction[] {
+  const others: readonly RetentionAction[] = [
     { do: 'snapshot' },
     { do: 'release' },
     { do: 'flush' },
@@ -206,10 +206,10 @@ function anything(random: Random): KeeperAction[] {
     { do: 'compact', what: 'level0' },
     { do: 'compact', what: 'everything' },
   ];
-  return Array.from({ length: 60 }, (): KeeperAction => {
-    const key = KEYS_OF_KEEPER[random.below(KEYS_OF_KEEPER.length)] as string;
+  return Array.from({ length: 60 }, (): RetentionAction => {
+    const key = RETENTION_KEYS[random.below(RETENTION_KEYS.length)] as string;
     if (random.chance(2, 3)) return { do: random.chance(1, 3) ? 'delete' : 'put', key };
-    return others[random.below(others.length)] as KeeperAction;
+    return others[random.below(others.length)] as RetentionAction;
   });
 }
 

@@ -16,7 +16,7 @@ import {
 } from '../../../src/figures/durability/group-commit/scenario.ts';
 import {
   latencyAgainstGroup,
-  waitingForCompany,
+  commitDelaySweep,
 } from '../../../src/figures/durability/group-commit/sweeps.ts';
 import {
   clientBars,
@@ -141,7 +141,7 @@ describe('percentiles', () => {
 
 describe('the sweeps', () => {
   test('every place has a link, and the figure that opens it comes to the same numbers', () => {
-    for (const sweep of [latencyAgainstGroup, waitingForCompany]) {
+    for (const sweep of [latencyAgainstGroup, commitDelaySweep]) {
       for (const place of placesOf(sweep, initialSettings(sweep))) {
         const opened = historyAt(sweep, place);
         const link = encodeLink(sweep.scenario.id, { history: opened, cursor: 0 });
@@ -166,8 +166,8 @@ describe('the sweeps', () => {
   });
 
   test('waiting saves syncs in every row', () => {
-    const syncs = measureAll(waitingForCompany).map((values) => values['syncs'] as number);
-    const columns = waitingForCompany.x.values.length;
+    const syncs = measureAll(commitDelaySweep).map((values) => values['syncs'] as number);
+    const columns = commitDelaySweep.x.values.length;
     for (let row = 0; row * columns < syncs.length; row++) {
       const along = syncs.slice(row * columns, (row + 1) * columns);
       expect(along).toEqual([...along].sort((a, b) => b - a));

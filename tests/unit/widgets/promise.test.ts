@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
 import { layoutPromises } from '../../../src/figures/durability/acknowledged-writes/layout.ts';
 import {
-  FOUND_OUT,
-  KEPT_UNTOLD,
+  LIE_DETECTED,
+  KEPT_UNACKNOWLEDGED,
 } from '../../../src/figures/durability/acknowledged-writes/moments.ts';
 import {
   clientWrites,
   type PromiseState,
-  toldOf,
+  acknowledgmentOf,
   verdictOf,
 } from '../../../src/figures/durability/acknowledged-writes/projection.ts';
 import { type Proof, prove } from '../../../src/figures/durability/acknowledged-writes/prove.ts';
@@ -39,7 +39,7 @@ const restart = (survive: 'everything' | 'nothing' | 'torn' | 'chance'): Promise
 });
 
 const stateOf = (...actions: PromiseAction[]) => madeBy(promise, actions).state;
-const told = ({ store }: PromiseState) => clientWrites(store).map(toldOf);
+const told = ({ store }: PromiseState) => clientWrites(store).map(acknowledgmentOf);
 const verdicts = ({ store }: PromiseState) =>
   clientWrites(store).map((write) => verdictOf(write, store));
 
@@ -120,9 +120,9 @@ describe('the figure of promises', () => {
   });
 
   test('the moments that the page links to are what it says they are', () => {
-    expect(told(stateOf(...KEPT_UNTOLD))).toEqual(['durable', 'nothing']);
-    expect(verdicts(stateOf(...KEPT_UNTOLD))).toEqual(['kept', 'kept']);
-    const { entries } = run(promise, { ...scriptOf(promise), ...FOUND_OUT });
+    expect(told(stateOf(...KEPT_UNACKNOWLEDGED))).toEqual(['durable', 'nothing']);
+    expect(verdicts(stateOf(...KEPT_UNACKNOWLEDGED))).toEqual(['kept', 'kept']);
+    const { entries } = run(promise, { ...scriptOf(promise), ...LIE_DETECTED });
     const { store } = entries.reduce(promise.project, promise.initial);
     expect(store.refusal?.code).toBe('FERRIS_CORRUPTION');
     const sectors = entries.flatMap(({ event }) =>

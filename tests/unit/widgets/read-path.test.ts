@@ -22,11 +22,11 @@ import { runOf, verdictOn } from '../../../src/figures/tree/read-path/merge-proj
 import { race } from '../../../src/figures/tree/read-path/merge-scenario.ts';
 import {
   NEWEST,
-  RACE_KEYS,
-  type RaceAction,
+  MERGE_KEYS,
+  type MergeAction,
   RUNS,
 } from '../../../src/figures/tree/read-path/merge-world.ts';
-import { layoutRace, placeOfKey } from '../../../src/figures/tree/read-path/race-layout.ts';
+import { layoutLevels, placeOfKey } from '../../../src/figures/tree/read-path/race-layout.ts';
 import { blockCache, KEYS, readPath } from '../../../src/figures/tree/read-path/scenario.ts';
 import { readsByBits, readsByCache } from '../../../src/figures/tree/read-path/sweeps.ts';
 import {
@@ -101,7 +101,7 @@ describe('the figure of a get on its way down', () => {
 
   test('there is something on every floor, and each block that is read is one of them', () => {
     const { state } = read({ do: 'scan' });
-    const rows = layoutRace(state);
+    const rows = layoutLevels(state);
     expect(rows.map(({ boxes, ticks }) => boxes.length + ticks.length > 0)).not.toContain(false);
     const drawn = rows.flatMap(({ boxes }) => boxes.map(({ key }) => key));
     expect(new Set(drawn).size).toBe(STORE.blocks);
@@ -160,7 +160,7 @@ describe('the figure of the block cache', () => {
 });
 
 describe('the race of cursors', () => {
-  const scanOf = (snapshot: number, backward = false): RaceAction => ({
+  const scanOf = (snapshot: number, backward = false): MergeAction => ({
     do: 'scan',
     snapshot,
     backward,
@@ -204,7 +204,7 @@ describe('the race of cursors', () => {
     expect(turnSeeks()).toBe(RUNS.length - 1);
     const { state } = madeBy(race, TURN);
     expect(state.current?.key).toBe('lobster');
-    expect(madeBy(race, [{ do: 'prev' }]).state.current?.key).toBe(RACE_KEYS.at(-1));
+    expect(madeBy(race, [{ do: 'prev' }]).state.current?.key).toBe(MERGE_KEYS.at(-1));
     const off = madeBy(race, [{ do: 'prev' }, { do: 'next' }, { do: 'next' }]);
     expect(off.error).toBeUndefined();
     expect(off.state.current).toBeNull();

@@ -10,7 +10,7 @@ import {
   type PromiseEvent,
   type PromiseState,
   verdictOf,
-  writesThatAre,
+  writesWithVerdict,
 } from './projection.ts';
 
 const DURABLE = { concept: 'durable' } as const;
@@ -207,8 +207,8 @@ function afterRestart(store: StoreState): Caption {
   const writes = clientWrites(store);
   const kept = writes.filter((write) => verdictOf(write, store) === 'kept').length;
   const found = `The store is open: ${kept} of ${writes.length} orders are there. `;
-  const broken = writesThatAre(store, 'broken').length;
-  const lost = writesThatAre(store, 'lost').length;
+  const broken = writesWithVerdict(store, 'broken').length;
+  const lost = writesWithVerdict(store, 'lost').length;
   const parts: CaptionPart[] = [found];
   if (broken > 0) parts.push(`${broken} had been promised as `, DURABLE, ': a promise is broken. ');
   if (lost > 0)

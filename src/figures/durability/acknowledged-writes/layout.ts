@@ -17,13 +17,13 @@ import type { Concept } from '../../../player/caption.ts';
 import { conceptOf, type Segment, type SegmentState } from '../../../projections/files.ts';
 import type { StoreState, WriteState } from '../../../projections/store.ts';
 import {
+  type Acknowledgment,
+  acknowledgmentOf,
   clientWrites,
   type Place,
   type PromiseEvent,
   type PromiseVerdict,
   placeOf,
-  type Told,
-  toldOf,
   verdictOf,
 } from './projection.ts';
 
@@ -31,7 +31,7 @@ export interface Column {
   readonly write: number;
   readonly x: number;
   readonly sync: string;
-  readonly told: Told;
+  readonly told: Acknowledgment;
   readonly toldConcept: Concept | undefined;
   readonly verdict: PromiseVerdict | undefined;
   readonly verdictConcept: Concept | undefined;
@@ -53,7 +53,7 @@ const ROWS: Record<SegmentState, number> = {
   lost: 1,
   torn: 1,
 };
-const TOLD: Partial<Record<Told, Concept>> = { durable: 'durable', written: 'volatile' };
+const TOLD: Partial<Record<Acknowledgment, Concept>> = { durable: 'durable', written: 'volatile' };
 const VERDICTS: Partial<Record<PromiseVerdict, Concept>> = {
   kept: 'durable',
   broken: 'corrupt',
@@ -82,7 +82,7 @@ function layoutColumn(
   x: number,
   width: number,
 ): Column {
-  const told = toldOf(write);
+  const told = acknowledgmentOf(write);
   const verdict = verdictOf(write, store);
   return {
     write: write.id,

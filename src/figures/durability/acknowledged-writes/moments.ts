@@ -5,7 +5,7 @@ import type { PromiseAction } from './scenario.ts';
 const FULL: PromiseAction = { do: 'write', sync: 'full' };
 
 /** The power fails while an order waits for its sync. The order survives unacknowledged. */
-export const KEPT_UNTOLD: readonly PromiseAction[] = [
+export const KEPT_UNACKNOWLEDGED: readonly PromiseAction[] = [
   FULL,
   FULL,
   { do: 'cut', after: 5 },
@@ -13,7 +13,7 @@ export const KEPT_UNTOLD: readonly PromiseAction[] = [
 ];
 
 /** A lying disk persists later sectors but not earlier ones, and recovery detects the damage. */
-export const FOUND_OUT = {
+export const LIE_DETECTED = {
   seed: 1,
   actions: [
     FULL,

@@ -38,9 +38,9 @@ export const projectPromise: Projection<PromiseState, Recorded<PromiseEvent>> = 
 };
 
 /** The acknowledgment that the client has received for a write. */
-export type Told = 'waiting' | 'durable' | 'written' | 'error' | 'nothing';
+export type Acknowledgment = 'waiting' | 'durable' | 'written' | 'error' | 'nothing';
 
-export function toldOf({ stage, promised }: WriteState): Told {
+export function acknowledgmentOf({ stage, promised }: WriteState): Acknowledgment {
   if (stage === 'acknowledged') return promised ? 'durable' : 'written';
   if (stage === 'refused') return 'error';
   return stage === 'cut short' ? 'nothing' : 'waiting';
@@ -52,7 +52,7 @@ export type PromiseVerdict = 'kept' | 'broken' | 'lost' | 'gone';
 export function verdictOf(write: WriteState, { phase }: StoreState): PromiseVerdict | undefined {
   const fate = phase === 'refused' ? 'lost' : write.fate;
   if (fate !== 'lost') return fate && 'kept';
-  const told = toldOf(write);
+  const told = acknowledgmentOf(write);
   if (told === 'durable') return 'broken';
   return told === 'written' ? 'lost' : 'gone';
 }
@@ -63,7 +63,7 @@ export function clientWrites({ writes }: StoreState): readonly WriteState[] {
 }
 
 /** Returns the client's writes that have the given verdict. */
-export function writesThatAre(store: StoreState, verdict: PromiseVerdict): WriteState[] {
+export function writesWithVerdict(store: StoreState, verdict: PromiseVerdict): WriteState[] {
   return clientWrites(store).filter((write) => verdictOf(write, store) === verdict);
 }
 

@@ -12,10 +12,10 @@ import type { Recorded } from '../../../../engine/index.ts';
 import { actionsAt, type History, isCut, run } from '../../../player/history.ts';
 import type { Survival } from '../../shared/store/world.ts';
 import {
+  acknowledgmentOf,
   clientWrites,
   type PromiseEvent,
   type PromiseState,
-  toldOf,
   verdictOf,
 } from './projection.ts';
 import { type PromiseAction, promise } from './scenario.ts';
@@ -87,7 +87,7 @@ function withRun(proof: Proof, history: History<PromiseAction>): Proof {
   const { store } = stateAfter(run(promise, history).entries);
   let { acknowledged, lost, untold, untoldKept, loss } = proof;
   for (const write of clientWrites(store)) {
-    const told = toldOf(write);
+    const told = acknowledgmentOf(write);
     const verdict = verdictOf(write, store);
     if (told !== 'durable' && told !== 'written') {
       untold++;

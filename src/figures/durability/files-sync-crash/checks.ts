@@ -7,11 +7,11 @@ import type { HistoryMade } from '../../../exercise/history.ts';
 import type { CaptionPart } from '../../../player/caption.ts';
 import type { StoreState } from '../../../projections/store.ts';
 import {
+  acknowledgmentOf,
   clientWrites,
   type PromiseEvent,
   type PromiseState,
-  toldOf,
-  writesThatAre,
+  writesWithVerdict,
 } from '../acknowledged-writes/projection.ts';
 import type { Proof } from '../acknowledged-writes/prove.ts';
 import type { PromiseAction } from '../acknowledged-writes/scenario.ts';
@@ -51,7 +51,7 @@ export function losesUnsynced(made: Made): Verdict {
       verdict: 'wrong',
       say: 'The disk lied in this run. Here it has to be honest.',
     };
-  const [lost] = writesThatAre(store, 'lost');
+  const [lost] = writesWithVerdict(store, 'lost');
   if (lost === undefined) return { verdict: 'wrong', say: nothingMissing(store) };
   return {
     verdict: 'right',
@@ -69,7 +69,7 @@ export function losesUnsynced(made: Made): Verdict {
 export function losesPromised({ state: { store } }: Made): Verdict {
   const early = tooEarly(store);
   if (early) return early;
-  const [broken] = writesThatAre(store, 'broken');
+  const [broken] = writesWithVerdict(store, 'broken');
   if (broken !== undefined)
     return {
       verdict: 'right',
@@ -82,7 +82,7 @@ export function losesPromised({ state: { store } }: Made): Verdict {
         ' The store had asked, and the disk had answered.',
       ],
     };
-  const [lost] = writesThatAre(store, 'lost');
+  const [lost] = writesWithVerdict(store, 'lost');
   if (lost === undefined) return { verdict: 'wrong', say: nothingMissing(store) };
   return {
     verdict: 'wrong',
@@ -95,7 +95,9 @@ export function losesPromised({ state: { store } }: Made): Verdict {
 }
 
 function nothingMissing(store: StoreState): string {
-  const told = clientWrites(store).filter((write) => /^(durable|written)$/.test(toldOf(write)));
+  const told = clientWrites(store).filter((write) =>
+    /^(durable|written)$/.test(acknowledgmentOf(write)),
+  );
   if (told.length === 0) return 'No order had been acknowledged, so no client was told anything.';
   return `Every acknowledged order is there: ${told.map(({ id }) => id).join(', ')}.`;
 }

@@ -2,7 +2,7 @@
 // A plot of sync count and latency against the group commit delay and the arrival rate.
 import SweepPlot from '../../../sweep/SweepPlot.svelte';
 import type { Values } from '../../../sweep/sweep.ts';
-import { waitingForCompany } from './sweeps.ts';
+import { commitDelaySweep } from './sweeps.ts';
 
 let { known }: { known: readonly Values[] } = $props();
 
@@ -10,7 +10,7 @@ const worker = () => new Worker(new URL('./sweep-worker.ts', import.meta.url), {
 </script>
 
 <SweepPlot
-  sweep={waitingForCompany}
+  sweep={commitDelaySweep}
   question="When does it pay to wait for company?"
   {known}
   {worker}

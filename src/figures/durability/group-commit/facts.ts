@@ -5,10 +5,10 @@ import { measureAll, measureAt } from '../../../sweep/sweep.ts';
 import { msText } from './caption.ts';
 import { TICKS_PER_MS } from './machine.ts';
 import { groupCommit, loadUnder, RULES } from './scenario.ts';
-import { latencyAgainstGroup, measureLoad, waitingForCompany } from './sweeps.ts';
+import { commitDelaySweep, latencyAgainstGroup, measureLoad } from './sweeps.ts';
 
 export const KNOWN_LATENCY = measureAll(latencyAgainstGroup);
-export const KNOWN_WAITING = measureAll(waitingForCompany);
+export const KNOWN_WAITING = measureAll(commitDelaySweep);
 
 const load = groupCommit.script.find((action) => action.do === 'serve');
 
@@ -39,9 +39,9 @@ export const TOGETHER_SYNCS = Math.round(((together['syncs'] ?? 0) * CLIENTS) / 
 export const ROTATION_CURSOR =
   runOf(ROTATING).entries.findIndex(({ event }) => event.type === 'file.create') + 1;
 
-/** Measures one point of the `waitingForCompany` sweep. */
+/** Measures one point of `commitDelaySweep`. */
 function placed(everyTicks: number, waitTicks: number) {
-  const values = measureAt(waitingForCompany, { everyTicks, waitTicks });
+  const values = measureAt(commitDelaySweep, { everyTicks, waitTicks });
   return { p99: msText(values['p99'] ?? 0), syncs: values['syncs'] ?? 0 };
 }
 export const IDLE = { every: msText(40), at: placed(40, 0), waiting: placed(40, 40) };

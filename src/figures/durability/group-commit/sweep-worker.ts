@@ -1,6 +1,6 @@
 // The worker that computes the group commit sweeps.
 
 import { serveSweep } from '../../../sweep/serve.ts';
-import { latencyAgainstGroup, waitingForCompany } from './sweeps.ts';
+import { commitDelaySweep, latencyAgainstGroup } from './sweeps.ts';
 
-serveSweep(latencyAgainstGroup, waitingForCompany);
+serveSweep(latencyAgainstGroup, commitDelaySweep);

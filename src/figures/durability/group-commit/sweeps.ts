@@ -60,7 +60,7 @@ export const latencyAgainstGroup: Sweep = {
   measure: measureLoad,
 };
 
-export const waitingForCompany: Sweep = {
+export const commitDelaySweep: Sweep = {
   id: 'waiting-for-company',
   scenario: groupCommit,
   x: {

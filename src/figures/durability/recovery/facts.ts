@@ -42,7 +42,7 @@ function lastBefore(type: CrashEvent['type'], is: (event: CrashEvent) => boolean
 }
 
 /** A write that is acknowledged as written and then lost by a disk that keeps no unsynced data. */
-export const TOLD_WRITTEN = {
+export const ACKNOWLEDGED_WRITTEN = {
   actions: [
     { do: 'disk', keeps: 'nothing', roll: 0, lies: false },
     ...crashAnywhere.script.slice(1),
@@ -51,12 +51,12 @@ export const TOLD_WRITTEN = {
 };
 
 /** A write that is logged but not yet acknowledged, on a disk that keeps all unsynced data. */
-export const NOT_TOLD = {
+export const UNACKNOWLEDGED = {
   actions: [
     { do: 'disk', keeps: 'everything', roll: 0, lies: false },
     ...crashAnywhere.script.slice(1),
   ] as readonly CrashAction[],
-  cursor: TOLD_WRITTEN.cursor - 2,
+  cursor: ACKNOWLEDGED_WRITTEN.cursor - 2,
 };
 
 /** The complete script on a lying disk. */
@@ -66,7 +66,7 @@ export const LIED_TO: readonly CrashAction[] = [
 ];
 
 /** One more write after a torn tail, and a third recovery. */
-export const DECREED: readonly CrashAction[] = [
+export const WRITE_AFTER_TORN_TAIL: readonly CrashAction[] = [
   ...recoverySteps.script,
   { do: 'write', operations: [['flo', '60']], sync: 'full' },
   { do: 'cut' },

@@ -1,14 +1,14 @@
 <script lang="ts">
 // The stage of the retention figure: a table with a column per key and a row per entry, newest
 // first. Each snapshot is a line that separates two groups of versions.
-import { KEYS_OF_KEEPER, type KeeperEntry, type KeeperState } from './keeper-scenario.ts';
+import { RETENTION_KEYS, type RetentionEntry, type RetentionState } from './keeper-scenario.ts';
 
-let { state }: { state: KeeperState } = $props();
+let { state }: { state: RetentionState } = $props();
 
 const ROWS_MAX = 12;
 
 type Row =
-  | { readonly kind: 'entry'; readonly entry: KeeperEntry }
+  | { readonly kind: 'entry'; readonly entry: RetentionEntry }
   | { readonly kind: 'snapshot'; readonly sequence: number };
 
 const rows = $derived.by(() => {
@@ -25,10 +25,10 @@ function snapshotsAt(sequence: number): string {
   const { length } = state.snapshots.filter((one) => one === sequence);
   return length === 1 ? 'snapshot' : `${length} snapshots`;
 }
-const whyOf = (entry: KeeperEntry) =>
+const whyOf = (entry: RetentionEntry) =>
   state.judged.find(({ sequence }) => sequence === entry.sequence)?.why;
 const placeOf = (level: number) => (level < 0 ? 'in memory' : `level ${level}`);
-const conceptOf = ({ fate, level }: KeeperEntry) =>
+const conceptOf = ({ fate, level }: RetentionEntry) =>
   fate === 'dropped' ? 'lost' : level < 0 ? 'volatile' : 'durable';
 </script>
 
@@ -36,7 +36,7 @@ const conceptOf = ({ fate, level }: KeeperEntry) =>
   <thead>
     <tr>
       <th scope="col" class="number" title="sequence number">seq.</th>
-      {#each KEYS_OF_KEEPER as key (key)}<th scope="col" class="key">{key}</th>{/each}
+      {#each RETENTION_KEYS as key (key)}<th scope="col" class="key">{key}</th>{/each}
       <th scope="col">where</th>
       <th scope="col">what the compaction decides</th>
     </tr>
@@ -44,13 +44,13 @@ const conceptOf = ({ fate, level }: KeeperEntry) =>
   <tbody>
     {#each rows as row (row.kind === 'entry' ? row.entry.sequence : `s${row.sequence}`)}
       {#if row.kind === 'snapshot'}
-        <tr class="line"><td colspan={KEYS_OF_KEEPER.length + 3}>{snapshotsAt(row.sequence)} at {row.sequence}</td></tr>
+        <tr class="line"><td colspan={RETENTION_KEYS.length + 3}>{snapshotsAt(row.sequence)} at {row.sequence}</td></tr>
       {:else}
         {@const { entry } = row}
         {@const why = whyOf(entry)}
         <tr data-fate={entry.fate}>
           <th scope="row" class="number">{entry.sequence}</th>
-          {#each KEYS_OF_KEEPER as key (key)}
+          {#each RETENTION_KEYS as key (key)}
             <td class="key">
               {#if key === entry.key}
                 <span class="shape chip" data-concept={conceptOf(entry)}
@@ -64,7 +64,7 @@ const conceptOf = ({ fate, level }: KeeperEntry) =>
         </tr>
       {/if}
     {:else}
-      <tr><td colspan={KEYS_OF_KEEPER.length + 3}>Nothing is written yet.</td></tr>
+      <tr><td colspan={RETENTION_KEYS.length + 3}>Nothing is written yet.</td></tr>
     {/each}
   </tbody>
 </table>

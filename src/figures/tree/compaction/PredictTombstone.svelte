@@ -5,9 +5,9 @@ import Prediction from '../../../exercise/Prediction.svelte';
 import { run, scriptOf } from '../../../player/history.ts';
 import { showRun } from '../../../sweep/show-run.ts';
 import { keeper } from './keeper-scenario.ts';
-import type { KeeperAction } from './keeper-world.ts';
+import type { RetentionAction } from './keeper-world.ts';
 
-const steps: readonly KeeperAction[] = [
+const steps: readonly RetentionAction[] = [
   { do: 'put', key: 'a' },
   { do: 'put', key: 'b' },
   { do: 'snapshot' },
@@ -15,14 +15,14 @@ const steps: readonly KeeperAction[] = [
   { do: 'flush' },
   { do: 'compact', what: 'everything' },
 ];
-const whole: readonly KeeperAction[] = [
+const whole: readonly RetentionAction[] = [
   ...steps,
   { do: 'put', key: 'c' },
   { do: 'flush' },
   { do: 'release' },
   { do: 'compact', what: 'everything' },
 ];
-const historyOf = (actions: readonly KeeperAction[]) => ({ ...scriptOf(keeper), actions });
+const historyOf = (actions: readonly RetentionAction[]) => ({ ...scriptOf(keeper), actions });
 
 /** Reports, for each flush or compaction that processed the tombstone, whether it was kept. */
 function deletesKept(): boolean[] {

@@ -5,28 +5,33 @@ import type { Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
 import type { Mark, Offer, Scenario } from '../../../player/scenario.ts';
 import type { Judged, KeyEntry } from './keeper-why.ts';
-import { type KeeperAction, type KeeperEvent, KeeperWorld } from './keeper-world.ts';
+import { type RetentionAction, type RetentionEvent, RetentionWorld } from './keeper-world.ts';
 
-export const KEYS_OF_KEEPER = ['a', 'b', 'c', 'd'] as const;
+export const RETENTION_KEYS = ['a', 'b', 'c', 'd'] as const;
 
-export interface KeeperEntry extends KeyEntry {
+export interface RetentionEntry extends KeyEntry {
   /** The level of the entry's table, or -1 for the memtable. */
   readonly level: number;
   readonly fate: 'kept' | 'dropped' | undefined;
 }
 
-export interface KeeperState {
+export interface RetentionState {
   /** Newest first. A dropped entry remains visible until the next flush or compaction. */
-  readonly entries: readonly KeeperEntry[];
+  readonly entries: readonly RetentionEntry[];
   readonly snapshots: readonly number[];
   /** The decisions of the latest flush or compaction. */
   readonly judged: readonly Judged[];
   readonly isFresh: boolean;
 }
 
-export const NO_KEEPER: KeeperState = { entries: [], snapshots: [], judged: [], isFresh: true };
+export const NO_RETENTION: RetentionState = {
+  entries: [],
+  snapshots: [],
+  judged: [],
+  isFresh: true,
+};
 
-export const keeper: Scenario<KeeperWorld, KeeperAction, KeeperState, KeeperEvent> = {
+export const keeper: Scenario<RetentionWorld, RetentionAction, RetentionState, RetentionEvent> = {
   id: 'keeper',
   version: 1,
   seed: 1,
@@ -51,9 +56,9 @@ export const keeper: Scenario<KeeperWorld, KeeperAction, KeeperState, KeeperEven
     { do: 'compact', what: 'level0' },
     { do: 'compact', what: 'everything' },
   ],
-  create: (context) => new KeeperWorld(context),
+  create: (context) => new RetentionWorld(context),
   apply: (world, action) => world.apply(action),
-  initial: NO_KEEPER,
+  initial: NO_RETENTION,
   project,
   opening: ['Four keys are about to be written, some of them again and again.'],
   caption,
@@ -64,10 +69,10 @@ export const keeper: Scenario<KeeperWorld, KeeperAction, KeeperState, KeeperEven
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'keeper.release'),
 };
 
-function project(state: KeeperState, { event }: Recorded<KeeperEvent>): KeeperState {
+function project(state: RetentionState, { event }: Recorded<RetentionEvent>): RetentionState {
   switch (event.type) {
     case 'keeper.write': {
-      const entry: KeeperEntry = { ...event.entry, level: -1, fate: undefined };
+      const entry: RetentionEntry = { ...event.entry, level: -1, fate: undefined };
       return { ...state, entries: [entry, ...state.entries], judged: [] };
     }
     case 'keeper.snapshot':
@@ -83,11 +88,11 @@ function project(state: KeeperState, { event }: Recorded<KeeperEvent>): KeeperSt
   }
 }
 
-function ran(state: KeeperState, judged: readonly Judged[], level: number): KeeperState {
+function ran(state: RetentionState, judged: readonly Judged[], level: number): RetentionState {
   const verdicts = new Map(judged.map((entry) => [entry.sequence, entry]));
   const entries = state.entries
     .filter(({ fate }) => fate !== 'dropped')
-    .map((entry): KeeperEntry => {
+    .map((entry): RetentionEntry => {
       const verdict = verdicts.get(entry.sequence);
       if (verdict === undefined) return { ...entry, fate: undefined };
       return { ...entry, level, fate: verdict.isKept ? 'kept' : 'dropped' };
@@ -95,7 +100,7 @@ function ran(state: KeeperState, judged: readonly Judged[], level: number): Keep
   return { ...state, entries, judged };
 }
 
-function moved(state: KeeperState, its: readonly KeyEntry[], level: number): KeeperState {
+function moved(state: RetentionState, its: readonly KeyEntry[], level: number): RetentionState {
   const numbers = new Set(its.map(({ sequence }) => sequence));
   const entries = state.entries
     .filter(({ fate }) => fate !== 'dropped')
@@ -107,7 +112,7 @@ function moved(state: KeeperState, its: readonly KeyEntry[], level: number): Kee
   return { ...state, entries, judged: [] };
 }
 
-function caption({ event }: Recorded<KeeperEvent>): Caption {
+function caption({ event }: Recorded<RetentionEvent>): Caption {
   switch (event.type) {
     case 'keeper.write': {
       const { key, sequence, isDelete } = event.entry;
@@ -133,7 +138,7 @@ function summary({
   work,
   outputLevel,
   judged,
-}: Extract<KeeperEvent, { type: 'keeper.ran' }>): Caption {
+}: Extract<RetentionEvent, { type: 'keeper.ran' }>): Caption {
   const kept = judged.filter(({ isKept }) => isKept).length;
   const gone = judged.length - kept;
   const where = work === 'flush' ? 'A flush' : `A compaction into level ${outputLevel}`;
@@ -146,13 +151,13 @@ function summary({
   ];
 }
 
-function mark({ event }: Recorded<KeeperEvent>): Mark | undefined {
+function mark({ event }: Recorded<RetentionEvent>): Mark | undefined {
   if (event.type === 'keeper.ran')
     return { kind: 'write', label: event.work === 'flush' ? 'a flush' : 'a compaction' };
   return event.type === 'keeper.snapshot' ? { kind: 'fork', label: 'a snapshot' } : undefined;
 }
 
-function label(action: KeeperAction): string {
+function label(action: RetentionAction): string {
   switch (action.do) {
     case 'put':
     case 'delete':
@@ -170,7 +175,7 @@ function label(action: KeeperAction): string {
   }
 }
 
-function offers({ snapshots }: KeeperState): Offer<KeeperAction>[] {
+function offers({ snapshots }: RetentionState): Offer<RetentionAction>[] {
   return [
     { action: { do: 'put', key: 'a' } },
     { action: { do: 'put', key: 'b' } },
@@ -187,12 +192,12 @@ function offers({ snapshots }: KeeperState): Offer<KeeperAction>[] {
   ];
 }
 
-function parse(given: unknown): KeeperAction | undefined {
+function parse(given: unknown): RetentionAction | undefined {
   const { do: name, key, what } = given as Record<string, unknown>;
   switch (name) {
     case 'put':
     case 'delete':
-      return KEYS_OF_KEEPER.some((known) => known === key)
+      return RETENTION_KEYS.some((known) => known === key)
         ? { do: name, key: key as string }
         : undefined;
     case 'snapshot':

@@ -22,7 +22,7 @@ import {
 } from '../../../projections/levels.ts';
 import { type Judged, judge, type KeyEntry } from './keeper-why.ts';
 
-export type KeeperAction =
+export type RetentionAction =
   | { readonly do: 'put' | 'delete'; readonly key: string }
   | { readonly do: 'snapshot' | 'release' | 'flush' }
   /** Compacts level 0 into level 1, or all tables into the deepest level. */
@@ -30,7 +30,7 @@ export type KeeperAction =
   /** Compacts all tables into a middle level, so that they form an older run. */
   | { readonly do: 'sink' };
 
-export type KeeperEvent =
+export type RetentionEvent =
   | { readonly type: 'keeper.write'; readonly entry: KeyEntry }
   | { readonly type: 'keeper.snapshot'; readonly sequence: number }
   | { readonly type: 'keeper.release' }
@@ -52,8 +52,8 @@ const DEEPEST = 6;
 const SINK_LEVEL = 3;
 const KIND_OF_DELETE = 0;
 
-export class KeeperWorld {
-  readonly #say: (event: KeeperEvent) => void;
+export class RetentionWorld {
+  readonly #say: (event: RetentionEvent) => void;
   readonly #files = new MemoryFiles();
   readonly #store: Store;
   #tree: LevelsState = NO_LEVELS;
@@ -62,7 +62,7 @@ export class KeeperWorld {
   #fresh: KeyEntry[] = [];
   #snapshots: { readonly sequence: number; release(): void }[] = [];
 
-  constructor({ seed, trace }: Context<KeeperEvent>) {
+  constructor({ seed, trace }: Context<RetentionEvent>) {
     this.#say = trace;
     const hear = (event: EngineEvent) => {
       if (event.type === 'compaction.move') this.#moved = event.table;
@@ -71,7 +71,7 @@ export class KeeperWorld {
     this.#store = Store.open({ files: this.#files, seed, compaction: 'none', trace: hear });
   }
 
-  apply(action: KeeperAction): void {
+  apply(action: RetentionAction): void {
     switch (action.do) {
       case 'put':
       case 'delete':

@@ -6,16 +6,16 @@ import type { ManifestState } from './projection.ts';
 import { betweenSteps } from './scenario.ts';
 import {
   DROPPED,
+  type LeftoverReason,
   type ManifestAction,
   type ManifestEvent,
   NEVER,
   UNNAMED,
-  type Why,
 } from './world.ts';
 
 export const CUTS_MAX = 2;
 
-const WANTED: readonly (readonly [Why, string])[] = [
+const WANTED: readonly (readonly [LeftoverReason, string])[] = [
   [NEVER, 'a table that was never part of a version'],
   [UNNAMED, 'a manifest that no superblock names'],
   [DROPPED, 'a table that a version has dropped'],
@@ -24,7 +24,7 @@ const WANTED: readonly (readonly [Why, string])[] = [
 export function leavesThree({
   entries,
 }: HistoryMade<ManifestAction, ManifestState, ManifestEvent>): Verdict {
-  const found = new Set<Why>();
+  const found = new Set<LeftoverReason>();
   let cuts = 0;
   let isLooking = false;
   for (const { event } of entries) {

@@ -22,13 +22,13 @@ export function editsIn(name: string, bytes: Uint8Array): readonly PlacedEdit[] 
   return name.endsWith('.man') ? readEdits(name, bytes) : [];
 }
 
-export interface SuperblockSaid {
+export interface SuperblockFields {
   readonly generation: number;
   readonly manifest: number;
 }
 
 /** Decodes a superblock. Returns undefined if it is truncated or its checksum is wrong. */
-export function superblockIn(bytes: Uint8Array): SuperblockSaid | undefined {
+export function superblockIn(bytes: Uint8Array): SuperblockFields | undefined {
   if (bytes.length < FileHeader.size) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   if (view.getUint32(FileHeader.at.crc, true) !== crc32(bytes, 0, FileHeader.at.crc))

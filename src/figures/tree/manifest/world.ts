@@ -37,20 +37,20 @@ export type ManifestAction =
   | Cut;
 
 /** The reason that a file on disk is not part of the database. */
-export type Why =
+export type LeftoverReason =
   | 'it was never part of a version'
   | 'a version has dropped it'
   | 'no superblock names it'
   | 'a newer manifest counts'
   | 'its writes are in tables';
 
-export const NEVER: Why = 'it was never part of a version';
-export const DROPPED: Why = 'a version has dropped it';
-export const UNNAMED: Why = 'no superblock names it';
+export const NEVER: LeftoverReason = 'it was never part of a version';
+export const DROPPED: LeftoverReason = 'a version has dropped it';
+export const UNNAMED: LeftoverReason = 'no superblock names it';
 
 export interface Leftover {
   readonly file: string;
-  readonly why: Why;
+  readonly why: LeftoverReason;
 }
 
 export type ClientEvent =

@@ -4,7 +4,7 @@
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { runOf, verdictOn } from './merge-projection.ts';
 import type { race } from './merge-scenario.ts';
-import { NEWEST, RACE_KEYS, RUNS, type Version } from './merge-world.ts';
+import { MERGE_KEYS, NEWEST, RUNS, type Version } from './merge-world.ts';
 
 let { player }: { player: PlayerOf<typeof race> } = $props();
 
@@ -74,7 +74,7 @@ const describe = (version: Version) => {
     </tr>
   </thead>
   <tbody>
-    {#each RACE_KEYS as key (key)}
+    {#each MERGE_KEYS as key (key)}
       <tr data-here={now.current?.key === key ? '' : undefined}>
         <th scope="row">{key}</th>
         {#each RUNS as run, index (run.name)}

@@ -4,7 +4,7 @@
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { cachedKeys } from '../../../projections/cache.ts';
 import type { AskedPlace } from './projection.ts';
-import { layoutRace, placeOfKey, sumsOf } from './race-layout.ts';
+import { layoutLevels, placeOfKey, sumsOf } from './race-layout.ts';
 import type { readPath } from './scenario.ts';
 import type { ReadAction } from './world.ts';
 
@@ -21,7 +21,7 @@ const uid = $props.id();
 let typed = $state('');
 
 const now = $derived(player.state);
-const rows = $derived(layoutRace(now));
+const rows = $derived(layoutLevels(now));
 const cached = $derived(cachedKeys(now.cache));
 const from = $derived(new Map(now.reading?.touched.map(({ block, from }) => [block, from])));
 const lastTouched = $derived(now.reading?.touched.at(-1)?.block);

@@ -5,7 +5,7 @@ import { run, scriptOf } from '../../../player/history.ts';
 import { cachedKeys } from '../../../projections/cache.ts';
 import { measureAll, measureAt } from '../../../sweep/sweep.ts';
 import { race } from './merge-scenario.ts';
-import { NEWEST, type RaceAction } from './merge-world.ts';
+import { type MergeAction, NEWEST } from './merge-world.ts';
 import { costOf, type ReadState } from './projection.ts';
 import { blockCache, KEYS, readPath, WARM } from './scenario.ts';
 import { GETS, readsByBits, readsByCache, SCAN_EVERY } from './sweeps.ts';
@@ -90,12 +90,12 @@ export const RACE = {
 
 /** A snapshot that sees an older version of the first key and precedes the range delete. */
 export const EARLIER = 16;
-export const AS_OF_EARLIER: readonly RaceAction[] = [
+export const AS_OF_EARLIER: readonly MergeAction[] = [
   { do: 'scan', snapshot: EARLIER, backward: false },
 ];
 
 /** A change of direction: one step forward, then one step back. */
-export const TURN: readonly RaceAction[] = [
+export const TURN: readonly MergeAction[] = [
   { do: 'scan', snapshot: NEWEST, backward: false },
   { do: 'seek', key: 'lobster' },
   { do: 'next' },

@@ -7,7 +7,7 @@ import { type MergeEvent, type Move, NEWEST, RUNS, type Version } from './merge-
 /** Whether a scan returns an entry and, if not, the reason. */
 export type Verdict = 'shown' | 'too new' | 'older version' | 'tombstone' | 'range deleted';
 
-export interface RaceState {
+export interface MergeState {
   readonly snapshot: number;
   readonly direction: 'forward' | 'backward' | 'by hand' | undefined;
   /** Each run's current entry: null if its cursor is exhausted, undefined if not yet positioned. */
@@ -23,7 +23,7 @@ export interface RaceState {
   readonly reads: number;
 }
 
-export const NO_RACE: RaceState = {
+export const NO_MERGE: MergeState = {
   snapshot: NEWEST,
   direction: undefined,
   cursors: RUNS.map(() => undefined),
@@ -36,10 +36,10 @@ export const NO_RACE: RaceState = {
   reads: 0,
 };
 
-export const projectRace: Projection<RaceState, Recorded<MergeEvent>> = (state, { event }) => {
+export const projectMerge: Projection<MergeState, Recorded<MergeEvent>> = (state, { event }) => {
   switch (event.type) {
     case 'race.begin':
-      return { ...NO_RACE, snapshot: event.snapshot, direction: event.direction };
+      return { ...NO_MERGE, snapshot: event.snapshot, direction: event.direction };
     case 'race.cursor': {
       const moved = { ...state, cursors: state.cursors.with(event.run, event.at) };
       return isStep(event.move)
@@ -59,7 +59,7 @@ export const projectRace: Projection<RaceState, Recorded<MergeEvent>> = (state, 
   }
 };
 
-function passedBy({ passed }: RaceState, at: Version | null): readonly number[] {
+function passedBy({ passed }: MergeState, at: Version | null): readonly number[] {
   if (at === null || passed.includes(at.sequence)) return passed;
   return [...passed, at.sequence];
 }

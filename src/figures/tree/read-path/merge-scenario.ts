@@ -4,28 +4,28 @@
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
 import type { Mark, Offer, Scenario } from '../../../player/scenario.ts';
-import { NO_RACE, projectRace, type RaceState, runOf, verdictOn } from './merge-projection.ts';
+import { type MergeState, NO_MERGE, projectMerge, runOf, verdictOn } from './merge-projection.ts';
 import {
+  MERGE_KEYS,
+  type MergeAction,
   type MergeEvent,
+  type MergeFigureEvent,
+  MergeWorld,
   type Move,
   NEWEST,
-  RACE_KEYS,
-  type RaceAction,
-  type RaceEvent,
-  RaceWorld,
   RUNS,
   type Version,
 } from './merge-world.ts';
 
-export const race: Scenario<RaceWorld, RaceAction, RaceState, MergeEvent> = {
+export const race: Scenario<MergeWorld, MergeAction, MergeState, MergeEvent> = {
   id: 'race',
   version: 1,
   seed: 1,
   script: [{ do: 'scan', snapshot: NEWEST, backward: false }],
-  create: (context) => new RaceWorld(context),
+  create: (context) => new MergeWorld(context),
   apply: (world, action) => world.apply(action),
-  initial: NO_RACE,
-  project: projectRace,
+  initial: NO_MERGE,
+  project: projectMerge,
   opening: ['Five sorted runs. Somebody is about to read them all, as one.'],
   caption,
   mark,
@@ -48,7 +48,7 @@ function mark({ event }: Recorded<MergeEvent>): Mark | undefined {
   return undefined;
 }
 
-function caption({ event }: Recorded<MergeEvent>, state: RaceState): Caption {
+function caption({ event }: Recorded<MergeEvent>, state: MergeState): Caption {
   switch (event.type) {
     case 'race.begin':
       return begun(event);
@@ -71,7 +71,10 @@ function caption({ event }: Recorded<MergeEvent>, state: RaceState): Caption {
   }
 }
 
-function begun({ snapshot, direction }: Extract<RaceEvent, { type: 'race.begin' }>): Caption {
+function begun({
+  snapshot,
+  direction,
+}: Extract<MergeFigureEvent, { type: 'race.begin' }>): Caption {
   if (direction === 'by hand')
     return [
       `The merge is moved by hand, an entry at a time. Entries up to ${snapshot} may be seen.`,
@@ -89,7 +92,7 @@ const MOVES: Readonly<Record<Move, string>> = {
   prev: 'steps back',
 };
 
-function moved({ run, move, at }: Extract<RaceEvent, { type: 'race.cursor' }>): Caption {
+function moved({ run, move, at }: Extract<MergeFigureEvent, { type: 'race.cursor' }>): Caption {
   const start = `The cursor of ${NAMES[run]} ${MOVES[move]}: `;
   return at === null ? [`${start}nothing is left there.`] : [start, versionCode(at), '.'];
 }
@@ -100,7 +103,7 @@ const NAMES = RUNS.map(({ name, isMemtable }) =>
 
 const versionCode = ({ key, sequence }: Version) => ({ code: `${key} #${sequence}` });
 
-function chosen(at: Version, { snapshot }: RaceState): Caption {
+function chosen(at: Version, { snapshot }: MergeState): Caption {
   const first: Caption = ['First of all is ', versionCode(at), ` of ${NAMES[runOf(at)]}`];
   switch (verdictOn(at, snapshot)) {
     case 'too new':
@@ -116,7 +119,7 @@ function chosen(at: Version, { snapshot }: RaceState): Caption {
   }
 }
 
-function label(action: RaceAction): string {
+function label(action: MergeAction): string {
   switch (action.do) {
     case 'scan':
       return `Scan ${action.backward ? 'backward' : 'forward'} as of ${action.snapshot}`;
@@ -129,7 +132,7 @@ function label(action: RaceAction): string {
   }
 }
 
-function offers(state: RaceState): Offer<RaceAction>[] {
+function offers(state: MergeState): Offer<MergeAction>[] {
   const { snapshot } = state;
   const isOff = state.direction === 'by hand' && state.current === null;
   const off = isOff ? { unavailable: 'The merge is off the end: seek first.' } : {};
@@ -142,14 +145,14 @@ function offers(state: RaceState): Offer<RaceAction>[] {
   ];
 }
 
-function parse(given: unknown): RaceAction | undefined {
+function parse(given: unknown): MergeAction | undefined {
   const { do: name, snapshot, backward, key } = given as Record<string, unknown>;
   switch (name) {
     case 'scan':
       if (!isSnapshot(snapshot) || typeof backward !== 'boolean') return undefined;
       return { do: name, snapshot, backward };
     case 'seek':
-      return typeof key === 'string' && RACE_KEYS.includes(key) ? { do: name, key } : undefined;
+      return typeof key === 'string' && MERGE_KEYS.includes(key) ? { do: name, key } : undefined;
     case 'next':
     case 'prev':
       return { do: name };

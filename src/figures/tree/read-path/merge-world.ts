@@ -9,7 +9,7 @@
 //
 // 1. The runs are real memtables and table files, combined as a store would combine them. Building
 //    them directly places each version exactly and keeps the figure small.
-// 2. `Overheard` wraps each cursor, forwards every call and traces the new position.
+// 2. `TracedCursor` wraps each cursor, forwards every call and traces the new position.
 // 3. There are two modes. A scan runs in one direction and returns keys. In manual mode, the reader
 //    moves the merge cursor one entry at a time in either direction.
 
@@ -99,7 +99,7 @@ export const RUNS: readonly RunPlan[] = [
 ];
 
 export const NEWEST = 21;
-export const RACE_KEYS: readonly string[] = [
+export const MERGE_KEYS: readonly string[] = [
   ...new Set(RUNS.flatMap(({ tables }) => tables.flat().map(({ key }) => key))),
 ].sort();
 /** Small enough that a block holds only about two entries. */
@@ -107,7 +107,7 @@ const BLOCK_BYTES = 32;
 
 export type Move = 'first' | 'last' | 'seek' | 'seek before' | 'next' | 'prev';
 
-export type RaceEvent =
+export type MergeFigureEvent =
   | {
       readonly type: 'race.begin';
       /** The highest visible sequence number. */
@@ -126,15 +126,15 @@ export type RaceEvent =
   | { readonly type: 'race.show'; readonly key: string; readonly value: string }
   | { readonly type: 'race.end'; readonly keys: number };
 
-export type MergeEvent = EngineEvent | RaceEvent;
+export type MergeEvent = EngineEvent | MergeFigureEvent;
 
-export type RaceAction =
+export type MergeAction =
   | { readonly do: 'scan'; readonly snapshot: number; readonly backward: boolean }
   | { readonly do: 'seek'; readonly key: string }
   | { readonly do: 'next' }
   | { readonly do: 'prev' };
 
-export class RaceWorld {
+export class MergeWorld {
   readonly #trace: (event: MergeEvent) => void;
   readonly #sources: readonly (() => Cursor)[];
   readonly #ranges: RangeDeletes;
@@ -154,7 +154,7 @@ export class RaceWorld {
     );
   }
 
-  apply(action: RaceAction): void {
+  apply(action: MergeAction): void {
     if (action.do === 'scan') this.#scan(action.snapshot, action.backward);
     else this.#move(action);
   }
@@ -178,7 +178,7 @@ export class RaceWorld {
     this.#trace({ type: 'race.end', keys });
   }
 
-  #move(action: Exclude<RaceAction, { do: 'scan' }>): void {
+  #move(action: Exclude<MergeAction, { do: 'scan' }>): void {
     const isNew = this.#hand === undefined;
     if (isNew) this.#trace({ type: 'race.begin', snapshot: this.#snapshot, direction: 'by hand' });
     const hand = this.#hand ?? this.#merge();
@@ -193,9 +193,9 @@ export class RaceWorld {
   #merge(): Cursor {
     const runs = this.#sources.map(
       (open, run) =>
-        new Overheard(open(), (move, at) => this.#trace({ type: 'race.cursor', run, move, at })),
+        new TracedCursor(open(), (move, at) => this.#trace({ type: 'race.cursor', run, move, at })),
     );
-    return new Overheard(new MergeCursor(runs), (move, at) =>
+    return new TracedCursor(new MergeCursor(runs), (move, at) =>
       this.#trace({ type: 'race.merge', move, at }),
     );
   }
@@ -252,7 +252,7 @@ function boundsOf(versions: readonly Version[]) {
 }
 
 /** A cursor wrapper that reports the new position after every move. */
-class Overheard implements Cursor {
+class TracedCursor implements Cursor {
   readonly #inner: Cursor;
   readonly #tell: (move: Move, at: Version | null) => void;
 

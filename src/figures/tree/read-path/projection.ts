@@ -12,10 +12,10 @@ import {
 } from '../../../projections/cache.ts';
 import {
   CACHED_BLOCK_BYTES,
-  type Floors,
   type ReadEvent,
   type ReaderEvent,
   type Setup,
+  type StoreLayout,
 } from './world.ts';
 
 export interface AskedPlace {
@@ -60,7 +60,7 @@ export interface Totals {
 
 export interface ReadState {
   readonly setup: Setup;
-  readonly floors: Floors;
+  readonly floors: StoreLayout;
   readonly reading: Reading | undefined;
   /** The most recently consulted filter's table and answer. */
   readonly filter: { readonly table: number; readonly verdict: 'no' | 'maybe' } | undefined;
@@ -188,7 +188,7 @@ function cached(
 
 /** Returns the `table:block` name of the block that starts at `offset`. */
 export function blockAt(
-  { tables }: Floors,
+  { tables }: StoreLayout,
   { table, offset }: Pick<EventOf<'table.block.read'>, 'table' | 'offset'>,
 ): string {
   const blocks = tables.find(({ number }) => number === table)?.blocks ?? [];

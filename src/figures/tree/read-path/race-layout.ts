@@ -16,7 +16,7 @@ export interface BlockBox {
   readonly title: string;
 }
 
-export interface FloorRow {
+export interface LevelRow {
   readonly id: string;
   readonly name: string;
   /** The names of the memtable or tables in this row. */
@@ -35,9 +35,9 @@ export function placeOfKey(key: string): number {
   return (Math.min(Number(number), ORDERS - 1) + 2) / (ORDERS + 3);
 }
 
-export function layoutRace({ floors, reading }: ReadState): FloorRow[] {
+export function layoutLevels({ floors, reading }: ReadState): LevelRow[] {
   const asked = (reading?.asked ?? []).map((at, index) => ({ turn: index + 1, at }));
-  const row = (id: string, name: string, places: readonly string[]): FloorRow => ({
+  const row = (id: string, name: string, places: readonly string[]): LevelRow => ({
     id,
     name,
     places,
@@ -45,7 +45,7 @@ export function layoutRace({ floors, reading }: ReadState): FloorRow[] {
     boxes: [],
     asked: asked.filter(({ at }) => places.includes(at.place)),
   });
-  const ofTables = (id: string, name: string, tables: readonly TablePlan[]): FloorRow => ({
+  const ofTables = (id: string, name: string, tables: readonly TablePlan[]): LevelRow => ({
     ...row(
       id,
       name,

@@ -5,9 +5,9 @@ import type { Mark, Offer, Scenario } from '../../../player/scenario.ts';
 import { blocks, caption } from './caption.ts';
 import { NOTHING_READ, projectReads, type ReadState } from './projection.ts';
 import {
-  ASKINGS,
-  type Asking,
   COUNTER,
+  KEY_DISTRIBUTIONS,
+  type KeyDistribution,
   OF_BLOCKS,
   ORDERS,
   orderKey,
@@ -116,7 +116,7 @@ function label(action: ReadAction): string {
   }
 }
 
-const WORDS: Readonly<Record<Asking, string>> = {
+const WORDS: Readonly<Record<KeyDistribution, string>> = {
   hot: 'mostly of hot keys',
   there: 'of keys that are there',
   missing: 'of missing keys',
@@ -169,8 +169,8 @@ function parseScan({ key, limit }: Record<string, unknown>): ReadAction | undefi
 function parseGets({ count, asking, scanEvery }: Record<string, unknown>): ReadAction | undefined {
   if (!isCount(count, 1, GETS_MAX) || !isCount(scanEvery, 0, GETS_MAX)) return undefined;
   if (scanEvery > 0 && scanEvery < 10) return undefined; // a scan emits about a hundred events
-  return ASKINGS.includes(asking as Asking)
-    ? { do: 'gets', count, asking: asking as Asking, scanEvery }
+  return KEY_DISTRIBUTIONS.includes(asking as KeyDistribution)
+    ? { do: 'gets', count, asking: asking as KeyDistribution, scanEvery }
     : undefined;
 }
 

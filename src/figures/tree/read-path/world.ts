@@ -37,8 +37,8 @@ export interface Setup {
 }
 
 /** The key distribution of a series of gets: mostly hot keys, any present key or missing keys. */
-export type Asking = 'hot' | 'there' | 'missing';
-export const ASKINGS: readonly Asking[] = ['hot', 'there', 'missing'];
+export type KeyDistribution = 'hot' | 'there' | 'missing';
+export const KEY_DISTRIBUTIONS: readonly KeyDistribution[] = ['hot', 'there', 'missing'];
 
 export type ReadAction =
   | ({ readonly do: 'open' } & Setup)
@@ -48,7 +48,7 @@ export type ReadAction =
   | {
       readonly do: 'gets';
       readonly count: number;
-      readonly asking: Asking;
+      readonly asking: KeyDistribution;
       /** The number of gets between two full scans, or 0 for no scans. */
       readonly scanEvery: number;
     };
@@ -73,7 +73,7 @@ export interface MemoryPlan {
 }
 
 /** The contents of the store's memtables and tables. */
-export interface Floors {
+export interface StoreLayout {
   readonly memtable: MemoryPlan;
   readonly frozen: MemoryPlan;
   /** Level 0 comes first, newest table first. Deeper levels follow in key order. */
@@ -81,7 +81,7 @@ export interface Floors {
 }
 
 export type ReaderEvent =
-  | ({ readonly type: 'client.open'; readonly floors: Floors } & Setup)
+  | ({ readonly type: 'client.open'; readonly floors: StoreLayout } & Setup)
   | { readonly type: 'client.get'; readonly key: string }
   | { readonly type: 'client.read'; readonly key: string; readonly value: string | null }
   | { readonly type: 'client.scan'; readonly from: string }
@@ -181,7 +181,7 @@ export class ReadWorld {
   }
 
   /** Picks a key from the distribution. With 'hot', four of five picks are hot keys. */
-  #pick(asking: Asking): string {
+  #pick(asking: KeyDistribution): string {
     const random = this.#random;
     if (asking === 'missing') return `${orderKey(random.below(ORDERS))}${random.pick(ENDINGS)}`;
     if (asking === 'hot' && random.chance(4, 5)) return orderKey(random.pick(HOT));
@@ -241,7 +241,7 @@ export class ReadWorld {
 function* build(
   store: Store,
   newTables: () => number[],
-): Generator<void, Pick<Floors, 'memtable' | 'frozen'>> {
+): Generator<void, Pick<StoreLayout, 'memtable' | 'frozen'>> {
   const count = (value: number) => Uint8Array.of(value, 0);
   const base = new Batch().put(utf8(COUNTER), count(40));
   yield* sink(store, LEVEL_2, 'boiled', base, 2, newTables);
