@@ -1,36 +1,37 @@
-// What a store does besides answering: flushes, compactions, and holding writers back.
+// Schedules a store's background work (flushes and compactions) and applies write stalls.
 //
 //     writes --> memtable --flush--> level 0 --compaction--> level 1 ...
 //        ^                              |
 //        '--- slowdown, stop -----------'   too many tables there
 //
-// 1. The work goes in slices. A driver calls `step` between other things; who doesn't, meets
-//    the work when it can't wait any longer: at a full memtable, or at back-pressure.
-// 2. A flush goes before compactions: it frees memory, and a log.
-// 3. Writers wait for nothing; they work. From `slowdownTables` on each does a share of a
-//    compaction in proportion to what it writes, at `stopTables` it works until there are fewer.
-//    So level 0 stays bounded, and the price is spread over those who cause it. A driver can do
-//    better: it asks for the pressure, works in slices while writers queue up, and lets others
-//    have the thread in between. Such a store is opened with `driven`.
-// 4. A compaction that fails stops nobody: reads get slower, and the failure can be looked up.
+// 1. Work is done in slices. A driver calls `step` between requests. Without a driver, writers do
+//    the work when it can no longer be postponed: on a full memtable, or under back-pressure.
+// 2. Flushes take priority over compactions, because a flush frees memory and a log.
+// 3. A stalled writer compacts instead of sleeping. From `slowdownTables` up, it does compaction
+//    work in proportion to the size of its write. At `stopTables`, it compacts until the count
+//    drops. This bounds level 0 and spreads the cost over the writers. A store opened with `driven`
+//    leaves stalls to its driver, which reads `pressure`, queues writers, and yields the thread
+//    between slices.
+// 4. A failed compaction does not stop writes. Reads get slower, and `Store.compaction` reports the
+//    error.
 
 import { isFerrisError } from '../base/errors.ts';
 import type { CompactionStats, Compactor } from './compaction/compactor.ts';
 import type { Flusher } from './flusher.ts';
 import type { Settings } from './options.ts';
 
-/** Entries of compaction that a held-back writer does for each entry that it writes. */
+/** Entries that a slowed writer compacts for each entry that it writes. */
 const SHARE_ENTRIES = 16;
 const SHARE_ENTRIES_MIN = 64;
 const STOP_SLICE_ENTRIES = 4096;
 
-/** This many times what level 1 should hold may be over the levels' sizes before writers slow down. */
+/** Writers slow down when the compaction debt reaches this multiple of level 1's target size. */
 const DEBT_FACTOR = 4;
 
-/** How hard writers should be held back. */
+/** The severity of a write stall. */
 export type Pressure = 'none' | 'slowdown' | 'stop';
 
-/** How often it came to that. */
+/** Counts of write stalls, by severity. */
 export interface StallStats {
   readonly slowdowns: number;
   readonly stops: number;
@@ -62,14 +63,17 @@ export class Background {
     return this.compactor.stats;
   }
 
-  /** At most a slice; true if more is left. @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CORRUPTION */
+  /**
+   * Runs at most one slice of work, and returns true if more remains.
+   * @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CORRUPTION
+   */
   step(entriesMax: number): boolean {
     if (this.flusher.due) this.flusher.step(entriesMax);
     else this.compactor.step(entriesMax);
     return this.due;
   }
 
-  /** How hard writers should be held back now. A change for the worse is counted, and an event. */
+  /** The current stall severity. Each change to 'slowdown' or 'stop' is counted and traced. */
   get pressure(): Pressure {
     const before = this.#pressure;
     this.#pressure = this.compactor.due ? this.#judge() : 'none';
@@ -77,7 +81,7 @@ export class Background {
     return this.#pressure;
   }
 
-  /** Holds back a writer of `count` entries, if compaction has fallen behind. */
+  /** Stalls a write of `count` entries if compaction has fallen behind. */
   hold(count: number): void {
     if (this.#settings.driven) return;
     const { stopTables } = this.#settings.current;
@@ -106,7 +110,7 @@ export class Background {
     this.#settings.trace?.({ type: 'store.stall', verdict, runs, debtBytes });
   }
 
-  /** The compactor keeps a failure to itself; see (4). */
+  /** Runs a compaction slice. Errors are not rethrown, because the compactor records them (4). */
   #try(entriesMax: number): boolean {
     try {
       return this.compactor.step(entriesMax);

@@ -1,12 +1,12 @@
-// A backup as one stream: an archive of the files of a database.
+// The backup archive format: the files of a database as a single stream.
 //
-//    header | file begins | bytes | bytes | file begins | bytes | ... | trailer: how many files
+//     header | file start | data | data | file start | data | ... | trailer: file count
 //
-//    file begins:  1 u8 | size u64 | name, UTF-8
-//    bytes:        2 u8 | bytes of the file that began last
+//     file start:  1 u8 | size u64 | name, UTF-8
+//     data:        2 u8 | bytes of the current file
 //
-// The chunks are those of chunk-stream.ts. The superblock is the last file, and whoever restores
-// makes everything else durable before it: a restoration that is interrupted leaves no database.
+// Each part is a chunk (see chunk-stream.ts). The superblock is the last file, and a restore makes
+// all other files durable before writing it, so an interrupted restore leaves no database.
 
 import { text, utf8 } from '../base/bytes.ts';
 import { FerrisError, isFerrisError } from '../base/errors.ts';
@@ -22,13 +22,13 @@ const BACKUP_FORMAT: StreamFormat = { magic: 'FDB_BAK\0', version: 1, noun: 'a b
 const FILE = 1;
 const BYTES = 2;
 
-/** What begins a file in a backup; its name follows. */
+/** Starts a file in a backup. The file name follows. */
 export const BackupFileHeader = layout('file in a backup', {
   kind: u8('1: a file begins', 'type'),
   sizeBytes: u64('size of the file', 'length'),
 });
 
-/** Makes a backup of files and their bytes. */
+/** Encodes files as the chunks of a backup. */
 export class BackupWriter {
   readonly #chunks = new ChunkWriter(BACKUP_FORMAT);
   #files = 0;
@@ -46,7 +46,7 @@ export class BackupWriter {
     return this.#chunks.chunk(payload);
   }
 
-  /** The next bytes of the file. */
+  /** Encodes the next bytes of the current file. */
   bytes(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
     const payload = new Uint8Array(1 + bytes.length);
     payload[0] = BYTES;
@@ -59,13 +59,13 @@ export class BackupWriter {
   }
 }
 
-/** What was restored. */
+/** The number of files and bytes restored. */
 export interface RestoreReport {
   readonly files: number;
   readonly bytes: number;
 }
 
-/** Writes the files of a backup, as it arrives, into an empty place. */
+/** Unpacks a backup into an empty directory as the stream arrives. */
 export class Restorer {
   readonly #files: Files;
   readonly #chunks = new ChunkReader(BACKUP_FORMAT);
@@ -74,7 +74,7 @@ export class Restorer {
   #left = 0;
   #bytes = 0;
 
-  /** @throws FERRIS_EXISTS when the place isn't empty */
+  /** @throws FERRIS_EXISTS if the directory is not empty */
   constructor(files: Files) {
     const [name] = files.list();
     if (name !== undefined) {
@@ -84,12 +84,12 @@ export class Restorer {
     this.#files = files;
   }
 
-  /** @throws FERRIS_CORRUPTION, FERRIS_UNSUPPORTED, FERRIS_NO_SPACE, FERRIS_IO: call `undo` then */
+  /** @throws FERRIS_CORRUPTION, FERRIS_UNSUPPORTED, FERRIS_NO_SPACE, FERRIS_IO; then call `undo` */
   push(arrived: Uint8Array): void {
     for (const payload of this.#chunks.push(arrived)) this.#take(payload);
   }
 
-  /** Says that nothing more arrives. Errors are those of `push`. */
+  /** Completes the restore at the end of the stream. Throws the same errors as `push`. */
   finish(): RestoreReport {
     const count = this.#chunks.finish();
     this.#endFile();
@@ -100,7 +100,7 @@ export class Restorer {
     return { files: count, bytes: this.#bytes };
   }
 
-  /** Deletes what was written. */
+  /** Deletes the files written so far. */
   undo(): void {
     this.#file?.close();
     this.#file = undefined;

@@ -1,10 +1,10 @@
-// A backup of entries that are in no store on this machine: of those of a cluster, say.
+// Builds a backup from entries that are not in a local store, such as those of a cluster.
 //
 //     entries, keys ascending ──> table 1 ──> table 2 ──> ... ──> manifest, superblock
-//                                 each is read, and gone, before the next one is whole
+//                                 each is read and dropped before the next is complete
 //
-// 1. So it takes the memory of one table, whatever there is to copy.
-// 2. All entries have one sequence number. Whoever opens the backup goes on from there.
+// 1. Memory use is about one table, regardless of the size of the backup.
+// 2. All entries share one sequence number. A store opened from the backup continues from it.
 
 import { assert } from '../base/assert.ts';
 import type { Clock } from '../env/clock.ts';
@@ -20,7 +20,7 @@ import { LEVELS } from './manifest/version.ts';
 import { type Settings, settingsOf, writerOptions } from './options.ts';
 import { TableWriter } from './table/writer.ts';
 
-/** The deepest: they don't overlap, and there is nothing else. */
+/** The tables are disjoint and hold all the data, so they go to the bottom level. */
 const LEVEL = LEVELS - 1;
 
 export class BackupTables {
@@ -29,16 +29,19 @@ export class BackupTables {
   readonly #files = new MemoryFiles();
   readonly #tables: TableRecord[] = [];
   #writer: TableWriter | undefined;
-  /** The one that is being read. */
+  /** The file currently being read. */
   #reading: { readonly name: string; readonly file: File } | undefined;
 
-  /** @param sequence of all entries */
+  /** @param sequence the sequence number given to every entry */
   constructor(sequence: number, clock: Clock) {
     this.#sequence = sequence;
     this.#settings = settingsOf({ files: this.#files, clock });
   }
 
-  /** Adds puts and expiring puts, whose keys go on where the last batch's ended; says what is whole now. */
+  /**
+   * Adds a batch of puts and expiring puts, whose keys must follow those of the previous batch.
+   * Returns the files that this call completed.
+   */
   add(batch: Uint8Array): readonly BackupFile[] {
     const before = this.#tables.length;
     const { tableBytes } = this.#settings.current;
@@ -51,7 +54,9 @@ export class BackupTables {
     return this.#tables.slice(before).map(fileOf);
   }
 
-  /** There are no more entries: the last files, which make a database of all of them. */
+  /**
+   * Ends the input. Returns the remaining files: the last table, the manifest and the superblock.
+   */
   finish(): readonly BackupFile[] {
     const before = this.#tables.length;
     this.#finishTable();
@@ -62,7 +67,7 @@ export class BackupTables {
     return [...last, ...nameTables(version, this.#files, this.#settings.clock)];
   }
 
-  /** Up to `length` bytes of a file. One file after the other is read, each once. */
+  /** Reads up to `length` bytes of a file. Files must be read one at a time, and only once. */
   read(name: string, offset: number, length: number): Uint8Array<ArrayBuffer> {
     if (this.#reading?.name !== name) {
       this.close();
@@ -72,7 +77,7 @@ export class BackupTables {
     return bytes.subarray(0, this.#reading.file.read(offset, bytes));
   }
 
-  /** Lets the file go that was read last. */
+  /** Closes and deletes the file that was read last. */
   close(): void {
     if (this.#reading === undefined) return;
     this.#reading.file.close();
@@ -82,7 +87,7 @@ export class BackupTables {
 
   #begin(): TableWriter {
     const number = this.#tables.length + 1;
-    const options = writerOptions(this.#settings, 0); // as quickly as a flush: it isn't packed
+    const options = writerOptions(this.#settings, 0); // level 0's codec, as in a flush
     return new TableWriter(this.#files, tableName(number), number, options);
   }
 

@@ -1,19 +1,18 @@
-// A backup: the files of a database as of one moment, while it goes on.
+// Online backups: a consistent copy of a database's files, taken while writes continue.
 //
-//     flush        everything written so far is in tables
-//     pin          these tables stay, whatever compaction makes of them
-//     copy         table by table; a table never changes
-//     manifest     names them, and the superblock names it: written last
+//     flush        moves all writes so far into tables
+//     pin          keeps these tables from being deleted after a compaction
+//     copy         copies the tables, which are immutable
+//     manifest     lists the tables; the superblock points to it and is written last
 //
-// 1. Until the superblock is there, the target is no database: an interrupted copy can't be
-//    taken for a whole one. Where there was an older copy, that one counts until then.
-// 2. Tables keep their numbers, because their checksums know them. A number is never used
-//    twice in one database, so a table that the target's own manifest names, and that has the
-//    same size and ends, is the same table and isn't copied again: a second copy into the same
-//    place takes what is new.
-// 3. A target that holds something else is refused, not overwritten.
+// 1. The target is not a database until its superblock is written, so an interrupted copy cannot be
+//    mistaken for a complete one. An older copy in the target stays valid until then.
+// 2. Tables keep their file numbers, which seed their checksums. A database never reuses a number,
+//    so a table in the target's manifest with the same number, size, header and tail is the same
+//    table and is skipped. Repeated copies to one target are therefore incremental.
+// 3. A target that contains unrelated files is rejected rather than overwritten.
 //
-// RocksDB calls this a checkpoint; LevelDB has none.
+// RocksDB calls this a checkpoint. LevelDB has no equivalent.
 
 import { equalBytes } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
@@ -27,34 +26,34 @@ import type { TableRecord } from './manifest/edit.ts';
 import { Manifest } from './manifest/manifest.ts';
 import type { Version } from './manifest/version.ts';
 
-/** The tables of one moment, which stay until they are released. */
+/** The tables of one version, protected from deletion until `release` is called. */
 export interface PinnedTables {
   readonly version: Version;
   readonly files: Files;
   release(): void;
 }
 
-/** What a checkpoint did. */
+/** The result of a checkpoint. */
 export interface CheckpointReport {
-  /** The copy is of the writes up to this sequence number. */
+  /** The copy contains all writes up to this sequence number. */
   readonly lastSequence: number;
   readonly copiedTables: number;
   readonly copiedBytes: number;
-  /** Tables that the target had already. */
+  /** Number of tables that the target already had. */
   readonly keptTables: number;
 }
 
 /** Bytes copied between two yields. */
 const SLICE_BYTES = 1 << 20;
 
-/** At the end of a table lie its footer and its properties. */
+/** Size of the tail used to compare tables. It covers the footer and the properties. */
 const TAIL_BYTES = 1024;
 
 /**
- * Copies the pinned tables into `target`, and makes a database of them there. Each yield is the
- * end of a slice of about a megabyte.
- * @throws FERRIS_EXISTS when the target holds something else, FERRIS_NO_SPACE, FERRIS_IO,
- *   FERRIS_CORRUPTION when the target's manifest is damaged
+ * Copies the pinned tables into `target` and makes them a database there. Yields after about each
+ * megabyte.
+ * @throws FERRIS_EXISTS if the target contains unrelated files, FERRIS_NO_SPACE, FERRIS_IO,
+ *   FERRIS_CORRUPTION if the target's manifest is corrupt
  */
 export function* checkpoint(
   pinned: PinnedTables,
@@ -73,7 +72,7 @@ export function* checkpoint(
     const removed = manifest.version.tables.map(({ number }) => number);
     manifest.reserveFileNumber(version.nextFileNumber - 1);
     const { tables, lastSequence, logNumber } = version;
-    // All of them anew: a table that both have may have moved to another level.
+    // Remove and re-add every table, because a shared table may have moved to another level.
     manifest.apply({ added: tables, removed, lastSequence, logNumber });
     if (manifest.settled) dropOld(target, manifest);
     const copiedBytes = missing.reduce((sum, { sizeBytes }) => sum + sizeBytes, 0);
@@ -84,13 +83,13 @@ export function* checkpoint(
   }
 }
 
-/** A file of a backup; its bytes are to be had by `BackupFiles.read`. */
+/** A file in a backup. Read its contents with `BackupFiles.read`. */
 export interface BackupFile {
   readonly name: string;
   readonly sizeBytes: number;
 }
 
-/** A backup as a list of files: tables first, then what makes a database of them. */
+/** A backup as a list of files: the tables, then the manifest, then the superblock. */
 export class BackupFiles {
   readonly list: readonly BackupFile[];
   readonly lastSequence: number;
@@ -105,13 +104,16 @@ export class BackupFiles {
     this.list = [...pinned.version.tables.map(fileOf), ...naming];
   }
 
-  /** Up to `length` bytes of a file from `offset`; fewer at its end. @throws FERRIS_IO, FERRIS_NOT_FOUND */
+  /**
+   * Reads `length` bytes from `offset`, or fewer at the end of the file.
+   * @throws FERRIS_IO, FERRIS_NOT_FOUND
+   */
   read(name: string, offset: number, length: number): Uint8Array<ArrayBuffer> {
     const bytes = new Uint8Array(length);
     return bytes.subarray(0, this.#file(name).read(offset, bytes));
   }
 
-  /** Lets the tables go. */
+  /** Closes the open file and unpins the tables. */
   close(): void {
     for (const file of this.#open.values()) file.close();
     this.#open.clear();
@@ -121,7 +123,7 @@ export class BackupFiles {
   #file(name: string): File {
     let file = this.#open.get(name);
     if (file !== undefined) return file;
-    // Tables are read one after the other.
+    // Files are read sequentially, so only one stays open.
     for (const other of this.#open.values()) other.close();
     this.#open.clear();
     file = (this.#made.exists(name) ? this.#made : this.#pinned.files).open(name);
@@ -130,7 +132,7 @@ export class BackupFiles {
   }
 }
 
-/** Makes the files that make a database of these tables; the one that is written last comes last. */
+/** Writes a manifest and a superblock for these tables, and lists them with the superblock last. */
 export function nameTables(
   { tables, nextFileNumber, lastSequence, logNumber }: Version,
   into: Files,
@@ -154,7 +156,7 @@ export function fileOf({ number, sizeBytes }: TableRecord): BackupFile {
   return { name: tableName(number), sizeBytes };
 }
 
-/** True for the file that is written last. */
+/** Returns true for a superblock, which a copy must write last. */
 export function isSuperblock(name: string): boolean {
   return parseFileName(name)?.kind === 'superblock';
 }
@@ -165,7 +167,7 @@ function openTarget(target: Files, clock: Clock): Manifest {
     if (kind === undefined || kind === 'wal') throw notEmpty(name);
   }
   const manifest = Manifest.open({ files: target, clock }, false);
-  // An interrupted copy may have left files that the manifest doesn't know.
+  // An interrupted copy may have left files that are not in the manifest.
   for (const name of target.list()) {
     const file = parseFileName(name);
     if (file !== undefined) manifest.reserveFileNumber(file.number);
@@ -173,7 +175,10 @@ function openTarget(target: Files, clock: Clock): Manifest {
   return manifest;
 }
 
-/** True when the target's table is the source's; false when the source has none of that number. */
+/**
+ * Returns true if the source has the same table, and false if it has none with that number.
+ * @throws FERRIS_EXISTS if the source has a different table with that number
+ */
 function isSame(table: TableRecord, version: Version, files: Files, target: Files): boolean {
   const other = version.tables.find(({ number }) => number === table.number);
   if (other === undefined) return false;
@@ -188,7 +193,7 @@ function sameEnds(files: Files, target: Files, name: string): boolean {
   return a !== undefined && b !== undefined && equalBytes(a, b);
 }
 
-/** Header and tail of a table, or undefined when there is no such file. */
+/** Returns the header and tail of a table, or undefined if the file does not exist. */
 function ends(files: Files, name: string): Uint8Array | undefined {
   if (!files.exists(name)) return undefined;
   const file = files.open(name);
@@ -224,7 +229,7 @@ function* copyTable(from: Files, to: Files, name: string): Generator<void, void,
   }
 }
 
-/** Tables and manifests of the copy before. */
+/** Deletes the tables and manifests that only the previous copy used. */
 function dropOld(target: Files, manifest: Manifest): void {
   const tables = new Set(manifest.version.tables.map(({ number }) => number));
   for (const name of target.list()) {

@@ -1,7 +1,7 @@
-// A write batch: the unit that is applied as a whole or not at all.
+// Write batches: groups of entries that are applied atomically.
 //
-// Its bytes are the payload of one log record, and they are also what crosses from
-// a page to its worker, so a batch is encoded once on its way to the disk:
+// An encoded batch is both the payload of a log record and the message that a page sends to its
+// worker, so it is encoded only once on its way to disk:
 //
 //    0          8       12
 //    +----------+-------+-------+-------+-----
@@ -11,13 +11,13 @@
 //    entry:  kind u8 | key length varint | key | value length varint | value
 //            (a delete ends after its key)
 //
-// What stands in key and value is different for each kind: docs/decisions/0007.
+// The meaning of the key and value depends on the kind; see docs/decisions/0007.
 //
-// The sequence number is that of the first entry; the i-th entry has sequence + i.
-// The client writes 0 there, the store puts in the number just before logging.
+// The header holds the sequence number of the first entry, and entry i has sequence + i. The client
+// writes 0 there, and the store fills in the number just before logging the batch.
 //
-// Every write passes through here, so there is no object made for an entry: whoever
-// copies the bytes anyway takes their offsets (`walkBatch`), others take views.
+// Every write passes through this code, so it creates no object per entry. Callers that copy the
+// bytes anyway receive offsets (`walkBatch`), and other callers receive views (`readBatch`).
 
 import { compareBytes, copyBytes, EMPTY_BYTES } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
@@ -46,10 +46,10 @@ const SEQUENCE_AT = BatchHeader.at.sequence;
 const COUNT_AT = BatchHeader.at.count;
 const ENTRIES_AT = BatchHeader.size;
 
-/** Largest batch, in bytes: one log record. */
+/** Maximum size of a batch in bytes. A batch must fit in one log record. */
 export const BATCH_BYTES_MAX = 64 << 20;
 
-/** Small batches share one piece of memory, each its own part: a buffer for each costs far more. */
+/** Small batches are carved out of a shared slab, which is much cheaper than a buffer for each. */
 const SLAB_BYTES = 1 << 15;
 const SLAB_SHARE_BYTES_MAX = 1 << 10;
 let slab = new Uint8Array(0);
@@ -65,23 +65,23 @@ function newMemory(bytes: number): Uint8Array<ArrayBuffer> {
   return slab.subarray(slabUsedBytes - bytes, slabUsedBytes);
 }
 
-/** A small batch grows by four, a larger one by two: most of the time goes into getting memory. */
+/** Allocation dominates the cost, so a batch quadruples below this size and doubles above it. */
 const GROW_SLOWER_BYTES = 1 << 16;
 
-/** Builds the bytes of a batch. It can be used again after `clear`. */
+/** Builds an encoded batch. Call `clear` to reuse it. */
 export class Batch {
   #bytes: Uint8Array<ArrayBuffer>;
   readonly #valueBytesMax: number;
   #size = ENTRIES_AT;
   #count = 0;
 
-  /** @param valueBytesMax the pages of a scan also hold what merges have made longer than a put may be */
+  /** @param valueBytesMax raised for scan pages, where merged values can exceed the put limit */
   constructor(capacityBytes = 256, valueBytesMax = VALUE_BYTES_MAX) {
     this.#valueBytesMax = valueBytesMax;
     this.#bytes = newMemory(Math.max(capacityBytes, ENTRIES_AT));
   }
 
-  /** How many entries it holds. */
+  /** Number of entries. */
   get count(): number {
     return this.#count;
   }
@@ -91,7 +91,7 @@ export class Batch {
     return this.#size;
   }
 
-  /** @throws FERRIS_TOO_LARGE when the key, the value or the whole batch is over its limit. */
+  /** @throws FERRIS_TOO_LARGE if the key, the value or the batch exceeds its limit */
   put(key: Uint8Array, value: Uint8Array): this {
     this.#start(KIND_PUT, key, 0, value);
     this.#copy(value);
@@ -99,8 +99,8 @@ export class Batch {
   }
 
   /**
-   * A put that is a delete from `expiresMs` on, in milliseconds of the store's clock.
-   * @throws FERRIS_TOO_LARGE; FERRIS_INVALID_ARGUMENT unless it is a whole number, 0 or later
+   * Adds a put that expires at `expiresMs`, in milliseconds on the store's clock.
+   * @throws FERRIS_TOO_LARGE; FERRIS_INVALID_ARGUMENT unless `expiresMs` is a non-negative integer
    */
   putExpiring(key: Uint8Array, value: Uint8Array, expiresMs: number): this {
     checkExpiresMs(expiresMs);
@@ -112,8 +112,8 @@ export class Batch {
   }
 
   /**
-   * Changes what is there by an operator, when it is read: see operators.ts.
-   * @throws FERRIS_TOO_LARGE; FERRIS_INVALID_ARGUMENT when there is no such operator
+   * Adds a merge, which is applied to the existing value when the key is read (see operators.ts).
+   * @throws FERRIS_TOO_LARGE; FERRIS_INVALID_ARGUMENT if the operator is unknown
    */
   merge(key: Uint8Array, operator: OperatorName, operand: Uint8Array): this {
     const id = operatorId(operator);
@@ -123,15 +123,15 @@ export class Batch {
     return this;
   }
 
-  /** @throws FERRIS_TOO_LARGE when the key or the whole batch is over its limit. */
+  /** @throws FERRIS_TOO_LARGE if the key or the batch exceeds its limit */
   delete(key: Uint8Array): this {
     this.#start(KIND_DELETE, key, 0, undefined);
     return this;
   }
 
   /**
-   * Deletes the keys from `start` up to `end`, not included; nothing when they are equal.
-   * @throws FERRIS_INVALID_ARGUMENT when `end` is before `start`; FERRIS_TOO_LARGE
+   * Deletes the keys from `start` (inclusive) to `end` (exclusive). An empty range is ignored.
+   * @throws FERRIS_INVALID_ARGUMENT if `end` is before `start`; FERRIS_TOO_LARGE
    */
   deleteRange(start: Uint8Array, end: Uint8Array): this {
     const order = compareBytes(start, end);
@@ -149,20 +149,23 @@ export class Batch {
     this.#count = count;
   }
 
-  /** Empties it and keeps its memory. */
+  /** Removes all entries and keeps the buffer. */
   clear(): void {
     this.#size = ENTRIES_AT;
     this.#count = 0;
   }
 
-  /** The encoded batch: a view that holds until the next change. */
+  /** The encoded batch. The view is valid until the batch is next modified. */
   get bytes(): Uint8Array<ArrayBuffer> {
     putU64(this.#bytes, SEQUENCE_AT, 0);
     putU32(this.#bytes, COUNT_AT, this.#count);
     return this.#bytes.subarray(0, this.#size);
   }
 
-  /** Everything of an entry up to and with the length of its value: `headBytes`, then `rest`. */
+  /**
+   * Writes an entry's kind, key and value length. The caller then writes the value: `headBytes`
+   * bytes followed by `rest`.
+   */
   #start(kind: EntryKind, key: Uint8Array, headBytes: number, rest: Uint8Array | undefined): void {
     if (key.length > KEY_BYTES_MAX) throw tooLarge('key', key.length, KEY_BYTES_MAX);
     const valueBytes = rest === undefined ? 0 : headBytes + rest.length;
@@ -191,16 +194,13 @@ export class Batch {
   }
 }
 
-/** Writes the store's sequence number into an encoded batch, in place; returns its count. */
+/** Writes a sequence number into an encoded batch in place, and returns its entry count. */
 export function stampBatch(bytes: Uint8Array, sequence: number): number {
   putU64(bytes, SEQUENCE_AT, sequence);
   return u32At(bytes, COUNT_AT);
 }
 
-/**
- * Called for each entry with where its key and its value lie in the batch. An entry without
- * a value has an empty one.
- */
+/** Receives the offsets of each entry's key and value. A delete has an empty value. */
 type EntryPlaces = (
   kind: EntryKind,
   keyAt: number,
@@ -210,7 +210,7 @@ type EntryPlaces = (
   sequence: number,
 ) => void;
 
-/** Called for each entry with views into the batch. */
+/** Receives each entry's key and value as views into the batch. */
 export type BatchVisitor = (
   kind: EntryKind,
   key: Uint8Array,
@@ -218,16 +218,16 @@ export type BatchVisitor = (
   sequence: number,
 ) => void;
 
-/** What stands at the beginning of a batch. */
+/** The fields of a batch header. */
 export interface BatchFacts {
   readonly sequence: number;
   readonly count: number;
 }
 
 /**
- * Visits every entry in order. It throws at the damaged place, after visiting what
- * comes before it: call `checkBatch` first where half a batch would be wrong.
- * @throws FERRIS_CORRUPTION when the bytes are not a batch.
+ * Visits every entry in order. Entries before a corrupt one are visited before the error is thrown,
+ * so call `checkBatch` first if a partial batch must not be applied.
+ * @throws FERRIS_CORRUPTION if the batch is malformed
  */
 export function readBatch(bytes: Uint8Array, visit: BatchVisitor): BatchFacts {
   return walkBatch(bytes, (kind, keyAt, keyEnd, valueAt, valueEnd, sequence) => {
@@ -236,12 +236,12 @@ export function readBatch(bytes: Uint8Array, visit: BatchVisitor): BatchFacts {
   });
 }
 
-/** Reads a batch and gives out none of its entries. @throws FERRIS_CORRUPTION when it isn't whole */
+/** Validates a batch without visiting its entries. @throws FERRIS_CORRUPTION if it is malformed */
 export function checkBatch(bytes: Uint8Array): BatchFacts {
   return walkBatch(bytes, undefined);
 }
 
-/** `readBatch` with offsets in place of views. Errors are the same. */
+/** Like `readBatch`, but passes offsets instead of views. */
 export function walkBatch(bytes: Uint8Array, visit: EntryPlaces | undefined): BatchFacts {
   if (bytes.length < ENTRIES_AT) throw corrupt('ends inside its header', 0);
   const sequence = sequenceAt(bytes);
@@ -251,7 +251,7 @@ export function walkBatch(bytes: Uint8Array, visit: EntryPlaces | undefined): Ba
   return { sequence, count };
 }
 
-/** Visits `count` entries from offset `at` on, the first with number `sequence`; returns where they end. */
+/** Visits `count` entries from offset `at`, numbered from `sequence`. Returns their end offset. */
 export function walkEntries(
   bytes: Uint8Array,
   at: number,
@@ -277,7 +277,7 @@ export function walkEntries(
   return next;
 }
 
-/** What its kind says of a value. A user's own operator isn't known here, so any number will do. */
+/** Validates a value for its kind. Merge operator IDs are checked later, when they are applied. */
 function checkValue(
   bytes: Uint8Array,
   kind: EntryKind,
@@ -302,7 +302,7 @@ function kindAt(bytes: Uint8Array, at: number): EntryKind {
   throw corrupt('has an entry of an unknown kind', at);
 }
 
-/** Where the bytes end whose length stands at `at`. */
+/** Returns the end offset of the length-prefixed field at `at`. */
 function endOf(bytes: Uint8Array, at: number, max: number): number {
   const length = readVarint(bytes, at);
   const end = at + varintSize(length) + length;

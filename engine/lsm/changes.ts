@@ -1,16 +1,16 @@
-// What was written since: whether keys have changed after a sequence number.
+// Detects whether keys were written after a given sequence number, for transaction conflict checks.
 //
 //     memtable     c@9   f@12  m@3         since 8:  c to d  changed (c@9)
 //     table 7      newest 8                          g to z  not changed
-//                  ^ nothing in it is newer, so it isn't asked
+//                  ^ has no newer entry, so it is skipped
 //
-// Every entry carries its sequence number, so the store itself remembers who wrote what and
-// when: nothing is noted down for transactions, and a database without them pays nothing.
+// Every entry carries its sequence number, so the store already records when each key was written.
+// Transactions need no extra bookkeeping, and a database that uses none pays nothing.
 //
-// 1. Hold a snapshot of `since` while you ask: what it sees is kept, and so is everything that
-//    hides it. A key that was written and deleted again may be forgotten if the snapshot saw
-//    nothing there; then it reads as it did, which is what the question is about.
-// 2. A table whose newest entry isn't newer than `since` is not read.
+// 1. The caller must hold a snapshot at `since`. Compaction then keeps the versions that the
+//    snapshot sees and the entries that shadow them. A key that was absent at the snapshot, then
+//    written and deleted, may be reported as unchanged. That is safe, because it reads the same.
+// 2. A table with no entry newer than `since` is not read.
 
 import { compareBytes } from '../base/bytes.ts';
 import type { Cursor } from './cursor.ts';
@@ -18,7 +18,7 @@ import { Found, SEQUENCE_MAX } from './entry.ts';
 import { isBefore, type KeySpan, spansMeet } from './key-span.ts';
 import { type Run, type RunSet, TableRun } from './runs.ts';
 
-/** Finds changes; one object serves all questions of a store. */
+/** Finds changed keys. A store reuses one instance for all checks. */
 export class Changes {
   readonly #found = new Found();
   #key: Uint8Array = new Uint8Array(0);
@@ -26,7 +26,10 @@ export class Changes {
   #changed = false;
   readonly #ask = (run: Run): boolean => this.#look(run);
 
-  /** Whether `key` was written, deleted or merged after `since`. @throws FERRIS_CORRUPTION, FERRIS_IO */
+  /**
+   * Returns true if `key` was put, deleted or merged after `since`.
+   * @throws FERRIS_CORRUPTION, FERRIS_IO
+   */
   ofKey(set: RunSet, key: Uint8Array, since: number): boolean {
     this.#key = key;
     this.#since = since;
@@ -35,7 +38,7 @@ export class Changes {
     return this.#changed;
   }
 
-  /** A key of the span that changed after `since`, or undefined. Errors are those of `ofKey`. */
+  /** Returns a key in the span that changed after `since`, or undefined. Throws like `ofKey`. */
   ofSpan(set: RunSet, span: KeySpan, since: number): Uint8Array | undefined {
     const { memtable, frozen, tables } = set;
     const newer = tables.filter(
@@ -48,7 +51,7 @@ export class Changes {
     return undefined;
   }
 
-  /** True when older runs needn't be asked: all they hold of the key is older. */
+  /** Checks one run. Returns true if older runs cannot affect the result. */
   #look(run: Run): boolean {
     const since = this.#since;
     if (run instanceof TableRun && run.record.largestSequence <= since) return true;

@@ -1,4 +1,4 @@
-// A stream of chunks: bytes that leave the database, for a file or a wire, in order and checked.
+// The checksummed stream format shared by backups and exports.
 //
 //    0       8    10   12        16         24        28    32
 //    +-------+----+----+---------+----------+---------+-----+
@@ -6,24 +6,24 @@
 //    +-------+----+----+---------+----------+---------+-----+
 //
 //    +----------+-------+-----------+
-//    | length   | crc   | payload   |      a chunk; as many as there are
+//     | length   | crc   | payload   |      a chunk; repeated
 //    | u32 > 0  | u32   |           |
 //    +----------+-------+-----------+
 //
 //    +----------+-------+-----------+
-//    | 0        | crc   | count u64 |      the trailer: how many chunks, or what else the writer counts
+//     | 0        | crc   | count u64 |      the trailer; the format decides what is counted
 //    +----------+-------+-----------+
 //
-// 1. Each checksum goes on from the one before it, the first from the header's. So a chunk that is
-//    damaged, missing, doubled or out of place is noticed at once, and a stream that was cut short
-//    by its missing trailer.
-// 2. Both sides hold one chunk in memory, however long the stream is.
+// 1. Checksums are chained: each is seeded with the previous one, and the first with the header's.
+//    A corrupt, missing, duplicated or reordered chunk is therefore detected immediately. A
+//    truncated stream is detected by its missing trailer.
+// 2. The writer and the reader each hold one chunk in memory, regardless of the stream's length.
 
 import { crc32 } from '../base/crc32.ts';
 import { FerrisError } from '../base/errors.ts';
 import { layout, magic, reserved, u16, u32, u64, viewOf } from '../base/layout.ts';
 
-/** What opens a stream. */
+/** The first 32 bytes of a stream. */
 export const StreamHeader = layout('stream header', {
   magic: magic('FDB_???\0', 'what kind of stream this is'),
   version: u16('version of the format', 'version'),
@@ -34,27 +34,27 @@ export const StreamHeader = layout('stream header', {
   crc: u32('CRC32 of the 28 bytes before', 'checksum'),
 });
 
-/** What stands before each payload, and before the trailer. */
+/** Precedes each payload, including the trailer's. */
 export const ChunkHeader = layout('chunk header', {
   length: u32('bytes of the payload; 0 in the trailer', 'length'),
   crc: u32('CRC32 of the payload, going on from the checksum before', 'checksum'),
 });
 
-/** What tells one kind of stream from another. */
+/** Identifies a kind of stream. */
 export interface StreamFormat {
   /** Eight characters: `FDB_EXP\0`. */
   readonly magic: string;
   readonly version: number;
-  /** For messages: 'an export'. */
+  /** The stream's name in error messages, such as 'an export'. */
   readonly noun: string;
 }
 
 const TRAILER_BYTES = 8;
 
-/** No writer of ours makes a longer chunk; a length beyond it is damage. */
+/** No writer produces a larger chunk, so a greater length indicates corruption. */
 const CHUNK_BYTES_MAX = 80 << 20;
 
-/** Makes the parts of a stream, to be sent one after the other. */
+/** Encodes the parts of a stream. The caller must send them in order. */
 export class ChunkWriter {
   readonly #format: StreamFormat;
   #crc = 0;
@@ -74,12 +74,12 @@ export class ChunkWriter {
     return bytes;
   }
 
-  /** A chunk with this payload, which must not be empty. */
+  /** Encodes a chunk. The payload must not be empty. */
   chunk(payload: Uint8Array): Uint8Array<ArrayBuffer> {
     return this.#chunk(payload, payload.length);
   }
 
-  /** @param count what the reader is to have counted, too */
+  /** @param count a total that the reader checks against its own count */
   trailer(count: number): Uint8Array<ArrayBuffer> {
     const payload = new Uint8Array(TRAILER_BYTES);
     viewOf(payload).setBigUint64(0, BigInt(count), true);
@@ -95,13 +95,13 @@ export class ChunkWriter {
   }
 }
 
-/** Takes a stream apart as it arrives, cut wherever the wire has cut it. */
+/** Decodes a stream incrementally. The input can be split at any byte. */
 export class ChunkReader {
   readonly #format: StreamFormat;
   #buffer = new Uint8Array(1 << 16);
   #start = 0;
   #end = 0;
-  /** Where in the stream `#start` is. */
+  /** The stream offset that corresponds to `#start`. */
   #offset = 0;
   #crc = 0;
   #isBegun = false;
@@ -112,9 +112,9 @@ export class ChunkReader {
   }
 
   /**
-   * Takes in what has arrived; returns the payloads that are complete by now, copied.
-   * @throws FERRIS_CORRUPTION where the stream is damaged, FERRIS_UNSUPPORTED when it is of a
-   *   later version
+   * Consumes more input, and returns copies of the payloads that it completes.
+   * @throws FERRIS_CORRUPTION if the stream is corrupt, FERRIS_UNSUPPORTED if its format version is
+   *   not supported
    */
   push(arrived: Uint8Array): Uint8Array[] {
     this.#append(arrived);
@@ -124,7 +124,7 @@ export class ChunkReader {
     return payloads;
   }
 
-  /** Says that nothing more arrives; returns the trailer's count. @throws FERRIS_CORRUPTION when it is cut short */
+  /** Ends the input and returns the trailer's count. @throws FERRIS_CORRUPTION if truncated */
   finish(): number {
     if (this.#count === undefined) throw this.#corrupt('is cut short: its trailer is missing');
     return this.#count;

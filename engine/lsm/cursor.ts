@@ -1,21 +1,20 @@
-// A cursor: a place in a sorted run of entries, moved by seek, next and prev.
+// The cursor interface: a position in a sorted run of entries (LevelDB's `Iterator`).
 //
-// Memtables, tables and merges of them all offer this one interface. `key` and
-// `value` are views that hold only until the cursor moves: copy what you keep.
-// A cursor that isn't `valid` is before the first or after the last entry; only
-// seeks are allowed then.
+// Memtables, tables and merges of them all implement it. `key` and `value` are views that are valid
+// only until the cursor moves, so copy them to keep them. A cursor that is not `valid` is before
+// the first entry or after the last, and supports only seeks.
 
 import type { PointKind } from './entry.ts';
 
 export interface Cursor {
   readonly valid: boolean;
-  /** To the first entry of all. */
+  /** Moves to the first entry. */
   seekToFirst(): void;
-  /** To the last entry of all. */
+  /** Moves to the last entry. */
   seekToLast(): void;
-  /** To the first entry at or after (key, sequence): key ascending, sequence descending. */
+  /** Moves to the first entry at or after (key, sequence). Keys ascend and sequences descend. */
   seek(key: Uint8Array, sequence: number): void;
-  /** To the last entry before (key, sequence). */
+  /** Moves to the last entry before (key, sequence). */
   seekBefore(key: Uint8Array, sequence: number): void;
   next(): void;
   prev(): void;
@@ -27,14 +26,15 @@ export interface Cursor {
   /** See `KeyCursor`. */
   nextKey?(): void;
   /**
-   * On past entries that are older than `sequence`, until `goal` at most: to the first at or after
-   * it, in reverse to the last before it. A run offers it that has many of them in a row.
+   * Skips entries older than `sequence`, going no further than the first entry at or after `goal`
+   * (in reverse, the last entry before it). Implemented by runs that can hold long sequences of
+   * such entries.
    */
   passOlder?(sequence: number, goal: Uint8Array, reverse: boolean): void;
 }
 
-/** A cursor that knows more cheaply than by comparing whole keys which entries have one key. */
+/** A cursor that can skip the versions of a key without comparing whole keys. */
 export interface KeyCursor extends Cursor {
-  /** As `next`, until the key is another one. */
+  /** Advances to the first entry of the next key. */
   nextKey(): void;
 }

@@ -1,5 +1,5 @@
-// The bytes of a batch, named: for hex views, dumps and the tables on the pages.
-// The format is in batch.ts; what stands in a value is in docs/decisions/0007.
+// Annotates the bytes of a write batch for hex views, dumps and format tables. See batch.ts for the
+// format, and docs/decisions/0007 for the contents of values.
 
 import { show } from '../base/bytes.ts';
 import { type Span, type SpanKind, viewOf } from '../base/layout.ts';
@@ -16,7 +16,7 @@ import {
 import { EXPIRY_BYTES, expiresMsOf } from './expiry.ts';
 import { operatorName } from './operators.ts';
 
-/** What each kind is called, in pictures and in the docs. */
+/** The name of each entry kind in figures and documentation. */
 const VERBS: Record<EntryKind, string> = {
   [KIND_DELETE]: 'delete',
   [KIND_PUT]: 'put',
@@ -28,7 +28,7 @@ const VERBS: Record<EntryKind, string> = {
 const KINDS_DOC =
   '0 deletes the key, 1 puts a value, 2 merges, 3 puts a value that expires, 4 deletes a range';
 
-/** The batch's bytes, named. Needs a batch that `checkBatch` accepts. */
+/** Returns the spans of a batch, which must pass `checkBatch`. */
 export function describeBatch(bytes: Uint8Array, offset = 0): Span[] {
   const spans: Span[] = BatchHeader.spans(viewOf(bytes), 0).map((span) => ({
     ...span,
@@ -76,7 +76,7 @@ function addValue(parts: Parts, kind: EntryKind, value: Uint8Array): void {
   }
 }
 
-/** Spans that follow one another without a gap. */
+/** Builds a list of contiguous spans. */
 class Parts {
   readonly spans: Span[] = [];
   readonly #offset: number;

@@ -1,16 +1,16 @@
-// Any file of a database as a tree of named byte ranges: hex views, dumps and the
-// tutorial's tables all read this one tree.
+// Describes any database file as a tree of named byte ranges. Hex views, dumps and the tutorial's
+// format tables are all generated from this tree.
 //
-//     000003.wal                            header, records, in them batches
+//     000003.wal                            header, records containing batches
 //     000004.sst                            header, blocks, filter, index, properties, footer
-//     000005.man                            header, records, in them edits
-//     superblock-0                          a header, and nothing else
+//     000005.man                            header, records containing edits
+//     superblock-0                          header only
 //
-// 1. What a file is, its first eight bytes say; where they are damaged, its name.
-// 2. Whatever the bytes are, there is a tree, and nothing is thrown. Damage is a span of kind
-//    'corrupt', and what can be read after it is.
-// 3. Of a file of any size a window can be described, in work that the window bounds: a
-//    table's index leads there, in a log frames do.
+// 1. The first eight bytes identify the file type. If they are corrupt, the file name does.
+// 2. Any input produces a tree, and nothing is thrown. Corrupt bytes become a span of kind
+//    'corrupt', and readable data after them is still described.
+// 3. A window of a file can be described in time proportional to the window, not the file. The
+//    window is located through the index of a table, or the frames of a log.
 
 import { text } from '../base/bytes.ts';
 import type { ByteWindow, Span } from '../base/layout.ts';
@@ -32,15 +32,17 @@ const FORMATS: Readonly<Record<FileNameKind, FileFormat>> = {
   superblock: SUPERBLOCK_FORMAT,
 };
 
-/** Which part of a file is wanted. */
+/** Selects the part of a file to describe. */
 export interface DescribeOptions {
-  /** Only what has bytes in it is described; children then tile a part of the file. */
+  /** Describes only the spans that overlap this window. The children then tile part of the file. */
   readonly window?: ByteWindow;
-  /** An offset before the window at which a child is known to begin: a short cut through logs. */
+  /** A known child boundary before the window, which avoids scanning a log from its start. */
   readonly near?: number;
 }
 
-/** What kind of file this is, by its first bytes or else by its name; undefined: none of ours. */
+/**
+ * Identifies a file by its magic number, or else its name. Returns undefined if neither matches.
+ */
 export function fileKind(name: string, bytes: Uint8Array): FileNameKind | undefined {
   const magic = text(bytes.subarray(0, 8));
   const kinds = Object.keys(FORMATS) as FileNameKind[];
@@ -48,8 +50,8 @@ export function fileKind(name: string, bytes: Uint8Array): FileNameKind | undefi
 }
 
 /**
- * The bytes of the file called `name`, named. Spans tile `bytes`, or the window asked for;
- * damaged ranges are of kind 'corrupt'. It never throws.
+ * Describes the file called `name`. The spans tile `bytes` or the requested window, and corrupt
+ * ranges have the kind 'corrupt'. Never throws.
  */
 export function describeFile(name: string, bytes: Uint8Array, options: DescribeOptions = {}): Span {
   const { window = { from: 0, to: bytes.length }, near } = options;
@@ -68,7 +70,9 @@ export function describeFile(name: string, bytes: Uint8Array, options: DescribeO
   }
 }
 
-/** The number that seeds the checksums of a log, where its header is too damaged to say it. */
+/**
+ * Returns the file number that seeds a log's checksums, if its header is too corrupt to give it.
+ */
 function numberOf(name: string, bytes: Uint8Array): number | undefined {
   const isRight =
     bytes.length >= HEADER_BYTES && describeHeader(WAL_FORMAT, bytes).kind === 'header';

@@ -1,29 +1,29 @@
-// Any file of a database as text: its bytes in hexadecimal, and beside them what they are.
+// Formats any database file as an annotated hex dump.
 //
 //     a sorted table, 412 bytes
-//     00000000  46 44 42 5f 53 53 54 00      magic      FDB_SST\0   what kind of file this is
+//     00000000  46 44 42 5f 53 53 54 00      magic      FDB_SST\0   (description)
 //     ...
-//     1 damaged place: contents at 64 (their checksum or their codec is wrong)
+//     1 damaged place: contents at 64 (reason)
 //
-// It goes through the file window by window, and what a caller doesn't take is never made, so
-// the size of a file costs nothing but time.
+// Lines are generated lazily, one window of the file at a time, so the dump of a large file is
+// never held in memory.
 
 import type { Span } from '../base/layout.ts';
 import { hexdump } from '../trace/hexdump.ts';
 import { describeFile, fileKind } from './describe-file.ts';
 import { type BlockContents, describeBlockContents } from './table/describe.ts';
 
-/** How much of a file is described at once. */
+/** Number of bytes described at a time. */
 const WINDOW_BYTES = 1 << 20;
 
-/** A part of a file as its description has it, from the outermost level: a record, a block, a footer. */
+/** A top-level part of a file, such as a record, a block or a footer. */
 export interface FilePart {
   readonly span: Span;
-  /** What is in a compressed block; offsets in it count from its own beginning. */
+  /** The decompressed contents of a compressed block. Offsets are relative to these contents. */
   readonly unpacked?: BlockContents;
 }
 
-/** The parts of a file, one after the other. */
+/** Yields the parts of a file in order. */
 export function* partsOf(
   name: string,
   bytes: Uint8Array,
@@ -41,7 +41,7 @@ export function* partsOf(
   }
 }
 
-/** What is in a compressed data block; undefined for anything else. */
+/** Returns the contents of a compressed data block, or undefined for any other span. */
 function unpackedBlock(table: Uint8Array, span: Span): BlockContents | undefined {
   const [, digits] = /^block (\d+)$/.exec(span.name) ?? [];
   const isCompressed = span.children?.some(({ name }) => name === 'deflated') ?? false;
@@ -49,8 +49,9 @@ function unpackedBlock(table: Uint8Array, span: Span): BlockContents | undefined
 }
 
 /**
- * The lines of a dump, without line feeds; `parts` gives one line to each part. Another `nameBytes`
- * knows files of other kinds too.
+ * Yields the lines of a dump, without line feeds.
+ * @param parts prints one summary line per part instead of its bytes
+ * @param nameBytes replaces `describeFile`, to support other file types
  */
 export function* dumpLines(
   name: string,
@@ -88,7 +89,7 @@ function partLine({ span, unpacked }: FilePart): string {
   return `${offset}  ${name.padEnd(20)} ${count(span.size, 'byte')}${from}${holds}: ${span.doc}`;
 }
 
-/** The innermost ranges that are damaged. */
+/** Returns the innermost corrupt spans. */
 function damagedIn(span: Span): Span[] {
   const inner = span.children?.flatMap(damagedIn) ?? [];
   return span.kind === 'corrupt' && inner.length === 0 ? [span] : inner;

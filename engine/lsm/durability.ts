@@ -1,10 +1,10 @@
-// Which writes would survive a power cut right now.
+// Tracks which writes would survive a power failure.
 //
-// Every group of writes ends at some offset of some log. Syncs take effect in order
-// (env/files.ts, rule 3), so the groups become durable in order too, and one number,
-// the durable sequence, says it all: every write at or below it is safe.
+// Each write group ends at some offset in some log. Syncs complete in order (env/files.ts, rule 3),
+// so groups also become durable in order. A single number therefore describes the state: every
+// write at or below the durable sequence is safe.
 
-/** As much of a log or its file as is needed here. */
+/** The part of a log or file that this module reads. */
 interface Watermark {
   readonly durableBytes: number;
 }
@@ -15,33 +15,33 @@ interface Group {
   readonly lastSequence: number;
 }
 
-/** Follows the logs' watermarks. */
+/** Derives the durable sequence from the logs' watermarks. */
 export class Durability {
   #durableSequence: number;
   #groups: Group[] = [];
 
-  /** @param durableSequence last sequence number that is in a table */
+  /** @param durableSequence the last sequence number stored in a table */
   constructor(durableSequence: number) {
     this.#durableSequence = durableSequence;
   }
 
-  /** Every write with a sequence number up to this one survives a power cut. */
+  /** Every write up to this sequence number survives a power failure. */
   get durableSequence(): number {
     return this.#durableSequence;
   }
 
   /**
-   * A group of writes lies in `log` and ends at `endBytes`. `syncRequestedBytes`: how much of
-   * the log a sync has asked for so far.
+   * Records a write group that ends at `endBytes` in `log`.
+   * @param syncRequestedBytes the length of the log for which a sync has been requested
    */
   wrote(log: Watermark, endBytes: number, lastSequence: number, syncRequestedBytes: number): void {
     const last = this.#groups.at(-1);
-    // No sync lies between the two, so the watermark will pass both at once: one group is enough.
+    // With no sync between the two groups, the watermark passes both together, so keep only one.
     if (last?.log === log && last.endBytes > syncRequestedBytes) this.#groups.pop();
     this.#groups.push({ log, endBytes, lastSequence });
   }
 
-  /** Looks at the watermarks again; returns the durable sequence. */
+  /** Rereads the watermarks and returns the durable sequence. */
   advance(): number {
     let passed = 0;
     for (const { log, endBytes, lastSequence } of this.#groups) {

@@ -1,41 +1,40 @@
-// An entry: one version of one key, the unit that memtables and tables are made of.
+// Entries, the contents of memtables and tables. An entry is one version of one key.
 //
-// Entries are ordered by user key ascending, then by sequence number descending, so
-// a reader that wants key k as of sequence s seeks to (k, s) and finds the newest
-// version that it may see. A delete is an entry too (a tombstone): it must hide
-// older versions that lie in older tables.
+// Entries are ordered by user key ascending, then by sequence number descending. To read key k as
+// of sequence s, a reader seeks to (k, s) and lands on the newest visible version. A delete is also
+// an entry, called a tombstone, because it must hide older versions in older tables.
 
 import { compareBytes, EMPTY_BYTES } from '../base/bytes.ts';
 
-/** What an entry does to its key. The numbers are on the disk; docs/decisions/0007 says more. */
+/** Entry kinds. These numbers are stored on disk; see docs/decisions/0007. */
 export const KIND_DELETE = 0;
 export const KIND_PUT = 1;
-/** Changes what is below it: the value is an operator and its operand. */
+/** Modifies the previous value. The entry's value is an operator ID followed by an operand. */
 export const KIND_MERGE = 2;
-/** A put that is a delete from some time on: the value begins with that time. */
+/** A put that acts as a delete after its expiry time, which precedes the value. */
 export const KIND_EXPIRING = 3;
-/** What lies in order in memtables and tables. */
+/** The kinds of point entries, which memtables and tables store in key order. */
 export type PointKind =
   | typeof KIND_DELETE
   | typeof KIND_PUT
   | typeof KIND_MERGE
   | typeof KIND_EXPIRING;
-/** How events name these, by number. */
+/** The names of the point kinds in trace events, indexed by kind. */
 export const KIND_NAMES = ['delete', 'put', 'merge', 'expiring'] as const;
-/** Deletes from its key up to its value, which is not included. It lies beside the others. */
+/** Deletes from its key up to its value (exclusive). Stored separately from point entries. */
 export const KIND_DELETE_RANGE = 4;
 export type EntryKind = PointKind | typeof KIND_DELETE_RANGE;
 
 /** Higher than any sequence number in use: seeking with it finds the newest version. */
 export const SEQUENCE_MAX = Number.MAX_SAFE_INTEGER;
 
-/** Longest key and value, in bytes. */
+/** Maximum key and value sizes, in bytes. */
 export const KEY_BYTES_MAX = 1 << 20;
 export const VALUE_BYTES_MAX = 10 << 20;
 
 /**
- * The entry that `find` has found in a run. One object serves many lookups, so that none
- * of them makes one: the next `find` overwrites it. The value is a view (docs/decisions/0008).
+ * The output parameter of `find`. One instance is reused to avoid an allocation per lookup, so the
+ * next `find` overwrites it. The value is a view (docs/decisions/0008).
  */
 export class Found {
   sequence = 0;
@@ -43,7 +42,7 @@ export class Found {
   value: Uint8Array = EMPTY_BYTES;
 }
 
-/** Negative, zero or positive as entry (a, sequenceA) sorts before, with or after (b, sequenceB). */
+/** Compares two entries by key ascending, then by sequence number descending. */
 export function compareEntries(
   a: Uint8Array,
   sequenceA: number,

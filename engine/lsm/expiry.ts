@@ -1,18 +1,18 @@
-// Expiring values: the time at which a put turns into a delete, and then the value.
+// The encoding of expiring values: an expiry time followed by the value.
 //
 //    0           8
 //    +-----------+-----------
 //    | expiresMs | the value
 //    +-----------+-----------
 //
-// The clock is the store's own (milliseconds since 1970 outside of simulations). A reader
-// takes the time once, at its beginning, so that it sees no value vanish half-way through.
+// Times come from the store's clock, which counts milliseconds since 1970 outside simulations. A
+// reader samples the clock once when it starts, so no value expires partway through a read.
 
 import { EMPTY_BYTES } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { layout, u64 } from '../base/layout.ts';
 
-/** What stands before the value of an expiring put. */
+/** Precedes the value of an expiring put. */
 export const ExpiryHeader = /* @__PURE__ */ layout('expiry', {
   expiresMs: u64('time from which the value is gone, ms of the clock', 'header'),
 });
@@ -20,14 +20,14 @@ export const ExpiryHeader = /* @__PURE__ */ layout('expiry', {
 /** `ExpiryHeader.size`, as a constant for hot loops. */
 export const EXPIRY_BYTES = 8;
 
-/** @throws FERRIS_INVALID_ARGUMENT unless it is a whole number of milliseconds, 0 or later */
+/** @throws FERRIS_INVALID_ARGUMENT unless `expiresMs` is a non-negative integer */
 export function checkExpiresMs(expiresMs: number): number {
   if (Number.isSafeInteger(expiresMs) && expiresMs >= 0) return expiresMs;
   const message = `expiresMs must be a whole number of milliseconds from 0 on, not ${String(expiresMs)}`;
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
-/** Writes the time of expiry at `offset`; the value follows after `EXPIRY_BYTES`. */
+/** Writes the expiry time at `offset`. The value follows after `EXPIRY_BYTES`. */
 export function writeExpiry(into: Uint8Array, offset: number, expiresMs: number): void {
   let rest = expiresMs;
   for (let i = 0; i < EXPIRY_BYTES; i++) {
@@ -36,7 +36,7 @@ export function writeExpiry(into: Uint8Array, offset: number, expiresMs: number)
   }
 }
 
-/** When a stored value expires. @throws FERRIS_CORRUPTION when it holds no time */
+/** Returns the expiry time of a stored value. @throws FERRIS_CORRUPTION if it is malformed */
 export function expiresMsOf(stored: Uint8Array): number {
   if (stored.length < EXPIRY_BYTES) throw corrupt('is shorter than its time of expiry');
   let expiresMs = 0;
@@ -45,12 +45,12 @@ export function expiresMsOf(stored: Uint8Array): number {
   return expiresMs;
 }
 
-/** True when a stored value is a delete at `nowMs`. @throws FERRIS_CORRUPTION as `expiresMsOf` */
+/** Returns true if a stored value has expired at `nowMs`. Throws like `expiresMsOf`. */
 export function isExpired(stored: Uint8Array, nowMs: number): boolean {
   return expiresMsOf(stored) <= nowMs;
 }
 
-/** The value behind the time of expiry, a view. */
+/** Returns a view of the value that follows the expiry time. */
 export function expiringValue(stored: Uint8Array): Uint8Array {
   return stored.length === EXPIRY_BYTES ? EMPTY_BYTES : stored.subarray(EXPIRY_BYTES);
 }

@@ -1,10 +1,11 @@
-// An export: keys and values of one moment, as a stream that any later version can read back.
+// The export format: a snapshot's keys and values as a stream that all later releases can read.
 //
-//    header | batch | batch | ... | trailer: how many entries
+//     header | batch | batch | ... | trailer: entry count
 //
-// The chunks (chunk-stream.ts) are batches (batch.ts) of puts and expiring puts, with keys
-// ascending from one to the next. No deletes, no versions, no merges: what a reader of that moment
-// saw. A value that expires keeps its time; one that merges have changed since is exported as it is.
+// Each chunk (chunk-stream.ts) is a batch (batch.ts) of puts and expiring puts, and keys ascend
+// across the whole stream. An export holds only what a reader of the snapshot sees, so it has no
+// deletes, old versions or merges. An expiring value keeps its expiry time, unless merges were
+// applied on top of it, in which case the merged value is exported as a plain put.
 
 import { compareBytes } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
@@ -14,7 +15,7 @@ import { KIND_EXPIRING, KIND_PUT } from './entry.ts';
 
 const EXPORT_FORMAT: StreamFormat = { magic: 'FDB_EXP\0', version: 1, noun: 'an export' };
 
-/** Makes an export of batches. */
+/** Encodes batches as the chunks of an export. */
 export class ExportWriter {
   readonly #chunks = new ChunkWriter(EXPORT_FORMAT);
   #entries = 0;
@@ -23,7 +24,7 @@ export class ExportWriter {
     return this.#chunks.header(createdMs);
   }
 
-  /** @param batch puts and expiring puts, keys ascending, behind those of the batch before */
+  /** @param batch puts and expiring puts in ascending key order, following the previous batch */
   batch(batch: Uint8Array): Uint8Array<ArrayBuffer> {
     this.#entries += checkBatch(batch).count;
     return this.#chunks.chunk(batch);
@@ -34,20 +35,20 @@ export class ExportWriter {
   }
 }
 
-/** Reads an export as it arrives. Errors are those of `ChunkReader`. */
+/** Decodes an export incrementally. Throws the same errors as `ChunkReader`. */
 export class ExportReader {
   readonly #chunks = new ChunkReader(EXPORT_FORMAT);
   #entries = 0;
   #lastKey: Uint8Array | undefined;
 
-  /** The batches that are complete by now, checked: they can be written as they are. */
+  /** Consumes more input, and returns the completed batches, validated and ready to write. */
   push(arrived: Uint8Array): Uint8Array[] {
     const batches = this.#chunks.push(arrived);
     for (const batch of batches) this.#check(batch);
     return batches;
   }
 
-  /** Says that nothing more arrives; returns how many entries there were. */
+  /** Ends the input and returns the number of entries. */
   finish(): number {
     const count = this.#chunks.finish();
     if (count === this.#entries) return count;

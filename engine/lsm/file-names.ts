@@ -1,13 +1,13 @@
-// What the files of a database are called.
+// The names of a database's files.
 //
 //    000003.wal     a write-ahead log
 //    000004.sst     a sorted table
 //    000005.man     a manifest
-//    superblock-0   one of the two superblocks, which name the manifest in use
+//     superblock-0   one of the two superblocks, which point to the current manifest
 //
-// Numbers come from one counter and are never used twice, so a name says which of
-// two files is the newer one. Six digits make a sorted listing read in that order;
-// a number with more digits is written out in full.
+// File numbers come from a single counter and are never reused, so the higher number is the newer
+// file. Numbers are padded to six digits so that a sorted listing is in creation order. Longer
+// numbers are written in full.
 
 import { assert } from '../base/assert.ts';
 
@@ -31,8 +31,8 @@ export function superblockName(slot: number): string {
 }
 
 /**
- * What a name means, or undefined when no file of ours is called that.
- * `number` is the file number, or the slot of a superblock.
+ * Parses a file name. Returns undefined if it is not the name of a database file. `number` is the
+ * file number, or the slot of a superblock.
  */
 export function parseFileName(name: string): { kind: FileNameKind; number: number } | undefined {
   const [, slot] = /^superblock-([01])$/.exec(name) ?? [];

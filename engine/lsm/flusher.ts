@@ -1,16 +1,16 @@
-// The flusher: makes a table of the frozen memtable, and the table part of the database.
+// The flusher writes the frozen memtable to a level 0 table and adds the table to the manifest.
 //
 //     frozen memtable --rewrite--> finished table --manifest edit--> part of the database
 //
-// 1. Each arrow may fail (a full disk) and is tried again at the next call, from where it
-//    stood: a rewrite that fails is abandoned and its file removed; a finished table waits for
-//    its edit, and one that can't be read back is written anew. Nothing is lost meanwhile,
-//    because the log is kept until the edit is durable.
-// 2. Each arrow waits until what it relies on is durable (docs/decisions/0004).
-// 3. The edit that adds the table also retires the logs that it came from. Their files are
-//    deleted when the edit is durable.
-// 4. Versions that no snapshot can see stay behind in memory; the table may even be none, if
-//    a memtable holds nothing but deletes and there is nothing to delete.
+// 1. Either step can fail, for example on a full disk, and is retried on the next call. A failed
+//    rewrite is abandoned and its file is deleted. A finished table is kept until its edit
+//    succeeds, or is written again if it cannot be read back. No data is lost, because the log is
+//    kept until the edit is durable.
+// 2. Each step waits until everything that it depends on is durable (docs/decisions/0004).
+// 3. The edit that adds the table also retires the logs that held its entries. Those logs are
+//    deleted once the edit is durable.
+// 4. Versions that no snapshot can see are dropped. A memtable that holds only tombstones with
+//    nothing to delete produces no table at all.
 
 import { assert } from '../base/assert.ts';
 import type { Health } from '../env/health.ts';
@@ -38,13 +38,13 @@ export interface FlusherParts {
   readonly tables: TableCache;
   readonly garbage: Garbage;
   readonly health: Health;
-  /** What readers can tell apart now. */
+  /** Returns the current snapshot stripes. */
   readonly strata: () => Strata;
 }
 
 export class Flusher {
   readonly #parts: FlusherParts;
-  /** Logs below this one hold only what is frozen or flushed. */
+  /** Logs numbered below this hold only frozen or flushed entries. */
   #logNumber = 0;
   /** The last sequence number in the frozen memtable. */
   #frozenSequence = 0;
@@ -63,14 +63,15 @@ export class Flusher {
   }
 
   /**
-   * False while an edit is not durable yet: a log or a table that came after it could outlive it
-   * in a power cut, and look like what is left of a database that lost its manifest.
+   * False while a manifest edit is not yet durable. A log or table created in that window could
+   * survive a power failure without the edit, and the database would appear to have lost its
+   * manifest.
    */
   get settled(): boolean {
     return this.#parts.manifest.settled;
   }
 
-  /** True when there is something to do, now. */
+  /** True when `step` can make progress. */
   get due(): boolean {
     return this.#parts.runs.frozen !== undefined && !this.#waits;
   }
@@ -85,8 +86,8 @@ export class Flusher {
   }
 
   /**
-   * Says that all entries of the memtable just frozen are in logs below `logNumber`, and that the
-   * last of them has `lastSequence`.
+   * Starts flushing the memtable that was just frozen. Its entries are in logs numbered below
+   * `logNumber`, and the last one has `lastSequence`.
    */
   begin(logNumber: number, lastSequence: number): void {
     assert(this.#parts.runs.frozen !== undefined, 'a memtable is frozen');
@@ -94,12 +95,15 @@ export class Flusher {
     this.#frozenSequence = lastSequence;
   }
 
-  /** Goes on with the flush at hand until it is done or waits. @throws FERRIS_NO_SPACE, FERRIS_IO */
+  /** Runs the current flush until it finishes or has to wait. @throws FERRIS_NO_SPACE, FERRIS_IO */
   finish(): void {
     while (this.step(EVERYTHING));
   }
 
-  /** A slice of the flush; true if more can be done now. @throws FERRIS_NO_SPACE, FERRIS_IO */
+  /**
+   * Runs one slice of the flush, and returns true if another can run immediately.
+   * @throws FERRIS_NO_SPACE, FERRIS_IO
+   */
   step(entriesMax: number): boolean {
     const memtable = this.#parts.runs.frozen;
     if (memtable !== undefined && !this.#waits) {
@@ -111,16 +115,19 @@ export class Flusher {
     return false;
   }
 
-  /** Gives up what is under way: the log still has it. After an edit of unknown outcome its table stays. */
+  /**
+   * Abandons any flush in progress, whose entries are still in the log. The table is kept if the
+   * outcome of its manifest edit is unknown.
+   */
   close(): void {
     if (this.#parts.health.mayWrite) this.#abandon();
     else this.#rewrite?.close();
   }
 
   /**
-   * True while what the next step relies on is not durable: the version, since a table may not
-   * outlive all that says that there is a database; the finished table and its name, since the
-   * edit that adds it may not outlive it.
+   * True while the next step depends on something that is not yet durable. The manifest must be
+   * durable before a table is created, and the table and its directory entry must be durable before
+   * the edit that adds it.
    */
   get #waits(): boolean {
     const { directoryDurable } = this.#parts.settings.files;
@@ -168,7 +175,7 @@ export class Flusher {
     return new Rewrite({
       files: settings.files,
       keeper,
-      takeNumber: () => table, // it is never cut
+      takeNumber: () => table, // a flush writes at most one table
       writer: writerOptions(settings, 0),
       tableBytes: Number.POSITIVE_INFINITY,
       grandparents: [],
@@ -176,12 +183,12 @@ export class Flusher {
     });
   }
 
-  /** The instant of a flush: the edit that adds the table also retires the logs. */
+  /** Commits the flush with a single edit that adds the table and retires the logs. */
   #install(memtable: Memtable, finished: readonly TableInfo[]): void {
     try {
       for (const info of finished) this.#parts.tables.open(info.number).touch();
     } catch (error) {
-      this.#abandon(); // a table that can't be read is no use, and is made again
+      this.#abandon(); // the next step writes the table again
       throw error;
     }
     const added = finished.map((info) => recordOf(info, 0));
@@ -201,7 +208,9 @@ export class Flusher {
     });
   }
 
-  /** Makes an edit; from now on other files are garbage. @throws FERRIS_NO_SPACE, FERRIS_IO */
+  /**
+   * Applies a manifest edit and recomputes the obsolete files. @throws FERRIS_NO_SPACE, FERRIS_IO
+   */
   commit(change: Change, flushed: boolean): void {
     const { health, manifest, runs, garbage } = this.#parts;
     health.guard(() => manifest.apply(change));

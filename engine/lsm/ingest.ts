@@ -1,23 +1,24 @@
-// An ingest: many entries that become part of a store at one instant, or not at all.
+// Bulk ingestion: adds many entries to a store atomically by writing tables directly.
 //
-//     entries, keys ascending --> [table] [table] [table]     files that nobody knows yet
+//     entries, keys ascending --> [table] [table] [table]     not yet in the manifest
 //                                          |
-//                       one manifest edit  v                  all of them are the database
+//                       one manifest edit  v                  all become part of the database
 //
-// 1. Nothing goes through the log or the memtable: tables are written beside the live ones, under
-//    numbers that no garbage collection touches. A crash leaves files that the next opening
-//    deletes, and none of the entries.
-// 2. All entries have one sequence number, so they are newer than all that was written before. It
-//    lies a little ahead of the store's, as writes go on meanwhile. If these overtake it, the
-//    tables are copied under a later one, while writers are held.
-// 3. Before the edit everything older is flushed, and the edit raises the version's sequence
-//    number to that of the entries: recovery expects the next log record behind it.
-// 4. A table goes to the deepest level where nothing lies over it or above it, and to level 0 as
-//    the newest else. While a compaction runs, whose output may come to lie anywhere: to level 0.
-// 5. Each step waits until what it relies on is durable (docs/decisions/0004).
+// 1. Entries bypass the log and the memtable. The new tables' file numbers are protected from
+//    obsolete-file deletion. After a crash, none of the entries are visible, and the next open
+//    deletes the files.
+// 2. All entries share one sequence number, which must be newer than all earlier writes. It is
+//    chosen ahead of the store's, because writes continue during the ingest. If those writes
+//    overtake it, the tables are rewritten with a later number while writers are blocked.
+// 3. All older entries are flushed before the edit. The edit raises the version's last sequence to
+//    the ingest's, because recovery expects the next log record to follow that number.
+// 4. Each table goes to the deepest level where neither that level nor any level above overlaps it,
+//    or else to level 0 as the newest table. During a compaction, whose output could land anywhere,
+//    it always goes to level 0.
+// 5. Each step waits until everything that it depends on is durable (docs/decisions/0004).
 //
-// RocksDB's IngestExternalFile does this with tables that were written elsewhere, and keeps the
-// sequence number of an ingested table beside it, not in it.
+// RocksDB's IngestExternalFile does the same with tables written elsewhere, and stores an ingested
+// table's sequence number separately from its entries.
 
 import { assert } from '../base/assert.ts';
 import { compareBytes } from '../base/bytes.ts';
@@ -37,47 +38,47 @@ import type { Store } from './store.ts';
 import { type TableInfo, TableWriter } from './table/writer.ts';
 import { TableCache } from './table-cache.ts';
 
-/** So many writes may be made during an ingest before it has to copy its tables. */
+/** Number of entries that can be written during an ingest before it must rewrite its tables. */
 const SEQUENCES_AHEAD = 1 << 17;
 
-/** Ingested tables are longer than others: many small ones in level 0 would hold writers back. */
+/** Size multiplier for ingested tables. Many small tables in level 0 would stall writers. */
 const TABLES_LONGER = 16;
 
 /** Entries copied between two yields. */
 const SLICE_ENTRIES = 4096;
 
-/** Why an installation pauses: for others to have a turn, or until something is durable. */
+/** The reason that `install` yields: to let other work run, or to wait for a sync. */
 export type Pause = 'slice' | 'until durable';
 
-/** What of a store an ingest works with. */
+/** The parts of a store that an ingest uses. */
 export interface IngestParts {
   readonly settings: Settings;
   readonly runs: Runs;
   readonly garbage: Garbage;
   readonly flusher: Flusher;
-  /** Says that the newest entry has this sequence number now. */
+  /** Sets the store's last sequence number. */
   readonly wrote: (sequence: number) => void;
 }
 
 export class Ingest {
   readonly #store: Store;
   readonly #parts: IngestParts;
-  /** Its own until they are the store's. */
+  /** A private table cache, used until the store owns the tables. */
   readonly #tables: TableCache;
   readonly #ahead: number;
   #sequence: number;
   #writer: TableWriter | undefined;
   #finished: TableInfo[] = [];
-  /** Of the tables begun and not given up. */
+  /** File numbers of the tables that were started and not abandoned. */
   readonly #numbers = new Set<number>();
   #entries = 0;
   #isBegun = false;
-  /** Its edit was tried: the tables may be part of the database. */
+  /** True once the edit was attempted, after which the tables may be part of the database. */
   #isTried = false;
 
   /**
-   * @param ahead how many writes may be made meanwhile without copying
-   * @throws FERRIS_CLOSED, FERRIS_IO when the store can't be written
+   * @param ahead the number of entries that can be written meanwhile without forcing a rewrite
+   * @throws FERRIS_CLOSED, FERRIS_IO if the store is not writable
    */
   constructor(store: Store, ahead = SEQUENCES_AHEAD) {
     this.#store = store;
@@ -89,20 +90,21 @@ export class Ingest {
   }
 
   /**
-   * True when entries can be added: a table must not outlive all that says that there is a
-   * database. False: ask again when something has become durable.
+   * True when entries can be added, which requires a durable manifest: a table must never survive a
+   * crash without one. If false, check again after the next sync completes.
    * @throws FERRIS_NO_SPACE, FERRIS_IO
    */
   get ready(): boolean {
     const { flusher } = this.#parts;
-    if (!this.#isBegun) flusher.commit({}, false); // now there is a manifest, if there was none
+    if (!this.#isBegun) flusher.commit({}, false); // creates the manifest if necessary
     this.#isBegun = true;
     return flusher.settled;
   }
 
   /**
-   * Adds the puts and expiring puts of a batch, whose keys go on where the last batch's ended.
-   * @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CORRUPTION (the bytes are no batch): call `abandon` then
+   * Adds a batch of puts and expiring puts, whose keys must follow those of the previous batch.
+   * After an error, call `abandon`.
+   * @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CORRUPTION if the batch is malformed
    */
   add(batch: Uint8Array): void {
     readBatch(batch, (kind, key, value) => {
@@ -112,8 +114,8 @@ export class Ingest {
   }
 
   /**
-   * Makes all that was added part of the database, and waits until that survives a power cut.
-   * Whoever drives it holds writers back meanwhile. @throws as `add`
+   * Commits the added entries and waits until they are durable. The caller must block writers until
+   * the generator finishes. Throws the same errors as `add`.
    */
   *install(): Generator<Pause, void, void> {
     this.#finishTable();
@@ -128,7 +130,7 @@ export class Ingest {
     while (!flusher.settled) yield 'until durable';
   }
 
-  /** Gives up, and deletes what was written; what is installed stays. */
+  /** Cancels the ingest and deletes its tables, unless they may have been installed. */
   abandon(): void {
     this.#writer?.abandon();
     this.#writer = undefined;
@@ -159,7 +161,7 @@ export class Ingest {
     syncNames(this.#parts.settings.files);
   }
 
-  /** The same tables again, with a sequence number that is newer than all others. */
+  /** Rewrites the tables with a sequence number that is newer than all others. */
   *#copy(): Generator<Pause, void, void> {
     const old = this.#finished.map(({ number }) => number);
     this.#finished = [];
@@ -187,24 +189,24 @@ export class Ingest {
     garbage.born(numbers);
   }
 
-  /** The instant at which all of it becomes part of the database. */
+  /** Adds all the tables to the database in one manifest edit. */
   #commit(): void {
     const { flusher, garbage } = this.#parts;
-    for (const { number } of this.#finished) this.#tables.open(number).touch(); // it can be read back
+    for (const { number } of this.#finished) this.#tables.open(number).touch(); // must be readable
     this.#tables.close();
     const added = this.#finished.map((info) => recordOf(info, this.#levelFor(info)));
     this.#isTried = true;
     try {
       flusher.commit({ added, lastSequence: this.#sequence }, false);
     } catch (error) {
-      if (isRefusal(error)) this.#isTried = false; // nothing has changed
+      if (isRefusal(error)) this.#isTried = false; // the edit was not applied
       throw error;
     }
     this.#parts.wrote(this.#sequence);
     garbage.born(this.#numbers);
   }
 
-  /** See (4). */
+  /** Chooses the level for a table (4). */
   #levelFor(info: TableInfo): number {
     if (this.#store.compaction.busy) return 0;
     const { version, release } = this.#store.pinTables();

@@ -1,23 +1,22 @@
-// A cursor over a level: its tables one after the other, as one run.
+// A cursor that concatenates the tables of a level into one sorted run.
 //
 //     level 2   [a-b][c--f][g-----n][p------z]
 //                      ^ the cursor is in one table at a time
 //
-// A table is entered when the walk or a seek comes to it, so a scan of a few keys opens
-// one table of a level, however many there are. Tables without point entries (they hold
-// range deletes alone) are walked over.
+// A table is opened only when the cursor reaches it, so a short scan opens one table per level,
+// regardless of the level's size. Tables that hold only range deletes are skipped.
 
 import { compareBytes } from '../base/bytes.ts';
 import type { KeyCursor } from './cursor.ts';
 import type { PointKind } from './entry.ts';
 import { firstAtOrAfter, type KeyBounds } from './levels.ts';
 
-/** What a level is made of. */
+/** A table within a level. */
 export interface LevelTable extends KeyBounds {
   cursor(): KeyCursor;
 }
 
-/** A place in a level whose tables are sorted and disjoint. A failed read leaves it invalid. */
+/** A cursor over sorted, disjoint tables. A failed read leaves it invalid. */
 export class LevelCursor implements KeyCursor {
   readonly #tables: readonly LevelTable[];
   #index = -1;
@@ -59,7 +58,7 @@ export class LevelCursor implements KeyCursor {
 
   seek(key: Uint8Array, sequence: number): void {
     this.#enter(firstAtOrAfter(this.#tables, key))?.seek(key, sequence);
-    // Where two tables touch, the versions of the key may lie in the second.
+    // If two tables share a boundary key, the key's versions may be in the second table.
     while (this.#isOff) this.#enter(this.#index + 1)?.seek(key, sequence);
   }
 
@@ -89,7 +88,7 @@ export class LevelCursor implements KeyCursor {
     return this.#table as KeyCursor;
   }
 
-  /** True when it is off an end of its table, and others may follow. */
+  /** True when the cursor has moved past either end of its current table. */
   get #isOff(): boolean {
     return this.#table !== undefined && !this.#table.valid;
   }
@@ -107,7 +106,9 @@ export class LevelCursor implements KeyCursor {
     while (this.#isOff) this.#enter(this.#index - 1)?.seekToLast();
   }
 
-  /** The cursor of table `index`; off either end there is none. */
+  /**
+   * Switches to table `index` and returns its cursor, or undefined if the index is out of range.
+   */
   #enter(index: number): KeyCursor | undefined {
     if (index === this.#index && this.#table !== undefined) return this.#table;
     const table = this.#tables[index];

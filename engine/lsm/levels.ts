@@ -1,25 +1,25 @@
-// Tables by key: which of a level's tables a key or a range concerns.
+// Finds the tables of a level that overlap a key or a range.
 //
-// Level 0 is looked through one by one. A deeper level is sorted, so a binary search
-// finds where to begin; see manifest/version.ts for why two of its tables may touch.
+// Level 0 is searched table by table. Deeper levels are sorted, so they use binary search. Adjacent
+// tables can share a boundary key; see manifest/version.ts.
 
 import { compareBytes, sharedPrefixBytes } from '../base/bytes.ts';
 import { countBelow, longHeadAt } from './table/key-prefixes.ts';
 
-/** What a table covers: both ends included. */
+/** The key range of a table. Both bounds are inclusive. */
 export interface KeyBounds {
   readonly smallestKey: Uint8Array;
   readonly largestKey: Uint8Array;
 }
 
-/** True when the two have a key in common, or touch. */
+/** Returns true if the ranges overlap, even if only at a boundary key. */
 export function overlaps(a: KeyBounds, b: KeyBounds): boolean {
   return (
     compareBytes(a.smallestKey, b.largestKey) <= 0 && compareBytes(b.smallestKey, a.largestKey) <= 0
   );
 }
 
-/** The bounds of all `tables` together. Give at least one. */
+/** Returns the combined key range of `tables`, which must not be empty. */
 export function boundsOf(tables: readonly KeyBounds[]): KeyBounds {
   let { smallestKey, largestKey } = tables[0] as KeyBounds;
   for (const table of tables) {
@@ -41,15 +41,21 @@ export function firstAtOrAfter(level: readonly KeyBounds[], key: Uint8Array): nu
   return low;
 }
 
-/** Tables that follow each other, for lookups: most keys are placed by their heads (table/key-prefixes.ts). */
+/**
+ * A sorted level prepared for lookups. Most keys are located by comparing fixed-size key prefixes
+ * (table/key-prefixes.ts) instead of whole keys.
+ */
 export class SortedTables<T extends KeyBounds> {
   readonly #tables: readonly T[];
-  /** What all their keys begin with. */
+  /** The prefix that all keys in the level share. */
   readonly #prefix: Uint8Array;
-  /** Of each table's smallest and largest key: a key with an odd number below it is in a table. */
+  /**
+   * The key prefix of each table's smallest and largest key, in order. A key is inside a table if
+   * an odd number of these are below its own prefix.
+   */
   readonly #heads: Float64Array;
 
-  /** Give at least one. */
+  /** @param tables must not be empty */
   constructor(tables: readonly T[]) {
     const ends = tables.flatMap(({ smallestKey, largestKey }) => [smallestKey, largestKey]);
     const first = ends[0] as Uint8Array;
@@ -59,7 +65,7 @@ export class SortedTables<T extends KeyBounds> {
     this.#heads = Float64Array.from(ends, (key) => longHeadAt(key, alikeBytes, key.length));
   }
 
-  /** Calls `ask` for each table that covers `key`, two if they touch there, until it says true. */
+  /** Visits each table that covers `key` (two at a shared boundary) until `visit` returns true. */
   ask(key: Uint8Array, ask: (table: T) => boolean): boolean {
     const tables = this.#tables;
     const alikeBytes = this.#prefix.length;

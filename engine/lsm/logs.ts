@@ -1,9 +1,9 @@
-// The logs of a store, as one: the log being written, and how one follows another.
+// Manages a store's write-ahead logs: appending, syncing and rotation.
 //
-// A log is begun by the first write that needs it, so opening a database creates
-// nothing. Its header says where the log before it ended; whatever debris a torn tail
-// left after that place is thereby void (docs/decisions/0002). Rotation syncs the old
-// log first: a log's records may rely on all of its predecessor.
+// A log is created by the first write that needs it, so opening a database creates no files. Each
+// log's header records where the previous log ended, which invalidates any torn tail after that
+// offset (docs/decisions/0002). Rotation syncs the old log first, because records in the new log
+// can depend on everything in the old one.
 
 import type { File } from '../env/files.ts';
 import { Durability } from './durability.ts';
@@ -22,7 +22,7 @@ export class Logs {
   readonly #recovered: RecoveryReport;
   readonly #durability: Durability;
   #log: LogWriter | undefined;
-  /** Logs that were left but are not known durable yet; only asynchronous files have any. */
+  /** Previous logs that are not yet durable. Only backends with asynchronous syncs have any. */
   #leaving: (LogWriter | File)[] = [];
   #syncs = 0;
   #bytes = 0;
@@ -39,19 +39,19 @@ export class Logs {
     this.advance();
   }
 
-  /** Writes up to this sequence number survive a power cut. */
+  /** Writes up to this sequence number survive a power failure. */
   get durableSequence(): number {
     return this.#durability.durableSequence;
   }
 
-  /** Bytes in the current log; 0 when none is begun. */
+  /** Size of the current log in bytes, or 0 if there is none yet. */
   get size(): number {
     return this.#log?.size ?? 0;
   }
 
   /**
-   * Syncs and leaves the current log; the next one begins. Returns its number.
-   * @throws FERRIS_NO_SPACE (the current log goes on), FERRIS_IO
+   * Syncs the current log and starts a new one. Returns the new log's file number.
+   * @throws FERRIS_NO_SPACE (the current log stays in use), FERRIS_IO
    */
   rotate(): number {
     const old = this.#log;
@@ -64,8 +64,8 @@ export class Logs {
   }
 
   /**
-   * One append for all payloads, and a sync if the mode asks for it now.
-   * `lastSequence` is that of the last entry in them.
+   * Writes all payloads with one append, then syncs if the mode requires it.
+   * @param lastSequence the sequence number of the last entry in the payloads
    * @throws FERRIS_NO_SPACE (nothing was appended), FERRIS_IO
    */
   append(payloads: readonly Uint8Array[], lastSequence: number, sync: SyncMode): void {
@@ -83,7 +83,7 @@ export class Logs {
       this.sync();
   }
 
-  /** Asks that the current log be durable as far as it is written. @throws FERRIS_IO */
+  /** Requests a sync of everything written to the current log. @throws FERRIS_IO */
   sync(): void {
     const log = this.#log;
     if (log === undefined || log.syncRequestedBytes === log.size) return;
@@ -92,7 +92,7 @@ export class Logs {
     this.advance();
   }
 
-  /** Looks at the watermarks again, and lets go of logs that need no more looking at. */
+  /** Updates and returns the durable sequence, and closes previous logs that are now durable. */
   advance(): number {
     const durable = this.#durability.advance();
     if (this.#leaving.length > 0) this.#leaving = this.#leaving.filter(isStillVolatile);
@@ -108,7 +108,7 @@ export class Logs {
     for (const log of this.#leaving) log.close();
   }
 
-  /** Makes sure there is a log to append to, and a manifest before the first one. */
+  /** Returns the current log, creating it and the manifest if necessary. */
   #begin(): LogWriter {
     if (this.#log !== undefined) return this.#log;
     if (this.#manifest.number === 0) this.#manifest.apply({});

@@ -1,14 +1,14 @@
-// A lookup: one key, as of one sequence number, through the runs from the newest down.
+// Point lookups: reads one key as of a sequence number, searching runs from newest to oldest.
 //
 //     run          found                   so far
 //     memtable     merge +3                 [+3]
 //     table 9      merge +1, then put 5     [+3, +1] on 5      done: 9
-//     table 4      (not asked)
+//     table 4      (not read)
 //
-// It ends at the first put or delete, and at the first run with a range delete over the
-// key: what older runs hold is older than that (docs/decisions/0007).
+// The search ends at the first put or delete. It also ends at the first run with a range delete
+// that covers the key, because everything in older runs predates it (docs/decisions/0007).
 //
-// One object serves all lookups of a store, so that a `get` makes nothing but its answer.
+// A store reuses one `Lookup` for all reads, so a `get` allocates only its result.
 
 import { EMPTY_BYTES } from '../base/bytes.ts';
 import type { Clock } from '../env/clock.ts';
@@ -18,7 +18,7 @@ import { expiringValue, isExpired } from './expiry.ts';
 import { fold, type UserMerge } from './operators.ts';
 import { MemtableRun, type Run, type RunSet, TableRun } from './runs.ts';
 
-/** Where the answer was found. */
+/** The source of a lookup's result. */
 export type FoundIn = 'memtable' | 'frozen' | 'table' | 'deleted' | 'nowhere';
 
 export class Lookup {
@@ -31,11 +31,11 @@ export class Lookup {
   #sequence = 0;
   /** Entries with lower sequence numbers than this are deleted by a range delete. */
   #covered = 0;
-  /** Newest first; undefined, as nearly always, when there are none. */
+  /** Merge operands, newest first. Undefined in the common case that there are none. */
   #operands: Uint8Array[] | undefined;
   #base: Uint8Array | undefined;
   #run: Run | undefined;
-  /** Of the last entry that the run at hand has given. */
+  /** The kind of the last entry found in the current run. */
   #kind: PointKind | undefined;
 
   constructor(clock: Clock, merge: UserMerge | undefined, trace?: Trace) {
@@ -45,8 +45,8 @@ export class Lookup {
   }
 
   /**
-   * The value of `key` at or below `sequence`, a view; undefined when there is none.
-   * @throws FERRIS_CORRUPTION, FERRIS_IO, FERRIS_INVALID_ARGUMENT and FERRIS_UNSUPPORTED as `fold` does
+   * Returns a view of the value of `key` as of `sequence`, or undefined if there is none.
+   * @throws FERRIS_CORRUPTION, FERRIS_IO; FERRIS_INVALID_ARGUMENT or FERRIS_UNSUPPORTED from `fold`
    */
   get(set: RunSet, key: Uint8Array, sequence: number): Uint8Array | undefined {
     this.#key = key;
@@ -55,7 +55,7 @@ export class Lookup {
     this.#operands = undefined;
     this.#base = undefined;
     this.#run = undefined;
-    // Who traces sees an empty memtable asked, too.
+    // When tracing, search even an empty memtable so that the step appears in the trace.
     const skipsMemtable = set.memtable.isEmpty && this.#trace === undefined;
     if (skipsMemtable || !this.#look(set.memtable)) set.walkBelow(key, this.#ask);
     const operands = this.#operands as Uint8Array[] | undefined; // `walk` may have set it
@@ -63,7 +63,7 @@ export class Lookup {
     return fold(key, this.#base, operands.reverse(), this.#merge);
   }
 
-  /** Where the last `get` found its answer, in `set`. */
+  /** Reports where in `set` the last `get` found its result. */
   foundIn(set: RunSet, value: Uint8Array | undefined): FoundIn {
     if (this.#run === undefined) return 'nowhere';
     if (value === undefined) return 'deleted';
@@ -71,7 +71,7 @@ export class Lookup {
     return this.#run === set.memtable ? 'memtable' : 'frozen';
   }
 
-  /** True when nothing older matters any more. */
+  /** Searches one run. Returns true if older runs cannot affect the result. */
   #look(run: Run): boolean {
     this.#kind = undefined;
     const ends = this.#lookInto(run);

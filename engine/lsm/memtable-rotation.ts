@@ -1,10 +1,10 @@
-// The turnover: a memtable and its log give way to new ones.
+// Memtable rotation: replaces a full memtable and its log with new ones.
 //
 //     memtable 1, log 3  --freeze-->  memtable 2, log 5     the old pair waits for its flush
 //
-// A memtable and a log begin together, so a log holds what its memtable holds, and both can go
-// when that is in a table. A log that grows long before its memtable is full (one key, written
-// again and again) is followed by another one for the same memtable.
+// A new memtable starts with a new log, so the two hold the same entries and both can be dropped
+// after the flush. If the log reaches its size limit before the memtable does, only the log is
+// rotated, and the memtable then has several logs.
 
 import { isFerrisError } from '../base/errors.ts';
 import type { Health } from '../env/health.ts';
@@ -14,7 +14,7 @@ import type { Settings } from './options.ts';
 import { newMemtable } from './recover-store.ts';
 import type { Runs } from './runs.ts';
 
-/** Closing leaves at most about this much to replay: a few milliseconds. */
+/** Closing flushes a memtable of this size or more, which limits replay to a few milliseconds. */
 const REPLAY_BYTES_MAX = 1 << 18;
 
 export interface TurnoverParts {
@@ -35,8 +35,8 @@ export class Turnover {
   }
 
   /**
-   * Before a write. Where files are durable only later this may have to wait; then the memtable and
-   * its log grow on. @throws FERRIS_NO_SPACE, FERRIS_IO
+   * Rotates the memtable or the log before a write, if either is full. With asynchronous syncs,
+   * rotation may have to wait, and both then keep growing. @throws FERRIS_NO_SPACE, FERRIS_IO
    */
   makeRoom(): void {
     const { settings, runs, logs, flusher, health } = this.#parts;
@@ -55,7 +55,7 @@ export class Turnover {
     return flusher.due && runs.memtable.approximateBytes >= settings.current.memtableBytes;
   }
 
-  /** As `Store.flush`. */
+  /** Implements `Store.flush`. */
   flush(upTo: number): boolean {
     const { flusher } = this.#parts;
     flusher.finish();
@@ -66,7 +66,7 @@ export class Turnover {
     return flusher.flushedSequence >= upTo;
   }
 
-  /** Before closing: a courtesy to the next opening. Where it fails, the log has everything. */
+  /** Flushes before closing to speed up the next open. On failure, the log still has the data. */
   flushLongLog(): void {
     const { runs, health, lastSequence } = this.#parts;
     if (runs.memtable.approximateBytes < REPLAY_BYTES_MAX || !health.mayWrite) return;
@@ -77,7 +77,7 @@ export class Turnover {
     }
   }
 
-  /** Every entry goes into a table and a new log begins; older logs are no longer needed. */
+  /** Flushes all entries and starts a new log, so that no existing log is needed again. */
   leaveLogsBehind(): void {
     const { runs, logs, flusher, health } = this.#parts;
     const { memtable } = runs;
@@ -86,7 +86,7 @@ export class Turnover {
     flusher.finish();
   }
 
-  /** The memtable becomes the frozen one; a new log begins with the new memtable. */
+  /** Freezes the memtable, and starts a new memtable and a new log. */
   #freeze(): void {
     const { settings, runs, logs, flusher, health, lastSequence } = this.#parts;
     const next = newMemtable(settings, runs.memtable.number + 1);

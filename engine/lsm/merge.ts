@@ -1,15 +1,17 @@
-// A merge of cursors: many sorted runs seen as one.
+// The merging cursor, which presents several sorted runs as one.
 //
 //     memtable   a9        d7
 //     table 5         c4   d2
 //     table 3    a1   c1        f1
 //                a9 a1 c4 c1 d7 d2 f1      key ascending, newest version first
 //
-// The runs are few (memtables, tables of level 0, deeper levels), so they stand in a line, in the order
-// of their entries. After a step the first one falls back to its place. As long as it stays the first,
-// which is most of the time when one level holds nearly everything, a step costs one comparison.
-// Sequence numbers are unique, so only a repair meets equal entries: the earlier run's comes first.
-// Turning round in the middle repositions every other run, which costs a seek each.
+// There are few runs (memtables, level 0 tables and deeper levels), so they are kept in an array
+// sorted by their current entries instead of in a heap. After a step, the leading run is moved to
+// its new position. When one level holds most of the data, that run usually stays in the lead, and
+// a step costs one comparison.
+//
+// Sequence numbers are unique, so equal entries occur only during repair, where the earlier run
+// wins. Changing direction costs one seek in every other run.
 
 import { compareBytes } from '../base/bytes.ts';
 import type { Cursor } from './cursor.ts';
@@ -18,7 +20,7 @@ import type { PointKind } from './entry.ts';
 /** One cursor over all entries of `runs`. */
 export class MergeCursor implements Cursor {
   readonly #runs: readonly Cursor[];
-  /** The runs that have an entry, in this direction; the current one is the last of the array. */
+  /** The valid runs, sorted for the current direction. The leading run is the last element. */
   #line: Cursor[] = [];
   #current: Cursor | undefined;
   #forward = true;
@@ -93,7 +95,7 @@ export class MergeCursor implements Cursor {
     for (const run of this.#runs) if (run !== this.#current) reposition(run);
   }
 
-  /** Puts the runs in line for this direction. Call it when runs were moved. */
+  /** Sorts the runs for the given direction. Call it after moving any run directly. */
   settle(forward: boolean): void {
     this.#forward = forward;
     this.#line = [];
@@ -103,7 +105,7 @@ export class MergeCursor implements Cursor {
     }
   }
 
-  /** `run`, at the head of the line, falls back to its place, or leaves if it has ended. */
+  /** Moves the leading run to its sorted position, or removes it if it is exhausted. */
   #place(run: Cursor): void {
     const line = this.#line;
     if (run.valid) {

@@ -1,9 +1,9 @@
-// Garbage: files that nobody needs, and when they may go.
+// Finds and deletes obsolete files.
 //
-// Whether a file is needed follows from the manifest: a log from its log number on, a table of
-// the version, the manifest itself. Beside those stay the tables that a scan still reads, and
-// those that are being written. Everything else may go, once the version that doesn't need it
-// is durable: a deletion may become durable by itself, at any time.
+// The manifest determines which files are live: the logs from its log number up, the tables of the
+// current version, and the manifest file itself. Tables that are pinned by a reader or still being
+// written are also kept. Any other file is deleted, but only once the version that made it obsolete
+// is durable, because a deletion can reach the disk at any time.
 
 import { isFerrisError } from '../base/errors.ts';
 import { parseFileName } from './file-names.ts';
@@ -17,7 +17,7 @@ export class Garbage {
   readonly #manifest: Manifest;
   readonly #runs: Runs;
   readonly #tables: TableCache;
-  /** Numbers of tables that are being written, or wait for their edit. */
+  /** File numbers of tables that are being written or are waiting for their manifest edit. */
   readonly #unborn = new Set<number>();
   #names: readonly string[] = [];
 
@@ -29,24 +29,24 @@ export class Garbage {
     this.collect();
   }
 
-  /** A number for a table that is about to be written; see `born`. */
+  /** Allocates a table's file number and protects the file until `releaseTableNumbers`. */
   takeTableNumber(): number {
     const number = this.#manifest.takeFileNumber();
     this.#unborn.add(number);
     return number;
   }
 
-  /** Says that these tables are in the version, or given up. */
+  /** Stops protecting tables that have been added to the version or abandoned. */
   born(numbers: Iterable<number>): void {
     for (const number of numbers) this.#unborn.delete(number);
   }
 
-  /** Looks which files nobody needs. Call it when the version, or what scans hold, has changed. */
+  /** Recomputes the obsolete files. Call it when the version or the pinned tables change. */
   collect(): void {
     this.#names = this.#obsolete();
   }
 
-  /** Deletes what may go. What can't be deleted now is tried again at the next call. */
+  /** Deletes the obsolete files if that is safe. Failed deletions are retried on the next call. */
   reap(): void {
     if (this.#names.length > 0 && this.#manifest.settled)
       this.#names = this.#names.filter((name) => !this.#delete(name));
@@ -54,7 +54,8 @@ export class Garbage {
 
   #obsolete(): string[] {
     const manifest = this.#manifest;
-    // A damaged superblock may have named a newer version: keep everything until it is replaced.
+    // A corrupt superblock may have pointed to a newer version, so keep all files until it is
+    // replaced.
     if (manifest.damagedSlots.length > 0 || manifest.number === 0) return [];
     const inUse = this.#runs.numbersInUse();
     const { logNumber } = manifest.version;
@@ -66,7 +67,7 @@ export class Garbage {
     });
   }
 
-  /** True when the file is gone; a deletion that fails is no more than a file too many. */
+  /** Returns true if the file is gone. A failed deletion is harmless and only wastes space. */
   #delete(name: string): boolean {
     const { files, trace } = this.#settings;
     try {

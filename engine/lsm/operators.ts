@@ -1,32 +1,33 @@
-// Merge operators: changes that are written without reading what they change.
+// Merge operators, which update a value without reading it first.
 //
 //     merge value:   operator id u8 | operand
 //
 //     put n 10      add n 5      add n 1          a read folds:  10 -> 15 -> 16
 //
-// 1. The built-in ones (FoundationDB's atomic operations) work on unsigned little-endian
-//    integers as wide as the operand. A longer value below is cut to that width, a shorter
-//    one is padded with zeros, and `add` wraps. Where there is no value, there are zeros;
-//    for `and` and `min` the operand itself.
-// 2. They are associative: two neighbors of the same operator and width can be combined
-//    before anybody knows what lies below (`combine`), so a chain in a table can be short.
-// 3. Operator 0 is the user's own function, given when the store is opened. It must be pure:
-//    it runs again whenever a chain is read.
+// 1. The built-in operators are FoundationDB's atomic operations. They work on unsigned
+//    little-endian integers of the operand's width. A longer existing value is truncated, a shorter
+//    one is padded with zeros, and `add` wraps on overflow. A missing value counts as zero, except
+//    that `and` and `min` then yield the operand.
+// 2. The built-in operators are associative. Adjacent merges with the same operator and width can
+//    be combined without the base value (`combine`), which keeps merge chains in tables short.
+// 3. Operator 0 is a user-defined function, passed when the store is opened. It must be pure,
+//    because it runs again on every read of the chain.
 //
-// The names and the idea of folding on read and in compaction are RocksDB's (merge operator).
+// The terminology, and the idea of folding during reads and compactions, come from RocksDB.
 
 import { copyOf, EMPTY_BYTES, isBytes, show } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 
-/** The built-in operators and their numbers on the disk; 'own' is the user's function. */
+/** The operators and their on-disk IDs. 'own' is the user-defined function. */
 export const OPERATORS = { own: 0, add: 1, and: 2, or: 3, xor: 4, min: 5, max: 6 } as const;
 
 /** Names a merge operator. */
 export type OperatorName = keyof typeof OPERATORS;
 
 /**
- * A merge function of the user's own: what `key` holds after `operand`, when `base` is what it
- * held before (undefined: nothing). It must give the same for the same, and change neither.
+ * A user-defined merge function. Returns the value of `key` after applying `operand` to `base`,
+ * which is undefined if the key had no value. It must be deterministic and must not modify its
+ * arguments.
  */
 export type UserMerge = (
   key: Uint8Array,
@@ -36,7 +37,7 @@ export type UserMerge = (
 
 const { add: ADD, and: AND, or: OR, xor: XOR, min: MIN, max: MAX, own: OWN } = OPERATORS;
 
-/** The number of an operator. @throws FERRIS_INVALID_ARGUMENT when there is none of that name */
+/** Returns the ID of an operator. @throws FERRIS_INVALID_ARGUMENT if the name is unknown */
 export function operatorId(name: OperatorName): number {
   if (Object.hasOwn(OPERATORS, name)) return OPERATORS[name];
   const names = Object.keys(OPERATORS).join(', ');
@@ -44,17 +45,17 @@ export function operatorId(name: OperatorName): number {
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
-/** False for the user's function, and for operators of a later version. */
+/** Returns false for the user-defined operator and for IDs from newer releases. */
 export function isBuiltIn(id: number): boolean {
   return id >= ADD && id <= MAX;
 }
 
-/** The name of an operator, for messages and pictures. */
+/** Returns the name of an operator, for messages and figures. */
 export function operatorName(id: number): string {
   return nameOf(id) ?? `operator ${id}`;
 }
 
-/** The operator of a merge value. @throws FERRIS_UNSUPPORTED, FERRIS_CORRUPTION as `fold` does */
+/** Returns the operator of a merge value. @throws FERRIS_UNSUPPORTED, FERRIS_CORRUPTION */
 export function operatorNameOf(merge: Uint8Array): OperatorName {
   const id = idOf(merge);
   const name = nameOf(id);
@@ -68,13 +69,13 @@ function nameOf(id: number): OperatorName | undefined {
 }
 
 /**
- * What `key` holds after a chain of merges.
+ * Applies a chain of merges and returns the resulting value of `key`.
  *
- * @param base what lies below the chain; undefined when that is nothing or a delete
- * @param merges values of merge entries (operator id, operand), the oldest first
- * @throws FERRIS_INVALID_ARGUMENT when one of them needs the user's function and that is missing,
- *   throws, or returns no bytes; FERRIS_UNSUPPORTED for an operator of a later version;
- *   FERRIS_CORRUPTION for a merge value without its operator
+ * @param base the value below the chain, or undefined if the key was absent or deleted
+ * @param merges the values of the merge entries (operator ID and operand), oldest first
+ * @throws FERRIS_INVALID_ARGUMENT if the user-defined function is needed and is missing, throws, or
+ *   does not return bytes; FERRIS_UNSUPPORTED for an operator from a newer release;
+ *   FERRIS_CORRUPTION for a merge value with no operator ID
  */
 export function fold(
   key: Uint8Array,
@@ -93,8 +94,8 @@ export function fold(
 }
 
 /**
- * Two neighboring merge values as one, or undefined when they can't be joined without knowing
- * what lies below: different operators, different widths, or the user's own.
+ * Combines two adjacent merge values (RocksDB's partial merge). Returns undefined if that needs the
+ * base value, because the operators or widths differ or the operator is user-defined.
  */
 export function combine(older: Uint8Array, newer: Uint8Array): Uint8Array | undefined {
   const id = idOf(older);
@@ -112,7 +113,7 @@ function idOf(merge: Uint8Array): number {
   throw new FerrisError('FERRIS_CORRUPTION', 'a merge has no operator; its bytes are damaged');
 }
 
-/** A new array as wide as the operand. */
+/** Returns the result in a new array of the operand's width. */
 function applyBuiltIn(
   id: number,
   base: Uint8Array | undefined,
@@ -121,7 +122,7 @@ function applyBuiltIn(
   const value = new Uint8Array(operand.length);
   if (base === undefined) {
     if (id < ADD || id > MAX) throw unknownOperator(id);
-    value.set(operand); // with zeros below, add, or, xor and max give the operand too
+    value.set(operand); // with no base value, every operator yields the operand
     return value;
   }
   value.set(base.length > value.length ? base.subarray(0, value.length) : base);
@@ -160,7 +161,7 @@ function addInto(value: Uint8Array, operand: Uint8Array): void {
   }
 }
 
-/** As unsigned little-endian integers of the same width. */
+/** Compares two unsigned little-endian integers of the same width. */
 function compareNumbers(a: Uint8Array, b: Uint8Array): number {
   for (let i = a.length - 1; i >= 0; i--) {
     const difference = byte(a, i) - byte(b, i);
@@ -188,7 +189,7 @@ function applyOwn(
   } catch (error) {
     throw ownFails(key, `threw (${String(error)}); it must return a value for any input`, error);
   }
-  // A copy: it may be the operand's memory, which is the store's, or some that is used again.
+  // Copy the result, which may alias the store's memory or a buffer that the function reuses.
   if (isBytes(merged)) return copyOf(merged);
   const kind = merged === null ? 'null' : typeof merged;
   throw ownFails(key, `returned ${kind}; it must return a Uint8Array`);

@@ -1,4 +1,4 @@
-// What a store can be told when it is opened, and what it assumes otherwise.
+// Store options, with their defaults and validation.
 
 import { FerrisError } from '../base/errors.ts';
 import { type Clock, fixedClock } from '../env/clock.ts';
@@ -12,78 +12,89 @@ import type { TableWriterOptions } from './table/writer.ts';
 import { RECOVERY_MODE_NAMES, type RecoveryMode } from './wal/recovery-report.ts';
 
 /**
- * When a write is acknowledged.
+ * Controls when a write is acknowledged.
  *
- * - `full`: when it would survive a power cut.
- * - `normal`: at once; the log is synced every `syncEveryBytes` and when it rotates,
- *   so a power cut loses only the last moments, never something in the middle.
- * - `none`: at once; only rotation, flush and close sync.
+ * - `full`: once the write would survive a power failure.
+ * - `normal`: immediately. The log is synced every `syncEveryBytes` and on rotation, so a power
+ *   failure loses only the most recent writes.
+ * - `none`: immediately. The log is synced only on rotation, flush and close.
  *
- * In every mode what survives is a prefix of the writes, each batch whole. The end of the process
- * or of the page takes none, with two exceptions for `normal` and `none`. On OPFS, up to 64 KiB of
- * those that the running task has made. On IndexedDB, those of the last moment, if a tab crashes or
- * the store runs in a worker; see docs/decisions/0014.
+ * In every mode, recovery yields a prefix of the writes, and batches are atomic. Ending the process
+ * or page loses no writes, with two exceptions in the `normal` and `none` modes. On OPFS, up to 64
+ * KiB written by the current task can be lost. On IndexedDB, the most recent writes can be lost if
+ * the tab crashes or the store runs in a worker. See docs/decisions/0014.
  */
 export type SyncMode = 'none' | 'normal' | 'full';
 export const SYNC_MODES: readonly SyncMode[] = ['none', 'normal', 'full'];
 
-/** What can be changed while a store is open; see `Store.setOptions`. */
+/** Options that can be changed while a store is open; see `Store.setOptions`. */
 export interface TuningOptions {
-  /** Default for writes that don't say. Default 'full'. */
+  /** Sync mode for writes that do not specify one. Default 'full'. */
   readonly sync?: SyncMode | undefined;
-  /** A memtable of this size is frozen and flushed. Default 4 MiB. */
+  /** Size at which the memtable is frozen and flushed. Default 4 MiB. */
   readonly memtableBytes?: number | undefined;
-  /** A log of this size is followed by a new one. Default 16 MiB. */
+  /** Size at which the write-ahead log is rotated. Default 16 MiB. */
   readonly logBytes?: number | undefined;
-  /** With sync 'normal', how much may be unsynced. Default 1 MiB. */
+  /** Bytes written to the log between syncs when `sync` is 'normal'. Default 1 MiB. */
   readonly syncEveryBytes?: number | undefined;
-  /** Largest data block of a table. Default 4 KiB. */
+  /** Target size of a table's data blocks, before compression. Default 4 KiB. */
   readonly blockBytes?: number | undefined;
-  /** Bits of bloom filter for each key of a table. Default 10: about 1 false positive in 100. */
+  /** Bloom filter bits per key. Default 10, which gives about 1% false positives. */
   readonly bloomBitsPerKey?: number | undefined;
-  /** How blocks of new tables are compressed; a list says it by level, its last for the rest. Default 'none'. */
+  /**
+   * Compression for the blocks of new tables. A list sets one codec per level, and its last element
+   * applies to all deeper levels. Default 'none'.
+   */
   readonly codec?: Codec | readonly Codec[] | undefined;
-  /** How tables are merged: 'leveled' (the default), 'tiered', or 'none': only when asked to. */
+  /** Compaction policy: 'leveled', 'tiered', or 'none' for manual only. Default 'leveled'. */
   readonly compaction?: CompactionName | undefined;
-  /** So many tables in level 0 (tiered: so many runs) are compacted. Default 4. */
+  /** Number of level 0 tables (sorted runs, if tiered) that triggers a compaction. Default 4. */
   readonly level0Tables?: number | undefined;
-  /** What level 1 holds before it is compacted. Default 16 MiB. */
+  /** Target size of level 1, above which it is compacted. Default 16 MiB. */
   readonly levelBytes?: number | undefined;
-  /** How many times more than the level above each deeper level holds. Default 10. */
+  /** Size ratio between each deeper level and the level above it. Default 10. */
   readonly levelFanout?: number | undefined;
-  /** Compaction cuts its tables at this size. Default 4 MiB. */
+  /** Target size of the tables that compaction writes. Default 4 MiB. */
   readonly tableBytes?: number | undefined;
-  /** From so many tables in level 0 on (tiered: runs), a write does a share of compaction first. Default 8. */
+  /**
+   * Number of level 0 tables (sorted runs, if tiered) at which writes are slowed down so that
+   * compaction can catch up. Default 8.
+   */
   readonly slowdownTables?: number | undefined;
-  /** At so many it finishes compactions first. Default 16. */
+  /**
+   * Number of level 0 tables (sorted runs, if tiered) at which writes stop until compaction catches
+   * up. Default 16.
+   */
   readonly stopTables?: number | undefined;
 }
 
 export interface StoreOptions extends TuningOptions {
   readonly files: Files;
-  /** For creation times in file headers, and for what expires. Default: a clock that stands at 0. */
+  /** Time source for expiry and for creation times in file headers. Default: a clock fixed at 0. */
   readonly clock?: Clock | undefined;
   readonly trace?: Trace | undefined;
-  /** Seeds the skip lists' coin flips. Default 1. */
+  /** Seed for the random node heights in skip lists. Default 1. */
   readonly seed?: number | undefined;
-  /** How damage in the logs is treated. Default 'tolerate-torn-tail'. */
+  /** Policy for corrupt log records during recovery. Default 'tolerate-torn-tail'. */
   readonly recovery?: RecoveryMode | undefined;
-  /** What decoded blocks may take in memory. Default 32 MiB; 0 keeps none. */
+  /** Capacity of the cache of decoded blocks, or 0 to disable it. Default 32 MiB. */
   readonly blockCacheBytes?: number | undefined;
-  /** How many tables are open at once. Default 256. */
+  /** Maximum number of table files open at once. Default 256. */
   readonly openTablesMax?: number | undefined;
   /**
-   * Somebody calls `work` between writes and heeds `pressure`. Writers then do no share of
-   * compactions themselves. Default false.
+   * Set this if the caller runs `work` between writes and throttles them according to `pressure`.
+   * Writes then do no compaction work themselves. Default false.
    */
   readonly driven?: boolean | undefined;
-  /** Your own merge operator: see operators.ts. */
+  /** A user-defined merge operator, applied by merges with the operator 'own'. */
   readonly merge?: UserMerge | undefined;
-  /** Asked of puts that no snapshot sees, when they are compacted: 'remove' lets them go. */
+  /**
+   * Called during compaction for each put that no snapshot can see. Return 'remove' to delete it.
+   */
   readonly compactionFilter?: CompactionFilter | undefined;
 }
 
-/** Tuning options with nothing left open. */
+/** Tuning options with all defaults filled in. */
 export interface Tuning extends CompactionSizes {
   readonly sync: SyncMode;
   readonly memtableBytes: number;
@@ -146,7 +157,7 @@ export function settingsOf(options: StoreOptions): Settings {
   };
 }
 
-/** `tuning` with what `options` say instead. @throws FERRIS_INVALID_ARGUMENT for a value out of range */
+/** Returns `tuning` overridden by `options`. @throws FERRIS_INVALID_ARGUMENT if out of range */
 export function tuned(tuning: Tuning, options: TuningOptions): Tuning {
   const size = (name: keyof typeof RANGES): number => {
     const [low, high] = RANGES[name];
@@ -173,7 +184,7 @@ export function tuned(tuning: Tuning, options: TuningOptions): Tuning {
   throw invalid('level0Tables, slowdownTables and stopTables must be in ascending order');
 }
 
-/** What a table writer is told for a table of `level`. */
+/** Returns the writer options for a table in `level`. */
 export function writerOptions(
   { current, clock, trace }: Settings,
   level: number,
@@ -185,7 +196,7 @@ export function writerOptions(
 
 const COMPACTIONS: readonly CompactionName[] = ['leveled', 'tiered', 'none'];
 
-/** Least and greatest value of each size. */
+/** Minimum and maximum of each numeric option. */
 const RANGES = {
   memtableBytes: [1 << 8, 1 << 30],
   logBytes: [1 << 8, 1 << 30],

@@ -1,15 +1,16 @@
-// A scan's way past what range deletes hide: a seek in each run, not a step for each entry.
+// Lets a scan skip a deleted range with one seek per run instead of one step per entry.
 //
 //     memtable        [  . . . . . delete . . . . . )   s        newest first
 //     level 0      b  |  d       m                  |      u
 //     level 1    a    |  c e g h i j k l n p q r    |    t   v
 //                        ^ from here                 ^ to here
 //
-// 1. What a run deletes is older in every run below it (runs.ts, 1), so all of these may go to the
-//    end of the range at once. Runs above may have newer entries, and stay where they are.
-// 2. In the run itself, newer and older entries lie side by side. A memtable's cursor knows how to
-//    pass the older ones quickly. A table has hardly any: whoever wrote it left them out.
-// 3. A seek costs as much as some tens of steps, so the scan takes a few of those first.
+// 1. Everything in the runs below a range delete is older than the delete (runs.ts, 1), so those
+//    runs can seek straight to the end of the range. Runs above it may hold newer entries, and are
+//    not moved.
+// 2. The run that holds the range delete can mix newer and older entries. A memtable cursor can
+//    skip the older ones quickly. A table has few, because flushes and compactions drop them.
+// 3. A seek costs as much as a few dozen steps, so the scan first steps through several keys.
 
 import { compareBytes } from '../base/bytes.ts';
 import type { Cursor } from './cursor.ts';
@@ -17,14 +18,14 @@ import { SEQUENCE_MAX } from './entry.ts';
 import { MergeCursor } from './merge.ts';
 import type { RangeDelete } from './range-deletes.ts';
 
-/** So many keys in a row must have been hidden. */
+/** Number of consecutive hidden keys after which a scan skips ahead. */
 export const HIDDEN_KEYS_MIN = 16;
 
-/** A run, as a scan that began at one moment has it. */
+/** A run as seen by one scan. */
 export interface ScannedRun {
-  /** Absent where it has no point entries. */
+  /** Undefined if the run has no point entries. */
   readonly cursor: Cursor | undefined;
-  /** What its range deletes, up to a sequence number, take around a key. */
+  /** Returns the run's deleted range that covers `key` as of `sequence`, if any. */
   covered(key: Uint8Array, sequence: number): RangeDelete | undefined;
 }
 
@@ -32,15 +33,15 @@ export class DeletedStretches {
   readonly #runs: readonly ScannedRun[];
   readonly #entries: Cursor;
 
-  /** @param entries the merge of the runs' cursors, or the only one */
+  /** @param entries the merge of the runs' cursors, or the cursor itself if there is only one */
   constructor(newestFirst: readonly ScannedRun[], entries: Cursor) {
     this.#runs = newestFirst;
     this.#entries = entries;
   }
 
   /**
-   * Moves each run out of what is deleted around `key`, as of `sequence`. All of them stand at the
-   * key or, in this direction, behind it.
+   * Moves each run past the deleted range around `key`, as of `sequence`. Every cursor must be at
+   * or past the key in the scan direction.
    */
   pass(key: Uint8Array, sequence: number, reverse: boolean): void {
     let goal: Uint8Array | undefined;
@@ -58,14 +59,14 @@ export class DeletedStretches {
   }
 }
 
-/** To the first entry at or after `goal`, in reverse to the last before it; never back. */
+/** Seeks to the first entry at or after `goal` (in reverse, the last before it), but never back. */
 function seekOn(cursor: Cursor, goal: Uint8Array, reverse: boolean): void {
   if (!isBefore(cursor, goal, reverse)) return;
   if (reverse) cursor.seekBefore(goal, SEQUENCE_MAX);
   else cursor.seek(goal, SEQUENCE_MAX);
 }
 
-/** Whether it has to go on, in this direction, to get to `goal`. */
+/** Returns true if the cursor has not yet reached `goal` in the scan direction. */
 function isBefore(cursor: Cursor, goal: Uint8Array, reverse: boolean): boolean {
   return cursor.valid && compareBytes(cursor.key, goal) >= 0 === reverse;
 }

@@ -1,44 +1,44 @@
-// Range deletes: "everything from here up to there, as of now, is gone".
+// An index of range deletes (range tombstones) that finds the newest one covering a key.
 //
-// As they are written they overlap as they like. For lookups they are cut into pieces
-// that don't, each with the sequence numbers of all that cover it, newest first:
+// Range deletes can overlap arbitrarily. For lookups, they are split into disjoint pieces, and each
+// piece lists the sequence numbers of the deletes that cover it, newest first:
 //
 //     written                              pieces
 //
 //     a-------------m         seq 3        a--f   f--------m   m-----t
 //           f--------------t  seq 9        [3]    [9, 3]       [9]
 //
-// 1. Pieces are disjoint, in order, and none is empty. Neighbors that touch and have the
-//    same sequence numbers are one.
-// 2. Whether a key is covered is one binary search. Keys asked for in order mostly fall
-//    into the piece, or the gap, of the key before; that is looked at first.
+// 1. Pieces are disjoint, sorted and non-empty. Adjacent pieces with the same sequence numbers are
+//    merged.
+// 2. Checking a key takes one binary search. In a scan, a key usually falls in the same piece or
+//    gap as the previous key, so that position is checked first.
 // 3. A range delete hides entries with lower sequence numbers than its own.
 //
-// The idea is RocksDB's (FragmentedRangeTombstoneList).
+// This is RocksDB's FragmentedRangeTombstoneList, where the pieces are called fragments.
 
 import { compareBytes } from '../base/bytes.ts';
 
-/** Deletes every version below `sequence` of the keys from `start` up to `end`, not included. */
+/** Deletes all versions below `sequence` of the keys from `start` to `end` (exclusive). */
 export interface RangeDelete {
   readonly start: Uint8Array;
   readonly end: Uint8Array;
   readonly sequence: number;
 }
 
-/** Part of the key space and the range deletes that cover the whole of it. */
+/** A key range and the range deletes that cover all of it. */
 interface Piece {
   readonly start: Uint8Array;
   readonly end: Uint8Array;
-  /** Newest first, each once. */
+  /** Newest first, without duplicates. */
   readonly sequences: readonly number[];
 }
 
-/** More pieces than this are not handed over as arguments. */
+/** Maximum number of pieces to spread into the arguments of `splice`. */
 const SPLICE_MAX = 1024;
 
-/** A set of range deletes that answers what covers a key. */
+/** A set of range deletes, searchable by key. */
 export class RangeDeletes implements Iterable<RangeDelete> {
-  /** No range deletes: what most memtables and tables have. Add nothing to it. */
+  /** The shared empty set, which most tables use. It must not be modified. */
   static readonly EMPTY: RangeDeletes = new RangeDeletes([]);
 
   #pieces: Piece[] = [];
@@ -51,14 +51,14 @@ export class RangeDeletes implements Iterable<RangeDelete> {
     for (const range of sorted) this.add(range);
   }
 
-  /** How many disjoint pieces there are; 0 when nothing is deleted. */
+  /** Number of disjoint pieces, or 0 if nothing is deleted. */
   get pieceCount(): number {
     return this.#pieces.length;
   }
 
   /**
-   * The highest sequence number at or below `sequence` of a range delete that covers `key`;
-   * 0 when there is none.
+   * Returns the highest sequence number, at or below `sequence`, of a range delete that covers
+   * `key`. Returns 0 if there is none.
    */
   covering(key: Uint8Array, sequence: number): number {
     if (this.#pieces.length === 0) return 0;
@@ -68,7 +68,9 @@ export class RangeDeletes implements Iterable<RangeDelete> {
     return compareBytes(key, end) < 0 ? highestUpTo(sequences, sequence) : 0;
   }
 
-  /** The piece around `key`, with the number that `covering` gives; undefined when that is 0. */
+  /**
+   * Returns the piece that contains `key`, with the result of `covering`; undefined if that is 0.
+   */
   covered(key: Uint8Array, sequence: number): RangeDelete | undefined {
     const covering = this.covering(key, sequence);
     if (covering === 0) return undefined;
@@ -76,7 +78,7 @@ export class RangeDeletes implements Iterable<RangeDelete> {
     return { start, end, sequence: covering };
   }
 
-  /** Takes in one more; its bytes are kept, not copied. A range without keys changes nothing. */
+  /** Adds a range delete without copying its keys. An empty range is ignored. */
   add({ start, end, sequence }: RangeDelete): void {
     if (compareBytes(start, end) >= 0) return;
     const pieces = this.#pieces;
@@ -92,14 +94,14 @@ export class RangeDeletes implements Iterable<RangeDelete> {
     this.#replace(from, to, cut);
   }
 
-  /** One for each piece and sequence number, by start ascending, then sequence descending. */
+  /** Yields one range per piece and sequence number, by start ascending, then newest first. */
   *[Symbol.iterator](): Generator<RangeDelete, void, void> {
     for (const { start, end, sequences } of this.#pieces) {
       for (const sequence of sequences) yield { start, end, sequence };
     }
   }
 
-  /** `cut` takes the place of the pieces `[from, to)`, joined with its neighbors where they are alike. */
+  /** Replaces the pieces `[from, to)` with `cut`, merging equal neighbors. */
   #replace(from: number, to: number, cut: readonly Piece[]): void {
     const pieces = this.#pieces;
     const first = Math.max(0, from - 1);
@@ -113,7 +115,7 @@ export class RangeDeletes implements Iterable<RangeDelete> {
     else this.#pieces = pieces.slice(0, first).concat(joined, pieces.slice(end));
   }
 
-  /** The last piece that starts at or before `key`, or -1. */
+  /** Returns the index of the last piece that starts at or before `key`, or -1. */
   #pieceBefore(key: Uint8Array): number {
     if (this.#isBetween(key, this.#last)) return this.#last;
     let low = 0;
@@ -136,8 +138,8 @@ export class RangeDeletes implements Iterable<RangeDelete> {
 }
 
 /**
- * What of each range delete lies between `from` and `to` (not included); undefined is no bound.
- * A compaction cuts them so at the borders of the tables it writes.
+ * Truncates each range delete to `[from, to)`, where undefined means unbounded. Compaction uses
+ * this to split range deletes at the boundaries of its output tables.
  */
 export function clip(
   list: Iterable<RangeDelete>,
@@ -154,8 +156,8 @@ export function clip(
 }
 
 /**
- * Lays a new range, of which `[at, end)` is left, over one old piece that begins before `end`.
- * Returns where the rest of the new range begins.
+ * Overlays the remainder `[at, end)` of a new range on an old piece that starts before `end`.
+ * Returns the start of what then remains of the new range.
  */
 function overlay(
   into: Piece[],
@@ -173,12 +175,12 @@ function overlay(
   return stop;
 }
 
-/** Adds a piece if it has any keys. */
+/** Appends a piece unless it is empty. */
 function push(into: Piece[], start: Uint8Array, end: Uint8Array, sequences: readonly number[]) {
   if (compareBytes(start, end) < 0) into.push({ start, end, sequences });
 }
 
-/** Adds a piece, or lengthens the last one if they touch and say the same. */
+/** Appends a piece, or extends the last one if they are adjacent and have the same sequences. */
 function join(into: Piece[], piece: Piece): void {
   const last = into.at(-1);
   if (last === undefined || compareBytes(last.end, piece.start) !== 0) into.push(piece);
@@ -190,7 +192,7 @@ function sameNumbers(a: readonly number[], b: readonly number[]): boolean {
   return a.length === b.length && a.every((value, i) => value === b[i]);
 }
 
-/** The numbers, newest first, with one more; as they are if it is among them. */
+/** Returns the descending list with `sequence` inserted, unless it is already present. */
 function including(sequences: readonly number[], sequence: number): readonly number[] {
   const at = indexUpTo(sequences, sequence);
   if (sequences[at] === sequence) return sequences;
@@ -201,7 +203,7 @@ function highestUpTo(sequences: readonly number[], sequence: number): number {
   return sequences[indexUpTo(sequences, sequence)] ?? 0;
 }
 
-/** Where the first number at or below `sequence` stands; they descend. */
+/** Returns the index of the first number at or below `sequence` in a descending list. */
 function indexUpTo(sequences: readonly number[], sequence: number): number {
   let low = 0;
   let high = sequences.length;

@@ -1,10 +1,10 @@
-// How much a range takes, from the indexes of the tables: no data is read.
+// Estimates the size of a key range from table indexes, without reading any data blocks.
 //
 //     range           c -------------- p
 //     blocks    |  a  |  d  |  h  |  m  |  s  |        4 KiB each: about 12 KiB, the middle is h
 //
-// What is still in the memtable doesn't count: it is less than a table. LevelDB and RocksDB have
-// the same (GetApproximateSizes).
+// The memtable is ignored, because it holds at most about one table's worth of data. LevelDB and
+// RocksDB call this GetApproximateSizes.
 
 import { compareBytes, copyOf } from '../base/bytes.ts';
 import { SEQUENCE_MAX } from './entry.ts';
@@ -13,7 +13,7 @@ import type { RunSet, TableRun } from './runs.ts';
 
 export interface RangeSize {
   readonly bytes: number;
-  /** A key inside the range with about as much before it as behind; undefined when it is too small. */
+  /** A key that splits the range roughly in half, or undefined if the range is too small. */
   readonly middle: Uint8Array | undefined;
 }
 

@@ -1,5 +1,5 @@
-// The reading side of a store: lookups and scans over the current set of runs, and the pins
-// that keep files for those who read longer than one call.
+// The read path of a store: lookups and scans over the current runs, and the pins that keep table
+// files alive for long-running readers.
 
 import { copyOf } from '../base/bytes.ts';
 import type { Health } from '../env/health.ts';
@@ -32,7 +32,7 @@ export class Reader implements ChangesSince {
     this.#trace = settings.trace;
   }
 
-  /** As `Store.get`, at a sequence number. */
+  /** Implements `Store.get` at a sequence number. */
   get(key: Uint8Array, sequence: number): Uint8Array | undefined {
     const set = this.#runs.current;
     const value = this.#lookup.get(set, key, sequence);
@@ -44,7 +44,7 @@ export class Reader implements ChangesSince {
     return value;
   }
 
-  /** As `Store.scan`, at a sequence number. */
+  /** Implements `Store.scan` at a sequence number. */
   scan(range: ScanRange, sequence: number): Scan {
     const set = this.#runs.current;
     const { clock, merge } = this.#settings;
@@ -63,17 +63,17 @@ export class Reader implements ChangesSince {
     return scan;
   }
 
-  /** Whether `key` was written after a sequence number. */
+  /** Returns true if `key` was written after sequence number `since`. */
   hasChanged(key: Uint8Array, since: number): boolean {
     return this.#changes.ofKey(this.#runs.current, key, since);
   }
 
-  /** A key of the span that was written after a sequence number, or undefined. */
+  /** Returns a key in the span that was written after sequence number `since`, or undefined. */
   changeIn(span: KeySpan, since: number): Uint8Array | undefined {
     return this.#changes.ofSpan(this.#runs.current, span, since);
   }
 
-  /** Keeps the tables of this moment, and returns what lets them go; a second call does nothing. */
+  /** Pins the current tables, and returns an idempotent function that unpins them. */
   pin(): () => void {
     const set = this.#runs.current;
     this.#runs.pin(set);
@@ -84,12 +84,12 @@ export class Reader implements ChangesSince {
     };
   }
 
-  /** From now on letting go deletes nothing. */
+  /** Stops later unpins from deleting files. */
   close(): void {
     this.#closed = true;
   }
 
-  /** Files of a set of runs that nobody reads any more may go. */
+  /** Unpins a set of runs, and deletes the files that only it was keeping alive. */
   #unpin(set: RunSet): void {
     if (!this.#runs.unpin(set) || this.#closed || !this.#health.mayWrite) return;
     this.#garbage.collect();

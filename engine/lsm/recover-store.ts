@@ -1,13 +1,12 @@
-// Opening a store: there is only one way, and it is recovery.
+// Crash recovery, which runs every time a store is opened.
 //
-// 1. The superblocks name the manifest, the manifest the tables.
-// 2. Logs that are not in a table yet are replayed into a memtable, in order.
-// 3. All that was read is synced, superblock and manifest first, then the logs: what
-//    survived in the operating system's cache must be durable before anything new relies
-//    on it, or anything old is deleted because of it.
+// 1. The superblocks point to the manifest, and the manifest lists the tables.
+// 2. Logs that have not been flushed are replayed into a memtable, in order.
+// 3. Everything that was read is synced: first the superblock and manifest, then the logs. Data
+//    that survived only in the operating system's cache must be durable before new writes depend on
+//    it or old files are deleted because of it.
 //
-// Nothing is written, so recovery that is itself interrupted changes nothing, and a
-// database opens on a full disk.
+// Recovery writes nothing, so it can safely be interrupted, and a database opens on a full disk.
 
 import { FerrisError } from '../base/errors.ts';
 import type { File } from '../env/files.ts';
@@ -20,13 +19,13 @@ import type { Settings } from './options.ts';
 import { recoverLogs } from './wal/recover.ts';
 import type { RecoveryReport } from './wal/recovery-report.ts';
 
-/** Everything a store begins with. */
+/** The initial state of a store. */
 export interface RecoveredStore {
   readonly manifest: Manifest;
   readonly memtable: Memtable;
   readonly report: RecoveryReport;
   readonly lastSequence: number;
-  /** The log that the report names as the last one, open: its watermark is that of the recovered writes. */
+  /** The last log in the report, still open. Its watermark tracks the recovered writes. */
   readonly lastLog: File | undefined;
 }
 
@@ -36,13 +35,13 @@ interface Found {
   readonly manifest: number[];
 }
 
-/** Recovers what the files hold. @throws as `Store.open` does */
+/** Recovers a store from its files. Throws the same errors as `Store.open`. */
 export function recoverStore(settings: Settings): RecoveredStore {
   const { trace, recovery } = settings;
   trace?.({ type: 'store.open.begin', mode: recovery });
   const found = listNumbers(settings);
-  // Before a manifest is durable only logs are written, and none of them is deleted. So they
-  // tell all by themselves, or recovery finds one missing; a table tells of a lost manifest.
+  // Until a manifest is durable, only logs are written and none is deleted, so the logs alone are
+  // enough (and recovery detects a missing one). A table without a manifest means that it was lost.
   const manifest = Manifest.open(settings, found.table.length > 0);
   try {
     for (const numbers of Object.values(found))
@@ -71,8 +70,8 @@ function recoverEntries(settings: Settings, manifest: Manifest, logNumbers: read
 }
 
 /**
- * An empty memtable of this store; the number is part of its seed. The batch that fills it
- * goes over the limit, so it has room for a quarter more: else its last act would be to grow.
+ * Creates an empty memtable, seeded by its number. The batch that fills a memtable overshoots the
+ * limit, so the capacity has 25% headroom to avoid a reallocation just before the freeze.
  */
 export function newMemtable({ seed, trace, current }: Settings, number: number): Memtable {
   const { memtableBytes } = current;
@@ -90,7 +89,7 @@ function listNumbers({ files }: Settings): Found {
   return found;
 }
 
-/** That its tables exist. They are opened when they are first read. */
+/** Checks that the manifest's tables exist. They are opened lazily, on the first read. */
 function checkTables({ files }: Settings, manifest: Manifest): void {
   for (const { number } of manifest.version.tables) {
     const name = tableName(number);
@@ -122,7 +121,7 @@ function replay(
   return { report, lastSequence };
 }
 
-/** Puts the entries of a batch that `checkBatch` accepts into a memtable. */
+/** Inserts a batch into a memtable. The batch must pass `checkBatch`. */
 export function insertBatch(memtable: Memtable, payload: Uint8Array): void {
   walkBatch(payload, (kind, keyAt, keyEnd, valueAt, valueEnd, sequence) => {
     if (kind !== KIND_DELETE_RANGE)
@@ -134,7 +133,7 @@ export function insertBatch(memtable: Memtable, payload: Uint8Array): void {
   });
 }
 
-/** Sequence numbers leave no gap, so a record that went missing without a trace is noticed. */
+/** Checks that sequence numbers are contiguous, which detects a record that vanished entirely. */
 function checkOrder(sequence: number, lastSequence: number, gapsAllowed: boolean): void {
   if (sequence === lastSequence + 1 || (gapsAllowed && sequence > lastSequence)) return;
   const message = `a batch has sequence number ${sequence} after ${lastSequence}`;

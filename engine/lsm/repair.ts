@@ -1,23 +1,22 @@
-// Repair: a database out of what is left of one.
+// Repair rebuilds a database from the readable parts of a corrupt one.
 //
-//     manifest    sound: it says which tables and logs count.  lost: all of them do
-//     tables      sound ones are read as they are, damaged ones block by block (salvage.ts)
-//     logs        every record whose checksum is right
-//          \  all of it, merged: of each key the newest version
-//           --> new tables, one sorted run  --> a new manifest
+//     manifest    if intact, it selects the tables and logs; if lost, all of them are used
+//     tables      intact tables are read normally, corrupt ones block by block (salvage.ts)
+//     logs        every record with a valid checksum is read
+//          \  everything is merged, keeping the newest version of each key
+//           --> new tables in one sorted run  --> a new manifest
 //
-// 1. It always ends with a database that opens, and a report of what is lost. One loss leaves no
-//    trace: that of the newest log, which nothing names.
-// 2. Until the new superblock is written the old files are as they were: a repair that is
-//    interrupted is begun again. Then the next opening deletes what is no longer named: copy the
-//    files before if you want to look into them later.
-// 3. Where the manifest is lost, tables that compaction had replaced, and not yet deleted, are
-//    read like the others. Mostly they say the same again; something deleted may come back, and a
-//    merge may count twice.
-// 4. Damage may leave a hole: older versions, or deleted keys, show where newer entries are
-//    lost. A recovery that keeps a prefix is what opening does; this is for when that can't.
+// 1. Repair always produces a database that opens, and a report of what was lost. It cannot detect
+//    the loss of the newest log, because no other file refers to that log.
+// 2. The old files are unchanged until the new superblock is written, so an interrupted repair can
+//    be restarted. After that, the next open deletes them. Copy them first if you want to examine
+//    them later.
+// 3. If the manifest is lost, tables that compaction had replaced but not yet deleted are read too.
+//    They mostly hold duplicates, but a deleted key can reappear and a merge can be applied twice.
+// 4. Corruption can leave holes: where newer entries are lost, older versions or deleted keys
+//    become visible. Normal recovery keeps a prefix of the writes, so use repair only if it fails.
 //
-// LevelDB's RepairDB is the model (db/repair.cc); it leaves the merging to compaction.
+// Modeled on LevelDB's RepairDB (db/repair.cc), which leaves the merging to compaction.
 
 import { compareBytes } from '../base/bytes.ts';
 import type { Clock } from '../env/clock.ts';
@@ -45,28 +44,29 @@ import { recoverLogs } from './wal/recover.ts';
 export interface RepairOptions {
   readonly files: Files;
   readonly clock: Clock;
-  /** The user's merge function, if there is one: without it such merges stay as they are. */
+  /** The user-defined merge function. Without it, merges that need it are kept unapplied. */
   readonly merge?: UserMerge | undefined;
 }
 
-/** What became of one file. */
+/** The outcome of a repair for one file. */
 export interface RepairedFile {
   readonly name: string;
   /**
-   * 'salvaged': part of it is lost. 'missing': the manifest, or a later log, names it; where the
-   * manifest is lost, and the later log is empty, that may be a log that was no longer needed.
+   * 'salvaged' means that part of the file is lost. 'missing' means that the manifest or a later
+   * log refers to a file that does not exist. If the manifest is lost and the later log is empty, a
+   * 'missing' log may just have been obsolete.
    */
   readonly state: 'sound' | 'salvaged' | 'missing';
-  /** Entries of a table, records of a log, that were read. */
+  /** Number of table entries or log records that were read. */
   readonly read: number;
-  /** Blocks of a table that are lost, and bytes of a log; undefined: nobody can say. */
+  /** Number of table blocks or log bytes that were lost, or undefined if unknown. */
   readonly lost: number | undefined;
 }
 
 export interface RepairReport {
   /** True when nothing is known to be lost. */
   readonly whole: boolean;
-  /** 'lost': which tables and logs counted had to be guessed. */
+  /** 'lost' means that repair had to guess which tables and logs were live. */
   readonly manifest: 'sound' | 'lost' | 'none';
   readonly files: readonly RepairedFile[];
   readonly lastSequence: number;
@@ -79,8 +79,8 @@ const TABLE_BYTES = 4 << 20;
 const SLICE_ENTRIES = 1 << 14;
 
 /**
- * Makes a database of what can be read. No store may be open on the files. Damaged tables and all
- * logs are held in memory meanwhile.
+ * Rebuilds a database from its readable data. No store may have the files open. Corrupt tables and
+ * all logs are held in memory during the repair.
  * @throws FERRIS_NO_SPACE (nothing has changed), FERRIS_IO
  */
 export function repair(options: RepairOptions): RepairReport {
@@ -134,7 +134,7 @@ class Repair {
     opened?.close();
     const { files, clock } = this.#options;
     const hasManifests = this.#numbers('manifest').length + this.#numbers('superblock').length > 0;
-    // Superblocks that lead nowhere would stand in the way of the new one.
+    // Remove the unusable superblocks, which would prevent a new manifest from being opened.
     for (const slot of [0, 1]) discard(files, superblockName(slot));
     syncNames(files);
     const manifest = Manifest.open({ files, clock }, false);
@@ -172,7 +172,7 @@ class Repair {
     this.#report.push({ name, state: 'salvaged', read: entries.count, lost: lostBlocks });
   }
 
-  /** The table, if all of it can be read. */
+  /** Opens and verifies a table. Returns undefined if any part of it is corrupt. */
   #soundTable(number: number): Table | undefined {
     let table: Table | undefined;
     try {
@@ -202,7 +202,8 @@ class Repair {
         else if (!this.#isInTables(key, sequence)) insertOnce(memtable, sequence, kind, key, value);
       });
     });
-    // Numbers leave no gap: if tables reach up to the first one here, all before it was flushed.
+    // Sequence numbers are contiguous, so if the tables reach the first logged entry, all earlier
+    // logs were flushed.
     const isFlushed = first !== undefined && first <= inTables + 1;
     for (const [index, log] of found.logs.entries()) {
       const { fileName: name, records, droppedBytes, verdict } = log;
@@ -216,9 +217,9 @@ class Repair {
   }
 
   /**
-   * True when a table holds this entry, or what a flush has folded it into: that must not be counted
-   * twice. A flush takes all versions of a key, so a newer one in a table tells. Where tables are
-   * damaged nothing is left out.
+   * Returns true if a table holds this entry, or a value that a flush folded it into, so that it is
+   * not applied twice. A flush takes all versions of a key, so finding a newer version in a table
+   * is proof enough. If any table is corrupt, no entry is skipped.
    */
   #isInTables(key: Uint8Array, sequence: number): boolean {
     if (!this.#tablesAreSound) return false;
@@ -235,7 +236,7 @@ class Repair {
     this.#rangeDeletes.push(...memtable.rangeDeletes);
   }
 
-  /** Everything as one run at the bottom, and the manifest that names it and nothing else. */
+  /** Writes all entries as one run in the bottom level, and a manifest that lists only that run. */
   #write(manifest: Manifest): void {
     const { files } = this.#options;
     for (const name of files.list()) {
@@ -289,7 +290,7 @@ class Repair {
   }
 }
 
-/** Shows an entry once that several runs hold: a log that was flushed and its table, say. */
+/** Removes duplicates: the same entry can be in both a flushed log and its table, for example. */
 class Distinct implements Cursor {
   readonly #input: Cursor;
 

@@ -1,5 +1,4 @@
-// The runs: every sorted run of entries that there is, newest first. Reading is looking
-// through them in this order.
+// The sorted runs of a store, in the order in which reads search them: newest first.
 //
 //     memtable           takes the writes
 //     frozen memtable    is being flushed, when there is one
@@ -7,15 +6,15 @@
 //     level 1            table table table  one run
 //     level 2 ...
 //
-// 1. Each run is newer than all below it: of two versions of a key, the higher run has the
-//    newer one. So the first answer counts, and a tombstone is an answer.
-// 2. A set of runs never changes; flush and compaction make the next one. Runs below the
-//    memtable never change either. A scan keeps the set that it began with; entries that the
-//    memtable takes meanwhile have higher sequence numbers than it may see.
-// 3. A set that a scan holds is pinned: files of its tables stay until it lets go.
+// 1. Each run is newer than the runs below it: of two versions of a key, the higher run has the
+//    newer one. The first match therefore wins, even if it is a tombstone.
+// 2. A set of runs is immutable, and a flush or compaction creates a new set. The runs below the
+//    memtable are immutable too. A scan keeps the set that it started with, and ignores later
+//    memtable entries because their sequence numbers are too high.
+// 3. A scan pins its set, which keeps the table files from being deleted until the scan ends.
 //
-// The shape is that of the log-structured merge tree (O'Neil, Cheng, Gawlick and O'Neil,
-// 1996), as Bigtable (Chang et al., 2006) and LevelDB made it.
+// This is the log-structured merge tree (O'Neil, Cheng, Gawlick and O'Neil, 1996) in the form used
+// by Bigtable (Chang et al., 2006) and LevelDB.
 
 import { assert } from '../base/assert.ts';
 import { sharedPrefixBytes } from '../base/bytes.ts';
@@ -28,9 +27,11 @@ import type { Memtable } from './memtable/memtable.ts';
 import { type RangeDelete, RangeDeletes } from './range-deletes.ts';
 import type { TableCache, TableHandle } from './table-cache.ts';
 
-/** What a lookup asks, one after the other. */
+/** A memtable or table that a lookup can search. */
 export interface Run {
-  /** The newest point entry of `key` at or below `sequence`. @throws FERRIS_CORRUPTION, FERRIS_IO */
+  /**
+   * Finds the newest point entry for `key` as of `sequence`. @throws FERRIS_CORRUPTION, FERRIS_IO
+   */
   find(key: Uint8Array, sequence: number, found: Found): boolean;
   /** The ranges that this run deletes. @throws FERRIS_CORRUPTION, FERRIS_IO */
   readonly rangeDeletes: RangeDeletes;
@@ -68,13 +69,13 @@ export class MemtableRun implements Run {
   }
 }
 
-/** A table of the database: what the manifest says of it, and the way to its entries. */
+/** A table as a run: its manifest record and its handle in the table cache. */
 export class TableRun implements Run {
   readonly record: TableRecord;
   readonly smallestKey: Uint8Array;
   readonly largestKey: Uint8Array;
   readonly handle: TableHandle;
-  /** How many leading bytes all its keys share. */
+  /** Length of the prefix that all its keys share. */
   readonly #alikeBytes: number;
   #rangeDeletes: RangeDeletes | undefined;
 
@@ -87,7 +88,7 @@ export class TableRun implements Run {
     if (!record.hasRangeDeletes) this.#rangeDeletes = RangeDeletes.EMPTY;
   }
 
-  /** `key` must lie between its smallest and its largest key. */
+  /** `key` must be within the table's key range. */
   find(key: Uint8Array, sequence: number, found: Found): boolean {
     return this.handle.find(key, sequence, found, this.#alikeBytes);
   }
@@ -102,20 +103,20 @@ export class TableRun implements Run {
   }
 }
 
-/** All runs of one moment. */
+/** An immutable set of runs (RocksDB's SuperVersion). */
 export class RunSet {
   readonly memtable: MemtableRun;
   readonly frozen: MemtableRun | undefined;
   /** Tables by level; see manifest/version.ts for their order. */
   readonly levels: readonly (readonly TableRun[])[];
-  /** The deepest level that has a table; -1 when there are no tables. */
+  /** The deepest non-empty level, or -1 if there are no tables. */
   readonly deepestLevel: number;
-  /** Those of its tables that hold range deletes: mostly none. */
+  /** The tables that hold range deletes. Usually empty. */
   readonly #deleting: readonly TableRun[];
   /** Newest first: each table of level 0, then each deeper level that has tables. */
   readonly #sorted: readonly SortedTables<TableRun>[];
   #deletedBelow: RangeDeletes | undefined;
-  /** How many readers hold it: see `Runs.pin`. */
+  /** Number of readers that hold this set; see `Runs.pin`. */
   pins = 0;
 
   constructor(
@@ -139,8 +140,8 @@ export class RunSet {
   }
 
   /**
-   * The ranges that are deleted below the memtable. They stay the same as long as this set does, so
-   * they are cut up once, not for each scan. @throws FERRIS_CORRUPTION, FERRIS_IO
+   * The range deletes of all runs below the memtable. They cannot change, so they are indexed once
+   * per set instead of once per scan. @throws FERRIS_CORRUPTION, FERRIS_IO
    */
   get deletedBelow(): RangeDeletes {
     this.#deletedBelow ??= this.#cutDeletedBelow();
@@ -154,22 +155,22 @@ export class RunSet {
     return new RangeDeletes([...inFrozen, ...inTables]);
   }
 
-  /** Calls `ask` for each run that may hold `key`, newest first, until it says true. */
+  /** Visits each run that may hold `key`, newest first, until `visit` returns true. */
   walk(key: Uint8Array, ask: (run: Run) => boolean): void {
     if (!ask(this.memtable)) this.walkBelow(key, ask);
   }
 
-  /** The same without the memtable. */
+  /** Like `walk`, but skips the memtable. */
   walkBelow(key: Uint8Array, ask: (run: Run) => boolean): void {
     if (this.frozen !== undefined && ask(this.frozen)) return;
     for (const run of this.#sorted) if (run.ask(key, ask)) return;
   }
 }
 
-/** Holds the current set, and knows which older ones are still in use. */
+/** Holds the current set of runs, and tracks the older sets that are still pinned. */
 export class Runs {
   readonly #tables: TableCache;
-  /** Sets that are no longer current, and that somebody holds. */
+  /** Sets that are no longer current but are still pinned. */
   readonly #held = new Set<RunSet>();
   #current: RunSet;
 
@@ -192,7 +193,7 @@ export class Runs {
     return this.#current.frozen?.memtable;
   }
 
-  /** The memtable becomes the frozen one, and `next` takes the writes. */
+  /** Freezes the memtable and directs new writes to `next`. */
   freeze(next: Memtable): void {
     const { memtable, frozen, levels } = this.#current;
     assert(frozen === undefined, 'at most one memtable is frozen');
@@ -200,7 +201,7 @@ export class Runs {
     this.#become(new RunSet(new MemtableRun(next), memtable, levels));
   }
 
-  /** The tables are those of `records` from now on. `flushed`: they hold the frozen memtable. */
+  /** Replaces the tables with `records`. If `flushed`, also drops the frozen memtable. */
   install(records: readonly TableRecord[], flushed: boolean): void {
     const known = new Map(this.#current.tables.map((run) => [run.record, run]));
     const runs = records.map(
@@ -215,12 +216,12 @@ export class Runs {
     this.#current = next;
   }
 
-  /** Keeps `set`, and the files of its tables, until `unpin`. */
+  /** Keeps `set` and its table files alive until `unpin`. */
   pin(set: RunSet): void {
     set.pins++;
   }
 
-  /** True when that was the last pin of a set that is no longer current. */
+  /** Returns true if this removed the last pin of a set that is no longer current. */
   unpin(set: RunSet): boolean {
     set.pins--;
     if (set.pins > 0 || set === this.#current) return false;
@@ -228,12 +229,12 @@ export class Runs {
     return true;
   }
 
-  /** How many sets are held by scans. */
+  /** Number of pinned sets. */
   get pinnedCount(): number {
     return this.#held.size + (this.#current.pins > 0 ? 1 : 0);
   }
 
-  /** Numbers of the tables that a reader may still ask. */
+  /** Returns the file numbers of all tables that a reader can still access. */
   numbersInUse(): Set<number> {
     const sets = [this.#current, ...this.#held];
     return new Set(sets.flatMap((set) => set.tables.map(({ record }) => record.number)));

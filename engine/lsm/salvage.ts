@@ -1,14 +1,14 @@
-// Salvage: the entries of a table that can't be read as a table any more.
+// Extracts the readable entries from a corrupt table.
 //
 //     header | data | data | ##### | data | filter | index | ... | footer
 //
-// 1. If its ends are sound, the index leads to each data block, and those that are damaged are
-//    left out.
-// 2. If they aren't, blocks are looked for from the front: a block ends where a checksum says so,
-//    since each has its own, seeded with its place. The first place where no data block is, in
-//    order after the one before, ends the search; what lies behind it is lost.
+// 1. If the table can be opened, its index locates each data block, and corrupt blocks are skipped.
+// 2. Otherwise, blocks are located by scanning from the start of the file. Each block ends with a
+//    checksum seeded with its position, so a matching checksum marks the end of a block. The scan
+//    stops at the first position without a valid, correctly ordered data block, and everything
+//    after that is lost.
 //
-// What is found goes into a memtable, which then is a sorted run like any other.
+// The entries are collected in a memtable, which repair then treats as an ordinary sorted run.
 
 import { compareBytes } from '../base/bytes.ts';
 import { crc32 } from '../base/crc32.ts';
@@ -24,17 +24,19 @@ import { BlockCursor } from './table/block-cursor.ts';
 import { openBlock } from './table/block-source.ts';
 import { Table } from './table/table.ts';
 
-/** What became of a table. */
+/** The result of salvaging a table. */
 export interface SalvagedTable {
   readonly entries: Memtable;
-  /** Data blocks that are lost; undefined when nobody can say how many there were. */
+  /** Number of data blocks lost, or undefined if unknown. */
   readonly lostBlocks: number | undefined;
 }
 
-/** Data blocks are 4 KiB; only a single large entry makes one bigger. */
+/**
+ * The largest block that the scan can find. Blocks are usually 4 KiB, unless an entry is larger.
+ */
 const BLOCK_BYTES_MAX = 2 << 20;
 
-/** All entries of a damaged table that can be read. @throws FERRIS_IO */
+/** Returns all readable entries of a corrupt table. @throws FERRIS_IO */
 export function salvageTable(files: Files, number: number): SalvagedTable {
   const entries = new Memtable({ number });
   let table: Table;
@@ -52,7 +54,7 @@ export function salvageTable(files: Files, number: number): SalvagedTable {
   }
 }
 
-/** Adds an entry unless it is there already: the same one may have been read twice. */
+/** Inserts an entry unless it is already present, because repair can read an entry twice. */
 export function insertOnce(
   into: Memtable,
   sequence: number,
@@ -101,14 +103,14 @@ function salvageFromFront(files: Files, number: number, into: Memtable): void {
   }
 }
 
-/** Size of the block at `at`, trailer included: where its checksum is right. */
+/** Finds the size of the block at `at`, including its trailer, by searching for its checksum. */
 function blockSizeAt(file: File, number: number, at: number): number | undefined {
   const bytes = new Uint8Array(Math.min(BLOCK_BYTES_MAX, file.size - at));
   const read = file.read(at, bytes);
   const view = viewOf(bytes);
   let crc = placeCrc(number, at);
   for (let i = 0; i + 5 <= read; i++) {
-    crc = crc32(bytes, i, i + 1, crc); // over the contents, and the codec behind them
+    crc = crc32(bytes, i, i + 1, crc); // covers the contents and the codec byte
     if (view.getUint32(i + 1, true) === crc) return i + 5;
   }
   return undefined;
@@ -122,8 +124,8 @@ function placeCrc(number: number, offset: number): number {
 }
 
 /**
- * Takes the entries of a block, all or none; returns the last key.
- * @throws FERRIS_CORRUPTION when they can't be read, or don't follow `after`
+ * Inserts all entries of a block or none of them, and returns the last key.
+ * @throws FERRIS_CORRUPTION if the entries are unreadable or do not sort after `after`
  */
 function takeBlock(block: Block, into: Memtable, after: Uint8Array | undefined) {
   const entries: [number, Parameters<Memtable['insert']>[1], Uint8Array, Uint8Array][] = [];
@@ -141,7 +143,7 @@ function takeBlock(block: Block, into: Memtable, after: Uint8Array | undefined) 
   return last;
 }
 
-/** False when it throws because bytes are damaged. */
+/** Calls `run`, and returns false if it fails because of corrupt data. */
 function tryDamaged(run: () => void): boolean {
   try {
     run();
@@ -152,7 +154,7 @@ function tryDamaged(run: () => void): boolean {
   }
 }
 
-/** True for errors that are about the bytes, not about the disk or this code. */
+/** Returns true for errors caused by a file's contents, as opposed to I/O errors and bugs. */
 export function isDamage(error: unknown): boolean {
   return isFerrisError(error, 'FERRIS_CORRUPTION') || isFerrisError(error, 'FERRIS_UNSUPPORTED');
 }

@@ -1,8 +1,8 @@
-// What a scan reads of a set of runs: the entries of all of them as one sorted run, the ranges that
-// are deleted in some, and the way past those (range-delete-skipper.ts).
+// Prepares a set of runs for a scan: a merged cursor over their entries, their range deletes, and a
+// skipper for deleted ranges (range-delete-skipper.ts).
 //
-// Most databases have no range deletes, and most scans are short: then there is nothing here but
-// one cursor for each run.
+// Most databases have no range deletes and most scans are short, so the common case creates little
+// more than one cursor per run.
 
 import { compareBytes } from '../base/bytes.ts';
 import type { Cursor } from './cursor.ts';
@@ -14,7 +14,9 @@ import { type RangeDelete, RangeDeletes } from './range-deletes.ts';
 import type { MemtableRun, RunSet, TableRun } from './runs.ts';
 import type { ScanView } from './scan.ts';
 
-/** The part of a scan's view that the runs give it. @throws FERRIS_CORRUPTION, FERRIS_IO */
+/**
+ * Builds the parts of a `ScanView` that come from the runs. @throws FERRIS_CORRUPTION, FERRIS_IO
+ */
 export function scanRuns(set: RunSet): Pick<ScanView, 'entries' | 'rangeDeletes' | 'deleted'> {
   const rangeDeletes = rangeDeletesOf(set);
   const runs: ScannedRun[] | undefined = rangeDeletes === RangeDeletes.EMPTY ? undefined : [];
@@ -24,9 +26,9 @@ export function scanRuns(set: RunSet): Pick<ScanView, 'entries' | 'rangeDeletes'
 }
 
 /**
- * A cursor over the point entries of each run, newest first. An empty memtable has none: what it
- * takes later is newer than any reader of this moment may see.
- * @param runs takes all runs, if somebody wants to know more of them
+ * Returns a cursor over the point entries of each run, newest first. An empty memtable is skipped,
+ * because anything added to it later is too new for this scan.
+ * @param runs if given, collects every run for the range delete skipper
  */
 function openRuns(set: RunSet, runs: ScannedRun[] | undefined): Cursor[] {
   const cursors: Cursor[] = [];
@@ -35,7 +37,7 @@ function openRuns(set: RunSet, runs: ScannedRun[] | undefined): Cursor[] {
   if (frozen !== undefined) openMemtable(frozen, cursors, runs);
   for (let level = 0; level <= deepestLevel; level++) {
     const tables = levels[level] as readonly TableRun[];
-    // A level of one table needs no more than that table's cursor.
+    // A level with a single table uses that table's cursor directly.
     if (level > 0 && tables.length > 1) {
       const cursor = new LevelCursor(tables);
       cursors.push(cursor);

@@ -1,16 +1,16 @@
-// A scan: what a reader sees of a range of keys, as of one sequence number.
+// Range scans: the visible keys and values of a range, as of one sequence number.
 //
-// Below it lie entries: every version of every key, tombstones included. A scan
-// shows each key once, with its newest visible version, and hides deleted ones; a chain
-// of merges is folded into one value.
+// The underlying cursor yields every version of every key, including tombstones. A scan returns
+// each key once with its newest visible version, hides deleted keys, and folds a chain of merges
+// into one value.
 //
-// Forward that is easy: the newest version comes first. Backward the oldest comes
-// first, so the scan walks through all versions of a key, remembers what the last ones
-// that it was allowed to see amount to, and stops when the key changes (LevelDB's `DBIter`).
+// Going forward, the newest version comes first. Going backward, the oldest comes first, so the
+// scan reads all versions of a key, tracks the value that the visible ones produce, and stops when
+// the key changes. LevelDB's `DBIter` works the same way.
 //
-// A scan holds the runs that it began with, and so the files of their tables, until it
-// has ended or is closed. One that met an error is over: the run that failed would be
-// missing from what follows, and an older version, or a deleted key, would show in its place.
+// A scan pins the runs that it started with, and their table files, until it ends or is closed. An
+// error ends the scan, because continuing without the failed run could expose older versions or
+// deleted keys.
 
 import { compareBytes, copyOf, EMPTY_BYTES, equalBytes, prefixEnd } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
@@ -23,29 +23,29 @@ import { type DeletedStretches, HIDDEN_KEYS_MIN } from './range-delete-skipper.t
 import type { RangeDeletes } from './range-deletes.ts';
 import { KeyBuffer } from './table/key-buffer.ts';
 
-/** Which keys to scan. Give at most one lower and one upper bound, or a prefix. */
+/** The keys to scan. Specify at most one lower and one upper bound, or a prefix. */
 export interface ScanRange {
   readonly gte?: Uint8Array | undefined;
   readonly gt?: Uint8Array | undefined;
   readonly lte?: Uint8Array | undefined;
   readonly lt?: Uint8Array | undefined;
   readonly prefix?: Uint8Array | undefined;
-  /** From the highest key down. */
+  /** Scans in descending key order. */
   readonly reverse?: boolean | undefined;
-  /** At most so many keys. */
+  /** Maximum number of keys to return. */
   readonly limit?: number | undefined;
 }
 
-/** What a scan reads, and as of when. */
+/** The inputs of a scan: its data, sequence number and time. */
 export interface ScanView {
   /** Every point entry of the runs. */
   readonly entries: Cursor;
   readonly rangeDeletes: Pick<RangeDeletes, 'covering'>;
-  /** The way past long stretches of what those hide; absent: it is walked through. */
+  /** Skips long deleted ranges. If absent, the scan steps through them. */
   readonly deleted?: DeletedStretches | undefined;
   /** Entries with higher sequence numbers are not visible. */
   readonly sequence: number;
-  /** The time, which decides what has expired. */
+  /** The time against which expiry is checked. */
   readonly nowMs: number;
   readonly merge: UserMerge | undefined;
   /** Called once, when the runs are no longer needed. */
@@ -56,35 +56,37 @@ export interface ScanView {
 export interface MergedParts {
   readonly base: Uint8Array;
   readonly expiresMs: number;
-  /** The oldest first, each with its operator. */
+  /** Oldest first, each with its operator ID. */
   readonly merges: readonly Uint8Array[];
 }
 
-/** Moves over the visible keys of a range, one `next` at a time, in one direction. */
+/** Iterates over the visible keys of a range in one direction. */
 export class Scan {
   readonly #view: ScanView;
   readonly #entries: Cursor;
   readonly #bounds: KeySpan;
   readonly #reverse: boolean;
   #key: Uint8Array = EMPTY_BYTES;
-  /** A copy of the key, made where the cursor moves on before the reader does. */
+  /**
+   * A copy of the current key, for when the cursor moves before the caller is done with the key.
+   */
   #copy: KeyBuffer | undefined;
   #value: Uint8Array = EMPTY_BYTES;
   #expiresMs: number | undefined;
   #parts: MergedParts | undefined;
   #left: number;
-  /** True when the cursor stands where the search for the next key begins. */
+  /** True once the initial seek has been done. */
   #positioned = false;
-  /** True when the cursor is still at entries of the key shown last. */
+  /** True when the cursor may still be at a version of the key returned last. */
   #atShown = false;
-  /** True when that is the entry shown; merges leave it at a later one. */
+  /** True when the cursor is at the returned entry itself. Folding merges moves it further. */
   #onShown = false;
-  /** Keys in a row that a range delete has hidden. */
+  /** Number of consecutive keys hidden by range deletes. */
   #hiddenKeys = 0;
   #failure: unknown;
   #closed = false;
 
-  /** @throws FERRIS_INVALID_ARGUMENT when the bounds or the limit make no sense together */
+  /** @throws FERRIS_INVALID_ARGUMENT if the bounds conflict or the limit is invalid */
   constructor(view: ScanView, range: ScanRange) {
     this.#view = view;
     this.#entries = view.entries;
@@ -93,32 +95,32 @@ export class Scan {
     this.#left = limitOf(range);
   }
 
-  /** Key at the current place; a view, valid until the next `next`. */
+  /** The current key. The view is valid until `next` is called again. */
   get key(): Uint8Array {
     return this.#key;
   }
 
-  /** Value at the current place: a view of memory that nobody writes to. Copy what you keep long. */
+  /** The current value, as a view of immutable memory. Copy it if you keep it for long. */
   get value(): Uint8Array {
     return this.#value;
   }
 
-  /** When the value at the current place expires; undefined: never, or merges have changed it since. */
+  /** The current value's expiry time. Undefined if it has none, or if merges were applied to it. */
   get expiresMs(): number | undefined {
     return this.#expiresMs;
   }
 
   /**
-   * What the value at the current place is made of, if merges lie over something that will expire:
-   * then it will be another value. Undefined: it stays as it is, or goes.
+   * The components of the current value, if it consists of merges over an expiring value. Such a
+   * value changes when its base expires. Undefined for all other values.
    */
   get parts(): MergedParts | undefined {
     return this.#parts;
   }
 
   /**
-   * Moves to the first or next visible key; false when there are no more, and then it is closed.
-   * @throws FERRIS_CORRUPTION, FERRIS_IO, FERRIS_CLOSED, and the same again from then on
+   * Moves to the next visible key. At the end of the range, closes the scan and returns false.
+   * @throws FERRIS_CORRUPTION, FERRIS_IO, FERRIS_CLOSED; later calls throw the same error
    */
   next(): boolean {
     if (this.#failure !== undefined) throw this.#failure;
@@ -131,8 +133,9 @@ export class Scan {
   }
 
   /**
-   * Goes to `target`: the next `next` finds the first key of the range at or after it (in reverse,
-   * at or before it). It may go back as well. The limit goes on counting. Errors are those of `next`.
+   * Repositions the scan so that `next` finds the first key in the range at or after `target` (in
+   * reverse, at or before it). The target can be in either direction, and the limit is not reset.
+   * Throws the same errors as `next`.
    */
   seek(target: Uint8Array): void {
     if (this.#failure !== undefined) throw this.#failure;
@@ -147,7 +150,7 @@ export class Scan {
     }
   }
 
-  /** Lets go of the runs. Closing twice is fine. */
+  /** Unpins the runs. Calling it again has no effect. */
   close(): void {
     if (this.#closed) return;
     this.#closed = true;
@@ -190,7 +193,7 @@ export class Scan {
     return false;
   }
 
-  /** After many keys that range deletes hide: to where they end. */
+  /** Seeks to the end of a deleted range once enough consecutive keys have been hidden. */
   #passDeleted(): void {
     const { deleted, sequence } = this.#view;
     if (deleted === undefined || this.#hiddenKeys < HIDDEN_KEYS_MIN) return;
@@ -207,7 +210,7 @@ export class Scan {
     this.#positioned = true;
   }
 
-  /** Past the older versions of the key shown last. */
+  /** Skips the remaining versions of the key returned last. */
   #skipShown(): void {
     const entries = this.#entries;
     if (this.#onShown && entries.nextKey !== undefined) {
@@ -224,7 +227,9 @@ export class Scan {
     this.#key = this.#copy.bytes;
   }
 
-  /** At the newest visible version of `#key`: true, and `#value` set, if it amounts to a value. */
+  /**
+   * Resolves `#key` from its newest visible version. If it has a value, sets it and returns true.
+   */
   #resolveForward(): boolean {
     const entries = this.#entries;
     const covered = this.#covered();
@@ -262,7 +267,9 @@ export class Scan {
     return false;
   }
 
-  /** Walks back through every version of `#key`; true if those that are visible amount to a value. */
+  /**
+   * Steps back through all versions of `#key`. Returns true if the visible ones produce a value.
+   */
   #resolveBackward(): boolean {
     const entries = this.#entries;
     const covered = this.#covered();
@@ -300,7 +307,7 @@ export class Scan {
     return true;
   }
 
-  /** What the entry at hand, no merge, amounts to. */
+  /** Returns the value of the current entry, which must not be a merge. */
   #valueHere(): Uint8Array | undefined {
     const { kind, value } = this.#entries;
     this.#expiresMs = undefined;
@@ -339,14 +346,14 @@ export class Scan {
   }
 }
 
-/** How many entries it may show. @throws FERRIS_INVALID_ARGUMENT */
+/** Returns the range's limit, or infinity if it has none. @throws FERRIS_INVALID_ARGUMENT */
 export function limitOf({ limit }: ScanRange): number {
   if (limit === undefined) return Number.POSITIVE_INFINITY;
   if (Number.isInteger(limit) && limit >= 0) return limit;
   throw invalid(`limit must be a whole number from 0 up, not ${limit}`);
 }
 
-/** The keys that the bounds of a range mean. @throws FERRIS_INVALID_ARGUMENT */
+/** Converts a range's bounds to a half-open span. @throws FERRIS_INVALID_ARGUMENT */
 export function boundsOf({ gte, gt, lte, lt, prefix }: ScanRange): KeySpan {
   if (gte !== undefined && gt !== undefined) throw invalid('give gte or gt, not both');
   if (lte !== undefined && lt !== undefined) throw invalid('give lte or lt, not both');

@@ -1,37 +1,40 @@
-// Snapshots: moments that reads can be made as of.
+// Snapshots: consistent, read-only views of a store.
 //
-// A snapshot is a sequence number that somebody still reads at. As long as it is not released,
-// flush and compaction keep what it can see (compaction/retention.ts).
+// A snapshot is a registered sequence number. Until it is released, flushes and compactions keep
+// every version that it can see (compaction/retention.ts).
 
 import { Strata } from './compaction/snapshot-stripes.ts';
 import { SEQUENCE_MAX } from './entry.ts';
 import type { KeySpan } from './key-span.ts';
 
-/** What a read is made as of. */
+/** The point in the store's history at which a read takes place. */
 export interface Moment {
   /** Every write with a sequence number up to this one is visible. */
   readonly sequence: number;
 }
 
-/** A moment that is held. Release it when done: it keeps old versions alive. */
+/** A registered read point. Release it promptly, because it keeps old versions alive. */
 export interface Snapshot extends Moment {
-  /** Whether `key` was written since. @throws FERRIS_CORRUPTION, FERRIS_IO, FERRIS_CLOSED */
+  /**
+   * Returns true if `key` was written after the snapshot.
+   * @throws FERRIS_CORRUPTION, FERRIS_IO, FERRIS_CLOSED
+   */
   hasChanged(key: Uint8Array): boolean;
-  /** A key of the span that was written since, or undefined. Errors are those of `hasChanged`. */
+  /** Returns a key in the span that was written after the snapshot. Throws like `hasChanged`. */
   changeIn(span: KeySpan): Uint8Array | undefined;
   release(): void;
 }
 
-/** Looks for what was written after a sequence number: see changes.ts. */
+/** Finds writes made after a sequence number; see changes.ts. */
 export interface ChangesSince {
   hasChanged(key: Uint8Array, since: number): boolean;
   changeIn(span: KeySpan, since: number): Uint8Array | undefined;
 }
 
-/** The snapshots that are in use. */
+/** The set of live snapshots. */
 export class Snapshots {
   readonly #taken = new Set<Snapshot>();
-  /** Whatever was written after this one is kept, for reads as of any moment since. */
+  /** All versions after this sequence number are kept, so reads can use any later sequence. */
   keptAfter = SEQUENCE_MAX;
   readonly #changes: () => ChangesSince;
 
@@ -54,12 +57,12 @@ export class Snapshots {
     return snapshot;
   }
 
-  /** What readers can tell apart now. */
+  /** Returns the stripes that the live snapshots define. */
   strata(): Strata {
     return new Strata(this.sequences(), this.keptAfter);
   }
 
-  /** Their sequence numbers, ascending, each once. */
+  /** Returns the distinct sequence numbers of the live snapshots, in ascending order. */
   sequences(): readonly number[] {
     const sequences = new Set([...this.#taken].map(({ sequence }) => sequence));
     return [...sequences].sort((a, b) => a - b);

@@ -1,4 +1,4 @@
-// What a store counts, and what it holds.
+// Store statistics, and the amplification factors derived from them.
 
 import type { StallStats } from './background.ts';
 import type { CompactionStats } from './compaction/compactor.ts';
@@ -8,7 +8,7 @@ import type { Memtable } from './memtable/memtable.ts';
 import type { BlockCacheStats } from './table/block-cache.ts';
 import type { TableCacheStats } from './table-cache.ts';
 
-/** What one level holds. */
+/** The contents of one level. */
 export interface LevelStats {
   readonly level: number;
   readonly tables: number;
@@ -16,24 +16,24 @@ export interface LevelStats {
   readonly entries: number;
 }
 
-/** Counters since the store was opened. Bytes are those handed to the file system. */
+/** Counters since the store was opened. Byte counts measure data passed to the file system. */
 export interface StoreStats extends CompactionStats, StallStats {
   readonly writeGroups: number;
   readonly writtenEntries: number;
-  /** Bytes of the batches: what the writers asked for. */
+  /** Total size of the batches that callers wrote. */
   readonly writtenBytes: number;
   readonly logSyncs: number;
   readonly logBytes: number;
   readonly flushes: number;
   readonly flushedBytes: number;
   readonly tables: number;
-  /** Level 0 first; all of them, empty ones too. */
+  /** Every level, including empty ones, starting with level 0. */
   readonly levels: readonly LevelStats[];
   readonly memtableBytes: number;
   readonly memtableEntries: number;
-  /** Snapshots that are not released, and sets of runs that a scan still reads. */
+  /** Number of unreleased snapshots. */
   readonly snapshots: number;
-  /** Sequence number of the oldest snapshot: what is newer may be kept in several versions. */
+  /** Sequence number of the oldest snapshot. Keys written since may have several versions. */
   readonly oldestSnapshot: number | undefined;
   readonly pinnedRunSets: number;
   readonly blockCache: BlockCacheStats;
@@ -42,7 +42,7 @@ export interface StoreStats extends CompactionStats, StallStats {
   readonly durableSequence: number;
 }
 
-/** What tables and memtable hold. */
+/** Summarizes the tables and the memtable. */
 export function contentStats(tables: readonly TableRecord[], memtable: Memtable) {
   return {
     tables: tables.length,
@@ -62,8 +62,7 @@ function levelStats(levels: readonly (readonly TableRecord[])[]): LevelStats[] {
 }
 
 /**
- * How many bytes the store has written for each byte it was asked to write: log, flushes and
- * compactions. 0 before the first write.
+ * Returns the bytes written to logs and tables per byte of user data, or 0 before the first write.
  */
 export function writeAmplification(stats: StoreStats): number {
   const { writtenBytes, logBytes, flushedBytes, compactedBytesOut } = stats;
@@ -71,8 +70,8 @@ export function writeAmplification(stats: StoreStats): number {
 }
 
 /**
- * About how many bytes tables take for each byte that the deepest level, which holds nearly
- * everything once, takes (RocksDB's estimate). 1 when there are none.
+ * Estimates space amplification as RocksDB does: the size of all tables divided by the size of the
+ * deepest level, which holds about one copy of the live data. Returns 1 if there are no tables.
  */
 export function spaceAmplification({ levels }: StoreStats): number {
   const total = levels.reduce((sum, { bytes }) => sum + bytes, 0);
@@ -80,7 +79,7 @@ export function spaceAmplification({ levels }: StoreStats): number {
   return deepest === 0 ? 1 : total / deepest;
 }
 
-/** How many sorted runs a lookup may have to ask: the memtable, and those of the tables. */
+/** Returns the number of sorted runs, including the memtable, that a lookup may have to search. */
 export function readAmplification({ levels }: StoreStats): number {
   const [level0, ...deeper] = levels;
   return 1 + (level0?.tables ?? 0) + deeper.filter(({ tables }) => tables > 0).length;

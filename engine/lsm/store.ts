@@ -1,4 +1,4 @@
-// The store: a log-structured merge tree behind three verbs, write, get and scan.
+// The store: a log-structured merge tree with three main operations, write, get and scan.
 //
 //              write                        get, scan
 //                |                              |
@@ -9,24 +9,25 @@
 //                 frozen memtable           level 1, level 2, ...
 //                       | flush, in slices
 //                       v
-//                  level 0  <-- tables are named by the manifest
+//                  level 0  <-- the manifest lists the tables
 //                       | compaction, in slices
 //                       v
 //                  level 1, level 2, ...
 //
-// 1. Log, then memtable, then acknowledge. What a reader can see is in the log.
-// 2. Recovery yields a prefix of the writes that contains everything acknowledged as
-//    durable, with no hole, each batch whole.
-// 3. At most one memtable is frozen. If the active one fills before the frozen one is
-//    flushed, the write that needs room finishes the flush first (back-pressure).
-// 4. After a failed sync nothing more is written: nobody knows what reached the disk.
-//    Reads go on; opening again recovers. What fails otherwise may be tried again.
-// 5. A file is deleted only when the edit that made it obsolete is durable, and no scan
-//    reads it any more.
+// 1. A write goes to the log, then to the memtable, and is then acknowledged. Everything that a
+//    reader can see has been logged.
+// 2. Recovery yields a prefix of the writes, with no gaps or partial batches, that contains every
+//    write acknowledged as durable.
+// 3. At most one memtable is frozen. If the active memtable fills up before the frozen one is
+//    flushed, the next write finishes the flush first (back-pressure).
+// 4. After a failed sync, the state of the disk is unknown, so the store becomes read-only until it
+//    is reopened. Other failed operations can be retried.
+// 5. A file is deleted only when the edit that made it obsolete is durable and no scan is using it.
 //
-// The parts: `logs.ts` and `durability.ts` write, `reader.ts`, `runs.ts` and `scan.ts` read,
-// `memtable-rotation.ts` begins new memtables, `background.ts` flushes and compacts, `env/health.ts` knows when to stop. Every call is
-// synchronous; `api/database.ts` makes promises of it.
+// The write path is in logs.ts, durability.ts and memtable-rotation.ts, and the read path is in
+// reader.ts, runs.ts and scan.ts. background.ts schedules flushes and compactions, and
+// env/health.ts tracks fatal errors. All calls are synchronous; api/database.ts wraps them in
+// promises.
 
 import { FerrisError } from '../base/errors.ts';
 import { Health } from '../env/health.ts';
@@ -61,11 +62,11 @@ import { BlockCache } from './table/block-cache.ts';
 import { TableCache } from './table-cache.ts';
 import type { RecoveryReport } from './wal/recovery-report.ts';
 
-/** An open store. One at a time for a directory of files. */
+/** An open store. A directory can be used by only one store at a time. */
 export class Store {
-  /** What recovery found when the store was opened. */
+  /** The results of recovery when the store was opened. */
   readonly report: RecoveryReport;
-  /** Called when something became durable after the call that wanted it had returned. */
+  /** Called when an asynchronous sync completes. */
   onDurable: (() => void) | undefined;
 
   readonly #settings: Settings;
@@ -89,16 +90,16 @@ export class Store {
   readonly #written = { writeGroups: 0, writtenEntries: 0, writtenBytes: 0 };
 
   /**
-   * Opens the database in `options.files`, or begins one where there is none.
-   * @throws FERRIS_CORRUPTION when what is there can't be trusted, FERRIS_UNSUPPORTED when a later
-   *   version wrote it, FERRIS_IO, FERRIS_INVALID_ARGUMENT for an option out of range;
-   *   FERRIS_NO_SPACE only after damage that must be left behind
+   * Opens the database in `options.files`, or starts an empty one if none exists.
+   * @throws FERRIS_CORRUPTION if the files are corrupt, FERRIS_UNSUPPORTED if a newer release wrote
+   *   them, FERRIS_IO, FERRIS_INVALID_ARGUMENT for an option out of range; FERRIS_NO_SPACE only
+   *   when a lossy recovery has to retire corrupt logs
    */
   static open(options: StoreOptions): Store {
     const settings = settingsOf(options);
     const store = new Store(settings, recoverStore(settings));
     try {
-      // The damage of a lossy recovery must be behind us before anything is added.
+      // After a lossy recovery, retire the corrupt logs before accepting any writes.
       if (store.report.vouchedLoss) store.#turnover.leaveLogsBehind();
       return store;
     } catch (error) {
@@ -143,7 +144,7 @@ export class Store {
     return this.#lastSequence;
   }
 
-  /** Writes up to this sequence number survive a power cut. */
+  /** Writes up to this sequence number survive a power failure. */
   get durableSequence(): number {
     return Math.max(this.#logs.durableSequence, this.#durableIngestSequence);
   }
@@ -160,13 +161,13 @@ export class Store {
   }
 
   /**
-   * Applies encoded batches in order, with one append and at most one sync for all of them
-   * (group commit). Each is atomic by itself. Returns the sequence number of the last entry;
-   * with sync 'full' the group is durable once `durableSequence` has reached it.
+   * Applies encoded batches in order, with one append and at most one sync (group commit). Each
+   * batch is atomic on its own. Returns the sequence number of the last entry. With sync 'full',
+   * the group is durable once `durableSequence` reaches that number.
    *
-   * @param payloads bytes of `Batch`es; their sequence numbers are written in place
-   * @throws FERRIS_NO_SPACE (nothing was applied), FERRIS_IO (unknown; the store is read-only
-   *   until it is opened again), FERRIS_CORRUPTION (a payload isn't a batch), FERRIS_CLOSED
+   * @param payloads encoded batches; their sequence numbers are filled in place
+   * @throws FERRIS_NO_SPACE (nothing was applied), FERRIS_IO (the outcome is unknown, and the store
+   *   is read-only until reopened), FERRIS_CORRUPTION (a payload is malformed), FERRIS_CLOSED
    */
   writeGroup(
     payloads: readonly Uint8Array[],
@@ -178,35 +179,38 @@ export class Store {
   }
 
   /**
-   * The value of `key` as of `snapshot` (default: now), or undefined. It is a view of the
-   * store's memory that must not be changed; copy it if it is to outlive the next write.
+   * Returns the value of `key` as of `snapshot` (default: now), or undefined. The result is a view
+   * of the store's memory. Do not modify it, and copy it if you need it after the next write.
    */
   get(key: Uint8Array, snapshot?: Moment): Uint8Array | undefined {
     return this.#readable().get(key, snapshot?.sequence ?? this.#lastSequence);
   }
 
   /**
-   * The visible keys of a range in order, as of `snapshot` (default: now). Read it to its end or
-   * close it: it holds on to the files that it reads.
+   * Scans the visible keys of a range in order, as of `snapshot` (default: now). The scan pins
+   * table files, so read it to the end or close it.
    */
   scan(range: ScanRange = {}, snapshot?: Moment): Scan {
     return this.#readable().scan(range, snapshot?.sequence ?? this.#lastSequence);
   }
 
-  /** Freezes a moment for later reads: this one, or one that `keepAfter` has kept. */
+  /** Takes a snapshot of the current state, or of an earlier one that `keepAfter` has retained. */
   snapshot(sequence = this.#lastSequence): Snapshot {
     this.#assertOpen();
     return this.#snapshots.take(sequence);
   }
 
-  /** Keeps every version written after this sequence number, for reads as of any moment since, until it is called with a higher one. */
+  /**
+   * Retains every version written after `sequence`, so that reads can use any later sequence
+   * number. Call it again with a higher number to release old versions.
+   */
   keepAfter(sequence: number): void {
     this.#snapshots.keptAfter = sequence;
   }
 
   /**
-   * Holds the tables of this moment for a copy, until it is released. What is still in memory is not
-   * in them: `flush` first.
+   * Pins the current tables for a backup until they are released. Call `flush` first to include the
+   * entries that are still in memory.
    */
   pinTables(): PinnedTables {
     this.#assertOpen();
@@ -214,7 +218,7 @@ export class Store {
     return { version, files: this.#settings.files, release: this.#reader.pin() };
   }
 
-  /** For what works beside it: ingest.ts, range-size.ts. @throws as `write` does */
+  /** Exposes internals to ingest.ts and range-size.ts. Throws if the store is not writable. */
   parts(): IngestParts {
     this.assertWritable();
     return {
@@ -230,16 +234,16 @@ export class Store {
     };
   }
 
-  /** Asks that everything written so far become durable; see `durableSequence`. @throws FERRIS_IO */
+  /** Requests a sync of all writes so far; see `durableSequence`. @throws FERRIS_IO */
   sync(): void {
     this.assertWritable();
     this.#health.guard(() => this.#logs.sync());
   }
 
   /**
-   * Writes the memtable out as a table. False when entries up to sequence number `upTo` (default:
-   * all) aren't in tables yet, because the files become durable only later and a step waits for
-   * the one before it: try again, with the same `upTo`, after `onDurable`.
+   * Writes the memtable to a table. Returns false if entries up to sequence number `upTo` (default:
+   * all) are not yet in tables because a step is waiting for an asynchronous sync. In that case,
+   * call it again with the same `upTo` after `onDurable`.
    * @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CLOSED
    */
   flush(upTo = this.#lastSequence): boolean {
@@ -248,9 +252,9 @@ export class Store {
   }
 
   /**
-   * Asks that everything from `start` up to and with `end` (default: all there is) be flushed and
-   * become one sorted run, without what nobody can see any more. `work` does it, a slice at a time;
-   * `compaction.busy` says whether it is still under way. @throws as `flush` does
+   * Flushes, then schedules a compaction of the keys from `start` to `end` (inclusive; default:
+   * all) into one sorted run, dropping versions that no reader can see. `work` runs the compaction
+   * in slices, and `compaction.busy` is true until it finishes. Throws the same errors as `flush`.
    */
   compactRange(start?: Uint8Array, end?: Uint8Array): void {
     this.flush();
@@ -263,28 +267,32 @@ export class Store {
   }
 
   /**
-   * Compacts the tables with these numbers into `outputLevel`, whatever the policy thinks of it,
-   * to its end where files are durable at once.
-   * @throws FERRIS_INVALID_ARGUMENT when older entries would come to lie above newer ones; as `work`
+   * Compacts the tables with these file numbers into `outputLevel`, bypassing the compaction
+   * policy. If syncs are synchronous, the compaction finishes before this call returns.
+   * @throws FERRIS_INVALID_ARGUMENT if older entries would end up above newer ones, and the errors
+   *   of `work`
    */
   compactTables(numbers: readonly number[], outputLevel: number): void {
     this.assertWritable();
     this.#background.compactor.carryOut((levels) => choiceOfTables(levels, numbers, outputLevel));
   }
 
-  /** Whether a compaction is under way, and why the last one was given up if nothing has changed since. */
+  /**
+   * The compaction status: whether one is in progress, and the error of the last one if it failed
+   * and nothing has changed since.
+   */
   get compaction(): { readonly busy: boolean; readonly failure: unknown } {
     return this.#background.compactor;
   }
 
-  /** The options in force that can be changed. */
+  /** The current values of the tuning options. */
   get options(): Tuning {
     return this.#settings.current;
   }
 
   /**
-   * Changes options; those not given stay. Tables and memtables that exist stay as they are.
-   * @throws FERRIS_INVALID_ARGUMENT for a value out of range, and then nothing is changed
+   * Changes the given options. Existing tables and memtables are not affected.
+   * @throws FERRIS_INVALID_ARGUMENT for a value out of range, in which case nothing is changed
    */
   setOptions(options: TuningOptions): void {
     this.#assertOpen();
@@ -292,10 +300,10 @@ export class Store {
   }
 
   /**
-   * Does at most a slice of the work that waits in the background; true if more is left.
-   * A driver calls it between other things, so that no single call takes long.
-   * @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CLOSED, FERRIS_CORRUPTION from a compaction, which is
-   *   then not tried again until something changes
+   * Runs at most one slice of background work, and returns true if more remains. A driver calls it
+   * between requests so that no single call blocks for long.
+   * @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CLOSED, FERRIS_CORRUPTION; a failed compaction is
+   *   not retried until something changes
    */
   work(entriesMax = 1024): boolean {
     this.assertWritable();
@@ -307,20 +315,20 @@ export class Store {
     return !this.#closed && this.#health.mayWrite && this.#background.due;
   }
 
-  /** True when what `work` does next belongs to a flush; else it is a compaction. */
+  /** True when the next slice of `work` is part of a flush rather than a compaction. */
   get flushDue(): boolean {
     return this.#background.flusher.due;
   }
 
   /**
-   * How hard a driver should hold writers back: 'slowdown' asks for a few slices of work before the
-   * next write, 'stop' for as many as it takes. See the option `driven`.
+   * The write stall that a driver should apply. On 'slowdown', run a few slices of `work` before
+   * the next write. On 'stop', run slices until the pressure drops. See the `driven` option.
    */
   get pressure(): Pressure {
     return this.#turnover.isFull ? 'stop' : this.#background.pressure;
   }
 
-  /** What the store counts, and what it holds. */
+  /** Returns the store's counters and sizes. */
   stats(): StoreStats {
     const { version } = this.#manifest;
     return {
@@ -341,10 +349,10 @@ export class Store {
   }
 
   /**
-   * Asks for what is written to be durable and lets go of all files; closing twice is fine. A long
-   * log is flushed first, so that the next opening has little to replay. Where files are durable
-   * only later, `onDurable` is still called when they are.
-   * @throws FERRIS_IO, after letting go, when writes that were acknowledged can't be made durable
+   * Syncs all writes and closes the files. Calling it again has no effect. A large memtable is
+   * flushed first, so that the next open has little to replay. With asynchronous syncs, `onDurable`
+   * is still called when they complete.
+   * @throws FERRIS_IO, after closing the files, if acknowledged writes cannot be made durable
    */
   close(): void {
     if (this.#closed) return;
@@ -369,7 +377,7 @@ export class Store {
   #append(payloads: readonly Uint8Array[], count: number, sync: SyncMode): number {
     this.assertWritable();
     if (count === 0) {
-      // Whoever waits for it waits for what was before it.
+      // An empty durable write acts as a barrier: it waits for all earlier writes.
       if (sync === 'full' && this.durableSequence < this.#lastSequence) this.sync();
       return this.#lastSequence;
     }
@@ -381,7 +389,7 @@ export class Store {
     for (const payload of payloads) sequence += stampBatch(payload, sequence + 1);
     this.#health.guard(() => {
       this.#logs.append(payloads, sequence, sync);
-      // The log has the batch; now readers may see it.
+      // The batches are in the log, so they can now become visible to readers.
       for (const payload of payloads) insertBatch(this.#runs.memtable, payload);
     });
     for (const payload of payloads) this.#written.writtenBytes += payload.length;
@@ -416,7 +424,7 @@ export class Store {
       throw new FerrisError('FERRIS_CLOSED', 'this database is closed; open it again to go on');
   }
 
-  /** @throws FERRIS_CLOSED, FERRIS_IO, or what has stopped the files, when nothing can be written any more */
+  /** @throws FERRIS_CLOSED, FERRIS_IO or the backend's fatal error, if the store is not writable */
   assertWritable(): void {
     this.#assertOpen();
     this.#health.assertMayWrite();

@@ -1,21 +1,20 @@
-// The tables of a store, of which only some are awake.
+// The table cache, which limits the number of open table files.
 //
-//     open(7)            find / cursor             others are used
+//     open(7)            find / cursor             evicted
 //     -------->  asleep  ------------->  awake  ------------------>  asleep
-//                a number               index, filter, file handle   a number
+//                file number            index, filter, file handle   file number
 //
-// An awake table holds its index, its filter and its file's handle: about half a percent of
-// its size, and a handle, of which there may be few. So at most `maxOpen` are awake; the one
-// whose last use is longest ago falls asleep when another wakes. Waking is three reads.
+// An awake (loaded) table holds its index and filter, about 0.5% of its size, and a file handle,
+// which can be scarce. At most `maxOpen` tables are awake, and waking another evicts the least
+// recently used one. Waking a table takes three reads.
 //
-// 1. Opening a handle reads nothing.
-// 2. Who holds a handle or a cursor doesn't notice: both wake the table when they need it.
-// 3. Blocks in the block cache stay there while their table sleeps; range deletes, once
-//    asked for, stay in memory.
-// 4. A damaged table throws at every use, and is tried anew each time: nothing of a failed
-//    waking remains.
+// 1. Creating a `TableHandle` does no I/O.
+// 2. Eviction is transparent: handles and cursors wake the table when they need it.
+// 3. An evicted table's blocks stay in the block cache, and its range deletes stay in memory once
+//    they have been loaded.
+// 4. A failed wake leaves no state behind, so a corrupt table is retried, and throws, on every use.
 //
-// LevelDB's table cache does this too (db/table_cache.cc).
+// LevelDB's equivalent is db/table_cache.cc.
 
 import { assert } from '../base/assert.ts';
 import { FerrisError } from '../base/errors.ts';
@@ -31,29 +30,29 @@ import { Table } from './table/table.ts';
 import { type Blocks, type CursorOptions, TableCursor } from './table/table-cursor.ts';
 import type { TableIndex } from './table/table-index.ts';
 
-/** Tables that may be awake if nobody says otherwise. */
+/** Default limit on the number of awake tables. */
 const OPEN_MAX = 256;
 
 export interface TableCacheOptions {
   readonly files: Files;
-  /** Shared by all tables; without it every lookup reads. */
+  /** Shared by all tables. Without it, every lookup reads from the file. */
   readonly blockCache?: BlockCache | undefined;
-  /** How many tables may be awake, at least one. Default 256. */
+  /** Maximum number of awake tables, at least 1. Default 256. */
   readonly maxOpen?: number | undefined;
   readonly trace?: Trace | undefined;
 }
 
-/** Counts of a cache of tables. */
+/** Table cache statistics. */
 export interface TableCacheStats {
-  /** Handles that are open, and how many of their tables are awake. */
+  /** Number of handles. `awake` counts those whose table file is open. */
   readonly open: number;
   readonly awake: number;
-  /** How often a table has woken, and fallen asleep to make room. */
+  /** Number of times that a table was loaded. `sleeps` counts evictions. */
   readonly wakes: number;
   readonly sleeps: number;
 }
 
-/** All tables of a store. */
+/** Owns the handles of all tables in a store. */
 export class TableCache {
   readonly files: Files;
   readonly trace: Trace | undefined;
@@ -78,7 +77,7 @@ export class TableCache {
     return { open, awake: this.#awake.size, wakes: this.#wakes, sleeps: this.#sleeps };
   }
 
-  /** The handle of table `number`: the same one until it is forgotten. Reads nothing. */
+  /** Returns the handle of table `number`, which is the same until `forget`. Does no I/O. */
   open(number: number): TableHandle {
     let handle = this.#handles.get(number);
     if (handle === undefined) {
@@ -88,7 +87,7 @@ export class TableCache {
     return handle;
   }
 
-  /** Lets go of a table whose file is about to be deleted, and of its blocks. Twice is fine. */
+  /** Closes a table that is about to be deleted, and drops its cached blocks. Idempotent. */
   forget(number: number): void {
     const handle = this.#handles.get(number);
     if (handle === undefined) return;
@@ -97,17 +96,17 @@ export class TableCache {
     handle.end();
   }
 
-  /** Lets go of all tables. */
+  /** Closes all tables. */
   close(): void {
     for (const number of [...this.#handles.keys()]) this.forget(number);
   }
 
-  /** Handles call this at each use: the number orders them by how long ago that was. */
+  /** Returns an increasing stamp, which handles record on each use for LRU eviction. */
   nextUse(): number {
     return ++this.#uses;
   }
 
-  /** One more may wake after this. */
+  /** Evicts a table if necessary, so that one more can be loaded. */
   makeRoom(): void {
     if (this.#awake.size >= this.#maxOpen) this.#sleepOldest();
   }
@@ -130,9 +129,9 @@ export class TableCache {
 }
 
 /**
- * A table of the store, awake or not. Any use may wake it, and then throws FERRIS_NOT_FOUND,
- * FERRIS_CORRUPTION, FERRIS_UNSUPPORTED or FERRIS_IO as opening a table does; FERRIS_CLOSED
- * once it is forgotten.
+ * A lazily loaded table. Any use can load it, and can therefore throw the errors of `Table.open`:
+ * FERRIS_NOT_FOUND, FERRIS_CORRUPTION, FERRIS_UNSUPPORTED or FERRIS_IO. After `TableCache.forget`,
+ * it throws FERRIS_CLOSED.
  */
 export class TableHandle implements Blocks {
   readonly number: number;
@@ -141,7 +140,7 @@ export class TableHandle implements Blocks {
   #table: Table | undefined;
   #rangeDeletes: readonly RangeDelete[] | undefined;
   #isForgotten = false;
-  /** Number of its last use, by which the longest unused is found. */
+  /** The stamp of the most recent use, for LRU eviction. */
   lastUse = 0;
 
   /** See `TableCache.open`. */
@@ -151,12 +150,12 @@ export class TableHandle implements Blocks {
     this.#cached = cached;
   }
 
-  /** As `Table.find`. */
+  /** See `Table.find`. */
   find(key: Uint8Array, sequence: number, found: Found, alikeBytes = 0): boolean {
     return this.#use().find(key, sequence, found, alikeBytes);
   }
 
-  /** A cursor over all point entries; it holds no more than one block in memory. */
+  /** Returns a cursor over all point entries. It holds at most one block in memory. */
   cursor(options?: CursorOptions): KeyCursor {
     return new TableCursor(this, options);
   }
@@ -166,7 +165,7 @@ export class TableHandle implements Blocks {
     return this.#rangeDeletes;
   }
 
-  /** Wakes it: who has just written a table finds out whether it can be read. */
+  /** Loads the table, to check that a newly written table is readable. */
   touch(): void {
     void this.#use().bloom;
   }
@@ -181,14 +180,14 @@ export class TableHandle implements Blocks {
     return this.#use().block(index, keep);
   }
 
-  /** Drops what it holds until the next use. */
+  /** Closes the table until its next use. */
   sleep(): void {
     this.#table?.close();
     this.#table = undefined;
     this.#cache.trace?.({ type: 'table.sleep', table: this.number });
   }
 
-  /** Drops it for good. */
+  /** Closes the table permanently. */
   end(): void {
     this.#table?.close();
     this.#table = undefined;

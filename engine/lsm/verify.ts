@@ -1,13 +1,12 @@
-// Verifying a database: every byte that has a checksum is read, and everything that two places say
-// must agree.
+// Verifies a database by checking every checksum and cross-checking all redundant metadata.
 //
-// 1. Both superblocks, the manifest and each of its edits.
-// 2. Each table: blocks, order, filter, counts (table/verify.ts); and that the manifest says of it
-//    what it says of itself.
-// 3. Tables of a level from 1 on are disjoint (the manifest can't be read otherwise).
-// 4. The logs that are not in tables yet: whole, in order, with no sequence number missing.
+// 1. Both superblocks, the manifest and each of its edits must be readable.
+// 2. Each table's blocks, key order, filter and counts must be valid (table/verify.ts), and its
+//    properties must match its manifest record.
+// 3. The tables within each level below level 0 must be disjoint. Reading the manifest checks this.
+// 4. Unflushed logs must be intact and in order, with no missing sequence numbers.
 //
-// It changes nothing, and goes on after the first thing that is wrong, so that the report is whole.
+// Verification modifies nothing, and continues after an error so that it reports all problems.
 
 import { equalBytes } from '../base/bytes.ts';
 import { FerrisError, isFerrisError } from '../base/errors.ts';
@@ -28,7 +27,7 @@ import { Table } from './table/table.ts';
 import { verifyInSlices } from './table/verify.ts';
 import { recoverLogs } from './wal/recover.ts';
 
-/** What is wrong with a file. */
+/** A problem found in a file. */
 export interface Problem {
   readonly file: string;
   readonly code: string;
@@ -36,12 +35,12 @@ export interface Problem {
   readonly offsetBytes?: number | undefined;
 }
 
-/** One file, as `verify` found it. */
+/** The verification result for one file. */
 export interface VerifiedFile {
   readonly name: string;
   readonly kind: FileNameKind | 'unknown';
   readonly sizeBytes: number;
-  /** 'unused': the database doesn't need it, so nobody looked into it. */
+  /** 'unused' means that the database does not need the file, so it was not checked. */
   readonly state: 'sound' | 'damaged' | 'missing' | 'unused';
 }
 
@@ -51,16 +50,17 @@ export interface VerifyReport {
   readonly files: readonly VerifiedFile[];
   readonly problems: readonly Problem[];
   readonly tables: number;
-  /** Entries in tables, every version counted, and batches in logs. */
+  /** Number of entries in tables, counting every version. `batches` counts the batches in logs. */
   readonly entries: number;
   readonly batches: number;
   readonly bytes: number;
 }
 
 /**
- * Reads everything. Each yield is the end of a slice: a part of a table, or all logs.
- * @param version of a store that is open, whose tables must be pinned; else it is what the files say
- * @throws FERRIS_IO when the files can't be read at all
+ * Verifies all files. Yields after the logs, and after each slice of a table.
+ * @param version the version of an open store, whose tables must be pinned; by default, it is read
+ *   from the manifest
+ * @throws FERRIS_IO if the files cannot be read at all
  */
 export function* verifyFiles(
   files: Files,
@@ -69,7 +69,7 @@ export function* verifyFiles(
 ): Generator<void, VerifyReport, void> {
   const verifier = new FilesVerifier(files);
   const current = version ?? verifier.readManifest(clock);
-  // Logs first, and at once: a store that goes on may retire them while tables are read.
+  // Check the logs first and without yielding, because an open store can delete them meanwhile.
   if (current !== undefined) verifier.checkLogs(current);
   yield;
   for (const table of current?.tables ?? []) {
@@ -90,7 +90,7 @@ class FilesVerifier {
     this.#files = files;
   }
 
-  /** What the files say the database is; undefined when that can't be read. */
+  /** Returns the version stored in the manifest, or undefined if it is unreadable. */
   readManifest(clock: Clock): Version | undefined {
     const hasTables = this.#files.list().some((name) => parseFileName(name)?.kind === 'table');
     const manifest = this.#try('the manifest', () => {
@@ -173,7 +173,7 @@ class FilesVerifier {
     return found.flatMap((file) => (file?.kind === kind ? [file.number] : []));
   }
 
-  /** Runs a check; what it throws because of the world is a problem of `file`. */
+  /** Runs a check, and records any `FerrisError` as a problem in `file`. */
   #try<T>(file: string, check: () => T): T | undefined {
     try {
       return check();
@@ -191,7 +191,7 @@ class FilesVerifier {
   }
 }
 
-/** What the manifest says of a table must be what it says of itself. */
+/** Checks that a table's properties match its manifest record. */
 function checkRecord(record: TableRecord, table: Table, file: string): void {
   const { properties, rangeDeletes, sizeBytes } = table;
   const agrees =

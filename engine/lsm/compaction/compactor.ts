@@ -1,14 +1,14 @@
-// The compactor: carries out what the policy chooses, and makes it part of the database.
+// The compactor runs the compactions that the policy chooses, and commits them to the manifest.
 //
 //     choice --rewrite--> finished tables --manifest edit--> part of the database
-//        '------------- a move is an edit alone ------------^
+//        '------- a trivial move needs only the edit -------^
 //
-// 1. Each arrow may fail (a full disk, a damaged block) and nothing is lost: the inputs are the
-//    database until the edit is there. A rewrite that fails is abandoned, and tried again when
-//    the version has changed or somebody asks for it; until then nothing is due. A crash in the
-//    middle leaves files that the next opening deletes.
-// 2. Each arrow waits until what it relies on is durable (docs/decisions/0004).
-// 3. Inputs are deleted when the edit is durable and no scan reads them any more.
+// 1. Either step can fail (a full disk, a corrupt block) without losing data, because the inputs
+//    stay live until the edit is written. A failed rewrite is abandoned, and no compaction is due
+//    until the version changes or one is requested manually. A crash leaves orphaned files, which
+//    the next open deletes.
+// 2. Each step waits until everything that it depends on is durable (docs/decisions/0004).
+// 3. The inputs are deleted once the edit is durable and no scan is using them.
 
 import { isFerrisError } from '../../base/errors.ts';
 import type { Health } from '../../env/health.ts';
@@ -34,24 +34,24 @@ import { tiered } from './tiered.ts';
 
 const EVERYTHING = Number.MAX_SAFE_INTEGER;
 
-/** What a rewritten table may overlap of the level below its own, in tables' sizes. */
+/** Limit on an output table's overlap with the grandparent level, as a multiple of `tableBytes`. */
 const OVERLAP_TABLES_MAX = 10;
 
 export interface CompactionStats {
   readonly compactions: number;
   readonly moves: number;
-  /** Bytes of all inputs, and of all outputs, of rewrites. */
+  /** Total size of compaction inputs, excluding moves. `compactedBytesOut` counts the outputs. */
   readonly compactedBytesIn: number;
   readonly compactedBytesOut: number;
 }
 
-/** What somebody wants compacted. It is looked up when its turn comes: tables may have gone by then. */
+/** A requested compaction. It is resolved when it starts, because the tables can change first. */
 export type Wanted = (levels: Levels) => Choice | undefined;
 
 interface Job {
   readonly choice: Choice;
   readonly rewrite: Rewrite;
-  /** Set when the tables are written and wait for their edit. */
+  /** Set when the tables are written and are waiting for their manifest edit. */
   finished?: readonly TableInfo[];
 }
 
@@ -62,19 +62,19 @@ export interface CompactorParts {
   readonly tables: TableCache;
   readonly garbage: Garbage;
   readonly health: Health;
-  /** What readers can tell apart now. */
+  /** Returns the current snapshot stripes. */
   readonly strata: () => Strata;
 }
 
 export class Compactor {
   readonly #parts: CompactorParts;
   #job: Job | undefined;
-  /** What somebody asked for goes before what the policy chooses. */
+  /** A requested compaction, which takes priority over the policy's choice. */
   #wanted: Wanted | undefined;
-  /** What the policy chose for which version, under which settings. */
+  /** The policy's choice, cached for one version and one set of options. */
   #chosen: { version: Version; settings: object; choice: Choice | undefined } | undefined;
   #backlog: { version: Version; settings: object; runs: number; debtBytes: number } | undefined;
-  /** Why the compaction of this version was given up. */
+  /** The error from a failed compaction of this version. */
   #failed: { version: Version; error: unknown } | undefined;
   #stats = { compactions: 0, moves: 0, compactedBytesIn: 0, compactedBytesOut: 0 };
 
@@ -82,12 +82,12 @@ export class Compactor {
     this.#parts = parts;
   }
 
-  /** True when there is something to do, now. */
+  /** True when `step` can make progress. */
   get due(): boolean {
     return !this.#waits && (this.#job !== undefined || this.#next() !== undefined);
   }
 
-  /** True while a compaction is under way, waiting or not. */
+  /** True while a compaction is in progress or requested, even if it is waiting for a sync. */
   get busy(): boolean {
     return this.#job !== undefined || (this.#wanted !== undefined && this.#next() !== undefined);
   }
@@ -96,7 +96,7 @@ export class Compactor {
     return this.#stats;
   }
 
-  /** Runs that pile up, and bytes over what the levels should hold. */
+  /** The inputs to write stalls: the policy's run count, and the bytes above the level targets. */
   get backlog(): { runs: number; debtBytes: number } {
     const { version } = this.#parts.manifest;
     const { current } = this.#parts.settings;
@@ -109,29 +109,32 @@ export class Compactor {
     return this.#backlog;
   }
 
-  /** Why the last compaction was given up; undefined when none was since the version changed. */
+  /** The error from the last compaction, or undefined if none has failed on the current version. */
   get failure(): unknown {
     return this.#failed?.version === this.#parts.manifest.version ? this.#failed.error : undefined;
   }
 
-  /** Makes this the next compaction; what is under way is finished first. */
+  /** Schedules a compaction to run next, after any that is in progress. */
   want(wanted: Wanted): void {
     this.#wanted = wanted;
     this.#failed = undefined;
   }
 
-  /** Finishes what is under way, then this, as far as it need not wait. Errors are those of both. */
+  /**
+   * Finishes the current compaction, then runs this one until it ends or must wait for a sync.
+   * Throws the errors of either.
+   */
   carryOut(wanted: Wanted): void {
     while (this.#job !== undefined && this.step(EVERYTHING));
-    wanted(this.#levels); // says what is wrong with it
+    wanted(this.#levels); // throws if the request is invalid
     this.want((levels) => unlessRefused(() => wanted(levels)));
     do this.step(EVERYTHING);
     while (this.#job !== undefined && !this.#waits);
   }
 
   /**
-   * A slice of the work; true if more can be done now.
-   * @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CORRUPTION when an input is damaged
+   * Runs one slice of work, and returns true if another can run immediately.
+   * @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CORRUPTION if an input is corrupt
    */
   step(entriesMax: number): boolean {
     if (this.#waits) return false;
@@ -144,7 +147,7 @@ export class Compactor {
     return this.due;
   }
 
-  /** Gives up what is under way. After an edit of unknown outcome its tables may be needed. */
+  /** Abandons the current compaction. Its tables are kept if the outcome of an edit is unknown. */
   close(): void {
     if (this.#job === undefined) return;
     if (this.#parts.health.mayWrite) this.#abandon();
@@ -161,7 +164,7 @@ export class Compactor {
     return levelsOf(this.#parts.manifest.version.tables);
   }
 
-  /** True while what the next step relies on is not durable; see flusher.ts. */
+  /** True while the next step depends on something that is not yet durable; see flusher.ts. */
   get #waits(): boolean {
     const { manifest, settings } = this.#parts;
     if (!manifest.settled) return true;
@@ -181,7 +184,7 @@ export class Compactor {
     return this.#chosen.choice;
   }
 
-  /** Begins the next compaction; false when there is none. */
+  /** Starts the next compaction. Returns false if there is none. */
   #start(): boolean {
     const choice = this.#next();
     this.#wanted = undefined;
@@ -199,7 +202,9 @@ export class Compactor {
     return true;
   }
 
-  /** It reads already, where its inputs begin and what ranges they delete. */
+  /**
+   * Sets up a rewrite. This can fail, because it reads the inputs' first blocks and range deletes.
+   */
   #begin(choice: Choice): void {
     try {
       this.#job = { choice, rewrite: this.#rewrite(choice) };
@@ -208,7 +213,7 @@ export class Compactor {
     }
   }
 
-  /** One table that overlaps nothing where it goes, and not too much below that. */
+  /** Detects a trivial move: a single table going down, with limited grandparent overlap. */
   #isMove({ inputs, outputLevel }: Choice): boolean {
     const table = inputs[0] as TableRecord;
     if (inputs.length !== 1 || table.level >= outputLevel) return false;
@@ -259,7 +264,7 @@ export class Compactor {
     });
   }
 
-  /** Tables that hold older entries than the output will: below its level, or older in level 0. */
+  /** Returns the tables that are older than the output: deeper levels, and older level 0 tables. */
   #olderThan(chosen: ReadonlySet<number>, outputLevel: number): DeeperTables {
     const levels = this.#levels;
     if (outputLevel > 0) return new DeeperTables(levels.slice(outputLevel + 1));
@@ -299,14 +304,14 @@ export class Compactor {
     }
   }
 
-  /** Nothing is due until the version changes or somebody asks. */
+  /** Records a failure. No compaction is due until the version changes or one is requested. */
   #giveUp(error: unknown): never {
     this.#failed = { version: this.#parts.manifest.version, error };
     this.#abandon();
     throw error;
   }
 
-  /** Removes what was written; a job that could not even begin has written nothing. */
+  /** Deletes the job's output, if any. */
   #abandon(): void {
     const rewrite = this.#job?.rewrite;
     const numbers = rewrite?.numbers ?? [];
@@ -317,7 +322,7 @@ export class Compactor {
     this.#parts.settings.trace?.({ type: 'compaction.abandon', tables: [...numbers] });
   }
 
-  /** The instant of a compaction: one edit takes the inputs out and puts the outputs in. */
+  /** Commits the compaction with a single edit that removes the inputs and adds the outputs. */
   #install(job: Job, finished: readonly TableInfo[]): void {
     const { inputs, outputLevel } = job.choice;
     const outputs = finished.map((info) => recordOf(info, outputLevel));
@@ -344,7 +349,7 @@ export class Compactor {
     });
   }
 
-  /** A table that can't be read is no use: the inputs are still there. */
+  /** Checks that the outputs are readable while the inputs still exist. */
   #readBack(finished: readonly TableInfo[]): void {
     for (const info of finished) this.#parts.tables.open(info.number).touch();
   }
@@ -358,7 +363,7 @@ export class Compactor {
   }
 }
 
-/** What was sound when it was asked for may have lost its tables when its turn comes. */
+/** Drops a request that was valid when it was made, but whose tables have changed since. */
 function unlessRefused(choose: () => Choice | undefined): Choice | undefined {
   try {
     return choose();
@@ -368,7 +373,7 @@ function unlessRefused(choose: () => Choice | undefined): Choice | undefined {
   }
 }
 
-/** What the manifest says of a finished table. */
+/** Builds the manifest record of a finished table. */
 export function recordOf(info: TableInfo, level: number): TableRecord {
   return { level, hasRangeDeletes: info.rangeDeletes > 0, ...info };
 }

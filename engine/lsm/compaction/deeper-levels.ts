@@ -1,7 +1,8 @@
-// What lies deeper: whether a run older than an output may hold a key.
+// Checks whether a key may exist in a run older than a compaction's output (LevelDB's
+// IsBaseLevelForKey).
 //
-// A compaction asks it of every delete that it would like to drop, in key order. So one index
-// into each level goes along, and a question costs a comparison or two.
+// A compaction checks this before dropping each tombstone. The keys arrive in order, so one index
+// per level only moves forward, and a check costs one or two comparisons per level.
 
 import { compareBytes } from '../../base/bytes.ts';
 import { type KeyBounds, overlaps } from '../levels.ts';
@@ -17,7 +18,7 @@ export class DeeperTables<T extends KeyBounds = KeyBounds> {
     this.#at = levels.map(() => 0);
   }
 
-  /** True when a table's bounds include `key`. Keys must be asked for in order. */
+  /** Returns true if any table's range includes `key`. Keys must be passed in ascending order. */
   mayHold(key: Uint8Array): boolean {
     return this.#levels.some((tables, level) => {
       let at = this.#at[level] as number;
@@ -27,7 +28,7 @@ export class DeeperTables<T extends KeyBounds = KeyBounds> {
     });
   }
 
-  /** True when a table's bounds meet the range from `start` to `end`. */
+  /** Returns true if any table overlaps the range from `start` to `end`. */
   mayHoldAny(start: Uint8Array, end: Uint8Array): boolean {
     const range = { smallestKey: start, largestKey: end };
     return this.#levels.some((tables) => tables.some((table) => overlaps(table, range)));

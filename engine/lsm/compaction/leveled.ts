@@ -1,20 +1,20 @@
-// Leveled compaction: each level is ten times the one above, and one sorted run.
+// Leveled compaction: each level below level 0 is one sorted run, ten times the size of the last.
 //
 //     level 0   [a----m] [c-------z] [b--f]       due at 4 tables
 //     level 1   [a--d][e--k]  [p--t]              due at 16 MiB
 //     level 2   [a-b][c--f][g---n][p-----z]       due at 160 MiB
 //
-// A level's score is what it holds over what it should hold; the highest score goes first.
-// Level 0 is taken whole, since its tables overlap: if one of them went down alone, an older
-// one that stays could hide it. From a deeper level one table goes: the one that rewrites the
-// fewest bytes below for its own size.
+// A level's score is its size divided by its target, and the highest score is compacted first.
+// Level 0 is compacted as a whole because its tables overlap: if one moved down alone, an older
+// table left behind could shadow it. In deeper levels, the policy picks the table with the least
+// overlap in the next level, relative to its own size.
 //
-// A table that overlaps nothing in the level below needs no rewriting: it moves, by an edit of
-// the manifest alone. The job sees that by itself; choosing single tables makes it likely, and
-// data that is written in order never gets rewritten at all.
+// A table that overlaps nothing in the next level is moved by a manifest edit, without being
+// rewritten. The compactor detects these trivial moves, and picking single tables makes them
+// likely. Data written in key order is never rewritten.
 //
-// The design is LevelDB's; choosing by overlap is RocksDB's (kMinOverlappingRatio). LevelDB also
-// compacts tables that seeks keep missing in; that makes reading write, so it isn't done here.
+// The design is LevelDB's, and picking by overlap is RocksDB's kMinOverlappingRatio. LevelDB's
+// seek-triggered compactions are omitted, because they make reads cause writes.
 
 import { boundsOf, overlaps } from '../levels.ts';
 import type { TableRecord } from '../manifest/edit.ts';
@@ -33,10 +33,10 @@ export const leveled: CompactionPolicy = {
     let level = -1;
     let score = 1;
     for (let i = 0; i < levels.length - 1; i++) {
-      const its = scoreOf(levels, i, sizes);
-      if (its < score || (its === score && level !== -1)) continue;
+      const levelScore = scoreOf(levels, i, sizes);
+      if (levelScore < score || (levelScore === score && level !== -1)) continue;
       level = i;
-      score = its;
+      score = levelScore;
     }
     if (level === -1) return undefined;
     const hundredths = Math.floor(score * 100);
@@ -55,21 +55,21 @@ export const leveled: CompactionPolicy = {
   },
 };
 
-/** What a level from 1 on should hold at most. */
+/** Returns the target size of level 1 or a deeper level. */
 function targetBytes(level: number, { levelBytes, levelFanout }: CompactionSizes): number {
   let bytes = levelBytes;
   for (let above = 1; above < level; above++) bytes *= levelFanout;
   return bytes;
 }
 
-/** What a level holds over what it should; from 1 on it is due. */
+/** Returns a level's size relative to its target. A compaction is due at 1 or more. */
 export function scoreOf(levels: Levels, level: number, sizes: CompactionSizes): number {
   const tables = levels[level] as readonly TableRecord[];
   if (level === 0) return tables.length / sizes.level0Tables;
   return totalBytes(tables) / targetBytes(level, sizes);
 }
 
-/** All of level 0; or its oldest table alone, when that is in nobody's way and can move. */
+/** Picks all of level 0, or only its oldest table if that overlaps nothing and can be moved. */
 function fromLevel0(levels: Levels, score: number): Choice {
   const level0 = levels[0] as readonly TableRecord[];
   const oldest = level0.at(-1) as TableRecord;
@@ -80,7 +80,9 @@ function fromLevel0(levels: Levels, score: number): Choice {
   return { inputs: withOverlap(levels, level0, 1), outputLevel: 1, reason, score };
 }
 
-/** The table that costs least for its size, with what it overlaps below. */
+/**
+ * Picks the table with the lowest overlap ratio, and the tables that it overlaps one level down.
+ */
 function fromLevel(levels: Levels, level: number, score: number): Choice {
   const below = levels[level + 1] as readonly TableRecord[];
   let best: TableRecord | undefined;

@@ -1,11 +1,11 @@
-// A compaction that somebody asks for: everything in a range of keys becomes one run, as deep
-// as the database goes.
+// Manual compactions, of a key range or of specific tables.
 //
-// Tables are taken together until none is left out that shares keys with those taken: else the
-// output, at the bottom, would lie below an older version that stayed above.
+// A range compaction merges the range into one run in the deepest occupied level. It expands its
+// inputs until no remaining table overlaps them. Otherwise, the output could end up below an older
+// version that stayed in a higher level.
 //
-// Who names the tables and the level himself is held to the rule that every reader relies on:
-// what is newer stays above, what is older stays below.
+// A compaction of specific tables is checked against the invariant that reads depend on: newer
+// entries stay above older ones.
 
 import { copyOf } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
@@ -13,7 +13,9 @@ import { boundsOf, type KeyBounds, overlaps } from '../levels.ts';
 import type { TableRecord } from '../manifest/edit.ts';
 import type { Choice, Levels } from './policy.ts';
 
-/** Chooses, when its turn comes, all tables that concern the range, if any do. No bounds: everything. */
+/**
+ * Returns a request to compact all tables that overlap a range. An undefined bound is unlimited.
+ */
 export function everythingWithin(
   start: Uint8Array | undefined,
   end: Uint8Array | undefined,
@@ -46,7 +48,7 @@ function concerns(
   });
 }
 
-/** `chosen` and all tables that share keys with any of them, and with any of those. */
+/** Returns `chosen` and all tables that overlap them, directly or transitively. */
 function closure(all: readonly TableRecord[], chosen: readonly TableRecord[]): TableRecord[] {
   const taken = new Set(chosen);
   let waiting = [...chosen];
@@ -61,9 +63,9 @@ function closure(all: readonly TableRecord[], chosen: readonly TableRecord[]): T
 }
 
 /**
- * The compaction of the tables with these numbers into `outputLevel`.
- * @throws FERRIS_INVALID_ARGUMENT when there is no such table, or a table that stays where it is
- *   would come to lie on the wrong side of the output, or over it
+ * Builds a compaction of the tables with these file numbers into `outputLevel`.
+ * @throws FERRIS_INVALID_ARGUMENT if a table does not exist, or if a table that is left out would
+ *   overlap the output or end up on the wrong side of it
  */
 export function choiceOfTables(
   levels: Levels,
@@ -85,7 +87,7 @@ export function choiceOfTables(
   );
 }
 
-/** True when `other`, which stays, is on the same side of the output as it was of every input. */
+/** Returns true if `other`, which is not an input, keeps its order relative to the inputs' data. */
 function keepsOrder(
   other: TableRecord,
   inputs: readonly TableRecord[],
@@ -93,12 +95,12 @@ function keepsOrder(
 ): boolean {
   const isNewest = inputs.every((input) => isNewer(other, input));
   const isOldest = inputs.every((input) => isNewer(input, other));
-  // In level 0 sequence numbers say who is above, and the output has those of its inputs.
+  // Level 0 is ordered by sequence number, and the output inherits those of its inputs.
   if (outputLevel === 0 && other.level === 0) return isNewest || isOldest;
   return (isNewest && other.level < outputLevel) || (isOldest && other.level > outputLevel);
 }
 
-/** In level 0 by sequence number, else by level. */
+/** Compares by level, and within a level by sequence number. */
 function isNewer(a: TableRecord, b: TableRecord): boolean {
   if (a.level !== b.level) return a.level < b.level;
   return a.largestSequence > b.largestSequence;

@@ -1,33 +1,33 @@
-// What to compact next: the one thing in which compaction policies differ.
+// The interface of compaction policies, which decide what to compact next.
 //
-// A policy looks at the version and answers with a choice. It moves nothing and remembers
-// nothing, so the same version always gives the same choice, and a figure can ask what would
-// be chosen. `job.ts` carries out any choice, and readers don't know which policy made it.
+// A policy is a pure function of the version and the options, so a figure can ask what it would
+// choose without running anything. compactor.ts carries out any choice, and reads do not depend on
+// the policy.
 //
-// A choice must keep what readers rely on (runs.ts): the output of a compaction is older than
-// every run that stays above it and newer than every run that stays below it.
+// A choice must preserve the order of runs (runs.ts): a compaction's output must be older than
+// every run that stays above it, and newer than every run that stays below it.
 
 import type { TableRecord } from '../manifest/edit.ts';
 
-/** Tables to merge, and the level that takes the result. */
+/** The input tables and the output level of a compaction. */
 export interface Choice {
   readonly inputs: readonly TableRecord[];
   readonly outputLevel: number;
-  /** Why: for people. */
+  /** A human-readable explanation. */
   readonly reason: string;
-  /** How urgent it was, in hundredths: 100 is due. */
+  /** Urgency as a percentage. A compaction is due at 100. */
   readonly score: number;
 }
 
-/** The sizes that policies work with. */
+/** The options that policies use. */
 export interface CompactionSizes {
-  /** So many tables in level 0 (leveled), or runs of like size (tiered), are due. */
+  /** Number of level 0 tables (leveled) or sorted runs (tiered) that triggers a compaction. */
   readonly level0Tables: number;
-  /** What level 1 should hold at most. */
+  /** Target size of level 1. */
   readonly levelBytes: number;
-  /** How many times more each deeper level may hold. */
+  /** Size ratio between each deeper level and the level above it. */
   readonly levelFanout: number;
-  /** A table is cut when it is this big. */
+  /** Target size of output tables. */
   readonly tableBytes: number;
 }
 
@@ -35,11 +35,11 @@ export type Levels = readonly (readonly TableRecord[])[];
 
 export interface CompactionPolicy {
   readonly name: CompactionName;
-  /** The most urgent compaction that is due, if any is. */
+  /** Returns the most urgent compaction that is due, if any. */
   choose(levels: Levels, sizes: CompactionSizes): Choice | undefined;
-  /** Runs that pile up when compaction falls behind: what back-pressure looks at. */
+  /** Counts the runs that accumulate when compaction falls behind. Used for write stalls. */
   runCount(levels: Levels): number;
-  /** Bytes over what the levels should hold: the other thing that it looks at. */
+  /** Returns the total bytes by which levels exceed their targets. Also used for write stalls. */
   debtBytes(levels: Levels, sizes: CompactionSizes): number;
 }
 

@@ -1,22 +1,23 @@
-// The keeper: the one place that lets entries go.
+// The retention policy, which decides which entries a flush or compaction keeps. No other code
+// drops entries.
 //
-// Entries come in order, versions of a key newest first. Snapshots cut the sequence numbers
-// into strata, and no reader can tell two entries of one stratum apart but the newest:
+// Entries arrive in order, with each key's newest version first. Snapshots divide the sequence
+// numbers into stripes, and readers can see only the newest version of a key in each stripe:
 //
 //     snapshots         |S=4            |S=9
 //     versions of k   2   4     5  7  9    11  12
-//     strata          '--4'     '-----9'   '---12'        kept: 12, 9, 4
+//     stripes         '--4'     '-----9'   '---12'        kept: 12, 9, 4
 //
-// 1. Of each key and stratum, the newest entry that is no merge is kept, and what is older
-//    goes. Merges above it are folded into it; what can't be folded stays as it is.
-// 2. A delete, of a key or a range, goes when nothing that it hides can be left: it is in the
-//    oldest stratum, and no run older than the output can hold the key.
-// 3. An entry below a range delete of its own stratum goes. One that has expired is a delete to
-//    every reader, and so is one that the user's filter gives up and no snapshot can see.
-// 4. A merge over an expiring put that is still alive stays a chain: what it amounts to depends
-//    on when it is read.
+// 1. For each key and stripe, the newest entry that is not a merge is kept, and older entries are
+//    dropped. Newer merges are folded into it, or kept if they cannot be folded.
+// 2. A point or range tombstone is dropped when nothing that it hides can remain: it is in the
+//    oldest stripe, and no run older than the output can hold the key.
+// 3. An entry covered by a range delete in the same stripe is dropped. An expired entry is treated
+//    as a delete, and so is a put that the compaction filter removes and no snapshot can see.
+// 4. Merges over an expiring put that has not expired are not folded, because the result depends on
+//    the time of the read.
 //
-// Flush and compaction both go through here. RocksDB calls it CompactionIterator.
+// RocksDB's equivalent is CompactionIterator.
 
 import { EMPTY_BYTES, equalBytes } from '../../base/bytes.ts';
 import { isFerrisError } from '../../base/errors.ts';
@@ -28,21 +29,20 @@ import type { RangeDelete, RangeDeletes } from '../range-deletes.ts';
 import { KeyBuffer } from '../table/key-buffer.ts';
 import type { Strata } from './snapshot-stripes.ts';
 
-/** Says whether a put that nobody else can see may go. It must give the same for the same. */
+/** Decides whether to remove a put that no snapshot can see. It must be deterministic. */
 export type CompactionFilter = (key: Uint8Array, value: Uint8Array) => 'keep' | 'remove';
 
-/** What decides about an entry. */
+/** The inputs to retention decisions. */
 export interface KeeperRules {
-  /** What readers can tell apart. */
   readonly strata: Strata;
   /** Range deletes of the inputs. */
   readonly rangeDeletes: RangeDeletes;
   readonly nowMs: number;
   readonly merge: UserMerge | undefined;
   readonly filter: CompactionFilter | undefined;
-  /** True when a run older than the output may hold `key`. Keys are asked for in order. */
+  /** Returns true if a run older than the output may hold `key`. Called in ascending key order. */
   readonly isDeeper: (key: Uint8Array) => boolean;
-  /** The same for any key from `start` up to `end`, not included. */
+  /** Like `isDeeper`, for any key from `start` (inclusive) to `end` (exclusive). */
   readonly isRangeDeeper: (start: Uint8Array, end: Uint8Array) => boolean;
 }
 
@@ -52,19 +52,22 @@ interface Kept {
   readonly value: Uint8Array;
 }
 
-/** Goes over what is kept of `input`, which stands at its first entry. */
+/** Iterates over the retained entries of `input`, which must be positioned at its first entry. */
 export class Keeper {
   readonly #input: Cursor;
   readonly #rules: KeeperRules;
   readonly #key = new KeyBuffer();
   #keyCount = 0;
-  /** Whether the entry at hand has the key of the one before. */
+  /** True if the input's current entry has the same key as the previous one. */
   #isSameKey = false;
-  /** What is kept of a stratum. It is written over, not emptied: to empty an array takes V8 longer than an entry does. */
+  /**
+   * The entries retained from the current stripe. The array is overwritten instead of cleared,
+   * because clearing it takes V8 longer than processing an entry.
+   */
   readonly #kept: Kept[] = [];
   #keptCount = 0;
   #at = 0;
-  /** Merges of the stratum at hand that wait for what they apply to, newest first. */
+  /** Merges in the current stripe whose base value has not been reached yet, newest first. */
   #merges: Kept[] = [];
   #taken = 0;
 
@@ -73,12 +76,12 @@ export class Keeper {
     this.#rules = rules;
   }
 
-  /** Different keys of the input seen so far: it tells one key from the next. */
+  /** Number of distinct input keys so far. A change indicates that a new key has started. */
   get keyCount(): number {
     return this.#keyCount;
   }
 
-  /** Entries of the input seen so far. */
+  /** Number of input entries consumed so far. */
   get taken(): number {
     return this.#taken;
   }
@@ -99,7 +102,7 @@ export class Keeper {
     return this.#here.value;
   }
 
-  /** To the first or next entry that is kept; false at the end. @throws FERRIS_CORRUPTION, FERRIS_IO */
+  /** Moves to the next retained entry, or returns false. @throws FERRIS_CORRUPTION, FERRIS_IO */
   next(): boolean {
     this.#at++;
     while (this.#at >= this.#keptCount) {
@@ -111,14 +114,15 @@ export class Keeper {
     return true;
   }
 
-  /** What is left of the range deletes, in order of their starts. */
+  /** Yields the retained range deletes, ordered by start key. */
   *rangeDeletes(): Generator<RangeDelete, void, void> {
     let lastStart: Uint8Array | undefined;
     let lastTop = Number.POSITIVE_INFINITY;
     for (const range of this.#rules.rangeDeletes) {
       const top = this.#rules.strata.topOf(range.sequence);
       const isHidden = range.start === lastStart && top === lastTop;
-      [lastStart, lastTop] = [range.start, top];
+      lastStart = range.start;
+      lastTop = top;
       if (isHidden || this.#isUseless(range)) continue;
       yield range;
     }
@@ -128,7 +132,7 @@ export class Keeper {
     return this.#kept[this.#at] as Kept;
   }
 
-  /** All entries of one key in one stratum: fills `#kept`. */
+  /** Consumes all entries of one key in one stripe, and fills `#kept`. */
   #takeStratum(): void {
     const input = this.#input;
     if (!this.#isSameKey) {
@@ -153,7 +157,7 @@ export class Keeper {
     this.#kept[this.#keptCount++] = entry;
   }
 
-  /** One entry; true when the rest of the stratum is hidden. */
+  /** Processes one entry. Returns true if it hides the rest of the stripe. */
   #take(bottom: number, covered: number): boolean {
     const { sequence, kind, value } = this.#input;
     if (sequence < covered) {
@@ -182,13 +186,13 @@ export class Keeper {
     this.#keep(entry);
   }
 
-  /** The stratum ends without a put or delete; `nothingBelow`: there is none anywhere. */
+  /** Ends a stripe that has no put or delete. `nothingBelow` means that no older value exists. */
   #endChain(nothingBelow: boolean): void {
     if (nothingBelow && this.#foldMerges(undefined)) return;
     this.#keepMerges();
   }
 
-  /** True when there were merges and they are one put now. */
+  /** Folds the pending merges into one put. Returns false if there are none or folding fails. */
   #foldMerges(base: Uint8Array | undefined): boolean {
     const newest = this.#merges[0];
     if (newest === undefined) return false;
@@ -198,13 +202,13 @@ export class Keeper {
       this.#keep({ sequence: newest.sequence, kind: KIND_PUT, value });
       return true;
     } catch (error) {
-      // An operator that isn't there, or that fails: readers will be told, nothing is lost here.
+      // If the operator is missing or fails, keep the merges. Reads of the key report the error.
       if (isFerrisError(error)) return false;
       throw error;
     }
   }
 
-  /** Keeps the chain, with neighbors combined where that is possible. */
+  /** Keeps the pending merges, combining adjacent ones where possible. */
   #keepMerges(): void {
     let newer: Kept | undefined;
     for (const older of this.#merges) {
@@ -215,7 +219,7 @@ export class Keeper {
     if (newer !== undefined) this.#keep(newer);
   }
 
-  /** True for a delete and for what counts as one. */
+  /** Returns true for a delete, an expired put, or a put that the filter removes. */
   #isGone(kind: PointKind, value: Uint8Array): boolean {
     if (kind === KIND_DELETE) return true;
     const { nowMs, filter, strata } = this.#rules;

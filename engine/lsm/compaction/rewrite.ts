@@ -1,19 +1,18 @@
-// A rewrite: sorted entries in, new tables out, some entries at a time.
+// A rewrite streams sorted entries into new tables. Flushes and compactions both use it.
 //
 //     frozen memtable ---\
-//     tables of level 0 --> keeper --> [table] [table] [table]
-//     tables of level 1 --/            cut between two keys
+//     tables of level 0 --> retention policy --> [table] [table] [table]
+//     tables of level 1 --/                      split between keys
 //
-// Flush and compaction are the same work, so there is one job for both. It advances in slices,
-// counted in entries, so that a page never stutters and a simulator can let other things happen
-// in between. Until the manifest names its tables they are only files that nobody knows: a crash
-// or a full disk at any point costs nothing but the work.
+// A rewrite advances in slices of a given number of entries, so that a page stays responsive and
+// the simulator can interleave other events. Its tables are not part of the database until they are
+// added to the manifest, so a crash or a full disk loses only the work done.
 //
-// 1. A table ends when it is big enough, or when it overlaps so much of the level below its
-//    own that moving it on would be dear. It ends between two keys: all versions of a key are
-//    in one table, so one table of a level answers for a key.
-// 2. Range deletes are cut at the same places; what lies before, between and after the entries
-//    goes along.
+// 1. A table ends when it reaches the target size, or when it overlaps so much of the grandparent
+//    level (the one below the output) that compacting it later would be expensive. Tables are split
+//    only between keys, so all versions of a key within a level are in one table.
+// 2. Range deletes are split at the same boundaries. The parts before, between and after the point
+//    entries are all preserved.
 
 import { compareBytes, copyOf } from '../../base/bytes.ts';
 import type { Files } from '../../env/files.ts';
@@ -27,27 +26,27 @@ import type { Keeper } from './retention.ts';
 export interface RewriteOptions {
   readonly files: Files;
   readonly keeper: Keeper;
-  /** Gives the next table its number. */
+  /** Allocates the file number of the next table. */
   readonly takeNumber: () => number;
   readonly writer: TableWriterOptions;
-  /** A table that is this big ends; Infinity makes one table of everything. */
+  /** Target table size. Infinity produces a single table. */
   readonly tableBytes: number;
-  /** The level below the output's, and how much of it one table may overlap. */
+  /** The tables one level below the output. `overlapBytesMax` limits each table's overlap. */
   readonly grandparents: readonly TableRecord[];
   readonly overlapBytesMax: number;
 }
 
-/** Writes what a keeper keeps. */
+/** Writes the entries that a `RetentionPolicy` retains. */
 export class Rewrite {
-  /** Numbers of the tables begun so far. */
+  /** File numbers of the tables started so far. */
   readonly numbers: number[] = [];
   readonly #options: RewriteOptions;
   readonly #rangeDeletes: readonly RangeDelete[];
   readonly #finished: TableInfo[] = [];
   #writer: TableWriter | undefined;
-  /** Where the current table begins; undefined: at the very start. */
+  /** The lower bound of the current table, or undefined for the first table. */
   #from: Uint8Array | undefined;
-  /** Which key of the input the last entry had. */
+  /** The retention policy's `keyCount` at the previous entry. */
   #keyCount = 0;
   #grandparent = 0;
   #overlapBytes = 0;
@@ -58,14 +57,14 @@ export class Rewrite {
     this.#rangeDeletes = [...options.keeper.rangeDeletes()];
   }
 
-  /** Entries read, and written, so far. */
+  /** Number of entries read and written so far. */
   get progress(): { entriesIn: number; entriesOut: number } {
     return { entriesIn: this.#options.keeper.taken, entriesOut: this.#entriesOut };
   }
 
   /**
-   * Takes up to about `entriesMax` entries; the finished tables' facts when those were the last.
-   * @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CORRUPTION: give up then, with `abandon`
+   * Consumes about `entriesMax` entries. Returns the finished tables once the input is exhausted.
+   * @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CORRUPTION; then call `abandon`
    */
   step(entriesMax: number): readonly TableInfo[] | undefined {
     const { keeper } = this.#options;
@@ -77,13 +76,13 @@ export class Rewrite {
     return undefined;
   }
 
-  /** Lets go of the file at hand, and leaves what was written to whoever opens the store next. */
+  /** Abandons the current table. Finished tables stay on disk for the next open to deal with. */
   close(): void {
     this.#writer?.abandon();
     this.#writer = undefined;
   }
 
-  /** Gives up: removes what was written. The same rewrite can be begun again. */
+  /** Deletes all output. The work can be repeated with a new rewrite. */
   abandon(): void {
     this.close();
     for (const number of this.numbers) discard(this.#options.files, tableName(number));
@@ -105,7 +104,7 @@ export class Rewrite {
     return new TableWriter(files, tableName(number), number, writer);
   }
 
-  /** Ends the table at hand: the next one begins at `to`. */
+  /** Finishes the current table. The next one starts at `to`. */
   #cut(to: Uint8Array | undefined): void {
     const rangeDeletes = clip(this.#rangeDeletes, this.#from, to);
     if (this.#writer === undefined && rangeDeletes.length === 0) return;

@@ -1,11 +1,11 @@
-// Strata: what snapshots make of the sequence numbers. No reader can tell two entries of a key
-// apart that lie in one stratum, but the newest.
+// Snapshot stripes: the ranges into which snapshots divide the sequence numbers. Within a stripe,
+// readers can see only the newest version of a key.
 //
 //     snapshots         |S=4            |S=9
-//     strata      1..4        5..9          10...
+//     stripes     1..4        5..9          10...
 //
-//     kept after 9:     every number behind it is a stratum of its own, so that one can read as of
-//                       any of them, without a snapshot for each
+// Each sequence number above `keptAfter` is a stripe of its own, so a reader can use any of them
+// without holding a snapshot for each.
 
 import { SEQUENCE_MAX } from '../entry.ts';
 
@@ -14,34 +14,34 @@ export class Strata {
   readonly #keptAfter: number;
 
   /**
-   * @param snapshots sequence numbers that are read at, ascending
-   * @param keptAfter whatever was written after this one is kept as it is
+   * @param snapshots the sequence numbers of the live snapshots, ascending
+   * @param keptAfter every version written after this sequence number is retained
    */
   constructor(snapshots: readonly number[] = [], keptAfter = SEQUENCE_MAX) {
     this.#snapshots = snapshots;
     this.#keptAfter = keptAfter;
   }
 
-  /** The stratum of `sequence` begins after this number; 0 for the oldest. */
+  /** Returns the exclusive lower bound of the stripe of `sequence`, or 0 for the oldest stripe. */
   bottomOf(sequence: number): number {
     if (sequence > this.#keptAfter) return sequence - 1;
     const first = this.#firstFrom(sequence);
     return first === 0 ? 0 : (this.#snapshots[first - 1] as number);
   }
 
-  /** The stratum of `sequence` ends with this number. */
+  /** Returns the inclusive upper bound of the stripe of `sequence`. */
   topOf(sequence: number): number {
     if (sequence > this.#keptAfter) return sequence;
     const top = this.#snapshots[this.#firstFrom(sequence)] ?? SEQUENCE_MAX;
     return Math.min(top, this.#keptAfter);
   }
 
-  /** Whether somebody may read as of a moment at which `sequence` was there already. */
+  /** Returns true if a snapshot or a historical read may see an entry with this sequence number. */
   isSeen(sequence: number): boolean {
     return this.#keptAfter < SEQUENCE_MAX || sequence <= (this.#snapshots.at(-1) ?? 0);
   }
 
-  /** Which snapshot is the first at or after it. It is asked for each entry, and there may be many. */
+  /** Finds the first snapshot at or after `sequence`. Binary search, as it runs for every entry. */
   #firstFrom(sequence: number): number {
     let low = 0;
     let high = this.#snapshots.length;

@@ -1,28 +1,28 @@
-// Tiered compaction: runs of like size are merged into one that is bigger.
+// Tiered compaction: runs of similar size are merged into one larger run.
 //
 //     new  [4][4][5]        [18]       [70]            [300]  old
-//          '-------' merge these three, and write each byte once a tier
+//          '-------' merge these three; each byte is written once per tier
 //
-// Runs are the tables of level 0 and, below them, each level that isn't empty. They stand in
-// order of age, and only neighbors are merged, so the result stands where they stood.
+// The runs are the tables of level 0, followed by each non-empty level. They are ordered by age,
+// and only adjacent runs are merged, so the output takes the place of its inputs.
 //
-// 1. When there are too many runs, the newest neighbors of like size go: as far as each next run
-//    is not much bigger than all before it together, so merging it costs little more than it saves.
-// 2. If no two are alike, the newest few go anyway, so that the number stays bounded.
-// 3. When all newer runs together are as big as the oldest, everything is merged: old versions
-//    in the oldest run would otherwise double the space.
+// 1. When there are too many runs, the newest adjacent runs of similar size are merged. A run is
+//    included if it is not much larger than all the runs included before it combined.
+// 2. If no runs are similar in size, the newest few are merged anyway, to bound the number of runs.
+// 3. When the newer runs together are as large as the oldest, all runs are merged. Otherwise,
+//    obsolete versions in the oldest run could double the space used.
 //
-// Where the output goes is a matter of names: to the level just above the next older run, which
-// is level 0 as long as that run is a table of level 0 or level 1.
+// Levels only label positions in this order. The output goes to the level just above the next older
+// run, or to level 0 if that run is in level 0 or 1.
 //
-// Writes cost less than with levels (each byte is rewritten once a tier, not ten times a level);
-// reads look into more runs, and space peaks higher. This is RocksDB's universal compaction,
-// which follows Bigtable's merging compactions (Chang et al., 2006).
+// Write amplification is lower than with leveled compaction (one rewrite per tier instead of ten
+// per level), but reads search more runs and peak space is higher. This is RocksDB's universal
+// compaction, which follows Bigtable's merging compactions (Chang et al., 2006).
 
 import type { TableRecord } from '../manifest/edit.ts';
 import { type Choice, type CompactionPolicy, type Levels, totalBytes } from './policy.ts';
 
-/** A run may be this much bigger than all newer ones together and still be merged with them. */
+/** A run is merged with newer runs if it is at most this multiple of their combined size. */
 const SIZE_RATIO = 1.25;
 
 interface TierRun {
@@ -52,10 +52,10 @@ export const tiered: CompactionPolicy = {
 
   runCount: (levels) => runsOf(levels).length,
 
-  debtBytes: () => 0, // a run is never over its size
+  debtBytes: () => 0, // runs have no target size
 };
 
-/** Newest first. */
+/** Returns the sorted runs, newest first. */
 function runsOf(levels: Levels): TierRun[] {
   const [level0 = [], ...deeper] = levels;
   const runs = level0.map((table) => ({ level: 0, tables: [table], bytes: table.sizeBytes }));
@@ -73,7 +73,7 @@ function isBloated(runs: readonly TierRun[]): boolean {
   return newer >= oldest.bytes;
 }
 
-/** How many runs from `from` on are worth merging. */
+/** Counts the runs, starting at `from`, that are similar enough in size to merge. */
 function countAlike(runs: readonly TierRun[], from: number): number {
   let bytes = 0;
   let count = 0;
@@ -85,7 +85,7 @@ function countAlike(runs: readonly TierRun[], from: number): number {
   return count;
 }
 
-/** `chosen` are neighbors among `runs`. */
+/** Builds the compaction of `chosen`, which must be adjacent in `runs`. */
 function choice(
   levels: Levels,
   runs: readonly TierRun[],

@@ -1,4 +1,4 @@
-// A version edit: one step from one set of tables to the next.
+// The encoding of version edits, which describe the change from one set of tables to the next.
 //
 //    0            8           16              24        28          32
 //    +------------+-----------+---------------+---------+-----------+---------+-------
@@ -8,12 +8,12 @@
 //
 //    table:  place u8 | number u64 | size u64 | entries u64 | smallest sequence u64
 //            | largest sequence u64 | smallest key | largest key
-//    place:  the level, and 128 more when the table holds range deletes
+//     place:  the level, plus 128 if the table holds range deletes
 //    key:    length varint | bytes
 //
-// The manifest is a log of these (LevelDB's VersionEdit). Its records are framed and
-// checksummed as those of the write-ahead log are, so an edit is there whole or not
-// at all: that is what makes adding a table and retiring a log one atomic step.
+// The manifest is a log of these edits (LevelDB's VersionEdit). It uses the same checksummed
+// records as the write-ahead log, so an edit is either fully present or absent. That makes adding a
+// table and retiring a log a single atomic step.
 
 import { copyOf, show } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
@@ -21,7 +21,7 @@ import { layout, type Span, u8, u32, u64, viewOf } from '../../base/layout.ts';
 import { readVarint, varintSize, writeVarint } from '../../base/varint.ts';
 import { KEY_BYTES_MAX } from '../entry.ts';
 
-/** What every edit begins with. */
+/** The fixed-size header of an edit. */
 export const EditHeader = layout('version edit', {
   logNumber: u64('logs with a lower number are no longer needed', 'sequence'),
   nextFileNumber: u64('lowest file number not in use', 'sequence'),
@@ -30,7 +30,7 @@ export const EditHeader = layout('version edit', {
   addedCount: u32('how many tables are added', 'length'),
 });
 
-/** A table that an edit adds; its smallest and largest key follow. */
+/** A table added by an edit. Its smallest and largest keys follow. */
 export const EditTable = layout('table', {
   place: u8('level of the tree; 128 more when the table holds range deletes', 'type'),
   number: u64('file number of the table', 'sequence'),
@@ -47,10 +47,10 @@ const RemovedTable = layout('removed table', {
 /** Added to the level of a table that holds range deletes. */
 const HAS_RANGE_DELETES = 0x80;
 
-/** A table as the manifest knows it. */
+/** A table's metadata in the manifest (LevelDB's FileMetaData). */
 export interface TableRecord {
   readonly level: number;
-  /** False: a reader need not open the table to know that it deletes no range. */
+  /** If false, readers need not open the table to check for range deletes. */
   readonly hasRangeDeletes: boolean;
   readonly number: number;
   readonly sizeBytes: number;
@@ -69,7 +69,7 @@ export interface VersionEdit {
   readonly added: readonly TableRecord[];
 }
 
-/** The bytes of an edit: the payload of one manifest record. */
+/** Encodes an edit as the payload of a manifest record. */
 export function encodeEdit(edit: VersionEdit): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(editSize(edit));
   const view = viewOf(bytes);
@@ -90,7 +90,7 @@ export function encodeEdit(edit: VersionEdit): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-/** @throws FERRIS_CORRUPTION when the bytes are not exactly one edit. */
+/** @throws FERRIS_CORRUPTION unless the bytes are exactly one valid edit */
 export function decodeEdit(bytes: Uint8Array): VersionEdit {
   const view = viewOf(bytes);
   need(bytes, 0, EditHeader.size);
@@ -120,7 +120,7 @@ export function decodeEdit(bytes: Uint8Array): VersionEdit {
   return { ...numbers, removed, added };
 }
 
-/** The edit's bytes, named. Needs an edit that `decodeEdit` accepts. */
+/** Returns the spans of an edit, which must be valid for `decodeEdit`. */
 export function describeEdit(bytes: Uint8Array, offset = 0): Span[] {
   const view = viewOf(bytes);
   const edit = decodeEdit(bytes);

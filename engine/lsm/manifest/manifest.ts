@@ -1,18 +1,17 @@
-// The manifest: the log of version edits that says which tables are the database.
+// The manifest: a log of version edits that defines which tables make up the database.
 //
-//     superblock --> 000007.manifest:  [all of version 1] [+ table 9] [+ table 12] ...
+//     superblock --> 000007.man:  [full version] [+ table 9] [+ table 12] ...
 //
-// 1. An edit is one record, synced before anything relies on it. Its record being
-//    whole is the instant at which a flush has happened.
-// 2. The first edit of a session begins a new manifest with the whole version as its
-//    first record, so a manifest never grows without bound and a torn tail of the last
-//    session is left behind, not appended to.
-// 3. Opening writes nothing. A database that is only read is not changed at all.
-// 4. Files are deleted only when the edit that made them obsolete is durable
-//    (`settled`): a deletion may become durable by itself, at any time.
-// 5. That holds for what was read, too. A process may have ended between an append and its
-//    sync, so the superblock and the manifest that were found are synced before anything
-//    relies on them.
+// 1. Each edit is one record, and is synced before anything depends on it. A flush or compaction
+//    commits at the moment that its record is complete.
+// 2. The first edit after each open starts a new manifest, whose first record is the full version.
+//    This discards the old history, and avoids appending after a torn tail.
+// 3. Opening writes nothing, so a database that is only read is never modified.
+// 4. Files are deleted only once the edit that made them obsolete is durable (`settled`), because a
+//    deletion can reach the disk at any time.
+// 5. The same rule applies to recovered state. The previous process may have exited between an
+//    append and its sync, so the superblock and manifest are synced before anything depends on
+//    them.
 
 import { FerrisError } from '../../base/errors.ts';
 import type { Clock } from '../../env/clock.ts';
@@ -35,7 +34,7 @@ export const MANIFEST_FORMAT: FileFormat = {
   links: ['zero', 'zero'],
 };
 
-/** What one change of the database says; the manifest fills in the numbers it keeps. */
+/** The caller's part of an edit. The manifest fills in the remaining numbers. */
 export interface Change {
   readonly added?: readonly TableRecord[];
   readonly removed?: readonly number[];
@@ -49,23 +48,23 @@ export interface ManifestOptions {
   readonly trace?: Trace | undefined;
 }
 
-/** The current version, and the file that its next edit is appended to. */
+/** Holds the current version and appends edits to the manifest file. */
 export class Manifest {
   readonly #options: ManifestOptions;
   #version: Version;
   #superblock: Superblock | undefined;
   #damagedSlots: readonly number[];
   #writer: LogWriter | undefined;
-  /** The superblock in use and the manifest it names, while they may not be durable. */
+  /** The current superblock and its manifest, kept open while they may not be durable. */
   #relied: readonly File[];
   #isSettled = false;
-  /** File numbers up to here were handed out; at least as high as the version's. */
+  /** The next file number to allocate. Never lower than the version's. */
   #nextFileNumber: number;
 
   /**
-   * Finds and reads the current manifest. It is `needed` when there are files that only a
-   * database with a manifest can have.
-   * @throws FERRIS_CORRUPTION when it is needed and can't be read, FERRIS_IO, FERRIS_UNSUPPORTED
+   * Finds and reads the current manifest.
+   * @param needed true if files exist that cannot exist without a manifest
+   * @throws FERRIS_CORRUPTION if it is needed but unreadable, FERRIS_IO, FERRIS_UNSUPPORTED
    */
   static open(options: ManifestOptions, needed: boolean): Manifest {
     const { valid, damagedSlots } = readSuperblocks(options.files, options.trace);
@@ -102,37 +101,37 @@ export class Manifest {
     return this.#version;
   }
 
-  /** Number of the current manifest's file; 0 before the database has one. */
+  /** File number of the current manifest, or 0 if the database has none yet. */
   get number(): number {
     return this.#superblock?.manifestNumber ?? 0;
   }
 
-  /** Slots whose superblock can't be used, or names a manifest that can't. */
+  /** Slots whose superblock is invalid or points to an unreadable manifest. */
   get damagedSlots(): readonly number[] {
     return this.#damagedSlots;
   }
 
-  /** A file number that no file of this database has. */
+  /** Allocates an unused file number. */
   takeFileNumber(): number {
     return this.#nextFileNumber++;
   }
 
-  /** Makes sure that numbers up to `number` are not handed out again. */
+  /** Ensures that file numbers up to `number` are never allocated. */
   reserveFileNumber(number: number): void {
     if (number >= this.#nextFileNumber) this.#nextFileNumber = number + 1;
   }
 
-  /** True when the version, with every edit so far, would survive a power cut. */
+  /** True when every edit so far would survive a power failure. */
   get settled(): boolean {
-    // Remembered, because other names may be on their way to the directory later.
+    // Cached, because unrelated files can later make the directory non-durable again.
     this.#isSettled ||= this.number === 0 || this.#isDurable();
     return this.#isSettled;
   }
 
   /**
-   * Appends one edit and asks that it be durable; see `settled`.
-   * @throws FERRIS_NO_SPACE (nothing has changed), FERRIS_IO (the edit may count or not: write
-   *   nothing more, and open again)
+   * Appends an edit and requests a sync; see `settled`.
+   * @throws FERRIS_NO_SPACE (nothing has changed), FERRIS_IO (the outcome is unknown, so stop
+   *   writing and reopen the database)
    */
   apply(change: Change): void {
     this.#isSettled = false;
@@ -178,7 +177,7 @@ export class Manifest {
     };
   }
 
-  /** A new manifest that opens with all of `version`, then the switch to it. */
+  /** Writes a new manifest that starts with all of `version`, and switches to it. */
   #begin(version: Version): void {
     const { files, clock, trace } = this.#options;
     const number = this.takeFileNumber();
@@ -215,7 +214,7 @@ export class Manifest {
   }
 }
 
-/** Asks that what was read be durable; returns the files of it that aren't yet. */
+/** Syncs the recovered superblock and manifest. Returns those that are not yet durable, open. */
 function secure(files: Files, { slot, manifestNumber }: Superblock): File[] {
   const open: File[] = [];
   try {
@@ -237,7 +236,7 @@ function isDurable(file: File): boolean {
   return file.durableBytes >= file.size;
 }
 
-/** What a superblock's manifest says; undefined when no edit of it can be read. */
+/** Replays a superblock's manifest. Returns undefined if it has no readable edit. */
 function load(options: ManifestOptions, superblock: Superblock): Version | undefined {
   const number = superblock.manifestNumber;
   const fileName = manifestName(number);

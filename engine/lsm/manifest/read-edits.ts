@@ -1,4 +1,4 @@
-// The edits in the bytes of a manifest, each with its place: for whoever looks at one from outside.
+// Decodes the edits in a manifest file along with their offsets, for inspection tools and figures.
 
 import { MemoryFiles } from '../../env/files-memory.ts';
 import { parseFileName } from '../file-names.ts';
@@ -6,14 +6,14 @@ import { readLog } from '../wal/replay.ts';
 import { decodeEdit, type VersionEdit } from './edit.ts';
 import { MANIFEST_FORMAT } from './manifest.ts';
 
-/** An edit and its record: frame and payload together. */
+/** An edit and the position of its record, including the frame. */
 export interface PlacedEdit {
   readonly offset: number;
   readonly size: number;
   readonly edit: VersionEdit;
 }
 
-/** The edits that `bytes`, those of the manifest called `name`, hold up to the first bad place. */
+/** Returns the edits in the manifest file `name`, up to the first invalid record. */
 export function readEdits(name: string, bytes: Uint8Array): PlacedEdit[] {
   const files = new MemoryFiles();
   files.create(name).append(bytes);

@@ -1,23 +1,21 @@
-// The superblocks: two small files, of which one says which manifest is current.
+// The superblocks: two small files, the newer of which points to the current manifest.
 //
 //     superblock-0   generation 3 -> manifest 12        superblock-1   generation 4 -> manifest 19
 //                                                                      ^ higher and valid: current
 //
-// Switching to a new manifest replaces the older of the two and never touches the
-// other, so there is a valid one at every instant (SQLite's and Btrfs' old trick;
-// a rename would do it too, but OPFS and IndexedDB have none):
+// Switching to a new manifest replaces the older superblock and leaves the other untouched, so a
+// valid one exists at all times. An atomic rename, as used for LevelDB's CURRENT file, would also
+// work, but OPFS and IndexedDB have none. SQLite and Btrfs also keep redundant copies of a header.
 //
-// 1. The new manifest is written, synced, and so is the directory.
-// 2. The slot with the lower generation is deleted, created again and synced.
-// 3. Only when all of that is durable may the old manifest be deleted, or the
-//    superblocks be switched again.
+// 1. The new manifest is written and synced, and the directory is synced.
+// 2. The slot with the lower generation is deleted, recreated and synced.
+// 3. Only when all of that is durable can the old manifest be deleted or another switch begin.
 //
-// Where files become durable only later (env/files.ts, rule 2), a power cut may keep a
-// superblock and lose the manifest that it names. Such a superblock was never relied
-// on, by (3), and the other one counts.
+// With asynchronous syncs (env/files.ts, rule 2), a power failure can keep a superblock but lose
+// its manifest. By (3), nothing depended on that superblock yet, so the other one is used.
 //
-// A superblock is nothing but a file header: its file number is the generation, its
-// first link the manifest's number.
+// A superblock consists of only a file header. The header's file number is the generation, and its
+// first link is the manifest's file number.
 
 import { isFerrisError } from '../../base/errors.ts';
 import type { File, Files } from '../../env/files.ts';
@@ -33,17 +31,17 @@ export const SUPERBLOCK_FORMAT: FileFormat = {
   links: ['number of the current manifest', 'zero'],
 };
 
-/** Which manifest is current, since which switch. */
+/** A decoded superblock. */
 export interface Superblock {
   readonly slot: number;
-  /** Counts the switches; the higher of two valid superblocks is current. */
+  /** Incremented on each switch. The valid superblock with the higher generation is current. */
   readonly generation: number;
   readonly manifestNumber: number;
 }
 
-/** What the two slots hold. */
+/** The contents of both slots. */
 export interface Superblocks {
-  /** The valid ones, the higher generation first. */
+  /** The valid superblocks, highest generation first. */
   readonly valid: readonly Superblock[];
   /** Slots whose file exists but is not a valid superblock. */
   readonly damagedSlots: readonly number[];
@@ -67,9 +65,9 @@ export function readSuperblocks(files: Files, trace?: Trace): Superblocks {
 }
 
 /**
- * Writes the next superblock into the slot that isn't current; returns it and its open file.
- * @throws FERRIS_NO_SPACE (the slot holds no superblock now, the other one counts: try again),
- *   FERRIS_IO (either may count)
+ * Writes the next superblock into the slot that is not current. Returns it and its open file.
+ * @throws FERRIS_NO_SPACE (the other superblock stays current, and the call can be retried),
+ *   FERRIS_IO (either superblock may be current)
  */
 export function writeSuperblock(
   files: Files,

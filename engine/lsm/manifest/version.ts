@@ -1,23 +1,23 @@
-// A version: the set of tables that make up the database at one moment, and the
-// number of the oldest log that isn't in them yet. Versions are never changed; an
-// edit makes the next one, so a reader keeps the one it started with.
+// Versions. A version is the set of tables that make up the database at one point in time, plus the
+// number of the oldest unflushed log. Versions are immutable: an edit produces a new one, so a
+// reader can keep the version that it started with.
 //
 //     level 0   [a-----m] [c---------z] [b--f]     newest first; each table is a run
 //     level 1   [a--d][e---k]   [p--t]             one run: sorted, disjoint
 //     level 2   [a-b][c--f][g-----n][p------z]     one run, older than level 1
 //
-// Tables of one level from 1 on may touch, where a range delete ends at the key that
-// the next table begins with: the end of a range delete is not included.
+// Adjacent tables in level 1 and deeper can share a boundary key. This happens when a range delete,
+// whose end is exclusive, ends at the first key of the next table.
 
 import { compareBytes } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import type { TableRecord, VersionEdit } from './edit.ts';
 
-/** Levels that a version can have: 0 to 6. */
+/** Number of levels, which are numbered 0 to 6. */
 export const LEVELS = 7;
 
 export interface Version {
-  /** By level; in level 0 the newest first, in the others by key. */
+  /** Sorted by level. Level 0 is sorted newest first, and the other levels by key. */
   readonly tables: readonly TableRecord[];
   readonly logNumber: number;
   readonly nextFileNumber: number;
@@ -32,9 +32,9 @@ export const EMPTY_VERSION: Version = {
 };
 
 /**
- * The version that `edit` makes of `version`.
- * @throws FERRIS_CORRUPTION when it removes a table that isn't there, adds one twice, or puts two
- *   tables of one level over each other
+ * Returns the result of applying `edit` to `version`.
+ * @throws FERRIS_CORRUPTION if the edit removes an unknown table, adds a table twice, or makes two
+ *   tables overlap in a sorted level
  */
 export function applyEdit(version: Version, edit: VersionEdit): Version {
   const kept = new Map(version.tables.map((table) => [table.number, table]));
@@ -53,14 +53,14 @@ export function applyEdit(version: Version, edit: VersionEdit): Version {
   return { tables, logNumber, nextFileNumber, lastSequence };
 }
 
-/** The tables of each level, in the order that they have in `tables`. */
+/** Groups tables by level, preserving their order. */
 export function levelsOf<T extends TableRecord>(tables: readonly T[]): readonly (readonly T[])[] {
   return Array.from({ length: LEVELS }, (_, level) =>
     tables.filter((table) => table.level === level),
   );
 }
 
-/** The edit that makes `version` out of nothing: the first record of a manifest. */
+/** Returns the edit that builds `version` from scratch, which is a manifest's first record. */
 export function snapshotEdit(version: Version): VersionEdit {
   const { tables, ...numbers } = version;
   return { ...numbers, removed: [], added: tables };

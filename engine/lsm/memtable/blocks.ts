@@ -1,6 +1,6 @@
-// The blocks that a skip list's levels are laid out in: neighbors lie side by side.
+// The blocks that store a skip list's levels, so that neighboring entries are adjacent in memory.
 //
-// A block is a run of words, and its places are numbered from its first word on:
+// A block is an array of 32-bit words that holds up to 30 slots, one per entry:
 //
 //       0      1      2 ...       33 ...       63 ...
 //    +------+-------+-----------+-------------+---------------------------+
@@ -8,39 +8,39 @@
 //    | block|       |           |             | (not in a leaf: level 0)  |
 //    +------+-------+-----------+-------------+---------------------------+
 //
-// 1. A place is the address of its block plus its number, from 0; blocks begin at multiples of
-//    64 words, so a place tells both.
-// 2. Places move when entries are put in before them; all else that is here follows.
-// 3. A block that is full is cut in two.
-// 4. After the codes of its places a block has that of the next block's first place: most searches
-//    that come to its end need not look into another. The last block has one that none is above.
+// 1. A slot's address is its block's address plus its index. Blocks start at multiples of 64 words,
+//    so the address encodes both.
+// 2. Inserting an entry shifts the later slots in its block, with their codes, entries and links.
+// 3. A full block is split in two.
+// 4. After its own codes, a block stores the code of the next block's first slot, so most searches
+//    that reach the end of a block need not read the next one. The last block stores `CODE_MAX`.
 
 import { assert } from '../../base/assert.ts';
 
 const LEAF_WORDS = 64;
 const BRANCH_WORDS = 128;
 
-/** The bits of a place that are its number in its block. */
+/** The bits of a slot's address that give its index in the block. */
 export const PLACE_MASK = LEAF_WORDS - 1;
 
-/** Words of a block that are there once. */
+/** Offsets of a block's header words. */
 export const NEXT = 0;
 export const COUNT = 1;
 
-/** Words of a place, counted from it. */
+/** Offsets of a slot's words, relative to its address. */
 export const CODE = 2;
 const BLOCK_PLACES = (LEAF_WORDS - CODE - 1) >>> 1;
 export const ENTRY = CODE + BLOCK_PLACES + 1;
 export const BELOW = ENTRY + BLOCK_PLACES;
 
-// Of constants, so bundlers may leave it out: it would hold there, too.
+// This checks only constants, so bundlers can safely drop it.
 /* @__PURE__ */ assert(BELOW + BLOCK_PLACES <= BRANCH_WORDS, 'a branch holds its places');
 
-/** No code is above it. */
+/** An upper bound on all codes. */
 const CODE_MAX = 0x7fffffff;
 
 export class Blocks {
-  /** The memory, for hot loops: read it again after `cut` and `open`, which may replace it. */
+  /** The raw memory, for hot loops. `cut` and `open` can replace it, so reread it after them. */
   words: Int32Array;
   #usedWords = LEAF_WORDS; // no block has address NONE
 
@@ -48,7 +48,7 @@ export class Blocks {
     this.words = new Int32Array(capacityBytes >>> 2);
   }
 
-  /** The place after `place` on its level, or NONE. */
+  /** Returns the next slot on the same level, or NONE. */
   after(place: number): number {
     const { words } = this;
     const block = place & ~PLACE_MASK;
@@ -60,12 +60,12 @@ export class Blocks {
     return this.words[place + ENTRY] as number;
   }
 
-  /** The first place of the block on the level below that begins with the same entry. */
+  /** Returns the same entry's slot one level down, which is the first slot of a block. */
   below(place: number): number {
     return this.words[place + BELOW] as number;
   }
 
-  /** A block for a new level, whose one place is the head's. */
+  /** Allocates the first block of a new level. Its only slot is the list head. */
   begin(level: number, below: number): number {
     const block = this.#allocate(level);
     const { words } = this;
@@ -75,7 +75,7 @@ export class Blocks {
     return block;
   }
 
-  /** Puts an entry at the place that `cut` or `open` has made free after `before`. */
+  /** Stores an entry in the slot that `cut` or `open` created after `before`. */
   fill(
     level: number,
     before: number,
@@ -91,17 +91,19 @@ export class Blocks {
     if (level > 0) words[place + BELOW] = below;
   }
 
-  /** Cuts a level in two after `place`; returns the first place of the second part, to be filled. */
+  /**
+   * Splits a block after `slot`. Returns the new block's first slot, which the caller must fill.
+   */
   cut(level: number, place: number): number {
     return this.#split(level, place & ~PLACE_MASK, (place & PLACE_MASK) + 1, 1);
   }
 
-  /** Makes room for one more after `place`; returns the place to be filled. */
+  /** Creates an empty slot after `slot` and returns it. The caller must fill it. */
   open(level: number, place: number): number {
     let block = place & ~PLACE_MASK;
     let at = (place & PLACE_MASK) + 1;
     if (this.words[block + COUNT] === BLOCK_PLACES) {
-      // Ascending inserts leave full blocks behind them.
+      // When appending, keep the old block full, so that ascending inserts waste no space.
       const kept = at === BLOCK_PLACES ? BLOCK_PLACES : BLOCK_PLACES >>> 1;
       const split = this.#split(level, block, kept, 0);
       if (at > kept || kept === BLOCK_PLACES) {
@@ -118,7 +120,7 @@ export class Blocks {
     return free;
   }
 
-  /** Moves a block's places from `from` on to a new block behind it, to its places from `to` on. */
+  /** Moves a block's slots from index `from` up into a new successor block, starting at `to`. */
   #split(level: number, block: number, from: number, to: number): number {
     const made = this.#allocate(level);
     const { words } = this;
@@ -132,7 +134,7 @@ export class Blocks {
     return made;
   }
 
-  /** A block's words, all zero. When memory is used up everything moves to twice as much. */
+  /** Allocates a zeroed block, doubling the memory if it is full. */
   #allocate(level: number): number {
     const block = this.#usedWords;
     this.#usedWords += level === 0 ? LEAF_WORDS : BRANCH_WORDS;

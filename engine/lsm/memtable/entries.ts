@@ -1,6 +1,6 @@
-// The entries of a memtable, in the order they came: they are never moved or changed.
+// The arena that stores a memtable's entries in insertion order. Entries never move or change.
 //
-// An entry is a run of words. Its address is the number of a chunk and that of its first word in it:
+// An entry is a sequence of 32-bit words. Its address combines a chunk number and a word offset:
 //
 //        0          1          2             3       4
 //    +-------+-----------+-------------+----------+-----+-----+-------+-----
@@ -8,19 +8,18 @@
 //    | bytes | low       | high, h, k  | bytes    |           |
 //    +-------+-----------+-------------+----------+-----+-----+-------+-----
 //
-// h is the height of the entry (a number of the skip list's) and k its kind. Key and value are
-// padded with zeros to whole words, so keys are compared by words.
+// h is the entry's height in the skip list, and k is its kind. The key and value are zero-padded to
+// whole words, so keys can be compared a word at a time.
 //
-// Entries lie in chunks, each twice as large as the one before, up to as many words as an address
-// can tell; what is larger has a chunk that nothing else begins in. A full chunk is left as it
-// is: nothing is ever copied, and a view of a key or a value keeps showing the same bytes. To the
-// garbage collector a million entries are a few objects.
+// Each chunk is twice as large as the previous one, up to the limit of the word offset. An entry
+// above that limit gets a chunk of its own. Chunks are never reallocated, so views of keys and
+// values stay valid, and a million entries are only a few objects for the garbage collector.
 //
 //    chunk 0        chunk 1               chunk 2
 //    | a | b | .. | | c | d | e | ... | | f | free         |
 //
-// Comparing is with the *probe*, the key that is being searched for or inserted. It is copied to
-// where it is compared from: the caller's memory is looked at once.
+// All comparisons are against the *probe*, which is the key being searched for or inserted. The
+// probe is copied into a word-aligned buffer, so the caller's memory is read only once.
 
 import { copyBytes } from '../../base/bytes.ts';
 import type { PointKind } from '../entry.ts';
@@ -32,25 +31,27 @@ const TAG = 2; // sequence high << 8 | height << 4 | kind
 const VALUE_BYTES = 3;
 const KEY = 4;
 
-/** What an entry takes besides key and value, here and in the list's blocks, about. */
+/** Approximate bytes per entry beyond its key and value, including its skip list slots. */
 const OVERHEAD_BYTES = 40;
 
 const U32 = 0x100000000;
 
-/** The bits of an address that are the number of a word: chunks are at most a megabyte. */
+/** Address bits for the word offset, which limits regular chunks to 1 MiB. */
 const WORD_BITS = 18;
 const CHUNK_WORDS_MAX = 1 << WORD_BITS;
 const WORD_MASK = CHUNK_WORDS_MAX - 1;
 
 export class Entries {
-  /** The chunks, as words, as bytes, and as memory: to ask the bytes for theirs is a call. */
+  /**
+   * Each chunk as a buffer, words and bytes. Buffers are cached, because `.buffer` costs a call.
+   */
   readonly #memories: ArrayBuffer[] = [];
   readonly #chunks: Int32Array[] = [];
   readonly #chunkBytes: Uint8Array<ArrayBuffer>[] = [];
-  /** Words of the last chunk, and how many of them are taken. */
+  /** Size of the last chunk in words. `#used` counts the allocated words. */
   #size: number;
   #used: number;
-  /** What the entries take, and their places in the list. */
+  /** Memory used by the entries and their skip list slots. */
   usedBytes = 24;
 
   // The probe, padded as in an entry.
@@ -59,29 +60,29 @@ export class Entries {
   #keyBytes = 0;
   #sequence = 0;
 
-  /** At which offset the probe and the entry differ that were compared last. */
+  /** The offset at which the probe and the entry differed in the last `compare`. */
   offset = 0;
 
   constructor(capacityBytes: number) {
-    this.#size = capacityBytes >>> 3; // the first chunk is twice as large as the none before it
+    this.#size = capacityBytes >>> 3; // the first allocation doubles this
     this.#used = this.#size;
     this.#allocate(KEY); // no entry has address 0
   }
 
-  /** Makes (`from[at, end)`, sequence) the probe. */
+  /** Sets the probe to the key `from[at, end)` and `sequence`. */
   aim(from: Uint8Array, at: number, end: number, sequence: number): void {
     const keyBytes = end - at;
     if (keyBytes > this.#bytes.length) {
       this.#words = new Int32Array((keyBytes + 3) >>> 2);
       this.#bytes = new Uint8Array(this.#words.buffer);
     }
-    this.#words[(keyBytes - 1) >>> 2] = 0; // for an empty key that is no word at all
+    this.#words[(keyBytes - 1) >>> 2] = 0; // zeroes the padding; out of range, so ignored, if the key is empty
     copyBytes(from, at, end, this.#bytes, 0);
     this.#keyBytes = keyBytes;
     this.#sequence = sequence;
   }
 
-  /** Copies the probe, with the value in `from[at, end)`, to where it stays; returns its address. */
+  /** Stores the probe as a new entry with the value `from[at, end)`, and returns its address. */
   add(height: number, kind: PointKind, from: Uint8Array, at: number, end: number): number {
     const keyWords = (this.#keyBytes + 3) >>> 2;
     const valueBytes = end - at;
@@ -99,8 +100,9 @@ export class Entries {
   }
 
   /**
-   * Negative, zero or positive as the entry sorts before, with or after the probe. Their keys
-   * must agree below `offset`; sets `this.offset` to where they differ.
+   * Returns a negative number, zero or a positive number if the entry sorts before, equal to or
+   * after the probe. The keys must match below `offset`. Sets `this.offset` to the first
+   * difference.
    */
   compare(entry: number, offset: number): number {
     const words = this.#wordsOf(entry);
@@ -110,7 +112,7 @@ export class Entries {
     const probe = this.#words;
     let i = offset >>> 2;
     while (i * 4 < common && words[first + KEY + i] === probe[i]) i++;
-    // They differ in this word, or after the end of one of them.
+    // The keys differ in this word, or one of them ends here.
     const bytes = this.#bytesOf(entry);
     const at = ((entry & WORD_MASK) + KEY) * 4;
     for (i *= 4; i < common; i++) {
@@ -125,17 +127,17 @@ export class Entries {
     return this.#sequence - this.sequence(entry);
   }
 
-  /** The probe's code after the empty key, which is the head's. */
+  /** Returns the probe's code relative to the list head, whose key is empty. */
   firstCode(): number {
     return this.probeCode(this.#keyBytes === 0 ? OFFSET_END : 0);
   }
 
-  /** The probe's code, if it differs from the key before it at `offset`. */
+  /** Returns the probe's code, given that it first differs from the previous key at `offset`. */
   probeCode(offset: number): number {
     return codeOf(this.#bytes, 0, this.#keyBytes, offset);
   }
 
-  /** The entry's code, if it differs from the key before it at `offset`. */
+  /** Returns the entry's code, given that it first differs from the previous key at `offset`. */
   code(entry: number, offset: number): number {
     const at = ((entry & WORD_MASK) + KEY) * 4;
     return codeOf(this.#bytesOf(entry), at, this.#word(entry, KEY_BYTES), offset);
@@ -155,7 +157,7 @@ export class Entries {
     return true;
   }
 
-  /** A view of the entry's value. It stays as it is for as long as you hold it. */
+  /** A view of the entry's value. The view stays valid indefinitely. */
   value(entry: number): Uint8Array {
     const keyWords = (this.#word(entry, KEY_BYTES) + 3) >>> 2;
     return this.#view(entry, KEY + keyWords, this.#word(entry, VALUE_BYTES));
@@ -173,7 +175,7 @@ export class Entries {
     return (this.#word(entry, TAG) >>> 4) & 0xf;
   }
 
-  /** Takes `count` words, all zero; returns the address of the first. */
+  /** Allocates `count` zeroed words and returns their address. */
   #allocate(count: number): number {
     if (this.#used + count > this.#size) {
       this.#size = Math.max(count, Math.min(2 * this.#size, CHUNK_WORDS_MAX));
@@ -187,7 +189,7 @@ export class Entries {
     return ((this.#chunks.length - 1) << WORD_BITS) | (this.#used - count);
   }
 
-  /** The chunk of an entry: its first word is at `entry & WORD_MASK`. */
+  /** Returns an entry's chunk. The entry starts at word `entry & WORD_MASK`. */
   #wordsOf(entry: number): Int32Array {
     return this.#chunks[entry >>> WORD_BITS] as Int32Array;
   }

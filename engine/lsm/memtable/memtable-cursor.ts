@@ -1,19 +1,19 @@
-// A cursor over a memtable. It stands on an entry, which never moves, and remembers its
-// place in the list, which may: after an insert, the next step begins with a search.
+// A cursor over a memtable. It records its entry, which never moves, and the entry's slot in the
+// list, which an insert can move. After an insert, the next step first searches for the slot again.
 
 import type { Cursor } from '../cursor.ts';
 import { type PointKind, SEQUENCE_MAX } from '../entry.ts';
 import { type EntryReader, NONE, type SortedList } from './sorted-list.ts';
 
-/** A place in a memtable that stays where it is while entries are inserted. */
+/** A memtable cursor that keeps its position across inserts. */
 export class MemtableCursor implements Cursor {
   readonly #list: SortedList;
   readonly #entries: EntryReader;
   #entry = NONE;
   #place = NONE;
-  /** Made once for an entry: a merge asks for it at every comparison. */
+  /** A cached view of the key, because a merge reads it for every comparison. */
   #key: Uint8Array | undefined;
-  /** How many entries the list had when `#place` was right. */
+  /** The list's entry count when `#slot` was last valid. */
   #count = 0;
 
   constructor(list: SortedList) {
@@ -85,7 +85,7 @@ export class MemtableCursor implements Cursor {
     this.#count = this.#list.count;
   }
 
-  /** Finds the entry's place again if it may have moved. */
+  /** Finds the entry's slot again if an insert may have moved it. */
   #find(): void {
     if (this.#count !== this.#list.count) this.#stand(this.#list.seek(this.key, this.sequence));
   }

@@ -1,11 +1,11 @@
-// The memtable: the newest entries, sorted, in memory.
+// The memtable: a sorted, in-memory buffer of the newest entries.
 //
-// Every write lands here once it is in the log, and every read looks here first.
-// When it has grown to its limit it is frozen, written out as a sorted table, and
-// dropped; what it held is then in the table, and its log can go. The name is
-// Bigtable's (Chang et al., 2006). The sorting is done by a skip list: skip-list.ts.
+// Every write is inserted here after it is logged, and every read looks here first. A full memtable
+// is frozen, written out as a sorted table and dropped, after which its log can be deleted. The
+// name comes from Bigtable (Chang et al., 2006). The entries are kept in a skip list
+// (skip-list.ts).
 //
-// Range deletes are kept beside the sorted entries, in a list, as they were written.
+// Range deletes are kept in a separate list, in the order in which they were written.
 
 import { assert } from '../../base/assert.ts';
 import { copyOf } from '../../base/bytes.ts';
@@ -18,27 +18,27 @@ import { MemtableCursor } from './memtable-cursor.ts';
 import { coins, SkipList } from './skip-list.ts';
 import { NONE, type SortedList } from './sorted-list.ts';
 
-/** Room that a memtable begins with if it isn't told. */
+/** Default initial capacity. */
 const CAPACITY_BYTES = 64 << 10;
 
-/** Room at most to begin with: clearing memory that stays empty costs time, and figures open many stores. */
+/** Maximum initial capacity. Zeroing unused memory takes time, and figures open many stores. */
 const CAPACITY_BYTES_MAX = 1 << 20;
 
-/** What a range delete takes besides its keys, about: an object, two arrays and their places. */
+/** Approximate bytes per range delete beyond its keys: an object, two arrays and references. */
 const RANGE_DELETE_BYTES = 256;
 
 export interface MemtableOptions {
-  /** Which memtable of its store this is, counted from 1; events carry it. */
+  /** The memtable's number within its store, starting at 1. Trace events include it. */
   readonly number: number;
-  /** Decides the nodes' heights; the memtable's number if it is not given. */
+  /** Seed for the node heights. Defaults to the memtable's number. */
   readonly seed?: number;
-  /** About what it will hold when it is frozen: a hint. */
+  /** A hint for the size at which the memtable will be frozen. */
   readonly capacityBytes?: number;
-  /** Dictates the height of the nth entry, from 0 on, in place of coins: for figures. */
+  /** Returns the height of the nth entry (from 0), replacing random heights. For figures. */
   readonly heights?: ((nth: number) => number) | undefined;
   /**
-   * Sorts the entries, in place of a list of its own: a SharedSkipList, if several threads are to
-   * read it. Its memory does not grow, so freeze the memtable before it is full.
+   * Replaces the default skip list. Pass a `SharedSkipList` to let several threads read the
+   * memtable. That list cannot grow, so freeze the memtable before the list is full.
    */
   readonly list?: SortedList | undefined;
   readonly trace?: Trace | undefined;
@@ -47,7 +47,7 @@ export interface MemtableOptions {
 /** Entries sorted by (key ascending, sequence descending), held in memory. */
 export class Memtable {
   readonly number: number;
-  /** Its entries, sorted. */
+  /** The sorted entries. */
   readonly list: SortedList;
   readonly #trace: Trace | undefined;
   readonly #rangeDeletes: RangeDelete[] = [];
@@ -62,17 +62,17 @@ export class Memtable {
     this.#trace = trace;
   }
 
-  /** How many entries it holds; each version of a key is one. Range deletes are not counted. */
+  /** Number of entries, counting each version of a key. Range deletes are excluded. */
   get count(): number {
     return this.list.count;
   }
 
-  /** Range deletes in the order they came. */
+  /** The range deletes, in insertion order. */
   get rangeDeletes(): readonly RangeDelete[] {
     return this.#rangeDeletes;
   }
 
-  /** Memory that the entries and range deletes take, links and padding included. It only grows. */
+  /** Memory used by entries and range deletes, including links and padding. It never decreases. */
   get approximateBytes(): number {
     return this.list.usedBytes + this.#rangeDeleteBytes;
   }
@@ -82,8 +82,8 @@ export class Memtable {
   }
 
   /**
-   * Adds one version of `key`; key and value are copied. No other entry may have the
-   * same key and sequence number. Sizes are the caller's to check: see entry.ts.
+   * Inserts a version of `key`, copying the key and value. The pair of key and sequence number must
+   * be unique. The caller must enforce the size limits in entry.ts.
    */
   insert(sequence: number, kind: PointKind, key: Uint8Array, value: Uint8Array): void {
     const bytes = new Uint8Array(key.length + value.length);
@@ -92,7 +92,7 @@ export class Memtable {
     this.insertFrom(bytes, kind, 0, key.length, key.length, bytes.length, sequence);
   }
 
-  /** As `insert`, for a key and a value that lie in `bytes`, as those of a batch do. */
+  /** Like `insert`, but takes the key and value as ranges of `bytes`, such as a batch. */
   insertFrom(
     bytes: Uint8Array,
     kind: PointKind,
@@ -116,7 +116,7 @@ export class Memtable {
     });
   }
 
-  /** Adds the deletion of every key from `start` up to `end`, not included; both are copied. */
+  /** Inserts a range delete from `start` (inclusive) to `end` (exclusive), copying both keys. */
   insertRangeDelete(sequence: number, start: Uint8Array, end: Uint8Array): void {
     assert(!this.#frozen, 'a frozen memtable takes no more entries');
     this.#rangeDeletes.push({ start: copyOf(start), end: copyOf(end), sequence });
@@ -131,8 +131,8 @@ export class Memtable {
   }
 
   /**
-   * Finds the newest version of `key` at or below `sequence`, range deletes left aside, and
-   * writes it into `found`; false when there is none. The value is a view that stays as it is.
+   * Finds the newest version of `key` at or below `sequence`, ignoring range deletes, and stores it
+   * in `found`. Returns false if there is none. The value is a view of immutable memory.
    */
   find(key: Uint8Array, sequence: number, found: Found): boolean {
     const { entries, count } = this.list;
@@ -147,12 +147,12 @@ export class Memtable {
     return true;
   }
 
-  /** A cursor over all versions of all keys. Entries inserted later show up in it. */
+  /** Returns a cursor over all versions of all keys. It also sees entries inserted later. */
   cursor(): Cursor {
     return new MemtableCursor(this.list);
   }
 
-  /** No entry may be inserted from now on. */
+  /** Makes the memtable immutable. */
   freeze(): void {
     assert(!this.#frozen, 'a memtable is frozen once');
     this.#frozen = true;

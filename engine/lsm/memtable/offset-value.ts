@@ -1,8 +1,8 @@
-// Offset-value codes: comparing two keys by one integer, without looking at either.
+// Offset-value coding, which compares two keys through one integer without reading either key.
 //
-// Keys that lie in order share their beginnings. So each place in a sorted list carries,
-// beside the key's address, how its key differs from the key before it: at which offset,
-// and the three bytes that it has there.
+// Adjacent keys in a sorted list tend to share a prefix. Each slot in the list therefore stores a
+// code that describes how its key differs from the previous key: the offset of the first
+// difference, and the three bytes at that offset.
 //
 //    list        offset, value        code
 //
@@ -11,39 +11,40 @@
 //    banana      0  "ban"             127 - 0 | "ban"
 //    bandit      3  "dit"             127 - 3 | "dit"
 //
-// A search for P that stands on A (A < P) knows the same of P: its own code after A. Let B
-// be the key after A in the list. d(X, Y) is the first offset at which X and Y differ, the
-// end of a key being before all bytes. Then one comparison of integers decides:
+// A search for P that has reached A (A < P) keeps the code of P relative to A. Let B be the next
+// key in the list, and let d(X, Y) be the first offset at which X and Y differ, where the end of a
+// key sorts before any byte. One integer comparison then decides the next step:
 //
-//    code(A, B) < code(A, P)   B is before P: go on to B.
+//    code(A, B) < code(A, P)   B is before P: advance to B.
 //    code(A, B) > code(A, P)   B is after P: stop.
-//    equal                     look at B itself.
+//    equal                     compare the keys themselves.
 //
-// Why, in three cases. All of A, B, P agree below both offsets.
+// The proof has three cases. In each, A, B and P match below the smaller of the two offsets.
 //
-//    d(A, B) > d(A, P)   At d(A, P), B is still as A is, and P is above A: B < P. So
+//    d(A, B) > d(A, P)   At d(A, P), B matches A and P is greater, so B < P. Also,
 //                        code(B, P) = code(A, P): the search keeps its code.
-//    d(A, B) < d(A, P)   At d(A, B), P is still as A is, and B is above A: P < B. So
-//                        code(P, B) = code(A, B): if P goes in here, B keeps its code.
-//    both equal d        B and P agree below d, and the three bytes decide. If they differ in
-//                        the first, d(B, P) = d, and both codes stay as they are. Else the
-//                        new offset is d and as many as they agree in.
+//    d(A, B) < d(A, P)   At d(A, B), P matches A and B is greater, so P < B. Also,
+//                        code(P, B) = code(A, B): if P is inserted here, B keeps its code.
+//    both equal d        B and P match below d, so the three bytes decide. If the first bytes
+//                        differ, d(B, P) = d and both codes are unchanged. Otherwise, the new
+//                        offset is d plus the number of matching bytes.
 //
-// A greater offset makes a lower code, so that both parts are one comparison. Bytes past a
-// key's end count as zero. That can make codes equal whose keys are not, never the other way
-// round, since the end comes before zero. But where both have a zero, one may have ended: how
-// far they agree is then unknown. (Not in the first byte: a key above A has not ended there.)
+// A greater offset gives a lower code, so one comparison covers both parts. Bytes past the end of a
+// key count as zero. This can give different keys equal codes, but it never reverses their order,
+// because the end of a key sorts before zero. If both codes contain a zero byte, one key may have
+// ended there, so the length of their match is unknown. This cannot happen in the first byte,
+// because a key greater than A has not ended at that offset.
 //
-// Offsets from 127 on all have the code 0, and so has a key that equals the one before (entries
-// of one key differ in their sequence numbers). The three cases hold, since "at 127 or later"
-// is past every other offset; between two of them the codes are equal, and say: look.
+// All offsets from 127 up have the code 0, and so does a key equal to the previous one (versions of
+// a key differ only in sequence number). The three cases still hold, because "127 or later" is
+// greater than every other offset, and two such codes are equal, which forces a full comparison.
 //
-// The idea is Conner's (1977); Graefe and Do (EDBT 2023) tell what else it is good for.
+// The technique is due to Conner (1977). Graefe and Do (EDBT 2023) describe further uses.
 
-/** The first offset that codes don't tell from later ones. */
+/** Offsets from this one up all have the code 0. */
 export const OFFSET_END = 127;
 
-/** The code of the key in `bytes` from `at` on, `keyBytes` long, that first differs at `offset`. */
+/** Returns the code of the key at `bytes[at, at + keyBytes)`, which first differs at `offset`. */
 export function codeOf(bytes: Uint8Array, at: number, keyBytes: number, offset: number): number {
   if (offset >= OFFSET_END) return 0;
   const left = keyBytes - offset;
@@ -54,22 +55,22 @@ export function codeOf(bytes: Uint8Array, at: number, keyBytes: number, offset: 
   return code;
 }
 
-/** The offset in a code. */
+/** Extracts the offset from a code. */
 export function offsetOf(code: number): number {
   return OFFSET_END - (code >>> 24);
 }
 
 /**
- * Two codes agree when they have the same offset and the same first byte there. The lowest code
- * that agrees with `code`: a search with `code` passes whatever is below.
+ * Returns the lowest code that agrees with `code`. Two codes agree if they have the same offset and
+ * the same first byte. A search can skip all lower codes without updating its own.
  */
 export function lowestAgreeing(code: number): number {
   return code & ~0xffff;
 }
 
 /**
- * The offset at which the keys of two codes differ, which agree and are not equal; -1 if only the
- * keys can tell, since the second byte is zero in both: it may be past the end of one of them.
+ * Returns the offset at which two keys differ, given codes that agree but are not equal. Returns -1
+ * if the keys must be compared, because both second bytes are zero and one key may have ended.
  */
 export function offsetBetween(code: number, other: number): number {
   if ((code ^ other) >>> 8 !== 0) return offsetOf(code) + 1;

@@ -1,12 +1,14 @@
-// A memtable as figures and tests see it: its skip list in memory, node by node, and the way that
-// a search takes through it. A store asks for none of this, and doesn't load it.
+// Exposes a memtable's skip list nodes and search paths to figures and tests. A store does not use
+// or load this module.
 
 import { compareEntries, type PointKind } from '../entry.ts';
 import type { Memtable } from './memtable.ts';
 import { SkipList } from './skip-list.ts';
 import { type LevelPath, NONE, type ShownList, type SortedList } from './sorted-list.ts';
 
-/** A step of a search on a level: from one node to the next (0 for the head, or the end), or down. */
+/**
+ * One step of a search: forward to the next node, or down a level. Node 0 is the head or the end.
+ */
 export interface MemtableStep {
   readonly level: number;
   readonly from: number;
@@ -14,7 +16,9 @@ export interface MemtableStep {
   readonly goes: 'on' | 'down';
 }
 
-/** A node as figures draw it. `offsetBytes` names it; `next` holds one name a level, 0 at the end. */
+/**
+ * A node for figures. `offsetBytes` is its ID, and `next` holds one ID per level (0 at the end).
+ */
 export interface MemtableNode {
   readonly offsetBytes: number;
   readonly key: Uint8Array;
@@ -30,7 +34,7 @@ export function headOf({ list }: Memtable): readonly number[] {
   return levelsOf(list).map((entries) => bytesOf(entries[0] ?? NONE));
 }
 
-/** All nodes in order, copied. */
+/** Yields copies of all nodes, in order. */
 export function* nodesOf({ list }: Memtable): Generator<MemtableNode> {
   const { entries } = list;
   const levels = levelsOf(list);
@@ -53,7 +57,7 @@ export function* nodesOf({ list }: Memtable): Generator<MemtableNode> {
   }
 }
 
-/** Keys that a search for (key, sequence) decides about, in order. */
+/** Returns the keys that a search for (key, sequence) compares against, in order. */
 export function pathOf({ list }: Memtable, key: Uint8Array, sequence: number): Uint8Array[] {
   const { entries } = list;
   const met = searchOf(list, key, sequence).flatMap((level) => level.entries);
@@ -88,7 +92,7 @@ function levelsOf(list: SortedList): number[][] {
   });
 }
 
-/** The way of a search, from the highest level down. */
+/** Returns the path of a search, from the highest level down. */
 function searchOf(list: SortedList, key: Uint8Array, sequence: number): LevelPath[] {
   if (!(list instanceof SkipList)) return (list as ShownList).pathTo(key, sequence);
   const path: LevelPath[] = [];
@@ -118,7 +122,7 @@ function isBefore(
   return compareEntries(entries.key(entry), entries.sequence(entry), key, sequence) < 0;
 }
 
-/** An entry's address counts words. */
+/** Converts an entry's address from words to bytes. */
 function bytesOf(address: number): number {
   return address * 4;
 }

@@ -1,37 +1,37 @@
-// An insert into a shared skip list, as a machine: each `step` does one atomic operation on
-// the shared memory and nothing else that another thread could notice. A real insert steps to
-// its end; a figure or a test steps several in whatever order it likes.
+// An insert into a shared skip list, written as a state machine. Each `step` performs one atomic
+// operation on shared memory, and has no other effect that another thread can observe. A real
+// insert runs to completion, while a figure or test can interleave the steps of several inserts.
 //
 //    allocate --> load ... load --> store --> cas --> store --> cas --> done
 //        |         ^    search      own       the     one level up
 //        v         |                link      link before
 //       full       +------------- failed ------+
 //
-// allocate   takes memory and fills it; no other thread knows of it yet.
-// load       reads the next link of the search. On each level the search ends between
-//            `before` and `after`: the last node before the new one, and the one after it.
-// store      the new node's own link on this level leads to `after`.
-// cas        compare-and-swap: the link of `before` leads to the new node, if it still led to
-//            `after`. If not, another node came in between: load on from `before`.
+//     allocate   allocates and fills the node, which other threads cannot reach yet.
+//     load       reads the next link in the search. On each level, the search ends between
+//                `before`, the new node's predecessor, and `after`, its successor.
+//     store      points the new node's link on this level to `after`.
+//     cas        compare-and-swap: points the link of `before` to the new node, if it still points
+//                to `after`. Otherwise another insert won, and the search resumes from `before`.
 //
-// Why a failed cas need not begin anew: no node is ever removed, so `before` is still in the
-// list of its level, and still before the new node.
+// A failed compare-and-swap need not restart from the head. Nodes are never removed, so `before` is
+// still in this level's list and still precedes the new node.
 
 import { assert } from '../../base/assert.ts';
 import { type NewEntry, NO_NODE, type SharedNodes } from './shared-nodes.ts';
 
-/** What an insert is about to do. */
+/** The next operation of an insert. */
 export type InsertPhase = 'allocate' | 'load' | 'store' | 'cas' | 'done' | 'full';
 
-/** One atomic operation, as it was done. Addresses are of nodes; the level tells the link. */
+/** A completed atomic operation. A node address and a level together identify a link. */
 export interface InsertAction {
   readonly op: 'allocate' | 'load' | 'store' | 'cas';
   readonly level: number;
-  /** The node whose link it was (allocate: the new node). */
+  /** The node that owns the link, or the new node for 'allocate'. */
   readonly node: number;
-  /** What was read, or written. */
+  /** The value that was read or written. */
   readonly value: number;
-  /** False for a cas that came too late, and for memory that was not there. */
+  /** False if the compare-and-swap lost a race, or if the list is out of memory. */
   readonly succeeded: boolean;
 }
 
@@ -42,7 +42,7 @@ export class SharedInsert {
   readonly #after: number[];
   #phase: InsertPhase = 'allocate';
   #level: number;
-  /** Whether the search is over: then a load is for one level alone. */
+  /** True once the initial search has ended. Later loads stay on the current level. */
   #isLinking = false;
   #node = NO_NODE;
 
@@ -55,7 +55,7 @@ export class SharedInsert {
     this.#after = new Array<number>(nodes.levels).fill(NO_NODE);
   }
 
-  /** What the next step does; 'done' or 'full' when there is none. */
+  /** The operation of the next step, or 'done' or 'full' if the insert has ended. */
   get phase(): InsertPhase {
     return this.#phase;
   }
@@ -69,17 +69,17 @@ export class SharedInsert {
     return this.#node;
   }
 
-  /** The last node before the new one, as far as is known, on a level. */
+  /** The new node's predecessor on a level, according to the search so far. */
   before(level: number): number {
     return this.#before[level] as number;
   }
 
-  /** The node after the new one, as far as is known, on a level. */
+  /** The new node's successor on a level, according to the search so far. */
   after(level: number): number {
     return this.#after[level] as number;
   }
 
-  /** Does one atomic operation; returns false when the insert is over. */
+  /** Performs one atomic operation. Returns false if the insert has ended. */
   step(): boolean {
     switch (this.#phase) {
       case 'allocate':
@@ -98,7 +98,7 @@ export class SharedInsert {
     return this.#phase !== 'done' && this.#phase !== 'full';
   }
 
-  /** As `step`, and tells what was done: for figures. The insert must not be over. */
+  /** Like `step`, but returns the operation, for figures. The insert must not have ended. */
   stepAndTell(): InsertAction {
     const op = this.#phase;
     assert(op !== 'done' && op !== 'full', 'the insert is over');
@@ -139,7 +139,7 @@ export class SharedInsert {
     else this.#endLevel(before, next);
   }
 
-  /** The search of this level ended between two nodes: down, or on to linking. */
+  /** Ends the search on this level, then descends or starts linking. */
   #endLevel(before: number, after: number): void {
     this.#after[this.#level] = after;
     if (this.#isLinking || this.#level === 0) {

@@ -1,12 +1,12 @@
-// The memory of a shared skip list: a head, and nodes that are handed out from the front.
+// The memory layout of a shared skip list: a header, followed by bump-allocated nodes.
 //
 //    word 0         1        2 ...                      head              used
 //    +------------+--------+--------------------------+--------+--------+------
 //    | used words | levels | the head's links         | node   | node   | free
 //    +------------+--------+--------------------------+--------+--------+------
 //
-// A node is a run of words; its address is the word in the middle, so that both its links and
-// its key are at fixed distances.
+// A node is a sequence of 32-bit words. Its address points to the word after its links, so both the
+// links and the key are at fixed offsets from the address.
 //
 //      -2       -1       0       1          2                3
 //    +--------+--------+-------+----------+----------------+-------+-----+-------+
@@ -14,20 +14,20 @@
 //    |        |        | bytes | low      | height, kind   | bytes |     |       |
 //    +--------+--------+-------+----------+----------------+-------+-----+-------+
 //
-// 1. A link is the address of the next node on its level, or NONE. It is read and written by
-//    atomic operations alone; `linkAt` says where it is.
-// 2. All else of a node is written before any other thread can find it, and never again.
-// 3. Taking memory is a swap that succeeds if nobody else has taken any since the look before it.
-//    What does not fit is never taken: were it given back, somebody might have got memory behind it.
-// 4. Memory is never freed: the list lives as long as its buffer.
+// 1. A link is the address of the next node on its level, or `NO_NODE`. It is accessed only with
+//    atomic operations, at the word that `linkAt` returns.
+// 2. The rest of a node is written before any other thread can reach it, and never changes.
+// 3. Allocation is a compare-and-swap on the used-word count. It checks for space first, because an
+//    oversized allocation could not be undone once another thread had allocated after it.
+// 4. Memory is never freed. The list lives as long as its buffer.
 
 import { assert } from '../../base/assert.ts';
 import type { PointKind } from '../entry.ts';
 
-/** Levels at most: enough for 4^12 entries. */
+/** Maximum number of levels, which is enough for 4^12 entries. */
 export const SHARED_LEVELS_MAX = 12;
 
-/** The address that means: there is no node. */
+/** The null node address. */
 export const NO_NODE = 0;
 
 const USED = 0;
@@ -43,25 +43,25 @@ const KEY = 4;
 
 const U32 = 0x100000000;
 
-/** What an insert brings. */
+/** The contents of a new node. */
 export interface NewEntry {
   readonly key: Uint8Array;
   readonly sequence: number;
   readonly kind: PointKind;
   readonly value: Uint8Array;
-  /** Levels it is to be linked into. */
+  /** Number of levels to link the node into. */
   readonly height: number;
 }
 
 export class SharedNodes {
-  /** The memory, which several threads may have. */
+  /** The raw memory, which threads can share. */
   readonly words: Int32Array;
   readonly levels: number;
   /** The address of the head, which has no key. */
   readonly head: number;
   readonly #bytes: Uint8Array;
 
-  /** @param levels lays out new memory; left out, the memory has been laid out. */
+  /** @param levels initializes a new list; omit it to attach to an existing one */
   constructor(buffer: ArrayBufferLike, levels?: number) {
     this.words = new Int32Array(buffer);
     this.#bytes = new Uint8Array(buffer);
@@ -82,7 +82,7 @@ export class SharedNodes {
     return node + LINK - level;
   }
 
-  /** A node with this content, not linked anywhere; NO_NODE if it does not fit. */
+  /** Allocates and fills an unlinked node. Returns `NO_NODE` if it does not fit. */
   allocate({ key, sequence, kind, value, height }: NewEntry): number {
     const { words } = this;
     const keyWords = wordsOf(key.length);
@@ -99,7 +99,7 @@ export class SharedNodes {
     return node;
   }
 
-  /** Where so many words begin that are the caller's from now on; NO_NODE if there aren't as many. */
+  /** Reserves `count` words and returns their address, or `NO_NODE` if they do not fit. */
   #take(count: number): number {
     const { words } = this;
     for (;;) {
@@ -109,7 +109,7 @@ export class SharedNodes {
     }
   }
 
-  /** Negative, zero or positive as the node sorts before, with or after (key, sequence). */
+  /** Compares the node with (key, sequence). The result is negative if the node sorts first. */
   compare(node: number, key: Uint8Array, sequence: number): number {
     assert(node !== this.head, 'the head is before all and is not compared');
     const bytes = this.#bytes;
@@ -155,7 +155,7 @@ export class SharedNodes {
   }
 }
 
-/** How many words hold `bytes` bytes. */
+/** Returns the number of words needed for `bytes` bytes. */
 function wordsOf(bytes: number): number {
   return (bytes + 3) >>> 2;
 }

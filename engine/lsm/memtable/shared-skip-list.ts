@@ -1,31 +1,31 @@
-// A skip list that several threads read and write at once, without locks (Pugh's lists;
-// compare-and-swap inserts as in Fraser, "Practical lock-freedom", 2004, and RocksDB's
-// InlineSkipList). It lies in one SharedArrayBuffer that every thread attaches to. Over a plain
-// ArrayBuffer, the same code serves one thread.
+// A lock-free skip list that several threads can read and write concurrently. It is Pugh's skip
+// list with compare-and-swap inserts, as in Fraser ("Practical lock-freedom", 2004) and RocksDB's
+// InlineSkipList. The list occupies one SharedArrayBuffer, to which each thread attaches. The same
+// code also runs single-threaded on a plain ArrayBuffer.
 //
 //    level 1   head ------------------> c ------->
 //                  \ cas               ^
-//    level 0   head --> a --(cas)--> b --> c ---->        b comes in: first on level 0, then up
+//    level 0   head --> a --(cas)--> b --> c ---->        b is linked on level 0 first, then above
 //
-// Why it is correct. Nodes are never removed, moved or freed, and links change in one way only:
-// from a node X to a new node whose own link leads to X.
+// Correctness depends on two facts. Nodes are never removed, moved or freed. A link changes in only
+// one way: from a node X to a new node whose own link points to X.
 //
-// 1. *An insert takes effect at one point*: its successful compare-and-swap on level 0. Before
-//    it no thread can reach the node; after it, every search passes it or finds it, since level 0
-//    alone decides what is in the list. It finds the place right: the swap succeeds only if
-//    nothing has come in between the nodes that the search stood between.
-// 2. *Nobody sees a half-built node.* A node's content and its own link are written before the
-//    swap that makes it reachable. The swap is sequentially consistent, and so is the load that
-//    finds the node, so all that was written before the swap is there after the load.
-// 3. *Levels may lag.* Links above level 0 are short cuts. A node is linked bottom-up, so one
-//    that is met on a level is in all below; one that is not there yet is found further down.
-// 4. *ABA cannot happen.* A swap fails unless the link still leads to the node that was read. A
-//    link that has led elsewhere since never leads back: it only ever moves to new nodes, and
-//    no address is used twice.
-// 5. *Someone always gets on.* A swap fails only because another one has succeeded.
+// 1. *An insert has one linearization point*: its successful compare-and-swap on level 0. Before
+//    that, no thread can reach the node. Afterward every search sees it, because level 0 alone
+//    defines the list's contents. The position is correct, because the swap succeeds only if no
+//    node was inserted between the two neighbors that the search found.
+// 2. *No thread sees a partly built node.* A node's contents and its own link are written before
+//    the swap that publishes it. The swap and the load that finds the node are both sequentially
+//    consistent, so everything written before the swap is visible after the load.
+// 3. *Upper levels can lag.* Links above level 0 are only shortcuts. Nodes are linked bottom-up, so
+//    a node on one level is on all lower levels, and a node not yet on a level is found below it.
+// 4. *The ABA problem cannot occur.* A swap fails unless the link still points to the node that was
+//    read. A link never returns to an earlier value, because it only changes to new nodes, and
+//    addresses are never reused.
+// 5. *Some thread always makes progress.* A swap fails only because another swap succeeded.
 //
-// Codes in links (offset-value.ts) are not here: a link and its code are two words, and no
-// thread could change both at once. Sequence numbers make every (key, sequence) different.
+// This list does not use offset-value codes (offset-value.ts), because a link and its code are two
+// words, which cannot be updated atomically. Sequence numbers make every entry unique.
 
 import { assert } from '../../base/assert.ts';
 import { FerrisError } from '../../base/errors.ts';
@@ -36,17 +36,17 @@ import { NO_NODE, SHARED_LEVELS_MAX, SharedNodes } from './shared-nodes.ts';
 import type { LevelPath, ShownList } from './sorted-list.ts';
 
 export interface SharedSkipListOptions {
-  /** Decides the heights of what is inserted here. */
+  /** Seed for the heights of the nodes that this thread inserts. */
   readonly seed?: number;
-  /** Levels of the list, 1 to 12. */
+  /** Number of levels, from 1 to 12. */
   readonly levels?: number;
-  /** False takes memory for one thread, where SharedArrayBuffer is not to be had. */
+  /** Pass false to use a plain ArrayBuffer, for one thread, if SharedArrayBuffer is missing. */
   readonly shared?: boolean;
-  /** Dictates the height of the nth entry that is inserted here, from 0 on, in place of coins. */
+  /** Returns the height of this thread's nth entry (from 0), replacing random heights. */
   readonly heights?: ((nth: number) => number) | undefined;
 }
 
-/** One thread's hold on a list. */
+/** One thread's handle on a shared list. */
 export class SharedSkipList implements ShownList {
   readonly entries: SharedNodes;
   readonly #random: Random;
@@ -61,8 +61,8 @@ export class SharedSkipList implements ShownList {
   }
 
   /**
-   * A new list, in memory that never grows.
-   * @throws FERRIS_UNSUPPORTED where there is no SharedArrayBuffer
+   * Creates a list with a fixed capacity.
+   * @throws FERRIS_UNSUPPORTED if SharedArrayBuffer is not available
    */
   static create(capacityBytes: number, options: SharedSkipListOptions = {}): SharedSkipList {
     const { levels = SHARED_LEVELS_MAX, shared = true } = options;
@@ -72,17 +72,17 @@ export class SharedSkipList implements ShownList {
     return new SharedSkipList(new SharedNodes(buffer, levels), options);
   }
 
-  /** The list in memory that another thread has created. Give each thread its own seed. */
+  /** Attaches to a list that another thread created. Use a different seed for each thread. */
   static attach(buffer: ArrayBufferLike, seed: number): SharedSkipList {
     return new SharedSkipList(new SharedNodes(buffer), { seed });
   }
 
-  /** The memory, to be sent to another thread. */
+  /** The list's memory. Send it to another thread for `attach`. */
   get buffer(): ArrayBufferLike {
     return this.entries.words.buffer;
   }
 
-  /** How many entries were inserted from here; other threads count theirs. */
+  /** Number of entries inserted through this handle, excluding those of other threads. */
   get count(): number {
     return this.#count;
   }
@@ -91,7 +91,7 @@ export class SharedSkipList implements ShownList {
     return this.entries.usedBytes;
   }
 
-  /** Adds an entry, whose key and sequence number must be new; returns its node, 0 if it is full. */
+  /** Inserts an entry with a unique (key, sequence). Returns its node, or 0 if the list is full. */
   insert(key: Uint8Array, sequence: number, kind: PointKind, value: Uint8Array): number {
     const insert = this.begin(key, sequence, kind, value);
     while (insert.step());
@@ -113,13 +113,13 @@ export class SharedSkipList implements ShownList {
     return this.insert(bytes.subarray(keyAt, keyEnd), sequence, kind, value);
   }
 
-  /** An insert that does nothing until it is stepped. */
+  /** Prepares an insert, which does nothing until its `step` is called. */
   begin(key: Uint8Array, sequence: number, kind: PointKind, value: Uint8Array): SharedInsert {
     const height = this.#drawHeight();
     return new SharedInsert(this.entries, { key, sequence, kind, value, height });
   }
 
-  /** As `Memtable.find`. */
+  /** See `Memtable.find`. */
   find(key: Uint8Array, sequence: number, found: Found): boolean {
     const { entries } = this;
     const node = this.seek(key, sequence);
@@ -162,12 +162,12 @@ export class SharedSkipList implements ShownList {
     return this.seekBefore(this.entries.key(node), this.entries.sequence(node));
   }
 
-  /** A node's place is the node. */
+  /** In this list, a node is both the slot and the entry. */
   entryAt(node: number): number {
     return node;
   }
 
-  /** The node that follows on a level, or 0. Level by level from the head: `entries.head`. */
+  /** Returns the next node on a level, or 0. Start from `entries.head` to walk a whole level. */
   next(node: number, level: number): number {
     const { entries } = this;
     return Atomics.load(entries.words, entries.linkAt(node, level));
@@ -198,7 +198,7 @@ export class SharedSkipList implements ShownList {
     return node === this.entries.head ? NO_NODE : node;
   }
 
-  /** The neighbors of (key, sequence) on level 0. `visit` is told of every node that is looked at. */
+  /** Finds the level 0 neighbors of (key, sequence). Calls `visit` for every node examined. */
   #search(key: Uint8Array, sequence: number, visit?: (level: number, node: number) => void) {
     const { entries } = this;
     let before = entries.head;
@@ -214,7 +214,7 @@ export class SharedSkipList implements ShownList {
     return { before, after };
   }
 
-  /** 1, and one more for each of two-bit draws that comes up zero: a quarter goes up. */
+  /** Draws a height: 1, plus 1 for each trailing pair of zero bits (probability 1/4 per level). */
   #drawHeight(): number {
     const { levels } = this.entries;
     if (this.#heights !== undefined) return this.#heights(this.#begun++);

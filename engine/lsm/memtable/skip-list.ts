@@ -1,32 +1,33 @@
-// A skip list (Pugh, 1990), each of whose lists is laid out in blocks: sorted entries,
-// found in O(log n) steps.
+// A skip list (Pugh, 1990) whose levels are stored in blocks. It keeps entries sorted, and finds
+// one in O(log n) steps.
 //
 //    level 2   head ----------------------> d ----------------------->
 //    level 1   head ---------> b ---------> d ---------> f ---------->
 //    level 0   head --> a ---> b --> c ---> d --> e ---> f --> g ---->
 //
-// Every entry is in the list of level 0; coins decide whether it is in the next list too,
-// and the next. A search runs along the highest list until it would step too far, goes
-// down one, and runs on. Nothing is ever rebalanced.
+// Every entry is on level 0, and coin flips decide how many higher levels it joins. A search
+// follows the highest level until the next step would overshoot, then descends and continues. The
+// list is never rebalanced.
 //
-// What a search waits for is memory. So neighbors lie side by side: an entry that goes on to
-// the next level begins a block, and those after it, up to the next such entry, lie in it.
+// Search time is dominated by cache misses, so neighbors are stored together. An entry that is also
+// on the next level starts a block, which holds the following entries up to the next such entry.
 //
 //    level 1   [head . . b . . d . . f]
 //                |       |     |     |
 //    level 0   [head a] [b c] [d e] [f g]
 //
-// The lists and the steps are Pugh's; the blocks are the B-skip list's (Golovin, 2010; Luo et
-// al., 2025). And most steps look at no entry at all: each place carries a code of how its
-// key differs from the key before it. Offset-value.ts says how, and proves it.
+// This layout is the B-skip list (Golovin, 2010; Luo et al., 2025). Most steps read no entry at
+// all, because each slot stores a code for how its key differs from the previous key.
+// offset-value.ts explains the codes and proves them correct.
 //
-// 1. The first place of all on a level is the head's: its entry is NONE. It counts as an entry
-//    of the empty key, newer than all.
-// 2. An entry that is on the level above, too, is the first of its block, and the place above
-//    has the address of that block. It stays there: what is full is cut behind it.
-// 3. The code of a place is relative to the place before it on its level, in whichever block.
-// 4. After an insert, `#places[0]` is the new entry's place. When an insert has come right after
-//    the one before it, the next one looks there first: most ascending inserts need no search.
+// 1. The first slot on each level is the head, whose entry is NONE. It acts as the newest version
+//    of the empty key.
+// 2. An entry that is also on the level above is first in its block, and the slot above points to
+//    that block. The entry never moves, because a split moves only later slots.
+// 3. A slot's code is relative to the previous slot on its level, even across blocks.
+// 4. After an insert, `#slots[0]` is the new entry's slot. If that entry directly followed the
+//    previously inserted one, the next insert tries this position first, so most ascending inserts
+//    need no search.
 
 import { assert } from '../../base/assert.ts';
 import type { Xoshiro } from '../../base/xoshiro.ts';
@@ -36,20 +37,20 @@ import { Entries } from './entries.ts';
 import { lowestAgreeing, offsetBetween, offsetOf } from './offset-value.ts';
 import { NONE, type SortedList } from './sorted-list.ts';
 
-/** Levels at most: enough for 16^8 entries. */
+/** Maximum number of levels, which is enough for 16^8 entries. */
 export const HEIGHT_MAX = 8;
 
-/** Coins that must all show heads for one more level: a sixteenth goes up, to fill half a block. */
+/** Coin flips per level. One entry in 16 is promoted, so blocks are about half full on average. */
 const COINS = 4;
 
 export interface SkipListOptions {
-  /** About what it will hold: a hint. */
+  /** A hint for the total size of the entries. */
   readonly capacityBytes: number;
-  /** How many levels the nth entry is on that is inserted, from 0 on: `coins`, or 1 to 8 as you like. */
+  /** Returns the height of the nth entry (from 0), between 1 and 8. Usually `coins`. */
   readonly heights: (nth: number) => number;
 }
 
-/** Heights by the fall of coins. */
+/** Returns a generator of random heights. */
 export function coins(random: Xoshiro): () => number {
   return () => {
     const draw = random.u32() | (1 << (COINS * (HEIGHT_MAX - 1)));
@@ -58,16 +59,18 @@ export function coins(random: Xoshiro): () => number {
   };
 }
 
-/** The list of one thread. */
+/** A single-threaded skip list. */
 export class SkipList implements SortedList {
   readonly entries: Entries;
   readonly #blocks: Blocks;
   readonly #heights: (nth: number) => number;
   readonly #heads = new Int32Array(HEIGHT_MAX);
-  /** The last place before the probe on each level, and the probe's code after it. */
+  /** The last slot before the probe on each level. `#codes` holds the probe's code after each. */
   readonly #places = new Int32Array(HEIGHT_MAX);
   readonly #codes = new Int32Array(HEIGHT_MAX);
-  /** Whether `#places` are those of the last insert, which came right after the one before it. */
+  /**
+   * True if `#slots` is from the last insert, and that insert directly followed the previous one.
+   */
   #isRun = false;
   #height = 0;
   #count = 0;
@@ -145,29 +148,31 @@ export class SkipList implements SortedList {
     }
   }
 
-  /** The place after `place` on its level, or NONE. */
+  /** Returns the next slot on the same level, or NONE. */
   after(place: number): number {
     return this.#blocks.after(place);
   }
 
-  /** The place before `place` on level 0, or NONE. At the beginning of a block it takes a search. */
+  /**
+   * Returns the previous slot on level 0, or NONE. At the start of a block, this needs a search.
+   */
   before(place: number): number {
     if ((place & PLACE_MASK) > 0) return this.#unlessHead(place - 1);
     const entry = this.entryAt(place);
     return this.seekBefore(this.entries.key(entry), this.entries.sequence(entry));
   }
 
-  /** The entry at a place; NONE at the head's. */
+  /** Returns the entry in a slot, or NONE for the head. */
   entryAt(place: number): number {
     return this.#blocks.entryAt(place);
   }
 
-  /** The place on the level below of the entry at `place`. */
+  /** Returns the same entry's slot one level down. */
   below(place: number): number {
     return this.#blocks.below(place);
   }
 
-  /** The head's place on each level, from level 0 up. */
+  /** The head's slot on each level, from level 0 up. */
   get heads(): number[] {
     return [...this.#heads.subarray(0, this.#height)];
   }
@@ -176,7 +181,7 @@ export class SkipList implements SortedList {
     return this.entryAt(place) === NONE ? NONE : place;
   }
 
-  /** Finds the last place before the probe on each level, and the probe's code after it. */
+  /** Finds the last slot before the probe on each level, and the probe's code relative to it. */
   #search(): void {
     const { words } = this.#blocks;
     const { entries } = this;
@@ -214,7 +219,9 @@ export class SkipList implements SortedList {
     }
   }
 
-  /** The probe's code after the entry at `place`, which is before it, and whose code agrees. */
+  /**
+   * Returns the probe's code relative to the smaller entry in `slot`, whose code agrees with it.
+   */
   #codePast(place: number, link: number, code: number): number {
     const { entries } = this;
     const offset = offsetBetween(link, code);
@@ -223,7 +230,7 @@ export class SkipList implements SortedList {
     return entries.probeCode(entries.offset);
   }
 
-  /** True when the probe goes in right after `#places[0]`; then `#codes[0]` is its code there. */
+  /** Returns true if the probe belongs directly after `#slots[0]`, and if so sets `#codes[0]`. */
   #stillAt(): boolean {
     const { entries } = this;
     const place = this.#places[0] as number;
@@ -236,7 +243,7 @@ export class SkipList implements SortedList {
     return next === NONE || entries.compare(this.entryAt(next), offsetOf(code)) >= 0;
   }
 
-  /** The place after `place` will be after the probe, whose code is `code`: it gets its code anew. */
+  /** Updates the code of the slot after `slot`, whose new predecessor will be the probe. */
   #recode(place: number, code: number): void {
     const { words } = this.#blocks;
     const link = words[place + 1 + CODE] as number;
@@ -247,10 +254,10 @@ export class SkipList implements SortedList {
     assert(this.entries.compare(entry, offsetOf(code)) !== 0, 'an entry is inserted once');
     const changed = this.entries.code(entry, this.entries.offset);
     words[next + CODE] = changed;
-    words[place + 1 + CODE] = changed; // the same word, or what its block knows of the next
+    words[place + 1 + CODE] = changed; // the same word, or this block's copy of the next block's code
   }
 
-  /** One more level, with nothing but the head in it. */
+  /** Adds a level that contains only the head. */
   #rise(): void {
     const level = this.#height++;
     const below = level > 0 ? (this.#heads[level - 1] as number) : NONE;

@@ -1,38 +1,43 @@
-// What a memtable asks of the list that sorts its entries. Two lists do it: skip-list.ts, for
-// one thread and fast, and shared-skip-list.ts, for several.
+// The interface between a memtable and its sorted list. skip-list.ts is the fast, single-threaded
+// implementation, and shared-skip-list.ts supports several threads.
 
 import type { PointKind } from '../entry.ts';
 
-/** The address that means: there is no entry, no place. */
+/** The null address, for both entries and slots. */
 export const NONE = 0;
 
-/** Reads entries, which are named by their addresses. Views stay as they are. */
+/** Reads entries by address. The returned views stay valid. */
 export interface EntryReader {
   key(entry: number): Uint8Array;
   value(entry: number): Uint8Array;
   sequence(entry: number): number;
   kind(entry: number): PointKind;
-  /** Levels that it is linked into, from 1. */
+  /** Number of levels that the entry is linked into, at least 1. */
   height(entry: number): number;
   /** True when the entry's key is `key`. */
   holds(entry: number, key: Uint8Array): boolean;
 }
 
-/** The way of a search on one level: entries it went on to, and last the one too far, or NONE. */
+/**
+ * A search's path on one level: the entries it advanced to, then the one that stopped it or NONE.
+ */
 export interface LevelPath {
   readonly level: number;
   readonly entries: readonly number[];
 }
 
-/** Entries sorted by (key ascending, sequence descending). A place is good until the next insert. */
+/**
+ * Entries sorted by key ascending, then sequence descending. A slot is a position in the list, and
+ * is valid until the next insert.
+ */
 export interface SortedList {
   readonly entries: EntryReader;
-  /** How many entries were inserted here. */
+  /** Number of entries inserted through this object. */
   readonly count: number;
   readonly usedBytes: number;
   /**
-   * Adds an entry, whose key and sequence number must be new; returns its address, NONE if full. The
-   * key and the value lie in `bytes`, which is looked at until it returns.
+   * Inserts an entry with a unique (key, sequence), copying the key and value from `bytes`. Returns
+   * the entry's address, or NONE if the list is full.
    */
   insertFrom(
     bytes: Uint8Array,
@@ -43,9 +48,9 @@ export interface SortedList {
     valueEnd: number,
     sequence: number,
   ): number;
-  /** The first place at or after (key, sequence), or NONE. */
+  /** Returns the first slot at or after (key, sequence), or NONE. */
   seek(key: Uint8Array, sequence: number): number;
-  /** The last place before (key, sequence), or NONE. */
+  /** Returns the last slot before (key, sequence), or NONE. */
   seekBefore(key: Uint8Array, sequence: number): number;
   first(): number;
   last(): number;
@@ -54,10 +59,10 @@ export interface SortedList {
   entryAt(place: number): number;
 }
 
-/** A list that tells figures and tests what it is made of. */
+/** A list that exposes its structure to figures and tests. */
 export interface ShownList extends SortedList {
   /** The entries of each level in order, from level 0 up. */
   levels(): number[][];
-  /** The way of the search for (key, sequence), from the highest level down. */
+  /** Returns the path of a search for (key, sequence), from the highest level down. */
   pathTo(key: Uint8Array, sequence: number): LevelPath[];
 }

@@ -1,4 +1,4 @@
-// Builds the contents of a data block: entries in order, sharing prefixes.
+// Builds the contents of a data block: sorted, prefix-compressed entries.
 //
 //    +-------+-------+-----+-----------------+-------+
 //    | entry | entry | ... | restart offsets | count |
@@ -7,10 +7,10 @@
 //
 //    entry:  shared varint | unshared varint | value bytes varint | tag | key tail | value
 //
-// Neighboring keys begin alike, so an entry stores how many bytes its key shares with
-// the key before, and the rest. Such a key can only be read by coming from the front;
-// every 16th key is therefore stored whole. These restart points are found by binary
-// search, as their offsets stand at the end. (LevelDB, table/block_builder.cc.)
+// Adjacent keys tend to share a prefix, so an entry stores only the length of the prefix that it
+// shares with the previous key, followed by the rest. Such keys can only be decoded in sequence, so
+// every 16th key is stored in full. The offsets of these restart points are listed at the end of
+// the block, where a binary search can use them. See LevelDB's table/block_builder.cc.
 //
 // Worked example, two puts: "apple" = "1" at sequence number 2, "apply" = "" at 3.
 //
@@ -24,7 +24,7 @@ import type { PointKind } from '../entry.ts';
 import { BlockTrailer } from './format.ts';
 import { TAG_BYTES_MAX, tagSize, writeTag } from './tag.ts';
 
-/** Of an entry's three lengths and its tag. */
+/** Maximum size of an entry's three lengths and its tag. */
 const HEADER_BYTES_MAX = 3 * VARINT_BYTES_MAX + TAG_BYTES_MAX;
 
 export class BlockBuilder {
@@ -35,14 +35,16 @@ export class BlockBuilder {
   #count = 0;
   readonly #restarts: number[] = [];
 
-  /** @param limitBytes of a block with its trailer; a single entry may pass it. */
+  /**
+   * @param limitBytes maximum block size, including the trailer; only a lone entry can exceed it
+   */
   constructor(limitBytes: number, restartInterval: number) {
     this.#limitBytes = limitBytes;
     this.#restartInterval = restartInterval;
     this.#bytes = new Uint8Array(limitBytes);
   }
 
-  /** Entries so far. */
+  /** Number of entries so far. */
   get count(): number {
     return this.#count;
   }
@@ -52,7 +54,7 @@ export class BlockBuilder {
     return this.#size;
   }
 
-  /** True when an entry with these sizes may be added. `shared` is with the entry before. */
+  /** Returns true if the entry fits. `shared` is its prefix length in common with the last key. */
   fits(keyBytes: number, shared: number, sequence: number, valueBytes: number): boolean {
     if (this.#count === 0) return true;
     const atMost = this.#size + HEADER_BYTES_MAX + keyBytes + valueBytes;
@@ -62,7 +64,7 @@ export class BlockBuilder {
     return this.#hasRoom(this.#size + entry, this.#restarts.length + (restart ? 1 : 0));
   }
 
-  /** Adds an entry, whose key begins with `shared` bytes of the key before. */
+  /** Adds an entry whose key shares its first `shared` bytes with the previous key. */
   add(key: Uint8Array, shared: number, sequence: number, kind: PointKind, value: Uint8Array): void {
     let kept = shared;
     if (this.#restartDue) {
@@ -81,7 +83,7 @@ export class BlockBuilder {
     this.#count++;
   }
 
-  /** The block's contents: a view that holds until `clear`. */
+  /** Returns the block's contents. The view is valid until `clear`. */
   finish(): Uint8Array {
     this.#reserve(4 * this.#restarts.length + 4);
     for (const restart of this.#restarts) {
@@ -92,7 +94,7 @@ export class BlockBuilder {
     return this.#bytes.subarray(0, this.#size + 4);
   }
 
-  /** Begins the next block. */
+  /** Starts a new block. */
   clear(): void {
     this.#size = 0;
     this.#count = 0;

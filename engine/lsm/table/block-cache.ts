@@ -1,30 +1,31 @@
-// The block cache: decoded data blocks of all tables of a store, within a bound in bytes.
+// The block cache holds decoded data blocks for all tables of a store, up to a capacity in bytes.
 //
-// A cache of the usual kind (LRU) is emptied by one scan: every block that goes by is the
-// most recently used. This one is S3-FIFO (Yang, Zhang, Qiu, Yue and Rashmi, "FIFO queues
-// are all you need for cache eviction", SOSP 2023): three queues, and no reordering on a hit.
+// A single scan can flush an LRU cache, because each block that it reads becomes the most recently
+// used. This cache uses S3-FIFO instead (Yang, Zhang, Qiu, Yue and Rashmi, "FIFO queues are all you
+// need for cache eviction", SOSP 2023), which has three queues and reorders nothing on a hit.
 //
-//                      asked for twice more
-//    new block -> [ small, 1/10 ] ------------> [ main, 9/10 ] --> dropped, unless asked for
-//                       | otherwise                   ^            since it came or went round
+//                      two or more hits
+//    new block -> [ small, 1/10 ] ------------> [ main, 9/10 ] --> evicted, or reinserted if
+//                       | otherwise                   ^            it has hits left
 //                       v                             |
-//                 [ ghost: names only ] --------------+
-//                                        is read again
+//                 [ ghost: IDs only ] ----------------+
+//                                        read again
 //
-// 1. small, main and the outlines together never take more than the bound.
-// 2. What leaves small unasked for leaves its name in ghost. Who is read again from there
-//    goes to main: it left too early. ghost remembers as many bytes' worth as main holds.
-// 3. A scan goes through small; main doesn't notice.
-// 4. A hit writes one number into the block, at most 3. That number is how often the block may
-//    go round in main before it is dropped.
-// 5. The next block is read into the memory of the last one that left, unless somebody may hold a
-//    view of that (`Block.isLent`). To make a typed array of 4 KiB, and to have it collected, takes
-//    longer than to read a block that the system has in memory.
-// 6. Once it is full, up to a quarter of the bound goes to outlines (sub-block-index.ts), which make a miss
-//    cheaper. A table keeps its own until it is forgotten.
+// 1. The small queue, the main queue and the sub-block indexes together never exceed the capacity.
+// 2. A block evicted from the small queue leaves its ID in the ghost queue. If it is read again, it
+//    was evicted too early, so it goes straight to the main queue. The ghost queue tracks as many
+//    bytes of blocks as the main queue holds.
+// 3. A scan passes through the small queue without disturbing the main queue.
+// 4. A hit only increments a counter in the block, up to 3. The counter is the number of times that
+//    the block can be reinserted into the main queue.
+// 5. A new block reuses the buffer of the last evicted block, unless a view of that buffer may
+//    still exist (`Block.isLent`). Allocating and collecting a 4 KiB typed array takes longer than
+//    reading a block from the operating system's cache.
+// 6. Once the cache is full, up to a quarter of it is used for sub-block indexes
+//    (sub-block-index.ts), which make misses cheaper. A table keeps its index until it is dropped.
 //
-// Each table keeps its blocks, and their slots, in arrays of its own, so a hit is an index and
-// not a hash, and forgetting a table is a walk over its slots.
+// Each table keeps its blocks and slots in its own arrays, so a hit is an array access instead of a
+// hash lookup, and dropping a table visits only its own slots.
 
 import { assert } from '../../base/assert.ts';
 import { Pieces } from '../../base/pieces.ts';
@@ -34,26 +35,26 @@ import { Fifo, Queued } from './fifo.ts';
 import { OUTLINE_BYTES, Outlines, type Section } from './sub-block-index.ts';
 import type { TableIndex } from './table-index.ts';
 
-/** Share of the bound that newcomers may take, as the paper has it: one in ten. */
+/** The small queue gets 1/10 of the capacity, as in the paper. */
 const SMALL_SHARE = 10;
-/** More hits than this aren't remembered. */
+/** The limit of a block's hit counter. */
 const HITS_MAX = 3;
-/** About what a block takes beside its bytes: slot, block, typed array, buffer. */
+/** Approximate memory per block beyond its contents: the slot, block, typed array and buffer. */
 const OVERHEAD_BYTES = 256;
 
-/** Share of the bound that outlines may take: one in four is enough for data of nine times the bound. */
+/** Sub-block indexes get up to 1/4 of the capacity, enough for data nine times the capacity. */
 const OUTLINES_SHARE = 4;
-/** A smaller cache lies in the processor's own, where taking a block in costs little. */
+/** A smaller cache fits in the CPU cache, where admitting a block is cheap anyway. */
 const OUTLINES_FROM_BYTES = 1 << 20;
 
-/** Memory of blocks from this size on is rounded up, so that the next one fits in it, too. */
+/** Buffers of this size or more are rounded up, so that the next block is likely to fit too. */
 const ROUNDED_FROM_BYTES = 2048;
 const ROUNDED_TO_BYTES = 128;
 
-/** Values up to a quarter of this may be copied out of their block. */
+/** Size of the slabs for copied values. Values up to a quarter of this size can be copied. */
 const VALUES_PIECE_BYTES = 4096;
 
-/** What a cache has done so far, and what it holds now. */
+/** Block cache counters and current usage. */
 export interface BlockCacheStats {
   readonly capacityBytes: number;
   readonly bytes: number;
@@ -63,7 +64,7 @@ export interface BlockCacheStats {
   readonly evictions: number;
 }
 
-/** A block's place in the cache; without a block it is a ghost. */
+/** A block's queue entry. A slot without a block is a ghost. */
 class Slot extends Queued {
   readonly owner: CachedBlocks;
   readonly index: number;
@@ -82,17 +83,17 @@ export class BlockCache {
   readonly #small = new Fifo<Slot>();
   readonly #main = new Fifo<Slot>();
   readonly #ghost = new Fifo<Slot>();
-  /** Counted by the parts of the tables. */
+  /** Updated by each table's `CachedBlocks`. */
   hits = 0;
   misses = 0;
   outlinesBytes = 0;
   #evictions = 0;
-  /** Memory of a block that left. */
+  /** The buffer of the last evicted block, available for reuse. */
   #spare: ArrayBufferLike | undefined;
-  /** Where values are copied to that can't stay where they were read. */
+  /** Holds copies of values whose source buffer will be reused. */
   readonly values = new Pieces(VALUES_PIECE_BYTES);
 
-  /** @param capacityBytes what the blocks may take; 0 keeps none. */
+  /** @param capacityBytes the memory limit; 0 disables the cache */
   constructor(capacityBytes: number, trace?: Trace) {
     assert(capacityBytes >= 0, 'a bound is not negative');
     this.capacityBytes = capacityBytes;
@@ -105,12 +106,12 @@ export class BlockCache {
     return { capacityBytes, bytes: this.#bytes, blocks, hits, misses, evictions: this.#evictions };
   }
 
-  /** The part of table `table`, empty as yet. */
+  /** Creates the empty partition for a table. */
   part(table: number): CachedBlocks {
     return new CachedBlocks(this, table);
   }
 
-  /** `size` bytes for a block that is to be read and put in. */
+  /** Returns a buffer of `size` bytes into which to read a block for the cache. */
   room(size: number): Uint8Array {
     const spare = this.#spare;
     if (spare !== undefined && spare.byteLength >= size && spare.byteLength < size + size / 4) {
@@ -123,8 +124,8 @@ export class BlockCache {
   }
 
   /**
-   * `value`, a view of `block`, for somebody who may keep it. As long as there is room for all
-   * blocks it stays a view; when memory is to be used again, small ones are copied.
+   * Makes `value`, a view of `block`, safe for the caller to keep. Until the first eviction, it
+   * stays a view. After that, small values are copied so that the block's buffer can be reused.
    */
   handOut(value: Uint8Array, block: Block): Uint8Array {
     if (this.#evictions > 0 && value.length <= VALUES_PIECE_BYTES / 4)
@@ -133,12 +134,12 @@ export class BlockCache {
     return value;
   }
 
-  /** True when a block of about this size would drive another out. */
+  /** Returns true if admitting a block of about this size would evict another. */
   isFullFor(size: number): boolean {
     return this.#bytes + 2 * (size + OVERHEAD_BYTES) > this.capacityBytes;
   }
 
-  /** Outlines for a table of so many blocks, for which blocks leave; undefined when they may take no more. */
+  /** Allocates a table's sub-block index, evicting blocks. Returns undefined if over budget. */
   newOutlines(blockCount: number): Outlines | undefined {
     const { capacityBytes } = this;
     const bytes = this.outlinesBytes + blockCount * OUTLINE_BYTES;
@@ -149,7 +150,7 @@ export class BlockCache {
     return new Outlines(blockCount);
   }
 
-  /** Takes a slot in whose block has just been read; evicts others until it has room. */
+  /** Admits a newly read block, evicting others to make room. */
   admit(slot: Slot, block: Block): void {
     const wasGhost = slot.queue !== undefined;
     slot.queue?.remove(slot);
@@ -176,7 +177,7 @@ export class BlockCache {
     return this.#small.bytes + this.#main.bytes + this.outlinesBytes;
   }
 
-  /** One step: it moves a block on, or drops one. */
+  /** Runs one eviction step, which either requeues a block or evicts one. */
   #evict(): void {
     const isSmallFull = this.#small.bytes * SMALL_SHARE >= this.capacityBytes;
     if (isSmallFull || this.#main.count === 0) this.#stepSmall(this.#small.oldest as Slot);
@@ -230,12 +231,12 @@ export class BlockCache {
   }
 }
 
-/** The blocks of one table that are in the cache. */
+/** One table's partition of the block cache. */
 export class CachedBlocks {
   readonly table: number;
   readonly #cache: BlockCache;
   readonly #slots: (Slot | undefined)[] = [];
-  /** The blocks of the slots: a hit doesn't visit the slot. */
+  /** The slots' blocks, duplicated here so that a hit need not touch the slot. */
   readonly #blocks: (Block | undefined)[] = [];
   #outlines: Outlines | undefined;
 
@@ -245,7 +246,7 @@ export class CachedBlocks {
     this.table = table;
   }
 
-  /** Data block `index` if it is there, which counts as a use of it. */
+  /** Returns data block `index` if it is cached, and counts the hit or miss. */
   get(index: number): Block | undefined {
     const block = this.#blocks[index];
     const cache = this.#cache;
@@ -259,7 +260,7 @@ export class CachedBlocks {
     return block;
   }
 
-  /** The same, but nobody notices. */
+  /** Like `get`, but does not count as an access. */
   peek(index: number): Block | undefined {
     return this.#blocks[index];
   }
@@ -279,19 +280,19 @@ export class CachedBlocks {
     return this.#cache.values.copy(value);
   }
 
-  /** For a lookup that has missed a block of `size` bytes: the section to read in its place, if any. */
+  /** After a miss on a block of `size` bytes, returns the section to read instead, if any. */
   section(index: number, size: number, key: Uint8Array): Section | undefined {
     return this.#cache.isFullFor(size) ? this.#outlines?.take(index, key) : undefined;
   }
 
-  /** A lookup has read a block whole, which is on the disk as it is here. */
+  /** Adds an uncompressed block that a lookup read in full to the sub-block index. */
   outline(index: number, block: Block, table: TableIndex): void {
     if (!this.#cache.isFullFor(block.bytes.length)) return;
     this.#outlines ??= this.#cache.newOutlines(table.count);
     this.#outlines?.note(index, block, table);
   }
 
-  /** Adds a block that was missing. It must have memory of its own. */
+  /** Adds a block after a miss. The block must not share its buffer. */
   put(index: number, block: Block): void {
     assert(this.peek(index) === undefined, 'a block is put in once');
     this.#reach(index);
@@ -300,7 +301,7 @@ export class CachedBlocks {
     this.#cache.admit(slot, block);
   }
 
-  /** Leaves no holes in the arrays: one that grows by leaps becomes a hash table in V8. */
+  /** Extends the arrays without holes, because V8 turns a sparse array into a hash table. */
   #reach(index: number): void {
     while (this.#blocks.length <= index) {
       this.#blocks.push(undefined);
@@ -308,19 +309,19 @@ export class CachedBlocks {
     }
   }
 
-  /** The slot's block has come or gone. */
+  /** Updates `#blocks` after a slot gains or loses its block. */
   show({ index, block }: Slot): void {
     this.#blocks[index] = block;
   }
 
-  /** Forgets a slot that stands in no queue any more. */
+  /** Removes a slot that is no longer in any queue. */
   drop(slot: Slot): void {
     this.#slots[slot.index] = undefined;
     this.#blocks[slot.index] = undefined;
     this.#cache.trace?.({ type: 'cache.forget', table: this.table, block: slot.index });
   }
 
-  /** Drops all: the table is gone. */
+  /** Removes all the table's blocks and its sub-block index. */
   clear(): void {
     for (const slot of this.#slots) {
       if (slot === undefined) continue;

@@ -4,9 +4,9 @@
 //    |                    |                    |
 //    e0 e1 e2 ... e15     e16 e17 ...          e32 e33
 //
-// A seek is a binary search over the heads of the keys (block-places.ts). Keys are put together
-// in a buffer: the walk writes only what differs from the key before. Going back means
-// walking again from the restart point before.
+// A seek searches the block's entry index (block-entry-index.ts). Keys are reassembled in a buffer,
+// and each step writes only the bytes that differ from the previous key. Stepping backward rescans
+// from the previous restart point.
 
 import { compareBytes, EMPTY_BYTES } from '../../base/bytes.ts';
 import type { Cursor } from '../cursor.ts';
@@ -21,7 +21,7 @@ import { prefetchArray, prefetchBytes } from './prefetch.ts';
 
 const NOWHERE = -1;
 
-/** A place in a block. The same cursor can be put on another block with `enter`. */
+/** A position in a block. Call `enter` to reuse the cursor for another block. */
 export class BlockCursor implements Cursor {
   #block: Block | undefined;
   #bytes: Uint8Array = EMPTY_BYTES;
@@ -30,10 +30,10 @@ export class BlockCursor implements Cursor {
   #at = NOWHERE;
   readonly #entry = new EntryReader();
   readonly #key = new KeyBuffer();
-  /** True unless the entry read before had this key, too. */
+  /** False if the previously read entry had the same key. */
   #isOtherKey = true;
 
-  /** Stands before the first entry of `block` from now on. */
+  /** Positions the cursor before the first entry of `block`. */
   enter(block: Block): void {
     prefetchArray(block.bytes, block.memory);
     this.#block = block;
@@ -42,7 +42,7 @@ export class BlockCursor implements Cursor {
     this.leave();
   }
 
-  /** Stands before the first entry again. `key` stays what it was, for `nextKey` to compare with. */
+  /** Moves before the first entry. Keeps `key`, which `nextKey` compares against. */
   leave(): void {
     this.#entry.after = 0;
     this.#at = NOWHERE;
@@ -64,7 +64,7 @@ export class BlockCursor implements Cursor {
     return this.#entry.kind;
   }
 
-  /** A view of the block's bytes: they never change, so it may be kept. */
+  /** A view of the block's immutable bytes, which the caller can keep. */
   get value(): Uint8Array {
     const { valueAt, after } = this.#entry;
     return (this.#block as Block).view(valueAt, after);
@@ -101,7 +101,7 @@ export class BlockCursor implements Cursor {
     else this.seekToLast();
   }
 
-  /** False when there is none. */
+  /** Moves to the next entry. Returns false at the end of the block. */
   next(): boolean {
     const { after } = this.#entry;
     if (after < this.#end) this.#read(after, after === 0 ? 0 : this.#key.bytes.length);
@@ -109,7 +109,7 @@ export class BlockCursor implements Cursor {
     return this.valid;
   }
 
-  /** False when there is none. */
+  /** Moves to the next key. Returns false at the end of the block. */
   nextKey(): boolean {
     while (this.next() && !this.#isOtherKey);
     return this.valid;
@@ -124,7 +124,7 @@ export class BlockCursor implements Cursor {
   /** The first restart point at or after `offset`; the number of restart points if there is none. */
   #restartAbove(offset: number): number {
     const { restarts } = this.#block as Block;
-    let low = 1; // nothing is before the first
+    let low = 1; // no entry precedes the first restart point
     let high = restarts.length;
     while (low < high) {
       const middle = (low + high) >>> 1;
@@ -134,19 +134,19 @@ export class BlockCursor implements Cursor {
     return low;
   }
 
-  /** From a restart point to the entry that ends at `end`. */
+  /** Scans from a restart point to the entry that ends at `end`. */
   #walkTo(restart: number, end: number): void {
     this.#readRestart(restart);
     while (this.#entry.after < end) this.#read(this.#entry.after, this.#key.bytes.length);
   }
 
-  /** Negative, zero or positive as the current entry is before, at or after (key, sequence). */
+  /** Compares the current entry with (key, sequence). Negative if the entry sorts first. */
   #compare(key: Uint8Array, sequence: number): number {
     const byKey = compareBytes(this.#key.bytes, key);
     return byKey === 0 ? sequence - this.#entry.sequence : byKey;
   }
 
-  /** Makes entry `index` the current one. */
+  /** Moves to entry number `index`. */
   #readPlace(index: number): void {
     const { places, bytes, entriesEnd } = this.#block as Block;
     const entry = this.#entry;
@@ -164,12 +164,12 @@ export class BlockCursor implements Cursor {
     this.#at = at;
   }
 
-  /** Makes the entry at a restart point the current one. */
+  /** Moves to the entry at restart point `index`. */
   #readRestart(index: number): void {
     this.#read((this.#block as Block).restarts[index] as number, 0);
   }
 
-  /** Makes the entry at `at` the current one; the key before it has `knownBytes` in the buffer. */
+  /** Moves to the entry at offset `at`. The buffer holds `knownBytes` of the previous key. */
   #read(at: number, knownBytes: number): void {
     const entry = this.#entry;
     this.#at = NOWHERE;

@@ -1,24 +1,23 @@
-// Finds one entry in a data block, without putting its keys together.
+// Finds one entry in a data block without reassembling any keys.
 //
-// The heads of the keys (block-places.ts) say where to begin: at the first entry with the head of
-// the key that is looked for. Mostly that is the entry, or there is none with that head.
+// The search starts at the first entry whose key prefix matches the target's
+// (block-entry-index.ts). Usually that is the wanted entry, or no entry matches.
 //
-// Where several keys have that head, the search walks on. A cursor needs whole keys; a lookup only
-// needs to know how each compares with the key it looks for. It keeps one number, how many
-// leading bytes of that key the entry before has (`matched`), and the entry before sorts lower.
-// Of the next entry:
+// If several keys have that prefix, the search scans forward. Unlike a cursor, it needs only each
+// key's order relative to the target. It tracks `matched`, the number of leading bytes that the
+// previous entry shares with the target. The previous entry sorts lower, so for the next entry:
 //
-//    shared > matched    it has the byte that made the one before lower: lower as well
-//    shared <= matched   its tail is compared with the rest of the key, from `shared` on
+//    shared > matched    it includes the byte that made the previous entry lower, so skip it
+//    shared <= matched   compare its tail with the target, starting at `shared`
 //
 //    looking for "marmoset"        matched
 //    "mango"        "ma"           2
-//    4 "les"        shared 4 > 2   2    not even looked at
+//    4 "les"        shared 4 > 2   2    skipped without a comparison
 //    2 "rble"       "marb"         3    b < m: lower
-//    3 "moset"      "marmoset"     8    here it is
+//    3 "moset"      "marmoset"     8    found
 //
-// (The idea is that of prefix-truncated B-tree nodes: Graefe, "Modern B-Tree Techniques", 2011,
-// section 3.5.)
+// The technique comes from prefix-truncated B-tree nodes (Graefe, "Modern B-Tree Techniques", 2011,
+// section 3.5).
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { type Found, KIND_DELETE } from '../entry.ts';
@@ -28,21 +27,21 @@ import { EntryReader } from './entry-reader.ts';
 import { headAt, matchedBytes, sharedHeadBytes } from './key-prefixes.ts';
 import { prefetchArray, prefetchBytes } from './prefetch.ts';
 
-/** One for all lookups: a lookup is one synchronous call. */
+/** Shared by all lookups, which is safe because a lookup is synchronous. */
 const entry = new EntryReader();
 
-/** And an integer still: with a larger number the walk would reckon in floating point. */
+/** Longer than any key, but still a small integer, so that V8 avoids floating-point arithmetic. */
 const LONGER_THAN_KEYS = 1 << 29;
 
 /** A block, or a section of one (sub-block-index.ts). */
 export type Entries = Pick<Block, 'bytes' | 'entriesEnd' | 'view' | 'corrupt'>;
 
-/** More entries than this with one head, such as versions of one key, are searched by restart points. */
+/** If more entries than this share a key prefix (many versions, say), use the restart points. */
 const ALIKE_MAX = 16;
 
 /**
- * Fills `found` with the newest entry of `key` at or below `sequence` in this block; false
- * when there is none. Its value is a view of the block. `alikeBytes`: see `Table.find`.
+ * Fills `found` with the newest entry for `key` at or below `sequence` in this block. Returns false
+ * if there is none. The value is a view of the block. For `sharedBytes`, see `Table.find`.
  * @throws FERRIS_CORRUPTION
  */
 export function findInBlock(
@@ -52,10 +51,10 @@ export function findInBlock(
   found: Found,
   alikeBytes = 0,
 ): boolean {
-  // Many a block is searched once: to collect the places of its entries would take longer.
+  // Many blocks are searched only once, which is faster without building the entry index.
   if (block.count === 0 && block.hits === 0) {
     const restart = block.restarts[restartBefore(block, key, sequence)] as number;
-    if (block.bytes[restart] !== 0) throw block.corrupt(restart, NOT_AN_ENTRY); // it shares nothing
+    if (block.bytes[restart] !== 0) throw block.corrupt(restart, NOT_AN_ENTRY); // must share 0 bytes
     return walk(block, restart, 0, key, sequence, found);
   }
   prefetchArray(block.bytes, block.memory);
@@ -71,12 +70,12 @@ export function findInBlock(
   return walk(block, at, matchedBefore(places, first, head), key, sequence, found);
 }
 
-/** How many bytes of a key with `head` the entry before `index` has. */
+/** Returns how many leading bytes the entry before `index` shares with the target key. */
 function matchedBefore(places: BlockPlaces, index: number, head: number): number {
   return index === 0 ? 0 : places.prefixBytes + sharedHeadBytes(places.head(index - 1), head);
 }
 
-/** Looks at the entries from `from` on; `matched`: how much of `key` the one before has. */
+/** Scans from offset `from`. The previous entry shares `matched` leading bytes with `key`. */
 export function walk(
   block: Entries,
   from: number,
@@ -86,7 +85,7 @@ export function walk(
   found: Found,
 ): boolean {
   const { bytes, entriesEnd } = block;
-  let keyBytes = LONGER_THAN_KEYS; // of the entry before, where that was read
+  let keyBytes = LONGER_THAN_KEYS; // length of the previous key, once one has been read
   for (let at = from; at < entriesEnd; at = entry.after) {
     if (!entry.read(bytes, at, entriesEnd) || entry.shared > keyBytes)
       throw block.corrupt(at, NOT_AN_ENTRY);
@@ -95,7 +94,7 @@ export function walk(
     if (shared > matched) continue;
     matched = shared + matchedBytes(bytes, entry.keyAt, unshared, key, shared);
     if (matched === key.length) {
-      if (matched !== shared + unshared) return false; // the key and more
+      if (matched !== shared + unshared) return false; // this key extends the target, so it sorts later
       if (entry.sequence <= sequence) return take(block, found);
     } else if (matched < shared + unshared && isHigher(bytes, key, shared, matched)) return false;
   }
@@ -103,8 +102,8 @@ export function walk(
 }
 
 /**
- * When many entries from `first` on have one head: the offset of the last restart point before
- * (key, sequence), if it is after `first`; else -1.
+ * If many entries from `first` up share a key prefix, returns the offset of the last restart point
+ * before (key, sequence), provided that it is after `first`. Otherwise returns -1.
  */
 export function restartAmongAlike(
   block: Block,
@@ -119,7 +118,7 @@ export function restartAmongAlike(
   return restart > places.offset(first) ? restart : -1;
 }
 
-/** The last restart point whose entry is before (key, sequence); the first one if there is none. */
+/** Returns the last restart point before (key, sequence), or the first if there is none. */
 function restartBefore(block: Block, key: Uint8Array, sequence: number): number {
   const { bytes, entriesEnd } = block;
   let low = 0;
@@ -136,7 +135,7 @@ function restartBefore(block: Block, key: Uint8Array, sequence: number): number 
   return low;
 }
 
-/** True when `entry`, whose key is whole, is before (key, sequence). */
+/** Returns true if `entry`, which must hold a full key, sorts before (key, sequence). */
 function isBefore(bytes: Uint8Array, key: Uint8Array, sequence: number): boolean {
   const { unshared, keyAt } = entry;
   const matched = matchedBytes(bytes, keyAt, unshared, key, 0);
@@ -144,7 +143,7 @@ function isBefore(bytes: Uint8Array, key: Uint8Array, sequence: number): boolean
   return matched === unshared || (bytes[keyAt + matched] as number) < (key[matched] as number);
 }
 
-/** True when `entry` has a higher byte than `key` where they begin to differ. */
+/** Returns true if `entry` is greater than `key` at their first differing byte. */
 function isHigher(bytes: Uint8Array, key: Uint8Array, shared: number, matched: number): boolean {
   return (bytes[entry.keyAt + matched - shared] as number) > (key[matched] as number);
 }

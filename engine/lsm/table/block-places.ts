@@ -1,54 +1,54 @@
-// The places of a block's entries: where each begins, and the head of its key (key-prefixes.ts).
+// An in-memory index of a block's entries, with each one's offset and key prefix (key-prefixes.ts).
 //
-// Keys in a block share prefixes, so a search would have to come from a restart point, sixteen
-// entries away, and touch each on the way: with values of 100 bytes that is a cache miss each.
-// This is an index of a few hundred bytes instead, made when a block is first searched.
+// Keys in a block are prefix-compressed, so a search would have to scan up to 16 entries from a
+// restart point. With 100-byte values, each of those is a CPU cache miss. This index takes a few
+// hundred bytes, and is built on demand when a block is searched.
 //
-//    "mango" "mangle" "marble" "marmot"       all begin with "ma"
+//    "mango" "mangle" "marble" "marmot"
 //
-//    prefix    "ma"
-//    heads     "ngo"  "ngle"  "rble"  "rmot"
-//    offsets     0      17      34      51
+//    common prefix   "ma"
+//    key prefixes    "ngo"  "ngle"  "rble"  "rmot"
+//    offsets           0      17      34      51
 //
-// All of it is one array, whose lines are likely to be in the processor's cache together.
+// The whole index is one array, so its cache lines are likely to be resident together.
 //
-// 1. An entry that shares no more with the one before than the prefix and the head can be
-//    read by itself: the first key has the prefix, and its head the rest.
-// 2. Making it reads every entry, so no later search need check them again.
+// 1. An entry can be decoded on its own if the bytes that it shares with the previous key are all
+//    within the common prefix and its key prefix.
+// 2. Building the index validates every entry, so later searches need not.
 
 import type { Block } from './block.ts';
 import { EntryReader } from './entry-reader.ts';
 import { HEAD_BYTES, headAt, matchedBytes } from './key-prefixes.ts';
 
-/** About what the places of the entries after one restart point take. */
+/** Approximate size of the index for the entries of one restart interval. */
 export const PLACES_BYTES_PER_RESTART = 16 * 8;
 
 export const NOT_AN_ENTRY = 'has an entry that is no entry';
 
 const entry = new EntryReader();
 
-/** Places as they are found, head and offset by turns: how many there are is known at the end. */
+/** Collects pairs of key prefix and offset until the number of entries is known. */
 let scratch = new Uint32Array(256);
 
-/** Longer prefixes are cut: keys are up to a mebibyte long, and so may be what they share. */
+/** Limit on the stored common prefix, which could otherwise be as long as a key (1 MiB). */
 const PREFIX_BYTES_MAX = 64;
 
-/** So many places lie in one line of the processor's cache. */
+/** Number of index entries in one CPU cache line. */
 const STRIDE = 8;
 
 const NO_WORDS = new Uint32Array(0);
 
-/** Where the entries of one block are: a part of the block, so that a search visits one object less. */
+/** A block's entry index. `Block` extends this class, so a search touches one less object. */
 export abstract class BlockPlaces {
-  /** How many entries there are; 0 until they are collected. */
+  /** Number of entries, or 0 until the index is built. */
   count = 0;
-  /** All keys begin alike for so long at least. */
+  /** Length of a prefix that all keys in the block share. */
   prefixBytes = 0;
-  /** The prefix, four bytes each; then head and offset by turns. */
+  /** The common prefix, four bytes per word, followed by pairs of key prefix and offset. */
   #words = NO_WORDS;
   #headsAt = 0;
 
-  /** @throws FERRIS_CORRUPTION when the block holds something else than entries */
+  /** Builds the index. @throws FERRIS_CORRUPTION if the block contains an invalid entry */
   protected collect(block: Block): void {
     const { bytes, entriesEnd } = block;
     if (!entry.read(bytes, 0, entriesEnd)) throw block.corrupt(0, NOT_AN_ENTRY);
@@ -69,17 +69,17 @@ export abstract class BlockPlaces {
     return this.#words[this.#headsAt + 2 * index] as number;
   }
 
-  /** Where entry `index` begins in the block. */
+  /** Returns the offset of entry `index` in the block. */
   offset(index: number): number {
     return this.#words[this.#headsAt + 2 * index + 1] as number;
   }
 
-  /** How many bytes of a key are known from its place alone. */
+  /** Number of leading key bytes that the index alone provides. */
   get knownBytes(): number {
     return this.prefixBytes + HEAD_BYTES;
   }
 
-  /** Writes the first `count` bytes of the key of entry `index`, of those that are known. */
+  /** Writes the first `count` bytes (at most `knownBytes`) of the key of entry `index`. */
   writeKnown(index: number, count: number, into: Uint8Array): void {
     const words = this.#words;
     const inPrefix = Math.min(count, this.prefixBytes);
@@ -88,7 +88,7 @@ export abstract class BlockPlaces {
     for (let i = inPrefix; i < count; i++) into[i] = head >>> (24 - 8 * (i - inPrefix));
   }
 
-  /** Positive when all keys are after `key`, negative when before, 0 when it has their prefix. */
+  /** Returns 0 if `key` has the common prefix, positive if it is before all keys, else negative. */
   comparePrefix(key: Uint8Array, alikeBytes = 0): number {
     const words = this.#words;
     const end = Math.min(key.length, this.prefixBytes);
@@ -99,7 +99,7 @@ export abstract class BlockPlaces {
     return this.prefixBytes - end;
   }
 
-  /** The first entry whose head is at or above that of `key`, which has the prefix; `count` if none is. */
+  /** Returns the first entry whose key prefix is at least the given one, or `count` if none is. */
   search(head: number): number {
     let low = 0;
     let high = this.count;
@@ -108,14 +108,14 @@ export abstract class BlockPlaces {
       if (this.head(middle) < head) low = middle + 1;
       else high = middle;
     }
-    // Halving waits for one line of memory after the other; counting asks for all at once.
+    // Binary search waits for one cache line at a time, while counting loads them in parallel.
     for (let i = low + STRIDE - 1; i < high; i += STRIDE) low += STRIDE * +(this.head(i) < head);
     while (low < high && this.head(low) < head) low++;
     return low;
   }
 }
 
-/** How many bytes all keys have in common: the first key has them, and the last one. */
+/** Returns the length of the prefix shared by the first and last keys, and so by all keys. */
 function prefixOf(block: Block, firstAt: number, firstBytes: number): number {
   const { bytes, entriesEnd, restarts } = block;
   let at = restarts[restarts.length - 1] as number;
@@ -129,7 +129,7 @@ function prefixOf(block: Block, firstAt: number, firstBytes: number): number {
   return shared;
 }
 
-/** Head and offset of each entry by turns: a view that holds until the next call. */
+/** Returns each entry's key prefix and offset, interleaved. Valid until the next call. */
 export function placesIn(block: Block, prefixBytes: number): Uint32Array {
   const { bytes, entriesEnd } = block;
   let count = 0;
@@ -148,7 +148,7 @@ export function placesIn(block: Block, prefixBytes: number): Uint32Array {
   return scratch.subarray(0, 2 * count);
 }
 
-/** The head of `entry`, after an entry with the head `before`. */
+/** Computes the key prefix of `entry` from that of the previous entry, `before`. */
 function headAfter(before: number, bytes: Uint8Array, prefixBytes: number): number {
   const { shared, unshared, keyAt } = entry;
   const kept = shared - prefixBytes;

@@ -1,11 +1,11 @@
-// Where blocks come from: the seam at which a block cache stands, and behind which
-// codecs are.
+// Reads, verifies and decompresses the blocks of a table file. The block cache sits above this
+// layer, and the codecs sit below it.
 //
 //    table, cursor  ->  BlockSource  ->  file
 //                       read, check, decode
 //
-// Who goes through a whole table, as a compaction does, gets its blocks from the file many at a time:
-// a call costs as much as copying tens of kilobytes.
+// Sequential readers, such as compactions, use read-ahead to fetch many blocks at once, because one
+// read call costs as much as copying tens of kilobytes.
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { crc32 } from '../../base/crc32.ts';
@@ -19,30 +19,31 @@ import { CODEC_NONE, CODECS, inflateContents } from './codec.ts';
 import { BlockTrailer, blockCrc, corruptTable } from './format.ts';
 import type { Section } from './sub-block-index.ts';
 
-/** Gives the contents of blocks: checked, decoded, and never written to by anyone. */
+/** Provides verified, decoded block contents, which callers must not modify. */
 export interface BlockSource {
   /**
-   * Contents of the block that takes `size` bytes at `offset`, trailer included. `room`: where they
-   * may lie, of that size; without it they share memory with those read before and after.
-   * @throws FERRIS_CORRUPTION, FERRIS_UNSUPPORTED for a codec of a later version, FERRIS_IO
+   * Returns the contents of the block at `offset`. `size` includes the trailer.
+   * @param buffer `size` bytes to read into; without it, the block shares a slab with other blocks
+   * @throws FERRIS_CORRUPTION, FERRIS_UNSUPPORTED for a codec from a newer release, FERRIS_IO
    */
   read(offset: number, size: number, room?: Uint8Array): Uint8Array;
-  /** The same for who will go on with the blocks behind it, of which the last ends at `end`. */
+  /** Like `read`, but reads ahead for a sequential reader, no further than offset `end`. */
   readOn(offset: number, size: number, end: number): Uint8Array;
   /**
-   * A section of the block at `offset`, which holds until the next one is read; undefined when it
-   * is too large, or not what it was. @throws FERRIS_CORRUPTION, FERRIS_IO
+   * Reads a section of the block at `offset`. The result is valid until the next section is read.
+   * Returns undefined if the section is too large or fails its checksum.
+   * @throws FERRIS_CORRUPTION, FERRIS_IO
    */
   readSection(offset: number, section: Section): Entries | undefined;
 }
 
-/** Blocks up to a quarter of this share a piece of memory. */
+/** Slab size. Blocks up to a quarter of this size share a slab. */
 const PIECE_BYTES_MAX = 1 << 16;
 
-/** What is read at once for who reads on. */
+/** The read-ahead size. */
 const AHEAD_BYTES = 1 << 16;
 
-/** One for all lookups: a lookup is one synchronous call. */
+/** Shared by all lookups, which is safe because a lookup is synchronous. */
 const sectionMemory = new ArrayBuffer(1 << 14);
 const sectionView = (at: number, end: number) => new Uint8Array(sectionMemory, at, end - at);
 
@@ -52,7 +53,7 @@ export class FileBlocks implements BlockSource {
   readonly #fileNumber: number;
   readonly #trace: Trace | undefined;
   readonly #pieces = new Pieces(PIECE_BYTES_MAX);
-  /** What was read ahead, and where in the file it begins. */
+  /** The read-ahead buffer. `#aheadAt` is its offset in the file. */
   #ahead: Uint8Array = EMPTY_BYTES;
   #aheadAt = 0;
 
@@ -76,7 +77,7 @@ export class FileBlocks implements BlockSource {
     }
     const ahead = this.#ahead;
     const from = offset - this.#aheadAt;
-    // Damage is looked for in the file again the next time, and after the last block comes no other.
+    // Drop the buffer if this block is corrupt, so that a retry rereads the file, or is the last.
     this.#ahead = EMPTY_BYTES;
     const contents = this.#open(ahead.subarray(from, from + size), offset);
     if (offset + size < end) this.#ahead = ahead;
@@ -95,7 +96,9 @@ export class FileBlocks implements BlockSource {
     return { bytes, entriesEnd: size, view: sectionView, corrupt };
   }
 
-  /** False when the disk gives less: then it may still give the block that is wanted. */
+  /**
+   * Fills the read-ahead buffer. Returns false on failure; the block itself may still be readable.
+   */
   #readAhead(offset: number, size: number): boolean {
     this.#ahead = EMPTY_BYTES;
     const bytes = new Uint8Array(size);
@@ -121,7 +124,7 @@ export class FileBlocks implements BlockSource {
   }
 }
 
-/** `size` bytes at `offset`. @throws FERRIS_CORRUPTION when the file ends before */
+/** Reads exactly `size` bytes at `offset`. @throws FERRIS_CORRUPTION if the file is too short */
 export function readExactly(file: File, offset: number, size: number): Uint8Array {
   const bytes = new Uint8Array(size);
   fillFrom(file, offset, bytes);
@@ -134,8 +137,8 @@ function fillFrom(file: File, offset: number, bytes: Uint8Array): void {
 }
 
 /**
- * Checks and decodes a block with its trailer; returns its contents, a view.
- * @throws FERRIS_CORRUPTION when the checksum is wrong, FERRIS_UNSUPPORTED for an unknown codec
+ * Verifies and decodes a block, given with its trailer, and returns its contents.
+ * @throws FERRIS_CORRUPTION on a checksum mismatch, FERRIS_UNSUPPORTED for an unknown codec
  */
 export function openBlock(
   bytes: Uint8Array,
@@ -154,7 +157,7 @@ export function openBlock(
   throw corruptTable(file, offset, 'has a compressed block that can not be unpacked');
 }
 
-/** The contents of a block as they are stored, a view. @throws FERRIS_CORRUPTION */
+/** Verifies a block and returns a view of its still-encoded contents. @throws FERRIS_CORRUPTION */
 function checkBlock(
   bytes: Uint8Array,
   fileNumber: number,

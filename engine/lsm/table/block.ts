@@ -1,33 +1,32 @@
-// A data block as it lies in memory: its bytes, and where they come from.
-// Entries are read by a lookup (block-find.ts) or a cursor (block-cursor.ts); their format
-// is in block-builder.ts.
+// A data block in memory: its contents and its location in the file. block-find.ts and
+// block-cursor.ts read its entries, and block-builder.ts documents their format.
 
 import type { FerrisError } from '../../base/errors.ts';
 import { u32At } from '../../base/little-endian.ts';
 import { BlockPlaces, PLACES_BYTES_PER_RESTART } from './block-places.ts';
 import { corruptTable } from './format.ts';
 
-/** The contents of a data block whose checksum was right. Nobody writes to its bytes while it is in use. */
+/** The verified contents of a data block. The bytes are not modified while the block is in use. */
 export class Block extends BlockPlaces {
   readonly bytes: Uint8Array;
-  /** The memory below the bytes, and where in it they begin: a view made of these is the cheapest. */
+  /** The underlying buffer, cached because it is the cheapest way to create views. */
   readonly memory: ArrayBufferLike;
   readonly #memoryAt: number;
-  /** Where the entries end and the restart offsets begin. */
+  /** The offset at which the entries end and the restart offsets begin. */
   readonly entriesEnd: number;
   /**
-   * Offsets of the restart points, within the entries. They are few, and a copy of them lies
-   * beside this object: to look at the end of the bytes for them would be a cache miss more.
+   * Offsets of the restart points. They are copied out of the block, because reading them from its
+   * end would cost an extra CPU cache miss.
    */
   readonly restarts: Uint32Array;
   readonly #file: string;
   readonly #offset: number;
-  /** How often it was asked for, as the block cache counts. */
+  /** The block cache's hit counter. */
   hits = 0;
-  /** True when somebody may hold a view of its bytes: nothing else may ever be read into them. */
+  /** True if a caller may hold a view of the bytes, so the buffer must never be reused. */
   isLent = false;
 
-  /** @throws FERRIS_CORRUPTION when the restart points don't fit in the block. */
+  /** @throws FERRIS_CORRUPTION if the restart points do not fit in the block */
   constructor(bytes: Uint8Array, file: string, offset: number) {
     super();
     this.bytes = bytes;
@@ -49,7 +48,7 @@ export class Block extends BlockPlaces {
     }
   }
 
-  /** Where its entries are; the first who asks has them searched for. @throws FERRIS_CORRUPTION */
+  /** The block's entry index, built on first access. @throws FERRIS_CORRUPTION */
   get places(): BlockPlaces {
     if (this.count === 0) this.collect(this);
     return this;
@@ -60,12 +59,12 @@ export class Block extends BlockPlaces {
     return new Uint8Array(this.memory, this.#memoryAt + at, end - at);
   }
 
-  /** What it takes in memory, with the places of its entries. */
+  /** Memory used by the block, including an estimate for its entry index. */
   get memoryBytes(): number {
     return this.memory.byteLength + this.restarts.length * PLACES_BYTES_PER_RESTART;
   }
 
-  /** The error for damage at `at` in this block. */
+  /** Builds the error for corruption at offset `at` in this block. */
   corrupt(at: number, what: string): FerrisError {
     return corruptTable(this.#file, this.#offset + at, what);
   }

@@ -1,28 +1,28 @@
-// A bloom filter: says of a key "not here" or "maybe here" (Bloom, 1970).
+// A Bloom filter, which reports that a key is either absent or possibly present (Bloom, 1970).
 //
-// It is an array of bits. Each key sets k of them, at places that its hash decides.
-// If one of a key's places is still 0, the key was never added. If all are 1, it may
-// have been, or other keys have set those bits. With b bits a key and k = b * ln 2,
-// the chance of that mistake is about 0.6185^b: 0.8 % at ten bits.
+// The filter is a bit array. Each key sets k bits, at positions derived from its hash. If any of a
+// key's bits is 0, the key was never added. If all are 1, either the key was added or other keys
+// set those bits. With b bits per key and k = b * ln 2, the false positive rate is about 0.6185^b,
+// which is 0.8% at ten bits.
 //
 //    +---------------------------+----------+
 //    | bits                      | probes   |      the filter block's contents
 //    |                           | u8 (k)   |
 //    +---------------------------+----------+
 //
-// Two hashes a and b give all k places: a, a + b, a + 2b, ... (Kirsch and
-// Mitzenmacher, 2006), each modulo the number of bits. Bit i is bit i % 8 of byte i / 8.
+// Two hashes, a and b, generate all k positions: a, a + b, a + 2b, and so on, each modulo the
+// number of bits (Kirsch and Mitzenmacher, 2006). Bit i is bit i % 8 of byte i / 8.
 
 import { Murmur3 } from '../../base/murmur3.ts';
 
 const hasher = new Murmur3();
 
-/** Reads a filter. Its bits are a view, not a copy. */
+/** Queries a filter in place, without copying its bits. */
 export class Bloom {
   readonly probes: number;
   readonly #bits: Uint8Array;
 
-  /** @param contents of a filter block, at least two bytes. */
+  /** @param contents the contents of a filter block, at least two bytes */
   constructor(contents: Uint8Array) {
     this.#bits = contents.subarray(0, contents.length - 1);
     this.probes = contents[contents.length - 1] as number;
@@ -32,7 +32,7 @@ export class Bloom {
     return this.#bits.length * 8;
   }
 
-  /** False when `key` was certainly never added. */
+  /** Returns false if `key` was definitely never added. */
   mayContain(key: Uint8Array): boolean {
     hasher.hash(key);
     const bits = this.#bits;
@@ -48,19 +48,19 @@ export class Bloom {
   }
 }
 
-/** The places of `key`'s bits in a filter, for figures. */
+/** Returns the positions of the bits for `key`, for figures. */
 export function bitPlacesOf({ probes, bitCount }: Bloom, key: Uint8Array): number[] {
   hasher.hash(key);
   const { a, b } = hasher;
   return Array.from({ length: probes }, (_, i) => ((a + i * b) % 2 ** 32) % bitCount);
 }
 
-/** Collects keys, then makes their filter: its size depends on how many there are. */
+/** Collects key hashes and then builds the filter, whose size depends on the number of keys. */
 export class BloomBuilder {
   #hashes = new Uint32Array(512);
   #count = 0;
 
-  /** Adds a key; adding one twice only wastes bits. */
+  /** Adds a key. Adding it twice only wastes space. */
   add(key: Uint8Array): void {
     hasher.hash(key);
     if (this.#count * 2 === this.#hashes.length) this.#grow();
@@ -69,10 +69,11 @@ export class BloomBuilder {
     this.#count++;
   }
 
-  /** Contents of the filter block. */
+  /** Returns the contents of the filter block. */
   finish(bitsPerKey: number): Uint8Array {
     const probes = probesFor(bitsPerKey);
-    const bytes = Math.max(8, Math.ceil((this.#count * bitsPerKey) / 8)); // tiny filters would always say maybe
+    // A filter smaller than 8 bytes would have a very high false positive rate.
+    const bytes = Math.max(8, Math.ceil((this.#count * bitsPerKey) / 8));
     const contents = new Uint8Array(bytes + 1);
     contents[bytes] = probes;
     const bitCount = (bytes * 8) >>> 0;
@@ -95,7 +96,7 @@ export class BloomBuilder {
   }
 }
 
-/** How many places a key has: bits * ln 2 makes the fewest mistakes. */
+/** Returns the number of probes per key. Bits per key * ln 2 minimizes false positives. */
 function probesFor(bitsPerKey: number): number {
   return Math.min(30, Math.max(1, Math.round(bitsPerKey * 0.69)));
 }

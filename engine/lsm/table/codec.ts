@@ -1,65 +1,65 @@
-// Codecs: how the contents of a data block are encoded. Their numbers are on the disk.
+// Compression codecs for data blocks. Codec IDs are stored on disk.
 //
-//    0  none       the contents as they are
+//    0  none       uncompressed
 //    1  deflate    +---------------+--------------------------+
 //                  | size unpacked | raw DEFLATE (RFC 1951)   |
 //                  | u32           |                          |
 //                  +---------------+--------------------------+
 //
-// 1. A block that does not shrink by an eighth is stored as it is: unpacking costs more
-//    than reading so little less.
-// 2. Unpacking takes no more memory than the size says, and no size is believed that DEFLATE
-//    can't reach: it makes at most 1032 bytes of one.
-// 3. The same contents give the same bytes: the code is JavaScript alone, and every setting
-//    is given.
+// 1. A block that shrinks by less than an eighth is stored uncompressed, because decompression
+//    would cost more than the smaller read saves.
+// 2. Decompression allocates only the declared size. A size beyond DEFLATE's maximum expansion of
+//    1032 to 1 is rejected.
+// 3. Compression is deterministic, because the implementation is pure JavaScript with fixed
+//    settings.
 //
-// DEFLATE is what gzip and PNG use. The code for it is lent (deflate.ts), so that who never
-// compresses need not load it: the figures of these pages, for one.
+// DEFLATE is the algorithm of gzip and PNG. Its implementation is registered at run time
+// (deflate.ts), so programs that never compress, such as the tutorial's figures, need not load it.
 
 import { FerrisError } from '../../base/errors.ts';
 import { viewOf } from '../../base/layout.ts';
 
-/** Names of the codecs; their places are their numbers. */
+/** The codec names, indexed by ID. */
 export const CODECS = ['none', 'deflate'] as const;
 export type Codec = (typeof CODECS)[number];
 
-/** Codec 0: the contents as they are. */
+/** Codec 0: uncompressed. */
 export const CODEC_NONE = 0;
 
-/** Bytes before the deflated ones, which say how many they become. */
+/** Size of the uncompressed-length field that precedes the compressed data. */
 export const UNPACKED_SIZE_BYTES = 4;
 
-/** Most bytes that DEFLATE makes of one: 258 by a match in two bits. */
+/** DEFLATE's maximum expansion ratio: a 258-byte match encoded in two bits. */
 const EXPANSION_MAX = 1032;
 
-/** Raw DEFLATE, as somebody has it. */
+/** An implementation of raw DEFLATE. */
 export interface Deflate {
   deflate(bytes: Uint8Array): Uint8Array;
-  /** Into `room`, as much as there is of it. It may throw when the bytes are damaged. */
+  /** Decompresses into `buffer`, up to its length. May throw if the input is corrupt. */
   inflate(deflated: Uint8Array, room: Uint8Array): Uint8Array;
 }
 
 let lent: Deflate | undefined;
 
-/** Makes codec 1 available from now on. */
+/** Registers the implementation of codec 1. */
 export function lendDeflate(deflate: Deflate): void {
   lent = deflate;
 }
 
-/** @throws FERRIS_UNSUPPORTED when nobody has lent it */
+/** @throws FERRIS_UNSUPPORTED if no implementation is registered */
 export function needDeflate(): Deflate {
   if (lent !== undefined) return lent;
   const message = "codec 'deflate' is not loaded; call useDeflate() before you open the store";
   throw new FerrisError('FERRIS_UNSUPPORTED', message);
 }
 
-/** Contents as they are stored, with the number of the codec that was worth using. */
+/** A block's stored bytes and the ID of the codec that was actually used. */
 export interface Encoded {
   readonly codec: number;
   readonly stored: Uint8Array;
 }
 
-/** Encodes with `codec` if that saves enough. */
+/** Compresses with `codec`, unless that saves too little. */
 export function encodeContents(contents: Uint8Array, codec: Codec): Encoded {
   if (codec === 'deflate') {
     const deflated = needDeflate().deflate(contents);
@@ -75,8 +75,8 @@ export function encodeContents(contents: Uint8Array, codec: Codec): Encoded {
 }
 
 /**
- * Undoes codec 1, in memory of its own; undefined when the bytes are not what it makes.
- * @throws FERRIS_UNSUPPORTED when nobody has lent it
+ * Decompresses codec 1 into a new buffer. Returns undefined if the input is malformed.
+ * @throws FERRIS_UNSUPPORTED if no implementation is registered
  */
 export function inflateContents(stored: Uint8Array): Uint8Array | undefined {
   const deflatedBytes = stored.length - UNPACKED_SIZE_BYTES;
@@ -85,7 +85,7 @@ export function inflateContents(stored: Uint8Array): Uint8Array | undefined {
   if (size > deflatedBytes * EXPANSION_MAX) return undefined;
   const { inflate } = needDeflate();
   try {
-    const room = new Uint8Array(size + 1); // one more, so that bytes too many are noticed
+    const room = new Uint8Array(size + 1); // the extra byte detects oversized output
     const contents = inflate(stored.subarray(UNPACKED_SIZE_BYTES), room);
     return contents.length === size ? contents : undefined;
   } catch {
@@ -93,7 +93,7 @@ export function inflateContents(stored: Uint8Array): Uint8Array | undefined {
   }
 }
 
-/** How big the contents say they are, unpacked. */
+/** Returns the declared uncompressed size. */
 export function unpackedBytes(stored: Uint8Array): number {
   return viewOf(stored).getUint32(0, true);
 }

@@ -1,14 +1,14 @@
-// DEFLATE for codec 1, from a library: fflate, in JavaScript alone, so that the same contents
-// give the same bytes everywhere. `open` lends it to every database; who makes a `Store` by hand
-// and wants to compress calls `useDeflate` first.
+// The DEFLATE implementation for codec 1. It uses fflate, a pure JavaScript library, so the output
+// is identical on every platform. `open` registers it automatically. Call `useDeflate` first if you
+// create a `Store` directly and want compression.
 
 import { deflateSync, inflateSync } from 'fflate';
 import { lendDeflate } from './codec.ts';
 
-/** The fastest level finds most of what there is in 4 KiB; 4096 places to remember are enough too. */
+/** The fastest level and a 4096-entry hash table find most of the matches in a 4 KiB block. */
 const OPTIONS = { level: 1, mem: 0 } as const;
 
-/** Makes the codec 'deflate' available to every store from now on. */
+/** Makes the 'deflate' codec available to all stores. */
 export function useDeflate(): void {
   lendDeflate({
     deflate: (bytes) => deflateSync(bytes, OPTIONS),

@@ -1,5 +1,5 @@
-// The contents of each kind of block as named byte ranges. The checksum is right by
-// the time these are called; whatever still makes no sense becomes a 'corrupt' span.
+// Describes the contents of each kind of block as named byte ranges. The caller has verified the
+// checksum, and anything that is still malformed becomes a 'corrupt' span.
 
 import { show } from '../../base/bytes.ts';
 import { type Span, type SpanKind, viewOf } from '../../base/layout.ts';
@@ -23,7 +23,7 @@ import {
 import { IndexRecord } from './table-index.ts';
 import { readTag, TAG_BYTES_MAX } from './tag.ts';
 
-/** What an entry of each kind is called, and what the bytes of its value are. */
+/** The name of each entry kind, and a description of its value. */
 const KINDS: Readonly<Record<PointKind, { readonly verb: string; readonly doc: string }>> = {
   [KIND_DELETE]: { verb: 'delete', doc: 'a delete has none' },
   [KIND_PUT]: { verb: 'put', doc: 'the value itself' },
@@ -31,7 +31,7 @@ const KINDS: Readonly<Record<PointKind, { readonly verb: string; readonly doc: s
   [KIND_EXPIRING]: { verb: 'expiring put', doc: 'when it expires (u64, ms), then the value' },
 };
 
-/** Spans gathered one after the other; none is empty, and they leave no gap. */
+/** Builds a list of contiguous, non-empty spans. */
 export class SpanList {
   readonly spans: Span[] = [];
   at: number;
@@ -47,7 +47,7 @@ export class SpanList {
     this.at += size;
   }
 
-  /** A span of `children`, which begin here. */
+  /** Adds a span that contains `children`, which must start at the current offset. */
   group(name: string, kind: SpanKind, doc: string, children: readonly Span[]): void {
     const size = children.reduce((sum, child) => sum + child.size, 0);
     if (size === 0) return;
@@ -56,7 +56,7 @@ export class SpanList {
   }
 }
 
-/** A data block: entries, then restart points. `offset` is where `contents` begin in the file. */
+/** Describes a data block's entries and restart points. `offset` is its position in the file. */
 export function describeData(contents: Uint8Array, offset: number): Span[] {
   const list = new SpanList(offset);
   const restarts = contents.length < 4 ? 0 : countAtEnd(contents);
@@ -80,7 +80,7 @@ export function describeData(contents: Uint8Array, offset: number): Span[] {
   return list.spans;
 }
 
-/** The fields of the entry at `at`; undefined when it leads out of the block. `key` becomes its key. */
+/** Describes the entry at `at` and updates `key`. Returns undefined if the entry is malformed. */
 function describeEntry(
   bytes: Uint8Array,
   at: number,
@@ -121,7 +121,7 @@ function readLengths(bytes: Uint8Array, at: number): [number, number, number] | 
   }
 }
 
-/** The filter: its bits, and how many of them a key has. */
+/** Describes a filter block: its bits and its probe count. */
 export function describeFilter(contents: Uint8Array, offset: number): Span[] {
   const list = new SpanList(offset);
   const bytes = Math.max(0, contents.length - 1);
@@ -134,7 +134,7 @@ export function describeFilter(contents: Uint8Array, offset: number): Span[] {
   return list.spans;
 }
 
-/** The index: separator keys, then a record for each block. */
+/** Describes an index block: the separator keys, then one record per data block. */
 export function describeIndex(contents: Uint8Array, offset: number): Span[] {
   const list = new SpanList(offset);
   const count = contents.length < 4 ? 0 : countAtEnd(contents);
@@ -164,7 +164,7 @@ function recordSpans(view: DataView, at: number, offset: number): Span[] {
   });
 }
 
-/** The properties: numbers, then the first and the last key. */
+/** Describes a properties block: the counts, then the smallest and largest keys. */
 export function describeProperties(contents: Uint8Array, offset: number): Span[] {
   const list = new SpanList(offset);
   if (contents.length < PropertiesHeader.size) {
@@ -183,7 +183,7 @@ export function describeProperties(contents: Uint8Array, offset: number): Span[]
   return list.spans;
 }
 
-/** Range deletes, then their count. */
+/** Describes a range delete block: the range deletes, then their count. */
 export function describeRangeDeletes(contents: Uint8Array, offset: number): Span[] {
   const list = new SpanList(offset);
   const end = rangeDeletesEnd(contents);
@@ -201,7 +201,7 @@ export function describeRangeDeletes(contents: Uint8Array, offset: number): Span
   return list.spans;
 }
 
-/** `offset` is where it begins in the file. */
+/** Describes one range delete, which starts at file offset `offset`. */
 function describeRangeDelete(
   contents: Uint8Array,
   offset: number,

@@ -1,9 +1,9 @@
-// A whole table as a tree of named byte ranges, for people: hex views, dumps, byte maps.
+// Describes a table as a tree of named byte ranges, for hex views, dumps and byte maps.
 //
-// It reads as a table is opened: footer, then index, then the blocks that it names.
-// Where the way is blocked by damage, the bytes behind it are one 'corrupt' span. Of a
-// compressed block it shows the stored bytes; `describeBlockContents` shows what is in them.
-// Of a big table it describes a window: blocks outside of it are not opened.
+// It reads the footer, then the index, then the blocks that the index lists. Bytes that cannot be
+// reached because of corruption become one 'corrupt' span. A compressed block is shown as stored,
+// and `describeBlockContents` shows its decompressed contents. Blocks outside the requested window
+// are not decoded.
 
 import { type ByteWindow, type Span, viewOf } from '../../base/layout.ts';
 import { describeHeader, HEADER_BYTES } from '../../env/header.ts';
@@ -21,10 +21,10 @@ import { decodeFooter, type FooterValues } from './footer.ts';
 import { BlockTrailer, FOOTER_BYTES, Footer, TABLE_FORMAT } from './format.ts';
 import { TableIndex } from './table-index.ts';
 
-/** Names the contents of one kind of block; `offset` is where they begin in the file. */
+/** Describes the contents of one kind of block, which start at file offset `offset`. */
 type DescribeContents = (contents: Uint8Array, offset: number) => Span[];
 
-/** A block as a part of the file. */
+/** The name, description and decoder of a block. */
 interface Part {
   readonly name: string;
   readonly doc: string;
@@ -32,9 +32,9 @@ interface Part {
 }
 
 /**
- * The bytes of a table file, named. Spans tile `bytes`, whatever they are; damaged
- * ranges are of kind 'corrupt' and their doc says why. It never throws.
- * @param window only what has bytes in it is described; children then tile a part of `bytes`
+ * Describes a table file. The spans tile `bytes` for any input. Corrupt ranges have the kind
+ * 'corrupt', with the reason in `doc`. Never throws.
+ * @param window describes only the spans that overlap this window
  */
 export function describeTable(
   bytes: Uint8Array,
@@ -67,7 +67,7 @@ export function describeTable(
   };
 }
 
-/** The parts of a table, of which those outside of a window are stepped over. */
+/** A span list that skips the parts of a table outside a window. */
 class PartList extends SpanList {
   readonly #window: ByteWindow;
 
@@ -76,7 +76,7 @@ class PartList extends SpanList {
     this.#window = window;
   }
 
-  /** The part that begins here and goes to `end`: `addSpans` does so if it is to be seen. */
+  /** Advances to `end`, calling `addSpans` to describe the part if it overlaps the window. */
   part(end: number, addSpans: () => void): void {
     const seen = end > this.#window.from && this.at < this.#window.to;
     if (seen) addSpans();
@@ -84,7 +84,7 @@ class PartList extends SpanList {
   }
 }
 
-/** Everything after the header. */
+/** Describes everything after the header. */
 function describeBody(list: PartList, bytes: Uint8Array): void {
   const footerAt = bytes.length - FOOTER_BYTES;
   const footer = attempt(() =>
@@ -123,7 +123,7 @@ function describeBlocks(list: PartList, bytes: Uint8Array, footer: FooterValues)
   }
 }
 
-/** Where each data block ends, as far as the index makes sense. */
+/** Returns the end offset of each data block, up to the first invalid index record. */
 function blockEnds(index: TableIndex | undefined, dataEnd: number): number[] {
   const ends: number[] = [];
   let at = HEADER_BYTES;
@@ -136,7 +136,7 @@ function blockEnds(index: TableIndex | undefined, dataEnd: number): number[] {
   return ends;
 }
 
-/** A block that begins where `list` has come to. */
+/** Describes the block that starts at the list's current offset. */
 function describeBlock(
   list: SpanList,
   bytes: Uint8Array,
@@ -161,7 +161,7 @@ function describeBlock(
   }
 }
 
-/** What can be seen of contents in codec 1 as they are stored. */
+/** Describes the stored form of a block compressed with codec 1. */
 function describeDeflated(stored: Uint8Array, offset: number): Span[] {
   const list = new SpanList(offset);
   const unpacked = unpackedBytes(stored);
@@ -171,13 +171,13 @@ function describeDeflated(stored: Uint8Array, offset: number): Span[] {
   return list.spans;
 }
 
-/** The unpacked contents of a data block, named; offsets count from their beginning. */
+/** A data block's decompressed contents and their spans. Offsets are relative to the contents. */
 export interface BlockContents {
   readonly bytes: Uint8Array;
   readonly span: Span;
 }
 
-/** Looks into data block `index` of a table, compressed or not; undefined where there is damage. */
+/** Describes data block `index`, decompressing it if necessary. Returns undefined if corrupt. */
 export function describeBlockContents(table: Uint8Array, index: number): BlockContents | undefined {
   return attempt(() => {
     const footer = decodeFooter(table.subarray(-FOOTER_BYTES), table.length, TABLE_FORMAT.noun);
@@ -205,7 +205,7 @@ function trailer(bytes: Uint8Array, offset: number): Span[] {
   return spans.map((span) => ({ ...span, offset: offset + span.offset }));
 }
 
-/** What `read` returns; undefined where it finds damage. */
+/** Returns the result of `read`, or undefined if it throws. */
 function attempt<T>(read: () => T): T | undefined {
   try {
     return read();

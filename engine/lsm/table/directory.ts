@@ -1,5 +1,5 @@
-// What an open table keeps in memory: all that lies between its data blocks and its footer.
-// It is read at once, since it lies together.
+// Loads the metadata that an open table keeps in memory: everything between the data blocks and the
+// footer. These blocks are contiguous, so one read fetches them all.
 //
 //    header   data blocks ...   filter | index | properties | range deletes   footer
 //    1st read                   3rd read                                      2nd read
@@ -13,19 +13,23 @@ import { corruptTable, FOOTER_BYTES, TABLE_FORMAT } from './format.ts';
 import { decodeProperties, type Properties } from './properties.ts';
 import { TableIndex } from './table-index.ts';
 
-/** Checked and decoded, but for the range deletes, which are checked alone, and the filter. */
+/**
+ * A table's metadata. The filter is verified and decoded lazily, and range deletes are decoded
+ * lazily.
+ */
 export interface Directory {
-  /** Checks the filter, which is most of the bytes, and decodes it. @throws FERRIS_CORRUPTION */
+  /** Verifies and decodes the filter, which is the largest part. @throws FERRIS_CORRUPTION */
   readonly readBloom: () => Bloom;
   readonly index: TableIndex;
   readonly properties: Properties;
-  /** Contents of their block, and where it is; undefined when there is none. */
+  /** The contents and offset of the range delete block, if there is one. */
   readonly rangeDeletes: { readonly contents: Uint8Array; readonly offset: number } | undefined;
 }
 
 /**
- * Reads the ends of table `number`. @throws FERRIS_CORRUPTION when they are damaged or those
- * of another table, FERRIS_UNSUPPORTED when a later version wrote it
+ * Reads the header, footer and metadata of table `number`.
+ * @throws FERRIS_CORRUPTION if they are corrupt or belong to another table, FERRIS_UNSUPPORTED if a
+ *   newer release wrote the file
  */
 export function readDirectory(file: File, number: number): Directory {
   checkHeader(file, number);

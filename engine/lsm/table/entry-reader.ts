@@ -1,28 +1,28 @@
-// Reads entries of a data block, one after the other, into its own fields: a reader that
-// made an object of each would spend most of its time on that. block-builder.ts has the format.
+// Decodes the entries of a data block into reusable fields, because allocating an object per entry
+// would dominate the cost. See block-builder.ts for the format.
 //
 //    shared varint | unshared varint | value bytes varint | tag | key tail | value
 //    ^ at                                                         ^ keyAt    ^ valueAt  ^ after
 //
-// The checksum has vouched for the bytes. Lengths are checked all the same: it costs
-// little, and damage that slips past a CRC32 must not lead a reader out of the block.
+// The block's checksum has been verified, but lengths are checked anyway. The checks are cheap, and
+// corruption that passes the CRC32 must not cause a read outside the block.
 
 import { readVarint, varintSize } from '../../base/varint.ts';
 import { KIND_DELETE, KIND_EXPIRING, type PointKind } from '../entry.ts';
 
-/** The entry read last. */
+/** Holds the most recently decoded entry. */
 export class EntryReader {
-  /** Bytes of the key that it shares with the key before, and those that it has itself. */
+  /** Number of key bytes shared with the previous key. `unshared` counts those stored here. */
   shared = 0;
   unshared = 0;
   sequence = 0;
   kind: PointKind = KIND_DELETE;
   keyAt = 0;
   valueAt = 0;
-  /** Where the next entry begins. */
+  /** Offset of the next entry. */
   after = 0;
 
-  /** Reads the entry at `at`; false when it is none, or leads past `end`. */
+  /** Decodes the entry at `at`. Returns false if it is malformed or extends past `end`. */
   read(bytes: Uint8Array, at: number, end: number): boolean {
     let shared = bytes[at] as number;
     let unshared = bytes[at + 1] as number;
@@ -48,7 +48,7 @@ export class EntryReader {
     return known && this.after <= end;
   }
 
-  /** Reads sequence number and kind (tag.ts); false when no writer of ours made them. */
+  /** Decodes the sequence number and kind (tag.ts). Returns false if either is invalid. */
   #readTag(bytes: Uint8Array, at: number): boolean {
     let byte = bytes[at] as number;
     let next = at + 1;

@@ -1,11 +1,11 @@
-// A queue whose members know their neighbors, so that one can leave from the middle.
+// An intrusive, doubly linked FIFO queue that supports removal from the middle.
 
-/** What can stand in a queue, in one at a time. */
+/** A queue member. It can be in only one queue at a time. */
 export abstract class Queued {
-  /** Weight in its queue. It must not change while it stands in one. */
+  /** The member's weight, which must not change while it is queued. */
   bytes = 0;
   queue: Fifo<Queued> | undefined;
-  /** Those that came right before and right after it. */
+  /** The adjacent members. */
   older: Queued | undefined;
   newer: Queued | undefined;
 }
@@ -22,7 +22,7 @@ export class Fifo<T extends Queued> {
     return this.#oldest;
   }
 
-  /** Adds one that stands in no queue. */
+  /** Appends a member that is not in any queue. */
   push(one: T): void {
     one.queue = this as unknown as Fifo<Queued>;
     one.older = this.#newest;
@@ -34,7 +34,7 @@ export class Fifo<T extends Queued> {
     this.count++;
   }
 
-  /** Takes a member out, wherever it stands. */
+  /** Removes a member from any position. */
   remove(one: T): void {
     if (one.older === undefined) this.#oldest = one.newer as T | undefined;
     else one.older.newer = one.newer;

@@ -1,12 +1,12 @@
-// The footer: the last 64 bytes, where reading begins. It says where the blocks lie
-// that lead to everything else; format.ts has its layout.
+// Encodes and decodes the footer, the last 64 bytes of a table, which locates the metadata blocks.
+// See format.ts for the layout.
 
 import { crc32 } from '../../base/crc32.ts';
 import { type LayoutValue, viewOf } from '../../base/layout.ts';
 import { HEADER_BYTES } from '../../env/header.ts';
 import { corruptTable, FOOTER_BYTES, Footer, readFields, TABLE_FORMAT } from './format.ts';
 
-/** What a footer says, checksum and magic aside. */
+/** The footer's fields, excluding the checksum and the magic number. */
 export type FooterValues = Omit<LayoutValue<typeof Footer.fields>, 'reserved0' | 'crc' | 'magic'>;
 
 export function encodeFooter(values: FooterValues): Uint8Array {
@@ -18,8 +18,8 @@ export function encodeFooter(values: FooterValues): Uint8Array {
 }
 
 /**
- * Reads and checks a footer.
- * @param sizeBytes of the whole file, which the blocks must fill exactly
+ * Decodes and validates a footer.
+ * @param sizeBytes the size of the file, which the blocks must fill exactly
  * @throws FERRIS_CORRUPTION
  */
 export function decodeFooter(bytes: Uint8Array, sizeBytes: number, file: string): FooterValues {
@@ -38,7 +38,7 @@ export function decodeFooter(bytes: Uint8Array, sizeBytes: number, file: string)
   return footer;
 }
 
-/** True when filter, index, properties and range deletes lie one after the other, up to the footer. */
+/** Returns true if the filter, index, properties, range deletes and footer are contiguous. */
 function fills(footer: FooterValues, sizeBytes: number): boolean {
   if (footer.filterOffset < HEADER_BYTES) return false;
   if (footer.filterOffset + footer.filterBytes !== footer.indexOffset) return false;

@@ -1,30 +1,30 @@
-// The sorted table file, from its first byte to its last.
+// The file format of a sorted table (SSTable).
 //
 //    +--------+--------------+-------+--------+-------+------------+---------------+--------+
 //    | header | data block 1 |  ...  | filter | index | properties | range deletes | footer |
 //    | 64     |              |       |        |       |            | (if any)      | 64     |
 //    +--------+--------------+-------+--------+-------+------------+---------------+--------+
-//                                    ^ everything after the data blocks lies
-//                                      together, so opening is three reads
+//                                    ^ everything after the data blocks is contiguous,
+//                                      so opening a table takes three reads
 //
-// Between header and footer there are only blocks, and each ends alike:
+// Everything between the header and the footer is a block, and all blocks have the same trailer:
 //
 //    +----------------------+-------+---------------------------------------+
-//    | contents, encoded    | codec | CRC32 of the two before               |
+//    | contents, encoded    | codec | CRC32 of contents and codec           |
 //    |                      | u8    | u32                                   |
 //    +----------------------+-------+---------------------------------------+
 //
-// The CRC is seeded with the file's number and the block's offset: a block is valid
-// only where it was written, so bytes of another table never pass for one. Data blocks may
-// be compressed (codec.ts); the others never are.
+// The CRC is seeded with the file number and the block's offset. A block is therefore valid only
+// where it was written, and stale bytes from another table are detected. Only data blocks can be
+// compressed (codec.ts).
 //
-//    data block    entries in order          block-builder.ts, block-cursor.ts
-//    filter        a bloom filter            bloom.ts
-//    index         where each block begins   table-index.ts
-//    properties    counts, first and last    properties.ts
-//    range deletes what is gone from a to b  range-delete-block.ts
+//    data block      sorted entries              block-builder.ts, block-cursor.ts
+//    filter          a Bloom filter              bloom.ts
+//    index           the offset of each block    table-index.ts
+//    properties      counts and the key range    properties.ts
+//    range deletes   range tombstones            range-delete-block.ts
 //
-// The plan is that of LevelDB's and Bigtable's tables.
+// The layout follows the tables of LevelDB and Bigtable.
 
 import { assert } from '../../base/assert.ts';
 import { crc32 } from '../../base/crc32.ts';
@@ -39,16 +39,16 @@ export const TABLE_FORMAT: FileFormat = {
   links: ['unused', 'unused'],
 };
 
-/** A data block with its trailer is at most this big, unless one entry alone is bigger. */
+/** Default size limit of a data block, including its trailer. Only a lone entry can exceed it. */
 export const BLOCK_BYTES = 4096;
 
-/** Every so many entries a key is written whole: the price of a seek against that of bytes. */
+/** Entries between restart points. A longer interval saves space but makes seeks slower. */
 export const RESTART_INTERVAL = 16;
 
-/** 10 bits a key let one missing key in 120 through: each wasted read costs more than the bits. */
+/** Ten bits per key give 1 false positive in 120. A wasted read costs more than the bits do. */
 export const FILTER_BITS_PER_KEY = 10;
 
-/** What follows the contents of every block. */
+/** Follows the contents of every block. */
 export const BlockTrailer = layout('block trailer', {
   codec: u8('how the contents are encoded: 0 is as they are', 'type'),
   crc: u32('CRC32 of contents and codec, seeded with file number and block offset', 'checksum'),
@@ -70,22 +70,22 @@ export const Footer = layout('footer', {
 });
 
 export const FOOTER_BYTES = 64;
-// Of constants, so bundlers may leave them out: they would hold there, too.
+// These check only constants, so bundlers can safely drop them.
 /* @__PURE__ */ assert(Footer.size === FOOTER_BYTES, 'the footer is 64 bytes');
 /* @__PURE__ */ assert(BlockTrailer.size === 5, 'a block trailer is 5 bytes');
 
-/** What a table is, in a few numbers: enough for a manifest to describe it. */
+/** A summary of a finished table, with everything that the manifest needs. */
 export interface TableInfo {
   readonly number: number;
   readonly sizeBytes: number;
   readonly entries: number;
-  /** How many of the entries are deletes. */
+  /** Number of entries that are deletes. */
   readonly tombstones: number;
-  /** How many range deletes lie beside the entries. */
+  /** Number of range deletes, which are not counted in `entries`. */
   readonly rangeDeletes: number;
-  /** Nothing lies before it: neither an entry nor the start of a range delete. */
+  /** The smallest key of any entry or range delete. */
   readonly smallestKey: Uint8Array;
-  /** Nothing lies after it: neither an entry nor the end of a range delete. */
+  /** The largest key of any entry or range delete, including range ends. */
   readonly largestKey: Uint8Array;
   readonly smallestSequence: number;
   readonly largestSequence: number;
@@ -108,7 +108,7 @@ export function blockCrc(
   return crc32(place, 0, 1, crc);
 }
 
-/** Reads the fields of a layout: one that no writer of ours made is damage at that place. */
+/** Calls `read` to decode a layout, and reports an out-of-range field as corruption. */
 export function readFields<T>(read: () => T, file: string, offsetBytes: number): T {
   try {
     return read();
@@ -117,7 +117,7 @@ export function readFields<T>(read: () => T, file: string, offsetBytes: number):
   }
 }
 
-/** Damage at a place in a table file. */
+/** Builds the error for corruption at an offset in a table file. */
 export function corruptTable(file: string, offsetBytes: number, what: string): FerrisError {
   const message = `${file} ${what}, at byte ${offsetBytes}; restore the file from a copy`;
   return new FerrisError('FERRIS_CORRUPTION', message, { file, offsetBytes });

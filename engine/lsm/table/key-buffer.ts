@@ -1,22 +1,22 @@
-// A key that is written again and again into the same memory.
+// A reusable buffer for the current key of a cursor or writer.
 //
-//    keys of one length     the buffer is the key
-//    of several             views of a larger buffer, made once for each length
+//    keys of one length        the buffer itself is the key
+//    keys of several lengths   views of a larger buffer, cached by length
 //
-// Making a view of memory costs more than reading an entry does. Most databases have keys
-// of one length, or a few, and a short scan shouldn't pay for more than it needs.
+// Creating a view costs more than decoding an entry. Most databases use one key length or a few, so
+// views are created lazily, which keeps short scans cheap.
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
 
-/** Keys up to this long have views that are made once. */
+/** Views are cached for keys up to this length. */
 const VIEW_BYTES_MAX = 256;
 
-/** A buffer for keys of several lengths has room for this at least. */
+/** Minimum capacity once the buffer has had to grow. */
 const BUFFER_BYTES_MIN = 64;
 
-/** The key written last. */
+/** Holds the most recently written key. */
 export class KeyBuffer {
-  /** A view that holds until the next change. */
+  /** The key. The view is valid until the next change. */
   bytes: Uint8Array = EMPTY_BYTES;
   #buffer: Uint8Array = EMPTY_BYTES;
   /** Views of the buffer by their length. */
@@ -29,8 +29,8 @@ export class KeyBuffer {
   }
 
   /**
-   * Keeps the first `kept` bytes and puts `count` bytes of `from`, beginning at `at`, after them. True
-   * when that is another key than before.
+   * Keeps the first `kept` bytes, and appends `count` bytes of `from`, starting at `at`. Returns
+   * true if this changed the key.
    */
   extend(kept: number, from: Uint8Array, at: number, count: number): boolean {
     const length = kept + count;
@@ -45,7 +45,7 @@ export class KeyBuffer {
     return differences !== 0;
   }
 
-  /** Makes `bytes` so long: the beginning stays, and what is new is to be written by the caller. */
+  /** Sets the length of `bytes`, keeping existing contents. The caller must write any new bytes. */
   resize(length: number): void {
     if (length > this.#buffer.length) this.#grow(length);
     this.bytes = length === this.#buffer.length ? this.#buffer : this.#view(length);
@@ -63,6 +63,6 @@ export class KeyBuffer {
     const grown = new Uint8Array(isFirst ? length : Math.max(length * 2, BUFFER_BYTES_MIN));
     if (!isFirst) grown.set(this.#buffer);
     this.#buffer = grown;
-    this.#views = undefined; // they showed the old memory
+    this.#views = undefined; // they refer to the old buffer
   }
 }

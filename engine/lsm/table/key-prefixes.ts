@@ -1,23 +1,23 @@
-// Heads: four bytes of a key as one number, which compares as they do.
+// Key prefixes: a few bytes of a key packed into a number that sorts as those bytes do.
 //
-// Keys that lie side by side begin alike. What follows the part that all of them share tells
-// most of them apart, and as a number it is compared at once; numbers lie close together, so
-// a search through them touches a line or two of the processor's cache.
+// Neighboring keys have a common prefix, and the bytes just after it distinguish most of them. This
+// code calls those bytes the key prefix. Comparing two key prefixes takes one instruction, and an
+// array of them is so compact that a search touches only one or two CPU cache lines.
 //
-//    keys     user:00312  user:00387  user:00401       all begin with "user:00"
-//    heads        "312"       "387"       "401"
+//    keys           user:00312  user:00387  user:00401       common prefix "user:00"
+//    key prefixes        "312"       "387"       "401"
 //
-// Only where two heads are equal are the keys themselves looked at. (They are those of "Modern
-// B-Tree Techniques", Graefe, 2011, section 3.6: poor man's normalized keys.)
+// Full keys are compared only when their key prefixes are equal. Graefe calls these "poor man's
+// normalized keys" ("Modern B-Tree Techniques", 2011, section 3.6).
 
 export const HEAD_BYTES = 4;
 
-/** Four bytes of `bytes[at, end)` as a number that compares as they do; zeros where the key has ended. */
+/** Packs the first four bytes of `bytes[at, end)` into a big-endian number, padded with zeros. */
 export function headAt(bytes: Uint8Array, at: number, end: number): number {
   return ((threeAt(bytes, at, end) << 8) | (at + 3 < end ? (bytes[at + 3] as number) : 0)) >>> 0;
 }
 
-/** The same of six bytes, for keys that lie further apart: a double holds them exactly. */
+/** A six-byte key prefix, for keys that are further apart. A double holds it exactly. */
 export function longHeadAt(bytes: Uint8Array, at: number, end: number): number {
   return threeAt(bytes, at, end) * 0x1000000 + threeAt(bytes, at + 3, end);
 }
@@ -28,10 +28,10 @@ function threeAt(bytes: Uint8Array, at: number, end: number): number {
   return (first << 16) | (second << 8) | (at + 2 < end ? (bytes[at + 2] as number) : 0);
 }
 
-/** How many of `heads`, which are in order, are below `head`. */
+/** Counts the elements of a sorted array that are less than the given key prefix. */
 export function countBelow(heads: Float64Array, head: number): number {
   let count = 0;
-  // A binary search that reckons where it would branch: the processor guesses every other one wrong.
+  // A branchless binary search, because the CPU would mispredict half of the branches.
   for (let left = heads.length + 1; left > 1; ) {
     const half = left >>> 1;
     count += half * +((heads[count + half - 1] as number) < head);
@@ -40,12 +40,12 @@ export function countBelow(heads: Float64Array, head: number): number {
   return count;
 }
 
-/** How many leading bytes two heads have in common. */
+/** Returns the number of leading bytes that two key prefixes share. */
 export function sharedHeadBytes(a: number, b: number): number {
   return Math.clz32(a ^ b) >>> 3;
 }
 
-/** How many of `count` bytes from `at` on are those of `key` from `from` on. */
+/** Returns the length of the common prefix of `bytes[at, at + count)` and `key[from...]`. */
 export function matchedBytes(
   bytes: Uint8Array,
   at: number,

@@ -1,11 +1,11 @@
-// Gathers small pieces into few large appends: a call into OPFS costs as much as
-// copying tens of kilobytes.
+// Buffers small writes into large appends, because one OPFS call costs as much as copying tens of
+// kilobytes.
 
 import type { File } from '../../env/files.ts';
 
 const CHUNK_BYTES = 128 << 10;
 
-/** A file being written from its first byte on. */
+/** A buffered writer for a new file. */
 export class Output {
   readonly #file: File;
   readonly #chunk = new Uint8Array(CHUNK_BYTES);
@@ -16,12 +16,12 @@ export class Output {
     this.#file = file;
   }
 
-  /** Bytes put so far: the offset of what comes next. */
+  /** Number of bytes written so far, which is also the offset of the next write. */
   get size(): number {
     return this.#size;
   }
 
-  /** Adds bytes; they are copied or written before it returns. */
+  /** Writes bytes. The caller can reuse the array as soon as this returns. */
   put(bytes: Uint8Array): void {
     if (this.#used + bytes.length > CHUNK_BYTES) this.flush();
     if (bytes.length > CHUNK_BYTES) this.#file.append(bytes);
@@ -32,7 +32,7 @@ export class Output {
     this.#size += bytes.length;
   }
 
-  /** Appends what is gathered. */
+  /** Appends the buffered bytes to the file. */
   flush(): void {
     if (this.#used > 0) this.#file.append(this.#chunk.subarray(0, this.#used));
     this.#used = 0;

@@ -1,4 +1,4 @@
-// The properties block: what a table holds, in numbers, with its first and last key.
+// The properties block, which holds a table's statistics and its smallest and largest keys.
 //
 //    +----------------------+--------------+-------------+
 //    | numbers, fixed size  | smallest key | largest key |
@@ -34,7 +34,7 @@ export interface Properties {
   readonly largestKey: Uint8Array;
 }
 
-/** Contents of the properties block. */
+/** Returns the contents of the properties block. */
 export function encodeProperties(properties: Properties): Uint8Array {
   const { smallestKey, largestKey, ...numbers } = properties;
   const contents = new Uint8Array(PropertiesHeader.size + smallestKey.length + largestKey.length);
@@ -48,7 +48,7 @@ export function encodeProperties(properties: Properties): Uint8Array {
   return contents;
 }
 
-/** The keys are copies. @throws FERRIS_CORRUPTION when the sizes don't add up. */
+/** Decodes the block, copying the keys. @throws FERRIS_CORRUPTION if the sizes are inconsistent */
 export function decodeProperties(contents: Uint8Array, file: string, offset: number): Properties {
   const corrupt = () => corruptTable(file, offset, 'has properties whose sizes do not add up');
   const fixed = PropertiesHeader.size;

@@ -1,4 +1,4 @@
-// The range deletes of a table: a block of their own, which most tables don't have.
+// The optional block that holds a table's range deletes. Most tables do not have one.
 //
 //    +--------------+--------------+-----+-------+
 //    | range delete | range delete | ... | count |
@@ -7,14 +7,14 @@
 //
 //    range delete:  start bytes varint | end bytes varint | tag | start | end
 //
-// They are sorted by start, and by sequence number descending where that is the same. They
-// may overlap: whoever looks keys up cuts them into pieces that don't (range-deletes.ts).
+// Range deletes are sorted by start key, then by sequence number descending. They can overlap, so
+// readers split them into disjoint pieces (range-deletes.ts).
 //
 // Worked example, ["b", "d") deleted at sequence number 5:
 //
-//    01 01 2c 62 64  01 00 00 00        1 byte, 1 byte, tag 5*8+4, "b", "d"; one in all
+//    01 01 2c 62 64  01 00 00 00        1 byte, 1 byte, tag 5*8+4, "b", "d"; count 1
 //
-// RocksDB keeps them in such a meta block too.
+// RocksDB also stores range deletes in a meta block.
 
 import { compareBytes, copyOf } from '../../base/bytes.ts';
 import { viewOf } from '../../base/layout.ts';
@@ -26,22 +26,22 @@ import { readTag, tagSize, writeTag } from './tag.ts';
 
 const COUNT_BYTES = 4;
 
-/** Where the parts of one range delete are, in its block. */
+/** The offsets of one range delete's fields within its block. */
 export interface RangeDeletePlace {
   readonly tagAt: number;
   readonly startAt: number;
   readonly endAt: number;
-  /** Where the next one begins. */
+  /** Offset of the next range delete. */
   readonly after: number;
   readonly sequence: number;
 }
 
-/** The order in which they are written. */
+/** Compares range deletes in their stored order. */
 export function compareRangeDeletes(a: RangeDelete, b: RangeDelete): number {
   return compareBytes(a.start, b.start) || b.sequence - a.sequence || compareBytes(a.end, b.end);
 }
 
-/** Contents of the block. They must be in order. */
+/** Returns the contents of the block. The range deletes must be sorted. */
 export function encodeRangeDeletes(sorted: readonly RangeDelete[]): Uint8Array {
   const contents = new Uint8Array(sorted.reduce((sum, one) => sum + sizeOf(one), COUNT_BYTES));
   let at = 0;
@@ -57,7 +57,7 @@ export function encodeRangeDeletes(sorted: readonly RangeDelete[]): Uint8Array {
   return contents;
 }
 
-/** Keys are copies. @throws FERRIS_CORRUPTION when the bytes are no range deletes in order */
+/** Decodes the block, copying the keys. @throws FERRIS_CORRUPTION if it is malformed or unsorted */
 export function decodeRangeDeletes(
   contents: Uint8Array,
   file: string,
@@ -86,18 +86,18 @@ export function decodeRangeDeletes(
   return decoded;
 }
 
-/** Where the range deletes end and their count begins; negative when it doesn't fit. */
+/** Returns the offset of the count field, which is negative if the block is too short. */
 export function rangeDeletesEnd(contents: Uint8Array): number {
   return contents.length - COUNT_BYTES;
 }
 
-/** How many there are, by the count at the end; 0 when it doesn't fit. */
+/** Returns the stored count, or 0 if the block is too short. */
 export function rangeDeleteCount(contents: Uint8Array): number {
   const at = rangeDeletesEnd(contents);
   return at < 0 ? 0 : viewOf(contents).getUint32(at, true);
 }
 
-/** The parts of the range delete at `at`; undefined when it is none, or leads past `end`. */
+/** Parses the range delete at `at`. Returns undefined if it is malformed or extends past `end`. */
 export function placeRangeDelete(
   contents: Uint8Array,
   at: number,

@@ -1,22 +1,24 @@
-// Outlines: what is remembered of a table's blocks, so that a lookup can read an eighth of one.
+// The sub-block index, which lets a lookup read an eighth of a block instead of all of it.
 //
-// Where the data are several times the cache, most lookups miss it. Each reads 4 KiB, checks them,
-// and drops another block to keep them, all for one entry. But a block that was read once can be
-// cut into sections, and a hundred bytes say which section has a key and what its bytes must be:
+// When the data is several times the size of the block cache, most lookups miss. Each miss reads
+// and verifies 4 KiB and evicts another block, all for one entry. Once a block has been read, it
+// can be divided into sections, and about 100 bytes record each section's first key, offset and
+// checksum:
 //
-//    block      | mango  mangle | marble  marmot | mast  match |      all begin with "ma"
+//    block          | mango  mangle | marble  marmot | mast  match |   common prefix "ma"
 //
-//    heads                       "rble"           "st"                of first keys (key-prefixes.ts)
-//    offsets    0                510              1024          1530
-//    checksums  9f3a…            07c1…            e2b8…
+//    key prefixes                    "rble"           "st"             see key-prefixes.ts
+//    offsets        0                510              1024          1530
+//    checksums      9f3a…            07c1…            e2b8…
 //
-// 1. Checksums are made of bytes that the block's own checksum has vouched for. Where one doesn't
-//    fit, the whole block is read, and that finds the damage.
-// 2. A section begins where the head changes. So all versions of a key are in one, and its head
-//    tells all that its first key shares with the key before.
-// 3. A block that is asked for often, or twice in a row, is read whole and comes into the cache.
+// 1. Section checksums are computed from a block that passed its own checksum. On a mismatch, the
+//    whole block is read, which detects and reports the corruption.
+// 2. A section starts only where the key prefix changes. All versions of a key are therefore in one
+//    section, and the key prefix covers every byte that the section's first key shares with the
+//    previous key.
+// 3. A block that is requested often, or twice in a row, is read in full and admitted to the cache.
 //
-// Nothing of this is on the disk.
+// The index exists only in memory.
 
 import { crc32 } from '../../base/crc32.ts';
 import type { Block } from './block.ts';
@@ -26,10 +28,10 @@ import type { TableIndex } from './table-index.ts';
 
 const SECTIONS = 8;
 
-/** So many sections of a block are read before the block is: together they cost a few times as much. */
+/** Section reads before a block is read in full. Together they cost a few times a full read. */
 const SECTION_READS_MAX = 24;
 
-// The words of an outline.
+// Word offsets within one block's record.
 const READS_LEFT = 0;
 const PREFIX_BYTES = 1;
 const COUNT = 2;
@@ -38,19 +40,19 @@ const OFFSETS = HEADS + SECTIONS;
 const CHECKSUMS = OFFSETS + SECTIONS + 1;
 const WORDS = CHECKSUMS + SECTIONS;
 
-/** What the outline of one block takes. */
+/** Size of one block's record. */
 export const OUTLINE_BYTES = WORDS * 4;
 
-/** Whole entries of a block, from `start` up to `end`. */
+/** A byte range of a block that holds complete entries. */
 export interface Section {
   readonly start: number;
   readonly end: number;
   readonly crc: number;
-  /** So many leading bytes of the first key are those of the key that is looked for. */
+  /** Number of leading bytes that the section's first key is known to share with the target. */
   readonly matched: number;
 }
 
-/** Those of one table. */
+/** The sections of all blocks in one table. */
 export class Outlines {
   readonly #words: Uint32Array;
   #lastAsked = -1;
@@ -63,14 +65,14 @@ export class Outlines {
     return this.#words.byteLength;
   }
 
-  /** Block number `index` was read whole. @throws FERRIS_CORRUPTION */
+  /** Records that block `index` was read in full. @throws FERRIS_CORRUPTION */
   note(index: number, block: Block, table: TableIndex): void {
     const outline = this.#words.subarray(index * WORDS, (index + 1) * WORDS);
     if (outline[COUNT] === 0) draw(outline, block, table.prefixBytes(index));
     if (outline[COUNT] !== 1) outline[READS_LEFT] = SECTION_READS_MAX;
   }
 
-  /** Where `key` is, if it is in block number `index`; undefined when that is to be read whole. */
+  /** Returns the section of block `index` that would hold `key`, or undefined to read it all. */
   take(index: number, key: Uint8Array): Section | undefined {
     const words = this.#words;
     const outline = index * WORDS;
@@ -91,7 +93,10 @@ export class Outlines {
   }
 }
 
-/** Cuts a block into sections of about one size. Its keys, and all that are looked for in it, share a prefix. */
+/**
+ * Divides a block into sections of similar size. Its keys, and all keys that are looked up in it,
+ * must share a prefix of the given length.
+ */
 function draw(outline: Uint32Array, block: Block, prefixBytes: number): void {
   const { bytes, entriesEnd } = block;
   const places = placesIn(block, prefixBytes);

@@ -1,5 +1,5 @@
-// A cursor over a table: a place among its blocks, and a place in that block.
-// It holds one block in memory, and reads the next when it walks off the end.
+// A two-level cursor over a table: a block number, and a position within that block. It holds one
+// block in memory, and loads the next when it moves past the end.
 
 import type { KeyCursor } from '../cursor.ts';
 import type { PointKind } from '../entry.ts';
@@ -7,19 +7,19 @@ import type { Block } from './block.ts';
 import { BlockCursor } from './block-cursor.ts';
 import type { TableIndex } from './table-index.ts';
 
-/** What a cursor needs of a table. */
+/** The part of a table that a cursor uses. */
 export interface Blocks {
   readonly index: TableIndex;
-  /** @param keep whether the block cache may note this use of the block, and keep it. */
+  /** @param keep whether the block cache should count this access and keep the block */
   block(index: number, keep: boolean): Block;
 }
 
 export interface CursorOptions {
-  /** False for who reads everything once, as compaction does: the block cache takes no notice. */
+  /** Pass false for one-time reads, such as compactions, to leave the block cache unchanged. */
   readonly cache?: boolean | undefined;
 }
 
-/** A place in a table. A failed read leaves it invalid. */
+/** A position in a table. A failed read leaves it invalid. */
 export class TableCursor implements KeyCursor {
   readonly #table: Blocks;
   readonly #inner = new BlockCursor();
@@ -47,12 +47,12 @@ export class TableCursor implements KeyCursor {
     return this.#inner.kind;
   }
 
-  /** A view of a block that nobody writes to: it may be kept. */
+  /** A view of an immutable block, which the caller can keep. */
   get value(): Uint8Array {
     return this.#inner.value;
   }
 
-  /** The data block that it is in. */
+  /** The number of the current data block. */
   get blockIndex(): number {
     return this.#index;
   }
@@ -81,7 +81,7 @@ export class TableCursor implements KeyCursor {
     if (!this.#inner.next()) this.#settleForward();
   }
 
-  /** The versions of a key may go on in the next block. */
+  /** The versions of a key can continue in the next block. */
   nextKey(): void {
     while (!this.#inner.nextKey() && this.#enter(this.#index + 1));
   }
@@ -91,19 +91,19 @@ export class TableCursor implements KeyCursor {
     this.#settleBackward();
   }
 
-  /** Off the end of a block, goes on at the start of the next. */
+  /** If the cursor is past the end of a block, moves to the start of the next. */
   #settleForward(): void {
     const inner = this.#inner;
     if (!inner.valid && this.#enter(this.#index + 1)) inner.next();
   }
 
-  /** Off the start of a block, goes on at the end of the one before. */
+  /** If the cursor is before the start of a block, moves to the end of the previous one. */
   #settleBackward(): void {
     const inner = this.#inner;
     if (!inner.valid && this.#enter(this.#index - 1)) inner.seekToLast();
   }
 
-  /** Goes before the first entry of a block; false when the table has no such block. */
+  /** Moves before the first entry of a block. Returns false if the block does not exist. */
   #enter(index: number): boolean {
     this.#inner.leave();
     if (index < 0 || index >= this.#table.index.count) return false;

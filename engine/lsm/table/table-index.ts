@@ -1,26 +1,25 @@
-// The index: where each data block begins, and what may be in it.
+// The index block, which records the offset and the key range of each data block.
 //
 //    +---------------------------+--------------------------+-------+
 //    | separator keys,           | records, 20 bytes each:  | count |
 //    | one after the other       | key end, offset, sequence| u32   |
 //    +---------------------------+--------------------------+-------+
 //
-// Every block has a separator: a place in the order of entries that is after the last
-// entry of the block before and not after its own first. The block of an entry is the
-// last one whose separator is at or before it, which a binary search finds.
+// Each block has a separator: a (key, sequence) pair that sorts after the previous block's last
+// entry, and no later than the block's own first entry. A binary search finds an entry's block,
+// which is the last one whose separator is at or before the entry.
 //
-// A separator need not be a key. The shortest one is the block's first key, cut after
-// the first byte in which it differs from the last key before ("prefix B-trees",
-// Bayer and Unterauer, 1977):
+// A separator need not be a stored key. The shortest one is the block's first key, truncated after
+// the first byte that differs from the previous key ("Prefix B-trees", Bayer and Unterauer, 1977):
 //
 //    ... "marble" | "marmot" ...      separator "marm"
 //
-// It stands before all versions of its key: its sequence number is SEQUENCE_MAX. If
-// versions of one key lie on both sides, the separator is that key with the sequence
-// number right after the last one before. The first block's separator is the empty key.
+// Such a separator has the sequence number SEQUENCE_MAX, so it sorts before all versions of its
+// key. If one key's versions span both blocks, the separator is that key, with a sequence number
+// one less than that of the previous entry. The first block's separator is the empty key.
 //
-// For that search, opening decodes the records into arrays of numbers, and gives each
-// separator a head (key-prefixes.ts): the six bytes after the prefix that all share.
+// Opening a table decodes the records into typed arrays, and computes a key prefix for each
+// separator (key-prefixes.ts) from the six bytes that follow their common prefix.
 
 import { EMPTY_BYTES, sharedPrefixBytes } from '../../base/bytes.ts';
 import { layout, u32, u64, viewOf } from '../../base/layout.ts';
@@ -45,7 +44,7 @@ export class IndexBuilder {
     return this.#records.length;
   }
 
-  /** The block at `blockOffset` holds entries from (the first `keyBytes` of key, sequence) on. */
+  /** Adds the block at `blockOffset`. Its separator is (the first `keyBytes` of key, sequence). */
   add(key: Uint8Array, keyBytes: number, sequence: number, blockOffset: number): void {
     if (this.#keysBytes + keyBytes > this.#keys.length) this.#grow(keyBytes);
     this.#keys.set(key.subarray(0, keyBytes), this.#keysBytes);
@@ -73,30 +72,32 @@ export class IndexBuilder {
   }
 }
 
-/** Where in the file a block is, its trailer included. */
+/** The offset and size of a block, including its trailer (LevelDB's BlockHandle). */
 export interface BlockPlace {
   readonly offset: number;
   readonly size: number;
 }
 
-/** An index, decoded. A table of range deletes alone has no block. */
+/** A decoded index. A table that holds only range deletes has no data blocks. */
 export class TableIndex {
-  /** How many blocks there are. */
+  /** Number of data blocks. */
   readonly count: number;
   readonly #bytes: Uint8Array;
-  /** Where separator keys end, from 1 on; at 0 stands where the first begins. */
+  /** Separator i spans from element i to element i + 1. */
   readonly #keyEnds: Uint32Array;
-  /** Where blocks begin, and at the end where the last one ends. Sizes of files may pass 2^32. */
+  /** Block offsets, followed by the end of the last block. Doubles, as files can exceed 4 GiB. */
   readonly #offsets: Float64Array;
   readonly #sequences: Float64Array;
-  /** What all separators but the first, which is empty, begin with. */
+  /** The common prefix of all separators except the first, which is empty. */
   readonly #prefix: Uint8Array;
-  /** Of those separators. */
+  /** The key prefixes of those separators. */
   readonly #heads: Float64Array;
 
   /**
-   * @param offset of the index block in `file`; `dataEnd`: where the last data block ends
-   * @throws FERRIS_CORRUPTION when records don't fit in the block, or blocks don't follow each other
+   * @param dataEnd the end offset of the last data block
+   * @param offset the offset of the index block in `file`
+   * @throws FERRIS_CORRUPTION if the records do not fit in the block, or their offsets are out of
+   *   order
    */
   constructor(contents: Uint8Array, dataEnd: number, file: string, offset: number) {
     const corrupt = () =>
@@ -121,7 +122,7 @@ export class TableIndex {
     }
   }
 
-  /** The block that holds the first entry at or after (key, sequence), or the one right before it. */
+  /** Returns the block with the first entry at or after (key, sequence), or the block before it. */
   find(key: Uint8Array, sequence: number, alikeBytes = 0): number {
     const heads = this.#heads;
     const prefix = this.#prefix;
@@ -140,7 +141,7 @@ export class TableIndex {
     return low;
   }
 
-  /** Where the last data block ends. */
+  /** The end offset of the last data block. */
   get dataEnd(): number {
     return this.#offsets[this.count] as number;
   }
@@ -150,7 +151,7 @@ export class TableIndex {
     return { offset, size: (this.#offsets[index + 1] as number) - offset };
   }
 
-  /** How many leading bytes all keys share that `find` leads to this block. */
+  /** Returns the length of the prefix shared by all keys that `find` maps to this block. */
   prefixBytes(index: number): number {
     if (index === this.count - 1) return 0;
     return sharedPrefixBytes(this.separatorKey(index), this.separatorKey(index + 1));
@@ -164,7 +165,7 @@ export class TableIndex {
     return this.#sequences[index] as number;
   }
 
-  /** Negative, zero or positive as separator `index` is before, at or after (key, sequence). */
+  /** Compares separator `index` with (key, sequence). Negative if the separator sorts first. */
   #compare(index: number, key: Uint8Array, sequence: number): number {
     const bytes = this.#bytes;
     const start = this.#keyStart(index);
@@ -178,7 +179,7 @@ export class TableIndex {
     return sequence - this.separatorSequence(index);
   }
 
-  /** Separators are sorted, so what the first and the last share, all do. */
+  /** Separators are sorted, so the common prefix of the first and last is common to all. */
   #sharedPrefix(): Uint8Array {
     const second = this.separatorKey(1);
     return second.subarray(0, sharedPrefixBytes(second, this.separatorKey(this.count - 1)));
@@ -193,7 +194,9 @@ export class TableIndex {
     this.#sequences[index] = u64At(at + sequence);
   }
 
-  /** True when keys follow each other up to `keysEnd`, and blocks from the header on. */
+  /**
+   * Returns true if the keys are contiguous up to `keysEnd` and the blocks ascend from the header.
+   */
   #isInOrder(keysEnd: number): boolean {
     if (this.#offsets[0] !== HEADER_BYTES || this.#keyEnd(this.count - 1) !== keysEnd) return false;
     for (let i = 0; i < this.count; i++) {
@@ -212,10 +215,10 @@ export class TableIndex {
   }
 }
 
-/** Bytes of the shortest separator, when the block's first key shares `shared` bytes with the last before. */
+/** Returns the shortest separator's length, given the bytes shared with the previous key. */
 export function separatorBytes(shared: number): number {
   return shared + 1;
 }
 
-/** A separator with this sequence number stands before all versions of its key. */
+/** A separator with this sequence number sorts before all versions of its key. */
 export const BEFORE_ALL_VERSIONS = SEQUENCE_MAX;

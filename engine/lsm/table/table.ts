@@ -1,4 +1,4 @@
-// A sorted table, open for reading: an immutable file of entries in order.
+// The reader for a sorted table, an immutable file of sorted entries.
 //
 //    find k   filter  -- "not here" -->  false, nothing was read
 //               | "maybe here"
@@ -6,15 +6,17 @@
 //               |
 //             block   --> restart point --> entry
 //
-// Filter and index stay in memory while the table is open; blocks are read as they are
-// needed, and kept by the block cache if there is one. A lookup reads one block at most, or a
-// section of one (sub-block-index.ts).
+// The filter and index stay in memory while the table is open. Data blocks are read on demand, and
+// kept in the block cache if there is one. A lookup reads at most one block, or one section of a
+// block (sub-block-index.ts).
 //
-// The filter is there to spare a read. Where the block is in memory there is none to spare, and a
-// key that was found makes it likely that the next one is here, too: then the filter is not asked.
-// Nor is it after a long row of keys that were all found, or for the first look-ups in a table: to
-// check it takes as long as reading ten blocks.
-// (Who traces sees it asked every time.)
+// The filter only exists to avoid reads, so it is skipped when it is unlikely to pay off:
+//
+// - when the previous lookup found its key and the block is already cached;
+// - after a long streak of lookups that all found their keys;
+// - for the first few lookups, because verifying the filter takes as long as reading ten blocks.
+//
+// With tracing enabled, the filter is always consulted.
 //
 // The design is Bigtable's SSTable (Chang et al., 2006).
 
@@ -36,16 +38,16 @@ import { decodeRangeDeletes } from './range-delete-block.ts';
 import { type Blocks, type CursorOptions, TableCursor } from './table-cursor.ts';
 import type { TableIndex } from './table-index.ts';
 
-/** After so many keys in a row were found, one read in vain costs less than asking the filter did. */
+/** After this many consecutive hits, one wasted read costs less than the filter checks did. */
 const FOUND_IN_A_ROW_MAX = 128;
 
-/** A part of a smaller block is read no faster than all of it. */
+/** Below this block size, reading a section is no faster than reading the whole block. */
 const SECTIONS_FROM_BYTES = 1024;
 
-/** So many look-ups do without the filter of a table that was just opened. */
+/** Number of lookups that skip the filter after a table is opened. */
 const FREE_LOOKUPS = 8;
 
-/** A table in a file, open until `close`. */
+/** An open table file. Call `close` to release it. */
 export class Table implements Blocks {
   readonly number: number;
   readonly properties: Properties;
@@ -59,14 +61,14 @@ export class Table implements Blocks {
   #freeLookups: number;
   readonly #rangeDeletesBlock: Directory['rangeDeletes'];
   #rangeDeletes: readonly RangeDelete[] | undefined;
-  /** How many of the last keys that were looked for were all found; 0 for who traces. */
+  /** Number of consecutive lookups that found their key. Always 0 when tracing. */
   #foundInARow = 0;
 
   /**
-   * Opens the table in file `fileName`; `cached` is its part of a block cache.
-   * @throws FERRIS_NOT_FOUND, FERRIS_CORRUPTION when its ends are damaged or it is another table,
-   *   FERRIS_UNSUPPORTED when a later version wrote it. Damaged data blocks and a damaged filter
-   *   are met when read.
+   * Opens a table. Corruption in data blocks or the filter is detected only when they are read.
+   * @param cached the table's partition of the block cache
+   * @throws FERRIS_NOT_FOUND, FERRIS_CORRUPTION if the metadata is corrupt or belongs to another
+   *   table, FERRIS_UNSUPPORTED if a newer release wrote the file
    */
   static open(
     files: Files,
@@ -105,10 +107,11 @@ export class Table implements Blocks {
   }
 
   /**
-   * Fills `found` with the newest entry of `key` at or below `sequence`; false when there is
-   * none. The value is a view of a block that nobody writes to, and keeps that block in
-   * memory: copy what you keep for long. Range deletes don't count here.
-   * @param alikeBytes so many leading bytes `key` is known to share with all keys of the table
+   * Fills `found` with the newest entry for `key` at or below `sequence`, ignoring range deletes.
+   * Returns false if there is none. The value can be a view that keeps its whole block in memory,
+   * so copy it if you keep it for long.
+   * @param sharedBytes the number of leading bytes that `key` is known to share with all keys in
+   *   the table
    * @throws FERRIS_CORRUPTION, FERRIS_UNSUPPORTED, FERRIS_IO, FERRIS_CLOSED
    */
   find(key: Uint8Array, sequence: number, found: Found, alikeBytes = 0): boolean {
@@ -117,7 +120,7 @@ export class Table implements Blocks {
     const at = this.index.find(key, sequence, alikeBytes);
     const isInDoubt = inARow > 0 && inARow < FOUND_IN_A_ROW_MAX;
     if (isInDoubt && this.#cached?.peek(at) === undefined && !this.#mayContain(key)) {
-      this.#foundInARow = 1; // the row ends, but a block in memory is still worth a look
+      this.#foundInARow = 1; // ends the streak, but cached blocks still skip the filter
       return false;
     }
     const block = this.#cached?.get(at);
@@ -151,13 +154,15 @@ export class Table implements Blocks {
     return true;
   }
 
-  /** A block that is compressed can only be read whole, and so can one of a single entry. */
+  /**
+   * Returns true if sections are useful: the block is uncompressed, large, and has several keys.
+   */
   #hasSections(block: Block, size: number): boolean {
     const { keys, blocks } = this.properties;
     return block.bytes.length < size && size >= SECTIONS_FROM_BYTES && keys >= 2 * blocks;
   }
 
-  /** Its filter. @throws FERRIS_CORRUPTION when that is damaged */
+  /** The table's Bloom filter. @throws FERRIS_CORRUPTION */
   get bloom(): Bloom {
     this.#bloom ??= this.#readBloom();
     return this.#bloom;
@@ -178,12 +183,12 @@ export class Table implements Blocks {
     return maybe;
   }
 
-  /** A cursor over all versions of all keys. Its values may be kept: see `find`. */
+  /** Returns a cursor over all versions of all keys. Its values can be kept; see `find`. */
   cursor(options?: CursorOptions): KeyCursor {
     return new TableCursor(this, options);
   }
 
-  /** Its range deletes, by start, and newest first where that is the same. @throws FERRIS_CORRUPTION */
+  /** The range deletes, sorted by start key and then newest first. @throws FERRIS_CORRUPTION */
   get rangeDeletes(): readonly RangeDelete[] {
     const block = this.#rangeDeletesBlock;
     this.#rangeDeletes ??=
@@ -191,7 +196,9 @@ export class Table implements Blocks {
     return this.#rangeDeletes;
   }
 
-  /** Data block number `index`, read, checked and decoded. `keep`: see `Blocks`. @throws as `find` does */
+  /**
+   * Returns data block `index`, verified and decoded. For `keep`, see `Blocks`. Throws like `find`.
+   */
   block(index: number, keep: boolean): Block {
     const held = keep ? this.#cached?.get(index) : this.#cached?.peek(index);
     const block = held ?? this.#read(index, keep);
@@ -217,7 +224,7 @@ export class Table implements Blocks {
     return this.#file.size;
   }
 
-  /** Closes its file: what is not in memory can't be read any more. */
+  /** Closes the file. Only data that is already in memory remains readable. */
   close(): void {
     this.#file.close();
   }

@@ -1,19 +1,19 @@
-// A tag: sequence number and kind of an entry, in one to eight bytes.
+// Tags, which pack an entry's sequence number and kind into one to eight bytes.
 //
-// It is the varint of sequence * 8 + kind. The product may pass 2^53, so the first
-// byte is taken apart by hand: three bits of kind, the four lowest of the sequence
-// number, and the bit that says that another byte follows.
+// A tag is the varint of sequence * 8 + kind. That value can exceed 2^53, so the first byte is
+// handled separately. It holds three bits of kind, the low four bits of the sequence number, and
+// the continuation bit.
 //
 //    sequence 300, kind 1    300 * 8 + 1 = 0b10010_1100001    ->    e1 12
 
 import type { EntryKind } from '../entry.ts';
 
-/** A sequence number of 53 bits takes 4 + 7 * 7. */
+/** A 53-bit sequence number needs 4 bits in the first byte and 7 in each of 7 more. */
 export const TAG_BYTES_MAX = 8;
 
 const FIRST = 16; // sequence numbers that fit in the first byte
 
-/** How many bytes the tag of `sequence` takes. */
+/** Returns the size in bytes of the tag for `sequence`. */
 export function tagSize(sequence: number): number {
   let size = 1;
   for (let limit = FIRST; sequence >= limit; limit *= 128) size++;
@@ -39,7 +39,7 @@ export function writeTag(
   return at;
 }
 
-/** A tag as an object: for people. `block-cursor.ts` reads the same bytes without one. */
+/** Decodes a tag into an object, for cold paths. `EntryReader` decodes tags without allocating. */
 export function readTag(
   bytes: Uint8Array,
   offset: number,

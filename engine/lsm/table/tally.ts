@@ -1,21 +1,21 @@
-// Counts what goes into a table, or is found in it: the numbers of its properties.
+// Accumulates a table's properties while it is written or verified.
 
 import { compareBytes, EMPTY_BYTES } from '../../base/bytes.ts';
 import { KIND_DELETE, type PointKind } from '../entry.ts';
 import type { RangeDelete } from '../range-deletes.ts';
 
-/** Numbers of the entries counted so far; those of sequence numbers cover range deletes too. */
+/** Running totals for the entries so far. The sequence bounds also cover range deletes. */
 export class Tally {
   entries = 0;
   tombstones = 0;
-  /** Different keys of entries. */
+  /** Number of distinct keys. */
   keys = 0;
   keyBytes = 0;
   valueBytes = 0;
   smallestSequence = Number.MAX_SAFE_INTEGER;
   largestSequence = 0;
 
-  /** Counts an entry; `sameKey`: the one before has its key. */
+  /** Counts an entry. `sameKey` is true if the previous entry had the same key. */
   count(key: Uint8Array, sequence: number, kind: PointKind, value: Uint8Array, sameKey: boolean) {
     this.entries++;
     if (kind === KIND_DELETE) this.tombstones++;
@@ -31,7 +31,7 @@ export class Tally {
   }
 }
 
-/** The first and the last key of all; `first` and `last` are those of the entries, if there are any. */
+/** Returns a table's key range, given its first and last entry keys (if any) and range deletes. */
 export function keyRange(
   first: Uint8Array | undefined,
   last: Uint8Array | undefined,

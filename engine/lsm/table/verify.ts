@@ -1,11 +1,11 @@
-// Checks a whole table: that each part of it says the same as the others.
+// Verifies that a table is intact and that its parts are consistent.
 //
-// 1. Every block has a right checksum, and entries that can be read.
-// 2. Entries ascend, within blocks and across them.
-// 3. A block's separator is after the block before, and not after its own first entry.
-// 4. The filter says "maybe" of every key.
-// 5. The range deletes can be read, and are in order.
-// 6. The properties count what is there, range deletes included.
+// 1. Every block has a valid checksum and well-formed entries.
+// 2. Entries are in ascending order, within and across blocks.
+// 3. Each separator sorts after the previous block, and no later than its block's first entry.
+// 4. The filter reports every key as possibly present.
+// 5. The range deletes are well-formed and sorted.
+// 6. The properties match the actual entries and range deletes.
 
 import { equalBytes } from '../../base/bytes.ts';
 import { compareEntries } from '../entry.ts';
@@ -17,7 +17,7 @@ import type { Properties } from './properties.ts';
 import { type Blocks, TableCursor } from './table-cursor.ts';
 import { keyRange, Tally } from './tally.ts';
 
-/** What is verified: a table. */
+/** The part of a table that verification uses. */
 interface Verifiable extends Blocks {
   readonly fileName: string;
   readonly bloom: Bloom;
@@ -26,22 +26,22 @@ interface Verifiable extends Blocks {
 }
 
 /**
- * Reads everything of a table, and checks that it is in order and agrees.
- * @throws FERRIS_CORRUPTION at the first thing that doesn't; FERRIS_IO
+ * Reads and verifies a whole table.
+ * @throws FERRIS_CORRUPTION at the first inconsistency; FERRIS_IO
  */
 export function verifyTable(table: Verifiable): void {
   for (const _ of verifyInSlices(table));
 }
 
-/** The same with a yield every now and then: a table may have a million entries. */
+/** Like `verifyTable`, but yields periodically, because a table can have a million entries. */
 export function verifyInSlices(table: Verifiable): Generator<void, void, void> {
   return new Verifier(table, table.fileName).run();
 }
 
-/** Entries between two yields: some tenths of a millisecond. */
+/** Entries per slice, which takes a few tenths of a millisecond. */
 const SLICE_ENTRIES = 1024;
 
-/** One run over all entries of a table. */
+/** The state of one pass over a table. */
 class Verifier {
   readonly #table: Verifiable;
   readonly #file: string;
@@ -59,9 +59,9 @@ class Verifier {
     this.#cursor = new TableCursor(table, { cache: false });
   }
 
-  /** @throws FERRIS_CORRUPTION at the first thing that is wrong */
+  /** @throws FERRIS_CORRUPTION at the first inconsistency */
   *run(): Generator<void, void, void> {
-    void this.#table.bloom; // a table without keys has one, too
+    void this.#table.bloom; // verifies the filter even if the table has no keys
     const cursor = this.#cursor;
     cursor.seekToFirst();
     for (let entries = 1; cursor.valid; entries++) {
@@ -75,7 +75,7 @@ class Verifier {
     this.#checkProperties();
   }
 
-  /** The entry is after the one before; if it opens a block, the separator is between them. */
+  /** Checks the entry's order and, at the start of a block, the block's separator. */
   #checkPlace(): void {
     const { key, sequence, blockIndex } = this.#cursor;
     this.#expect(this.#isAfterLast(key, sequence), 'has entries out of order');

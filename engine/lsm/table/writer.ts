@@ -1,14 +1,13 @@
-// Writes a sorted table: entries in, in order; a finished file out.
+// Writes sorted entries to a new table file.
 //
-//    add ... add      ->  data block   ->  gathered  ->  file
+//    add ... add      ->  data block   ->  buffer    ->  file
 //                         separator    ->  index        \
 //                         key hashes   ->  filter        >  written by finish
 //                         counts       ->  properties   /
 //    addRangeDelete   ->  sorted       ->  range deletes
 //
-// The caller decides how many entries it adds before it lets others work. Nothing
-// refers to the file until `finish` has returned and the caller has made it part of
-// the database: until then it can be dropped at any point.
+// The caller can yield to other work between entries. Nothing refers to the file until `finish` has
+// returned and the caller has added the table to the manifest, so it can be abandoned until then.
 
 import { assert } from '../../base/assert.ts';
 import { compareBytes, copyOf, sharedPrefixBytes } from '../../base/bytes.ts';
@@ -41,14 +40,14 @@ import { keyRange, Tally } from './tally.ts';
 export type { TableInfo } from './format.ts';
 
 export interface TableWriterOptions {
-  /** For the file's header. */
+  /** Creation time for the file header. */
   readonly createdMs?: number | undefined;
-  /** Size limit of a data block with its trailer, uncompressed; only a single entry may pass it. */
+  /** Size limit of an uncompressed data block and its trailer. Only a lone entry can exceed it. */
   readonly blockBytes?: number | undefined;
   /** Entries from one restart point to the next. */
   readonly restartInterval?: number | undefined;
   readonly bloomBitsPerKey?: number | undefined;
-  /** For data blocks that it makes smaller. Default 'none'. */
+  /** Compression for data blocks, used where it saves enough space. Default 'none'. */
   readonly codec?: Codec | undefined;
   readonly trace?: Trace | undefined;
 }
@@ -70,7 +69,7 @@ export class TableWriter {
   #firstKey: Uint8Array | undefined;
   readonly #tally = new Tally();
   readonly #rangeDeletes: RangeDelete[] = [];
-  /** That of the last block, which is written already. */
+  /** Scratch space for block trailers. */
   readonly #trailer = new Uint8Array(BlockTrailer.size);
 
   /** Creates the file. @throws FERRIS_EXISTS, FERRIS_NO_SPACE */
@@ -89,19 +88,19 @@ export class TableWriter {
     trace?.({ type: 'table.create', table: number });
   }
 
-  /** Entries and range deletes so far; there must be one for `finish`. */
+  /** Number of entries and range deletes so far. `finish` requires at least one. */
   get count(): number {
     return this.#tally.entries + this.#rangeDeletes.length;
   }
 
-  /** About how big the file is by now. */
+  /** The approximate size of the file so far. */
   get sizeBytes(): number {
     return this.#output.size + this.#block.sizeBytes;
   }
 
   /**
-   * Adds an entry, which must sort after the one before. Key and value are copied.
-   * @throws FERRIS_NO_SPACE, FERRIS_IO: give up then, with `abandon`
+   * Adds an entry, which must sort after the previous one. The key and value are copied.
+   * @throws FERRIS_NO_SPACE, FERRIS_IO; then call `abandon`
    */
   add(key: Uint8Array, sequence: number, kind: PointKind, value: Uint8Array): void {
     const shared = sharedPrefixBytes(this.#lastKey.bytes, key);
@@ -117,7 +116,7 @@ export class TableWriter {
     this.#tally.count(key, sequence, kind, value, sameKey);
   }
 
-  /** Deletes, for readers, the keys from `start` up to `end`. In any order; keys are copied. */
+  /** Adds a range delete from `start` to `end` (exclusive), in any order. The keys are copied. */
   addRangeDelete(start: Uint8Array, end: Uint8Array, sequence: number): void {
     assert(compareBytes(start, end) < 0, 'a range delete has a key in it');
     this.#rangeDeletes.push({ start: copyOf(start), end: copyOf(end), sequence });
@@ -125,8 +124,8 @@ export class TableWriter {
   }
 
   /**
-   * Writes the rest, syncs and closes the file; the caller syncs the directory.
-   * @throws FERRIS_NO_SPACE, FERRIS_IO: give up then, with `abandon`
+   * Writes the remaining blocks, then syncs and closes the file. The caller syncs the directory.
+   * @throws FERRIS_NO_SPACE, FERRIS_IO; then call `abandon`
    */
   finish(): TableInfo {
     assert(this.count > 0, 'a table has an entry, or a range delete');
@@ -149,12 +148,12 @@ export class TableWriter {
     return this.#finished(properties);
   }
 
-  /** Gives up: closes the file as it is. The caller deletes it. */
+  /** Closes the unfinished file. The caller must delete it. */
   abandon(): void {
     this.#file.close();
   }
 
-  /** True when `key` is the last one again; asserts that the entry sorts after the last. */
+  /** Asserts that the entry sorts after the previous one. Returns true if it has the same key. */
   #checkOrder(key: Uint8Array, shared: number, sequence: number): boolean {
     if (this.#tally.entries === 0) return false;
     const last = this.#lastKey.bytes;
@@ -204,7 +203,7 @@ export class TableWriter {
     return sorted.length === 0 ? 0 : this.#putBlock(encodeRangeDeletes(sorted));
   }
 
-  /** Writes a block's contents, as `codec` has them, and their trailer; returns the size of both. */
+  /** Writes a block's encoded contents and its trailer, and returns their combined size. */
   #putBlock(contents: Uint8Array, codec: number = CODEC_NONE): number {
     const trailer = this.#trailer;
     trailer[BlockTrailer.at.codec] = codec;

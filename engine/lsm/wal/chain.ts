@@ -1,16 +1,16 @@
-// The chain: which logs follow each other, and where each of them ended.
+// Reconstructs the chain of logs: their order, and the offset at which each one ended.
 //
 //    000003.wal            000005.wal            000008.wal
 //    previous 0       <--  previous 3       <--  previous 5
 //                          "3 ended at 900"      "5 ended at 4096"
 //
-// 1. The chain is read from the newest log back, along the links in the headers.
-// 2. Where a header says that the log before it ended, it ended: by decree. Bytes
-//    after that are debris that an earlier recovery has dropped.
-// 3. A log that the links pass by was dropped as a whole: it ended at 0, by decree.
-// 4. A log whose header is damaged, or that is missing, has lost its link: the next
-//    lower number is taken to be the one before it, and nothing decrees its end.
-// 5. The chain stops before `fromLog`: older logs are in tables already.
+// 1. The chain is followed backward from the newest log, using the links in the headers.
+// 2. The end offset that a header declares for the previous log is authoritative (the verdict
+//    'ended by decree'). Any bytes after it were discarded by an earlier recovery.
+// 3. A log that the links skip was discarded entirely, so its declared end is 0.
+// 4. A missing log, or one with a corrupt header, has no link. The log with the next lower number
+//    is assumed to precede it, and has no declared end.
+// 5. The chain stops at `fromLog`, because older logs have been flushed.
 
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import type { File, Files } from '../../env/files.ts';
@@ -19,7 +19,7 @@ import { walName } from '../file-names.ts';
 import { RECORDS_AT, WAL_FORMAT } from './format.ts';
 import { LogReader } from './reader.ts';
 
-/** A log as the directory knows it. */
+/** A log file in the directory. */
 export interface LogFile {
   readonly fileNumber: number;
   readonly fileName: string;
@@ -27,12 +27,12 @@ export interface LogFile {
 
 /** One log of the chain. */
 export interface ChainLog extends LogFile {
-  /** Undefined when the file is missing, though a later header names it. */
+  /** Undefined if a later header refers to this log but the file is missing. */
   readonly reader: LogReader | undefined;
   readonly file: File | undefined;
-  /** What is wrong with its header, or that it has none; undefined when all is well. */
+  /** The error if the file is missing or its header is invalid. */
   readonly damage: FerrisError | undefined;
-  /** Where a later log says that this one ended; undefined when none says so. */
+  /** The end offset that a later log declares for this one, if any. */
   readonly decreedEndBytes: number | undefined;
 }
 
@@ -42,14 +42,14 @@ interface OpenLog extends LogFile {
   readonly header: HeaderValues | FerrisError;
 }
 
-/** What a header says of the log before it. */
+/** A header's link to the previous log. */
 interface Link {
   readonly previousLog: number;
   readonly endBytes: number;
 }
 
 /**
- * Opens the logs and puts them in order, oldest first. The caller closes their files.
+ * Opens the logs and returns them oldest first. The caller must close their files.
  * @throws FERRIS_IO, FERRIS_UNSUPPORTED
  */
 export function chainLogs(files: Files, logs: readonly LogFile[], fromLog: number): ChainLog[] {
@@ -71,12 +71,12 @@ export function chainLogs(files: Files, logs: readonly LogFile[], fromLog: numbe
   return chain.reverse();
 }
 
-/** Gives all file handles back. */
+/** Closes the logs' files. */
 export function closeLogs(logs: readonly { readonly file: File | undefined }[]): void {
   for (const log of logs) log.file?.close();
 }
 
-/** Newest first. */
+/** Opens the logs from `fromLog` up, newest first. */
 function openLogs(files: Files, logs: readonly LogFile[], fromLog: number): OpenLog[] {
   const wanted = logs.filter((log) => log.fileNumber >= fromLog);
   wanted.sort((a, b) => b.fileNumber - a.fileNumber);
@@ -101,7 +101,7 @@ function openLog(files: Files, log: LogFile): OpenLog {
   }
 }
 
-/** The header, if it makes sense: a log links to an older one, which had a header, or to none. */
+/** Reads and validates a header. It must link to no log, or to a valid offset in an older one. */
 function headerOf(reader: LogReader, log: LogFile): HeaderValues | FerrisError {
   const header = reader.header(WAL_FORMAT, log.fileName);
   if (isFerrisError(header)) return header;

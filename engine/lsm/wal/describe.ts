@@ -1,10 +1,9 @@
-// A whole log as a tree of named byte ranges, for people: hex views, dumps, messages.
+// Describes a log as a tree of named byte ranges, for hex views, dumps and messages.
 //
-// It reads with the reader that recovery uses, and goes on after damage. It judges
-// nothing: whether damage is a torn tail depends on other logs too. Of a long log it
-// describes a window: frames lead there from record to record, and no payload is looked at
-// on the way. Damage is searched for the next record byte by byte, which is slow, so that a
-// window says no more of it than lies within reach.
+// It uses the same reader as recovery, and continues past corrupt data. It does not classify
+// corruption, because recognizing a torn tail can require other logs. To describe a window of a
+// long log, it follows the frames to the window without reading payloads. Finding the next record
+// in corrupt data is a slow byte-by-byte search, so that search stays close to the window.
 
 import { FerrisError } from '../../base/errors.ts';
 import { type ByteWindow, type Span, viewOf } from '../../base/layout.ts';
@@ -13,7 +12,7 @@ import type { BadRecordReason } from '../../trace/events.ts';
 import { FRAME_BYTES, RecordFrame } from './format.ts';
 import { type BadPlace, type ByteSource, LogReader, type LogRecord } from './reader.ts';
 
-/** Names the bytes of a payload; `offset` is where it begins in the file. May throw a FerrisError. */
+/** Describes a payload that starts at file offset `offset`. May throw a `FerrisError`. */
 export type DescribePayload = (payload: Uint8Array, offset: number) => Span[];
 
 const WHY: Record<BadRecordReason, string> = {
@@ -26,15 +25,15 @@ const WHY: Record<BadRecordReason, string> = {
   'file missing': 'there is no such file',
 };
 
-/** How far damage around a window is searched for records. */
+/** Maximum distance outside a window to search for records in corrupt data. */
 const REACH_BYTES = 1 << 16;
 
 /**
- * The bytes of a log, named. Spans tile `bytes`, whatever they are; damaged ranges are of
- * kind 'corrupt' and their doc says why. It never throws.
- * @param fileNumber the log's number, when the header may be too damaged to tell
- * @param window only what has bytes in it is described; children then tile a part of `bytes`
- * @param near an offset before the window at which a child is known to begin: a short cut
+ * Describes a log. The spans tile `bytes` for any input. Corrupt ranges have the kind 'corrupt',
+ * with the reason in `doc`. Never throws.
+ * @param fileNumber the log's file number, for when the header may be corrupt
+ * @param window describes only the spans that overlap this window
+ * @param near a known child boundary before the window, from which to start searching
  */
 export function describeLog(
   format: FileFormat,
@@ -60,7 +59,7 @@ export function describeLog(
   return { name: format.noun, kind: 'header', offset: 0, size, doc: 'the whole file', children };
 }
 
-/** Where the record, or the damage, that holds the byte at `offset` begins. */
+/** Returns the start of the record or corrupt range that contains `offset`. */
 function beginOf(reader: LogReader, offset: number, near: number): number {
   let at = near;
   for (;;) {
@@ -75,7 +74,7 @@ function beginOf(reader: LogReader, offset: number, near: number): number {
   }
 }
 
-/** The record at `offset`, or the damaged bytes up to the next one. */
+/** Describes the record at `offset`, or the corrupt bytes up to the next record. */
 function describeAt(
   reader: LogReader,
   bytes: Uint8Array,
@@ -107,7 +106,7 @@ function record(bytes: Uint8Array, offset: number, payload: readonly Span[]): Sp
   return { name: 'record', kind: 'header', offset, size, doc, children };
 }
 
-/** Few zeros after damage are a part of it; many are a reserve. */
+/** A few trailing zeros count as part of the corrupt range. More count as preallocated space. */
 function damageEnd({ zerosAt, sizeBytes }: LogReader, reach: number): number {
   return sizeBytes - zerosAt < FRAME_BYTES ? reach : Math.min(reach, zerosAt);
 }
@@ -146,7 +145,7 @@ function endOf(spans: readonly Span[]): number {
   return last === undefined ? 0 : last.offset + last.size;
 }
 
-/** Low half of the file number in the header: seeds use no more of it. */
+/** Returns the low 32 bits of the header's file number, which is all that checksum seeds use. */
 function numberIn(bytes: Uint8Array): number {
   return bytes.length < HEADER_BYTES ? 0 : viewOf(bytes).getUint32(FileHeader.at.fileNumber, true);
 }

@@ -1,32 +1,31 @@
-// The bytes of a log: a 64-byte file header, then records, one after the other.
+// The log file format: a 64-byte file header followed by a sequence of records.
 //
 //    0             4            8               12             16
 //    +-------------+------------+---------------+--------------+-- - -
 //    | header crc  | length     | payload crc   | durable      | payload
 //    +-------------+------------+---------------+--------------+-- - -
 //
-// 1. Both checksums are seeded with the place: the CRC32 of the log's number and the
-//    record's offset, as two u32. The same bytes anywhere else are no record: not in
-//    an older log, not as a value that somebody stored. (Two places of one log, or
-//    one offset in two logs, can't agree: they differ in a burst of at most 32 bits,
-//    and CRC32 sees each of those.)
-// 2. The header has a checksum of its own, so a length can be trusted before the
-//    payload is read, and the next record can be found in damaged bytes by looking
-//    at sixteen bytes a step.
-// 3. `durable` is how many bytes of this log were known durable when the record was
-//    written. It ends between two records, at or before this one: a record vouches
-//    for all that came before it, and never for itself.
+// 1. Both checksums are seeded with the record's position: the CRC32 of the log's file number and
+//    the record's offset, as two u32s. The same bytes are therefore invalid anywhere else, such as
+//    in an older log or inside a stored value. Two offsets in one log, or the same offset in two
+//    logs, never have the same seed, because they differ in a burst of at most 32 bits, which CRC32
+//    always detects.
+// 2. The 16-byte frame has its own checksum. The length can therefore be trusted before the payload
+//    is read, and searching corrupt data for the next record checks only 16 bytes per offset.
+// 3. `durable` is the length of this log that was known to be durable when the record was written.
+//    It is a record boundary at or before this record's start, so a record can vouch for earlier
+//    records but never for itself.
 //
-// A checksum finds accidents. It is no signature: whoever can choose the bytes of a
-// value, and knows where they will be written, can make a record.
+// The checksums detect accidental corruption and are not a signature. Someone who controls a value
+// and knows where it will be written can forge a record.
 //
-// Manifests are logs too: same frames, another magic and other links.
+// Manifests use the same record format, with a different magic number and header links.
 
 import { crc32 } from '../../base/crc32.ts';
 import { layout, u32 } from '../../base/layout.ts';
 import { type FileFormat, HEADER_BYTES } from '../../env/header.ts';
 
-/** The sixteen bytes before each payload. */
+/** The 16 bytes that precede each payload. */
 export const RecordFrame = layout('record frame', {
   headerCrc: u32('CRC32 of the next 12 bytes, seeded with the place', 'checksum'),
   length: u32('bytes of the payload', 'length'),
@@ -37,7 +36,7 @@ export const RecordFrame = layout('record frame', {
 /** `RecordFrame.size`, as a constant for hot loops. */
 export const FRAME_BYTES = 16;
 
-/** Offsets in a log are u32: it can't grow beyond this. Rotation comes far earlier. */
+/** Maximum size of a log, because offsets are u32. Logs are rotated long before this. */
 export const LOG_BYTES_MAX = 0xffffffff;
 
 /** The write-ahead log's file format. */
@@ -51,20 +50,20 @@ export const WAL_FORMAT: FileFormat = {
   ],
 };
 
-/** Where the first record begins. */
+/** Offset of the first record. */
 export const RECORDS_AT = HEADER_BYTES;
 
 const place = new Uint8Array(8);
 const placeView = new DataView(place.buffer);
 
-/** The seed of both checksums of a record: it stands for where the record is. */
+/** Returns the seed for both checksums of a record, derived from its position. */
 export function recordSeed(fileNumber: number, offset: number): number {
   placeView.setUint32(0, fileNumber, true);
   placeView.setUint32(4, offset, true);
   return crc32(place, 0, 8);
 }
 
-/** Checksum of the frame whose bytes begin at `at`; `seed` is from `recordSeed`. */
+/** Computes the checksum of the frame at `at`. `seed` comes from `recordSeed`. */
 export function frameCrc(bytes: Uint8Array, at: number, seed: number): number {
   return crc32(bytes, at + RecordFrame.at.length, at + FRAME_BYTES, seed);
 }

@@ -1,19 +1,18 @@
-// Reading a log: one place at a time, forward, through a window of bounded size.
+// Reads the records of a log through a bounded buffer.
 //
-//    at(offset)            the record there, or why there is none
-//    findFrame(offset)     the next frame whose own checksum is right
-//    survey(offset)        what the rest of the log says of itself
+//     at(offset)            the record at this offset, or the reason that it is invalid
+//     findFrame(offset)     the next frame with a valid checksum
+//     survey(offset)        the record count and durability evidence in the rest of the log
 //
-// 1. Never more than a window (or one record, if that is longer) is in memory.
-// 2. A frame with a right checksum can be trusted even where its payload is damaged:
-//    its length leads to the next record, its `durable` vouches for what is before it.
-// 3. After damaged bytes every offset is tried. Each try costs a checksum of sixteen
-//    bytes, and only if the length there would fit into the file.
-// 4. Records differ from damage by their checksums alone. Whether damage is a torn
-//    tail or corruption is judged above, in replay.ts and recover.ts.
-// 5. Zeros from some place to the end of the file are neither: the log ends there, and
-//    its file system had kept them ready (env/files.ts, rule 9). So no record is looked
-//    for in them, though they are bad places when `at` is asked about them.
+// 1. Memory use is one window, or one record if that is larger.
+// 2. A frame with a valid checksum can be trusted even if its payload is corrupt. Its length
+//    locates the next record, and its `durable` field vouches for earlier bytes.
+// 3. After corrupt bytes, every offset is tried. An attempt checks one 16-byte frame, and only if
+//    the length at that offset fits in the file.
+// 4. This module only validates checksums. replay.ts and recover.ts decide whether an invalid
+//    record is a torn tail or corruption.
+// 5. Trailing zeros are preallocated space (env/files.ts, rule 9) and mark the end of the log.
+//    `findFrame` does not search them, although `at` reports them as an invalid record.
 
 import { assert } from '../../base/assert.ts';
 import { crc32 } from '../../base/crc32.ts';
@@ -28,50 +27,50 @@ import {
 import type { BadRecordReason } from '../../trace/events.ts';
 import { FRAME_BYTES, frameCrc, RecordFrame, recordSeed } from './format.ts';
 
-/** Bytes to read: a `File`, or an array in disguise. */
+/** A source of bytes: a `File`, or an adapter for an array. */
 export interface ByteSource {
   readonly size: number;
   read(offset: number, into: Uint8Array): number;
 }
 
-/** A frame whose own checksum is right; of its payload nothing is known yet. */
+/** A frame with a valid checksum. Its payload has not been checked. */
 export interface Frame {
   readonly offset: number;
-  /** Frame and payload together. */
+  /** Combined size of the frame and the payload. */
   readonly size: number;
-  /** How much of the log the frame vouches for. */
+  /** The length of the log that was durable when the frame was written. */
   readonly durableBytes: number;
 }
 
-/** A record whose checksums are both right. */
+/** A record whose checksums are both valid. */
 export interface LogRecord extends Frame {
   readonly sound: true;
-  /** A view that holds until the reader is asked for something else. */
+  /** A view that is valid until the next call to the reader. */
   readonly payload: Uint8Array;
 }
 
-/** A place where no record is. */
+/** An offset that does not hold a valid record. */
 export interface BadPlace {
   readonly sound: false;
   readonly offset: number;
   readonly reason: BadRecordReason;
-  /** Where to look for the next record: just after this one if its frame is right. */
+  /** The offset at which to resume searching: the end of this record if its frame is valid. */
   readonly resumeOffset: number;
-  /** What the reader of the payload threw, when it is that which was refused. */
+  /** The visitor's error, if it rejected the payload. */
   readonly cause?: FerrisError;
 }
 
-/** What the rest of a log, after a bad place, says. */
+/** A summary of the part of a log that follows an invalid record. */
 export interface Survey {
-  /** The most that a frame there vouches for: so much of this log had been durable. */
+  /** The highest `durable` value in any frame. The log had been durable up to this offset. */
   readonly promisedBytes: number;
-  /** Whole records found there, before the limit. */
+  /** Number of valid records before the limit. */
   readonly records: number;
 }
 
 const WINDOW_BYTES = 1 << 16;
 
-/** Reads one log whose number is known (from its name, say). */
+/** Reads one log. The caller supplies its file number, usually from the file name. */
 export class LogReader {
   readonly fileNumber: number;
   /** Size of the file when reading began. */
@@ -90,8 +89,8 @@ export class LogReader {
   }
 
   /**
-   * The header's values, or the FERRIS_CORRUPTION that says what is wrong with it.
-   * @throws FERRIS_UNSUPPORTED when a later version of the engine wrote the file
+   * Returns the decoded header, or a FERRIS_CORRUPTION error if it is invalid.
+   * @throws FERRIS_UNSUPPORTED if a newer release wrote the file
    */
   header(format: FileFormat, fileName: string): HeaderValues | FerrisError {
     const start = this.#load(0, Math.min(HEADER_BYTES, this.sizeBytes));
@@ -107,7 +106,10 @@ export class LogReader {
     }
   }
 
-  /** Where the zeros begin that the file ends in; its size if there are none. A record may end in some of them. */
+  /**
+   * The offset of the file's trailing zeros, or its size if there are none. The last record can
+   * extend into these zeros.
+   */
   get zerosAt(): number {
     if (this.#zerosAt !== undefined) return this.#zerosAt;
     let end = this.sizeBytes;
@@ -120,7 +122,7 @@ export class LogReader {
     return end;
   }
 
-  /** The record at `offset`, why there is none, or undefined at the end: at `limit`. */
+  /** Reads the record at `offset`, or reports why it is invalid. Returns undefined at `limit`. */
   at(offset: number, limit = this.sizeBytes): LogRecord | BadPlace | undefined {
     if (offset === limit) return undefined;
     if (offset + FRAME_BYTES > limit) return bad(offset, 'header cut short', offset + 1);
@@ -134,7 +136,7 @@ export class LogReader {
     return { sound: true, ...frame, payload };
   }
 
-  /** The first frame at or after `offset`, before `until`, with a right checksum, that fits into the file. */
+  /** Returns the first valid frame in `[offset, until)` whose record fits in the file. */
   findFrame(offset: number, until = this.sizeBytes): Frame | undefined {
     const end = Math.min(until, this.zerosAt);
     for (let at = offset; at < end && at + FRAME_BYTES <= this.sizeBytes; at++) {
@@ -147,7 +149,7 @@ export class LogReader {
     return undefined;
   }
 
-  /** Reads on from `offset` to the end of the file, over damage; counts records up to `limit`. */
+  /** Scans from `offset` to the end of the file, skipping corruption. Counts records to `limit`. */
   survey(offset: number, limit = this.sizeBytes): Survey {
     let promisedBytes = 0;
     let records = 0;
@@ -174,7 +176,7 @@ export class LogReader {
     return { offset, size, durableBytes };
   }
 
-  /** The payload, if its checksum is right. The frame must fit into the file. */
+  /** Returns the payload if its checksum is valid. The record must fit in the file. */
   #payload(frame: Frame, seed: number): Uint8Array | undefined {
     const start = this.#load(frame.offset, frame.size);
     const crc = this.#view.getUint32(start + RecordFrame.at.payloadCrc, true);
@@ -182,7 +184,7 @@ export class LogReader {
     return crc === crc32(payload, 0, payload.length, seed) ? payload : undefined;
   }
 
-  /** Brings `length` bytes at `offset` into the window; returns where in the window they begin. */
+  /** Loads `length` bytes at `offset` into the window, and returns their index in it. */
   #load(offset: number, length: number): number {
     if (offset < this.#windowAt || offset + length > this.#windowEnd) {
       const wanted = Math.min(Math.max(length, WINDOW_BYTES), this.sizeBytes - offset);
@@ -199,7 +201,7 @@ export class LogReader {
   }
 }
 
-/** A place that holds no record; see `BadPlace`. */
+/** Creates a `BadRecord`. */
 export function bad(
   offset: number,
   reason: BadRecordReason,

@@ -1,20 +1,20 @@
-// Recovering the write-ahead log: all logs that are not in tables yet, oldest first.
+// Write-ahead log recovery: replays all unflushed logs, oldest first.
 //
-// Recovery only reads, and asks the files it has read to sync. It never truncates or
-// mends: the next log's header will say where the last one ended (see chain.ts). So a
-// database opens on a full disk, and recovering again gives the same answer.
+// Recovery only reads and syncs. It never truncates or repairs a log, because the next log's header
+// will record where this one ended (see chain.ts). A database therefore opens on a full disk, and
+// repeating a recovery gives the same result.
 //
-// 1. What is replayed is a prefix of what was written, holds everything that was
-//    durable, and has no hole; 'skip-corrupt' alone gives that up, to save what it can.
-// 2. Damage in a log is judged by its promise (see replay.ts). The log after it promises
-//    everything before the end that its header names, as soon as it can prove that its
-//    own header was durable: by any record, there or in a later log, that saw it so.
-//    Syncs take effect in order, and the older log was synced before the newer one was
-//    made. A header without that proof may have outrun the older log in a power cut.
-// 3. So a torn tail may be followed by a log that proves nothing. It holds nothing that
-//    anybody was promised, and is dropped, or it would leave a hole before it.
+// 1. The replayed records are a prefix of those written, have no gaps, and include everything that
+//    was durable. Only 'skip-corrupt' gives up this guarantee, to salvage as much as possible.
+// 2. An invalid record is classified by how much of its log is known to have been durable (see
+//    replay.ts). The next log's header vouches for this log up to the declared end, but only if a
+//    record in that log or a later one shows that its own header was durable. The proof works
+//    because syncs complete in order, and a log is synced before its successor is created. Without
+//    it, the new header may have reached the disk before the end of the old log.
+// 3. A torn tail can therefore be followed by a log without such proof. That log holds nothing that
+//    was acknowledged as durable, and it is dropped because replaying it would leave a gap.
 //
-// The modes are those of RocksDB's WALRecoveryMode; the proofs are ours.
+// The modes are those of RocksDB's WALRecoveryMode. The durability proofs are specific to FerrisDB.
 
 import type { Files } from '../../env/files.ts';
 import type { LogVerdict, Trace } from '../../trace/events.ts';
@@ -33,16 +33,16 @@ export interface RecoveryOptions {
   readonly files: Files;
   /** Logs in the directory, in any order. */
   readonly logs: readonly LogFile[];
-  /** Logs of a lower number are in tables already and aren't looked at. */
+  /** Logs numbered below this have been flushed, and are ignored. */
   readonly fromLog: number;
   readonly mode: RecoveryMode;
   readonly trace?: Trace | undefined;
 }
 
 /**
- * Replays the logs into `visit`.
- * @throws FERRIS_CORRUPTION as the mode has it, after some records were visited;
- *   FERRIS_IO, FERRIS_UNSUPPORTED
+ * Replays the logs, passing each record to `visit`.
+ * @throws FERRIS_CORRUPTION if the mode does not tolerate an invalid record (earlier records have
+ *   been visited by then); FERRIS_IO, FERRIS_UNSUPPORTED
  */
 export function recoverLogs(options: RecoveryOptions, visit: RecordVisitor): RecoveryReport {
   const chain = chainLogs(options.files, options.logs, options.fromLog);
@@ -53,7 +53,7 @@ export function recoverLogs(options: RecoveryOptions, visit: RecordVisitor): Rec
   }
 }
 
-/** What became of one log so far. */
+/** The replay state of one log. */
 interface Progress {
   endBytes: number;
   records: number;
@@ -68,7 +68,7 @@ class Recovery {
   readonly #chain: readonly ChainLog[];
   readonly #visit: RecordVisitor;
   readonly #reports: LogReport[] = [];
-  /** Set at a bad place that ends the history: logs after it are dropped. */
+  /** Set when an invalid record ends the replay. All later logs are dropped. */
   #ended = false;
 
   constructor(options: RecoveryOptions, chain: readonly ChainLog[], visit: RecordVisitor) {
@@ -105,8 +105,8 @@ class Recovery {
   }
 
   /**
-   * Leaves out a log that comes after the end of the history. It may still show that it was
-   * promised to somebody: the log before it can't say so when the link between them is lost.
+   * Skips a log that follows the end of the replay. A corrupt header is still checked, because it
+   * breaks the link that would otherwise have shown the previous log to be durable.
    */
   #drop(log: ChainLog, index: number, progress: Progress): void {
     const place = damagedHeader(log);
@@ -118,7 +118,7 @@ class Recovery {
     this.#end(log, progress, 'dropped');
   }
 
-  /** Replays up to the first bad place, or, in 'skip-corrupt', past each of them. */
+  /** Replays a log up to its first invalid record or, in 'skip-corrupt' mode, past each one. */
   #readLog(log: ChainLog, index: number, progress: Progress): void {
     let place = this.#replayFrom(log, headerBytes(log), progress);
     if (place === undefined) return;
@@ -138,7 +138,7 @@ class Recovery {
     }
   }
 
-  /** Replays whole records; returns the place that stopped it, if one did. */
+  /** Replays valid records from `offset`. Returns the invalid record that stopped it, if any. */
   #replayFrom(log: ChainLog, offset: number, progress: Progress): BadPlace | undefined {
     const { reader, decreedEndBytes } = log;
     if (offset === 0 || reader === undefined) return damagedHeader(log);
@@ -152,7 +152,7 @@ class Recovery {
     return replayed.bad;
   }
 
-  /** How much of the log anybody saw durable: later records in it, or the next log. */
+  /** Returns the length of the log that later records or logs prove to have been durable. */
   #promisedBytes(log: ChainLog, index: number, rest: Survey): number {
     const decreed = log.decreedEndBytes ?? 0;
     if (decreed <= rest.promisedBytes) return rest.promisedBytes;
@@ -160,7 +160,7 @@ class Recovery {
     return isProven ? decreed : rest.promisedBytes;
   }
 
-  /** @throws FERRIS_CORRUPTION where the mode doesn't allow the bad place */
+  /** Handles an invalid record. @throws FERRIS_CORRUPTION if the mode does not tolerate it */
   #meet(log: ChainLog, place: BadPlace, promisedBytes: number, progress: Progress): void {
     const { mode } = this.#options;
     const { offset, reason } = place;
@@ -192,7 +192,7 @@ class Recovery {
     this.#trace?.({ type: 'wal.replay.end', log: fileNumber, endBytes, records, verdict });
   }
 
-  /** What survived in a cache is not durable yet, and new writes are about to build on it. */
+  /** Syncs the replayed logs, which may exist only in a cache, before new writes depend on them. */
   #sync(): void {
     const kept = new Set(this.#reports.filter((log) => log.endBytes > 0).map(({ log }) => log));
     if (kept.size === 0) return;
@@ -217,43 +217,43 @@ class Recovery {
 
 function verdictOf(log: ChainLog, progress: Progress): LogVerdict {
   const { bad: first, endBytes } = progress;
-  // A tail has nothing after it: where 'skip-corrupt' went on, there is a hole.
+  // If 'skip-corrupt' replayed records after the invalid one, it was a gap and not a tail.
   if (first !== undefined)
     return first.vouched || endBytes > first.offset ? 'corrupt' : 'torn tail';
   const isWhole = log.decreedEndBytes === undefined || log.reader?.sizeBytes === endBytes;
   return isWhole ? 'whole' : 'ended by decree';
 }
 
-/** The bad place of a log that has no header to trust. */
+/** Represents a missing file or an invalid header as an invalid record at offset 0. */
 function damagedHeader(log: ChainLog): BadPlace {
   const reason = log.reader === undefined ? 'file missing' : 'file header';
   return bad(0, reason, RECORDS_AT, log.damage);
 }
 
-/** Where the records end, if nothing is damaged. */
+/** Returns the offset at which the records of an intact log end. */
 function limitOf(log: ChainLog): number {
   const sizeBytes = log.reader?.sizeBytes ?? 0;
   return Math.min(sizeBytes, log.decreedEndBytes ?? sizeBytes);
 }
 
-/** Where the bytes end that are not just zeros which the file system kept ready. */
+/** Returns the end of the log's contents, excluding preallocated zeros. */
 function contentEnd(log: ChainLog, endBytes: number): number {
   const limit = limitOf(log);
   return endBytes < limit ? Math.min(limit, Math.max(endBytes, log.reader?.zerosAt ?? 0)) : limit;
 }
 
-/** Where the records begin; 0 when there is no header to trust. */
+/** Returns the offset of the first record, or 0 if the header is invalid. */
 function headerBytes(log: ChainLog): number {
   return log.damage === undefined ? RECORDS_AT : 0;
 }
 
-/** What the log says after a bad place. */
+/** Surveys the part of the log after an invalid record. */
 function surveyAfter(log: ChainLog, place: BadPlace): Survey {
   const nothing = { promisedBytes: 0, records: 0 };
   return log.reader?.survey(place.resumeOffset, limitOf(log)) ?? nothing;
 }
 
-/** True when a record of this log saw its header durable. */
+/** Returns true if a record in this log shows that the log's header was durable. */
 function provesItsHeader(log: ChainLog): boolean {
   return log.reader !== undefined && log.reader.survey(RECORDS_AT).promisedBytes >= RECORDS_AT;
 }

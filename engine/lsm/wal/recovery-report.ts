@@ -1,10 +1,10 @@
-// What recovery may do, what it says that it did, and how it refuses.
+// Recovery modes, the recovery report, and the error for a log that cannot be recovered.
 
 import { FerrisError } from '../../base/errors.ts';
 import type { LogVerdict } from '../../trace/events.ts';
 import type { BadPlace } from './reader.ts';
 
-/** What to do about bytes that are no record. */
+/** Policies for handling invalid log records, with their descriptions. */
 export const RECOVERY_MODES = {
   'tolerate-torn-tail': 'A torn tail ends the log; damage to durable bytes is an error.',
   absolute: 'Any bytes that are no record are an error.',
@@ -14,7 +14,7 @@ export const RECOVERY_MODES = {
 
 export type RecoveryMode = keyof typeof RECOVERY_MODES;
 
-/** The modes alone: a program that doesn't ask what they do need not load it. */
+/** The mode names on their own, so that bundles can omit the descriptions. */
 export const RECOVERY_MODE_NAMES: readonly RecoveryMode[] = [
   'tolerate-torn-tail',
   'absolute',
@@ -22,42 +22,42 @@ export const RECOVERY_MODE_NAMES: readonly RecoveryMode[] = [
   'skip-corrupt',
 ];
 
-/** What recovery found in one log. */
+/** The recovery results for one log. */
 export interface LogReport {
   readonly log: number;
   readonly fileName: string;
   readonly sizeBytes: number;
-  /** Offset after the last record that was replayed; 0 when the log gave nothing at all. */
+  /** Offset after the last replayed record, or 0 if the log was not used at all. */
   readonly endBytes: number;
-  /** Records that were replayed. */
+  /** Number of records replayed. */
   readonly records: number;
   readonly verdict: LogVerdict;
-  /** The first bad place. `vouched`: what was there had been durable, or its checksums are right. */
+  /** The first invalid record. `vouched` means that it had been durable or has valid checksums. */
   readonly bad?: Pick<BadPlace, 'offset' | 'reason'> & { readonly vouched: boolean };
-  /** Whole records that were not replayed, because of what is before them. */
+  /** Number of valid records that were not replayed because of an earlier invalid one. */
   readonly droppedRecords: number;
-  /** All bytes, readable or not, that were not replayed. Decreed debris doesn't count. */
+  /** Number of bytes not replayed, readable or not. Excludes bytes after the declared end. */
   readonly droppedBytes: number;
 }
 
-/** What recovery did. */
+/** The results of a recovery. */
 export interface RecoveryReport {
   readonly mode: RecoveryMode;
   /** Oldest first. */
   readonly logs: readonly LogReport[];
   readonly records: number;
-  /** True when bytes were dropped now, promised or not. */
+  /** True if this recovery dropped any bytes, whether or not they had been durable. */
   readonly lossy: boolean;
-  /** True when something was lost that no power cut can explain: see `LogReport.bad`. */
+  /** True if data was lost that a power failure cannot explain; see `LogReport.bad`. */
   readonly vouchedLoss: boolean;
-  /** The last log that counts and where it ended: the links of the next log. 0 and 0 if none. */
+  /** The last log that was used, or 0. The next log's header links to it and `lastEndBytes`. */
   readonly lastLog: number;
   readonly lastEndBytes: number;
 }
 
 const SALVAGE = `Restore a copy, or open with recovery mode 'point-in-time' to keep what is before it, or 'skip-corrupt' to keep all that can be read`;
 
-/** The error of a mode that doesn't allow this bad place. */
+/** Builds the error for an invalid record that the recovery mode does not tolerate. */
 export function recoveryRefused(fileName: string, place: BadPlace, vouched: boolean): FerrisError {
   const { offset: offsetBytes, reason, cause } = place;
   const what = `${fileName} holds no record at byte ${offsetBytes} (${reason})`;

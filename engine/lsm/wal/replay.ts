@@ -1,7 +1,7 @@
-// Replaying one log: its records in order, up to its end or to the first bad place.
+// Replays the records of one log, up to its end or its first invalid record.
 //
-// Why the bytes there are no record is decided by one number, the *promise*: how many
-// bytes of this log somebody saw durable.
+// One number distinguishes a torn tail from corruption: the *promise*, which is the length of the
+// log that later records show to have been durable.
 //
 //    64                                bad                            size
 //    |== record ==|== record ==|== rec ##########|== record ==|
@@ -10,14 +10,15 @@
 //                 ^                                     |
 //                 +------------- durable ---------------+   not vouched: a torn tail
 //
-// 1. A bad place below the promise is corruption: those bytes had reached the disk.
-// 2. At or above it, it is a torn tail, whatever follows: nobody was told that those
-//    bytes were safe, and a power cut may keep later sectors and lose earlier ones.
-// 3. A payload with a right checksum that its reader refuses is corruption without
-//    any promise: a power cut doesn't make right checksums.
-// 4. Zeros alone, from the end of a record to the end of the file, are no bad place but the
-//    end of the log (env/files.ts, rule 9). One other byte, of a record that is torn, makes
-//    all of it a bad place. Where something else says that there was more, it is one too.
+// 1. An invalid record below the promise is corruption, because those bytes had reached the disk.
+// 2. At or above the promise it is a torn tail, regardless of what follows. Nothing shows that
+//    those bytes were durable, and a power failure can keep later sectors while losing earlier
+//    ones.
+// 3. A payload that has a valid checksum but is rejected by the visitor is always corruption,
+//    because a power failure does not produce valid checksums.
+// 4. Zeros from the end of a record to the end of the file mark the end of the log (env/files.ts,
+//    rule 9). They count as an invalid record if any other byte follows, such as part of a torn
+//    record, or if a later log declares that this one was longer.
 
 import { type FerrisError, isFerrisError } from '../../base/errors.ts';
 import type { Files } from '../../env/files.ts';
@@ -25,21 +26,21 @@ import type { FileFormat, HeaderValues } from '../../env/header.ts';
 import { RECORDS_AT } from './format.ts';
 import { type BadPlace, bad, LogReader, type LogRecord } from './reader.ts';
 
-/** Where a record was found. */
+/** The position of a record. */
 export interface RecordPlace {
   readonly log: number;
   readonly offset: number;
-  /** Frame and payload together. */
+  /** Combined size of the frame and the payload. */
   readonly size: number;
 }
 
 /**
- * Given each payload in order, as a view that holds during the call. It may refuse one by
- * throwing FERRIS_CORRUPTION, and must then have done nothing with it.
+ * Receives each payload in order, as a view that is valid during the call. It can reject a payload
+ * by throwing FERRIS_CORRUPTION, provided that it has applied none of it.
  */
 export type RecordVisitor = (payload: Uint8Array, place: RecordPlace) => void;
 
-/** How far a log could be read. */
+/** The result of replaying records. */
 export interface Replayed {
   /** Offset after the last record. */
   readonly endBytes: number;
@@ -47,7 +48,7 @@ export interface Replayed {
   readonly bad?: BadPlace;
 }
 
-/** Visits records from `offset` up to `limit`, or up to the first bad place. */
+/** Visits records from `offset` up to `limit` or the first invalid record. */
 export function replayRecords(
   reader: LogReader,
   offset: number,
@@ -70,7 +71,7 @@ export function replayRecords(
   }
 }
 
-/** The error with which the visitor refused the record, if it did. */
+/** Visits a record, and returns the visitor's error if it rejects the payload. */
 function visited(log: number, record: LogRecord, visit: RecordVisitor): FerrisError | undefined {
   try {
     visit(record.payload, { log, offset: record.offset, size: record.size });
@@ -81,19 +82,19 @@ function visited(log: number, record: LogRecord, visit: RecordVisitor): FerrisEr
   return undefined;
 }
 
-/** A log that stands alone, and what was found in it. */
+/** The result of reading a standalone log. */
 export interface SingleLog {
-  /** Undefined when the header itself is damaged. */
+  /** Undefined if the header is corrupt. */
   readonly header: HeaderValues | undefined;
   readonly sizeBytes: number;
   readonly endBytes: number;
   readonly records: number;
-  /** `vouched`: these bytes had been durable, so this is corruption and no torn tail. */
+  /** `vouched` means that the bytes had been durable, so this is corruption, not a torn tail. */
   readonly bad?: BadPlace & { readonly vouched: boolean };
 }
 
 /**
- * Reads one log that no other vouches for, as a manifest is. It syncs nothing.
+ * Reads a log that is not part of a chain, such as a manifest. Does not sync it.
  * @throws FERRIS_NOT_FOUND, FERRIS_IO, FERRIS_UNSUPPORTED
  */
 export function readLog(
@@ -122,7 +123,7 @@ function judged(reader: LogReader, place: BadPlace): BadPlace & { vouched: boole
   return { ...place, vouched: isVouched(place, reader.survey(place.resumeOffset).promisedBytes) };
 }
 
-/** True when bytes at a bad place had been durable, so that no power cut explains them. */
+/** Returns true if a power failure cannot explain the invalid record, so it is corruption. */
 export function isVouched(place: BadPlace, promisedBytes: number): boolean {
   return place.reason === 'payload refused' || promisedBytes > place.offset;
 }

@@ -1,19 +1,18 @@
-// Writing a log: records are framed in one buffer and appended in one call.
+// The log writer, which frames records in one buffer and appends them in one call.
 //
 //    payloads  ->  | frame | payload | frame | payload |  ->  file.append
 //
-// 1. A group of records is one append: either all of it is in the file or none is,
-//    as far as the file tells (after a power cut any part may be missing).
-// 2. An append that failed and left the file as it was has not happened: the log is
-//    whole, and the same call may be tried again. If the file grew all the same,
-//    there is debris at the end and no record may follow it.
-// 3. A failed sync ends the log. After an fsync that failed, an operating system may
-//    mark the unwritten pages clean and drop them; the next fsync then succeeds and
-//    proves nothing (PostgreSQL met this in 2018: "fsyncgate"). So the writer refuses
-//    to go on. What the log held is still in the memtable: flush it and begin a new
-//    log, or reopen and recover what the disk really has.
-// 4. The caller syncs the log before it creates the next one: the next one's header
-//    says where this one ended, and readers take that as a promise.
+// 1. A group of records is a single append, so the running process sees all of it or none of it.
+//    After a power failure, any part of it can be missing.
+// 2. A failed append that leaves the file unchanged can be retried. If the file grew, it ends with
+//    a partial record, and no further record may be appended.
+// 3. A failed sync is fatal for the log. After a failed fsync, the operating system may mark the
+//    unwritten pages clean and drop them, so a later fsync succeeds without writing them
+//    (PostgreSQL's "fsyncgate" of 2018). The writer therefore rejects all further appends and
+//    syncs. The data is still in the memtable: flush it and start a new log, or reopen the database
+//    to recover what is on disk.
+// 4. The caller must sync a log before creating the next one, because the next header declares
+//    where this log ended, and recovery trusts it.
 
 import { crc32 } from '../../base/crc32.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
@@ -24,19 +23,19 @@ import { discard, syncFile, syncNames } from '../../env/sync.ts';
 import type { Trace } from '../../trace/events.ts';
 import { FRAME_BYTES, frameCrc, LOG_BYTES_MAX, RecordFrame, recordSeed } from './format.ts';
 
-/** What a new log is called and where it stands in the chain of logs. */
+/** The name of a new log and its position in the chain of logs. */
 export interface NewLog {
   readonly format: FileFormat;
   readonly fileName: string;
   readonly fileNumber: number;
   readonly createdMs: number;
-  /** First link of the header; for a write-ahead log the number of the log before, or 0. */
+  /** The header's first link. For a write-ahead log, the previous log's file number, or 0. */
   readonly previousLog: number;
-  /** Second link; for a write-ahead log the offset at which the log before ended, or 0. */
+  /** The header's second link. For a write-ahead log, the previous log's end offset, or 0. */
   readonly previousEndBytes: number;
 }
 
-/** A buffer that a large group made larger than this is given back afterwards. */
+/** A scratch buffer that grows beyond this size is released after the write. */
 const SCRATCH_KEPT_BYTES_MAX = 1 << 20;
 const SCRATCH_BYTES = 1 << 14;
 
@@ -53,10 +52,10 @@ export class LogWriter {
   #broken: FerrisError | undefined;
 
   /**
-   * Makes the file, writes its header, and asks that both it and its name become durable.
-   * Give a `trace` for a write-ahead log only: a manifest has events of its own.
-   * @throws FERRIS_EXISTS, FERRIS_NO_SPACE (there is no file), FERRIS_IO (there may be one, and its
-   *   header may count: the log before it must not grow)
+   * Creates the file, writes its header, and syncs the file and the directory. Pass `trace` only
+   * for a write-ahead log, because the manifest emits its own events.
+   * @throws FERRIS_EXISTS, FERRIS_NO_SPACE (no file is left), FERRIS_IO (a valid header may exist,
+   *   so the previous log must not be appended to)
    */
   static create(files: Files, log: NewLog, trace?: Trace): LogWriter {
     const { fileNumber, createdMs, previousLog, previousEndBytes } = log;
@@ -87,25 +86,26 @@ export class LogWriter {
     return this.#file.name;
   }
 
-  /** Bytes of the log, header included: where the next record begins. */
+  /** Size of the log including its header, which is also the offset of the next record. */
   get size(): number {
     return this.#size;
   }
 
-  /** How much of the log is known to survive a power cut. */
+  /** The length of the log that is known to survive a power failure. */
   get durableBytes(): number {
     return this.#file.durableBytes;
   }
 
-  /** How much of the log a `sync` has asked for. */
+  /** The length of the log for which a sync has been requested. */
   get syncRequestedBytes(): number {
     return this.#syncRequestedBytes;
   }
 
   /**
-   * Appends one record; returns the offset of its end. It copies the payload. `lazily`: it may
-   * reach the file when the running task ends; see `File.append`.
-   * @throws FERRIS_NO_SPACE, FERRIS_IO: the record isn't in the log; FERRIS_TOO_LARGE: begin a new log
+   * Appends a copy of the payload as one record, and returns the record's end offset.
+   * @param lazily allows the write to be buffered until the current task ends; see `File.append`
+   * @throws FERRIS_NO_SPACE, FERRIS_IO (the record was not logged); FERRIS_TOO_LARGE (start a new
+   *   log)
    */
   append(payload: Uint8Array, lazily?: boolean): number {
     this.#begin(FRAME_BYTES + payload.length);
@@ -113,7 +113,7 @@ export class LogWriter {
     return this.#write(lazily);
   }
 
-  /** Appends the records of a group in one write: all or none. Errors are those of `append`. */
+  /** Appends a group of records in one write, all or none. Throws the same errors as `append`. */
   appendAll(payloads: readonly Uint8Array[], lazily?: boolean): number {
     let bytes = 0;
     for (const payload of payloads) bytes += FRAME_BYTES + payload.length;
@@ -123,9 +123,9 @@ export class LogWriter {
   }
 
   /**
-   * Asks that all records so far become durable; `durableBytes` says when they are.
-   * Does nothing when the last sync asked for all of them already.
-   * @throws FERRIS_IO: the log is at its end, see (3) above
+   * Requests a sync of all records so far. `durableBytes` advances when it completes. Does nothing
+   * if no record was appended since the last request.
+   * @throws FERRIS_IO, after which the log is unusable (3)
    */
   sync(): void {
     this.#refuseIfBroken();
@@ -140,7 +140,7 @@ export class LogWriter {
     this.#trace?.({ type: 'wal.sync', log: this.fileNumber, size: this.#size });
   }
 
-  /** Gives the file handle back; it syncs nothing. */
+  /** Closes the file without syncing it. */
   close(): void {
     this.#file.close();
   }
@@ -186,7 +186,7 @@ export class LogWriter {
     return this.#size;
   }
 
-  /** One event a record, read back from the frames just written. */
+  /** Emits one event per record, using the frames that are still in the scratch buffer. */
   #tell(trace: Trace, offset: number): void {
     const log = this.fileNumber;
     for (let at = 0; at < this.#filledBytes; ) {
@@ -201,7 +201,7 @@ export class LogWriter {
     if (this.#broken !== undefined) throw this.#broken;
   }
 
-  /** From now on every call is refused; the failed call itself throws its own error. */
+  /** Makes all later appends and syncs fail. The failing call itself throws the original error. */
   #break(what: string, cause: unknown): void {
     const message = `${this.fileName} ${what}; reopen the database, or flush and begin a new log`;
     this.#broken = new FerrisError('FERRIS_IO', message, { file: this.fileName }, cause);
