@@ -52,7 +52,7 @@ import { both } from '../src/figures/tree/b-tree/scenario.ts';
 import { chooseBlocks } from '../src/figures/tree/bloom/choose-blocks.ts';
 import { bloom, reachOnePercent } from '../src/figures/tree/bloom/scenario.ts';
 import { blocks } from '../src/figures/tree/bloom/tables.ts';
-import { keeper } from '../src/figures/tree/compaction/keeper-scenario.ts';
+import { keeper } from '../src/figures/tree/compaction/retention-scenario.ts';
 import { oneTree } from '../src/figures/tree/compaction/one-tree.ts';
 import { beatThePicker } from '../src/figures/tree/compaction/picker-scenario.ts';
 import { compaction } from '../src/figures/tree/compaction/scenario.ts';

@@ -28,7 +28,7 @@ import { validation } from '../figures/transactions/serializable/scenario.ts';
 import { both } from '../figures/tree/b-tree/scenario.ts';
 import { bloom } from '../figures/tree/bloom/scenario.ts';
 import { blocks } from '../figures/tree/bloom/tables.ts';
-import { keeper } from '../figures/tree/compaction/keeper-scenario.ts';
+import { keeper } from '../figures/tree/compaction/retention-scenario.ts';
 import { damage } from '../figures/tree/manifest/damage.ts';
 import { manifest } from '../figures/tree/manifest/scenario.ts';
 import { memtable } from '../figures/tree/memtable/scenario.ts';

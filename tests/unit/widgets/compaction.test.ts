@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../engine/index.ts';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { RETENTION_KEYS, keeper } from '../../../src/figures/tree/compaction/keeper-scenario.ts';
-import { judge } from '../../../src/figures/tree/compaction/keeper-why.ts';
-import type { RetentionAction } from '../../../src/figures/tree/compaction/keeper-world.ts';
+import { RETENTION_KEYS, keeper } from '../../../src/figures/tree/compaction/retention-scenario.ts';
+import { judge } from '../../../src/figures/tree/compaction/retention-model.ts';
+import type { RetentionAction } from '../../../src/figures/tree/compaction/retention-world.ts';
 import { oneTree } from '../../../src/figures/tree/compaction/one-tree.ts';
 import {
   beatsThePicker,

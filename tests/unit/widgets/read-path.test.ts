@@ -26,7 +26,7 @@ import {
   type MergeAction,
   RUNS,
 } from '../../../src/figures/tree/read-path/merge-world.ts';
-import { layoutLevels, placeOfKey } from '../../../src/figures/tree/read-path/race-layout.ts';
+import { layoutLevels, placeOfKey } from '../../../src/figures/tree/read-path/layout.ts';
 import { blockCache, KEYS, readPath } from '../../../src/figures/tree/read-path/scenario.ts';
 import { readsByBits, readsByCache } from '../../../src/figures/tree/read-path/sweeps.ts';
 import {

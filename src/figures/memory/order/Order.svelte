@@ -2,8 +2,8 @@
 // The order figure, which compares lookups and range scans in a hash table and a sorted list.
 import Buckets from '../../../marks/Buckets.svelte';
 import Figure from '../../../player/Figure.svelte';
-import Asking from './Asking.svelte';
 import Costs from './Costs.svelte';
+import RequestForms from './RequestForms.svelte';
 import SortedList from './SortedList.svelte';
 import { order } from './scenario.ts';
 </script>
@@ -18,7 +18,7 @@ import { order } from './scenario.ts';
   {#snippet stage(player)}
     {@const { hash, efforts } = player.state}
     <div class="stage">
-      <Asking {player} />
+      <RequestForms {player} />
       <div class="sides">
         <section>
           <p class="name">Hash table</p>

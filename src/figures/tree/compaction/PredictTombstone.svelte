@@ -4,8 +4,8 @@
 import Prediction from '../../../exercise/Prediction.svelte';
 import { run, scriptOf } from '../../../player/history.ts';
 import { showRun } from '../../../sweep/show-run.ts';
-import { keeper } from './keeper-scenario.ts';
-import type { RetentionAction } from './keeper-world.ts';
+import { keeper } from './retention-scenario.ts';
+import type { RetentionAction } from './retention-world.ts';
 
 const steps: readonly RetentionAction[] = [
   { do: 'put', key: 'a' },

@@ -10,7 +10,7 @@ await prepare(readPath);
 import Figure, { type Brought } from '../../../player/Figure.svelte';
 import Lazy from '../../../player/Lazy.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
-import RaceStage from './RaceStage.svelte';
+import ReadPathStage from './ReadPathStage.svelte';
 
 interface Props extends Brought<PlayerOf<typeof readPath>> {
   open?: boolean;
@@ -32,7 +32,7 @@ let {
   actions={open ? 'row' : 'none'}
 >
   {#snippet stage(player)}
-    <RaceStage {player} {open} />
+    <ReadPathStage {player} {open} />
   {/snippet}
 </Figure>
 

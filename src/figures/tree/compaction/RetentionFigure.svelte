@@ -1,8 +1,8 @@
 <script lang="ts">
 // The retention figure, which shows the entries that a compaction keeps and drops.
 import Figure from '../../../player/Figure.svelte';
-import KeeperStage from './KeeperStage.svelte';
-import { keeper } from './keeper-scenario.ts';
+import RetentionStage from './RetentionStage.svelte';
+import { keeper } from './retention-scenario.ts';
 </script>
 
 <Figure
@@ -13,6 +13,6 @@ import { keeper } from './keeper-scenario.ts';
   source={false}
 >
   {#snippet stage(player)}
-    <KeeperStage state={player.state} />
+    <RetentionStage state={player.state} />
   {/snippet}
 </Figure>

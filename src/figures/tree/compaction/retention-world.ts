@@ -20,7 +20,7 @@ import {
   NO_LEVELS,
   projectLevels,
 } from '../../../projections/levels.ts';
-import { type Judged, judge, type KeyEntry } from './keeper-why.ts';
+import { type Judged, judge, type KeyEntry } from './retention-model.ts';
 
 export type RetentionAction =
   | { readonly do: 'put' | 'delete'; readonly key: string }

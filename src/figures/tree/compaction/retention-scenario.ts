@@ -4,8 +4,8 @@
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
 import type { Mark, Offer, Scenario } from '../../../player/scenario.ts';
-import type { Judged, KeyEntry } from './keeper-why.ts';
-import { type RetentionAction, type RetentionEvent, RetentionWorld } from './keeper-world.ts';
+import type { Judged, KeyEntry } from './retention-model.ts';
+import { type RetentionAction, type RetentionEvent, RetentionWorld } from './retention-world.ts';
 
 export const RETENTION_KEYS = ['a', 'b', 'c', 'd'] as const;
 

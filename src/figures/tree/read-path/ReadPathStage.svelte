@@ -3,8 +3,8 @@
 // through them.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { cachedKeys } from '../../../projections/cache.ts';
+import { layoutLevels, placeOfKey, sumsOf } from './layout.ts';
 import type { AskedPlace } from './projection.ts';
-import { layoutLevels, placeOfKey, sumsOf } from './race-layout.ts';
 import type { readPath } from './scenario.ts';
 import type { ReadAction } from './world.ts';
 

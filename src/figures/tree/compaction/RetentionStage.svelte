@@ -1,7 +1,7 @@
 <script lang="ts">
 // The stage of the retention figure: a table with a column per key and a row per entry, newest
 // first. Each snapshot is a line that separates two groups of versions.
-import { RETENTION_KEYS, type RetentionEntry, type RetentionState } from './keeper-scenario.ts';
+import { RETENTION_KEYS, type RetentionEntry, type RetentionState } from './retention-scenario.ts';
 
 let { state }: { state: RetentionState } = $props();
 
