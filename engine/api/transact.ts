@@ -1,20 +1,20 @@
-// `db.transact`: run a function, commit what it wrote, and run it again when others were first.
+// `db.transact`: runs a function, commits its writes, and retries after a conflict.
 //
-//     run fn(tx) --> commit --> committed ---------------------> resolve with what fn returned
+//     run fn(tx) --> commit --> committed ---------------------> resolve with fn's result
 //         ^             |
-//         '-- pause <-- conflict: what it read has changed
+//         '-- pause <-- conflict: data that it read has changed
 //
-// 1. What fn throws ends it: nothing is written, and it isn't tried again.
-// 2. Only a conflict is tried again. After any other error of the commit nobody knows here whether
-//    it was made, so the caller is told.
-// 3. It settles, whatever fn does: after `ageMsMax` it ends, though fn may still be running.
+// 1. If fn throws, nothing is written and the transaction is not retried.
+// 2. Only conflicts are retried. After any other commit error the transaction may have been
+//    committed, so the error goes to the caller.
+// 3. The promise always settles: it rejects after `ageMsMax` even if fn is still running.
 
 import { show } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { Xoshiro } from '../base/xoshiro.ts';
 import type { UserMerge } from '../lsm/operators.ts';
 import { SYNC_MODES, type SyncMode } from '../lsm/options.ts';
-import { Retries, type RetryLimits } from '../txn/retries.ts';
+import { DEFAULT_RETRY_LIMITS, Retries, type RetryLimits } from '../txn/retries.ts';
 import { ISOLATIONS, type Isolation } from '../txn/transaction-state.ts';
 import type { Backend } from './backend.ts';
 import type { Clock } from './clock.ts';
@@ -22,24 +22,31 @@ import { type Encoding, isThenable } from './encoding.ts';
 import { checkSignal } from './entry-scan.ts';
 import { sleep } from './scheduling.ts';
 import { type Committed, Transaction } from './transaction.ts';
-import { Age } from './transaction-age.ts';
+import { AgeTimer } from './transaction-age.ts';
 import { Attempt, type AttemptLimits } from './transaction-attempt.ts';
 import { Nesting } from './transaction-nesting.ts';
 import { warnOnce } from './warnings.ts';
 
-/** How a transaction is run. */
+/** The options of `transact`. */
 export interface TransactOptions extends Partial<AttemptLimits>, Partial<RetryLimits> {
-  /** What it may see of others, and they of it. Default 'serializable': as if one ran after the other. */
+  /**
+   * The isolation level. Default 'serializable': transactions behave as if they ran one at a time.
+   */
   readonly isolation?: Isolation | undefined;
-  /** When the promise resolves; see `SyncMode`. With 'full', what was read is durable too. Default: the database's own. */
+  /**
+   * Determines when the promise resolves; see `SyncMode`. With 'full', the data that was read is
+   * durable too. Defaults to the database's mode.
+   */
   readonly sync?: SyncMode | undefined;
-  /** Ends it when it is aborted, unless it is committed: rejects with the signal's reason. */
+  /**
+   * Aborts the transaction unless it has committed. The promise rejects with the signal's reason.
+   */
   readonly signal?: AbortSignal | undefined;
-  /** Decides how long the pauses between tries are. Default: chance. */
+  /** Seed for the retry backoff jitter. Random by default. */
   readonly seed?: number | undefined;
 }
 
-/** What a transaction runs on. */
+/** The database that a transaction runs on. */
 export interface TransactionHome<D extends Encoding> {
   readonly backend: Backend;
   readonly encoding: D;
@@ -47,14 +54,13 @@ export interface TransactionHome<D extends Encoding> {
   readonly merge: UserMerge | undefined;
 }
 
-/** The limits that FoundationDB's users know, and how long to go on trying. */
+/** The default limits. Those on time and size are FoundationDB's. */
 const LIMITS: AttemptLimits & RetryLimits = {
   ageMsMax: 5_000,
   bytesMax: 10_000_000,
   keyBytesMax: 10_000,
   valueBytesMax: 100_000,
-  triesMax: 100,
-  retryMsMax: 10_000,
+  ...DEFAULT_RETRY_LIMITS,
 };
 
 /** See `Database.transact`. */
@@ -81,23 +87,25 @@ export async function transact<T, D extends Encoding>(
   let retries: Retries | undefined;
   for (;;) {
     const attempt = new Attempt(home.backend, isolation, limits, home.merge);
-    const then: ((committed: Committed) => void)[] = [];
-    const tx = new Transaction(attempt, home.encoding, home.clock, then);
+    const callbacks: ((committed: Committed) => void)[] = [];
+    const tx = new Transaction(attempt, home.encoding, home.clock, callbacks);
     let result: T;
     try {
-      result = await within(attempt, signal, () => Nesting.run(home.backend, () => run(tx)));
+      result = await runWithinLimits(attempt, signal, () =>
+        Nesting.run(home.backend, () => run(tx)),
+      );
     } catch (error) {
       attempt.abandon();
       throw error;
     }
-    const answer = await attempt.commit(sync);
-    if (answer.conflict === undefined) {
-      for (const call of then) callLater(call, { versionstamp: answer.versionstamp });
+    const { conflict, versionstamp } = await attempt.commit(sync);
+    if (conflict === undefined) {
+      for (const callback of callbacks) callLater(callback, { versionstamp });
       return result;
     }
     retries ??= new Retries(limits, new Xoshiro(options.seed ?? startedMs * 1000), startedMs);
     const pauseMs = retries.pauseMs(performance.now());
-    if (pauseMs === undefined) throw givenUp(retries.tries, answer.conflict);
+    if (pauseMs === undefined) throw tooManyConflicts(retries.tries, conflict);
     if (pauseMs > 0) await sleep(pauseMs);
     signal?.throwIfAborted();
   }
@@ -123,8 +131,10 @@ function limitsOf(options: TransactOptions): AttemptLimits & RetryLimits {
   return limits;
 }
 
-/** What `run` gives, unless it takes too long or is aborted first. The attempt ends at once when it has. */
-function within<T>(
+/**
+ * Runs the function under the age limit and the signal, and ends the attempt as soon as it settles.
+ */
+function runWithinLimits<T>(
   attempt: Attempt,
   signal: AbortSignal | undefined,
   run: () => T | PromiseLike<T>,
@@ -132,14 +142,14 @@ function within<T>(
   const { ageMsMax } = attempt.limits;
   return new Promise((resolve, reject) => {
     const aborted = (): void => settle(() => reject(signal?.reason));
-    const age = new Age(ageMsMax, () => settle(() => reject(tooOld(ageMsMax))));
-    attempt.whenBeginning = (begun) => void age.waitFor(begun);
+    const age = new AgeTimer(ageMsMax, () => settle(() => reject(tooOld(ageMsMax))));
+    attempt.onBeginning = (begun) => void age.pauseUntil(begun);
     signal?.addEventListener('abort', aborted);
-    const settle = (how: () => void): void => {
+    const settle = (finish: () => void): void => {
       age.end();
       signal?.removeEventListener('abort', aborted);
       attempt.end();
-      how();
+      finish();
     };
     try {
       const result = run();
@@ -155,20 +165,22 @@ function within<T>(
   });
 }
 
-/** An error in what was to happen after the commit is the program's own: the commit stands. */
+/**
+ * Defers an `onCommit` callback, so that its exception cannot make a committed transaction fail.
+ */
 function callLater<T>(call: (value: T) => void, value: T): void {
   queueMicrotask(() => call(value));
 }
 
 function tooOld(ageMsMax: number): FerrisError {
-  const message = `a transaction took longer than ${ageMsMax} ms; do less in it, and wait for others outside of it, or raise ageMsMax (except on a cluster)`;
+  const message = `a transaction took longer than ${ageMsMax} ms; shorten it, move slow calls outside it, or raise ageMsMax (except on a cluster)`;
   return new FerrisError('FERRIS_TOO_OLD', message);
 }
 
-function givenUp(tries: number, key: Uint8Array): FerrisError {
+function tooManyConflicts(tries: number, key: Uint8Array): FerrisError {
   const message =
-    `tried ${tries} times, and each time others had written what was read, the last time ${show(key)};` +
-    ' try again later, read less, or use add and its kind (does the function itself write past its tx?)';
+    `transaction aborted after ${tries} ${tries === 1 ? 'conflict' : 'conflicts'} (last on key ${show(key)});` +
+    ' retry later, read fewer keys, or use an atomic operation such as add(), and check that the function writes only through tx';
   return new FerrisError('FERRIS_CONFLICT', message);
 }
 

@@ -1,28 +1,28 @@
-// How old a transaction may become.
+// The timer that enforces a transaction's `ageMsMax`.
 //
-//     run fn ───── first read ─ ─ the database begins it ─ ─ ───── ... ───> over
-//          counts              doesn't: nothing is read yet         counts
+//     run fn ───── first read ─ ─ waiting for a read version ─ ─ ───── ... ───> expired
+//           counts                 paused: nothing is read yet        counts
 
-export class Age {
-  readonly #over: () => void;
+export class AgeTimer {
+  readonly #onExpired: () => void;
   #leftMs: number;
   #sinceMs = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #hasEnded = false;
 
-  /** @param over called once, when `ageMs` have gone by */
-  constructor(ageMs: number, over: () => void) {
+  /** @param onExpired called once, when `ageMs` have elapsed */
+  constructor(ageMs: number, onExpired: () => void) {
     this.#leftMs = ageMs;
-    this.#over = over;
-    this.#count();
+    this.#onExpired = onExpired;
+    this.#start();
   }
 
-  /** It stands still until this settles. */
-  async waitFor(begun: Promise<unknown>): Promise<void> {
+  /** Pauses the timer until `begun` settles. */
+  async pauseUntil(begun: Promise<unknown>): Promise<void> {
     clearTimeout(this.#timer);
     this.#leftMs -= performance.now() - this.#sinceMs;
-    await begun.catch(() => {}); // whoever reads is told
-    if (!this.#hasEnded) this.#count();
+    await begun.catch(() => {}); // the read reports the error
+    if (!this.#hasEnded) this.#start();
   }
 
   end(): void {
@@ -30,11 +30,11 @@ export class Age {
     clearTimeout(this.#timer);
   }
 
-  #count(): void {
+  #start(): void {
     this.#sinceMs = performance.now();
-    this.#timer = setTimeout(this.#over, Math.min(this.#leftMs, TIMER_MS_MAX));
+    this.#timer = setTimeout(this.#onExpired, Math.min(this.#leftMs, TIMER_MS_MAX));
   }
 }
 
-/** Node fires at once what is set for later than this. */
+/** Node fires a timer immediately if its delay is longer than this. */
 const TIMER_MS_MAX = 2 ** 31 - 1;

@@ -1,34 +1,40 @@
-// One run of a transaction's function: its snapshot, its draft, and the rules of using it.
+// One run of a transaction's function. It connects a `TransactionState` to a backend, and detects
+// misuse of the transaction.
 //
-// 1. The snapshot is taken with the first read, so a transaction that only writes holds none.
-// 2. A read sees the writes that were made before it was asked, even if others follow while it
-//    is on its way.
-// 3. A call that throws leaves the draft unchanged, so the function may catch the error and commit.
+// 1. The snapshot is taken at the first read, so a write-only transaction holds none.
+// 2. A read sees the writes that were made before it started, and none that are made while it is in
+//    flight.
+// 3. A call that throws leaves the state unchanged, so the function may catch the error and commit.
 // 4. A missing `await` aborts the transaction: either a backend read is in flight when the function
 //    returns, or the transaction is used between that return and the commit.
 
 import { FerrisError } from '../base/errors.ts';
-import { type Batch, walkBatch } from '../lsm/batch.ts';
+import { walkBatch } from '../lsm/batch.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
 import type { UserMerge } from '../lsm/operators.ts';
 import type { SyncMode } from '../lsm/options.ts';
 import type { KeyAndValue } from '../txn/own-scan.ts';
-import { readKeySize } from '../txn/read-set.ts';
-import { Draft, type Isolation } from '../txn/transaction-state.ts';
+import { type Isolation, overLimit, TransactionState } from '../txn/transaction-state.ts';
 import type { Backend, CommitAnswer, ScanPage, SnapshotId } from './backend.ts';
 import { later } from './scheduling.ts';
 import { Nesting } from './transaction-nesting.ts';
 import { warnOnce } from './warnings.ts';
 
-/** How much a transaction may do. */
+/** Limits on one attempt of a transaction. */
 export interface AttemptLimits {
-  /** Milliseconds that its function may take, once the database has begun it. Default 5,000. On a cluster, reads expire after 5,000 regardless. */
+  /**
+   * The maximum run time of the function in milliseconds, not counting the wait for a read version.
+   * Default 5,000. On a cluster, reads expire after 5,000 regardless.
+   */
   readonly ageMsMax: number;
-  /** What it reads and writes, in bytes: keys, values, and the ranges it read. Default 10,000,000. */
+  /**
+   * The maximum total size in bytes of the keys, values and ranges that are read or written.
+   * Default 10,000,000.
+   */
   readonly bytesMax: number;
-  /** A key that it writes or reads, in bytes. Default 10,000. */
+  /** The maximum size in bytes of a key that is read or written. Default 10,000. */
   readonly keyBytesMax: number;
-  /** A value that it writes, in bytes. Default 100,000. */
+  /** The maximum size in bytes of a value that is written. Default 100,000. */
   readonly valueBytesMax: number;
 }
 
@@ -40,12 +46,12 @@ export interface ScanSettings {
 }
 
 export class Attempt {
-  readonly draft: Draft;
-  /** The function that the database was opened with. */
+  readonly state: TransactionState;
+  /** The merge function that the database was opened with. */
   readonly merge: UserMerge | undefined;
   readonly limits: AttemptLimits;
-  /** Told when it waits for a database that isn't on this machine to begin it. */
-  whenBeginning: ((begun: Promise<unknown>) => void) | undefined;
+  /** Called when the transaction starts to wait for a read version from a cluster. */
+  onBeginning: ((begun: Promise<unknown>) => void) | undefined;
   readonly #backend: Backend;
   #snapshot: SnapshotId | undefined;
   /** Backend reads in flight. */
@@ -67,23 +73,20 @@ export class Attempt {
     this.#backend = backend;
     this.limits = limits;
     this.merge = merge;
-    this.draft = new Draft(isolation, merge);
+    this.state = new TransactionState(isolation, merge, limits.bytesMax);
   }
 
-  /** The values of several keys. @param counts whether it is a conflict when others change them */
-  async getMany(keys: readonly Uint8Array[], counts: boolean): Promise<(Uint8Array | undefined)[]> {
+  /** Reads several keys. @param isTracked whether a concurrent write to them is a conflict */
+  async getMany(
+    keys: readonly Uint8Array[],
+    isTracked: boolean,
+  ): Promise<(Uint8Array | undefined)[]> {
     this.assertOpen();
-    const { writes } = this.draft;
-    const owns = keys.map((key) => writes.find(this.checkKey(key)));
-    const asked = keys.filter((_, i) => !owns[i]?.isWhole);
-    if (counts) this.#addReads(asked);
-    const found = asked.length === 0 ? [] : await this.#under(this.#readBelow(asked));
-    let next = 0;
-    return keys.map((key, i) => {
-      const own = owns[i];
-      const value = writes.over(key, own, own?.isWhole ? undefined : found[next++]);
-      return own === undefined ? value : value?.slice();
-    });
+    for (const key of keys) this.checkKey(key);
+    const read = this.state.get(keys, isTracked);
+    const { storedKeys } = read;
+    const stored = storedKeys.length === 0 ? [] : await this.#track(this.#readStored(storedKeys));
+    return read.values(stored);
   }
 
   /**
@@ -93,26 +96,25 @@ export class Attempt {
   async *scan(
     span: KeySpan,
     { reverse, limit, signal }: ScanSettings,
-    counts: boolean,
+    isTracked: boolean,
   ): AsyncGenerator<Iterable<KeyAndValue>, void, void> {
     this.assertOpen();
-    const scan = this.draft.scan(span, reverse, counts);
-    const progress = { remaining: limit };
+    const scan = this.state.scan(span, reverse, limit, isTracked);
     let page: ScanPage | undefined;
     this.#openScans++;
     try {
-      if (limit === 0) {
+      if (scan.isAtLimit) {
         yield []; // keeps the scan open long enough to detect a missing await
         return;
       }
       signal?.throwIfAborted();
-      page = await this.#under(this.#openScan(span, reverse, limit));
+      page = await this.#track(this.#openScan(span, reverse, scan.storedLimit));
       for (;;) {
-        yield this.#take(scan.over(entriesOf(page), !page.more), progress, signal);
-        if (progress.remaining === 0) return;
+        yield this.#whileOpen(scan.merge(entriesOf(page), !page.more), signal);
+        if (scan.isAtLimit) return;
         signal?.throwIfAborted();
         if (page.scan === undefined) return;
-        page = await this.#under(this.#backend.nextPage(page.scan));
+        page = await this.#track(this.#backend.nextPage(page.scan));
       }
     } finally {
       if (page?.scan !== undefined) await this.#backend.closeScan(page.scan);
@@ -120,40 +122,26 @@ export class Attempt {
     }
   }
 
-  /** Yields entries until the scan reaches its limit. */
-  *#take(
+  /** Yields the entries, but throws once the transaction has ended or the signal is aborted. */
+  *#whileOpen(
     entries: Iterable<KeyAndValue>,
-    progress: { remaining: number },
     signal: AbortSignal | undefined,
   ): Generator<KeyAndValue, void, void> {
     for (const entry of entries) {
       this.assertOpen();
       signal?.throwIfAborted();
       yield entry;
-      if (--progress.remaining === 0) return;
     }
-  }
-
-  /** Adds one write to the draft, or nothing if that would exceed `bytesMax`. @throws FERRIS_TOO_LARGE */
-  write(add: (batch: Batch, openEnded: number[]) => void): void {
-    const { batch, openEnded } = this.draft.writes;
-    const { size, count } = batch;
-    add(batch, openEnded);
-    const totalBytes = this.draft.size;
-    if (totalBytes <= this.limits.bytesMax) return;
-    batch.truncate(size, count);
-    if (openEnded.at(-1) === count) openEnded.pop();
-    throw this.#overBytesMax(totalBytes);
   }
 
   /** Makes any write to the span since the transaction's first read a conflict. */
   addReadConflict(span: KeySpan): void {
     this.assertOpen();
     this.#begin();
-    this.draft.addRead(span);
+    this.state.addRead(span);
   }
 
-  /** The function has ended: call it at once, before any read can have its answer. */
+  /** Call this as soon as the function has returned, before any pending read can settle. */
   end(): void {
     this.#isOpen = false;
     this.#isAwaitMissing = this.#reading > 0;
@@ -165,28 +153,28 @@ export class Attempt {
   async commit(sync: SyncMode | undefined): Promise<CommitAnswer> {
     if (this.#strayRead !== undefined && !this.#isAwaitMissing) await this.#settleStrayReads();
     this.#assertAwaited();
-    const { writes, commit, isolation } = this.draft;
+    const { writes, commit, isolation } = this.state;
     if (isolation === 'read committed' && commit.reads.length === 0) this.#release();
     const snapshot = this.#snapshot;
-    this.#snapshot = undefined; // the commit lets go of it
+    this.#snapshot = undefined; // the commit releases it
     const openEnded = writes.openEnded.length > 0 ? writes.openEnded : undefined;
     return this.#backend.commit({ ...commit, snapshot, openEnded }, sync, () =>
       this.#assertAwaited(),
     );
   }
 
-  /** Ends it: nothing was written. */
+  /** Ends the attempt without writing anything. */
   abandon(): void {
     this.#isOpen = false;
     this.#release();
   }
 
-  /** @throws FERRIS_CLOSED when the function has ended */
+  /** @throws FERRIS_CLOSED once the function has returned */
   assertOpen(): void {
     if (this.#isOpen) return;
     this.#isAwaitMissing = true;
     const message =
-      'this transaction has ended; read and write while its function runs, and `await` what it calls';
+      'this transaction has ended; use tx only while its function runs, and `await` every call that uses it';
     throw new FerrisError('FERRIS_CLOSED', message);
   }
 
@@ -194,25 +182,14 @@ export class Attempt {
   checkKey(key: Uint8Array): Uint8Array {
     const { keyBytesMax } = this.limits;
     if (key.length <= keyBytesMax) return key;
-    throw tooLarge(`a key of ${key.length} bytes`, keyBytesMax, 'keyBytesMax');
+    throw overLimit(`a key of ${key.length} bytes`, keyBytesMax, 'keyBytesMax');
   }
 
   /** @throws FERRIS_TOO_LARGE */
   checkValue(value: Uint8Array): Uint8Array {
     const { valueBytesMax } = this.limits;
     if (value.length <= valueBytesMax) return value;
-    throw tooLarge(`a value of ${value.length} bytes`, valueBytesMax, 'valueBytesMax');
-  }
-
-  #addReads(keys: readonly Uint8Array[]): void {
-    let totalBytes = this.draft.size;
-    for (const key of keys) totalBytes += readKeySize(key);
-    if (totalBytes > this.limits.bytesMax) throw this.#overBytesMax(totalBytes);
-    for (const key of keys) this.draft.addReadKey(key);
-  }
-
-  #overBytesMax(totalBytes: number): FerrisError {
-    return tooLarge(`${totalBytes} bytes read and written`, this.limits.bytesMax, 'bytesMax');
+    throw overLimit(`a value of ${value.length} bytes`, valueBytesMax, 'valueBytesMax');
   }
 
   /** Lets the code that awaits a stray read run, to find out whether it uses the transaction. */
@@ -236,21 +213,20 @@ export class Attempt {
   #release(): void {
     const snapshot = this.#snapshot;
     this.#snapshot = undefined;
-    // A database that was closed has let go of it already.
+    // A database that was closed has already released it.
     if (snapshot !== undefined) void this.#backend.releaseSnapshot(snapshot).catch(() => {});
   }
 
-  #readBelow(keys: readonly Uint8Array[]): Promise<(Uint8Array | undefined)[]> {
+  #readStored(keys: readonly Uint8Array[]): Promise<(Uint8Array | undefined)[]> {
     // A snapshot that the first read takes is current, so read committed can use it for that read.
-    const needsLatest = this.draft.isolation === 'read committed' && this.#snapshot !== undefined;
+    const needsLatest = this.state.isolation === 'read committed' && this.#snapshot !== undefined;
     const snapshot = needsLatest ? undefined : this.#begin();
     if (keys.length > 1) return this.#backend.getMany(keys, snapshot);
     return this.#backend.get(keys[0] as Uint8Array, snapshot).then((value) => [value]);
   }
 
-  #openScan(span: KeySpan, reverse: boolean, limit: number): Promise<ScanPage> {
-    const { writes, isolation } = this.draft;
-    const storedLimit = writes.limitBelow(limit);
+  #openScan(span: KeySpan, reverse: boolean, storedLimit: number): Promise<ScanPage> {
+    const { isolation } = this.state;
     const range = {
       gte: span.start,
       lt: span.end,
@@ -266,18 +242,20 @@ export class Attempt {
     if (this.#snapshot === undefined) {
       this.#snapshot = this.#backend.snapshotNow();
       const begun = this.#backend.begun?.(this.#snapshot);
-      if (begun !== undefined) this.whenBeginning?.(begun);
+      if (begun !== undefined) this.onBeginning?.(begun);
     }
     return this.#snapshot;
   }
 
-  /** The same promise; a transaction that is begun by whoever awaits it is a nested one. */
+  /**
+   * Wraps a point read so that a transaction started by the code that awaits it counts as nested.
+   */
   resumed<T>(read: Promise<T>): Promise<T> {
     this.#pendingGets++;
     return Nesting.resume(this.#backend, read, () => this.#pendingGets--);
   }
 
-  async #under<T>(read: Promise<T>): Promise<T> {
+  async #track<T>(read: Promise<T>): Promise<T> {
     this.#reading++;
     try {
       return await read;
@@ -297,9 +275,4 @@ function* entriesOf({ entries }: ScanPage): Generator<KeyAndValue, void, void> {
     const key = entries.subarray(offsets[i], offsets[i + 1]);
     yield [key, entries.subarray(offsets[i + 2], offsets[i + 3])];
   }
-}
-
-function tooLarge(what: string, max: number, option: string): FerrisError {
-  const message = `${what} is over a transaction's limit of ${max}; split it, or raise ${option}`;
-  return new FerrisError('FERRIS_TOO_LARGE', message);
 }

@@ -1,27 +1,27 @@
-// Notices a transaction that is begun within another one of the same database.
+// Detects a transaction that is started inside another transaction on the same database.
 //
-// The inner one would commit by itself, whatever becomes of the outer one, and what it writes the
-// outer one would meet as a conflict. JavaScript doesn't say on whose behalf a function runs. But a
-// function runs in pieces, from one `await` to the next; the first piece is begun here, and each
-// one that follows a read of `tx` is the very next thing that runs after the read has resolved. So
-// these pieces are known. One that follows another `await`, of a timer or of
+// The inner transaction would commit independently of the outer one, and its writes would conflict
+// with the outer one's reads. JavaScript does not reveal on whose behalf code runs, but an async
+// function runs in segments, from one `await` to the next. This module starts the first segment,
+// and a segment that follows a read of `tx` runs immediately after that read resolves, so both
+// kinds are recognized. A segment that follows any other `await`, such as of a timer or
 // `Promise.all`, is not.
 
 import { FerrisError } from '../base/errors.ts';
 
-/** The database whose transaction's function runs at this moment. */
+/** The database whose transaction function is running now. */
 let running: object | undefined;
 
 export const Nesting = {
-  /** @throws FERRIS_INVALID_ARGUMENT within a function that `run` runs for the same database */
+  /** @throws FERRIS_INVALID_ARGUMENT inside a transaction function of the same database */
   check(database: object): void {
     if (running !== database) return;
     const message =
-      'this function runs in a transaction already; use its tx, or begin another one after it';
+      'cannot start a transaction inside another one; use the outer tx, or start this one after it ends';
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   },
 
-  /** Runs the first piece of a function. */
+  /** Runs the first segment of a transaction function. */
   run<T>(database: object, first: () => T): T {
     running = database;
     try {
@@ -31,7 +31,7 @@ export const Nesting = {
     }
   },
 
-  /** The same promise, and whoever awaits it is known to run for the database. */
+  /** Wraps `read` so that the segment that awaits it is attributed to `database`. */
   resume<T>(database: object, read: Promise<T>, onSettled: () => void): Promise<T> {
     return new Promise((resolve, reject) => {
       const between = (settle: () => void): void => {

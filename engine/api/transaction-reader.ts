@@ -1,4 +1,4 @@
-// The reading half of a transaction: as of its moment, with its own writes.
+// The read methods of a transaction, which see its snapshot and its own writes.
 
 import { copyOf } from '../base/bytes.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
@@ -25,17 +25,17 @@ import { numberOf } from './operations.ts';
 import { checkIterable, type Reader, type ReadOptions } from './reader.ts';
 import type { Attempt, ScanSettings } from './transaction-attempt.ts';
 
-/** Reads as of a transaction's moment, with its own writes. */
+/** Reads from a transaction's snapshot, including the transaction's own writes. */
 export class TransactionReader<D extends Encoding> implements Reader<D> {
   protected readonly attempt: Attempt;
   readonly #encoding: D;
-  /** Whether it is a conflict when others change what was read. */
-  readonly #counts: boolean;
+  /** Whether a concurrent write to the data that was read is a conflict. */
+  readonly #isTracked: boolean;
 
-  constructor(attempt: Attempt, encoding: D, counts: boolean) {
+  constructor(attempt: Attempt, encoding: D, isTracked: boolean) {
     this.attempt = attempt;
     this.#encoding = encoding;
-    this.#counts = counts;
+    this.#isTracked = isTracked;
   }
 
   get<E extends Encoding = D>(
@@ -67,7 +67,12 @@ export class TransactionReader<D extends Encoding> implements Reader<D> {
 
   scan<E extends Encoding = D>(options: ScanOptions<E> = {}): TransactionScan<E> {
     const given: ScanOptions<E> = optionsOf('scan', options, SCAN_OPTIONS);
-    return new TransactionScan(this.attempt, this.#counts, given, this.#encodingOr(given.encoding));
+    return new TransactionScan(
+      this.attempt,
+      this.#isTracked,
+      given,
+      this.#encodingOr(given.encoding),
+    );
   }
 
   #get<T>(key: BytesLike, as: (value: Uint8Array | undefined) => T): Promise<T> {
@@ -81,7 +86,7 @@ export class TransactionReader<D extends Encoding> implements Reader<D> {
     keys: () => readonly Uint8Array[],
     as: (values: readonly (Uint8Array | undefined)[]) => T,
   ): Promise<T> {
-    const read = async (): Promise<T> => as(await this.attempt.getMany(keys(), this.#counts));
+    const read = async (): Promise<T> => as(await this.attempt.getMany(keys(), this.#isTracked));
     return this.attempt.resumed(read());
   }
 
@@ -97,17 +102,17 @@ export class TransactionReader<D extends Encoding> implements Reader<D> {
   }
 }
 
-/** The entries of a range as a transaction sees them. What counts as read ends where the loop does. */
+/** The entries of a range in a transaction. Only the part that the loop reaches counts as read. */
 export class TransactionScan<E extends Encoding> implements Entries<E> {
   readonly #attempt: Attempt;
-  readonly #counts: boolean;
+  readonly #isTracked: boolean;
   readonly #span: KeySpan;
   readonly #settings: ScanSettings;
   readonly #encoding: E;
 
-  constructor(attempt: Attempt, counts: boolean, options: ScanOptions<E>, encoding: E) {
+  constructor(attempt: Attempt, isTracked: boolean, options: ScanOptions<E>, encoding: E) {
     this.#attempt = attempt;
-    this.#counts = counts;
+    this.#isTracked = isTracked;
     const range = rangeOf(options);
     const { reverse = false, signal } = options;
     this.#span = boundsOf(range);
@@ -117,13 +122,13 @@ export class TransactionScan<E extends Encoding> implements Entries<E> {
 
   async all(): Promise<ScanEntry<E>[]> {
     const entries: ScanEntry<E>[] = [];
-    for await (const page of this.#attempt.scan(this.#span, this.#settings, this.#counts))
+    for await (const page of this.#attempt.scan(this.#span, this.#settings, this.#isTracked))
       for (const entry of page) entries.push(this.#encode(entry));
     return entries;
   }
 
   async *[Symbol.asyncIterator](): AsyncGenerator<ScanEntry<E>, void, void> {
-    for await (const page of this.#attempt.scan(this.#span, this.#settings, this.#counts))
+    for await (const page of this.#attempt.scan(this.#span, this.#settings, this.#isTracked))
       for (const entry of page) yield this.#encode(entry);
   }
 

@@ -1,4 +1,4 @@
-// What the function of `db.transact` is given: a database of its own, as of one moment.
+// The `tx` object that `db.transact` passes to its function: a private view of one snapshot.
 //
 //     await db.transact(async (tx) => {
 //       const left = (await tx.getNumber('stock')) ?? 0n;
@@ -7,8 +7,8 @@
 //       tx.put('order/7', 'one crab');
 //     });
 //
-// Reads are promises. Writes are kept here until the function has ended, so they are done at once
-// and need no `await`, though it does no harm. A write that throws has no effect.
+// Reads return promises. Writes are buffered until the function returns, so they are synchronous
+// and need no `await`, although one does no harm. A write that throws has no effect.
 //
 // Only `put` has options. The other writes accept them in their implementation signature only, to
 // warn a JavaScript caller who passes the options of the matching `Database` method.
@@ -39,7 +39,8 @@ import { TransactionReader } from './transaction-reader.ts';
 import { warnOnce } from './warnings.ts';
 
 /**
- * A key or value for `tx.put` with the versionstamp of the commit in it: ten bytes that sort as commits do, and that no other commit has.
+ * Builds a key or value for `tx.put` that contains the commit's versionstamp: ten bytes that are
+ * unique to the commit and sort in commit order.
  * @example
  * await db.transact((tx) => tx.put(withVersionstamp('event/'), 'sold')); // keys in the order of commits
  */
@@ -47,14 +48,20 @@ export function withVersionstamp(before: BytesLike, after: BytesLike = ''): Stam
   return new Stamped(toBytes('key', before), toBytes('key', after));
 }
 
-/** What a commit says of itself. */
+/** The argument of an `onCommit` callback. */
 export interface Committed {
-  /** Its place in the order of all commits: what `withVersionstamp` left room for. Undefined when it wrote nothing. */
+  /**
+   * The commit's position in the commit order, as filled in for `withVersionstamp`. Undefined if
+   * the transaction wrote nothing.
+   */
   readonly versionstamp: Uint8Array | undefined;
 }
 
 export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader<D> {
-  /** Reads the same moment, and lets others change it: what is read through this is no conflict. */
+  /**
+   * Reads the same data without adding it to the read set, so concurrent writes to it do not
+   * conflict.
+   */
   readonly snapshot: Reader<D>;
   readonly #clock: Clock;
   readonly #onCommit: ((committed: Committed) => void)[];
@@ -71,12 +78,15 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
     this.#onCommit = onCommit;
   }
 
-  /** What it may see of others, and they of it. */
+  /** The transaction's isolation level. */
   get isolation(): Isolation {
-    return this.attempt.draft.isolation;
+    return this.attempt.state.isolation;
   }
 
-  /** Sets `key` to `value`, for ever or for `ttlMs`. Either may have room for a versionstamp. @throws FERRIS_TOO_LARGE, FERRIS_INVALID_ARGUMENT, FERRIS_CLOSED when the function has ended */
+  /**
+   * Sets `key` to `value`, permanently or for `ttlMs`. Either may contain a versionstamp. @throws
+   * FERRIS_TOO_LARGE, FERRIS_INVALID_ARGUMENT, FERRIS_CLOSED once the function has returned
+   */
   put(
     key: BytesLike | Stamped,
     value: BytesLike | Stamped,
@@ -86,30 +96,36 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
     const keyBytes = this.#key(key instanceof Stamped ? key.bytes : key);
     const valueBytes = value instanceof Stamped ? value.bytes : toBytes('value', value);
     this.attempt.checkValue(valueBytes);
-    this.attempt.write((batch) => {
+    this.attempt.state.write((batch) => {
       if (ttlMs === undefined) batch.put(keyBytes, valueBytes);
       else batch.putExpiring(keyBytes, valueBytes, this.#clock.nowMs() + checkTtl(ttlMs));
     });
-    if (key instanceof Stamped || value instanceof Stamped) this.#leaveRoom(key, value, ttlMs);
+    if (key instanceof Stamped || value instanceof Stamped) this.#addStamps(key, value, ttlMs);
   }
 
-  /** Removes `key`; removing what isn't there is fine. Errors are those of `put`. */
+  /** Deletes `key`, which need not exist. Throws the same errors as `put`. */
   delete(key: BytesLike): void;
   delete(key: BytesLike, options?: unknown): void {
     warnOfOptions('delete', options);
-    this.attempt.write((batch) => batch.delete(this.#key(key)));
+    this.attempt.state.write((batch) => batch.delete(this.#key(key)));
   }
 
-  /** Removes every key of a range: `{ gte, gt, lte, lt, prefix }`, also those that others add meanwhile. Errors are those of `put`. */
+  /**
+   * Deletes every key in the range `{ gte, gt, lte, lt, prefix }`, including keys that other
+   * transactions add before this one commits. Throws the same errors as `put`.
+   */
   deleteRange(range: KeyRange): void;
   deleteRange(range: KeyRange, options?: unknown): void {
     this.attempt.assertOpen();
     warnOfOptions('deleteRange', options);
     const bounds = optionsOf('tx.deleteRange', range, KEY_RANGE);
-    this.attempt.write((batch, openEnded) => addRange(batch, bounds, openEnded));
+    this.attempt.state.write((batch, openEnded) => addRange(batch, bounds, openEnded));
   }
 
-  /** Changes `key` by an operator without reading it, so it conflicts with no other change of that kind. Errors are those of `put`. */
+  /**
+   * Applies an operator to `key` without reading it, so concurrent merges do not conflict. Throws
+   * the same errors as `put`.
+   */
   merge(key: BytesLike, operator: OperatorName, operand: Operand): void;
   merge(key: BytesLike, operator: OperatorName, operand: Operand, options?: unknown): void {
     this.#merge(key, operator, operand, options);
@@ -156,13 +172,19 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
     this.attempt.addReadConflict(conflictSpan('addReadConflict', range));
   }
 
-  /** Others that have read anything of the range conflict with this transaction, as if it had written there. It counts if the transaction writes anything at all. */
+  /**
+   * Makes transactions that have read any part of the range conflict with this one, as if it had
+   * written there. Has no effect if this transaction writes nothing.
+   */
   addWriteConflict(range: KeyRange): void {
     this.attempt.assertOpen();
-    this.attempt.draft.addTouched(conflictSpan('addWriteConflict', range));
+    this.attempt.state.addTouched(conflictSpan('addWriteConflict', range));
   }
 
-  /** Calls `then` once, after the commit. Here is the place for what can't be taken back, since the function may run several times: sending a mail, say. */
+  /**
+   * Calls `then` once, after the commit. Use it for side effects such as sending email, because the
+   * transaction's function may run several times.
+   */
   onCommit(then: (committed: Committed) => void): void {
     this.attempt.assertOpen();
     if (typeof then !== 'function') {
@@ -175,7 +197,7 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
   #merge(key: BytesLike, operator: OperatorName, operand: Operand, options: unknown): void {
     checkOperator(operator, this.attempt.merge);
     const bytes = this.attempt.checkValue(operandBytes(operator, operand));
-    this.attempt.write((batch) => batch.merge(this.#key(key), operator, bytes));
+    this.attempt.state.write((batch) => batch.merge(this.#key(key), operator, bytes));
     warnOfOptions(operator === 'own' ? 'merge' : operator, options);
   }
 
@@ -184,14 +206,17 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
     return this.attempt.checkKey(toBytes('key', key));
   }
 
-  /** Notes where in the entry just written versionstamps belong. The value ends it: see lsm/batch.ts. */
-  #leaveRoom(
+  /**
+   * Records the versionstamp offsets of the entry just written, which ends with its value
+   * (lsm/batch.ts).
+   */
+  #addStamps(
     key: BytesLike | Stamped,
     value: BytesLike | Stamped,
     ttlMs: number | undefined,
   ): void {
-    const { draft } = this.attempt;
-    const { size } = draft.writes.batch;
+    const { state } = this.attempt;
+    const { size } = state.writes.batch;
     const keyBytes = key instanceof Stamped ? key.bytes : toBytes('key', key);
     const valueBytes = value instanceof Stamped ? value.bytes : toBytes('value', value);
     const storedBytes = valueBytes.length + (ttlMs === undefined ? 0 : EXPIRY_BYTES);
@@ -200,9 +225,9 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
     const span = isKeyKnown
       ? { start: copyOf(keyBytes), end: successor(keyBytes) }
       : { start: key.filledWith(0), end: successor(key.filledWith(0xff)) };
-    if (!isKeyKnown) draft.addStamp(keyAt + key.offsetBytes, span);
+    if (!isKeyKnown) state.addStamp(keyAt + key.offsetBytes, span);
     if (value instanceof Stamped)
-      draft.addStamp(size - valueBytes.length + value.offsetBytes, span);
+      state.addStamp(size - valueBytes.length + value.offsetBytes, span);
   }
 }
 

@@ -1,47 +1,52 @@
-// A cluster in the simulator that programs use like any database: time goes by while they wait.
+// A simulated cluster that applications use like any database. Virtual time advances while they
+// wait.
 //
 //     const cluster = new SimulatedCluster({ seed: 7, storage: 5 });
 //     const db = cluster.open('utf8');
 //     await db.transact(async (tx) => ...);
 //
-// Every question is a command to a client inside, and time runs until it has the answer. Nothing of
-// the run is kept; who wants it listens.
+// Each request becomes a JSON command to a client in the simulation, and time advances until the
+// client emits the response as a `database.answer` event. The run is not recorded; pass `trace` and
+// `onAct` to observe it.
 
-import { type AskCluster, ClusterBackend } from '../api/cluster/cluster-backend.ts';
-import { FROM_THE_COMMIT } from '../api/cluster/cluster-database.ts';
+import { ClusterBackend } from '../api/cluster/cluster-backend.ts';
+import type { ClusterClient } from '../api/cluster/cluster-client.ts';
+import { COMMIT_RELATIVE_CLOCK } from '../api/cluster/cluster-database.ts';
 import { unknownOutcome } from '../api/cluster/cluster-errors.ts';
 import { holdIds } from '../api/cluster/cluster-holds.ts';
-import { type Question, Questions } from '../api/cluster/pending-requests.ts';
+import { PendingRequests } from '../api/cluster/pending-requests.ts';
 import { Database } from '../api/database.ts';
 import { checkEncoding, type Encoding } from '../api/encoding.ts';
 import { later, sleep } from '../api/scheduling.ts';
 import { FerrisError } from '../base/errors.ts';
-import type { DatabaseStatus } from '../distributed/client/status.ts';
+import { toJsonRequest } from '../distributed/client/json-requests.ts';
+import type { ClientRequest, ResponseTo } from '../distributed/client/requests.ts';
 import { type SystemEntry, systemEntries } from '../distributed/coordinator/view.ts';
 import { TICKS_PER_MS } from '../env/program.ts';
 import type { WorldAction } from '../sim/actions.ts';
 import { FIRST_CLIENT } from '../sim/cluster-world.ts';
 import { type DatabaseSetup, databaseWorld } from '../sim/database/database-world.ts';
+import type { ExternalCall } from '../sim/workload/external-calls.ts';
 import type { World } from '../sim/world.ts';
 import type { WorldEvent } from '../trace/events.ts';
 
-/** An answer is waited for in steps of this. */
+/** Time advances in steps of this size while a request is pending. */
 const SLICE_TICKS = TICKS_PER_MS;
-/** What takes longer is left to come later: a watch, say. */
+/** A request other than a watch fails after this long. */
 const WAIT_TICKS_MAX = 60_000 * TICKS_PER_MS;
 
-/** Values of the largest size come through; by default a link drops what is longer than 4 MiB. */
+/** Large enough for the largest values. By default, a link drops messages over 4 MiB. */
 const QUEUE_BYTES_MAX = 128 << 20;
 
-/** Between two steps of time while somebody only waits. */
+/** The real time between steps while only watches are pending. */
 const PAUSE_MS = 10;
 
 export interface SimulatedClusterOptions extends DatabaseSetup {
-  /** Everything that is left to chance comes from it. */
+  /** The seed of all randomness in the run. */
   readonly seed: number;
-  /** Hears every event. */
+  /** Called with every event. */
   readonly trace?: ((event: WorldEvent) => void) | undefined;
-  /** Hears all that is done to the world: the same actions again are the same run again. */
+  /** Called with every action. Replaying the same actions reproduces the run. */
   readonly onAct?: ((action: WorldAction) => void) | undefined;
 }
 
@@ -50,13 +55,14 @@ export class SimulatedCluster {
   readonly #onAct: SimulatedClusterOptions['onAct'];
   readonly #backends: ClusterBackend[] = [];
   readonly #nextHoldId = holdIds();
-  readonly #questions = new Questions((command) =>
-    this.act({ do: 'command', node: FIRST_CLIENT, command }),
-  );
-  /** When to give up each question that is no watch. */
-  readonly #urgent = new Map<number, number>();
-  #isHurrying = false;
-  #isWaiting = false;
+  readonly #pending = new PendingRequests({
+    send: (id, request) => this.#command({ ...toJsonRequest(request), id }),
+    cancel: (id) => this.#command({ ask: 'forget', id }),
+  });
+  /** The deadline of each pending request other than a watch. */
+  readonly #deadlines = new Map<number, number>();
+  #isRunningFast = false;
+  #isRunningSlowly = false;
 
   /** @throws FERRIS_INVALID_ARGUMENT */
   constructor({ trace, onAct, ...setup }: SimulatedClusterOptions) {
@@ -66,85 +72,98 @@ export class SimulatedCluster {
       network: { queueBytesMax: QUEUE_BYTES_MAX, ...setup.network },
       trace: (event) => {
         trace?.(event);
-        this.#questions.hear(event);
+        if (event.type === 'database.answer') this.#pending.resolve(event.id, event.answer);
       },
     });
   }
 
   /** Returns a new handle to the database. Closing a handle does not affect the others. */
   open<D extends Encoding>(encoding: D): Database<D> {
-    const ask: AskCluster = (question, signal) => this.#ask(question, signal);
-    const backend = new ClusterBackend('a simulated cluster', ask, undefined, this.#nextHoldId);
+    const client: ClusterClient = { request: (request, signal) => this.#request(request, signal) };
+    const backend = new ClusterBackend('a simulated cluster', client, undefined, this.#nextHoldId);
     this.#backends.push(backend);
-    return new Database(backend.whole(), checkEncoding(encoding), undefined, FROM_THE_COMMIT);
+    return new Database(
+      backend.asBackend(),
+      checkEncoding(encoding),
+      undefined,
+      COMMIT_RELATIVE_CLOCK,
+    );
   }
 
-  /** How many moments are held for transactions and snapshots. */
+  /** The number of read versions in use by transactions and snapshots. */
   get heldMoments(): number {
     return this.#backends.reduce((sum, backend) => sum + backend.heldMoments, 0);
   }
 
   /**
-   * Map, members and health as the coordinators know them, and everybody’s metrics, under `/system`.
-   * @throws FERRIS_NO_QUORUM when none of them answers
+   * Returns the coordinators' view of the range map, membership and health, and every node's
+   * metrics, as entries under `/system`.
+   * @throws FERRIS_NO_QUORUM if no coordinator responds
    */
   async system(): Promise<SystemEntry[]> {
-    const view = await this.#ask({ ask: 'inspect' });
-    if (view !== undefined) return systemEntries(view as DatabaseStatus);
-    const message = 'no coordinator has answered; look again when a majority of them is up';
+    const status = await this.#request({ type: 'inspect' });
+    if (status !== undefined) return systemEntries(status);
+    const message = 'no coordinator responded; retry when a majority of them are running';
     throw new FerrisError('FERRIS_NO_QUORUM', message);
   }
 
-  /** Does something to it. */
+  /** Applies an action, such as a crash or a partition, to the simulation. */
   act(action: WorldAction): void {
     this.#onAct?.(action);
     this.world.act(action);
   }
 
-  #ask(question: Question, signal?: AbortSignal): Promise<unknown> {
-    const isClientUp = this.world.node(FIRST_CLIENT).program !== undefined;
-    const { id, answer } = this.#questions.ask(question, signal);
-    if (question.ask === 'watch') this.#letTimeGoBy();
-    else {
-      this.#urgent.set(id, this.world.nowTicks + WAIT_TICKS_MAX);
-      this.#hurry();
-    }
-    if (question.ask !== 'commit' || !isClientUp) return answer;
-    // The client may have sent the commit before it stopped.
-    return answer.catch((cause: unknown) => Promise.reject(unknownOutcome(cause)));
+  #command(command: ExternalCall): void {
+    this.act({ do: 'command', node: FIRST_CLIENT, command });
   }
 
-  /** Time goes by until all have their answers. Between two steps programs have a turn, and ask on. */
-  #hurry(): void {
-    if (this.#isHurrying || this.#urgent.size === 0) return;
-    this.#isHurrying = true;
+  #request<R extends ClientRequest>(request: R, signal?: AbortSignal): Promise<ResponseTo<R>> {
+    const isClientUp = this.world.node(FIRST_CLIENT).program !== undefined;
+    const { id, response } = this.#pending.start(request, signal);
+    if (request.type === 'watch') this.#runSlowly();
+    else {
+      this.#deadlines.set(id, this.world.nowTicks + WAIT_TICKS_MAX);
+      this.#runFast();
+    }
+    if (request.type !== 'commit' || !isClientUp) return response;
+    // The client may have sent the commit before it stopped.
+    return response.catch((cause: unknown) => Promise.reject(unknownOutcome(cause)));
+  }
+
+  /**
+   * Advances time until every request has ended, yielding between steps so that callers can
+   * continue.
+   */
+  #runFast(): void {
+    if (this.#isRunningFast || this.#deadlines.size === 0) return;
+    this.#isRunningFast = true;
     later(() => {
-      this.#isHurrying = false;
-      const isOver = this.world.violation !== undefined;
-      if (!isOver) this.act({ do: 'run', ticks: SLICE_TICKS });
-      for (const [id, endTicks] of this.#urgent) {
-        const isOpen = this.#questions.isOpen(id);
-        if (isOpen && !isOver && this.world.nowTicks < endTicks) continue;
-        this.#urgent.delete(id);
-        if (isOpen) this.#questions.fail(id, clientIsDown());
+      this.#isRunningFast = false;
+      const hasFailed = this.world.violation !== undefined;
+      if (!hasFailed) this.act({ do: 'run', ticks: SLICE_TICKS });
+      for (const [id, endTicks] of this.#deadlines) {
+        const isPending = this.#pending.has(id);
+        if (isPending && !hasFailed && this.world.nowTicks < endTicks) continue;
+        this.#deadlines.delete(id);
+        if (isPending) this.#pending.fail(id, clientIsDown());
       }
-      this.#hurry();
+      this.#runFast();
     });
   }
 
-  /** In small steps, for as long as somebody watches. */
-  #letTimeGoBy(): void {
-    if (this.#isWaiting || this.#questions.count === 0) return;
-    this.#isWaiting = true;
+  /** Advances time at about real speed while any watch is pending. */
+  #runSlowly(): void {
+    if (this.#isRunningSlowly || this.#pending.count === 0) return;
+    this.#isRunningSlowly = true;
     void sleep(PAUSE_MS).then(() => {
-      this.#isWaiting = false;
-      if (this.#questions.count > 0) this.act({ do: 'run', ticks: SLICE_TICKS * 10 });
-      this.#letTimeGoBy();
+      this.#isRunningSlowly = false;
+      if (this.#pending.count > 0) this.act({ do: 'run', ticks: SLICE_TICKS * 10 });
+      this.#runSlowly();
     });
   }
 }
 
 function clientIsDown(): FerrisError {
-  const message = 'the client is down or has stopped; restart it to go on';
+  const message = 'the client is down or has stopped; restart it to continue';
   return new FerrisError('FERRIS_NO_QUORUM', message);
 }

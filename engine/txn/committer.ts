@@ -1,13 +1,14 @@
-// Where a transaction is decided: in the store's thread, between two writes.
+// Conflict detection for a single store. It runs in the store's thread, between two writes.
 //
-//     it read as of 7:  a, and c to f          it wrote:  a=2
-//     written since:    b@8  d@9               d lies in c to f:  conflict, d
+//     read at sequence 7:  a, and c to f          wrote:  a=2
+//     written since:       b@8  d@9               d is in c to f:  conflict on d
 //
-// 1. A commit that looked at something counts only if none of it was written since. So all it
-//    read is true at the moment of the commit, and transactions take effect one after another, in
-//    the order of the log (backward validation: Kung and Robinson, 1981).
-// 2. Nothing was locked, and nothing waits. Who comes second is told, and tries again.
-// 3. The commit is one batch: it is in the log whole or not at all.
+// 1. A transaction commits only if nothing that it read has been written since its snapshot. Its
+//    reads are therefore still valid at the commit, and transactions take effect serially, in log
+//    order (backward validation: Kung and Robinson, 1981).
+// 2. There are no locks and no waiting. The transaction that commits second aborts, and its caller
+//    retries.
+// 3. A commit is one batch, so the log contains either all of it or none of it.
 
 import { copyOf } from '../base/bytes.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
@@ -18,23 +19,25 @@ import type { Trace } from '../trace/events.ts';
 import { someRead } from './read-set.ts';
 import { fillIn } from './versionstamp.ts';
 
-/** What a transaction asks for when it ends. */
+/** A transaction's request to commit. */
 export interface Commit {
-  /** A batch: what it wrote. */
+  /** The encoded write batch. */
   readonly writes: Uint8Array;
-  /** What must not have been written since `snapshot`: a read set. */
+  /** The encoded read set: keys and ranges that must not have been written since the snapshot. */
   readonly reads: Uint8Array;
-  /** Ranges that others are to find written, though nothing in them was: a read set. */
+  /** Ranges that other transactions must treat as written, in the encoding of a read set. */
   readonly touched?: Uint8Array | undefined;
-  /** Where in `writes` versionstamps belong. */
+  /** The offsets in `writes` at which to fill in the versionstamp. */
   readonly stamps?: readonly number[] | undefined;
 }
 
-/** What became of it. */
+/** The result of the conflict check. */
 export interface Verdict {
-  /** A key that it had read, or would have written over, and that somebody else has written since. */
+  /**
+   * A key that the transaction read or overwrites, and that another has written since its snapshot.
+   */
   readonly conflict: Uint8Array | undefined;
-  /** Its writes have sequence numbers from this one on, if it has any and there is no conflict. */
+  /** The sequence number of the transaction's first write, if it has writes and no conflict. */
   readonly version: number;
 }
 
@@ -54,9 +57,9 @@ export class Committer {
   }
 
   /**
-   * Looks whether a commit may be made now. If so, its writes are the next that the store must
-   * take: versionstamps in them are filled in, in place.
-   * @param snapshot what it read as of; without one there is nothing to check
+   * Checks a commit for conflicts. If there is none, its versionstamps are filled in, in place, and
+   * its writes must be the next ones that the store applies.
+   * @param snapshot the snapshot that the transaction read; without one there is nothing to check
    * @throws FERRIS_CORRUPTION, FERRIS_IO, FERRIS_CLOSED
    */
   decide(commit: Commit, snapshot: Snapshot | undefined): Verdict {
@@ -104,7 +107,9 @@ export class Committer {
     });
   }
 
-  /** A sequence number that no write has taken is that of a transaction which wrote nothing. */
+  /**
+   * Ignores spans whose sequence number no write has used, because their transaction wrote nothing.
+   */
   #touchedIn(span: KeySpan, since: number): Uint8Array | undefined {
     const { lastSequence } = this.#store;
     const found = this.#touched.find(

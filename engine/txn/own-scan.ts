@@ -1,11 +1,11 @@
-// A scan of a transaction: the entries of its snapshot with its own writes folded over them.
+// Merges a transaction's own writes into a scan of its snapshot.
 //
 //     snapshot      a=1   b=2         d=4
 //     own writes          delete b          e=5
-//     shown         a=1               d=4   e=5
+//     result        a=1               d=4   e=5
 //
-// The snapshot's entries come in pages from wherever the store is. Own writes are the ones that
-// there were when the scan began.
+// The snapshot's entries arrive in pages. The scan sees only the writes that the transaction had
+// made when the scan began.
 
 import { compareBytes } from '../base/bytes.ts';
 import type { Cursor } from '../lsm/cursor.ts';
@@ -21,7 +21,7 @@ export class OwnScan {
   readonly #span: KeySpan;
   readonly #reverse: boolean;
   readonly #cursor: Cursor;
-  /** The next key that own writes are about. */
+  /** The next key that the transaction has written. */
   #key: Uint8Array | undefined;
 
   constructor(writes: OwnWrites, span: KeySpan, reverse: boolean) {
@@ -34,26 +34,28 @@ export class OwnScan {
     if (!reverse) this.#cursor.seek(span.start, SEQUENCE_MAX);
     else if (span.end === undefined) this.#cursor.seekToLast();
     else this.#cursor.seekBefore(span.end, SEQUENCE_MAX);
-    this.#take();
+    this.#loadKey();
   }
 
-  /** What is seen of one page. Give the pages in the order of the scan, and say which is the last. */
-  *over(page: Iterable<KeyAndValue>, isLast: boolean): Generator<KeyAndValue, void, void> {
-    for (const [key, below] of page) {
+  /** Yields the merged entries of one page. Pass the pages in scan order. */
+  *merge(page: Iterable<KeyAndValue>, isLast: boolean): Generator<KeyAndValue, void, void> {
+    for (const [key, stored] of page) {
       yield* this.#ownUntil(key);
-      const value = this.#writes.over(key, this.#writes.find(key, this.#upTo), below);
+      const value = this.#writes.apply(key, this.#writes.find(key, this.#upTo), stored);
       if (this.#key !== undefined && compareBytes(this.#key, key) === 0) this.#next();
       if (value !== undefined) yield [key, value];
     }
     if (isLast) yield* this.#ownUntil(undefined);
   }
 
-  /** Keys that only own writes hold, up to before `limit` in the scan's direction. */
+  /**
+   * Yields the keys that exist only in the transaction's writes and precede `limit` in scan order.
+   */
   *#ownUntil(limit: Uint8Array | undefined): Generator<KeyAndValue, void, void> {
     for (;;) {
       const key = this.#key;
       if (key === undefined || (limit !== undefined && !this.#comesBefore(key, limit))) return;
-      const value = this.#writes.over(key, this.#writes.find(key, this.#upTo), undefined);
+      const value = this.#writes.apply(key, this.#writes.find(key, this.#upTo), undefined);
       this.#next();
       if (value !== undefined) yield [key, value];
     }
@@ -64,7 +66,7 @@ export class OwnScan {
     return this.#reverse ? order > 0 : order < 0;
   }
 
-  /** To the next key: there may be several entries of this one. */
+  /** Advances to the next key, skipping any other entries for the current one. */
   #next(): void {
     const cursor = this.#cursor;
     const key = this.#key as Uint8Array;
@@ -72,10 +74,10 @@ export class OwnScan {
       if (this.#reverse) cursor.prev();
       else cursor.next();
     } while (cursor.valid && compareBytes(cursor.key, key) === 0);
-    this.#take();
+    this.#loadKey();
   }
 
-  #take(): void {
+  #loadKey(): void {
     const { start, end } = this.#span;
     const key = this.#cursor.valid ? this.#cursor.key : undefined;
     const isInside = key !== undefined && compareBytes(key, start) >= 0 && isBefore(key, end);

@@ -1,14 +1,14 @@
-// What a transaction has written so far, kept to itself: its reads see it over the snapshot.
+// A transaction's buffered writes, which its own reads see on top of the snapshot.
 //
 //     snapshot      a=1   b=2         d=4
 //     own writes          delete b          add d 1    put e=5
-//     it reads      a=1                     d=5        e=5
+//     reads see     a=1                     d=5        e=5
 //
-// 1. The bytes of the batch that will be committed are the one record of them. They are sorted
-//    (into a memtable of their own) at the first read that has to look, so that a transaction
-//    that reads first and writes then never pays for it.
-// 2. A put or a delete hides what lies below; a merge needs it; a range delete hides it all.
-// 3. What holds a versionstamp isn't known before the commit, so reading it is an error.
+// 1. The batch that will be committed is the only record of the writes. They are sorted into a
+//    private memtable when a read first needs them, so a transaction that does all its reads before
+//    its writes never pays for sorting.
+// 2. A put, a delete or a range delete hides the stored value; a merge needs it.
+// 3. An entry with a versionstamp is unknown until the commit, so reading it is an error.
 
 import { EMPTY_BYTES } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
@@ -28,24 +28,24 @@ import { Memtable } from '../lsm/memtable/memtable.ts';
 import { fold, type UserMerge } from '../lsm/operators.ts';
 import { MemtableRun } from '../lsm/runs.ts';
 
-/** Room for the sorted writes to begin with: most transactions write little. */
+/** The initial capacity of the memtable. Most transactions write little. */
 const CAPACITY_BYTES = 1 << 12;
 
-/** What a key amounts to by own writes. */
+/** The combined effect of a transaction's writes on one key. */
 export interface OwnValue {
-  /** Whether what lies below no longer counts. */
-  readonly isWhole: boolean;
+  /** True if the stored value is irrelevant, because `base` replaces it. */
+  readonly hidesStored: boolean;
   readonly base: Uint8Array | undefined;
-  /** Merges over it, the newest first. */
+  /** The merge operands to apply on top, newest first. */
   readonly merges: readonly Uint8Array[];
 }
 
-const DELETED: OwnValue = { isWhole: true, base: undefined, merges: [] };
+const DELETED: OwnValue = { hidesStored: true, base: undefined, merges: [] };
 
 export class OwnWrites {
-  /** What will be committed. Add to it as you like. */
+  /** The batch that will be committed. Callers append to it directly. */
   readonly batch = new Batch();
-  /** Which of its entries are range deletes without an upper end. */
+  /** The indexes of the batch's range deletes that have no upper bound. */
   readonly openEnded: number[] = [];
   readonly #merge: UserMerge | undefined;
   readonly #found = new Found();
@@ -62,19 +62,24 @@ export class OwnWrites {
     return this.batch.count;
   }
 
-  /** How many entries of the snapshot are enough to show `limit`: own deletes hide some. */
-  limitBelow(limit: number): number {
+  /**
+   * Returns how many stored entries a scan needs to yield `limit`, given that deletes hide some.
+   */
+  storedLimit(limit: number): number {
     if (this.count === 0) return limit;
     const hidesMany = this.sorted().rangeDeletes.pieceCount > 0;
     return hidesMany ? Number.POSITIVE_INFINITY : limit + this.count;
   }
 
-  /** Reading any key of the span is an error from now on: it holds a versionstamp. */
+  /** Makes reading any key of `span` an error, because it may hold a versionstamp. */
   hide(span: KeySpan): void {
     this.#unreadable.push(span);
   }
 
-  /** What own writes up to the nth make of `key`; undefined: none of them is about it. @throws FERRIS_INVALID_ARGUMENT when it holds a versionstamp */
+  /**
+   * Returns the effect of the first `upTo` writes on `key`, or undefined if they don't affect it.
+   * @throws FERRIS_INVALID_ARGUMENT if the key holds a versionstamp
+   */
   find(key: Uint8Array, upTo = SEQUENCE_MAX): OwnValue | undefined {
     if (this.count === 0) return undefined;
     if (this.#unreadable.length > 0) this.checkReadable({ start: key, end: successor(key) });
@@ -83,23 +88,24 @@ export class OwnWrites {
     const found = this.#found;
     const merges: Uint8Array[] = [];
     for (let at = upTo; run.find(key, at, found) && found.sequence > covered; ) {
-      if (found.kind !== KIND_MERGE) return { isWhole: true, base: shownBy(found), merges };
+      if (found.kind !== KIND_MERGE)
+        return { hidesStored: true, base: visibleValue(found), merges };
       merges.push(found.value);
       at = found.sequence - 1;
     }
     if (covered > 0) return merges.length === 0 ? DELETED : { ...DELETED, merges };
-    return merges.length === 0 ? undefined : { isWhole: false, base: undefined, merges };
+    return merges.length === 0 ? undefined : { hidesStored: false, base: undefined, merges };
   }
 
-  /** The value of `key`, where `below` is what it was before all own writes. */
-  over(key: Uint8Array, own: OwnValue | undefined, below: Uint8Array | undefined) {
-    if (own === undefined) return below;
-    const base = own.isWhole ? own.base : below;
+  /** Returns the value of `key` after applying `own` to its stored value. */
+  apply(key: Uint8Array, own: OwnValue | undefined, stored: Uint8Array | undefined) {
+    if (own === undefined) return stored;
+    const base = own.hidesStored ? own.base : stored;
     if (own.merges.length === 0) return base;
     return fold(key, base, [...own.merges].reverse(), this.#merge);
   }
 
-  /** All own writes by key. A run that takes more as they come. */
+  /** Returns the writes sorted by key. Each call adds the newer writes to the same run. */
   sorted(): MemtableRun {
     this.#run ??= new MemtableRun(new Memtable({ number: 1, capacityBytes: CAPACITY_BYTES }));
     const { batch } = this;
@@ -107,10 +113,11 @@ export class OwnWrites {
     return this.#run;
   }
 
-  /** @throws FERRIS_INVALID_ARGUMENT when a key of the span holds a versionstamp */
+  /** @throws FERRIS_INVALID_ARGUMENT if a key of the span holds a versionstamp */
   checkReadable(span: KeySpan): void {
     if (!this.#unreadable.some((hidden) => spansMeet(hidden, span))) return;
-    const message = 'what holds a versionstamp is known after the commit; read it in another one';
+    const message =
+      'cannot read an entry whose versionstamp is unknown until the commit; read it in a later transaction';
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
 
@@ -141,14 +148,14 @@ export class OwnWrites {
   }
 }
 
-function shownBy({ kind, value }: Found): Uint8Array | undefined {
+function visibleValue({ kind, value }: Found): Uint8Array | undefined {
   if (kind === KIND_DELETE) return undefined;
   return kind === KIND_EXPIRING ? expiringValue(value) : value;
 }
 
 let highest = EMPTY_BYTES as Uint8Array;
 
-/** Sorts behind the highest key there can be. No key is as long. */
+/** Returns a key that sorts after every valid key, because it is longer than any of them. */
 function afterAllKeys(): Uint8Array {
   if (highest.length === 0) highest = new Uint8Array(KEY_BYTES_MAX + 1).fill(0xff);
   return highest;

@@ -1,23 +1,24 @@
-// What a transaction has read: keys, and ranges of keys with the gaps in them.
+// A transaction's read set: the keys that it read, and the ranges, including their gaps.
 //
 //     get c           c
-//     scan a to f     a ---------------- f      also what isn't there: no phantoms
-//     scan, left      a -------- d              it ends behind the last key that was shown
+//     scan a to f     a ---------------- f      covers absent keys too, which prevents phantoms
+//     scan, stopped   a -------- d              ends just after the last key that was returned
 //
-// Whoever decides about the commit gets it as bytes, and looks whether any of it has changed:
+// The committer or coordinator receives the read set as bytes, and checks whether any of it has
+// changed:
 //
 //     one range:  start length varint | start | end varint | end
-//     end varint: 0 the start alone, 1 no end, else the length of the end and 2 more
+//     end varint: 0 for a single key, 1 for no upper bound, otherwise the end's length plus 2
 
 import { compareBytes, copyBytes, EMPTY_BYTES } from '../base/bytes.ts';
 import { readVarint, VARINT_BYTES_MAX, varintSize, writeVarint } from '../base/varint.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
 
-const ALONE = 0;
+const SINGLE_KEY = 0;
 const NO_END = 1;
-const LENGTHS_FROM = 2;
+const END_LENGTH_BIAS = 2;
 
-/** A scan under way: what of its range was shown so far. */
+/** The part of its range that a scan in progress has read. */
 export interface ScannedRange {
   start: Uint8Array;
   end: Uint8Array | undefined;
@@ -25,7 +26,7 @@ export interface ScannedRange {
 
 /** Returns the number of bytes that `addKey(key)` adds to a read set. */
 export function readKeySize(key: Uint8Array): number {
-  return varintSize(key.length) + key.length + varintSize(ALONE);
+  return varintSize(key.length) + key.length + varintSize(SINGLE_KEY);
 }
 
 export class ReadSet {
@@ -33,27 +34,27 @@ export class ReadSet {
   #size = 0;
   #scans: ScannedRange[] = [];
 
-  /** About how many bytes it takes. */
+  /** The encoded size in bytes, not counting scans in progress. */
   get size(): number {
     return this.#size;
   }
 
   addKey(key: Uint8Array): void {
-    this.#add(key, ALONE, EMPTY_BYTES);
+    this.#add(key, SINGLE_KEY, EMPTY_BYTES);
   }
 
   /** Ignores an empty or inverted span, which contains no keys. */
   addSpan({ start, end }: KeySpan): void {
     if (end === undefined) this.#add(start, NO_END, EMPTY_BYTES);
-    else if (compareBytes(start, end) < 0) this.#add(start, end.length + LENGTHS_FROM, end);
+    else if (compareBytes(start, end) < 0) this.#add(start, end.length + END_LENGTH_BIAS, end);
   }
 
-  /** A range that grows while it is read: change its bounds as it does, and copy what you put there. */
+  /** Adds a range that the caller extends as it reads. The bounds must not be reused buffers. */
   addScan(scan: ScannedRange): void {
     this.#scans.push(scan);
   }
 
-  /** All of it. Scans count as far as they have come. */
+  /** The encoded read set. A scan counts up to its current position. */
   get bytes(): Uint8Array {
     for (const scan of this.#scans) this.addSpan(scan);
     if (this.#scans.length > 0) this.#scans = [];
@@ -75,7 +76,10 @@ export class ReadSet {
   }
 }
 
-/** Visits the ranges of a read set until the visitor says true: then so does this. A key alone comes without a span. */
+/**
+ * Visits each range until `visit` returns true, and reports whether it did. A single key has no
+ * span.
+ */
 export function someRead(
   bytes: Uint8Array,
   visit: (key: Uint8Array, span: KeySpan | undefined) => boolean,
@@ -89,9 +93,9 @@ export function someRead(
     at += varintSize(code);
     let span: KeySpan | undefined;
     if (code === NO_END) span = { start, end: undefined };
-    else if (code >= LENGTHS_FROM) {
+    else if (code >= END_LENGTH_BIAS) {
       const endAt = at;
-      at += code - LENGTHS_FROM;
+      at += code - END_LENGTH_BIAS;
       span = { start, end: bytes.subarray(endAt, at) };
     }
     if (visit(start, span)) return true;

@@ -1,20 +1,22 @@
-// When a transaction is tried again, and when no more.
+// The retry policy for transactions: exponential backoff with full jitter.
 //
 //     try 1   conflict   try 2   conflict   pause   try 3   conflict   longer pause   try 4 ...
 //
-// Who lost was told because somebody else has committed, so trying again at once is right the
-// first time. Later the pauses grow and are drawn by chance: callers that met once would
-// otherwise meet again (exponential backoff with full jitter).
+// A conflict means that another transaction has already committed, so the first retry is immediate.
+// Later pauses grow and are random, because transactions that collided once would otherwise collide
+// again.
 
 import type { Xoshiro } from '../base/xoshiro.ts';
 
-/** How long to go on trying. */
+/** Limits on retrying a transaction. */
 export interface RetryLimits {
-  /** How often the function may run. Default 100. */
+  /** The maximum number of attempts. Default 100. */
   readonly triesMax: number;
-  /** Milliseconds after which no further try begins. Default 10,000. */
+  /** The time in milliseconds after which no new attempt starts. Default 10,000. */
   readonly retryMsMax: number;
 }
+
+export const DEFAULT_RETRY_LIMITS: RetryLimits = { triesMax: 100, retryMsMax: 10_000 };
 
 const PAUSE_MS_MIN = 1;
 const PAUSE_MS_MAX = 256;
@@ -23,7 +25,7 @@ export class Retries {
   readonly #limits: RetryLimits;
   readonly #random: Xoshiro;
   readonly #startedMs: number;
-  /** How often it was tried. */
+  /** The number of attempts that have failed. */
   tries = 0;
 
   constructor(limits: RetryLimits, random: Xoshiro, nowMs: number) {
@@ -32,7 +34,7 @@ export class Retries {
     this.#startedMs = nowMs;
   }
 
-  /** Milliseconds to wait after a conflict; undefined when it shall not be tried again. */
+  /** Records a conflict. Returns the pause in milliseconds, or undefined if a limit is reached. */
   pauseMs(nowMs: number): number | undefined {
     this.tries++;
     const { triesMax, retryMsMax } = this.#limits;

@@ -1,5 +1,5 @@
-// A transaction on a store in the same thread, without a promise: for simulations, figures and
-// tests. Programs use `db.transact`, which does the same from anywhere, and tries again.
+// A synchronous transaction on a store in the same thread, for simulations, figures and tests.
+// Applications use `db.transact`, which works with any backend and retries after a conflict.
 
 import type { Batch } from '../lsm/batch.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
@@ -9,59 +9,55 @@ import type { Snapshot } from '../lsm/snapshots.ts';
 import type { Store } from '../lsm/store.ts';
 import type { Committer } from './committer.ts';
 import type { KeyAndValue } from './own-scan.ts';
-import { Draft, type Isolation } from './transaction-state.ts';
+import { type Isolation, TransactionState } from './transaction-state.ts';
 
 export class StoreTransaction {
   readonly #store: Store;
   readonly #committer: Committer;
-  readonly #draft: Draft;
-  /** What it reads as of. Without one it reads what is newest. */
+  readonly #state: TransactionState;
+  /** Undefined under read committed, which reads the latest data. */
   readonly #snapshot: Snapshot | undefined;
 
   constructor(store: Store, committer: Committer, isolation: Isolation = 'serializable') {
     this.#store = store;
     this.#committer = committer;
-    this.#draft = new Draft(isolation);
+    this.#state = new TransactionState(isolation);
     this.#snapshot = isolation === 'read committed' ? undefined : store.snapshot();
   }
 
-  /** Add to it what is to be written. */
+  /** The write batch. Append the transaction's writes to it. */
   get writes(): Batch {
-    return this.#draft.writes.batch;
+    return this.#state.writes.batch;
   }
 
-  /** Sequence number up to which it sees what others wrote. */
+  /** The sequence number of the latest write that the transaction can see. */
   get since(): number {
     return this.#snapshot?.sequence ?? this.#store.lastSequence;
   }
 
-  /** A copy of the value. Errors are those of `Store.get`. */
+  /** Returns a copy of the value. Throws the errors of `Store.get`. */
   get(key: Uint8Array): Uint8Array | undefined {
-    const { writes } = this.#draft;
-    const own = writes.find(key);
-    if (own?.isWhole) return writes.over(key, own, undefined)?.slice();
-    this.#draft.addReadKey(key);
-    return writes.over(key, own, this.#store.get(key, this.#snapshot))?.slice();
+    const read = this.#state.get([key]);
+    const stored = read.storedKeys.map((key) => this.#store.get(key, this.#snapshot));
+    return read.values(stored.map((value) => value?.slice()))[0];
   }
 
-  /** The entries of a range. What of it was read ends where you stop. */
+  /** Yields the entries of a range. Only the part up to the last entry taken counts as read. */
   *scan(range: ScanRange = {}): Generator<KeyAndValue, void, void> {
     const { limit = Number.POSITIVE_INFINITY, reverse = false, ...bounds } = range;
-    const span: KeySpan = boundsOf(bounds);
-    const scan = this.#draft.scan(span, reverse);
-    let left = limit;
-    if (left <= 0) return;
-    for (const entry of scan.over(this.#below(span, reverse), true)) {
-      yield entry;
-      if (--left <= 0) return;
-    }
+    const span = boundsOf(bounds);
+    const scan = this.#state.scan(span, reverse, limit);
+    if (!scan.isAtLimit) yield* scan.merge(this.#storedEntries(span, reverse), true);
   }
 
-  /** Ends it: undefined when it is committed, else a key that others have written, and then nothing was. Errors are those of `Store.write`. */
+  /**
+   * Ends the transaction. Returns undefined if it committed, or the conflicting key if it aborted
+   * and wrote nothing. Throws the errors of `Store.write`.
+   */
   commit(sync?: SyncMode): Uint8Array | undefined {
-    const { commit, writes } = this.#draft;
+    const { commit, writes } = this.#state;
     try {
-      // What only reads saw one moment, and that moment is its place in the order.
+      // A read-only transaction is serialized at its snapshot, so it needs no check.
       if (writes.count === 0) return undefined;
       const { conflict } = this.#committer.decide(commit, this.#snapshot);
       if (conflict === undefined) this.#store.writeGroup([commit.writes], sync);
@@ -71,12 +67,12 @@ export class StoreTransaction {
     }
   }
 
-  /** Ends it, and nothing was written. */
+  /** Ends the transaction without writing anything. */
   abandon(): void {
     this.#snapshot?.release();
   }
 
-  *#below({ start, end }: KeySpan, reverse: boolean): Generator<KeyAndValue, void, void> {
+  *#storedEntries({ start, end }: KeySpan, reverse: boolean): Generator<KeyAndValue, void, void> {
     const scan = this.#store.scan({ gte: start, lt: end, reverse }, this.#snapshot);
     try {
       while (scan.next()) yield [scan.key.slice(), scan.value.slice()];

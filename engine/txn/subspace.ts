@@ -1,4 +1,4 @@
-// A subspace: keys that begin alike, so that parts of a program keep out of each other's way.
+// Subspaces: key prefixes that keep the data of different parts of an application separate.
 //
 //     const orders = new Subspace(['orders']);
 //     tx.put(orders.pack([2026, 7]), 'one crab');
@@ -11,34 +11,39 @@ import { pack, packStamped, range, type TupleItem, unpack } from './tuple.ts';
 import { Stamped } from './versionstamp.ts';
 
 export class Subspace {
-  /** What all its keys begin with. */
+  /** The prefix of every key in the subspace. */
   readonly prefix: Uint8Array;
 
-  /** @param within another subspace that it is a part of, or bytes to begin with */
+  /** @param within the parent subspace, or a raw prefix */
   constructor(items: readonly TupleItem[], within: Subspace | Uint8Array = new Uint8Array(0)) {
     this.prefix = concatBytes(within instanceof Subspace ? within.prefix : within, pack(items));
   }
 
-  /** A part of this one. */
+  /** Returns a subspace nested in this one. */
   subspace(items: readonly TupleItem[]): Subspace {
     return new Subspace(items, this);
   }
 
-  /** The key of a tuple in it. @throws FERRIS_INVALID_ARGUMENT for what a tuple can't hold */
+  /**
+   * Returns the key of a tuple in this subspace. @throws FERRIS_INVALID_ARGUMENT for an unsupported
+   * item
+   */
   pack(items: readonly TupleItem[]): Uint8Array {
     return concatBytes(this.prefix, pack(items));
   }
 
-  /** As `packStamped` of tuples. */
+  /** Like `tuple.packStamped`, with the subspace's prefix. */
   packStamped(items: readonly TupleItem[]): Stamped {
     const { before, after } = packStamped(items);
     return new Stamped(concatBytes(this.prefix, before), after);
   }
 
-  /** The tuple of a key. @throws FERRIS_INVALID_ARGUMENT when the key is of another subspace */
+  /**
+   * Returns the tuple of a key. @throws FERRIS_INVALID_ARGUMENT if the key is outside the subspace
+   */
   unpack(key: Uint8Array): TupleItem[] {
     if (this.contains(key)) return unpack(key.subarray(this.prefix.length));
-    throw new FerrisError('FERRIS_INVALID_ARGUMENT', 'this key is not of this subspace');
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', 'the key is not in this subspace');
   }
 
   contains(key: Uint8Array): boolean {
@@ -46,7 +51,7 @@ export class Subspace {
     return equalBytes(key.subarray(0, this.prefix.length), this.prefix);
   }
 
-  /** The range of all its tuples that begin with these items and go on; without items: of all. */
+  /** Returns the range of all longer tuples that start with `items`; by default, of all tuples. */
   range(items: readonly TupleItem[] = []): { gte: Uint8Array; lt: Uint8Array } {
     const { gte, lt } = range(items);
     return { gte: concatBytes(this.prefix, gte), lt: concatBytes(this.prefix, lt) };

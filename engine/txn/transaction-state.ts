@@ -1,64 +1,98 @@
-// A draft: all that a transaction has to remember until it commits. What was read, what was
-// written, and how the two are put together.
+// The state of a transaction until it commits: its read set, its buffered writes, and the logic
+// that combines those writes with the stored data.
 //
-//     get      own writes decide?  ---- yes ---->  value, and nothing was read
+//     get      do its own writes decide the value?  ---- yes ---->  value; nothing was read
 //                  | no
-//              read it at the snapshot, note the key, fold own writes over it
+//              read the key at the snapshot, add it to the read set, apply its own writes
 //
-// It reads nothing itself: whoever holds it asks the store, at once or by messages, and tells it
-// what was there. So one draft serves the database of one machine, its worker, and simulations.
+// This class does no I/O. It says which keys or ranges it needs, and the caller fetches them. All
+// three kinds of transaction therefore share it: `db.transact` fetches with promises,
+// `StoreTransaction` synchronously, and the simulator's `SteppedTransaction` with messages.
 //
-// What is checked at the commit is what makes the difference between isolation levels:
+// The isolation levels differ in what the commit checks:
 //
-//     serializable      all that was read must be unchanged
-//     snapshot          nobody else may have written what it writes
+//     serializable      everything that was read must be unchanged
+//     snapshot          no other transaction may have written the keys that it writes
 //     read committed    nothing
 //
 // Ranges passed to `addRead` are checked at every level.
 
 import { copyOf } from '../base/bytes.ts';
-import { walkBatch } from '../lsm/batch.ts';
+import { FerrisError } from '../base/errors.ts';
+import { type Batch, walkBatch } from '../lsm/batch.ts';
 import { KIND_DELETE_RANGE, KIND_MERGE } from '../lsm/entry.ts';
 import { type KeySpan, successor } from '../lsm/key-span.ts';
 import type { UserMerge } from '../lsm/operators.ts';
 import type { Commit } from './committer.ts';
 import { type KeyAndValue, OwnScan } from './own-scan.ts';
-import { OwnWrites } from './own-writes.ts';
-import { ReadSet, type ScannedRange } from './read-set.ts';
+import { type OwnValue, OwnWrites } from './own-writes.ts';
+import { ReadSet, readKeySize, type ScannedRange } from './read-set.ts';
 
 export const ISOLATIONS = ['serializable', 'snapshot', 'read committed'] as const;
 
-/** What a transaction may see of others, and they of it. */
+/** The isolation level of a transaction, which determines the conflicts that abort it. */
 export type Isolation = (typeof ISOLATIONS)[number];
 
-export class Draft {
+export class TransactionState {
   readonly isolation: Isolation;
   readonly writes: OwnWrites;
+  readonly #bytesMax: number;
   readonly #reads = new ReadSet();
   readonly #explicitReads: KeySpan[] = [];
   readonly #touched = new ReadSet();
   readonly #stamps: number[] = [];
 
-  constructor(isolation: Isolation, merge?: UserMerge | undefined) {
+  /** @param bytesMax the limit on `size` that `get` and `write` enforce */
+  constructor(
+    isolation: Isolation,
+    merge?: UserMerge | undefined,
+    bytesMax = Number.POSITIVE_INFINITY,
+  ) {
     this.isolation = isolation;
     this.writes = new OwnWrites(merge);
+    this.#bytesMax = bytesMax;
   }
 
-  /** About how many bytes it takes. */
+  /** The approximate size of the commit, in bytes. */
   get size(): number {
     return this.writes.batch.size + this.#reads.size + this.#touched.size;
   }
 
-  /** A change of `key` by others is a conflict from now on. */
-  addReadKey(key: Uint8Array): void {
-    this.#reads.addKey(key);
+  /**
+   * Starts a read of `keys`, which sees the writes made so far and no later ones.
+   * @param isTracked whether a concurrent write to one of the keys is a conflict
+   * @throws FERRIS_TOO_LARGE; FERRIS_INVALID_ARGUMENT if a key holds a versionstamp
+   */
+  get(keys: readonly Uint8Array[], isTracked = true): PointRead {
+    const read = new PointRead(this.writes, keys);
+    if (!isTracked) return read;
+    let totalBytes = this.size;
+    for (const key of read.storedKeys) totalBytes += readKeySize(key);
+    if (totalBytes > this.#bytesMax) throw this.#overBytesMax(totalBytes);
+    for (const key of read.storedKeys) this.#reads.addKey(key);
+    return read;
   }
 
-  /** Begins a scan: give it the snapshot's entries page by page. */
-  scan(span: KeySpan, reverse: boolean, counts = true): DraftScan {
-    const scan = new DraftScan(this.writes, span, reverse);
-    if (counts) this.#reads.addScan(scan.shown);
+  /**
+   * Starts a scan that returns at most `limit` entries.
+   * @param isTracked whether a concurrent write to the part that was read is a conflict
+   */
+  scan(span: KeySpan, reverse: boolean, limit: number, isTracked = true): ScanState {
+    const scan = new ScanState(this.writes, span, reverse, limit);
+    if (isTracked) this.#reads.addScan(scan.scanned);
     return scan;
+  }
+
+  /** Adds one write, or nothing if that would exceed `bytesMax`. @throws FERRIS_TOO_LARGE */
+  write(add: (batch: Batch, openEnded: number[]) => void): void {
+    const { batch, openEnded } = this.writes;
+    const { size, count } = batch;
+    add(batch, openEnded);
+    const totalBytes = this.size;
+    if (totalBytes <= this.#bytesMax) return;
+    batch.truncate(size, count);
+    if (openEnded.at(-1) === count) openEnded.pop();
+    throw this.#overBytesMax(totalBytes);
   }
 
   /** Makes a concurrent write to `span` a conflict, at every isolation level. */
@@ -67,35 +101,42 @@ export class Draft {
     this.#explicitReads.push(span);
   }
 
-  /** Others are to find this written, if the transaction writes anything. */
+  /** Makes other transactions treat `span` as written, provided that this one writes anything. */
   addTouched(span: KeySpan): void {
     this.#touched.addSpan(span);
   }
 
-  /** A versionstamp belongs there in the bytes of `writes`; the keys of the span can't be read. */
+  /** Records the offset of a versionstamp in the write batch, and makes a span unreadable. */
   addStamp(offsetBytes: number, unreadable: KeySpan): void {
     this.#stamps.push(offsetBytes);
     this.writes.hide(unreadable);
   }
 
-  /** What to ask for in the end. */
+  /** The request to send to the committer. */
   get commit(): Commit {
     return {
       writes: this.writes.batch.bytes,
-      reads: this.#checked(),
+      reads: this.#conflictSet(),
       touched: this.#touched.size > 0 ? this.#touched.bytes : undefined,
       stamps: this.#stamps.length > 0 ? this.#stamps : undefined,
     };
   }
 
-  #checked(): Uint8Array {
+  #overBytesMax(totalBytes: number): FerrisError {
+    return overLimit(`${totalBytes} bytes read and written`, this.#bytesMax, 'bytesMax');
+  }
+
+  #conflictSet(): Uint8Array {
     if (this.isolation === 'serializable') return this.#reads.bytes;
     const checked = this.isolation === 'snapshot' ? this.#overwritten() : new ReadSet();
     for (const span of this.#explicitReads) checked.addSpan(span);
     return checked.bytes;
   }
 
-  /** Merges are left out: they overwrite nothing, whoever comes first. */
+  /**
+   * Returns the keys that the transaction overwrites. Merges overwrite nothing, so they are
+   * omitted.
+   */
   #overwritten(): ReadSet {
     const overwritten = new ReadSet();
     const { batch, openEnded } = this.writes;
@@ -112,38 +153,87 @@ export class Draft {
   }
 }
 
-/** A scan of a transaction, which remembers how far it was read. */
-export class DraftScan {
-  /** What of the range was shown, gaps included. */
-  readonly shown: ScannedRange;
+/** A read of individual keys: fetch `storedKeys` from the snapshot, then call `values`. */
+export class PointRead {
+  /** The keys whose values the transaction's own writes do not determine. */
+  readonly storedKeys: readonly Uint8Array[];
+  readonly #writes: OwnWrites;
+  readonly #keys: readonly Uint8Array[];
+  readonly #own: readonly (OwnValue | undefined)[];
+
+  constructor(writes: OwnWrites, keys: readonly Uint8Array[]) {
+    const own = keys.map((key) => writes.find(key));
+    this.storedKeys = keys.filter((_, i) => !own[i]?.hidesStored);
+    this.#writes = writes;
+    this.#keys = keys;
+    this.#own = own;
+  }
+
+  /**
+   * Returns the value of every key. No value shares memory with the transaction's writes.
+   * @param stored the values of `storedKeys`, in the same order
+   */
+  values(stored: readonly (Uint8Array | undefined)[]): (Uint8Array | undefined)[] {
+    let next = 0;
+    return this.#keys.map((key, i) => {
+      const own = this.#own[i];
+      const value = this.#writes.apply(key, own, own?.hidesStored ? undefined : stored[next++]);
+      return own === undefined ? value : value?.slice();
+    });
+  }
+}
+
+/** A scan in progress: fetch pages from the snapshot and pass them to `merge` until `isAtLimit`. */
+export class ScanState {
+  /** The part of the range that has been read, including the gaps between its keys. */
+  readonly scanned: ScannedRange;
+  /** The number of stored entries that is enough to reach the limit. May be Infinity. */
+  readonly storedLimit: number;
   readonly #span: KeySpan;
   readonly #reverse: boolean;
   readonly #own: OwnScan | undefined;
+  #remaining: number;
 
-  constructor(writes: OwnWrites, span: KeySpan, reverse: boolean) {
+  constructor(writes: OwnWrites, span: KeySpan, reverse: boolean, limit: number) {
     this.#span = span;
     this.#reverse = reverse;
     this.#own = writes.count === 0 ? undefined : new OwnScan(writes, span, reverse);
-    // Nothing yet: it begins and ends where the scan begins.
+    this.#remaining = limit;
+    this.storedLimit = writes.storedLimit(limit);
+    // The scanned range starts out empty, at the key where the scan begins.
     const from = reverse ? span.end : span.start;
-    this.shown = { start: from ?? span.start, end: from ?? span.start };
+    this.scanned = { start: from ?? span.start, end: from ?? span.start };
   }
 
-  /** What is seen of one page. Give the pages in order, and say which is the last. */
-  *over(page: Iterable<KeyAndValue>, isLast: boolean): Generator<KeyAndValue, void, void> {
-    for (const entry of this.#own === undefined ? page : this.#own.over(page, isLast)) {
-      this.#show(entry[0]);
+  get isAtLimit(): boolean {
+    return this.#remaining <= 0;
+  }
+
+  /**
+   * Yields a page of stored entries merged with the transaction's writes, up to the limit. An entry
+   * counts as read when it is yielded. Pass the pages in scan order.
+   */
+  *merge(page: Iterable<KeyAndValue>, isLast: boolean): Generator<KeyAndValue, void, void> {
+    for (const entry of this.#own === undefined ? page : this.#own.merge(page, isLast)) {
+      this.#extendTo(entry[0]);
       yield entry;
+      if (--this.#remaining <= 0) return;
     }
     if (!isLast) return;
-    this.shown.start = this.#span.start;
-    this.shown.end = this.#span.end;
+    this.scanned.start = this.#span.start;
+    this.scanned.end = this.#span.end;
   }
 
-  #show(key: Uint8Array): void {
+  #extendTo(key: Uint8Array): void {
     if (this.#reverse) {
-      this.shown.start = copyOf(key);
-      this.shown.end = this.#span.end;
-    } else this.shown.end = successor(key);
+      this.scanned.start = copyOf(key);
+      this.scanned.end = this.#span.end;
+    } else this.scanned.end = successor(key);
   }
+}
+
+/** Returns the error for exceeding the transaction option named `option`. */
+export function overLimit(what: string, max: number, option: string): FerrisError {
+  const message = `${what} is over a transaction's limit of ${max}; split it, or raise ${option}`;
+  return new FerrisError('FERRIS_TOO_LARGE', message);
 }

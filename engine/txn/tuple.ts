@@ -1,23 +1,24 @@
-// Tuples as keys: lists of values whose bytes sort as the lists do.
+// The tuple encoding, which turns lists of values into keys that sort in the order of the lists.
 //
 //     pack(['user', 7, 'name'])     02 u s e r 00   15 07   02 n a m e 00
 //     pack(['user', 12])            02 u s e r 00   15 0c
 //     pack(['user', 300])           02 u s e r 00   16 01 2c        7 < 12 < 300, unlike as text
 //
-// Each value begins with a type code. Text and bytes end with 00, and a 00 in them is written as
-// 00 ff. A whole number's code says how many bytes it has, so longer ones sort behind; negative
-// ones are complements. Values of different types sort by their codes.
+// Each value starts with a type code. Strings and bytes end with 00, and a 00 inside them is
+// escaped as 00 ff. An integer's code includes its length, so longer integers sort later; negative
+// integers are stored as ones' complements. Values of different types sort by type code.
 //
-// These are the bytes of FoundationDB's tuple layer (its design/tuple.md), so keys can be read
-// there and here. JavaScript has one type of number: whole ones are written as integers, others
-// as doubles, which sort behind all integers. Where a field can be both, wrap it in `Double`.
+// This is the format of FoundationDB's tuple layer (its design/tuple.md), so keys are
+// interchangeable. JavaScript has a single number type: safe integers are encoded as integers and
+// all other numbers as doubles, which sort after every integer. If a field can hold both, wrap it
+// in `Double`.
 
 import { copyOf, fromHex, hex, isBytes, text, utf8 } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { assertBinaryKey } from './binary-key.ts';
 import { Stamped, VERSIONSTAMP_BYTES } from './versionstamp.ts';
 
-/** What a tuple can hold. */
+/** A value that a tuple can contain. */
 export type TupleItem =
   | null
   | boolean
@@ -30,7 +31,9 @@ export type TupleItem =
   | Versionstamp
   | readonly TupleItem[];
 
-/** A number that is written as a double though it is whole. It is read as a number. */
+/**
+ * A number that is encoded as a double even if it is an integer. It is decoded as a plain number.
+ */
 export class Double {
   readonly value: number;
 
@@ -39,17 +42,18 @@ export class Double {
   }
 }
 
-/** Sixteen bytes that sort as bytes. */
+/** A 16-byte UUID, which sorts bytewise. */
 export class Uuid {
   readonly bytes: Uint8Array;
 
-  /** @param uuid 16 bytes, or text such as `crypto.randomUUID()` gives */
+  /** @param uuid 16 bytes, or a string such as `crypto.randomUUID()` returns */
   constructor(uuid: string | Uint8Array) {
     this.bytes =
       typeof uuid === 'string'
         ? fromHex((uuid.replaceAll('-', '').match(/[0-9a-f]{2}/gi) ?? []).join(''))
         : copyOf(uuid);
-    if (this.bytes.length !== UUID_BYTES) throw invalid('a UUID has 16 bytes, or 32 digits');
+    if (this.bytes.length !== UUID_BYTES)
+      throw invalid('a UUID must have 16 bytes or 32 hexadecimal digits');
   }
 
   toString(): string {
@@ -57,17 +61,17 @@ export class Uuid {
   }
 }
 
-/** The place of a commit, and an order of your own within the transaction. */
+/** A commit's versionstamp, followed by a number that orders entries within the transaction. */
 export class Versionstamp {
-  /** Undefined: that of the commit which writes it; see `packStamped`. */
+  /** Undefined stands for the versionstamp of the commit that writes it; see `packStamped`. */
   readonly stamp: Uint8Array | undefined;
   readonly order: number;
 
   constructor(stamp?: Uint8Array, order = 0) {
     if (stamp !== undefined && stamp.length !== VERSIONSTAMP_BYTES)
-      throw invalid('a versionstamp has 10 bytes');
+      throw invalid(`a versionstamp must have 10 bytes, not ${stamp.length}`);
     if (!Number.isInteger(order) || order < 0 || order > 0xffff)
-      throw invalid(`the order in a versionstamp is a whole number up to 65535, not ${order}`);
+      throw invalid(`a versionstamp's order must be an integer from 0 to 65535, not ${order}`);
     this.stamp = stamp && copyOf(stamp);
     this.order = order;
   }
@@ -88,20 +92,20 @@ const UUID = 0x30;
 const VERSIONSTAMP = 0x33;
 const ESCAPE = 0xff;
 const UUID_BYTES = 16;
-/** More bytes than this and the length is written down. */
+/** A longer integer has an explicit length byte. */
 const SHORT_BYTES_MAX = 8;
 /** An integer of up to this many bytes is below 2^53, so decoding it needs no bigint. */
 const SAFE_BYTES_MAX = 6;
 
-/** The key of a tuple. @throws FERRIS_INVALID_ARGUMENT for what a tuple can't hold */
+/** Encodes a tuple as a key. @throws FERRIS_INVALID_ARGUMENT for an unsupported item */
 export function pack(items: readonly TupleItem[]): Uint8Array<ArrayBuffer> {
   const packer = new Packer();
   packer.all(items);
   if (packer.stampAt === undefined) return Uint8Array.from(packer.bytes);
-  throw invalid('a versionstamp without a stamp is known after the commit; use packStamped');
+  throw invalid('cannot pack a versionstamp that is unknown until the commit; use packStamped');
 }
 
-/** The key of a tuple with one `new Versionstamp()` in it, for `tx.put`. @throws as `pack` does */
+/** Encodes a tuple that contains one `new Versionstamp()`, for `tx.put`. @throws as `pack` does */
 export function packStamped(items: readonly TupleItem[]): Stamped {
   const packer = new Packer();
   packer.all(items);
@@ -111,7 +115,10 @@ export function packStamped(items: readonly TupleItem[]): Stamped {
   return new Stamped(before, Uint8Array.from(bytes.slice(stampAt + VERSIONSTAMP_BYTES)));
 }
 
-/** The tuple of a key. Whole numbers beyond 2^53 are bigints. @throws FERRIS_INVALID_ARGUMENT when it isn't one */
+/**
+ * Decodes a key. Integers beyond 2^53 become bigints. @throws FERRIS_INVALID_ARGUMENT if the key is
+ * not a tuple
+ */
 export function unpack(key: Uint8Array): TupleItem[] {
   assertBinaryKey(key);
   const unpacker = new Unpacker(key);
@@ -120,7 +127,7 @@ export function unpack(key: Uint8Array): TupleItem[] {
   return items;
 }
 
-/** The range, for `scan` and `deleteRange`, of all tuples that begin with these items and go on. */
+/** Returns the range of all longer tuples that start with `items`, for `scan` and `deleteRange`. */
 export function range(items: readonly TupleItem[]): { gte: Uint8Array; lt: Uint8Array } {
   const prefix = pack(items);
   return { gte: Uint8Array.of(...prefix, 0x00), lt: Uint8Array.of(...prefix, 0xff) };
@@ -131,7 +138,7 @@ class Packer {
   stampAt: number | undefined;
 
   all(items: readonly TupleItem[]): void {
-    if (!Array.isArray(items)) throw invalid('a tuple is a list of values, such as ["user", 7]');
+    if (!Array.isArray(items)) throw invalid('a tuple must be an array, such as ["user", 7]');
     for (const item of items) this.#item(item, false);
   }
 
@@ -146,7 +153,7 @@ class Packer {
     else if (item instanceof Uuid) this.bytes.push(UUID, ...item.bytes);
     else if (item instanceof Versionstamp) this.#versionstamp(item);
     else if (Array.isArray(item)) this.#nested(item);
-    else throw invalid(`a tuple can't hold ${item === undefined ? 'undefined' : typeof item}`);
+    else throw invalid(`a tuple cannot contain ${item === undefined ? 'undefined' : typeof item}`);
   }
 
   #escaped(code: number, given: Uint8Array): void {
@@ -174,7 +181,7 @@ class Packer {
     const digits = number === 0n ? '' : magnitude.toString(16);
     const bytes = fromHex(digits.padStart(digits.length + (digits.length % 2), '0'));
     const { length } = bytes;
-    if (length > 255) throw invalid('a whole number in a tuple has at most 255 bytes');
+    if (length > 255) throw invalid(`a tuple integer can have at most 255 bytes, not ${length}`);
     const flip = number < 0n ? 0xff : 0;
     if (length > SHORT_BYTES_MAX)
       this.bytes.push(flip ? NEGATIVE_LONG : POSITIVE_LONG, length ^ flip);
@@ -182,17 +189,18 @@ class Packer {
     for (const byte of bytes) this.bytes.push(byte ^ flip);
   }
 
-  /** The sign bit is turned, and below zero all others too: then they sort as numbers do. */
+  /** Flips the sign bit, or every bit of a negative number, so that the bytes sort numerically. */
   #double(number: number): void {
     const bytes = new Uint8Array(8);
     new DataView(bytes.buffer).setFloat64(0, number);
-    this.bytes.push(DOUBLE, ...turned(bytes, ((bytes[0] as number) & 0x80) !== 0));
+    this.bytes.push(DOUBLE, ...flipped(bytes, ((bytes[0] as number) & 0x80) !== 0));
   }
 
   #versionstamp({ stamp, order }: Versionstamp): void {
     this.bytes.push(VERSIONSTAMP);
     if (stamp === undefined) {
-      if (this.stampAt !== undefined) throw invalid('a key has room for one new versionstamp');
+      if (this.stampAt !== undefined)
+        throw invalid('a tuple can contain only one new Versionstamp()');
       this.stampAt = this.bytes.length;
     }
     this.bytes.push(...(stamp ?? new Uint8Array(VERSIONSTAMP_BYTES)), order >> 8, order & 0xff);
@@ -223,18 +231,18 @@ class Unpacker {
       return new Versionstamp(stamp, high * 0x100 + low);
     }
     if (code >= NEGATIVE_LONG && code <= POSITIVE_LONG) return this.#integer(code);
-    throw this.#bad(`has an unknown type code ${code}`);
+    throw this.#malformed(`unknown type code ${code}`);
   }
 
   #take(length: number): Uint8Array {
     const taken = this.#key.subarray(this.at, this.at + length);
-    if (taken.length < length) throw this.#bad('is cut short');
+    if (taken.length < length) throw this.#malformed('unexpected end');
     this.at += length;
     return taken;
   }
 
   #byte(): number {
-    if (this.at >= this.#key.length) throw this.#bad('is cut short');
+    if (this.at >= this.#key.length) throw this.#malformed('unexpected end');
     return this.#key[this.at++] as number;
   }
 
@@ -280,19 +288,19 @@ class Unpacker {
 
   #float(length: number): DataView {
     const bytes = this.#take(length);
-    return new DataView(turned(bytes, ((bytes[0] as number) & 0x80) === 0).buffer);
+    return new DataView(flipped(bytes, ((bytes[0] as number) & 0x80) === 0).buffer);
   }
 
-  #bad(what: string): FerrisError {
-    return invalid(`a key that isn't a tuple: it ${what} at byte ${this.at}`);
+  #malformed(what: string): FerrisError {
+    return invalid(`the key is not a valid tuple: ${what} at byte ${this.at}`);
   }
 }
 
-/** The sign bit turned, and with `all` the other bits too. */
-function turned(bytes: Uint8Array, all: boolean): Uint8Array<ArrayBuffer> {
-  const turnedBytes = Uint8Array.from(bytes, (byte) => (all ? byte ^ 0xff : byte));
-  if (!all) turnedBytes[0] = (turnedBytes[0] as number) ^ 0x80;
-  return turnedBytes;
+/** Returns a copy with the sign bit flipped, or with `all`, every bit. */
+function flipped(bytes: Uint8Array, all: boolean): Uint8Array<ArrayBuffer> {
+  const result = Uint8Array.from(bytes, (byte) => (all ? byte ^ 0xff : byte));
+  if (!all) result[0] = (result[0] as number) ^ 0x80;
+  return result;
 }
 
 function invalid(message: string): FerrisError {

@@ -1,23 +1,23 @@
-// Versionstamps: the place of a commit in the order of all commits, as bytes of a key or value.
+// Versionstamps: a commit's position in the commit order, embedded in a key or value.
 //
 //     0                    8        10
 //     +--------------------+--------+
 //     | version, u64       | 00 00  |      both big-endian, so stamps sort as commits do
 //     +--------------------+--------+
 //
-// Nobody knows it before the commit. Whoever writes it leaves a place, and the store's thread
-// fills that in when the transaction is decided. So two writers never get the same one, and need
-// no counter that both would have to read. FoundationDB has them in the same ten bytes; its last
-// two tell transactions of one version apart, and here each has a version of its own.
+// The version is unknown until the commit, so the writer leaves a placeholder, which is filled in
+// after the conflict check. Two writers therefore never get the same stamp, and need no shared
+// counter that both would have to read. FoundationDB uses the same ten bytes. Its last two
+// distinguish the transactions of one version; here every transaction has its own version.
 
 import { concatBytes } from '../base/bytes.ts';
 
 export const VERSIONSTAMP_BYTES = 10;
 
-/** Bytes with a place for the versionstamp of the commit that writes them. */
+/** Bytes with a placeholder for the versionstamp of the commit that writes them. */
 export class Stamped {
   readonly bytes: Uint8Array;
-  /** Where in them the versionstamp belongs. */
+  /** The offset of the placeholder. */
   readonly offsetBytes: number;
 
   constructor(before: Uint8Array, after: Uint8Array) {
@@ -33,26 +33,26 @@ export class Stamped {
     return this.bytes.subarray(this.offsetBytes + VERSIONSTAMP_BYTES);
   }
 
-  /** The same with the lowest or the highest stamp there could be. */
+  /** Returns a copy with the lowest or the highest possible versionstamp. */
   filledWith(byte: 0 | 0xff): Uint8Array<ArrayBuffer> {
     const filled = this.bytes.slice();
     return filled.fill(byte, this.offsetBytes, this.offsetBytes + VERSIONSTAMP_BYTES);
   }
 }
 
-/** The versionstamp of the commit with this version. */
+/** Returns the versionstamp of the commit with this version. */
 export function versionstampOf(version: number): Uint8Array<ArrayBuffer> {
   const stamp = new Uint8Array(VERSIONSTAMP_BYTES);
   fillIn(stamp, [0], version);
   return stamp;
 }
 
-/** Writes the versionstamp of `version` into `bytes` at each of these places. */
-export function fillIn(bytes: Uint8Array, places: readonly number[], version: number): void {
-  for (const place of places) {
+/** Writes the versionstamp of `version` into `bytes` at each offset. */
+export function fillIn(bytes: Uint8Array, offsets: readonly number[], version: number): void {
+  for (const offset of offsets) {
     let rest = version;
     for (let i = 7; i >= 0; i--) {
-      bytes[place + i] = rest % 0x100;
+      bytes[offset + i] = rest % 0x100;
       rest = Math.floor(rest / 0x100);
     }
   }

@@ -34,13 +34,13 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
     'phantoms',
     [
       'client/transaction.ts',
-      'const scan = this.draft.scan(span, reverse);',
-      'const scan = this.draft.scan(span, reverse, false);',
+      'const scan = this.state.scan(span, reverse, limit);',
+      'const scan = this.state.scan(span, reverse, limit, false);',
     ],
     [
       'client/transaction.ts',
       'found.push(entry);',
-      'found.push(entry); this.draft.addReadKey(entry[0]);',
+      '{ found.push(entry); this.state.get([entry[0]]); }',
     ],
   ),
   bug(

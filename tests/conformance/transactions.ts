@@ -27,10 +27,10 @@ const refusals: [string, string, (db: Database<'utf8'>) => Promise<unknown>][] =
       kept.put('a', '1');
     },
   ],
-  ['nesting at once', 'use its tx', (db) => db.transact(() => db.transact(() => 1))],
+  ['nesting at once', 'use the outer tx', (db) => db.transact(() => db.transact(() => 1))],
   [
     'nesting after a read',
-    'use its tx',
+    'use the outer tx',
     (db) =>
       db.transact(async (tx) => {
         await tx.get('a');
@@ -152,7 +152,7 @@ export function transactions(startAs: Start, held = snapshotsOf): void {
       )
       .catch((thrown: unknown) => thrown);
     expect(isFerrisError(error, 'FERRIS_CONFLICT')).toBe(true);
-    expect(String(error)).toContain('tried 4 times');
+    expect(String(error)).toContain('aborted after 4 conflicts');
     expect(String(error)).toContain('"hot"');
     expect(runs).toBe(4);
     await db.close();
@@ -278,7 +278,7 @@ export function transactions(startAs: Start, held = snapshotsOf): void {
         tx.put(withVersionstamp('last '), '1');
         await tx.scan({ prefix: 'last' }).all();
       }),
-    ).rejects.toThrow('known after the commit');
+    ).rejects.toThrow('unknown until the commit');
     await db.close();
   });
 }

@@ -19,8 +19,8 @@ const MUTANTS = [
     name: 'a scan has read its keys, and not the gap behind them',
     edits: one(
       'txn/transaction-state.ts',
-      '    this.shown.end = this.#span.end;\n  }\n\n  #show',
-      '  }\n\n  #show',
+      '    this.scanned.end = this.#span.end;\n  }\n\n  #extendTo',
+      '  }\n\n  #extendTo',
     ),
   },
   {
@@ -33,7 +33,7 @@ const MUTANTS = [
   },
   {
     name: 'a scan from the end has read nothing before it ended',
-    edits: one('txn/transaction-state.ts', 'this.shown.start = copyOf(key);', ''),
+    edits: one('txn/transaction-state.ts', 'this.scanned.start = copyOf(key);', ''),
   },
   {
     name: 'the conflict window is cut one too short',
@@ -71,16 +71,16 @@ const MUTANTS = [
     name: 'a key that was not there counts as not read',
     edits: one(
       'txn/store-transaction.ts',
-      '    this.#draft.addReadKey(key);\n',
-      '    if (this.#store.get(key, this.#snapshot)) this.#draft.addReadKey(key);\n',
+      'this.#state.get([key])',
+      'this.#state.get([key], this.#store.get(key, this.#snapshot) !== undefined)',
     ),
   },
   {
     name: 'the snapshot is let go before the check',
     edits: one(
       'txn/store-transaction.ts',
-      '    const { commit, writes } = this.#draft;\n',
-      '    const { commit, writes } = this.#draft;\n    this.abandon();\n    this.#store.compactRange();\n    while (this.#store.workDue) this.#store.work();\n',
+      '    const { commit, writes } = this.#state;\n',
+      '    const { commit, writes } = this.#state;\n    this.abandon();\n    this.#store.compactRange();\n    while (this.#store.workDue) this.#store.work();\n',
     ),
   },
   {
@@ -107,16 +107,16 @@ const MUTANTS = [
     name: 'an own delete lets the value below show',
     edits: one(
       'txn/own-writes.ts',
-      'return { isWhole: true, base: shownBy(found), merges };',
-      'return { isWhole: found.kind !== KIND_DELETE, base: shownBy(found), merges };',
+      'return { hidesStored: true, base: visibleValue(found), merges };',
+      'return { hidesStored: found.kind !== KIND_DELETE, base: visibleValue(found), merges };',
     ),
   },
   {
     name: 'a scan takes in writes that came after it had begun with an older value',
     edits: one(
       'txn/own-scan.ts',
-      'this.#writes.over(key, this.#writes.find(key, this.#upTo), below)',
-      'below',
+      'this.#writes.apply(key, this.#writes.find(key, this.#upTo), stored)',
+      'stored',
     ),
   },
 ];

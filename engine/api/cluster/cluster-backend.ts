@@ -1,25 +1,23 @@
-// The distributed database behind the interface of one machine: `Database` and its transactions
-// don't see the difference.
+// The `Backend` of a cluster, which lets `Database` and its transactions work unchanged on the
+// distributed database.
 //
-//     get, scan      as of a version that `begin` gave; without a snapshot, of the newest
-//     commit         one record for the log; refused, made, or FERRIS_UNKNOWN_OUTCOME
+//     get, scan      read at the snapshot's version, or else at the latest version
+//     commit         appends one log record: commits, aborts, or fails with FERRIS_UNKNOWN_OUTCOME
 //
-// Methods that manage a single store's files, such as `flush` and `compact`, are rejected.
+// Methods that manage a single store's files, such as `flush` and `compact`, are rejected. Every
+// key and batch is copied before it goes to the client, so callers may reuse their buffers.
 //
 // `close` rejects new calls and waits for the reads and commits in flight. Each of those ends by
 // itself, at the latest when the client's timeout expires.
 
-import { copyOf, EMPTY_BYTES, hex } from '../../base/bytes.ts';
-import type { PageResult } from '../../distributed/client/range-read.ts';
-import type { Decision } from '../../distributed/coordinator/state.ts';
-import type { Moment } from '../../distributed/messages.ts';
+import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
+import { copySpan } from '../../distributed/client/locations.ts';
 import { COMMIT_BYTES_MAX } from '../../distributed/records.ts';
 import type { BackupFile } from '../../lsm/backup.ts';
 import { Batch, BatchHeader, checkBatch, readBatch } from '../../lsm/batch.ts';
 import { KIND_EXPIRING } from '../../lsm/entry.ts';
 import { expiresMsOf, expiringValue } from '../../lsm/expiry.ts';
-import { type KeySpan, successor } from '../../lsm/key-span.ts';
-import type { Rejected } from '../../sim/workload/external-calls.ts';
+import { successor } from '../../lsm/key-span.ts';
 import { versionstampOf } from '../../txn/versionstamp.ts';
 import type {
   Backend,
@@ -37,31 +35,34 @@ import type {
 } from '../backend.ts';
 import { SYSTEM_CLOCK } from '../clock.ts';
 import { ClusterBackups } from './cluster-backups.ts';
+import type { ClusterClient } from './cluster-client.ts';
 import {
+  accepted,
   closed,
-  heldNoMore,
-  noAnswer,
+  holdLost,
   noReplica,
-  rejected,
+  noResponse,
   released,
   tooLarge,
   tooOld,
   unknownOutcome,
   unsupported,
 } from './cluster-errors.ts';
-import { ClusterHolds, EVERYTHING, type ReadMoment } from './cluster-holds.ts';
-import { byThisClock, type ClusterScan, pageLimitOf, scanBehind, scanOf } from './cluster-scan.ts';
-import type { Question } from './pending-requests.ts';
-
-/** Asks a client of the cluster; undefined: nobody has answered in time. */
-export type AskCluster = (question: Question, signal?: AbortSignal) => Promise<unknown>;
+import { ALL_KEYS, ClusterHolds, type ReadMoment } from './cluster-holds.ts';
+import {
+  type ClusterScan,
+  pageLimitOf,
+  scanAfter,
+  scanOf,
+  toLocalExpiries,
+} from './cluster-scan.ts';
 
 /** The default `windowTicks` of coordinators and storage servers, in milliseconds. */
 const VERSION_WINDOW_MS = 5_000;
 
 export class ClusterBackend {
   readonly facts: BackendFacts;
-  readonly #ask: AskCluster;
+  readonly #client: ClusterClient;
   readonly #end: () => Promise<void>;
   readonly #moments = new Map<SnapshotId, Promise<ReadMoment>>();
   readonly #holds: ClusterHolds;
@@ -69,17 +70,17 @@ export class ClusterBackend {
   readonly #watches = new Map<WatchId, AbortController>();
   readonly #backups = new ClusterBackups();
   readonly #inFlight = new Set<Promise<unknown>>();
-  #numbers = 0;
+  #lastId = 0;
   #closing: Promise<void> | undefined;
 
   /**
-   * @param name of the cluster, for people
-   * @param end lets go of the client when the database is closed
+   * @param name a description of the cluster, for messages
+   * @param end stops the client when the database is closed
    * @param nextHoldId must be shared by all backends that use the same client
    */
   constructor(
     name: string,
-    ask: AskCluster,
+    client: ClusterClient,
     end: () => Promise<void> = async () => {},
     nextHoldId?: () => number,
   ) {
@@ -91,26 +92,26 @@ export class ClusterBackend {
       report: report as never,
       versionWindowMs: VERSION_WINDOW_MS,
     };
-    this.#ask = (question, signal) => ask(question, signal).then(throwIfRejected);
-    this.#holds = new ClusterHolds(this.#ask, nextHoldId);
+    this.#client = client;
+    this.#holds = new ClusterHolds(client, nextHoldId);
     this.#end = end;
   }
 
-  /** With all that a database may ask for: what makes no sense here is refused. */
-  whole(): Backend {
-    const refuse = (call: string) => async () => {
+  /** Returns a complete `Backend`, whose missing methods throw FERRIS_UNSUPPORTED. */
+  asBackend(): Backend {
+    const reject = (call: string) => async () => {
       throw unsupported(call);
     };
     return new Proxy(this as unknown as Backend, {
       get: (_target, name) => {
         const own = Reflect.get(this, name, this);
-        if (own === undefined) return name === 'then' ? undefined : refuse(String(name));
+        if (own === undefined) return name === 'then' ? undefined : reject(String(name));
         return typeof own === 'function' ? own.bind(this) : own;
       },
     });
   }
 
-  /** How many moments are held: none when nothing is under way. */
+  /** The number of read versions in use by transactions and snapshots. */
   get heldMoments(): number {
     return this.#moments.size;
   }
@@ -159,10 +160,10 @@ export class ClusterBackend {
     const scan = scanOf(range);
     if (snapshot !== undefined)
       return this.#page({ ...scan, moment: await this.#momentOf(snapshot) });
-    // Half an export is worth nothing, so it doesn't begin before it is sure to have the time.
+    // A partial export is useless, so an export holds its version before the first read.
     const isExport = range.expiries === true && scan.limit > 0;
-    const moment = isExport ? await this.#hold(scan.span) : await this.#begin();
-    const page = await this.#page({ ...scan, moment, isOwn: true });
+    const moment = isExport ? await this.#holds.take(scan.span) : await this.#begin();
+    const page = await this.#page({ ...scan, moment, ownsHold: true });
     const open = page.scan === undefined ? undefined : this.#scans.get(page.scan);
     if (page.scan !== undefined && open !== undefined && moment.hold === undefined)
       this.#scans.set(page.scan, { ...open, moment: this.#holds.later(open.span, moment) });
@@ -177,7 +178,7 @@ export class ClusterBackend {
 
   async closeScan(scan: ScanId): Promise<void> {
     const open = this.#scans.get(scan);
-    if (open?.isOwn) void this.#holds.release(open.moment.hold);
+    if (open?.ownsHold) void this.#holds.release(open.moment.hold);
     this.#scans.delete(scan);
   }
 
@@ -196,24 +197,23 @@ export class ClusterBackend {
       readVersion = (await moment).version;
       reads = request.reads;
     }
-    const nothing = { conflict: undefined, versionstamp: undefined };
-    if (checkBatch(writes).count === 0) return nothing;
+    const result = { conflict: undefined, versionstamp: undefined };
+    if (checkBatch(writes).count === 0) return result;
     const sizeBytes = writes.length + reads.length + touched.length;
     if (sizeBytes > COMMIT_BYTES_MAX) throw tooLarge(sizeBytes);
-    const decision = (await this.#ask({
-      ask: 'commit',
+    const body = {
       readVersion,
       stamps,
       openEnded,
-      reads: hex(reads),
-      touched: hex(touched),
-      writes: hex(writes),
-    })) as Decision | undefined;
-    if (decision === undefined) throw unknownOutcome();
-    const { outcome, version, key } = decision;
-    if (outcome === 'done') return { ...nothing, versionstamp: versionstampOf(version) };
-    if (outcome === 'conflict') return { ...nothing, conflict: key };
-    throw outcome === 'too old' ? tooOld() : noAnswer();
+      reads: copyOf(reads),
+      touched: copyOf(touched),
+      writes: copyOf(writes),
+    };
+    const response = await this.#client.request({ type: 'commit', body });
+    const { outcome, version, key } = accepted(response, unknownOutcome);
+    if (outcome === 'done') return { ...result, versionstamp: versionstampOf(version) };
+    if (outcome === 'conflict') return { ...result, conflict: key };
+    throw outcome === 'too old' ? tooOld() : noResponse();
   }
 
   async watch(id: WatchId, key: Uint8Array, seen: Uint8Array | undefined): Promise<void> {
@@ -221,9 +221,12 @@ export class ClusterBackend {
     const ended = new AbortController();
     this.#watches.set(id, ended);
     try {
-      const moment = await this.#momentOf(undefined);
-      const call = { key: hex(key), seen: seen === undefined ? null : hex(seen), moment };
-      await this.#ask({ ask: 'watch', ...call }, ended.signal);
+      const { version, timeMs } = await this.#momentOf(undefined);
+      const moment = { version, timeMs };
+      await this.#client.request(
+        { type: 'watch', key: copyOf(key), seen: seen && copyOf(seen), moment },
+        ended.signal,
+      );
     } finally {
       this.#watches.delete(id);
     }
@@ -235,12 +238,12 @@ export class ClusterBackend {
 
   async beginImport(): Promise<ImportId> {
     this.#assertOpen();
-    return ++this.#numbers;
+    return ++this.#lastId;
   }
 
   /**
-   * Each batch is a commit of its own: others see a part of the import while it goes on, and that part
-   * stays if it fails.
+   * Commits each batch separately, so readers can see a partial import, and that part remains if
+   * the import fails.
    */
   async addToImport(_id: ImportId, batch: Uint8Array): Promise<void> {
     const nowMs = SYSTEM_CLOCK.nowMs();
@@ -257,8 +260,8 @@ export class ClusterBackend {
   async cancelImport(): Promise<void> {}
 
   async openBackup(): Promise<OpenBackup> {
-    const moment = await this.#track(() => this.#hold(EVERYTHING));
-    const id = this.#backups.open(moment.version, this.#everythingAt(moment));
+    const moment = await this.#track(() => this.#holds.take(ALL_KEYS));
+    const id = this.#backups.open(moment.version, this.#allEntriesAt(moment));
     try {
       return { id, files: await this.#backups.next(id) };
     } catch (error) {
@@ -286,9 +289,9 @@ export class ClusterBackend {
 
   snapshotNow(): SnapshotId {
     this.#assertOpen();
-    const id = ++this.#numbers;
+    const id = ++this.#lastId;
     const moment = this.#begin();
-    moment.catch(() => {}); // whoever reads as of it is told
+    moment.catch(() => {}); // reads of the snapshot report the error
     this.#moments.set(id, moment);
     return id;
   }
@@ -297,10 +300,10 @@ export class ClusterBackend {
     return this.#moments.get(id);
   }
 
-  /** Unlike that of a transaction, it can be read for as long as it is held. */
+  /** Unlike a transaction's snapshot, this one stays readable until it is released. */
   async snapshot(): Promise<SnapshotId> {
-    const moment = await this.#track(() => this.#hold(EVERYTHING));
-    const id = ++this.#numbers;
+    const moment = await this.#track(() => this.#holds.take(ALL_KEYS));
+    const id = ++this.#lastId;
     this.#moments.set(id, Promise.resolve(moment));
     return id;
   }
@@ -335,26 +338,27 @@ export class ClusterBackend {
   }
 
   async #page(scan: ClusterScan): Promise<ScanPage> {
-    if (scan.limit <= 0) return { entries: NOTHING, more: false, scan: undefined };
-    const isOver = () => {
-      if (scan.isOwn) void this.#holds.release(scan.moment.hold);
+    if (scan.limit <= 0) return { entries: EMPTY_BATCH, more: false, scan: undefined };
+    const releaseHold = () => {
+      if (scan.ownsHold) void this.#holds.release(scan.moment.hold);
     };
-    const asked = this.#read({ ...scan, limit: pageLimitOf(scan) });
-    const { entries, rest } = await asked.catch((error: unknown) => {
-      isOver(); // nobody goes on after that
+    const read = this.#read({ ...scan, span: copySpan(scan.span), limit: pageLimitOf(scan) });
+    const page = await read.catch((error: unknown) => {
+      releaseHold(); // a failed scan cannot continue
       throw error;
     });
-    const left = scanBehind(scan, entries, rest);
-    if (left === undefined) {
-      isOver();
+    const { entries } = page;
+    const rest = scanAfter(scan, page);
+    if (rest === undefined) {
+      releaseHold();
       return { entries, more: false, scan: undefined };
     }
-    const id = ++this.#numbers;
-    this.#scans.set(id, left);
+    const id = ++this.#lastId;
+    this.#scans.set(id, rest);
     return { entries, more: true, scan: id };
   }
 
-  async *#everythingAt(moment: ReadMoment): AsyncGenerator<Uint8Array<ArrayBuffer>, void, void> {
+  async *#allEntriesAt(moment: ReadMoment): AsyncGenerator<Uint8Array<ArrayBuffer>, void, void> {
     try {
       let page = await this.#page({ ...scanOf({ expiries: true }), moment });
       yield page.entries;
@@ -367,24 +371,22 @@ export class ClusterBackend {
     }
   }
 
-  async #read({ span, reverse, limit, moment: asOf, form }: ClusterScan) {
-    const { start, end } = span;
-    const { version, timeMs, hold } = asOf;
-    const moment = { version, timeMs };
-    const result = (await this.#ask({
-      ask: 'read',
-      start: hex(start),
-      end: end === undefined ? null : hex(end),
+  /** Reads one page. The client keeps the keys of `span`, so they must be copies. */
+  async #read({ span, reverse, limit, moment, form }: ClusterScan) {
+    const { version, timeMs, hold } = moment;
+    const result = await this.#client.request({
+      type: 'read',
+      span,
       reverse,
       limit,
-      moment,
-      ...(form && { form }),
-      ...(hold && { hold }),
-    })) as PageResult;
-    if (result.outcome === 'too old') throw hold === undefined ? tooOld() : heldNoMore();
-    if (result.outcome !== 'ok') throw result.replicas ? noReplica(result.replicas) : noAnswer();
+      form,
+      moment: { version, timeMs },
+      hold,
+    });
+    if (result.outcome === 'too old') throw hold === undefined ? tooOld() : holdLost();
+    if (result.outcome !== 'ok') throw result.replicas ? noReplica(result.replicas) : noResponse();
     const entries = result.entries as Uint8Array<ArrayBuffer>;
-    if (form === 'expiring') byThisClock(entries, asOf);
+    if (form === 'expiring') toLocalExpiries(entries, moment);
     return { ...result, entries };
   }
 
@@ -404,12 +406,6 @@ export class ClusterBackend {
     if (this.#closing !== undefined) throw closed();
   }
 
-  async #hold(span: KeySpan): Promise<ReadMoment> {
-    const moment = await this.#holds.take(span);
-    if (moment === undefined) throw noAnswer();
-    return moment;
-  }
-
   async #momentOf(snapshot: SnapshotId | undefined): Promise<ReadMoment> {
     if (snapshot === undefined) return this.#begin();
     const moment = this.#moments.get(snapshot);
@@ -418,16 +414,9 @@ export class ClusterBackend {
   }
 
   async #begin(): Promise<ReadMoment> {
-    const moment = (await this.#ask({ ask: 'begin' })) as Moment | undefined;
-    if (moment === undefined) throw noAnswer();
-    return { ...moment, hereMs: SYSTEM_CLOCK.nowMs() };
+    const moment = accepted(await this.#client.request({ type: 'begin' }), noResponse);
+    return { ...moment, localMs: SYSTEM_CLOCK.nowMs() };
   }
 }
 
-function throwIfRejected(response: unknown): unknown {
-  const rejection = (response as Partial<Rejected> | undefined)?.rejection;
-  if (rejection !== undefined) throw rejected(rejection);
-  return response;
-}
-
-const NOTHING = new Uint8Array(12); // a batch without entries
+const EMPTY_BATCH = new Uint8Array(BatchHeader.size);

@@ -1,11 +1,11 @@
-// Backups of a cluster: what it holds as of one version, as the files of a database on one machine.
+// Backups of a cluster: its contents at one version, written as the files of an embedded database.
 //
-//     the cluster, as of a version that it holds ──> a table ──> read ──> the next table ──> ...
+//     the cluster, at a held version ──> a table ──> read ──> the next table ──> ...
 //
-// 1. Who takes a backup may be slow: the entries of the next table are asked for when the last one
-//    was read. So it takes the memory of one table, and the time that it takes.
-// 2. The entries get the version as their sequence number. Whoever opens the backup goes on from
-//    there, and the versionstamps of what comes then sort behind those of the cluster.
+// 1. The consumer may be slow, so the entries of the next table are fetched only after the previous
+//    table has been read. A backup therefore needs memory for one table, and has no time limit.
+// 2. Every entry gets the version as its sequence number. A database opened from the backup
+//    continues from there, so its new versionstamps sort after the cluster's.
 
 import { FerrisError } from '../../base/errors.ts';
 import type { BackupFile } from '../../lsm/backup.ts';
@@ -15,31 +15,34 @@ import type { BackupId } from '../backend.ts';
 import { SYSTEM_CLOCK } from '../clock.ts';
 import { turnOfOthers } from '../scheduling.ts';
 
-interface Open {
+interface OpenClusterBackup {
   readonly tables: BackupTables;
   readonly batches: AsyncGenerator<Uint8Array, void, void>;
-  isWhole: boolean;
+  isComplete: boolean;
 }
 
 export class ClusterBackups {
-  readonly #open = new Map<BackupId, Open>();
+  readonly #open = new Map<BackupId, OpenClusterBackup>();
   #nextId: BackupId = 1;
 
-  /** @param batches of puts and expiring puts, keys ascending: all that there is at `version` */
+  /** @param batches every entry at `version`, as puts and expiring puts in ascending key order */
   open(version: number, batches: AsyncGenerator<Uint8Array, void, void>): BackupId {
     useDeflate();
     const id = this.#nextId++;
     const tables = new BackupTables(version, SYSTEM_CLOCK);
-    this.#open.set(id, { tables, batches, isWhole: false });
+    this.#open.set(id, { tables, batches, isComplete: false });
     return id;
   }
 
-  /** The next files, when those before were read; none: that was all. @throws FERRIS_CLOSED, and what `batches` throws */
+  /**
+   * Returns the next files, or none at the end. Read the previous files first.
+   * @throws FERRIS_CLOSED, and the errors of `batches`
+   */
   async next(id: BackupId): Promise<readonly BackupFile[]> {
     const open = this.#get(id);
-    while (!open.isWhole) {
+    while (!open.isComplete) {
       const { done, value } = await open.batches.next();
-      open.isWhole = done === true;
+      open.isComplete = done === true;
       const files = value === undefined ? open.tables.finish() : open.tables.add(value);
       if (files.length > 0) return files;
       await turnOfOthers();
@@ -57,7 +60,7 @@ export class ClusterBackups {
     return this.#get(id).tables.read(name, offset, length);
   }
 
-  /** Closing one that has ended is fine. */
+  /** Does nothing if the backup is already closed. */
   async close(id: BackupId): Promise<void> {
     const open = this.#open.get(id);
     this.#open.delete(id);
@@ -68,9 +71,9 @@ export class ClusterBackups {
     for (const id of [...this.#open.keys()]) await this.close(id);
   }
 
-  #get(id: BackupId): Open {
+  #get(id: BackupId): OpenClusterBackup {
     const open = this.#open.get(id);
     if (open !== undefined) return open;
-    throw new FerrisError('FERRIS_CLOSED', 'this backup has ended; begin a new one');
+    throw new FerrisError('FERRIS_CLOSED', 'this backup has ended; start a new one');
   }
 }

@@ -8,7 +8,8 @@ import type { Backend } from '../backend.ts';
 import { Database } from '../database.ts';
 import type { Encoding } from '../encoding.ts';
 import type { ByteStream } from '../streams.ts';
-import { type AskCluster, ClusterBackend } from './cluster-backend.ts';
+import { ClusterBackend } from './cluster-backend.ts';
+import { type ClusterClient, type JsonTransport, jsonClient } from './cluster-client.ts';
 import type {
   ClusterRestoreOptions,
   ClusterRestoreReport,
@@ -16,7 +17,7 @@ import type {
 } from './cluster-restore.ts';
 
 /** Expiry times are relative to the commit, so a transaction's clock always reads 0. */
-export const FROM_THE_COMMIT = { nowMs: () => 0 };
+export const COMMIT_RELATIVE_CLOCK = { nowMs: () => 0 };
 
 /** The leader's view of the cluster. */
 export interface ClusterStatus extends DatabaseStatus {
@@ -32,22 +33,27 @@ export type AddressLookup = (node: NodeId) => string | undefined;
 export type Restorer = typeof restoreCluster;
 
 export class ClusterDatabase<D extends Encoding = 'bytes'> extends Database<D> {
-  readonly #ask: AskCluster;
+  readonly #client: ClusterClient;
   readonly #backend: Backend;
   readonly #addressOf: AddressLookup | undefined;
   readonly #restore: Restorer | undefined;
 
-  /** @param end stops the client when the database is closed */
+  /**
+   * Use `connect` or `joinCluster` rather than this constructor.
+   * @param client the client, or a function that performs requests in their JSON form
+   * @param end stops the client when the database is closed
+   */
   constructor(
     encoding: D,
-    ask: AskCluster,
+    client: ClusterClient | JsonTransport,
     end: () => Promise<void>,
     addressOf?: AddressLookup,
     restore?: Restorer,
   ) {
-    const backend = new ClusterBackend('a cluster', ask, end).whole();
-    super(backend, encoding, undefined, FROM_THE_COMMIT);
-    this.#ask = ask;
+    const typed = typeof client === 'function' ? jsonClient(client) : client;
+    const backend = new ClusterBackend('a cluster', typed, end).asBackend();
+    super(backend, encoding, undefined, COMMIT_RELATIVE_CLOCK);
+    this.#client = typed;
     this.#backend = backend;
     this.#addressOf = addressOf;
     this.#restore = restore;
@@ -63,14 +69,14 @@ export class ClusterDatabase<D extends Encoding = 'bytes'> extends Database<D> {
    * await db.restore(createReadStream('shop.backup'), { staging: nodeFiles('staging') });
    */
   async restore(stream: ByteStream, options: ClusterRestoreOptions): Promise<ClusterRestoreReport> {
-    if (this.#restore) return this.#restore(this.#backend, this.#ask, stream, options);
+    if (this.#restore) return this.#restore(this.#backend, this.#client, stream, options);
     throw new FerrisError('FERRIS_UNSUPPORTED', 'restore requires connect(); use import instead');
   }
 
   /** Returns the ranges and servers as the leader sees them. @throws FERRIS_NO_QUORUM */
   async status(): Promise<ClusterStatus> {
-    const status = (await this.#ask({ ask: 'inspect' })) as ClusterStatus | undefined;
-    if (status === undefined) throw noAnswer();
+    const status = (await this.#client.request({ type: 'inspect' })) as ClusterStatus | undefined;
+    if (status === undefined) throw noResponse();
     if (this.#addressOf === undefined) return status;
     const addresses: Record<NodeId, string> = {};
     for (const { node } of [...(status.coordinators ?? []), ...status.servers]) {
@@ -112,8 +118,8 @@ export class ClusterDatabase<D extends Encoding = 'bytes'> extends Database<D> {
   }
 
   async #administer(call: AdminCall): Promise<AdminResult> {
-    const result = (await this.#ask({ ask: 'administer', call })) as AdminResult;
-    if (result === 'no answer') throw noAnswer();
+    const result = await this.#client.request({ type: 'administer', call });
+    if (result === 'no answer') throw noResponse();
     if (result === 'no such server')
       throw new FerrisError(
         'FERRIS_NOT_FOUND',
@@ -125,7 +131,7 @@ export class ClusterDatabase<D extends Encoding = 'bytes'> extends Database<D> {
   }
 }
 
-function noAnswer(): FerrisError {
+function noResponse(): FerrisError {
   const message =
     'no leader completed the request in time; check that a majority of the coordinators are running, and retry';
   return new FerrisError('FERRIS_NO_QUORUM', message);

@@ -5,6 +5,7 @@
 
 import { FerrisError } from '../../base/errors.ts';
 import type { Rejection } from '../../distributed/client/leader.ts';
+import { isRejected, type Rejected } from '../../distributed/client/requests.ts';
 import { COMMIT_BYTES_MAX } from '../../distributed/records.ts';
 import type { NodeId } from '../../env/program.ts';
 
@@ -16,23 +17,30 @@ const REJECTIONS: Record<Rejection, string> = {
     'the leader is running but rejects writes until the storage servers catch up; nothing was written; check status for a server that is down or lagging, restart or replace it, and retry',
 };
 
+/** Returns a response, or throws if the leader rejected the request or the request timed out. */
+export function accepted<T extends object>(
+  response: T | Rejected | undefined,
+  timeoutError: () => FerrisError,
+): T {
+  if (response === undefined) throw timeoutError();
+  if (isRejected(response))
+    throw new FerrisError('FERRIS_NO_QUORUM', REJECTIONS[response.rejection]);
+  return response;
+}
+
 export function tooLarge(sizeBytes: number): FerrisError {
   const message = `a commit of ${sizeBytes} bytes is over the limit of ${COMMIT_BYTES_MAX} of a cluster; split it`;
   return new FerrisError('FERRIS_TOO_LARGE', message);
 }
 
 export function closed(): FerrisError {
-  return new FerrisError('FERRIS_CLOSED', 'this database is closed; open it again to go on');
+  return new FerrisError('FERRIS_CLOSED', 'this database is closed; open it again to continue');
 }
 
-export function noAnswer(): FerrisError {
+export function noResponse(): FerrisError {
   const message =
     'the cluster did not respond in time; nothing was written; check that a majority of its servers are running and reachable, and retry';
   return new FerrisError('FERRIS_NO_QUORUM', message);
-}
-
-export function rejected(reason: Rejection): FerrisError {
-  return new FerrisError('FERRIS_NO_QUORUM', REJECTIONS[reason]);
 }
 
 export function noReplica(nodes: readonly NodeId[]): FerrisError {
@@ -50,7 +58,7 @@ export function tooOld(): FerrisError {
   return new FerrisError('FERRIS_TOO_OLD', message);
 }
 
-export function heldNoMore(): FerrisError {
+export function holdLost(): FerrisError {
   const message =
     'the cluster no longer holds this version (its servers restarted or hold too many versions, or it was not read for a day); start the read again';
   return new FerrisError('FERRIS_TOO_OLD', message);

@@ -1,24 +1,27 @@
-// Versions that a cluster keeps for this program for as long as it reads them. A cluster remembers
-// five seconds by itself, which is enough for transactions (distributed/client/held-version.ts).
+// The versions that a database handle holds for long reads. By default a cluster keeps a version
+// for five seconds, which is enough for transactions (see distributed/client/held-version.ts).
 //
 //     snapshot, backup, export      held before the first read
-//     scan                          held when it still goes on after two seconds
+//     scan                          held if it is still running after two seconds
 
-import { EMPTY_BYTES, hex } from '../../base/bytes.ts';
+import { EMPTY_BYTES } from '../../base/bytes.ts';
+import { copySpan } from '../../distributed/client/locations.ts';
+import type { ClientRequest } from '../../distributed/client/requests.ts';
 import type { Moment } from '../../distributed/messages.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import { SYSTEM_CLOCK } from '../clock.ts';
-import type { Question } from './pending-requests.ts';
+import type { ClusterClient } from './cluster-client.ts';
+import { accepted, noResponse } from './cluster-errors.ts';
 
-/** What is read as of. */
+/** A read version and its time. */
 export interface ReadMoment extends Moment {
-  /** What the clock of this program said then. */
-  readonly hereMs: number;
-  /** Under which number the cluster holds it, if it does. */
+  /** The local clock's time when the version arrived. */
+  readonly localMs: number;
+  /** The ID of the hold on the version, if there is one. */
   readonly hold?: number | undefined;
 }
 
-export const EVERYTHING: KeySpan = { start: EMPTY_BYTES, end: undefined };
+export const ALL_KEYS: KeySpan = { start: EMPTY_BYTES, end: undefined };
 
 /** Returns a source of hold IDs, which must be unique within one client. */
 export function holdIds(): () => number {
@@ -27,60 +30,62 @@ export function holdIds(): () => number {
 }
 
 export class ClusterHolds {
-  readonly #ask: (question: Question) => Promise<unknown>;
+  readonly #client: ClusterClient;
   readonly #held = new Set<number>();
   readonly #nextId: () => number;
 
-  constructor(ask: (question: Question) => Promise<unknown>, nextId: () => number = holdIds()) {
+  constructor(client: ClusterClient, nextId: () => number = holdIds()) {
+    this.#client = client;
     this.#nextId = nextId;
-    this.#ask = ask;
   }
 
-  /** The newest version, held for reads of the span; undefined: the cluster has not answered. */
-  async take(span: KeySpan): Promise<ReadMoment | undefined> {
-    const hold = this.#begin();
-    const moment = await this.#ask({ ask: 'hold', hold, ...inDigits(span) }).catch(
-      (error: unknown) => {
-        void this.release(hold);
-        throw error;
-      },
-    );
-    if (moment !== undefined) return { ...(moment as Moment), hereMs: SYSTEM_CLOCK.nowMs(), hold };
-    this.release(hold);
-    return undefined;
+  /**
+   * Holds the latest version for reads of `span`.
+   * @throws FERRIS_NO_QUORUM
+   */
+  async take(span: KeySpan): Promise<ReadMoment> {
+    const hold = this.#register();
+    try {
+      const response = await this.#client.request({ type: 'hold', hold, span: copySpan(span) });
+      return { ...accepted(response, noResponse), localMs: SYSTEM_CLOCK.nowMs(), hold };
+    } catch (error) {
+      void this.release(hold);
+      throw error;
+    }
   }
 
-  /** Holds a moment that is read as of already, if that takes long. */
+  /** Holds a version that is already being read, unless it is released within two seconds. */
   later(span: KeySpan, moment: ReadMoment): ReadMoment {
-    const hold = this.#begin();
+    const hold = this.#register();
     const { version, timeMs } = moment;
-    const question = { ask: 'hold later', hold, moment: { version, timeMs } } as const;
-    void this.#tell({ ...question, ...inDigits(span) });
+    void this.#notify({
+      type: 'hold later',
+      hold,
+      span: copySpan(span),
+      moment: { version, timeMs },
+    });
     return { ...moment, hold };
   }
 
-  /** Nobody reads as of it any more. */
+  /** Does nothing if the hold is undefined or already released. */
   async release(hold: number | undefined): Promise<void> {
-    if (hold !== undefined && this.#held.delete(hold)) await this.#tell({ ask: 'release', hold });
+    if (hold !== undefined && this.#held.delete(hold))
+      await this.#notify({ type: 'release', hold });
   }
 
-  /** Resolves when servers have been told. */
+  /** Resolves once the client has sent the releases. */
   async releaseAll(): Promise<void> {
     await Promise.all([...this.#held].map((hold) => this.release(hold)));
   }
 
-  #begin(): number {
+  #register(): number {
     const id = this.#nextId();
     this.#held.add(id);
     return id;
   }
 
-  /** If the client has ended, so have its holds. */
-  async #tell(question: Question): Promise<void> {
-    await this.#ask(question).catch(() => {});
+  /** Ignores errors, because the holds of a client that has stopped lapse by themselves. */
+  async #notify(request: ClientRequest): Promise<void> {
+    await this.#client.request(request).catch(() => {});
   }
-}
-
-function inDigits({ start, end }: KeySpan): { start: string; end: string | null } {
-  return { start: hex(start), end: end === undefined ? null : hex(end) };
 }

@@ -6,9 +6,9 @@
 // commit, so a failure leaves a prefix of the keys. No progress is stored anywhere: `resume` finds
 // its position by comparing the cluster with the backup.
 
-import { compareBytes, EMPTY_BYTES, equalBytes, hex, show } from '../../base/bytes.ts';
+import { compareBytes, EMPTY_BYTES, equalBytes, show } from '../../base/bytes.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
-import type { Moment } from '../../distributed/messages.ts';
+import { isRejected } from '../../distributed/client/requests.ts';
 import {
   BackupEntries,
   type BackupEntry,
@@ -26,7 +26,7 @@ import { SYSTEM_CLOCK } from '../clock.ts';
 import { optionsOf } from '../known-options.ts';
 import { turnOfOthers } from '../scheduling.ts';
 import type { ByteStream } from '../streams.ts';
-import type { AskCluster } from './cluster-backend.ts';
+import type { ClusterClient } from './cluster-client.ts';
 
 export interface ClusterRestoreOptions {
   /** An empty location with room to unpack the backup. It is deleted afterward. */
@@ -106,7 +106,7 @@ const EMPTY_COMMITS_PER_ROUND = 256;
 /** Implements `ClusterDatabase.restore`. */
 export async function restoreCluster(
   backend: Backend,
-  ask: AskCluster,
+  client: ClusterClient,
   stream: ByteStream,
   options: ClusterRestoreOptions,
 ): Promise<ClusterRestoreReport> {
@@ -121,7 +121,7 @@ export async function restoreCluster(
   try {
     const backup = new BackupEntries(volume.files, merge);
     const skipped = await verifyEntries(backup, options);
-    const loaded = await new Loader(backend, ask, backup, options).run();
+    const loaded = await new Loader(backend, client, backup, options).run();
     return { ...unpacked, ...skipped, ...loaded, backupVersion: backup.version };
   } finally {
     await volume.close();
@@ -149,7 +149,7 @@ async function verifyEntries(
 
 class Loader {
   readonly #backend: Backend;
-  readonly #ask: AskCluster;
+  readonly #client: ClusterClient;
   readonly #backup: BackupEntries;
   readonly #options: ClusterRestoreOptions;
   readonly #progress: { -readonly [K in keyof RestoreProgress]: RestoreProgress[K] } = {
@@ -162,12 +162,12 @@ class Loader {
 
   constructor(
     backend: Backend,
-    ask: AskCluster,
+    client: ClusterClient,
     backup: BackupEntries,
     options: ClusterRestoreOptions,
   ) {
     this.#backend = backend;
-    this.#ask = ask;
+    this.#client = client;
     this.#backup = backup;
     this.#options = options;
   }
@@ -245,8 +245,14 @@ class Loader {
 
   /** A version is a log index, so only appending entries can raise it. */
   async #advanceVersion(): Promise<void> {
-    const writes = hex(new Batch().bytes);
-    const empty = { readVersion: 0, stamps: [], openEnded: [], reads: '', touched: '', writes };
+    const body = {
+      readVersion: 0,
+      stamps: [],
+      openEnded: [],
+      reads: EMPTY_BYTES,
+      touched: EMPTY_BYTES,
+      writes: new Batch().bytes,
+    };
     for (;;) {
       const left = this.#backup.version - (await this.#clusterVersion());
       if (left <= 0) return;
@@ -254,15 +260,16 @@ class Loader {
       await this.#options.onProgress?.({ ...this.#progress });
       this.#options.signal?.throwIfAborted();
       const length = Math.min(left, EMPTY_COMMITS_PER_ROUND);
-      const commits = Array.from({ length }, () => this.#ask({ ask: 'commit', ...empty }));
-      const decisions = (await Promise.all(commits)) as ({ outcome: string } | undefined)[];
-      if (!decisions.some((decision) => decision?.outcome === 'done')) throw unavailable();
+      const commits = Array.from({ length }, () => this.#client.request({ type: 'commit', body }));
+      const decisions = await Promise.all(commits);
+      if (!decisions.some((one) => one !== undefined && !isRejected(one) && one.outcome === 'done'))
+        throw unavailable();
     }
   }
 
   async #clusterVersion(): Promise<number> {
-    const moment = (await this.#ask({ ask: 'begin' })) as Moment | undefined;
-    if (moment?.version === undefined) throw unavailable();
+    const moment = await this.#client.request({ type: 'begin' });
+    if (moment === undefined || isRejected(moment)) throw unavailable();
     return moment.version;
   }
 }

@@ -1,11 +1,12 @@
-// A scan of a cluster between two of its pages: what is left to read, and as of when.
+// The state of a cluster scan between two pages: the remaining range and the read version.
 
 import { compareBytes } from '../../base/bytes.ts';
+import { type Page, unreadPart } from '../../distributed/client/range-read.ts';
 import type { EntryForm } from '../../distributed/messages.ts';
-import { readBatch, walkBatch } from '../../lsm/batch.ts';
+import { walkBatch } from '../../lsm/batch.ts';
 import { KIND_EXPIRING } from '../../lsm/entry.ts';
 import { expiresMsOf, writeExpiry } from '../../lsm/expiry.ts';
-import { type KeySpan, successor } from '../../lsm/key-span.ts';
+import type { KeySpan } from '../../lsm/key-span.ts';
 import { boundsOf, limitOf } from '../../lsm/scan.ts';
 import type { PageRange } from '../backend.ts';
 import type { ReadMoment } from './cluster-holds.ts';
@@ -16,15 +17,15 @@ export interface ClusterScan {
   readonly limit: number;
   readonly moment: ReadMoment;
   readonly form?: EntryForm;
-  /** Its moment is held for this scan alone. */
-  readonly isOwn?: boolean;
+  /** True if the scan owns the hold on its version, and must release it. */
+  readonly ownsHold?: boolean;
 }
 
 const PAGE_ENTRIES = 1000;
-/** Of a page for an export or a backup, which is sure to want the next one, too. */
-const COPIED_ENTRIES = 20_000;
+/** The page size for exports and backups, which always read to the end. */
+const EXPORT_PAGE_ENTRIES = 20_000;
 
-/** What a scan has to do, but for its moment. */
+/** Returns the initial state of a scan, without a read version. */
 export function scanOf(range: PageRange): Omit<ClusterScan, 'moment'> {
   const { reverse = false, expiries } = range;
   const span: KeySpan = boundsOf(range);
@@ -33,38 +34,24 @@ export function scanOf(range: PageRange): Omit<ClusterScan, 'moment'> {
   return { span, reverse, limit, form: expiries ? 'expiring' : 'value' };
 }
 
-/** So many entries are asked for at once. */
+/** Returns the number of entries to request for the next page. */
 export function pageLimitOf({ limit, form }: ClusterScan): number {
-  return Math.min(limit, form === 'expiring' ? COPIED_ENTRIES : PAGE_ENTRIES);
+  return Math.min(limit, form === 'expiring' ? EXPORT_PAGE_ENTRIES : PAGE_ENTRIES);
 }
 
-/**
- * What is left behind a page; undefined: nothing.
- * @param rest what the cluster says is left; undefined also where the page was full
- */
-export function scanBehind(
-  scan: ClusterScan,
-  entries: Uint8Array,
-  rest: KeySpan | undefined,
-): ClusterScan | undefined {
-  let last: Uint8Array | undefined;
-  const { count } = readBatch(entries, (_kind, key) => {
-    last = key;
-  });
+/** Returns the state of the scan after `page`, or undefined if the scan is complete. */
+export function scanAfter(scan: ClusterScan, page: Page): ClusterScan | undefined {
+  const range = { ...scan.span, reverse: scan.reverse, limit: pageLimitOf(scan) };
+  const { count, span } = unreadPart(range, page);
   const limit = scan.limit - count;
-  const isFull = count === pageLimitOf(scan);
-  const span = rest ?? (isFull && last !== undefined ? behind(scan, last) : undefined);
   return span === undefined || limit <= 0 ? undefined : { ...scan, span, limit };
 }
 
-function behind({ span, reverse }: ClusterScan, key: Uint8Array): KeySpan | undefined {
-  const rest = reverse ? { ...span, end: key } : { ...span, start: successor(key) };
-  return rest.end === undefined || compareBytes(rest.start, rest.end) < 0 ? rest : undefined;
-}
-
-/** The cluster's time is its own, so what expires in a minute there is made to do so here. */
-export function byThisClock(entries: Uint8Array, { timeMs, hereMs }: ReadMoment): void {
-  const laterMs = hereMs - timeMs;
+/**
+ * Converts expiry times from the cluster's clock to the local one, preserving the time remaining.
+ */
+export function toLocalExpiries(entries: Uint8Array, { timeMs, localMs }: ReadMoment): void {
+  const laterMs = localMs - timeMs;
   walkBatch(entries, (kind, _keyAt, _keyEnd, valueAt) => {
     if (kind !== KIND_EXPIRING) return;
     writeExpiry(entries, valueAt, expiresMsOf(entries.subarray(valueAt)) + laterMs);

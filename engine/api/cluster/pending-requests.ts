@@ -1,65 +1,67 @@
-// What programs have asked a client of a cluster, and is not answered yet.
+// The requests that were sent to a client and have no response yet. Each has an ID and a promise.
 //
-//     ask ──> command to the client ──> ... ──> the event `database.answer` ──> resolves
-//      └────── aborted: the client forgets it, too
+//     start ──> send ──> ... ──> resolve: the promise resolves with the response
+//       └────── the signal aborts: the promise rejects, and the request is canceled
 
-import type { GuestCall } from '../../sim/workload/external-calls.ts';
-import type { WorldEvent } from '../../trace/events.ts';
+import type { ClientRequest, ResponseTo } from '../../distributed/client/requests.ts';
 
-type WithoutId<T> = T extends unknown ? Omit<T, 'id'> : never;
-export type Question = WithoutId<Exclude<GuestCall, { ask: 'forget' }>>;
-
-interface Asked {
-  readonly resolve: (answer: unknown) => void;
-  readonly reject: (error: unknown) => void;
+/** Delivers requests to a client. */
+interface RequestSender {
+  send(id: number, request: ClientRequest): void;
+  cancel(id: number): void;
 }
 
-export class Questions {
-  readonly #send: (command: GuestCall) => void;
-  readonly #open = new Map<number, Asked>();
-  #last = 0;
+interface Resolvers {
+  resolve(response: unknown): void;
+  reject(error: unknown): void;
+}
 
-  /** @param send gives a command to the client */
-  constructor(send: (command: GuestCall) => void) {
-    this.#send = send;
+export class PendingRequests {
+  readonly #sender: RequestSender;
+  readonly #pending = new Map<number, Resolvers>();
+  #lastId = 0;
+
+  constructor(sender: RequestSender) {
+    this.#sender = sender;
   }
 
   get count(): number {
-    return this.#open.size;
+    return this.#pending.size;
   }
 
-  isOpen(id: number): boolean {
-    return this.#open.has(id);
+  has(id: number): boolean {
+    return this.#pending.has(id);
   }
 
-  /** The answer is undefined when the cluster gave none in time. */
-  ask(question: Question, signal?: AbortSignal): { id: number; answer: Promise<unknown> } {
-    const id = ++this.#last;
-    const answer = new Promise<unknown>((resolve, reject) => {
+  /** Sends a request. Its promise settles when `resolve` or `fail` is called with its ID. */
+  start<R extends ClientRequest>(
+    request: R,
+    signal?: AbortSignal,
+  ): { id: number; response: Promise<ResponseTo<R>> } {
+    const id = ++this.#lastId;
+    const response = new Promise<ResponseTo<R>>((resolve, reject) => {
       signal?.throwIfAborted();
-      this.#open.set(id, { resolve, reject });
+      this.#pending.set(id, { resolve, reject });
       signal?.addEventListener('abort', () => {
-        if (!this.fail(id, signal.reason)) return;
-        this.#send({ ask: 'forget', id });
+        if (this.fail(id, signal.reason)) this.#sender.cancel(id);
       });
-      this.#send({ ...question, id });
+      this.#sender.send(id, request);
     });
-    return { id, answer };
+    return { id, response };
   }
 
-  hear(event: WorldEvent): void {
-    if (event.type !== 'database.answer') return;
-    this.#open.get(event.id)?.resolve(event.answer);
-    this.#open.delete(event.id);
+  resolve(id: number, response: unknown): void {
+    this.#pending.get(id)?.resolve(response);
+    this.#pending.delete(id);
   }
 
-  /** False when it is answered already. */
+  /** Rejects a request. Returns false if it has already ended. */
   fail(id: number, error: unknown): boolean {
-    this.#open.get(id)?.reject(error);
-    return this.#open.delete(id);
+    this.#pending.get(id)?.reject(error);
+    return this.#pending.delete(id);
   }
 
   failAll(error: unknown): void {
-    for (const id of [...this.#open.keys()]) this.fail(id, error);
+    for (const id of [...this.#pending.keys()]) this.fail(id, error);
   }
 }

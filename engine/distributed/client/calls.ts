@@ -1,6 +1,6 @@
 // Requests in flight, with their timeouts and retries.
 //
-//     ask ──> send ──x timeout ──> send ──> refused ──> pause ──> send ──> response
+//     start ──> send ──x timeout ──> send ──> refused ──> pause ──> send ──> response
 //
 // 1. Every attempt has the same request ID, so a late response to an earlier attempt still counts.
 // 2. A request ends with a response, at its deadline, or when it is canceled. A refusal does not
@@ -17,7 +17,7 @@ export interface Call {
   /** Returns the destination of the next attempt, or 0 to postpone the attempt. */
   to(): NodeId;
   /** Handles a response. Returns false if it is of the wrong kind, which causes a retry. */
-  answer(message: DatabaseMessage, from: NodeId): boolean;
+  responded(message: DatabaseMessage, from: NodeId): boolean;
   /** Handles a refusal. Returns true to retry immediately instead of after a pause. */
   refused?(message: MessageOf<'refused'>, from: NodeId): boolean;
   /** Called when an attempt times out, before the next one is sent. */
@@ -61,12 +61,17 @@ export class Calls {
   }
 
   /** Queues a request for the next `work` and returns its ID. */
-  ask(nowTicks: number, patienceTicks: number, call: Call, options?: Partial<CallOptions>): number {
+  start(
+    nowTicks: number,
+    totalTimeoutTicks: number,
+    call: Call,
+    options?: Partial<CallOptions>,
+  ): number {
     const request = ++this.#request;
     this.#pending.set(request, {
       call,
       options: options === undefined ? this.#options : { ...this.#options, ...options },
-      giveUpAtTicks: nowTicks + patienceTicks,
+      giveUpAtTicks: nowTicks + totalTimeoutTicks,
       sendAtTicks: nowTicks,
       attempts: 0,
       sentTo: 0,
@@ -92,7 +97,7 @@ export class Calls {
     this.#pending.delete(request);
   }
 
-  hear(nowTicks: number, from: NodeId, message: DatabaseMessage): void {
+  receive(nowTicks: number, from: NodeId, message: DatabaseMessage): void {
     if (!('request' in message)) return;
     const { request } = message;
     const pending = this.#pending.get(request);
@@ -104,7 +109,7 @@ export class Calls {
     }
     // The handler may start other requests, and must not see this one as pending.
     this.#pending.delete(request);
-    if (call.answer(message, from)) return;
+    if (call.responded(message, from)) return;
     this.#pending.set(request, pending);
     this.retryAt(request, nowTicks);
   }
@@ -131,7 +136,7 @@ export class Calls {
     }
   }
 
-  get underWay(): number {
+  get inFlight(): number {
     return this.#pending.size;
   }
 

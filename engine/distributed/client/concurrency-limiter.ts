@@ -1,52 +1,52 @@
-// So many tasks go on at once; the others wait for their turn. More would only wait at the servers,
-// be sent again when that takes long, and so be more.
+// Limits the number of tasks that run concurrently, and queues the rest. Without a limit, the extra
+// requests would queue at the servers, time out and be resent, which adds to the overload.
 
-import type { DatabaseClient } from './database-client.ts';
+import type { ClientContext } from './context.ts';
 
 interface Waiting {
-  /** Calls `end` once, when it is done. */
+  /** Starts the task, which must call `end` once when it finishes. */
   readonly begin: (end: () => void) => void;
   readonly giveUp: () => void;
   readonly sinceTicks: number;
 }
 
-export class AtOnce {
-  readonly #client: DatabaseClient;
+export class ConcurrencyLimiter {
+  readonly #client: ClientContext;
   readonly #max: number;
   readonly #waiting: Waiting[] = [];
-  /** Those that have begun. */
-  underWay = 0;
-  #isGoingOn = false;
+  /** The number of running tasks. */
+  inFlight = 0;
+  #isStarting = false;
 
-  constructor(client: DatabaseClient, max: number) {
+  constructor(client: ClientContext, max: number) {
     this.#client = client;
     this.#max = max;
   }
 
-  /** Calls `begin` when it is its turn, or `giveUp` when that comes after the client's patience. */
+  /** Calls `begin` when a slot is free, or `giveUp` if the task's deadline has passed by then. */
   run(begin: Waiting['begin'], giveUp: () => void): void {
     this.#waiting.push({ begin, giveUp, sinceTicks: this.#client.nowTicks });
-    this.#goOn();
+    this.#startWaiting();
   }
 
-  #goOn(): void {
-    if (this.#isGoingOn) return; // a task ended within its own beginning: the loop below goes on
-    this.#isGoingOn = true;
-    while (this.underWay < this.#max) {
+  #startWaiting(): void {
+    if (this.#isStarting) return; // a task finished synchronously; the loop below continues
+    this.#isStarting = true;
+    while (this.inFlight < this.#max) {
       const next = this.#waiting.shift();
       if (next === undefined) break;
-      const { nowTicks, patienceTicks } = this.#client;
-      if (nowTicks - next.sinceTicks >= patienceTicks) next.giveUp();
+      const { nowTicks, totalTimeoutTicks } = this.#client;
+      if (nowTicks - next.sinceTicks >= totalTimeoutTicks) next.giveUp();
       else this.#begin(next);
     }
-    this.#isGoingOn = false;
+    this.#isStarting = false;
   }
 
   #begin({ begin }: Waiting): void {
-    this.underWay++;
+    this.inFlight++;
     begin(() => {
-      this.underWay--;
-      this.#goOn();
+      this.inFlight--;
+      this.#startWaiting();
     });
   }
 }

@@ -9,8 +9,12 @@
 // 1. `done` is called once, in a later step than the request.
 // 2. A commit carries a session and a sequence number, so the coordinators recognize duplicates. If
 //    it reaches its deadline without a response, it may have been applied, or may be applied later.
-// 3. The data at a version never changes, so the pages of a scan may come from different replicas at
-//    different times.
+// 3. The data at a version never changes, so the pages of a scan may come from different replicas
+//    at different times.
+//
+// This class assembles the other files of the directory, which see it only through the interfaces
+// that extend `ClientContext`. Storage servers use it directly; applications reach it through
+// client-program.ts and request-handler.ts.
 
 import { copyOf } from '../../base/bytes.ts';
 import type { Random } from '../../base/random.ts';
@@ -21,7 +25,8 @@ import type { DatabaseMessage, MessageOf, Moment } from '../messages.ts';
 import type { ClientMetrics } from '../metrics.ts';
 import { encodeRecord, type LogRecord, SESSION_MS } from '../records.ts';
 import { type Call, type CallOptions, Calls } from './calls.ts';
-import { AtOnce } from './concurrency-limiter.ts';
+import { ConcurrencyLimiter } from './concurrency-limiter.ts';
+import type { ClientContext, Done } from './context.ts';
 import { HeldRead } from './held-read.ts';
 import type { HeldVersion } from './held-version.ts';
 import { Leader } from './leader.ts';
@@ -45,8 +50,6 @@ export interface DatabaseClientOptions extends Partial<CallOptions> {
   readonly deliversAtMostOnce?: boolean;
 }
 
-export type Done<T> = (result: T) => void;
-
 interface VersionWaiter {
   readonly done: Done<Moment | undefined>;
   readonly sinceTicks: number;
@@ -61,7 +64,7 @@ const DEFAULTS = {
 };
 
 /** The limit on reads in flight. */
-const READS_AT_ONCE_MAX = 256;
+const READS_IN_FLIGHT_MAX = 256;
 /** Servers have lower node IDs. */
 const FIRST_CLIENT_ID = 100;
 /** A range with fewer healthy replicas than this may be about to gain one. */
@@ -69,14 +72,14 @@ const REPLICAS_EXPECTED = 3;
 /** The interval at which such a range is located again, in timeouts: 5 s by default. */
 const REFRESH_TIMEOUTS = 20;
 
-export class DatabaseClient {
+export class DatabaseClient implements ClientContext {
   readonly calls: Calls;
   readonly locations = new Locations();
   readonly leader: Leader;
   readonly replicas: Replicas = new Replicas(this);
   readonly watches: WatchMonitor = new WatchMonitor(this);
   readonly random: Random;
-  readonly patienceTicks: number;
+  readonly totalTimeoutTicks: number;
   readonly timeoutTicks: number;
   readonly pauseTicks: number;
   readonly heldIdleTicks: number;
@@ -86,7 +89,7 @@ export class DatabaseClient {
   /** The cached list of storage servers; empty if it must be fetched. */
   storage: readonly NodeId[] = [];
   readonly #sessions: Sessions;
-  readonly #reads = new AtOnce(this, READS_AT_ONCE_MAX);
+  readonly #reads = new ConcurrencyLimiter(this, READS_IN_FLIGHT_MAX);
   /** When each cached location was last requested from the leader. */
   readonly #locatedAtTicks = new WeakMap<Location, number>();
   /** Callers of `begin` whose request has not been sent yet. */
@@ -97,7 +100,7 @@ export class DatabaseClient {
     const all = { ...DEFAULTS, ...options };
     this.calls = new Calls(outbox, all, random.below(1 << 30) * 0x100000);
     this.random = random;
-    this.patienceTicks = all.patienceTicks;
+    this.totalTimeoutTicks = all.patienceTicks;
     this.timeoutTicks = all.timeoutTicks;
     this.heldIdleTicks = all.heldIdleTicks;
     this.coordinators = options.coordinators;
@@ -148,7 +151,7 @@ export class DatabaseClient {
 
   /** Fetches and caches the location of `key`, or with `before` of the keys just before it. */
   locate(key: Uint8Array | undefined, done: Done<Location | undefined>, before = false): void {
-    this.ask(
+    this.requestLeader(
       (request) => ({ type: 'locate', request, key, before }),
       (response) => (response.type === 'located' ? locationOf(response) : undefined),
       (location) => {
@@ -182,7 +185,7 @@ export class DatabaseClient {
   /** Appends a record to the log. */
   propose(record: LogRecord, done: LeaderDone<Decision>): void {
     const bytes = encodeRecord(record);
-    this.ask(
+    this.requestLeader(
       (request) => ({ type: 'propose', request, record: bytes }),
       (response) => (response.type === 'decided' ? copyDecision(response) : undefined),
       done,
@@ -192,7 +195,7 @@ export class DatabaseClient {
 
   /** Makes exactly these nodes the voting coordinators. */
   coordinate(nodes: readonly NodeId[], done: Done<Decision | undefined>): void {
-    this.ask(
+    this.requestLeader(
       (request) => ({ type: 'coordinate', request, nodes }),
       (response) => (response.type === 'decided' ? copyDecision(response) : undefined),
       done,
@@ -201,7 +204,7 @@ export class DatabaseClient {
 
   /** Fetches the leader's view of the cluster as JSON. */
   inspect(done: Done<string | undefined>): void {
-    this.ask(
+    this.requestLeader(
       (request) => ({ type: 'inspect', request }),
       (response) => (response.type === 'view' ? response.text : undefined),
       done,
@@ -209,8 +212,8 @@ export class DatabaseClient {
   }
 
   get metrics(): ClientMetrics {
-    const { counts, underWay } = this.calls;
-    return { ...this.#sessions.metrics, ...counts, requestsUnderWay: underWay };
+    const { counts, inFlight } = this.calls;
+    return { ...this.#sessions.metrics, ...counts, requestsUnderWay: inFlight };
   }
 
   /** Fetches a server's metrics as JSON, without retrying. */
@@ -218,18 +221,18 @@ export class DatabaseClient {
     const call: Call = {
       message: (request) => ({ type: 'measure', request }),
       to: () => node,
-      answer(response) {
+      responded(response) {
         done(response.type === 'view' ? response.text : undefined);
         return true;
       },
       giveUp: () => done(undefined),
     };
-    this.calls.ask(this.nowTicks, this.timeoutTicks, call);
+    this.calls.start(this.nowTicks, this.timeoutTicks, call);
   }
 
-  hear(nowTicks: number, from: NodeId, message: DatabaseMessage): void {
+  receive(nowTicks: number, from: NodeId, message: DatabaseMessage): void {
     this.nowTicks = nowTicks;
-    this.calls.hear(nowTicks, from, message);
+    this.calls.receive(nowTicks, from, message);
   }
 
   /** Fails over the requests in flight to a node whose connection was closed or refused. */
@@ -247,27 +250,27 @@ export class DatabaseClient {
   }
 
   /** Sends a request to the leader, and retries until `parse` accepts a response. */
-  ask<T>(
+  requestLeader<T>(
     message: (request: number) => DatabaseMessage,
     parse: (response: DatabaseMessage) => T | undefined,
     done: LeaderDone<T>,
     options?: LeaderRequestOptions,
-    patienceTicks = this.patienceTicks,
+    totalTimeoutTicks = this.totalTimeoutTicks,
   ): void {
-    new LeaderRequest(this, message, parse, done).start(patienceTicks, options);
+    new LeaderRequest(this, message, parse, done).start(totalTimeoutTicks, options);
   }
 
   #requestVersion(): void {
     this.#isBeginning = true;
     let served: readonly VersionWaiter[] = [];
-    const takeAll = () => {
+    const takeWaiters = () => {
       // A retry may get the response to the first attempt, which is too old for later callers.
       if (served.length === 0) served = this.#versionWaiters.splice(0);
     };
     const waitedTicks = this.nowTicks - (this.#versionWaiters[0] as VersionWaiter).sinceTicks;
-    this.ask(
+    this.requestLeader(
       (request) => {
-        takeAll();
+        takeWaiters();
         return { type: 'begin', request };
       },
       (response) =>
@@ -275,16 +278,16 @@ export class DatabaseClient {
           ? { version: response.version, timeMs: response.timeMs }
           : undefined,
       (moment) => {
-        takeAll();
+        takeWaiters();
         this.#isBeginning = false;
         const isOver = ({ sinceTicks }: VersionWaiter) =>
-          moment !== undefined || this.nowTicks - sinceTicks >= this.patienceTicks;
+          moment !== undefined || this.nowTicks - sinceTicks >= this.totalTimeoutTicks;
         this.#versionWaiters.unshift(...served.filter((one) => !isOver(one)));
         if (this.#versionWaiters.length > 0) this.#requestVersion();
         for (const one of served) if (isOver(one)) one.done(moment);
       },
       undefined,
-      this.patienceTicks - waitedTicks,
+      this.totalTimeoutTicks - waitedTicks,
     );
   }
 }

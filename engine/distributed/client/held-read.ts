@@ -7,12 +7,18 @@
 //
 // Exports and backups have a longer deadline than other reads, because they cannot be resumed.
 
-import type { DatabaseClient, Done } from './database-client.ts';
-import type { HeldPlace, HeldVersion } from './held-version.ts';
-import { type PageRange, type PageResult, requestFor, resultOf } from './range-read.ts';
+import type { Done } from './context.ts';
+import type { HeldVersion, Holder } from './held-version.ts';
+import {
+  type PageRange,
+  type PageResult,
+  type ReadContext,
+  requestFor,
+  resultOf,
+} from './range-read.ts';
 
 export class HeldRead {
-  readonly #client: DatabaseClient;
+  readonly #client: ReadContext;
   readonly #range: PageRange;
   readonly #held: HeldVersion;
   readonly #done: Done<PageResult>;
@@ -21,30 +27,31 @@ export class HeldRead {
   readonly #requests: number[] = [];
   #isFinished = false;
 
-  constructor(client: DatabaseClient, range: PageRange, held: HeldVersion, done: Done<PageResult>) {
+  constructor(client: ReadContext, range: PageRange, held: HeldVersion, done: Done<PageResult>) {
     this.#client = client;
     this.#range = range;
     this.#held = held;
     this.#done = done;
-    const { patienceTicks, nowTicks } = client;
+    const { totalTimeoutTicks, nowTicks } = client;
     const isExport = range.form === 'expiring';
-    this.#giveUpAtTicks = nowTicks + Math.max(patienceTicks, isExport ? held.lapseTicks / 2 : 0);
+    this.#giveUpAtTicks =
+      nowTicks + Math.max(totalTimeoutTicks, isExport ? held.lapseTicks / 2 : 0);
   }
 
   start(): void {
     if (this.#isFinished) return;
     const { replicas } = this.#client;
     const { reverse, start, end } = this.#range;
-    const places = this.#held.placesOf(reverse ? end : start, reverse);
-    const preferred = replicas.preferred(places);
+    const holders = this.#held.holdersOf(reverse ? end : start, reverse);
+    const preferred = replicas.preferred(holders);
     const chosen = replicas.choose(preferred);
     if (chosen === undefined) this.#finish({ outcome: 'too old' });
-    else this.#readFrom(chosen, places);
-    for (const { node, part } of places.filter((place) => !preferred.includes(place)))
+    else this.#readFrom(chosen, holders);
+    for (const { node, part } of holders.filter((holder) => !preferred.includes(holder)))
       replicas.probe(node, requestFor(this.#range, part, this.#held.moment));
   }
 
-  #readFrom({ node, part }: HeldPlace, places: readonly HeldPlace[]): void {
+  #readFrom({ node, part }: Holder, holders: readonly Holder[]): void {
     const read = requestFor(this.#range, part, this.#held.moment);
     const request = this.#client.replicas.read(node, read, {
       responded: (page, isLate) => {
@@ -54,14 +61,14 @@ export class HeldRead {
           if (!isLate) this.start();
         }
       },
-      failed: () => this.#retry(places),
+      failed: () => this.#retry(holders),
     });
     this.#requests.push(request);
   }
 
-  #retry(places: readonly HeldPlace[]): void {
+  #retry(holders: readonly Holder[]): void {
     const { calls, nowTicks, replicas } = this.#client;
-    const nodes = places.map(({ node }) => node);
+    const nodes = holders.map(({ node }) => node);
     if (nowTicks >= this.#giveUpAtTicks) this.#finish({ outcome: 'no answer', replicas: nodes });
     else if (nodes.some((node) => !replicas.hasFailed(node))) this.start();
     else calls.later(nowTicks, () => this.start());

@@ -16,17 +16,27 @@ import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import { isBefore, type KeySpan } from '../../lsm/key-span.ts';
 import type { DatabaseView } from '../coordinator/view.ts';
 import type { DatabaseMessage, Moment } from '../messages.ts';
-import type { DatabaseClient } from './database-client.ts';
-import { endsAtOrAfter, holds } from './locations.ts';
+import type { ClientContext, Done } from './context.ts';
+import { copySpan, endsAtOrAfter, holds } from './locations.ts';
+import type { Replicas } from './replicas.ts';
 import { type Steps, waitFor } from './steps.ts';
 
 export type HoldResult = 'held' | 'too old' | 'no answer';
 
 /** A server that holds part of a range. */
-export interface HeldPlace {
+export interface Holder {
   readonly node: NodeId;
   /** The contiguous span that it holds. */
   readonly part: KeySpan;
+}
+
+/** The parts of the client that find the storage servers. */
+export interface HoldContext extends ClientContext {
+  readonly replicas: Replicas;
+  readonly heldIdleTicks: number;
+  /** The cached list of storage servers; empty if it must be fetched. */
+  storage: readonly NodeId[];
+  inspect(done: Done<string | undefined>): void;
 }
 
 /** The number of renewals per lapse period. */
@@ -38,7 +48,7 @@ const ATTEMPTS_MAX = 12;
 
 export class HeldVersion {
   readonly moment: Moment;
-  readonly #client: DatabaseClient;
+  readonly #client: HoldContext;
   readonly #span: KeySpan;
   /** Identifies this hold to the servers. */
   #holdId = 0;
@@ -51,7 +61,7 @@ export class HeldVersion {
   #isOver = false;
 
   /** @param span the keys that will be read */
-  constructor(client: DatabaseClient, moment: Moment, span: KeySpan) {
+  constructor(client: HoldContext, moment: Moment, span: KeySpan) {
     this.#client = client;
     this.moment = moment;
     this.#span = span;
@@ -65,11 +75,11 @@ export class HeldVersion {
 
   /** Takes the hold on all servers. After a failure nothing is held. */
   *take(): Steps<HoldResult> {
-    const giveUpAtTicks = this.#client.nowTicks + this.#client.patienceTicks;
+    const giveUpAtTicks = this.#client.nowTicks + this.#client.totalTimeoutTicks;
     if (!this.#isOver) this.#holdId = this.#client.random.u32();
     for (let isFirst = true; !this.#isOver; isFirst = false) {
       const nodes = yield* storageNodes(this.#client, isFirst);
-      const haveAllAnswered = yield* waitFor<boolean>((resume) => this.#send(nodes, resume));
+      const haveAllResponded = yield* waitFor<boolean>((resume) => this.#send(nodes, resume));
       if (this.#isOver) break;
       if (isCovered(this.#span, this.#parts)) {
         this.#isHeld = true;
@@ -77,7 +87,7 @@ export class HeldVersion {
         return 'held';
       }
       // A gap in the first round may only mean that the range map changed meanwhile.
-      const isTooOld = haveAllAnswered && nodes.length > 0 && !isFirst;
+      const isTooOld = haveAllResponded && nodes.length > 0 && !isFirst;
       if (isTooOld || this.#client.nowTicks >= giveUpAtTicks) {
         this.release();
         return isTooOld ? 'too old' : 'no answer';
@@ -96,7 +106,7 @@ export class HeldVersion {
   }
 
   /** Returns the holders of `key`, or with `before` of the keys just before it. */
-  placesOf(key: Uint8Array | undefined, before: boolean): readonly HeldPlace[] {
+  holdersOf(key: Uint8Array | undefined, before: boolean): readonly Holder[] {
     this.#readAtTicks = this.#client.nowTicks;
     return [...this.#holders].flatMap(([node, parts]) => {
       const part = parts.find((span) =>
@@ -131,7 +141,7 @@ export class HeldVersion {
    * Sends the hold or its release to `nodes`. Calls `done` once every node has responded or timed
    * out, but does not wait for nodes that are known to have failed if the others cover the span.
    */
-  #send(nodes: readonly NodeId[], done: (haveAllAnswered: boolean) => void): void {
+  #send(nodes: readonly NodeId[], done: (haveAllResponded: boolean) => void): void {
     const { calls, nowTicks, replicas, timeoutTicks } = this.#client;
     const waiting = new Set(nodes);
     let responses = 0;
@@ -153,7 +163,7 @@ export class HeldVersion {
         settle();
         if (this.#isOver) calls.cancel(id);
       };
-      const id = calls.ask(nowTicks, ATTEMPTS_MAX * timeoutTicks, {
+      const id = calls.start(nowTicks, ATTEMPTS_MAX * timeoutTicks, {
         message: (request) => ({
           type: 'hold',
           request,
@@ -162,8 +172,8 @@ export class HeldVersion {
           isWanted: !this.#isOver, // a retry after the release must not take the hold again
         }),
         to: () => node,
-        answer: (response) => {
-          if (!this.#isOver) this.#note(node, response);
+        responded: (response) => {
+          if (!this.#isOver) this.#recordResponse(node, response);
           responses++;
           waiting.delete(node);
           settle();
@@ -180,7 +190,7 @@ export class HeldVersion {
     }
   }
 
-  #note(node: NodeId, response: DatabaseMessage): void {
+  #recordResponse(node: NodeId, response: DatabaseMessage): void {
     if (response.type !== 'held') return;
     this.lapseTicks = Math.min(this.lapseTicks, response.lapseMs * TICKS_PER_MS);
     if (response.parts.length === 0) this.#holders.delete(node);
@@ -189,7 +199,7 @@ export class HeldVersion {
 }
 
 /** Lists the storage servers. The first round uses the cached list of responsive ones. */
-function* storageNodes(client: DatabaseClient, isFirst: boolean): Steps<readonly NodeId[]> {
+function* storageNodes(client: HoldContext, isFirst: boolean): Steps<readonly NodeId[]> {
   if (isFirst && client.storage.length > 0) return client.storage;
   const text = yield* waitFor<string | undefined>((resume) => client.inspect(resume));
   const { servers } = JSON.parse(text ?? '{"servers":[]}') as DatabaseView;
@@ -207,9 +217,4 @@ function isCovered({ start, end }: KeySpan, parts: readonly KeySpan[]): boolean 
     at = (next as Uint8Array[]).reduce((a, b) => (compareBytes(a, b) < 0 ? b : a));
   }
   return true;
-}
-
-/** Copies the keys out of the message buffer. */
-function copySpan({ start, end }: KeySpan): KeySpan {
-  return { start: start.slice(), end: end?.slice() };
 }

@@ -11,7 +11,8 @@
 import type { NodeId } from '../../env/program.ts';
 import type { DatabaseMessage, MessageOf } from '../messages.ts';
 import type { Call, CallOptions } from './calls.ts';
-import type { DatabaseClient } from './database-client.ts';
+import type { ClientContext } from './context.ts';
+import type { Leader } from './leader.ts';
 
 export interface LeaderRequestOptions extends Partial<CallOptions> {
   /** The size of the payload, if it can be large. */
@@ -20,6 +21,12 @@ export interface LeaderRequestOptions extends Partial<CallOptions> {
 
 /** Receives the result. At the deadline the result is undefined, and the flag reports rule 3. */
 export type LeaderDone<T> = (result: T | undefined, hadNoEffect?: boolean) => void;
+
+export interface LeaderContext extends ClientContext {
+  readonly leader: Leader;
+  /** Whether the network never duplicates a message. */
+  readonly deliversAtMostOnce: boolean;
+}
 
 const LARGE_BYTES = 16 << 10;
 /** The leader is expected to replicate at least this much per timeout: 2 MiB/s by default. */
@@ -30,7 +37,7 @@ const PAUSE_TIMEOUTS_MAX = 2;
 
 export class LeaderRequest<T> implements Call {
   readonly message: Call['message'];
-  readonly #client: DatabaseClient;
+  readonly #client: LeaderContext;
   readonly #parse: (response: DatabaseMessage) => T | undefined;
   readonly #done: LeaderDone<T>;
   #request = 0;
@@ -48,7 +55,7 @@ export class LeaderRequest<T> implements Call {
   #isPostponed = false;
 
   constructor(
-    client: DatabaseClient,
+    client: LeaderContext,
     message: Call['message'],
     parse: (response: DatabaseMessage) => T | undefined,
     done: LeaderDone<T>,
@@ -59,12 +66,12 @@ export class LeaderRequest<T> implements Call {
     this.#done = done;
   }
 
-  start(patienceTicks: number, options: LeaderRequestOptions | undefined): void {
+  start(totalTimeoutTicks: number, options: LeaderRequestOptions | undefined): void {
     const { calls, leader, nowTicks, timeoutTicks } = this.#client;
     this.#sizeBytes = options?.sizeBytes ?? 0;
-    const marginTicks = Math.min(2 * timeoutTicks, patienceTicks / 4);
-    this.#lastAttemptAtTicks = nowTicks + patienceTicks - marginTicks;
-    this.#request = calls.ask(nowTicks, patienceTicks, this, options);
+    const marginTicks = Math.min(2 * timeoutTicks, totalTimeoutTicks / 4);
+    this.#lastAttemptAtTicks = nowTicks + totalTimeoutTicks - marginTicks;
+    this.#request = calls.start(nowTicks, totalTimeoutTicks, this, options);
     leader.listeners.add(this);
   }
 
@@ -72,15 +79,15 @@ export class LeaderRequest<T> implements Call {
     const node = this.#destination();
     this.#isPostponed = node === 0;
     if (node === 0) return 0;
-    const unanswered = this.#attempts++ - this.#rejections;
-    const timeouts = (1 + this.#sizeBytes / BYTES_PER_TIMEOUT) * 2 ** unanswered;
+    const withoutResponse = this.#attempts++ - this.#rejections;
+    const timeouts = (1 + this.#sizeBytes / BYTES_PER_TIMEOUT) * 2 ** withoutResponse;
     this.#backOff(Math.min(timeouts, RESEND_TIMEOUTS_MAX) * this.#client.timeoutTicks);
     this.#sentTo = node;
     this.#searchAtTicks = Number.POSITIVE_INFINITY;
     return node;
   }
 
-  answer(response: DatabaseMessage, from: NodeId): boolean {
+  responded(response: DatabaseMessage, from: NodeId): boolean {
     const result = this.#parse(response);
     if (result === undefined) return false;
     this.#client.leader.node = from;

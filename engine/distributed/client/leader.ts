@@ -13,7 +13,7 @@
 
 import type { NodeId } from '../../env/program.ts';
 import { isBackPressure, type MessageOf } from '../messages.ts';
-import type { DatabaseClient } from './database-client.ts';
+import type { ClientContext } from './context.ts';
 
 /** Why a running leader rejects requests. */
 export type Rejection = 'starting' | 'busy' | 'back-pressure';
@@ -26,14 +26,14 @@ export class Leader {
   node: NodeId = 0;
   /** Called when a search ends. */
   readonly listeners = new Set<{ leaderFound(node: NodeId): void }>();
-  readonly #client: DatabaseClient;
+  readonly #client: ClientContext;
   /** The request IDs of the current search. */
   readonly #probes = new Map<NodeId, number>();
   #nextIndex: number;
   #hasSeenFailure = false;
   #rejection: { readonly reason: Rejection; readonly untilTicks: number } | undefined;
 
-  constructor(client: DatabaseClient) {
+  constructor(client: ClientContext) {
     this.#client = client;
     this.#nextIndex = client.random.below(client.coordinators.length);
   }
@@ -92,11 +92,11 @@ export class Leader {
 
   #probe(node: NodeId): void {
     if (node === 0 || this.#probes.has(node)) return;
-    const { calls, nowTicks, patienceTicks } = this.#client;
-    const request = calls.ask(nowTicks, patienceTicks, {
+    const { calls, nowTicks, totalTimeoutTicks } = this.#client;
+    const request = calls.start(nowTicks, totalTimeoutTicks, {
       message: (request) => ({ type: 'begin', request }),
       to: () => node,
-      answer: () => {
+      responded: () => {
         this.#found(node);
         return true;
       },

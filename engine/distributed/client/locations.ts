@@ -3,7 +3,7 @@
 // An entry may be stale. That costs time but never correctness, because a server that no longer has
 // a range responds `moved`, and the client then locates the range again.
 
-import { compareBytes } from '../../base/bytes.ts';
+import { compareBytes, copyOf } from '../../base/bytes.ts';
 import { isBefore, type KeySpan, spansMeet } from '../../lsm/key-span.ts';
 import type { Place } from '../messages.ts';
 import type { Version } from '../records.ts';
@@ -40,6 +40,11 @@ export class Locations {
   forget(span: KeySpan): void {
     this.#known = this.#known.filter((known) => !spansMeet(known, span));
   }
+}
+
+/** Returns a span that shares no memory with the given one. */
+export function copySpan({ start, end }: KeySpan): KeySpan {
+  return { start: copyOf(start), end: end && copyOf(end) };
 }
 
 export function holds({ start, end }: KeySpan, key: Uint8Array): boolean {

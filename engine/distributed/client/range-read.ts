@@ -12,8 +12,9 @@ import type { NodeId } from '../../env/program.ts';
 import { readBatch } from '../../lsm/batch.ts';
 import { isBefore, isOneKey, type KeySpan, successor } from '../../lsm/key-span.ts';
 import type { EntryForm, MessageOf, Moment, Place, ReadRequest } from '../messages.ts';
-import type { DatabaseClient, Done } from './database-client.ts';
-import type { Location } from './locations.ts';
+import type { ClientContext, Done } from './context.ts';
+import type { Location, Locations } from './locations.ts';
+import type { Replicas } from './replicas.ts';
 
 export interface PageRange extends KeySpan {
   readonly reverse: boolean;
@@ -39,8 +40,18 @@ export type PageResult =
       readonly replicas?: readonly NodeId[];
     };
 
+export type Page = Extract<PageResult, { outcome: 'ok' }>;
+
+/** The parts of the client that find and contact the replicas of a key. */
+export interface ReadContext extends ClientContext {
+  readonly locations: Locations;
+  readonly replicas: Replicas;
+  cachedLocation(key: Uint8Array | undefined, before: boolean): Location | undefined;
+  locate(key: Uint8Array | undefined, done: Done<Location | undefined>, before?: boolean): void;
+}
+
 export class RangeRead {
-  readonly #client: DatabaseClient;
+  readonly #client: ReadContext;
   readonly #range: PageRange;
   readonly #moment: Moment;
   readonly #done: Done<PageResult>;
@@ -51,12 +62,12 @@ export class RangeRead {
   #isTooOld = false;
   #isFinished = false;
 
-  constructor(client: DatabaseClient, range: PageRange, moment: Moment, done: Done<PageResult>) {
+  constructor(client: ReadContext, range: PageRange, moment: Moment, done: Done<PageResult>) {
     this.#client = client;
     this.#range = range;
     this.#moment = moment;
     this.#done = done;
-    this.#giveUpAtTicks = client.nowTicks + client.patienceTicks;
+    this.#giveUpAtTicks = client.nowTicks + client.totalTimeoutTicks;
   }
 
   start(): void {
@@ -141,10 +152,29 @@ export function requestFor(range: PageRange, span: KeySpan, moment: Moment): Rea
 export function resultOf(
   { entries, more }: MessageOf<'page'>,
   range: PageRange,
-  asked: KeySpan,
+  span: KeySpan,
 ): PageResult {
   const own = copyOf(entries);
-  return { outcome: 'ok', entries: own, rest: restAfter(own, more, range, asked) };
+  return { outcome: 'ok', entries: own, rest: restAfter(own, more, range, span) };
+}
+
+/**
+ * Returns the number of entries in a page of `range`, and the span that remains to be read. Unlike
+ * `page.rest`, the span is also defined after a page that reached the range's limit.
+ */
+export function unreadPart(
+  range: PageRange,
+  page: Page,
+): { count: number; span: KeySpan | undefined } {
+  let last: Uint8Array | undefined;
+  const { count } = readBatch(page.entries, (_kind, key) => {
+    last = key;
+  });
+  if (page.rest !== undefined || count < range.limit || last === undefined)
+    return { count, span: page.rest };
+  const start = range.reverse ? range.start : successor(last);
+  const end = range.reverse ? last : range.end;
+  return { count, span: isBefore(start, end) ? { start, end } : undefined };
 }
 
 function restAfter(

@@ -15,7 +15,7 @@
 
 import type { NodeId } from '../../env/program.ts';
 import type { MessageOf, ReadRequest } from '../messages.ts';
-import type { DatabaseClient } from './database-client.ts';
+import type { ClientContext } from './context.ts';
 
 const FAILED = Number.POSITIVE_INFINITY;
 /** A replica is slow if it takes this many times as long as the fastest, plus the slack. */
@@ -37,11 +37,11 @@ interface ReadHandlers {
 }
 
 export class Replicas {
-  readonly #client: DatabaseClient;
+  readonly #client: ClientContext;
   readonly #latencyTicks = new Map<NodeId, number>();
   readonly #probeAtTicks = new Map<NodeId, number>();
 
-  constructor(client: DatabaseClient) {
+  constructor(client: ClientContext) {
     this.#client = client;
   }
 
@@ -72,7 +72,7 @@ export class Replicas {
 
   /** Sends a read once. Returns its request ID; cancel it when a late response is of no more use. */
   read(node: NodeId, read: ReadRequest, handlers: ReadHandlers): number {
-    const { calls, nowTicks: sentAtTicks, patienceTicks, timeoutTicks } = this.#client;
+    const { calls, nowTicks: sentAtTicks, totalTimeoutTicks, timeoutTicks } = this.#client;
     let isLate = false;
     const fail = (): void => {
       if (isLate) return;
@@ -81,10 +81,10 @@ export class Replicas {
       this.markFailed(node);
       handlers.failed();
     };
-    const request = calls.ask(sentAtTicks, Math.max(patienceTicks, timeoutTicks), {
+    const request = calls.start(sentAtTicks, Math.max(totalTimeoutTicks, timeoutTicks), {
       message: (request) => ({ type: 'read', request, ...read }),
       to: () => node,
-      answer: (response) => {
+      responded: (response) => {
         if (response.type !== 'page') return false;
         this.#latencyTicks.set(node, this.#client.nowTicks - sentAtTicks);
         handlers.responded(response, isLate);

@@ -1,19 +1,25 @@
-// A client's sessions: how a commit that is sent again is decided once.
+// Client sessions, which let the coordinators apply a resent commit only once.
 //
-//     session 71   request 4 ── sent, sent again ──> decided        one commit at a time
-//     session 93   request 1 ──> ...                                so there are several
+//     session 71   request 4 ── sent, resent ──> decided      one commit at a time per session,
+//     session 93   request 1 ──> ...                          so a client has several sessions
 //
-// A session is opened when all others are busy, up to a limit. One that was not used for long may be
-// forgotten by the coordinator, and what that says of a commit nobody knows; so it is left behind before.
+// A new session is opened when all others are busy, up to a limit. The coordinators expire idle
+// sessions, and the outcome of a commit in an expired session is unknown, so the client discards an
+// idle session well before it expires.
 
 import { TICKS_PER_MS } from '../../env/program.ts';
 import type { Decision } from '../coordinator/state.ts';
-import type { CommitRecord, SessionId } from '../records.ts';
-import { AtOnce } from './concurrency-limiter.ts';
-import type { DatabaseClient, Done } from './database-client.ts';
+import type { CommitRecord, LogRecord, SessionId } from '../records.ts';
+import { ConcurrencyLimiter } from './concurrency-limiter.ts';
+import type { ClientContext, Done } from './context.ts';
+import type { LeaderDone } from './leader-request.ts';
 
-/** What a transaction asks for. */
+/** A commit record without its session fields. */
 export type CommitBody = Omit<CommitRecord, 'type' | 'session' | 'request'>;
+
+interface SessionContext extends ClientContext {
+  propose(record: LogRecord, done: LeaderDone<Decision>): void;
+}
 
 interface Session {
   readonly id: SessionId;
@@ -21,15 +27,17 @@ interface Session {
   usedAtTicks: number;
 }
 
-/** Commits under way. The coordinators put those that come together into one sync. */
-const AT_ONCE_MAX = 64;
+/**
+ * The limit on commits in flight. The coordinators sync commits that arrive together as a group.
+ */
+const COMMITS_IN_FLIGHT_MAX = 64;
 
 export class Sessions {
-  readonly #client: DatabaseClient;
+  readonly #client: SessionContext;
   readonly #idleTicksMax: number;
-  /** Those without a commit under way. */
+  /** The sessions without a commit in flight. */
   #free: Session[] = [];
-  readonly #atOnce: AtOnce;
+  readonly #limiter: ConcurrencyLimiter;
   readonly #counts = {
     transactionsCommitted: 0,
     transactionsConflicted: 0,
@@ -37,10 +45,10 @@ export class Sessions {
     transactionsUnknown: 0,
   };
 
-  /** @param sessionMs as the coordinators have it */
-  constructor(client: DatabaseClient, sessionMs: number) {
+  /** @param sessionMs the coordinators' session timeout */
+  constructor(client: SessionContext, sessionMs: number) {
     this.#client = client;
-    this.#atOnce = new AtOnce(client, AT_ONCE_MAX);
+    this.#limiter = new ConcurrencyLimiter(client, COMMITS_IN_FLIGHT_MAX);
     this.#idleTicksMax = (sessionMs / 2) * TICKS_PER_MS;
   }
 
@@ -50,11 +58,11 @@ export class Sessions {
         done(decision);
         end();
       });
-    this.#atOnce.run(begin, () => done({ ...NO_EFFECT }));
+    this.#limiter.run(begin, () => done({ ...NO_EFFECT }));
   }
 
   get metrics() {
-    return { ...this.#counts, commitsUnderWay: this.#atOnce.underWay };
+    return { ...this.#counts, commitsUnderWay: this.#limiter.inFlight };
   }
 
   #count(outcome: Decision['outcome'] | undefined): void {
@@ -89,8 +97,8 @@ export class Sessions {
       }
       const isKnown = decision !== undefined && decision.outcome !== 'session expired';
       session.usedAtTicks = this.#client.nowTicks;
-      // After an unknown outcome the next request of the session would be as good, but a copy of
-      // this one may still be ahead of it in a queue.
+      // A session is not reused after an unknown outcome, because a duplicate of this request may
+      // still be queued ahead of the next one.
       if (isKnown) this.#free.push(session);
       this.#count(isKnown ? decision.outcome : undefined);
       done(isKnown ? decision : undefined);

@@ -1,35 +1,35 @@
-// Code that waits, without a promise: a generator that yields what it waits for.
+// Coroutines without promises: a generator yields each operation that it waits for.
 //
 //     function* double(client): Steps<number> {
 //       const found = yield* waitFor((resume) => client.read(range, moment, resume));
 //       ...
 //     }
 //
-// A simulation runs it in its own time and can stop between any two steps; nothing else decides
-// when it goes on.
+// A coroutine resumes only when its callback is called, so a simulation controls its timing
+// completely and can stop between any two steps.
 
-/** Begins something, and calls `resume` in a later step with what came of it. */
+/** Starts an operation, and calls `resume` with its result in a later step. */
 export type Wait = (resume: (value: never) => void) => void;
 
 export type Steps<T> = Generator<Wait, T, unknown>;
 
-/** Waits until `begin` has called its callback, and gives back what that got. */
+/** Suspends until `begin` calls its callback, and returns the callback's argument. */
 export function* waitFor<T>(begin: (resume: (value: T) => void) => void): Steps<T> {
   return (yield begin as Wait) as T;
 }
 
-/** For `runSteps`: a program that fails is a fault of its own, and ends its client. */
+/** A `fail` handler for `runSteps` that treats an exception as a bug, which stops the node. */
 export function rethrow(error: unknown): never {
   throw error;
 }
 
-/** Runs all of it; `fail` gets what it throws. */
+/** Runs a coroutine to completion. `done` receives its result and `fail` its exception. */
 export function runSteps<T>(
   steps: Steps<T>,
   done: (result: T) => void,
   fail: (error: unknown) => void,
 ): void {
-  const goOn = (value: unknown): void => {
+  const resume = (value: unknown): void => {
     let step: IteratorResult<Wait, T>;
     try {
       step = steps.next(value);
@@ -38,7 +38,7 @@ export function runSteps<T>(
       return;
     }
     if (step.done === true) done(step.value);
-    else step.value(goOn as (value: never) => void);
+    else step.value(resume as (value: never) => void);
   };
-  goOn(undefined);
+  resume(undefined);
 }

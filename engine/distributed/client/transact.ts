@@ -1,9 +1,9 @@
-// Running a transaction until it is committed: once more after a conflict, never after an outcome
-// that nobody knows.
+// The retry loop of a `SteppedTransaction`. It retries after a conflict or an expired read version,
+// but never after an unknown outcome.
 
 import { Xoshiro } from '../../base/xoshiro.ts';
 import { TICKS_PER_MS } from '../../env/program.ts';
-import { Retries, type RetryLimits } from '../../txn/retries.ts';
+import { DEFAULT_RETRY_LIMITS, Retries } from '../../txn/retries.ts';
 import type { Isolation } from '../../txn/transaction-state.ts';
 import type { Version } from '../records.ts';
 import type { DatabaseClient } from './database-client.ts';
@@ -12,21 +12,19 @@ import { SteppedTransaction, TransactionFailed } from './transaction.ts';
 
 export type TransactResult<T> =
   | { readonly outcome: 'committed'; readonly value: T; readonly version: Version }
-  /** It may have been committed, or may yet: it isn't run again. */
+  /** The transaction may have been committed, or may be committed later, so it is not retried. */
   | { readonly outcome: 'unknown' }
-  /** Nothing was written. `reason`: what stood in the way the last time. */
+  /** Nothing was written. `reason` is the failure of the last attempt. */
   | { readonly outcome: 'failed'; readonly reason: 'conflict' | 'too old' | 'no answer' };
 
-const RETRY_LIMITS: RetryLimits = { triesMax: 100, retryMsMax: 10_000 };
-
-/** Runs `body`, commits what it wrote, and runs it again when others were first. */
+/** Runs `body` and commits its writes, retrying as necessary. */
 export function* transact<T>(
   client: DatabaseClient,
   body: (tx: SteppedTransaction) => Steps<T>,
   isolation?: Isolation,
 ): Steps<TransactResult<T>> {
   const nowMs = () => client.nowTicks / TICKS_PER_MS;
-  const retries = new Retries(RETRY_LIMITS, new Xoshiro(client.random.u32()), nowMs());
+  const retries = new Retries(DEFAULT_RETRY_LIMITS, new Xoshiro(client.random.u32()), nowMs());
   for (;;) {
     const tx = new SteppedTransaction(client, isolation);
     let reason: 'conflict' | 'too old' | 'no answer';

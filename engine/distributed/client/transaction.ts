@@ -1,33 +1,32 @@
-// A transaction on the distributed database: reads as of one version, with its own writes over
-// them. What it remembers is the draft that it shares with the database of one machine (txn/).
+// A transaction on the distributed database, written with generators (steps.ts) for the simulator.
+// It fetches the data that a `TransactionState` needs, at one read version.
 //
-// 1. It begins with its first read: one that only writes needs no version, and can't conflict.
-// 2. A page of a scan comes from whoever has that part of the range. What was read of it ends behind
-//    the last key that was shown.
-// 3. One that wrote nothing needs no commit: it saw one moment, and that is its place in the order.
+// 1. The read version is requested at the first read, so a write-only transaction needs none and
+//    cannot conflict.
+// 2. Each page of a scan comes from a replica of that part of the range. The scan counts as read up
+//    to the last key that it returned.
+// 3. A read-only transaction needs no commit, because it is serialized at its read version.
 
 import type { Batch } from '../../lsm/batch.ts';
 import { readBatch } from '../../lsm/batch.ts';
 import { type KeySpan, successor } from '../../lsm/key-span.ts';
 import type { KeyAndValue } from '../../txn/own-scan.ts';
-import { Draft, type Isolation } from '../../txn/transaction-state.ts';
+import { type Isolation, TransactionState } from '../../txn/transaction-state.ts';
 import type { Decision } from '../coordinator/state.ts';
 import type { Moment } from '../messages.ts';
 import type { DatabaseClient } from './database-client.ts';
-import type { PageRange, PageResult } from './range-read.ts';
+import { type Page, type PageRange, type PageResult, unreadPart } from './range-read.ts';
 import { type Steps, waitFor } from './steps.ts';
 
-type Page = Extract<PageResult, { outcome: 'ok' }>;
-
-/** Why a transaction ended before its end. */
+/** The reason for which a read failed. */
 export type Failure = 'too old' | 'no answer';
 
-/** Thrown through the code of a transaction, which is then run again, or not. */
+/** Thrown by a read to unwind the transaction's code. `transact` decides whether to retry. */
 export class TransactionFailed extends Error {
   readonly failure: Failure;
 
   constructor(failure: Failure) {
-    super(`the transaction can't go on: ${failure}`);
+    super(`the transaction cannot continue: ${failure}`);
     this.failure = failure;
   }
 }
@@ -36,82 +35,70 @@ const NOTHING = new Uint8Array(0);
 const PAGE_ENTRIES = 1000;
 
 export class SteppedTransaction {
-  readonly draft: Draft;
-  /** Told once, when it knows what it reads as of. */
+  readonly state: TransactionState;
+  /** Called once, when the read version arrives. */
   onBegun: ((version: number) => void) | undefined;
   readonly #client: DatabaseClient;
   #moment: Moment | undefined;
 
   constructor(client: DatabaseClient, isolation: Isolation = 'serializable') {
     this.#client = client;
-    this.draft = new Draft(isolation);
+    this.state = new TransactionState(isolation);
   }
 
-  /** Add to it what is to be written. */
+  /** The write batch. Append the transaction's writes to it. */
   get writes(): Batch {
-    return this.draft.writes.batch;
+    return this.state.writes.batch;
   }
 
-  /** What it reads as of; undefined while it has read nothing. */
+  /** The read version, or undefined before the first read. */
   get version(): number | undefined {
     return this.#moment?.version;
   }
 
   *get(key: Uint8Array): Steps<Uint8Array | undefined> {
-    const { writes } = this.draft;
-    const own = writes.find(key);
-    if (own?.isWhole) return writes.over(key, own, undefined);
-    this.draft.addReadKey(key);
-    const [entry] = yield* this.#page({
-      start: key,
-      end: successor(key),
-      reverse: false,
-      limit: 1,
-    });
-    return writes.over(key, own, entry?.[1]);
+    const read = this.state.get([key]);
+    if (read.storedKeys.length === 0) return read.values([])[0];
+    const page = yield* this.#read({ start: key, end: successor(key), reverse: false, limit: 1 });
+    return read.values(entriesOf(page.entries).map(([, value]) => value))[0];
   }
 
-  /** The entries of a range. */
+  /** Returns the entries of a range. */
   *scan(
     span: KeySpan,
     { limit = Number.POSITIVE_INFINITY, reverse = false } = {},
   ): Steps<readonly KeyAndValue[]> {
-    const scan = this.draft.scan(span, reverse);
+    const scan = this.state.scan(span, reverse, limit);
     const found: KeyAndValue[] = [];
-    if (limit <= 0) return found;
-    let rest: PageRange | undefined = { ...span, reverse, limit: PAGE_ENTRIES };
-    while (rest !== undefined) {
-      const result: Page = yield* this.#read(rest);
-      rest = result.rest && { ...result.rest, limit: PAGE_ENTRIES };
-      for (const entry of scan.over(entriesOf(result.entries), rest === undefined)) {
+    let needed = scan.storedLimit;
+    let rest: KeySpan | undefined = span;
+    while (rest !== undefined && !scan.isAtLimit) {
+      const range: PageRange = { ...rest, reverse, limit: Math.min(needed, PAGE_ENTRIES) };
+      const page = yield* this.#read(range);
+      const unread = unreadPart(range, page);
+      needed -= unread.count;
+      rest = unread.span;
+      for (const entry of scan.merge(entriesOf(page.entries), rest === undefined))
         found.push(entry);
-        if (found.length >= limit) return found;
-      }
     }
     return found;
   }
 
-  /** Ends it; undefined: nobody knows whether it is committed. */
+  /** Ends the transaction. Returns undefined if the outcome is unknown. */
   *commit(): Steps<Decision | undefined> {
-    const { writes, draft } = this;
-    const { reads, touched = NOTHING, stamps = [] } = draft.commit;
-    if (writes.count === 0) {
-      const version = this.#moment?.version ?? 0;
-      return { outcome: 'done', version, key: NOTHING };
-    }
+    const { writes, state } = this;
+    const { reads, touched = NOTHING, stamps = [] } = state.commit;
+    const readVersion = this.#moment?.version ?? 0;
+    if (writes.count === 0) return { outcome: 'done', version: readVersion, key: NOTHING };
     const body = {
-      readVersion: this.#moment?.version ?? 0,
+      readVersion,
       reads: this.#moment === undefined ? NOTHING : reads,
       touched,
       stamps,
-      openEnded: draft.writes.openEnded,
+      openEnded: state.writes.openEnded,
       writes: writes.bytes.slice(),
     };
     return yield* waitFor<Decision | undefined>((resume) => this.#client.commit(body, resume));
-  }
-
-  *#page(range: PageRange): Steps<readonly KeyAndValue[]> {
-    return entriesOf((yield* this.#read(range)).entries);
   }
 
   *#read(range: PageRange): Steps<Page> {

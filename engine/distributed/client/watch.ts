@@ -11,25 +11,32 @@ import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import { successor } from '../../lsm/key-span.ts';
 import type { Moment, ReadRequest } from '../messages.ts';
 import type { Call } from './calls.ts';
-import type { DatabaseClient } from './database-client.ts';
+import type { Done } from './context.ts';
 import type { Location } from './locations.ts';
+import type { ReadContext } from './range-read.ts';
 
 /** Must be shorter than the time after which a storage server drops a watch. */
 const RENEW_TICKS = 2_000 * TICKS_PER_MS;
 /** The interval between replica checks, in timeouts: one second by default. */
 const CHECK_TIMEOUTS = 4;
 
+/** The parts of the client that a watch uses. */
+export interface WatchContext extends ReadContext {
+  readonly watches: WatchMonitor;
+  begin(done: Done<Moment | undefined>): void;
+}
+
 export class KeyWatch {
   readonly key: Uint8Array;
   readonly moment: Moment;
-  readonly #client: DatabaseClient;
+  readonly #client: WatchContext;
   readonly #seen: Uint8Array | undefined;
   readonly #done: () => void;
   #request = 0;
   #isOver = false;
 
   constructor(
-    client: DatabaseClient,
+    client: WatchContext,
     key: Uint8Array,
     seen: Uint8Array | undefined,
     moment: Moment,
@@ -80,7 +87,7 @@ export class KeyWatch {
     const call: Call = {
       message: (request) => ({ type: 'watch', request, key, seen: this.#seen, ...moment }),
       to: () => node,
-      answer: (response) => {
+      responded: (response) => {
         if (response.type === 'changed' && response.outcome === 'changed') {
           this.cancel();
           this.#done();
@@ -91,7 +98,7 @@ export class KeyWatch {
       giveUp: relocate,
     };
     const options = { timeoutTicks: RENEW_TICKS };
-    this.#request = calls.ask(nowTicks, Number.POSITIVE_INFINITY, call, options);
+    this.#request = calls.start(nowTicks, Number.POSITIVE_INFINITY, call, options);
     watches.add(this, node);
   }
 
@@ -103,11 +110,11 @@ export class KeyWatch {
 
 /** Checks the replicas that hold a client's watches (rule 3). */
 export class WatchMonitor {
-  readonly #client: DatabaseClient;
+  readonly #client: WatchContext;
   readonly #nodes = new Map<KeyWatch, NodeId>();
   #isScheduled = false;
 
-  constructor(client: DatabaseClient) {
+  constructor(client: WatchContext) {
     this.#client = client;
   }
 

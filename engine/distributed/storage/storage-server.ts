@@ -249,7 +249,7 @@ class Storage implements SupervisedServer {
   #pull(): void {
     const server = this.id as ServerId;
     const loads = this.#loads.take(this.#copies.all, this.#nowTicks);
-    this.#client.ask(
+    this.#client.requestLeader(
       (request) => ({
         type: 'pull',
         request,
@@ -391,7 +391,7 @@ class Storage implements SupervisedServer {
     else if (message.type === 'measure') {
       const text = JSON.stringify(this.metrics);
       this.#outbox.send(from, { type: 'view', request: message.request, text });
-    } else this.#client.hear(this.#nowTicks, from, message);
+    } else this.#client.receive(this.#nowTicks, from, message);
   }
 }
 

@@ -22,7 +22,7 @@ import {
   TICKS_PER_MS,
 } from '../../env/program.ts';
 import type { Message } from '../../raft/message.ts';
-import { FullDisk } from '../../replication/full-disk.ts';
+import { RestartingServer } from '../../replication/full-disk.ts';
 import { Outbox } from '../../wire/outbox.ts';
 import { DatabaseClient } from '../client/database-client.ts';
 import type { DatabaseStatus } from '../client/status.ts';
@@ -60,7 +60,7 @@ const OFFLINE_METRICS: Omit<StorageMetrics, keyof Supervision['metrics']> = {
 };
 
 /** Exposes the server that is running, if the disk is not full. */
-class Runner extends FullDisk<SupervisedServer> {
+class Runner extends RestartingServer<SupervisedServer> {
   get current(): SupervisedServer | undefined {
     return this.server;
   }
@@ -206,7 +206,7 @@ export class Supervisor implements StorageView {
   #hear(client: DatabaseClient, from: NodeId, bytes: Uint8Array): void {
     const message = DATABASE_CODEC.decode(bytes, from, this.#environment.id);
     if (message === undefined || !isDatabaseMessage(message)) return;
-    if (message.type !== 'measure') client.hear(client.nowTicks, from, message);
+    if (message.type !== 'measure') client.receive(client.nowTicks, from, message);
     else if (this.#state === 'offline') {
       const text = JSON.stringify(this.metrics);
       this.#outbox.send(from, { type: 'view', request: message.request, text });

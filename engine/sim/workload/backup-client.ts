@@ -1,5 +1,5 @@
-// A client that reads all there is as of one version, slower than versions are remembered: a backup
-// without a place to put it. What it tells is how much money it found.
+// The backup workload: reads every key at one held version, slowly enough to outlast the version
+// window. It stores nothing, and reports the total of the account balances that it read.
 
 import { EMPTY_BYTES, text } from '../../base/bytes.ts';
 import type { DatabaseClient } from '../../distributed/client/database-client.ts';
@@ -17,7 +17,7 @@ import { accountKey } from './programs.ts';
 export interface BackupCall {
   readonly backup: 'slow';
   readonly pageEntries: number;
-  /** Between two pages. */
+  /** The pause between pages. */
   readonly pauseMs: number;
 }
 
@@ -42,7 +42,7 @@ export function* backUp(
     const page = yield* waitFor<PageResult>((resume) => client.read(range, moment, resume, held));
     if (page.outcome !== 'ok') outcome = page.outcome;
     else {
-      const { count, last, amount } = countIn(page.entries);
+      const { count, last, amount } = summarize(page.entries);
       sum += amount;
       start = count === limit ? successor(last) : page.rest?.start;
     }
@@ -54,8 +54,9 @@ export function* backUp(
   trace?.({ type: 'backup.end', id, version, outcome: outcome === 'held' ? 'ok' : outcome, sum });
 }
 
-function countIn(entries: Uint8Array) {
-  let [last, amount] = [EMPTY_BYTES as Uint8Array, 0];
+function summarize(entries: Uint8Array) {
+  let last: Uint8Array = EMPTY_BYTES;
+  let amount = 0;
   const { count } = readBatch(entries, (_kind, key, value) => {
     last = key;
     if (text(key).startsWith(ACCOUNTS)) amount += Number(text(value).split(' ')[0]);

@@ -1,57 +1,56 @@
-// A client of the distributed database as a node of a simulation: it runs the transactions that it
-// is asked for, several at once, and tells how each try of them ended.
+// A client of the distributed database as a node of a simulation. It wraps the production
+// `ClientProgram`, and takes JSON commands of two kinds:
+//
+// 1. Requests from outside the simulation (external-calls.ts), which it translates and passes on.
+// 2. Workloads, which it runs itself, any number at a time: named transactions, watches, backups
+//    and administrative changes. It traces how each attempt ends.
 
 import { type AdminCall, administer } from '../../distributed/client/admin.ts';
-import {
+import { ClientProgram } from '../../distributed/client/client-program.ts';
+import type {
   DatabaseClient,
-  type DatabaseClientOptions,
+  DatabaseClientOptions,
 } from '../../distributed/client/database-client.ts';
 import type { Location } from '../../distributed/client/locations.ts';
 import { rethrow, runSteps } from '../../distributed/client/steps.ts';
 import { type TransactResult, transact } from '../../distributed/client/transact.ts';
 import type { SteppedTransaction } from '../../distributed/client/transaction.ts';
-import { DATABASE_CODEC, isDatabaseMessage } from '../../distributed/codec.ts';
-import type { DatabaseMessage } from '../../distributed/messages.ts';
 import type { NodeMetrics } from '../../distributed/metrics.ts';
 import type { NodeEffects, NodeEnvironment, NodeInput, RunningProgram } from '../../env/program.ts';
-import type { Message } from '../../raft/message.ts';
-import { Outbox } from '../../wire/outbox.ts';
 import { type BackupCall, backUp } from './backup-client.ts';
-import { Guest, type GuestCall } from './external-calls.ts';
+import { type ExternalCall, toClientCommand } from './external-calls.ts';
 import { type ProgramCall, runProgram } from './programs.ts';
-import { ToldTransaction } from './recorded-transaction.ts';
+import { RecordedTransaction } from './recorded-transaction.ts';
 import { type WatchCall, watchKey } from './watch-client.ts';
 
-type ClientCall = ProgramCall | AdminCall | GuestCall | WatchCall | BackupCall;
+type WorkloadCall = ProgramCall | AdminCall | WatchCall | BackupCall;
 
-/** A client, to look at. */
+/** The state of a simulated client that figures can inspect. */
 export interface ClientView extends RunningProgram {
-  /** What it remembers of the map. */
+  /** The client's cache of the range map. */
   readonly locations: readonly Location[];
   readonly metrics: NodeMetrics;
 }
 
-/** The program of a client. */
+/** Returns the program of a simulated client. */
 export function databaseClient(
   options: DatabaseClientOptions,
 ): (environment: NodeEnvironment) => ClientView {
-  return (environment) => new ClientProgram(options, environment);
+  return (environment) => new SimulatedClient(options, environment);
 }
 
-class ClientProgram implements ClientView {
+class SimulatedClient implements ClientView {
   readonly #environment: NodeEnvironment;
-  readonly #outbox: Outbox<Message | DatabaseMessage>;
+  readonly #program: ClientProgram;
   readonly #client: DatabaseClient;
-  readonly #guest: Guest;
-  /** Counts tries; each boot begins somewhere else. */
-  #tries: number;
+  /** The ID of the latest attempt, watch or backup. Each boot starts at a random value. */
+  #lastId: number;
 
   constructor(options: DatabaseClientOptions, environment: NodeEnvironment) {
     this.#environment = environment;
-    this.#tries = environment.random.below(1 << 30) * 1000;
-    this.#outbox = new Outbox(environment.id, DATABASE_CODEC);
-    this.#client = new DatabaseClient(options, environment.random.fork('client'), this.#outbox);
-    this.#guest = new Guest(this.#client, environment.id);
+    this.#lastId = environment.random.below(1 << 30) * 1000;
+    this.#program = new ClientProgram(options, environment);
+    this.#client = this.#program.client;
   }
 
   get locations(): readonly Location[] {
@@ -63,36 +62,31 @@ class ClientProgram implements ClientView {
   }
 
   step(nowTicks: number, input: NodeInput): NodeEffects {
-    this.#client.nowTicks = nowTicks;
-    if (input.type === 'command') this.#command(input.command as ClientCall);
-    else if (input.type === 'unreachable') this.#client.unreachable(nowTicks, input.node);
-    else if (input.type === 'message') {
-      const message = DATABASE_CODEC.decode(input.bytes, input.from, this.#environment.id);
-      if (message !== undefined && isDatabaseMessage(message))
-        this.#client.hear(nowTicks, input.from, message);
+    if (input.type !== 'command') return this.#program.step(nowTicks, input);
+    const call = input.command as ExternalCall | WorkloadCall;
+    if ('ask' in call) {
+      const command = toClientCommand(call, this.#environment.trace);
+      if (command !== undefined) return this.#program.step(nowTicks, { type: 'command', command });
+    } else {
+      this.#client.nowTicks = nowTicks;
+      this.#startWorkload(call);
     }
-    this.#client.work(nowTicks);
-    return this.#outbox.take(this.#client.calls.wakeAtTicks);
+    // Any step sends the requests that the workload has queued.
+    return this.#program.step(nowTicks, { type: 'wake' });
   }
 
-  #command(call: ClientCall): void {
+  #startWorkload(call: WorkloadCall): void {
     const { trace } = this.#environment;
     if ('run' in call) {
       this.#run(call);
       return;
     }
     if ('watch' in call) {
-      runSteps(watchKey(this.#client, ++this.#tries, call, trace), () => {}, rethrow);
+      runSteps(watchKey(this.#client, ++this.#lastId, call, trace), () => {}, rethrow);
       return;
     }
     if ('backup' in call) {
-      runSteps(backUp(this.#client, ++this.#tries, call, trace), () => {}, rethrow);
-      return;
-    }
-    if ('ask' in call) {
-      const { id } = call;
-      const tell = (answer: unknown) => trace?.({ type: 'database.answer', id, answer });
-      this.#guest.do(call, tell);
+      runSteps(backUp(this.#client, ++this.#lastId, call, trace), () => {}, rethrow);
       return;
     }
     runSteps(
@@ -107,14 +101,14 @@ class ClientProgram implements ClientView {
 
   #run(call: ProgramCall): void {
     const { trace, id: node } = this.#environment;
-    let current: { readonly id: number; readonly told: ToldTransaction } | undefined;
+    let current: { readonly id: number; readonly recorded: RecordedTransaction } | undefined;
     const end = (
       outcome: 'committed' | 'conflict' | 'unknown' | 'failed',
       version: number,
       value: string,
     ) => {
       if (current === undefined) return;
-      const { id, told } = current;
+      const { id, recorded } = current;
       trace?.({
         type: 'transaction.end',
         id,
@@ -122,17 +116,17 @@ class ClientProgram implements ClientView {
         outcome,
         version,
         value,
-        steps: told.steps,
+        steps: recorded.steps,
       });
     };
     const body = (tx: SteppedTransaction) => {
       end('conflict', 0, '');
-      const id = ++this.#tries;
-      const told = new ToldTransaction(tx, `${node}.${id}`);
-      current = { id, told };
+      const id = ++this.#lastId;
+      const recorded = new RecordedTransaction(tx, `${node}.${id}`);
+      current = { id, recorded };
       trace?.({ type: 'transaction.begin', id, call: call.run });
       tx.onBegun = (version) => trace?.({ type: 'transaction.version', id, version });
-      return runProgram(told, call);
+      return runProgram(recorded, call);
     };
     const done = (result: TransactResult<string>) => {
       if (result.outcome === 'committed') end('committed', result.version, result.value);

@@ -1,4 +1,4 @@
-// Transactions by name, for simulations and figures: what they are asked to do is plain JSON.
+// Named transactions for simulations and figures. Each is requested with a JSON command.
 //
 //     { run: 'open', accounts: 4, amount: 100 }        { run: 'transfer', from: 0, to: 2, amount: 5 }
 //     { run: 'sum', accounts: 4 }                      { run: 'append', list: 1 }
@@ -8,11 +8,11 @@
 import { utf8 } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import type { Steps } from '../../distributed/client/steps.ts';
-import type { ToldTransaction } from './recorded-transaction.ts';
+import type { RecordedTransaction } from './recorded-transaction.ts';
 import { scratch } from './scratch.ts';
 
 export type ProgramCall =
-  /** Accounts with money. Who opens them twice changes nothing. */
+  /** Creates accounts with an initial balance, unless they already exist. */
   | { readonly run: 'open'; readonly accounts: number; readonly amount: number }
   | {
       readonly run: 'transfer';
@@ -20,14 +20,14 @@ export type ProgramCall =
       readonly to: number;
       readonly amount: number;
     }
-  /** All the money there is. */
+  /** Returns the total of all balances. */
   | { readonly run: 'sum'; readonly accounts: number }
-  /** Two keys of a ring change their values: whoever follows the values goes round all the same. */
+  /** Swaps the values of two keys. Each value names a key, so the values remain a permutation. */
   | { readonly run: 'swap'; readonly keys: readonly [number, number] }
   | { readonly run: 'append'; readonly list: number }
-  /** A doctor goes off call if another one stays: two who do so at once meet in what they read. */
+  /** A doctor goes off call only if another stays on call: the classic test for write skew. */
   | { readonly run: 'leave' | 'return'; readonly doctor: number; readonly doctors: number }
-  /** A few changes of all kinds, drawn from a seed, and a scan over them. */
+  /** A few random writes of every kind, and scans over them (scratch.ts). */
   | { readonly run: 'scratch'; readonly seed: number }
   /** Expiry probes. They bypass the transaction history, whose checker has no model of time. */
   | { readonly run: 'put expiring'; readonly key: string; readonly ttlMs: number }
@@ -35,14 +35,14 @@ export type ProgramCall =
   | { readonly run: 'get' | 'delete'; readonly key: string }
   | { readonly run: 'put'; readonly key: string; readonly value: string };
 
-/** The account's key: they lie apart, so that ranges are cut between them. */
+/** Returns the key of an account. The zero padding makes the keys sort numerically. */
 export const accountKey = (account: number): string =>
   `account/${String(account).padStart(4, '0')}`;
 const ringKey = (key: number): string => `ring/${key}`;
 const doctorKey = (doctor: number): string => `on call/${doctor}`;
 
-/** Does what a call asks for; gives back what is worth telling. */
-export function* runProgram(tx: ToldTransaction, call: ProgramCall): Steps<string> {
+/** Runs the transaction that `call` names, and returns a short description of its result. */
+export function* runProgram(tx: RecordedTransaction, call: ProgramCall): Steps<string> {
   switch (call.run) {
     case 'open':
       return yield* open(tx, call.accounts, call.amount);
@@ -67,12 +67,12 @@ export function* runProgram(tx: ToldTransaction, call: ProgramCall): Steps<strin
       tx.put(doctorKey(call.doctor), 'yes');
       return 'on call';
     case 'scratch':
-      return yield* scratch(tx.untold, call.seed);
+      return yield* scratch(tx.unrecorded, call.seed);
     case 'put expiring':
-      tx.untold.writes.putExpiring(utf8(call.key), utf8('expiring'), call.ttlMs);
+      tx.unrecorded.writes.putExpiring(utf8(call.key), utf8('expiring'), call.ttlMs);
       return 'written';
     case 'exists':
-      return (yield* tx.untold.get(utf8(call.key))) === undefined ? 'no' : 'yes';
+      return (yield* tx.unrecorded.get(utf8(call.key))) === undefined ? 'no' : 'yes';
     case 'get':
       return (yield* tx.get(call.key)) ?? 'nothing';
     case 'put':
@@ -82,36 +82,38 @@ export function* runProgram(tx: ToldTransaction, call: ProgramCall): Steps<strin
       tx.delete(call.key);
       return 'deleted';
     default:
-      throw new FerrisError(
-        'FERRIS_INVALID_ARGUMENT',
-        `there is no program for ${JSON.stringify(call)}`,
-      );
+      throw new FerrisError('FERRIS_INVALID_ARGUMENT', `unknown program: ${JSON.stringify(call)}`);
   }
 }
 
-function* open(tx: ToldTransaction, accounts: number, amount: number): Steps<string> {
+function* open(tx: RecordedTransaction, accounts: number, amount: number): Steps<string> {
   if ((yield* tx.get(accountKey(0))) !== undefined) return 'open';
   for (let i = 0; i < accounts; i++) tx.put(accountKey(i), `${amount}`);
   return 'opened';
 }
 
-function* transfer(tx: ToldTransaction, from: number, to: number, amount: number): Steps<string> {
+function* transfer(
+  tx: RecordedTransaction,
+  from: number,
+  to: number,
+  amount: number,
+): Steps<string> {
   const source = accountKey(from);
   const target = accountKey(to);
-  const has = Number((yield* tx.get(source)) ?? 0);
-  if (has < amount || from === to) return 'refused';
-  const had = Number((yield* tx.get(target)) ?? 0);
-  tx.put(source, `${has - amount}`);
-  tx.put(target, `${had + amount}`);
+  const sourceBalance = Number((yield* tx.get(source)) ?? 0);
+  if (sourceBalance < amount || from === to) return 'refused';
+  const targetBalance = Number((yield* tx.get(target)) ?? 0);
+  tx.put(source, `${sourceBalance - amount}`);
+  tx.put(target, `${targetBalance + amount}`);
   return 'transferred';
 }
 
-function* sumOf(tx: ToldTransaction, accounts: number): Steps<number> {
+function* sumOf(tx: RecordedTransaction, accounts: number): Steps<number> {
   const found = yield* tx.scan(accountKey(0), accountKey(accounts));
   return found.reduce((sum, [, value]) => sum + Number(value), 0);
 }
 
-function* leave(tx: ToldTransaction, doctor: number, doctors: number): Steps<string> {
+function* leave(tx: RecordedTransaction, doctor: number, doctors: number): Steps<string> {
   const onCall = yield* tx.scan(doctorKey(0), doctorKey(doctors));
   const others = onCall.filter(([key, value]) => key !== doctorKey(doctor) && value === 'yes');
   if (others.length === 0) return 'stays';

@@ -1,6 +1,6 @@
-// All kinds of changes on a few keys that nobody else uses: puts, deletes, ranges, atomic
-// operations, values that expire, versionstamps. Whether reads of them are right, a replay of the
-// log tells (sim/database/database-oracle.ts).
+// The scratch workload: random puts, deletes, range deletes, atomic operations, expiring values and
+// versionstamps, on a few keys that no other workload uses. The oracle checks its reads by
+// replaying the log (sim/database/database-oracle.ts).
 
 import { utf8 } from '../../base/bytes.ts';
 import { Random } from '../../base/random.ts';
@@ -16,31 +16,31 @@ const ALL = { start: utf8('scratch/'), end: utf8('scratch0') };
 export function* scratch(tx: SteppedTransaction, seed: number): Steps<string> {
   const random = new Random(seed);
   const reads = random.chance(2, 3);
-  if (reads) yield* look(tx, random);
+  if (reads) yield* scanRandomly(tx, random);
   let isReadable = true;
-  for (let i = random.below(5); i > 0; i--) isReadable = change(tx, random) && isReadable;
-  return reads && isReadable && random.chance(1, 2) ? yield* look(tx, random) : 'changed';
+  for (let i = random.below(5); i > 0; i--) isReadable = writeRandomly(tx, random) && isReadable;
+  return reads && isReadable && random.chance(1, 2) ? yield* scanRandomly(tx, random) : 'changed';
 }
 
-function* look(tx: SteppedTransaction, random: Random): Steps<string> {
+function* scanRandomly(tx: SteppedTransaction, random: Random): Steps<string> {
   const [from, to] = [random.below(KEYS), random.below(KEYS)].sort((a, b) => a - b);
   const part = { start: keyOf(from as number), end: successor(keyOf(to as number)) };
-  const how = { reverse: random.chance(1, 2), limit: random.pick([1, 5, 1000]) };
-  const found = yield* tx.scan(random.chance(1, 4) ? ALL : part, how);
+  const options = { reverse: random.chance(1, 2), limit: random.pick([1, 5, 1000]) };
+  const found = yield* tx.scan(random.chance(1, 4) ? ALL : part, options);
   return `${found.length} found`;
 }
 
-/** False: a versionstamp is in it, which can't be read before the commit. */
-function change(tx: SteppedTransaction, random: Random): boolean {
-  const { writes, draft } = tx;
+/** Makes one random write. Returns false if it has a versionstamp, which makes it unreadable. */
+function writeRandomly(tx: SteppedTransaction, random: Random): boolean {
+  const { writes, state } = tx;
   const key = keyOf(random.below(KEYS));
   const drawn = random.below(12);
   if (drawn < 4) writes.put(key, utf8(`${random.u32()}`.repeat(random.between(1, 8))));
   else if (drawn < 7) writes.merge(key, 'add', Uint8Array.of(1 + random.below(200), 0, 0, 0));
   else if (drawn < 8) writes.delete(key);
   else if (drawn < 9) {
-    // Nothing lies behind these keys, so a range may have no end.
-    if (random.chance(1, 2)) draft.writes.openEnded.push(writes.count);
+    // No other workload's keys sort after these, so the range can be unbounded.
+    if (random.chance(1, 2)) state.writes.openEnded.push(writes.count);
     writes.deleteRange(key, ALL.end);
   } else if (drawn < 11) writes.putExpiring(key, utf8('for a while'), random.between(1, 2_000));
   else {
@@ -49,7 +49,7 @@ function change(tx: SteppedTransaction, random: Random): boolean {
     const valueBytes = 'a versionstamp'.length;
     const keyAt = writes.size - valueBytes - 1 - stamped.bytes.length;
     const span = { start: stamped.filledWith(0), end: successor(stamped.filledWith(0xff)) };
-    draft.addStamp(keyAt + stamped.offsetBytes, span);
+    state.addStamp(keyAt + stamped.offsetBytes, span);
     return false;
   }
   return true;

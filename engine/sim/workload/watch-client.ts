@@ -1,4 +1,4 @@
-// A client that waits for a key to change: what it saw, and when it was told.
+// The watch workload: waits for a key to change, and traces the value seen and the notification.
 
 import { copyOf, utf8 } from '../../base/bytes.ts';
 import type { DatabaseClient } from '../../distributed/client/database-client.ts';
@@ -14,7 +14,7 @@ export interface WatchCall {
   readonly watch: string;
 }
 
-/** Reads the key, and waits until it holds something else. */
+/** Reads the key, and waits until its value changes. */
 export function* watchKey(
   client: DatabaseClient,
   id: number,

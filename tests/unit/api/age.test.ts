@@ -3,7 +3,7 @@
 import { expect, test } from 'vitest';
 import { SYSTEM_CLOCK } from '../../../engine/api/clock.ts';
 import { ClusterBackend } from '../../../engine/api/cluster/cluster-backend.ts';
-import type { Question } from '../../../engine/api/cluster/pending-requests.ts';
+import { jsonClient } from '../../../engine/api/cluster/cluster-client.ts';
 import { transact } from '../../../engine/api/transact.ts';
 import type { Transaction } from '../../../engine/api/transaction.ts';
 import type { Moment } from '../../../engine/distributed/messages.ts';
@@ -19,9 +19,10 @@ function outcomeOf(
   run: (tx: Transaction<'utf8'>) => Promise<unknown>,
 ): Promise<unknown> {
   const page = { outcome: 'ok', entries: new Batch().bytes, rest: undefined };
-  const ask = ({ ask: what }: Question) =>
-    what === 'begin' ? later(beginMs, moment) : Promise.resolve(page);
-  const backend = new ClusterBackend('a slow one', ask).whole();
+  const client = jsonClient(({ ask }) =>
+    ask === 'begin' ? later(beginMs, moment) : Promise.resolve(page),
+  );
+  const backend = new ClusterBackend('a slow one', client).asBackend();
   const home = { backend, encoding: 'utf8', clock: SYSTEM_CLOCK, merge: undefined } as const;
   return transact(home, run, { ageMsMax: 40 }).catch(({ code }) => code);
 }

@@ -49,7 +49,7 @@ export class ScriptedServers {
       this.client.work(this.#nowMs * TICKS_PER_MS);
       this.#nowMs++;
       for (const [from, response] of this.#deliveries.get(this.#nowMs) ?? [])
-        this.client.hear(this.#nowMs * TICKS_PER_MS, from, response);
+        this.client.receive(this.#nowMs * TICKS_PER_MS, from, response);
     }
   }
 

@@ -100,13 +100,13 @@ test('keys of a subspace begin with its prefix', () => {
   expect(unpack(key)).toEqual(['shop', 'orders', 2026, 7]);
   expect(orders.unpack(key)).toEqual([2026, 7]);
   expect(orders.contains(pack(['shop']))).toBe(false);
-  expect(() => orders.unpack(pack(['shop']))).toThrow('not of this subspace');
+  expect(() => orders.unpack(pack(['shop']))).toThrow('not in this subspace');
   expect(orders.range([2026])).toEqual(range(['shop', 'orders', 2026]));
 });
 
 test('what no tuple can hold, and keys that are none, are refused with a reason', () => {
-  expect(() => pack([undefined as never])).toThrow("can't hold undefined");
-  expect(() => pack('user' as never)).toThrow('a list of values');
-  expect(() => unpack(Uint8Array.of(2, 0x61))).toThrow('cut short at byte 2');
+  expect(() => pack([undefined as never])).toThrow('cannot contain undefined');
+  expect(() => pack('user' as never)).toThrow('must be an array');
+  expect(() => unpack(Uint8Array.of(2, 0x61))).toThrow('unexpected end at byte 2');
   expect(() => unpack(Uint8Array.of(0x99))).toThrow('unknown type code 153');
 });

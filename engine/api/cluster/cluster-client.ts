@@ -1,0 +1,22 @@
+// The promise interface through which a database handle sends requests to its client.
+
+import { type JsonRequest, toJsonRequest } from '../../distributed/client/json-requests.ts';
+import type { ClientRequest, ResponseTo } from '../../distributed/client/requests.ts';
+
+export interface ClusterClient {
+  /**
+   * Performs a request. The client keeps the request's buffers, so the caller must not reuse them.
+   * @param signal rejects the promise, and cancels the request if it is a watch
+   */
+  request<R extends ClientRequest>(request: R, signal?: AbortSignal): Promise<ResponseTo<R>>;
+}
+
+/** A function that performs requests in their JSON form. `new ClusterDatabase` accepts one. */
+export type JsonTransport = (request: JsonRequest, signal?: AbortSignal) => Promise<unknown>;
+
+export function jsonClient(transport: JsonTransport): ClusterClient {
+  return {
+    request: <R extends ClientRequest>(request: R, signal?: AbortSignal) =>
+      transport(toJsonRequest(request), signal) as Promise<ResponseTo<R>>,
+  };
+}

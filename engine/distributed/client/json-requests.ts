@@ -1,0 +1,143 @@
+// The JSON form of a client's requests, with bytes in hexadecimal.
+//
+//     { type: 'hold', hold: 1, span: { start: utf8('a'), end: undefined } }
+//     { ask: 'hold', hold: 1, start: '61', end: null }
+//
+// The simulator takes requests in this form so that it can record and replay them. Share links
+// contain it, so its field names cannot change. `connect` and `joinCluster` do not use it.
+
+import { fromHex, hex } from '../../base/bytes.ts';
+import type { KeySpan } from '../../lsm/key-span.ts';
+import type { EntryForm, Moment } from '../messages.ts';
+import type { AdminCall } from './admin.ts';
+import type { ClientRequest } from './requests.ts';
+
+interface JsonSpan {
+  readonly start: string;
+  readonly end: string | null;
+}
+
+/** See `ClientRequest` for the meaning of each request. */
+export type JsonRequest =
+  | { readonly ask: 'begin' }
+  | (JsonSpan & {
+      readonly ask: 'read';
+      readonly reverse: boolean;
+      readonly limit: number;
+      readonly moment: Moment;
+      readonly form?: EntryForm;
+      readonly hold?: number;
+    })
+  | {
+      readonly ask: 'commit';
+      readonly readVersion: number;
+      readonly stamps: readonly number[];
+      readonly openEnded: readonly number[];
+      readonly reads: string;
+      readonly touched: string;
+      readonly writes: string;
+    }
+  | {
+      readonly ask: 'watch';
+      readonly key: string;
+      readonly seen: string | null;
+      readonly moment: Moment;
+    }
+  | (JsonSpan & { readonly ask: 'hold'; readonly hold: number })
+  | (JsonSpan & { readonly ask: 'hold later'; readonly hold: number; readonly moment: Moment })
+  | { readonly ask: 'release'; readonly hold: number }
+  | { readonly ask: 'inspect' }
+  | { readonly ask: 'administer'; readonly call: AdminCall };
+
+export function toJsonRequest(request: ClientRequest): JsonRequest {
+  switch (request.type) {
+    case 'begin':
+    case 'inspect':
+      return { ask: request.type };
+    case 'read': {
+      const { span, reverse, limit, moment, form, hold } = request;
+      const read = { ask: 'read', ...toJsonSpan(span), reverse, limit, moment } as const;
+      return { ...read, ...(form && { form }), ...(hold && { hold }) };
+    }
+    case 'commit': {
+      const { readVersion, stamps, openEnded, reads, touched, writes } = request.body;
+      return {
+        ask: 'commit',
+        readVersion,
+        stamps,
+        openEnded,
+        reads: hex(reads),
+        touched: hex(touched),
+        writes: hex(writes),
+      };
+    }
+    case 'watch': {
+      const { key, seen, moment } = request;
+      return { ask: 'watch', key: hex(key), seen: toOptionalHex(seen), moment };
+    }
+    case 'hold':
+      return { ask: 'hold', hold: request.hold, ...toJsonSpan(request.span) };
+    case 'hold later': {
+      const { hold, moment, span } = request;
+      return { ask: 'hold later', hold, moment, ...toJsonSpan(span) };
+    }
+    case 'release':
+      return { ask: 'release', hold: request.hold };
+    case 'administer':
+      return { ask: 'administer', call: request.call };
+  }
+}
+
+/** Returns undefined for an unknown type of request. */
+export function fromJsonRequest(json: JsonRequest): ClientRequest | undefined {
+  switch (json.ask) {
+    case 'begin':
+    case 'inspect':
+      return { type: json.ask };
+    case 'read': {
+      const { reverse, limit, moment, form, hold } = json;
+      return { type: 'read', span: fromJsonSpan(json), reverse, limit, moment, form, hold };
+    }
+    case 'commit': {
+      const body = {
+        readVersion: json.readVersion,
+        stamps: json.stamps,
+        openEnded: json.openEnded,
+        reads: fromHex(json.reads),
+        touched: fromHex(json.touched),
+        writes: fromHex(json.writes),
+      };
+      return { type: 'commit', body };
+    }
+    case 'watch': {
+      const { key, seen, moment } = json;
+      return { type: 'watch', key: fromHex(key), seen: fromOptionalHex(seen), moment };
+    }
+    case 'hold':
+      return { type: 'hold', hold: json.hold, span: fromJsonSpan(json) };
+    case 'hold later':
+      return { type: 'hold later', hold: json.hold, span: fromJsonSpan(json), moment: json.moment };
+    case 'release':
+      return { type: 'release', hold: json.hold };
+    case 'administer':
+      return { type: 'administer', call: json.call };
+    default:
+      return undefined;
+  }
+}
+
+function toJsonSpan({ start, end }: KeySpan): JsonSpan {
+  return { start: hex(start), end: toOptionalHex(end) };
+}
+
+function fromJsonSpan({ start, end }: JsonSpan): KeySpan {
+  return { start: fromHex(start), end: fromOptionalHex(end) };
+}
+
+function toOptionalHex(bytes: Uint8Array | undefined): string | null {
+  return bytes === undefined ? null : hex(bytes);
+}
+
+function fromOptionalHex(digits: string | null): Uint8Array | undefined {
+  return digits === null ? undefined : fromHex(digits);
+}

@@ -1,0 +1,83 @@
+// Performs an application's requests (requests.ts) on a `DatabaseClient`, and keeps the state that
+// outlives a single step: watches and held versions.
+
+import type { NodeId } from '../../env/program.ts';
+import { administer } from './admin.ts';
+import type { Done } from './context.ts';
+import type { DatabaseClient } from './database-client.ts';
+import type { ClientRequest, Rejected, ResponseTo } from './requests.ts';
+import { statusOf } from './status.ts';
+import { rethrow, runSteps } from './steps.ts';
+import { VersionHolds } from './version-holds.ts';
+import type { KeyWatch } from './watch.ts';
+
+export class ClientRequestHandler {
+  readonly #client: DatabaseClient;
+  readonly #node: NodeId;
+  /** The active watches, by request ID. */
+  readonly #watches = new Map<number, Pick<KeyWatch, 'cancel'>>();
+  readonly #holds: VersionHolds;
+
+  /** @param node the client's own node ID */
+  constructor(client: DatabaseClient, node: NodeId) {
+    this.#client = client;
+    this.#node = node;
+    this.#holds = new VersionHolds(client);
+  }
+
+  /** Starts a request. `respond` is called once, unless the request is a watch that is canceled. */
+  handle(id: number, request: ClientRequest, respond: Done<ResponseTo<ClientRequest>>): void {
+    const client = this.#client;
+    switch (request.type) {
+      case 'begin':
+        client.begin((moment) => respond(moment ?? this.#rejected()));
+        break;
+      case 'read': {
+        const { span, reverse, limit, moment, form = 'value' } = request;
+        const range = { start: span.start, end: span.end, reverse, limit, form };
+        client.read(range, moment, respond, this.#holds.get(request.hold));
+        break;
+      }
+      case 'commit':
+        client.commit(request.body, (decision) =>
+          respond(decision?.outcome === 'no effect' ? (this.#rejected() ?? decision) : decision),
+        );
+        break;
+      case 'watch': {
+        const changed = () => {
+          this.#watches.delete(id);
+          respond('changed');
+        };
+        this.#watches.set(id, client.watch(request.key, request.seen, request.moment, changed));
+        break;
+      }
+      case 'hold':
+        this.#holds.hold(request.hold, request.span, (held) => respond(held ?? this.#rejected()));
+        break;
+      case 'hold later':
+        this.#holds.holdLater(request.hold, request.span, request.moment);
+        respond('later');
+        break;
+      case 'release':
+        this.#holds.release(request.hold);
+        respond('released');
+        break;
+      case 'inspect':
+        runSteps(statusOf(client, this.#node), respond, rethrow);
+        break;
+      case 'administer':
+        runSteps(administer(client, request.call), respond, rethrow);
+    }
+  }
+
+  /** Cancels a watch. Other requests cannot be canceled, and run until they time out. */
+  cancel(id: number): void {
+    this.#watches.get(id)?.cancel();
+    this.#watches.delete(id);
+  }
+
+  #rejected(): Rejected | undefined {
+    const { rejection } = this.#client.leader;
+    return rejection && { rejection };
+  }
+}

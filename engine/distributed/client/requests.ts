@@ -1,0 +1,75 @@
+// The interface between an application and its client: the requests, and the response to each.
+//
+// Keys and batches are bytes. The client does not copy them and reads them again for each retry, so
+// the sender must not modify a buffer after it has put it in a request.
+
+import type { KeySpan } from '../../lsm/key-span.ts';
+import type { Decision } from '../coordinator/state.ts';
+import type { EntryForm, Moment } from '../messages.ts';
+import type { AdminCall, AdminResult } from './admin.ts';
+import type { Rejection } from './leader.ts';
+import type { PageResult } from './range-read.ts';
+import type { CommitBody } from './sessions.ts';
+import type { DatabaseStatus } from './status.ts';
+
+export type ClientRequest =
+  /** Gets a read version. */
+  | { readonly type: 'begin' }
+  /** Reads the first page of a span. */
+  | {
+      readonly type: 'read';
+      readonly span: KeySpan;
+      readonly reverse: boolean;
+      readonly limit: number;
+      readonly moment: Moment;
+      /** Default 'value'. */
+      readonly form?: EntryForm | undefined;
+      /** The ID of the hold on `moment`, if there is one. */
+      readonly hold?: number | undefined;
+    }
+  | { readonly type: 'commit'; readonly body: CommitBody }
+  /** Waits until the value of `key` differs from `seen`, its value at `moment`. */
+  | {
+      readonly type: 'watch';
+      readonly key: Uint8Array;
+      readonly seen: Uint8Array | undefined;
+      readonly moment: Moment;
+    }
+  /** Holds the latest version for reads of `span`. The sender chooses the ID `hold`. */
+  | { readonly type: 'hold'; readonly hold: number; readonly span: KeySpan }
+  /** Holds a version that is already being read, unless it is released within two seconds. */
+  | {
+      readonly type: 'hold later';
+      readonly hold: number;
+      readonly span: KeySpan;
+      readonly moment: Moment;
+    }
+  | { readonly type: 'release'; readonly hold: number }
+  /** Collects the status of the cluster. */
+  | { readonly type: 'inspect' }
+  | { readonly type: 'administer'; readonly call: AdminCall };
+
+/** The response to each type of request. Undefined means that the request timed out. */
+interface Responses {
+  begin: Moment | Rejected | undefined;
+  read: PageResult;
+  /** After a timeout, the transaction may or may not be committed. */
+  commit: Decision | Rejected | undefined;
+  watch: 'changed';
+  hold: Moment | Rejected | undefined;
+  'hold later': 'later';
+  release: 'released';
+  inspect: DatabaseStatus | undefined;
+  administer: AdminResult;
+}
+
+export type ResponseTo<R extends ClientRequest> = Responses[R['type']];
+
+/** The response to a request that had no effect because a running leader kept rejecting it. */
+export interface Rejected {
+  readonly rejection: Rejection;
+}
+
+export function isRejected(response: object): response is Rejected {
+  return 'rejection' in response;
+}
