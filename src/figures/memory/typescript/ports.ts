@@ -67,12 +67,11 @@ function port(
 export const PORTS: readonly Port[] = [
   port('Rust', 'rust', [rust, 'fn read_varint'], '0 1 2 3 4 5+6 7 8 9 10 11 12 13 14'),
   port(
-    ...(['Go', 'go', [go, 'func readVarint']] as const),
+    'Go',
+    'go',
+    [go, 'func readVarint'],
     '0 1 2 2 2 3 4 6 6 6 5 7 8 8 8 9 9 10 10 10 11 12 13 14',
   ),
-  port(
-    ...(['Python', 'python', [python, 'def read_varint']] as const),
-    '0 1 2 2 3 4 6 6 5 7 8 8 9 9 10 10 11 13',
-  ),
+  port('Python', 'python', [python, 'def read_varint'], '0 1 2 2 3 4 6 6 5 7 8 8 9 9 10 10 11 13'),
   port('Java', 'java', [java, 'static long readVarint'], '0 1 2 3 4 6 5 7 8 9 10 11 12 13 14'),
 ];
