@@ -1,26 +1,33 @@
-// Any file of a server of the distributed database as a tree of named byte ranges: those of a
-// coordinator, which has its own records in a Raft log, and all that describe-server-file.ts knows.
+// Describes any file of a distributed database server as a tree of named byte ranges. It adds the
+// coordinator's log records and snapshots to the formats in replication/describe-file.ts.
 
 import type { Span } from '../base/layout.ts';
 import type { DescribeOptions } from '../lsm/describe-file.ts';
-import { describeCommand } from '../teaching/raft-kv/commands.ts';
-import { describeServerFile, type OwnBytes } from '../teaching/raft-kv/describe-server-file.ts';
+import {
+  describeReplicatedFile,
+  OPAQUE_FORMATS,
+  type ServiceFormats,
+} from '../replication/describe-file.ts';
 import { COORDINATOR_MACHINE } from './coordinator/machine.ts';
 import { describeState } from './coordinator/snapshot.ts';
 import { describeRecord, isRecord } from './records.ts';
 
-const OWN: OwnBytes = {
-  describeData: (data, offset) =>
-    isRecord(data) ? describeRecord(data, offset) : describeCommand(data, offset),
-  describeBody: (body, offset, machine) =>
-    machine === COORDINATOR_MACHINE.id ? describeState(body, offset) : undefined,
-};
-
-/** The bytes of the file called `name`, named; see `describeFile`. It never throws. */
+/**
+ * Describes the file called `name`; see `describeFile`. Never throws.
+ * @param fallback describes the commands and snapshots that are not a coordinator's
+ */
 export function describeDatabaseFile(
   name: string,
   bytes: Uint8Array,
   options: DescribeOptions = {},
+  fallback: ServiceFormats = OPAQUE_FORMATS,
 ): Span {
-  return describeServerFile(name, bytes, options, OWN);
+  return describeReplicatedFile(name, bytes, options, {
+    describeData: (data, offset) =>
+      isRecord(data) ? describeRecord(data, offset) : fallback.describeData(data, offset),
+    describeBody: (body, offset, machine) =>
+      machine === COORDINATOR_MACHINE.id
+        ? describeState(body, offset)
+        : fallback.describeBody(body, offset, machine),
+  });
 }

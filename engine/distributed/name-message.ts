@@ -1,18 +1,26 @@
-// The messages of the distributed database in a few words, for pictures.
+// Short labels for the messages of the distributed database, shown in figures and traces.
 
 import { show } from '../base/bytes.ts';
-import { type MessageName, nameSent } from '../teaching/raft-kv/name-message.ts';
+import {
+  type MessageName,
+  nameDamaged,
+  nameEncodedAppend,
+  nameRaftMessage,
+} from '../replication/name-message.ts';
 import { DATABASE_CODEC, isDatabaseMessage, isOfRaft } from './codec.ts';
 import type { DatabaseMessage } from './messages.ts';
 import { decodeRecord, type LogRecord } from './records.ts';
 
 const KEY_BYTES = 16;
 
-/** For a world's `describe`: what a program has just sent. */
+/** Labels a message that a program has just sent. Used as a world's `describe`. */
 export function nameDatabaseMessage(bytes: Uint8Array): MessageName {
-  // Most are Raft's, and those needn't be decoded to be named.
-  const message = isOfRaft(bytes) ? undefined : DATABASE_CODEC.peek(bytes);
-  if (message === undefined || !isDatabaseMessage(message)) return nameSent(bytes);
+  // Most messages are Raft's appends, which can be labeled without decoding them.
+  const name = isOfRaft(bytes) ? nameEncodedAppend(bytes) : undefined;
+  if (name !== undefined) return name;
+  const message = DATABASE_CODEC.peek(bytes);
+  if (message === undefined) return nameDamaged(bytes);
+  if (!isDatabaseMessage(message)) return nameRaftMessage(message);
   return { name: message.type, note: noteOf(message) };
 }
 
@@ -64,7 +72,7 @@ function rangeNote({
   return `${show(start, KEY_BYTES)} to ${end === undefined ? 'the end' : show(end, KEY_BYTES)}`;
 }
 
-/** A record of the log in a few words. */
+/** Returns a short label for a log record. */
 export function recordNote(record: LogRecord): string {
   switch (record.type) {
     case 'commit':

@@ -1,9 +1,9 @@
-// From the log to the state machine, and what may be forgotten then.
+// Hands committed entries to the state machine, and compacts the log after a snapshot.
 //
-//     committed and durable here ─> applied ─> in a durable snapshot ─> compacted
+//     committed and locally durable ─> applied ─> in a durable snapshot ─> compacted
 //
-// A state machine is never ahead of its own log on disk: a server that comes back finds
-// everything that it has applied in its log or in its snapshot.
+// The state machine is never ahead of the log on its own disk, so a restarted server finds every
+// entry that it has applied in either its log or its snapshot.
 
 import { assert } from '../base/assert.ts';
 import type { Core } from './core.ts';
@@ -14,17 +14,17 @@ const NONE: readonly never[] = [];
 /** The share of `keptBytesMax` for an unresponsive follower, which may never return. */
 const UNRESPONSIVE_SHARE = 1 / 8;
 
-/** The state machine is replaced when the log on disk begins after the snapshot. */
+/** Returns the snapshot to restore, once the log on disk records that it starts after it. */
 export function takeRestore(core: Core): SnapshotMeta | undefined {
   const { restoring } = core;
-  if (restoring === undefined || restoring.sequence > core.persistence.doneSequence)
+  if (restoring === undefined || restoring.sequence > core.persistence.durableSequence)
     return undefined;
   core.restoring = undefined;
   core.handedIndex = restoring.meta.index;
   return restoring.meta;
 }
 
-/** Paper, figure 2, all servers: apply what is committed; here, also durable in this server's log. */
+/** Returns the entries to apply: committed (paper, figure 2, all servers) and locally durable. */
 export function takeCommitted(core: Core): readonly Entry[] {
   const to = Math.min(core.commitIndex, core.persistence.persistedIndex);
   if (to <= core.handedIndex || core.restoring !== undefined) return NONE;
@@ -33,9 +33,9 @@ export function takeCommitted(core: Core): readonly Entry[] {
   return entries;
 }
 
-/** Paper, 7: the state machine is safe up to `index`, so the log before it may go. */
+/** Discards log entries that a durable snapshot at `index` covers (paper, 7). */
 export function onCompact(core: Core, index: LogIndex): void {
-  assert(index <= core.handedIndex, 'a snapshot holds what was applied');
+  assert(index <= core.handedIndex, 'snapshot index is beyond the applied index');
   const term = core.log.termAt(index);
   if (index <= core.snapshot.index || term === undefined) return;
   core.snapshot = { index, term, configuration: core.configurations.at(index) };

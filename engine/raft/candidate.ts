@@ -1,15 +1,15 @@
-// Elections: asking for votes, giving them, counting them. Paper, 5.2 and 5.4.1.
+// Leader election: requesting, granting and counting votes (paper, 5.2 and 5.4.1).
 //
 //     timeout ─> pre-candidate ─ a majority would vote ─> candidate ─ majority ─> leader
 //                no new term yet                          term + 1, votes for itself
 //
-// 1. One vote a term, first come, first served, and durable before it is told.
-// 2. A vote goes only to a log at least as up to date as one's own (paper, 5.4.1), so
-//    a leader has every committed entry.
-// 3. A server that hears a leader doesn't vote (thesis, 4.2.3): who was cut off, or
-//    removed, can't disturb the others. A transfer is no disturbance (3.10).
-// 4. Anyone asked answers, even a learner, or a server that isn't in its own
-//    configuration: the entry that made it a voter may not have reached it (thesis, 4.1).
+// 1. A server grants one vote per term, first come, first served, and persists it before replying.
+// 2. A server votes only for a candidate whose log is at least as up to date as its own (paper,
+//    5.4.1), so a leader has every committed entry.
+// 3. A server that has heard from a leader recently does not vote (thesis, 4.2.3), so a partitioned
+//    or removed server cannot disrupt the cluster. A leadership transfer is exempt (thesis, 3.10).
+// 4. Every server responds to vote requests, even a learner or a server outside its own
+//    configuration, because the entry that made it a voter may not have reached it (thesis, 4.1).
 
 import type { NodeId } from '../env/program.ts';
 import type { RoleReason, VoteReason } from '../trace/events-raft.ts';
@@ -19,42 +19,42 @@ import { becomeLeader } from './leader.ts';
 import type { PreVote, PreVoteReply, Vote, VoteReply } from './message.ts';
 import { majority, voteResult } from './quorum.ts';
 
-/** The election timer went off. Paper, 5.2. */
+/** Starts an election or a pre-vote when the election timer fires (paper, 5.2). */
 export function onElectionTimeout(core: Core): void {
   if (!mayCampaign(core)) {
     core.setElectionTimer();
     return;
   }
-  if (core.settings.preVote) askWhetherOfUse(core);
+  if (core.settings.preVote) startPreVote(core);
   else campaign(core, false, 'election timeout');
 }
 
-/** Thesis, 3.10: the leader wants this server to take over, at once and without a pre-vote. */
+/** Starts an election at the leader's request, without a pre-vote (thesis, 3.10). */
 export function onTimeoutNow(core: Core): void {
   if (core.role === 'follower' && mayCampaign(core)) campaign(core, true, 'transfer');
 }
 
 /**
- * Thesis, 4.2.2: a server that is no voter doesn't campaign; but one whose removal may not
- * be committed does, for the others may need its vote and not get it: its log may be the
- * longest. It doesn't count itself.
+ * Only voters campaign, including one whose removal may be uncommitted (thesis, 4.2.2). That server
+ * may have the longest log, so that the others need its vote but cannot get it. It does not count
+ * its own vote.
  */
 function mayCampaign(core: Core): boolean {
   const { configurations, commitIndex, restoring } = core;
   return configurations.hasVoterSince(commitIndex, core.id) && restoring === undefined;
 }
 
-/** Thesis, 9.6: the term is raised only when a majority would grant the vote. */
-function askWhetherOfUse(core: Core): void {
+/** Polls the voters, so that the term increases only if a majority would vote (thesis, 9.6). */
+function startPreVote(core: Core): void {
   core.setRole('pre-candidate', 0, 'election timeout');
   core.setElectionTimer();
   const { lastIndex, lastTerm } = core.log;
   const message: PreVote = { type: 'pre-vote', term: core.term + 1, lastIndex, lastTerm };
   for (const id of otherVoters(core)) core.send(id, message);
-  count(core, core.id, true, true);
+  countVote(core, core.id, true, true);
 }
 
-/** Paper, 5.2: raises the term, votes for itself, asks everyone else. */
+/** Increments the term, votes for this server and requests the other votes (paper, 5.2). */
 function campaign(core: Core, transfer: boolean, reason: RoleReason): void {
   core.setTerm(core.term + 1, core.id);
   core.setRole('candidate', 0, reason);
@@ -69,11 +69,11 @@ function otherVoters(core: Core): NodeId[] {
   return membersOf(current).filter((id) => id !== core.id && isVoter(current, id));
 }
 
-/** A candidate's own vote counts when it is durable, as everyone's does. */
+/** Counts a candidate's own vote once it is durable, like any other vote. */
 export function countOwnVote(core: Core): void {
-  const { identitySequence, doneSequence } = core.persistence;
+  const { hardStateSequence, durableSequence } = core.persistence;
   if (core.role !== 'candidate' || core.ballot.has(core.id)) return;
-  if (identitySequence <= doneSequence) count(core, core.id, true, false);
+  if (hardStateSequence <= durableSequence) countVote(core, core.id, true, false);
 }
 
 export function onVoteReply(core: Core, from: NodeId, message: VoteReply | PreVoteReply): void {
@@ -86,22 +86,22 @@ export function onVoteReply(core: Core, from: NodeId, message: VoteReply | PreVo
     core.drop(from, message, 'it answers another election');
     return;
   }
-  count(core, from, message.granted, isPre);
+  countVote(core, from, message.granted, isPre);
 }
 
-function count(core: Core, from: NodeId, granted: boolean, pre: boolean): void {
-  if (core.ballot.has(from)) return; // a reply may come twice
+function countVote(core: Core, from: NodeId, granted: boolean, pre: boolean): void {
+  if (core.ballot.has(from)) return; // a duplicate reply
   core.ballot.set(from, granted);
-  tellTally(core, from, granted, pre);
+  traceTally(core, from, granted, pre);
   const result = voteResult(core.configurations.current, core.ballot);
   if (result === 'won' && pre) campaign(core, false, 'majority');
   else if (result === 'won')
-    becomeLeader(core); // Paper, 5.2: a majority of the same term
+    becomeLeader(core); // Paper, 5.2: a majority of votes in the same term
   else if (result === 'lost' && pre) core.becomeFollower(core.term, 0, 'pre-vote refused');
-  // A candidate that lost waits for the winner, or for its timer (paper, 5.2).
+  // A candidate that has lost waits for the winner or for its election timeout (paper, 5.2).
 }
 
-function tellTally(core: Core, from: NodeId, granted: boolean, pre: boolean): void {
+function traceTally(core: Core, from: NodeId, granted: boolean, pre: boolean): void {
   const { voters } = core.configurations.current;
   core.trace?.({
     type: 'raft.tally',
@@ -113,13 +113,13 @@ function tellTally(core: Core, from: NodeId, granted: boolean, pre: boolean): vo
   });
 }
 
-/** RequestVote, and the question before it. */
+/** Handles RequestVote and PreVote. */
 export function onVoteRequest(core: Core, from: NodeId, message: Vote | PreVote): void {
   const pre = message.type === 'pre-vote';
-  const isLoyal = hearsLeader(core, message);
-  if (message.term > core.term && !pre && !isLoyal)
+  const hasLeader = hasActiveLeader(core, message);
+  if (message.term > core.term && !pre && !hasLeader)
     core.becomeFollower(message.term, 0, 'higher term');
-  const reason = isLoyal ? 'heard from leader' : verdict(core, from, message);
+  const reason = hasLeader ? 'heard from leader' : decideVote(core, from, message);
   const granted = reason === 'granted';
   core.trace?.({ type: 'raft.vote', candidate: from, term: message.term, granted, pre, reason });
   if (pre) {
@@ -127,7 +127,7 @@ export function onVoteRequest(core: Core, from: NodeId, message: Vote | PreVote)
     return;
   }
   if (granted) grant(core, from);
-  // A voter that hears its leader doesn't take the candidate's term over, so it has no answer in it.
+  // A voter that still has a leader does not adopt the candidate's term, so it cannot reply in it.
   if (message.term <= core.term) core.send(from, { type: 'vote-reply', term: core.term, granted });
 }
 
@@ -136,25 +136,28 @@ function replyPreVote(core: Core, from: NodeId, message: PreVote, granted: boole
   core.send(from, { type: 'pre-vote-reply', term, granted });
 }
 
-/** The vote is on disk before it is told: the reply is held until then (paper, figure 2). */
+/** Records the vote. `send` holds the reply until the vote is durable (paper, figure 2). */
 function grant(core: Core, candidate: NodeId): void {
   if (core.vote === 0) core.setTerm(core.term, candidate);
-  core.setElectionTimer(); // Paper, figure 2, followers: granting a vote puts the timeout off
+  core.setElectionTimer(); // Paper, figure 2, followers: granting a vote resets the timer
 }
 
-/** Thesis, 4.2.3: "within the minimum election timeout of hearing from a current leader"; also 9.6. */
-function hearsLeader(core: Core, message: Vote | PreVote): boolean {
+/**
+ * Reports whether to ignore a candidate because this server is "within the minimum election timeout
+ * of hearing from a current leader" (thesis, 4.2.3; also 9.6).
+ */
+function hasActiveLeader(core: Core, message: Vote | PreVote): boolean {
   if (message.term < core.term) return false;
   const { checkQuorum, leaseReads, electionTicksMin } = core.settings;
   if (message.type === 'vote' && (message.transfer || !checkQuorum)) return false;
   if (core.role === 'leader') return true;
-  // A lease that this server helped to give may outlive its memory of it.
+  // A lease that this server supported before it restarted may still be valid.
   if (leaseReads && core.nowTicks - core.bootTicks < electionTicksMin) return true;
   return core.leader !== 0 && core.nowTicks - core.heardTicks < electionTicksMin;
 }
 
-/** Whether this server votes for `from` in the term asked about. */
-function verdict(core: Core, from: NodeId, message: Vote | PreVote): VoteReason {
+/** Decides whether this server votes for `from` in the requested term. */
+function decideVote(core: Core, from: NodeId, message: Vote | PreVote): VoteReason {
   if (message.term < core.term) return 'old term'; // Paper, figure 2, RequestVote, 1
   const isFree = message.term > core.term || (core.vote === 0 && core.leader === 0);
   if (!isFree && core.vote !== from) return 'voted already'; // RequestVote, 2: votedFor

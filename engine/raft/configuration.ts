@@ -1,4 +1,5 @@
-// Who takes part, and how that changes.
+// Cluster configurations: the voters and learners, the transitions between them, and their
+// encoding.
 //
 //                one voter differs
 //     {1 2 3} ─────────────────────────────────────────────> {1 2 3 4}
@@ -6,11 +7,12 @@
 //        │ more differ        {4 5 6}&&{1 2 3}    leave
 //        └──────────────────> joint: two majorities ───────> {4 5 6}
 //
-// 1. A configuration counts from the moment that it is in the log, committed or not
-//    (paper, 6). So it can be taken back, when its entry is cut off.
-// 2. Any majority of a configuration overlaps with any of the one before it: by the
-//    size alone if one voter differs (thesis, 4.1), by asking both if more do (paper, 6).
-// 3. Lists are sorted, so equal configurations have equal bytes.
+// 1. A configuration takes effect as soon as it is in the log, committed or not (paper, 6). It is
+//    therefore reverted if its entry is truncated.
+// 2. Every quorum of a configuration overlaps every quorum of the previous one. If one voter
+//    differs, simple majorities always overlap (thesis, 4.1). Otherwise, joint consensus requires a
+//    majority of both sets (paper, 6).
+// 3. ID lists are sorted, so equal configurations have equal encodings.
 
 import { FerrisError } from '../base/errors.ts';
 import { readVarint, varintSize, writeVarint } from '../base/varint.ts';
@@ -19,40 +21,44 @@ import type { ConfigurationView } from '../trace/events-raft.ts';
 import type { ConfigurationChange } from './effects.ts';
 import type { Configuration, LogIndex } from './message.ts';
 
-/** True while two majorities are needed. */
+/** Reports whether decisions need two majorities. */
 export function isJoint(configuration: Configuration): boolean {
   return configuration.outgoing.length > 0;
 }
 
-/** True for a server whose vote counts, in either half of a joint configuration. */
+/** Reports whether `id` is a voter in either half of the configuration. */
 export function isVoter(configuration: Configuration, id: NodeId): boolean {
   return configuration.voters.includes(id) || configuration.outgoing.includes(id);
 }
 
-/** Everyone that gets the log, sorted. */
+/** Returns all voters and learners, sorted. */
 export function membersOf(configuration: Configuration): NodeId[] {
   const { voters, outgoing, learners } = configuration;
   return sorted([...new Set([...voters, ...outgoing, ...learners])]);
 }
 
 /**
- * The configuration that `change` leads to from `current`. Learners that the change
- * doesn't name stay as they are.
- * @throws FERRIS_INVALID_ARGUMENT when it makes no sense
+ * Returns the configuration that results from applying `change` to `current`. If the change lists
+ * no learners, the current learners are kept, except for those that become voters.
+ * @throws FERRIS_INVALID_ARGUMENT if the change is invalid
  */
-export function changed(current: Configuration, change: ConfigurationChange): Configuration {
-  if (change.how === 'leave') return left(current);
+export function applyChange(current: Configuration, change: ConfigurationChange): Configuration {
+  if (change.how === 'leave') return leaveJoint(current);
   const voters = sorted(change.voters);
   const learners = sorted(change.learners ?? current.learners.filter((id) => !voters.includes(id)));
   const wanted = { voters, outgoing: [], learners, learnersNext: [], autoLeave: false };
   checkConfiguration(wanted);
   // Thesis, 4.1: when one server is added or removed, old and new majorities overlap.
-  if (change.how !== 'joint' && votersThatDiffer(current, wanted) <= 1) return wanted;
-  return joint(current, wanted, change.how !== 'joint');
+  if (change.how !== 'joint' && countChangedVoters(current, wanted) <= 1) return wanted;
+  return enterJoint(current, wanted, change.how !== 'joint');
 }
 
-/** Paper, 6: C(old,new). A voter of old that is to be a learner waits until old is left. */
-function joint(current: Configuration, wanted: Configuration, autoLeave: boolean): Configuration {
+/** Returns C(old,new) (paper, 6). A demoted voter becomes a learner only in C(new). */
+function enterJoint(
+  current: Configuration,
+  wanted: Configuration,
+  autoLeave: boolean,
+): Configuration {
   const outgoing = current.voters;
   return {
     voters: wanted.voters,
@@ -63,8 +69,8 @@ function joint(current: Configuration, wanted: Configuration, autoLeave: boolean
   };
 }
 
-/** Paper, 6: C(new), after C(old,new) is committed. */
-export function left(current: Configuration): Configuration {
+/** Returns C(new), which follows once C(old,new) is committed (paper, 6). */
+export function leaveJoint(current: Configuration): Configuration {
   if (!isJoint(current))
     throw invalid('there is no joint configuration to leave; ask for the voters wanted');
   return {
@@ -76,32 +82,33 @@ export function left(current: Configuration): Configuration {
   };
 }
 
-function votersThatDiffer(a: Configuration, b: Configuration): number {
-  const gone = a.voters.filter((id) => !b.voters.includes(id)).length;
-  const come = b.voters.filter((id) => !a.voters.includes(id)).length;
-  return gone + come;
+function countChangedVoters(a: Configuration, b: Configuration): number {
+  const removed = a.voters.filter((id) => !b.voters.includes(id)).length;
+  const added = b.voters.filter((id) => !a.voters.includes(id)).length;
+  return removed + added;
 }
 
-/** @throws FERRIS_INVALID_ARGUMENT when it has no voter, or a server twice */
+/** @throws FERRIS_INVALID_ARGUMENT if there is no voter, or an ID is invalid or duplicated */
 export function checkConfiguration(configuration: Configuration): void {
   const { voters, learners } = configuration;
   if (voters.length === 0) throw invalid('it has no voter; name at least one');
   const all = [...voters, ...learners];
   const bad = all.find((id) => !Number.isSafeInteger(id) || id < 1 || id > 0xffffffff);
   if (bad !== undefined) throw invalid(`${bad} is no server; ids are whole numbers from 1`);
-  const twice = all.find((id, i) => all.indexOf(id) !== i);
-  if (twice !== undefined) throw invalid(`server ${twice} is in it twice; name it once`);
+  const duplicate = all.find((id, i) => all.indexOf(id) !== i);
+  if (duplicate !== undefined) throw invalid(`server ${duplicate} is in it twice; name it once`);
 }
 
-function invalid(sentence: string): FerrisError {
-  return new FerrisError('FERRIS_INVALID_ARGUMENT', `a configuration is refused: ${sentence}`);
+/** These messages are sent to clients and appear in traces, so they are part of trace hashes. */
+function invalid(problem: string): FerrisError {
+  return new FerrisError('FERRIS_INVALID_ARGUMENT', `a configuration is refused: ${problem}`);
 }
 
 function sorted(ids: readonly NodeId[]): NodeId[] {
   return [...ids].sort((a, b) => a - b);
 }
 
-/** For events: a copy that nobody else holds. */
+/** Returns a copy for use in trace events. */
 export function viewOf(configuration: Configuration): ConfigurationView {
   return {
     voters: [...configuration.voters],
@@ -110,12 +117,12 @@ export function viewOf(configuration: Configuration): ConfigurationView {
   };
 }
 
-// The bytes of a configuration entry: a flag (1: leave by yourself), then the four
-// lists; each is a count and so many ids, all of them varints.
+// A configuration entry holds the `autoLeave` flag and then the four ID lists. Each list is a count
+// followed by that many IDs. All numbers are varints.
 //
-//     01 | 03 01 02 04 | 03 01 02 03 | 00 | 00      {1 2 4}&&{1 2 3}, leaves by itself
+//     01 | 03 01 02 04 | 03 01 02 03 | 00 | 00      {1 2 4}&&{1 2 3}, autoLeave
 
-/** The data of a configuration entry. */
+/** Encodes the data of a configuration entry. */
 export function encodeConfiguration(configuration: Configuration): Uint8Array {
   const numbers = [configuration.autoLeave ? 1 : 0];
   for (const list of listsOf(configuration)) numbers.push(list.length, ...list);
@@ -124,7 +131,7 @@ export function encodeConfiguration(configuration: Configuration): Uint8Array {
   return bytes;
 }
 
-/** What `encodeConfiguration` wrote. @throws FERRIS_CORRUPTION */
+/** Decodes the output of `encodeConfiguration`. @throws FERRIS_CORRUPTION */
 export function decodeConfiguration(bytes: Uint8Array): Configuration {
   let at = 0;
   const next = () => {
@@ -151,66 +158,66 @@ function listsOf(c: Configuration): readonly (readonly NodeId[])[] {
   return [c.voters, c.outgoing, c.learners, c.learnersNext];
 }
 
-/** A configuration and the entry that brought it; 0 for the founding one. */
-interface Placed {
+/** A configuration and the index of its entry, which is 0 for the bootstrap configuration. */
+interface IndexedConfiguration {
   readonly index: LogIndex;
   readonly configuration: Configuration;
 }
 
-/** The configurations in the log, oldest first; the newest counts. Never empty. */
+/** The configurations in the log, oldest first. The newest is in effect. Never empty. */
 export class Configurations {
-  #placed: Placed[];
+  #history: IndexedConfiguration[];
 
-  /** @param index of the snapshot that holds `configuration`; 0 for the founding one */
+  /** @param index of the snapshot that holds `configuration`, or 0 at bootstrap */
   constructor(index: LogIndex, configuration: Configuration) {
-    this.#placed = [{ index, configuration }];
+    this.#history = [{ index, configuration }];
   }
 
   get current(): Configuration {
-    return this.#placed[this.#placed.length - 1]!.configuration;
+    return this.#history[this.#history.length - 1]!.configuration;
   }
 
-  /** Of the entry that brought the current one. */
+  /** The index of the current configuration's entry. */
   get index(): LogIndex {
-    return this.#placed[this.#placed.length - 1]!.index;
+    return this.#history[this.#history.length - 1]!.index;
   }
 
   add(index: LogIndex, configuration: Configuration): void {
-    this.#placed.push({ index, configuration });
+    this.#history.push({ index, configuration });
   }
 
-  /** A snapshot has replaced the log. */
+  /** Resets the history after a snapshot has replaced the log. */
   restart(index: LogIndex, configuration: Configuration): void {
-    this.#placed = [{ index, configuration }];
+    this.#history = [{ index, configuration }];
   }
 
-  /** Entries after `index` are gone. True if that brings an older one back. */
+  /** Drops the configurations after `index`. Returns true if the current one changed. */
   truncate(index: LogIndex): boolean {
-    const before = this.#placed.length;
-    while (this.#placed.length > 1 && this.index > index) this.#placed.pop();
-    return this.#placed.length < before;
+    const before = this.#history.length;
+    while (this.#history.length > 1 && this.index > index) this.#history.pop();
+    return this.#history.length < before;
   }
 
-  /** The one that counted at `index`. */
+  /** Returns the configuration in effect at `index`. */
   at(index: LogIndex): Configuration {
-    return this.#placed[this.#positionAt(index)]!.configuration;
+    return this.#history[this.#positionAt(index)]!.configuration;
   }
 
-  /** True for a server with a vote in the one that counted at `index`, or in any since. */
+  /** Reports whether `id` is a voter in the configuration at `index` or in any later one. */
   hasVoterSince(index: LogIndex, id: NodeId): boolean {
-    for (let i = this.#positionAt(index); i < this.#placed.length; i++)
-      if (isVoter(this.#placed[i]!.configuration, id)) return true;
+    for (let i = this.#positionAt(index); i < this.#history.length; i++)
+      if (isVoter(this.#history[i]!.configuration, id)) return true;
     return false;
   }
 
   #positionAt(index: LogIndex): number {
-    let i = this.#placed.length - 1;
-    while (i > 0 && this.#placed[i]!.index > index) i--;
+    let i = this.#history.length - 1;
+    while (i > 0 && this.#history[i]!.index > index) i--;
     return i;
   }
 
-  /** Nobody will ask about anything before `index` any more. */
+  /** Drops the configurations that were superseded at or before `index`. */
   compact(index: LogIndex): void {
-    while (this.#placed.length > 1 && this.#placed[1]!.index <= index) this.#placed.shift();
+    while (this.#history.length > 1 && this.#history[1]!.index <= index) this.#history.shift();
   }
 }

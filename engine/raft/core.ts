@@ -1,13 +1,13 @@
-// The state of one server (paper, figure 2), and what every role does with it.
+// The state of a Raft server (paper, figure 2), and the operations that all roles share.
 //
-//     raft.ts        takes inputs apart, and hands out effects
-//       follower.ts  candidate.ts  leader.ts ...    the rules, as functions of a Core
+//     raft.ts        dispatches inputs and returns effects
+//       follower.ts  candidate.ts  leader.ts ...    the protocol rules, as functions of a Core
 //         core.ts    term, vote, log, commit index; sending; becoming a follower
 //
-// 1. Term and vote change together, and never back (paper, 5.1).
-// 2. Nothing that names a term leaves before the term is durable: `send` holds it.
-// 3. The commit index never falls, and never passes the end of the log.
-// 4. Each event is emitted here or in the one function that does what it says.
+// 1. The term and vote are updated together, and the term never decreases (paper, 5.1).
+// 2. No message is sent before its term is durable; `send` holds it until then.
+// 3. The commit index never decreases and never exceeds the last log index.
+// 4. Each trace event is emitted in one place: the function that performs the action.
 
 import { assert } from '../base/assert.ts';
 import type { Random } from '../base/random.ts';
@@ -23,26 +23,25 @@ import type {
   RefusalReason,
   SnapshotSource,
 } from './effects.ts';
-import { type Addressed, Held } from './held.ts';
 import type { Leadership } from './leadership.ts';
 import { RaftLog } from './log.ts';
 import type { Entry, LogIndex, Message, SnapshotMeta, Term } from './message.ts';
 import type { Settings } from './options.ts';
-import { Persistence } from './persistence.ts';
+import { type Addressed, HeldMessages, Persistence } from './persistence.ts';
 import { ForwardedReads } from './reads.ts';
 
-/** A snapshot on its way here. */
+/** A snapshot that is being received. */
 export interface IncomingSnapshot {
   readonly meta: SnapshotMeta;
   readonly term: Term;
   readonly from: NodeId;
   round: number;
   readonly totalBytes: number;
-  /** The next byte wanted. */
+  /** The offset of the next expected chunk. */
   offsetBytes: number;
 }
 
-/** A snapshot that has replaced the log, and replaces the state machine when that is durable. */
+/** A snapshot that has replaced the log. It is restored once request `sequence` is durable. */
 interface Restoring {
   readonly meta: SnapshotMeta;
   readonly sequence: number;
@@ -59,19 +58,19 @@ export class Core {
   term: Term;
   vote: NodeId;
   role: RaftRole = 'follower';
-  /** 0: unknown. */
+  /** 0 if unknown. */
   leader: NodeId = 0;
   commitIndex: LogIndex;
-  /** Entries up to here were handed out to be applied. */
+  /** The last index handed to the caller to apply. */
   handedIndex: LogIndex;
 
   readonly log: RaftLog;
   readonly persistence: Persistence;
   readonly configurations: Configurations;
-  /** Stands for what the log on disk doesn't hold any more. */
+  /** The snapshot that covers the entries no longer in the log on disk. */
   snapshot: SnapshotMeta;
 
-  /** Votes counted, as a candidate or pre-candidate. */
+  /** The votes received as a candidate or pre-candidate. */
   readonly ballot = new Map<NodeId, boolean>();
   leadership: Leadership | undefined;
   incoming: IncomingSnapshot | undefined;
@@ -79,11 +78,11 @@ export class Core {
   readonly forwarded: ForwardedReads;
 
   bootTicks = 0;
-  /** When a leader of this term was last heard from. */
+  /** The time of the last message from the leader of this term. */
   heardTicks = 0;
   electionDeadlineTicks = 0;
 
-  readonly held = new Held();
+  readonly held = new HeldMessages();
   ready: Addressed[] = [];
   answers: Answer[] = [];
   received: ReceivedChunk[] = [];
@@ -102,27 +101,27 @@ export class Core {
     this.#random = random;
     this.term = recovered.term;
     this.vote = recovered.vote;
-    const founding = { index: 0, term: 0, configuration: settings.configuration };
-    this.snapshot = recovered.snapshot ?? founding;
+    const bootstrap = { index: 0, term: 0, configuration: settings.configuration };
+    this.snapshot = recovered.snapshot ?? bootstrap;
     this.log = new RaftLog(this.snapshot.index, this.snapshot.term, recovered.entries);
     this.persistence = new Persistence(this.log.lastIndex, recovered);
     this.configurations = new Configurations(this.snapshot.index, this.snapshot.configuration);
     for (const entry of recovered.entries) this.#adopt(entry);
-    // What was applied was committed; that is all one knows (paper, figure 2: volatile state).
+    // The commit index is volatile (paper, figure 2), but every applied entry was committed.
     this.commitIndex = recovered.appliedIndex;
     this.handedIndex = recovered.appliedIndex;
     this.forwarded = new ForwardedReads(random.u32() * 0x100000);
     this.#checkRecovered(recovered);
-    this.#tellStart();
+    this.#traceStart();
   }
 
   #checkRecovered({ term, appliedIndex }: RecoveredRaft): void {
-    assert(this.log.lastTerm <= term, 'a log holds no entry of a later term than its server');
-    assert(appliedIndex >= this.snapshot.index, 'the state machine has at least the snapshot');
-    assert(appliedIndex <= this.log.lastIndex, 'what is applied is in the log');
+    assert(this.log.lastTerm <= term, 'recovered log has an entry beyond the current term');
+    assert(appliedIndex >= this.snapshot.index, 'applied index is behind the snapshot');
+    assert(appliedIndex <= this.log.lastIndex, 'applied index is beyond the end of the log');
   }
 
-  #tellStart(): void {
+  #traceStart(): void {
     this.trace?.({
       type: 'raft.start',
       term: this.term,
@@ -137,10 +136,10 @@ export class Core {
 
   // ------------------------------------------------------------------------------ sending
 
-  /** Sends when term and vote are durable, and everything up to `sequence`, if that is later. */
+  /** Sends a message once the term, the vote and persist request `sequence` are durable. */
   send(to: NodeId, message: Message, sequence = 0): void {
-    const needed = Math.max(sequence, this.persistence.identitySequence);
-    if (needed <= this.persistence.doneSequence) this.ready.push({ to, message });
+    const needed = Math.max(sequence, this.persistence.hardStateSequence);
+    if (needed <= this.persistence.durableSequence) this.ready.push({ to, message });
     else this.held.add(needed, to, message);
   }
 
@@ -148,7 +147,7 @@ export class Core {
     this.answers.push({ type: 'refused', context, reason });
   }
 
-  /** A message that can't be used, and says so. */
+  /** Traces an ignored message. `reason` is part of the trace hash, so its wording is fixed. */
   drop(from: NodeId, message: Message, reason: string): void {
     this.trace?.({
       type: 'raft.drop',
@@ -161,7 +160,7 @@ export class Core {
 
   // -------------------------------------------------------------------------------- roles
 
-  /** Paper, 5.1: a server that learns of a later term takes it over and is a follower. */
+  /** Steps down, adopting `term` if it is newer (paper, 5.1). */
   becomeFollower(term: Term, leader: NodeId, reason: RoleReason): void {
     const wasFollower = this.role === 'follower';
     this.#endLeadership();
@@ -170,24 +169,27 @@ export class Core {
     if (!wasFollower) this.setElectionTimer();
   }
 
-  /** Paper, figure 2: one vote a term, so a new term begins without one. */
+  /** Sets the term and vote. A server votes at most once per term (paper, figure 2). */
   setTerm(term: Term, vote: NodeId): void {
-    assert(term > this.term || (term === this.term && this.vote === 0), 'one vote a term');
+    assert(
+      term > this.term || (term === this.term && this.vote === 0),
+      'term decreased or second vote in a term',
+    );
     if (term > this.term) this.held.clear();
     this.term = term;
     this.vote = vote;
-    this.persistence.changeIdentity();
+    this.persistence.markHardStateChanged();
   }
 
   setRole(role: RaftRole, leader: NodeId, reason: RoleReason): void {
-    if (leader !== this.leader) this.#giveUpForwarded(Number.POSITIVE_INFINITY);
+    if (leader !== this.leader) this.#expireForwardedReads(Number.POSITIVE_INFINITY);
     this.role = role;
     this.leader = leader;
     this.ballot.clear();
     this.trace?.({ type: 'raft.role', role, term: this.term, leader, reason });
   }
 
-  /** Reads that wait for a quorum won't get it from this server any more. */
+  /** Discards the leader state, and rejects its pending reads and membership change. */
   #endLeadership(): void {
     const leadership = this.leadership;
     if (leadership === undefined) return;
@@ -200,19 +202,19 @@ export class Core {
     }
   }
 
-  /** Reads sent on to a leader before `ticks` are refused: nobody will answer them. */
-  #giveUpForwarded(ticks: number): void {
+  /** Rejects the reads forwarded to a leader before `ticks`, because no response is expected. */
+  #expireForwardedReads(ticks: number): void {
     for (const context of this.forwarded.expire(ticks)) this.refuse(context, 'no leader');
   }
 
-  /** A leader of this term is there. Paper, 5.2: as long as that is so, nobody campaigns. */
-  hearLeader(): void {
+  /** Records a message from the current leader, which postpones the next election (paper, 5.2). */
+  recordLeaderContact(): void {
     this.heardTicks = this.nowTicks;
     this.setElectionTimer();
-    this.#giveUpForwarded(this.nowTicks - this.settings.electionTicksMax);
+    this.#expireForwardedReads(this.nowTicks - this.settings.electionTicksMax);
   }
 
-  /** Paper, 5.2: timeouts are drawn anew each time, so that split votes are rare. */
+  /** Resets the election timer. The timeout is random, so split votes are rare (paper, 5.2). */
   setElectionTimer(): void {
     const { electionTicksMin, electionTicksMax } = this.settings;
     const timeoutTicks = this.#random.between(electionTicksMin, electionTicksMax);
@@ -226,7 +228,7 @@ export class Core {
 
   // ---------------------------------------------------------------------------------- log
 
-  /** Entries go to the end of the log, and will be asked of the disk by the next `take`. */
+  /** Appends entries to the in-memory log. The next `take` returns a request to persist them. */
   append(entries: readonly Entry[]): void {
     this.log.append(entries);
     for (const entry of entries) this.#adopt(entry);
@@ -236,7 +238,7 @@ export class Core {
       terms: entries.map((entry) => entry.term),
       kinds: entries.map((entry) => entry.kind),
     });
-    if (entries.some(({ kind }) => kind === 'configuration')) this.followConfiguration();
+    if (entries.some(({ kind }) => kind === 'configuration')) this.onConfigurationChange();
   }
 
   /** Thesis, 4.1: a server uses the newest configuration in its log, committed or not. */
@@ -244,32 +246,34 @@ export class Core {
     if (kind === 'configuration') this.configurations.add(index, decodeConfiguration(data));
   }
 
-  /** The configuration in effect has changed. */
-  followConfiguration(): void {
+  /** Updates the leader's progress tracking and the trace after a configuration change. */
+  onConfigurationChange(): void {
     const { current, index } = this.configurations;
     this.leadership?.track(current, this.log.lastIndex, this.nowTicks);
     this.trace?.({ type: 'raft.configuration', index, configuration: viewOf(current) });
   }
 
-  /** Paper, 5.3: entries that conflict with the leader's are cut off, with all that follow. */
+  /** Removes the entries after `lastIndex`, which conflict with the leader's log (paper, 5.3). */
   truncate(lastIndex: LogIndex): void {
-    assert(lastIndex >= this.commitIndex, 'a committed entry is never cut off (paper, 5.4)');
+    assert(lastIndex >= this.commitIndex, 'cannot truncate a committed entry (paper, 5.4)');
     const removed = this.log.lastIndex - lastIndex;
     this.log.truncate(lastIndex);
     this.persistence.truncate(lastIndex);
     this.trace?.({ type: 'raft.truncate', lastIndex, removed });
-    if (this.configurations.truncate(lastIndex)) this.followConfiguration();
+    if (this.configurations.truncate(lastIndex)) this.onConfigurationChange();
   }
 
-  /** Everything up to `index` is committed, and this log holds it. */
+  /** Advances the commit index to `index`, which must be in the log. */
   commitTo(index: LogIndex): void {
     if (index <= this.commitIndex) return;
-    assert(index <= this.log.lastIndex, 'the commit index stays within the log');
+    assert(index <= this.log.lastIndex, 'commit index is beyond the end of the log');
     this.commitIndex = index;
     this.trace?.({ type: 'raft.commit', index, term: this.log.termAt(index)! });
   }
 
-  /** Paper, 7: a snapshot stands for the whole log. The state machine follows when that is durable. */
+  /**
+   * Replaces the log with a snapshot (paper, 7). The state machine follows once that is durable.
+   */
   replaceLog(meta: SnapshotMeta): void {
     this.snapshot = meta;
     this.log.restart(meta.index, meta.term);
@@ -277,15 +281,15 @@ export class Core {
     this.configurations.restart(meta.index, meta.configuration);
     this.restoring = { meta, sequence: this.persistence.nextSequence };
     this.commitTo(meta.index);
-    this.followConfiguration();
+    this.onConfigurationChange();
   }
 
-  /** The log before `firstIndex` goes. */
+  /** Discards the in-memory entries up to and including `startIndex`. */
   compactLog(startIndex: LogIndex): void {
     this.log.compact(startIndex);
     this.trace?.({ type: 'raft.compact', firstIndex: startIndex + 1 });
   }
 }
 
-/** What a caller's request must tell: a part of `RaftInput`. */
+/** The `RaftInput` of the given type. */
 export type InputOf<T extends RaftInput['type']> = Extract<RaftInput, { type: T }>;

@@ -1,22 +1,23 @@
-// What goes into the consensus core, and what comes out.
+// The inputs, outputs and options of the Raft core. `RaftEffects` corresponds to `Ready` in etcd.
 //
-//     raft.step(nowTicks, input)        any of RaftInput; may be called several times
-//     const effects = raft.take()       everything to do since the last `take`
+//     raft.step(nowTicks, input)        any RaftInput; may be called several times
+//     const effects = raft.take()       the work accumulated since the last `take`
 //
-// The caller does the effects in this order:
+// The caller must perform the effects in this order:
 //
-//   1. persist   append to its log, in order, and ask for a sync. When all of it is
-//                durable: step({ type: 'persisted', sequence }).
-//   2. send      messages that depend on nothing unpersisted. Those that do are kept
-//                inside, and come out of a later `take`, after `persisted`.
-//   3. receive   chunks of a snapshot from the leader, to be kept; after the last one
-//                step({ type: 'snapshot-received' }) once it is complete and durable.
-//   4. restore   replace the state machine by the snapshot received. It comes when the
-//                log on disk says so too; after a crash in between, whoever recovers sees
-//                a log that begins after what its state machine has, and restores it then.
-//   5. apply     committed entries, in order, each once a boot, durable here.
-//   6. answers   to proposals and reads, by their context.
-//   7. wake      at `wakeAtTicks`: step({ type: 'wake' }).
+//   1. persist   Append the requests to the log on disk, in order, and start a sync. Once they
+//                are durable, call step({ type: 'persisted', sequence }).
+//   2. send      Send the messages. They depend only on durable state: the core holds back the
+//                others, and returns them from a `take` after `persisted`.
+//   3. receive   Store the snapshot chunks from the leader. Once the snapshot is complete and
+//                durable, call step({ type: 'snapshot-received' }).
+//   4. restore   Replace the state machine with the received snapshot. The log on disk already
+//                records the snapshot, so after a crash at this point, recovery finds a log that
+//                starts beyond the applied index and must restore the snapshot itself.
+//   5. apply     Apply the entries in order. They are committed and locally durable, and each is
+//                returned once per boot.
+//   6. answers   Deliver the results of proposals and reads, matched by `context`.
+//   7. wake      At `wakeAtTicks`, call step({ type: 'wake' }).
 
 import type { NodeId } from '../env/program.ts';
 import type { Configuration, Entry, LogIndex, Message, SnapshotMeta, Term } from './message.ts';
@@ -24,52 +25,52 @@ import type { Configuration, Entry, LogIndex, Message, SnapshotMeta, Term } from
 export type RaftInput =
   | { readonly type: 'wake' }
   | { readonly type: 'message'; readonly from: NodeId; readonly message: Message }
-  /** Everything up to this persist request is durable. */
+  /** All persist requests up to `sequence` are durable. */
   | { readonly type: 'persisted'; readonly sequence: number }
   | { readonly type: 'propose'; readonly context: number; readonly data: Uint8Array }
-  /** A linearizable read: which index must be applied before it is answered? */
+  /** Requests the index that must be applied before a linearizable read is served. */
   | { readonly type: 'read'; readonly context: number }
   | { readonly type: 'transfer'; readonly to: NodeId }
   | { readonly type: 'configure'; readonly context: number; readonly change: ConfigurationChange }
-  /** The state machine has a durable snapshot up to `index`: the log before it may go. */
+  /** The state machine has a durable snapshot at `index`, so the log can be compacted. */
   | { readonly type: 'compact'; readonly index: LogIndex }
-  /** The snapshot whose chunks came as `receive` is complete, checked and durable. */
+  /** The snapshot delivered through `receive` is complete, verified and durable. */
   | { readonly type: 'snapshot-received'; readonly meta: SnapshotMeta }
-  /** It can't be used; ask for it again from the start. */
+  /** The received snapshot is unusable and must be sent again from the start. */
   | { readonly type: 'snapshot-refused'; readonly meta: SnapshotMeta };
 
-/** A new membership. */
+/** A requested membership change. */
 export interface ConfigurationChange {
-  /** Everyone that shall vote. */
+  /** The complete set of new voters. */
   readonly voters: readonly NodeId[];
-  /** Absent: the learners stay as they are, but for those that become voters. */
+  /** If omitted, the current learners are kept, except for those that become voters. */
   readonly learners?: readonly NodeId[];
   /**
-   * `auto`: in one step if at most one voter differs (thesis, 4.1), else jointly.
-   * `joint`: stay in the joint configuration until `leave` (paper, 6).
+   * `auto` makes the change in one step if at most one voter differs (thesis, 4.1), and otherwise
+   * uses joint consensus. `joint` stays in the joint configuration until `leave` (paper, 6).
    */
   readonly how?: 'auto' | 'joint' | 'leave';
 }
 
 /**
- * To be appended to the log on disk as one unit, and synced. Replayed in this order:
- * term and vote, `truncateAfter`, `snapshot`, `entries`.
+ * A change to append atomically to the log on disk and sync. Recovery must replay its parts in this
+ * order: term and vote, `truncateAfter`, `snapshot`, `entries`.
  */
 export interface PersistRequest {
-  /** 1 more with each request of this boot. */
+  /** Increases by 1 with each request since boot. */
   readonly sequence: number;
-  /** Always both: a vote belongs to its term. Paper, figure 2, persistent state. */
+  /** Always written together with the vote (paper, figure 2, persistent state). */
   readonly term: Term;
-  /** 0: nobody yet. */
+  /** 0 if the server has not voted in this term. */
   readonly vote: NodeId;
-  /** Entries after this one are no longer part of the log; absent: nothing is cut off. */
+  /** If present, the entries after this index are removed from the log. */
   readonly truncateAfter?: LogIndex;
   readonly entries: readonly Entry[];
-  /** The log now begins after this; entries up to its index may be forgotten. */
+  /** If present, the log now starts after this snapshot, and earlier entries can be discarded. */
   readonly snapshot?: SnapshotMeta;
 }
 
-/** A chunk of a snapshot to keep. `offsetBytes` 0 begins a new one. */
+/** A snapshot chunk to store. An `offsetBytes` of 0 starts a new snapshot. */
 export interface ReceivedChunk {
   readonly meta: SnapshotMeta;
   readonly offsetBytes: number;
@@ -78,23 +79,23 @@ export interface ReceivedChunk {
 }
 
 export type Answer =
-  /** It is in this leader's log at (index, term); applied there, it is committed. */
+  /** The leader appended the proposal. It is committed if this index is applied with this term. */
   | {
       readonly type: 'proposed';
       readonly context: number;
       readonly index: LogIndex;
       readonly term: Term;
     }
-  /** Sent on to the leader; whether it arrives, nobody says. */
+  /** The proposal was forwarded to the leader. Delivery is not confirmed. */
   | { readonly type: 'forwarded'; readonly context: number; readonly to: NodeId }
   | {
       readonly type: 'refused';
       readonly context: number;
       readonly reason: RefusalReason;
-      /** Of `no majority`: the voters wanted that don't answer. */
+      /** For `no majority`: the proposed voters that did not respond. */
       readonly absent?: readonly NodeId[];
     }
-  /** Once `index` is applied, the state machine may be read. */
+  /** The read can be served once `index` is applied. */
   | { readonly type: 'readable'; readonly context: number; readonly index: LogIndex };
 
 export type RefusalReason =
@@ -116,58 +117,67 @@ export interface RaftEffects {
   readonly wakeAtTicks: number;
 }
 
-/** What a server has found on its disk. */
+/** The state that a server recovered from its disk. */
 export interface RecoveredRaft {
   readonly term: Term;
   readonly vote: NodeId;
   readonly snapshot: SnapshotMeta | undefined;
-  /** The log after the snapshot, without a gap. */
+  /** The contiguous entries after the snapshot. */
   readonly entries: readonly Entry[];
-  /** The state machine holds everything up to here (it is durable there); at least the snapshot's index. */
+  /** The last index that the state machine holds durably. At least the snapshot's index. */
   readonly appliedIndex: LogIndex;
 }
 
-/** Where the leader reads the snapshots that it sends. Synchronous, as files are. */
+/** The source of the snapshots that a leader sends. Synchronous, like the file API. */
 export interface SnapshotSource {
-  /** The newest durable snapshot, or undefined. */
+  /** Returns the newest durable snapshot, if any. */
   newest(): { readonly index: LogIndex; readonly totalBytes: number } | undefined;
-  /** Fewer than `sizeBytes` only at the end. @throws FERRIS_NOT_FOUND when a newer one has replaced it */
+  /**
+   * Returns fewer than `sizeBytes` only at the end of the snapshot.
+   * @throws FERRIS_NOT_FOUND if a newer snapshot has replaced this one
+   */
   read(index: LogIndex, offsetBytes: number, sizeBytes: number): Uint8Array;
 }
 
 export interface RaftOptions {
   readonly id: NodeId;
-  /** Who takes part when the log is empty; the same on every founding server. Empty: wait to be added. */
+  /**
+   * The bootstrap configuration, used while the log is empty. It must be the same on every initial
+   * server. A server with an empty configuration waits to be added.
+   */
   readonly configuration: Configuration;
-  /** A follower campaigns after this long without a leader, drawn anew each time (paper, 5.2). */
+  /** The range from which each election timeout is chosen at random (paper, 5.2). */
   readonly electionTicksMin: number;
   readonly electionTicksMax: number;
   readonly heartbeatTicks: number;
-  /** Default true. Thesis, 9.6. */
+  /** Run a pre-vote before each election (thesis, 9.6). Default true. */
   readonly preVote?: boolean;
-  /** A leader that hears from no majority for an election timeout steps down. Default true. Thesis, 6.2. */
+  /** Step down after an election timeout without a quorum (thesis, 6.2). Default true. */
   readonly checkQuorum?: boolean;
-  /** Default false: answer reads from a lease, trusting clocks (thesis, 6.4.1). Needs `checkQuorum`. */
+  /** Serve reads from a clock-based lease (thesis, 6.4.1). Needs `checkQuorum`. Default false. */
   readonly leaseReads?: boolean;
-  /** For `leaseReads`: a lease lasts this long after its round began. At most `electionTicksMin` less the skew that clocks can have. */
+  /**
+   * The duration of a lease, measured from the start of its heartbeat round. It must not exceed
+   * `electionTicksMin` minus the maximum clock skew.
+   */
   readonly leaseTicks?: number;
-  /** Appends that one follower may have unanswered. Default 8. */
+  /** Maximum unacknowledged appends per follower. Default 8. */
   readonly inFlightMax?: number;
-  /** Bytes of entries that one follower may have unanswered. Default 1 MiB. */
+  /** Maximum bytes of unacknowledged entries per follower. Default 1 MiB. */
   readonly inFlightBytesMax?: number;
-  /** Bytes of entries in one append. Default 64 KiB. */
+  /** Maximum bytes of entries per append. Default 64 KiB. */
   readonly appendBytesMax?: number;
-  /** Bytes of one snapshot chunk. Default 16 KiB. */
+  /** Size of a snapshot chunk. Default 16 KiB. */
   readonly chunkBytes?: number;
-  /** Proposals of the leader not yet committed, in bytes, before it refuses more. Default 8 MiB. */
+  /** Bytes of uncommitted entries above which the leader rejects proposals. Default 8 MiB. */
   readonly uncommittedBytesMax?: number;
-  /** A leader keeps at most so many entries that a snapshot stands for, for followers that lag. Default 1,000. */
+  /** Maximum snapshotted entries that a leader retains for lagging followers. Default 1,000. */
   readonly keptEntriesMax?: number;
   /** Size limit of those entries; an unresponsive follower gets an eighth of it. Default 64 MiB. */
   readonly keptBytesMax?: number;
   /**
-   * True: followers hear at once what is committed, for clients that wait there. Else they hear it with
-   * the next entry or heartbeat, which spares a message and its answer. Default true.
+   * Notify followers of a new commit index immediately, for clients that wait on a follower. If
+   * false, they learn it from the next append or heartbeat, which saves a round trip. Default true.
    */
   readonly tellsCommits?: boolean;
 }

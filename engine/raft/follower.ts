@@ -1,56 +1,57 @@
-// What a follower does: it takes over the leader's log. Paper, 5.3, and figure 2, the
-// receiver of AppendEntries.
+// Log replication on a follower: the receiver of AppendEntries (paper, 5.3 and figure 2).
 //
 //     leader    1 1 2 3 3 3        append: previous (3, term 2), entries 4 5 6
-//     follower  1 1 2 2            has (3, term 2): agrees; 4 differs: cut off, append
+//     follower  1 1 2 2            (3, term 2) matches; 4 conflicts: truncate, then append
 //
-// 1. Only entries after the one on which both agree are ever touched, and only if one
-//    of them conflicts: an append that comes late must not cut off what came since.
-// 2. The commit index moves no further than the append proves agreement.
-// 3. What it acknowledges is durable here.
+// 1. A follower truncates its log only at a conflicting entry, because a delayed append must not
+//    remove entries that arrived after it was sent.
+// 2. The commit index advances only as far as the append proves that the logs match.
+// 3. A follower acknowledges only entries that are durable on its disk.
 
 import type { NodeId } from '../env/program.ts';
 import type { Core } from './core.ts';
 import type { Append, AppendReply, Entry, LogIndex, Message } from './message.ts';
 
-/** A message that only the leader of this term sends. False: it can't be, and is dropped. */
-export function hearFrom(core: Core, from: NodeId, message: Message): boolean {
+/**
+ * Accepts `from` as the leader of this term. If it cannot be, drops the message and returns false.
+ */
+export function acceptLeader(core: Core, from: NodeId, message: Message): boolean {
   const isOther = core.role === 'follower' && core.leader !== 0 && core.leader !== from;
   if (core.role === 'leader' || isOther) {
     core.drop(from, message, 'there is another leader in this term'); // Paper, 5.2: at most one
     return false;
   }
-  // Paper, 5.2: a candidate that hears from the leader of its term is a follower again.
+  // Paper, 5.2: a candidate that hears from the leader of its term becomes a follower.
   if (core.leader !== from) core.becomeFollower(core.term, from, 'heard from leader');
-  core.hearLeader();
+  core.recordLeaderContact();
   return true;
 }
 
-/** AppendEntries. */
+/** Handles AppendEntries. */
 export function onAppend(core: Core, from: NodeId, message: Append): void {
   if (!isWellFormed(message)) {
     core.drop(from, message, 'its entries have a gap');
     return;
   }
-  if (!hearFrom(core, from, message)) return;
+  if (!acceptLeader(core, from, message)) return;
   const start = core.log.startIndex;
-  // What a snapshot stands for is committed, so this log agrees with the leader's there.
+  // Entries covered by the snapshot are committed, so they match the leader's log.
   const isCovered = message.previousIndex < start;
-  if (!isCovered && !core.log.agrees(message.previousIndex, message.previousTerm)) {
+  if (!isCovered && !core.log.matches(message.previousIndex, message.previousTerm)) {
     reject(core, from, message);
     return;
   }
-  const agreed = Math.max(
+  const matched = Math.max(
     message.previousIndex + message.entries.length,
     Math.min(message.previousIndex, start),
   );
-  takeOver(
+  reconcileLog(
     core,
     isCovered ? message.entries.filter(({ index }) => index > start) : message.entries,
   );
   // Paper, figure 2, AppendEntries, 5: the smaller of leaderCommit and the last new entry.
-  core.commitTo(Math.min(message.commitIndex, agreed));
-  acknowledge(core, from, message, agreed);
+  core.commitTo(Math.min(message.commitIndex, matched));
+  acknowledge(core, from, message, matched);
 }
 
 function isWellFormed({ previousIndex, previousTerm, term, entries }: Append): boolean {
@@ -63,19 +64,19 @@ function isWellFormed({ previousIndex, previousTerm, term, entries }: Append): b
   return true;
 }
 
-/** Paper, figure 2, AppendEntries, 3 and 4: cut off what conflicts, append what is missing. */
-function takeOver(core: Core, entries: readonly Entry[]): void {
+/** Truncates conflicting entries and appends new ones (paper, figure 2, AppendEntries, 3 and 4). */
+function reconcileLog(core: Core, entries: readonly Entry[]): void {
   const conflict = core.log.findConflict(entries);
   if (conflict === undefined) return;
   if (conflict.index <= core.log.lastIndex) core.truncate(conflict.index - 1);
   core.append(conflict === entries[0] ? entries : entries.slice(entries.indexOf(conflict)));
 }
 
-/** A heartbeat is answered at once with what is durable; entries when they are. */
-function acknowledge(core: Core, from: NodeId, message: Append, agreed: LogIndex): void {
+/** Acknowledges entries once they are durable, and a heartbeat with what is durable already. */
+function acknowledge(core: Core, from: NodeId, message: Append, matched: LogIndex): void {
   const { persistence } = core;
   const isHeartbeat = message.entries.length === 0;
-  const index = isHeartbeat ? Math.min(agreed, persistence.persistedIndex) : agreed;
+  const index = isHeartbeat ? Math.min(matched, persistence.persistedIndex) : matched;
   const reply: AppendReply = {
     type: 'append-reply',
     term: core.term,
@@ -88,12 +89,15 @@ function acknowledge(core: Core, from: NodeId, message: Append, agreed: LogIndex
   core.send(from, reply, persistence.sequenceFor(index));
 }
 
-/** Paper, figure 2, AppendEntries, 2; with the hint of 5.3, end: a whole term is passed over. */
+/**
+ * Rejects an append (paper, figure 2, AppendEntries, 2), with a hint that lets the leader skip a
+ * whole term (end of 5.3).
+ */
 function reject(core: Core, from: NodeId, message: Append): void {
   const { previousIndex, previousTerm, round } = message;
-  const agreed = core.log.lastAtOrBelow(previousIndex - 1, previousTerm);
-  const conflictTerm = core.log.termAt(agreed) ?? 0;
-  const conflictIndex = agreed + 1;
+  const matched = core.log.lastAtOrBelow(previousIndex - 1, previousTerm);
+  const conflictTerm = core.log.termAt(matched) ?? 0;
+  const conflictIndex = matched + 1;
   core.trace?.({ type: 'raft.reject', previousIndex, previousTerm, conflictIndex, conflictTerm });
   core.send(from, {
     type: 'append-reply',
@@ -107,11 +111,11 @@ function reject(core: Core, from: NodeId, message: Append): void {
 }
 
 /**
- * Paper, 5.1: a request of an old term is refused with the current one. Its sender steps
- * down; else a server that campaigned while cut off, and that everyone else ignores
- * because they hear a leader, could never come back.
+ * Rejects a request from an old term with the current term (paper, 5.1), which makes its sender
+ * step down. Without this, a server that raised its term while partitioned could never rejoin,
+ * because servers that have a leader ignore its vote requests.
  */
-export function refuseOldTerm(core: Core, from: NodeId, previousIndex: LogIndex): void {
+export function rejectOldTerm(core: Core, from: NodeId, previousIndex: LogIndex): void {
   core.send(from, {
     type: 'append-reply',
     term: core.term,

@@ -1,23 +1,23 @@
-// Snapshots, as a follower takes them. Paper, 7, and figure 13.
+// Snapshot installation on a follower: the receiver of InstallSnapshot (paper, 7 and figure 13).
 //
-//     chunk 0 ─> chunk 1 ─> ... last ─> complete and durable ─> the log begins after it
-//       └── each reply names the next byte wanted, so a lost chunk is sent again
+//     chunk 0 ─> chunk 1 ─> ... last ─> complete and durable ─> the log starts after it
+//       └── each reply carries the next expected offset, so a lost chunk is resent
 //
-// 1. A snapshot under way belongs to one leader: its bytes may differ from another's.
-// 2. If the log has the snapshot's last entry, it is only a commit index, and what follows
-//    that entry stays (paper, 7). Else it replaces the whole log.
-// 3. The state machine is replaced when the log on disk begins after the snapshot.
+// 1. A transfer belongs to one leader, because another leader's snapshot may have different bytes.
+// 2. If the log contains the snapshot's last entry, the snapshot only advances the commit index,
+//    and later entries are retained (paper, 7). Otherwise it replaces the whole log.
+// 3. The state machine is replaced only after the log on disk records the snapshot.
 
 import type { NodeId } from '../env/program.ts';
 import type { Core, IncomingSnapshot } from './core.ts';
-import { hearFrom } from './follower.ts';
+import { acceptLeader } from './follower.ts';
 import type { LogIndex, Snapshot, SnapshotMeta } from './message.ts';
 
-/** InstallSnapshot, one chunk. */
+/** Handles one chunk of InstallSnapshot. */
 export function onSnapshot(core: Core, from: NodeId, message: Snapshot): void {
-  if (!hearFrom(core, from, message)) return;
+  if (!acceptLeader(core, from, message)) return;
   const { meta, offsetBytes, totalBytes, bytes } = message;
-  // What is committed here already needs no snapshot.
+  // This server has already committed everything in the snapshot.
   if (meta.index <= core.commitIndex) {
     reply(core, from, message.round, meta.index, totalBytes, true);
     return;
@@ -31,11 +31,11 @@ export function onSnapshot(core: Core, from: NodeId, message: Snapshot): void {
   reply(core, from, message.round, meta.index, incoming.offsetBytes, false);
 }
 
-/** The one under way, or a new one. */
+/** Returns the transfer that the chunk belongs to, starting a new one if necessary. */
 function incomingOf(core: Core, from: NodeId, message: Snapshot): IncomingSnapshot {
   const { term, round, meta, totalBytes } = message;
-  const under = core.incoming;
-  if (under?.term === term && isSame(under.meta, meta)) return under;
+  const current = core.incoming;
+  if (current?.term === term && isSame(current.meta, meta)) return current;
   core.incoming = { meta, term, from, round, totalBytes, offsetBytes: 0 };
   return core.incoming;
 }
@@ -57,13 +57,13 @@ function reply(
   core.send(to, { type: 'snapshot-reply', term, round, index, offsetBytes, installed }, sequence);
 }
 
-/** Its chunks are complete and durable. One that isn't under way any more is of no use. */
+/** Installs a complete, durable snapshot, unless its transfer has been superseded. */
 export function onSnapshotReceived(core: Core, meta: SnapshotMeta): void {
   const { incoming } = core;
   if (incoming === undefined || !isSame(incoming.meta, meta)) return;
   core.incoming = undefined;
   if (meta.index > core.commitIndex) install(core, meta);
-  // Who sent it may lead no more; then nobody asks for the answer.
+  // Reply only if the sender is still the leader.
   if (core.leader === incoming.from && core.term === incoming.term)
     reply(core, incoming.from, incoming.round, meta.index, incoming.totalBytes, true);
 }
@@ -71,15 +71,15 @@ export function onSnapshotReceived(core: Core, meta: SnapshotMeta): void {
 function install(core: Core, meta: SnapshotMeta): void {
   const { index, term } = meta;
   core.trace?.({ type: 'raft.snapshot.install', index, term });
-  // Paper, figure 13, 6: the log has it, and keeps what follows.
-  if (core.log.agrees(index, term)) {
+  // Paper, figure 13, 6: the log has the snapshot's last entry, so later entries are retained.
+  if (core.log.matches(index, term)) {
     core.commitTo(index);
     return;
   }
   core.replaceLog(meta); // Paper, figure 13, 7 and 8
 }
 
-/** Its bytes can't be used: from the start, please. */
+/** Asks the leader to resend an unusable snapshot from the start. */
 export function onSnapshotRefused(core: Core, meta: SnapshotMeta): void {
   const { incoming } = core;
   if (incoming === undefined || !isSame(incoming.meta, meta)) return;

@@ -1,51 +1,51 @@
-// What only a leader knows; made when it is elected and dropped when it steps down.
-// Paper, figure 2: the volatile state on leaders, reinitialized after each election.
+// The volatile state of a leader (paper, figure 2), which is created at each election and discarded
+// when the leader steps down.
 
 import type { NodeId } from '../env/program.ts';
 import { membersOf } from './configuration.ts';
 import type { Configuration, LogIndex } from './message.ts';
 import type { Settings } from './options.ts';
-import { Progress, Window } from './progress.ts';
+import { Inflights, Progress } from './progress.ts';
 import { quorumReached } from './quorum.ts';
 import { ReadQueue } from './reads.ts';
 
 /**
- * Of election timeouts. An entry may wait for the flush before its own; with a disk that is slower
- * than that, a vote wouldn't be durable within its election either.
+ * Election timeouts without a write after which a disk counts as stalled. An entry may wait for the
+ * previous sync as well as its own. A slower disk could not persist a vote within an election.
  */
-const HANGS_TIMEOUTS = 2;
+const STALL_TIMEOUTS = 2;
 
-/** Handing leadership over to `to`. */
+/** A leadership transfer in progress. */
 export interface Transfer {
   readonly to: NodeId;
   readonly deadlineTicks: number;
-  asked: boolean;
+  hasSentTimeoutNow: boolean;
 }
 
-/** A change of members that waits until a majority of them has answered. */
+/** A membership change that waits for a majority of the proposed voters to respond. */
 export interface PendingChange {
   readonly context: number;
   readonly wanted: Configuration;
   readonly deadlineTicks: number;
-  /** Those that aren't members yet. */
+  /** The proposed voters that are not members yet. */
   readonly newcomers: readonly Progress[];
 }
 
 export class Leadership {
-  /** Entries from here on are of its own term; the first is its no-op. */
+  /** The index of this leader's no-op, the first entry of its term. */
   readonly firstIndex: LogIndex;
   readonly reads = new ReadQueue();
   heartbeatTicks = 0;
-  /** Rounds of appends to everyone, counted from 1. */
+  /** The current heartbeat round, counted from 1. */
   round = 0;
-  /** The newest round that a quorum has answered. */
+  /** The latest round that a quorum has acknowledged. */
   roundConfirmed = 0;
   transfer: Transfer | undefined;
   pendingChange: PendingChange | undefined;
-  /** It asked for another's election in this term: its lease protects nothing any more. */
+  /** True once this leader has sent TimeoutNow, after which its lease is no longer safe. */
   leaseForfeited = false;
   uncommittedBytes = 0;
-  /** There may be something to send. */
+  /** True if there may be something to send. */
   isDue = true;
 
   readonly #self: NodeId;
@@ -61,12 +61,12 @@ export class Leadership {
     this.firstIndex = firstIndex;
   }
 
-  /** Everyone that it sends to. */
+  /** All members except the leader. */
   get peers(): readonly Progress[] {
     return this.#peers;
   }
 
-  /** Itself; undefined when it has no place in the configuration any more. */
+  /** The leader's own progress. Undefined if it has been removed from the configuration. */
   get self(): Progress | undefined {
     return this.#progress.get(this.#self);
   }
@@ -79,33 +79,33 @@ export class Leadership {
     return this.pendingChange?.newcomers.find((newcomer) => newcomer.id === id);
   }
 
-  /** True for a server that has answered lately in this term, and whose disk does its work. */
-  isThere(id: NodeId, nowTicks: number): boolean {
+  /** Reports whether a server has responded recently in this term, and its disk has not stalled. */
+  isActive(id: NodeId, nowTicks: number): boolean {
     const progress = this.progressOf(id) ?? this.newcomerOf(id);
     if (progress === undefined || progress.round === 0) return false;
     return (
       nowTicks - progress.heardTicks < this.#settings.electionTicksMax &&
-      !this.hangs(progress, nowTicks)
+      !this.isStalled(progress, nowTicks)
     );
   }
 
-  /** True for a server that lacks something committed, and has written nothing for long. */
-  hangs({ wroteTicks }: Progress, nowTicks: number): boolean {
-    return nowTicks - wroteTicks >= HANGS_TIMEOUTS * this.#settings.electionTicksMax;
+  /** Reports whether a server lacks committed entries and has persisted nothing for too long. */
+  isStalled({ advancedTicks }: Progress, nowTicks: number): boolean {
+    return nowTicks - advancedTicks >= STALL_TIMEOUTS * this.#settings.electionTicksMax;
   }
 
-  /** What is known of a server that was never heard from. */
-  fresh(id: NodeId, nextIndex: LogIndex, nowTicks: number): Progress {
+  /** Creates the progress of a server that has not responded yet. */
+  newProgress(id: NodeId, nextIndex: LogIndex, nowTicks: number): Progress {
     const { inFlightMax, inFlightBytesMax } = this.#settings;
-    return new Progress(id, nextIndex, nowTicks, new Window(inFlightMax, inFlightBytesMax));
+    return new Progress(id, nextIndex, nowTicks, new Inflights(inFlightMax, inFlightBytesMax));
   }
 
-  /** Follows a change of configuration; what is known of those who stay is kept. */
+  /** Tracks the members of a new configuration, keeping the progress of existing members. */
   track(configuration: Configuration, nextIndex: LogIndex, nowTicks: number): void {
     const old = this.#progress;
     this.#progress = new Map();
     for (const id of membersOf(configuration))
-      this.#progress.set(id, old.get(id) ?? this.fresh(id, nextIndex, nowTicks));
+      this.#progress.set(id, old.get(id) ?? this.newProgress(id, nextIndex, nowTicks));
     const all = [...this.#progress.values()];
     this.#peers = all.filter(({ id }) => id !== this.#self);
     this.#voters = all.filter(({ id }) => configuration.voters.includes(id));
@@ -113,7 +113,10 @@ export class Leadership {
     this.isDue = true;
   }
 
-  /** What a quorum has reached. A leader that is no voter doesn't count itself (thesis, 4.2.2). */
+  /**
+   * Returns the highest value that a quorum has reached. A leader that is not a voter does not
+   * count itself (thesis, 4.2.2).
+   */
   quorum(reached: (progress: Progress) => number): number {
     return quorumReached(this.#voters, this.#outgoing, reached);
   }

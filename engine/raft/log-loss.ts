@@ -1,50 +1,51 @@
-// A server that has lost what it acknowledged.
+// Detects a follower that has lost log entries after acknowledging them.
 //
-//     follower   acknowledges 9 ──> crashes; its disk had only said that 9 was durable
-//     leader     round 12: after 9 ...        <── I have no 9      it had: that is no late answer
-//                amnesia: you had 9 ──>       the follower stops
+//     follower   acknowledges 9 ──> crashes; its disk had falsely reported 9 as durable
+//     leader     round 12: append after 9     <── rejected, too recently to be a delayed reply
+//                'amnesia': you had 9 ──>     the follower stops
 //
-// Raft promises nothing for a disk that forgets (paper, figure 2: persistent state). What is lost
-// may have been committed on the strength of this copy, and where entries are gone a vote may be,
-// too. So the log isn't filled up again: the server stops, and says why. An old copy of its disk,
-// or an empty one under its old number, shows itself in the same way.
+// Raft's guarantees depend on stable storage (paper, figure 2: persistent state). The lost entries
+// may have been committed on the strength of this replica, and a disk that lost entries may also
+// have lost a vote. The leader therefore does not refill the log. Instead the follower stops with
+// an error. A server restarted under its old ID with an outdated or empty disk is detected in the
+// same way.
 //
-// Only the leader that the entries were acknowledged to can tell. The next one knows nothing of
-// them, and takes the server for one that was away.
+// Only the leader that received the acknowledgment can detect the loss. A later leader treats the
+// server as an ordinary lagging follower.
 
 import { FerrisError } from '../base/errors.ts';
 import type { NodeId } from '../env/program.ts';
 import type { Core } from './core.ts';
-import type { Amnesia, AppendReply } from './message.ts';
+import type { AppendReply, LogLoss } from './message.ts';
 import type { Progress } from './progress.ts';
 
 /**
- * What to do with such a server. Its old number with an empty disk behind it might vote a second
- * time in a term, and make a second leader of it.
+ * The remedy for a server that has lost its state. If it rejoined under its old ID with an empty
+ * disk, it could vote twice in one term and so allow two leaders.
  */
-export const ADD_ANEW =
-  'remove this server from the cluster, and add a new one, with an empty disk and under a new number';
+export const REPLACE_SERVER_ADVICE =
+  'remove this server from the cluster and add a new one with an empty disk and a new node ID';
 
-/** True, and the follower is told, if its refusal proves that it has forgotten something. */
-export function noticeAmnesia(core: Core, peer: Progress, refusal: AppendReply): boolean {
+/** If a rejection proves that the follower has lost entries, notifies it and returns true. */
+export function detectLogLoss(core: Core, peer: Progress, refusal: AppendReply): boolean {
   const { index, round } = refusal;
   const entryTerm = core.log.termAt(index);
-  if (!peer.hasForgotten(index, round) || entryTerm === undefined) return false;
+  if (!peer.hasLostEntries(index, round) || entryTerm === undefined) return false;
   const { id, matchIndex } = peer;
   core.trace?.({ type: 'raft.amnesia', peer: id, index, matchIndex });
   core.send(id, { type: 'amnesia', term: core.term, index, entryTerm });
   return true;
 }
 
-/** @throws FERRIS_CORRUPTION when it is so: this server must not go on */
-export function onAmnesia(core: Core, from: NodeId, message: Amnesia): void {
+/** @throws FERRIS_CORRUPTION if the entry is indeed missing; the server must then stop */
+export function onLogLoss(core: Core, from: NodeId, message: LogLoss): void {
   const { index, entryTerm } = message;
-  if (index < core.log.startIndex || core.log.agrees(index, entryTerm)) {
+  if (index < core.log.startIndex || core.log.matches(index, entryTerm)) {
     core.drop(from, message, 'its entry is here');
     return;
   }
   throw new FerrisError(
     'FERRIS_CORRUPTION',
-    `server ${from} has this server's word that entry ${index} of term ${entryTerm} is durable here, and it is not in the log, which ends at ${core.log.lastIndex}: the disk has forgotten it, and perhaps a vote; ${ADD_ANEW}`,
+    `log loss detected: this server acknowledged entry ${index} of term ${entryTerm} to server ${from}, but the entry is missing from its log, which ends at ${core.log.lastIndex}; the disk may also have lost a vote; ${REPLACE_SERVER_ADVICE}`,
   );
 }

@@ -1,21 +1,21 @@
-// The log in memory: the entries after the snapshot.
+// The in-memory Raft log, which holds the entries after the snapshot.
 //
 //            start                                   last
 //     ─────────┬──────────────────────────────────────┐
 //     snapshot │ entry  entry  entry  entry  entry ... │
 //     ─────────┴──────────────────────────────────────┘
 //
-// 1. Entries are without a gap; `start` is the index before the first one. Its term
-//    is known too, because an append names the entry before its own (paper, 5.3).
-// 2. Terms never fall along a log. So, going back from an entry, everything of a newer
-//    term can be passed over at once: `lastAtOrBelow`.
-// 3. If two logs have an entry of the same index and term, they agree up to there
-//    (log matching; paper, 5.3).
+// 1. Entries are contiguous, and `start` is the index before the first one. Its term is kept too,
+//    because an append identifies the entry that precedes it (paper, 5.3).
+// 2. Terms never decrease along the log, so a backward search can skip all entries of newer terms
+//    (`lastAtOrBelow`).
+// 3. If two logs have an entry with the same index and term, they are identical up to that entry
+//    (Log Matching; paper, 5.3).
 
 import { assert } from '../base/assert.ts';
 import type { Entry, LogIndex, Term } from './message.ts';
 
-/** What an entry counts for in limits: its data, and the rest of it. */
+/** The size of an entry for flow control: its data plus a fixed overhead. */
 export function entryBytes(entry: Entry): number {
   return entry.data.length + 16;
 }
@@ -25,7 +25,7 @@ export class RaftLog {
   #startIndex: LogIndex;
   #startTerm: Term;
 
-  /** @param entries without a gap, the first at `startIndex` + 1 */
+  /** @param entries contiguous, starting at `startIndex` + 1 */
   constructor(startIndex: LogIndex, startTerm: Term, entries: readonly Entry[]) {
     this.#startIndex = startIndex;
     this.#startTerm = startTerm;
@@ -33,7 +33,7 @@ export class RaftLog {
     this.append(entries);
   }
 
-  /** The index before the first entry here. */
+  /** The index before the first entry. */
   get startIndex(): LogIndex {
     return this.#startIndex;
   }
@@ -47,7 +47,7 @@ export class RaftLog {
     return length === 0 ? this.#startTerm : this.#entries[length - 1]!.term;
   }
 
-  /** Undefined: not here, because it is compacted or not written yet. */
+  /** Returns undefined if the entry has been compacted or does not exist yet. */
   termAt(index: LogIndex): Term | undefined {
     if (index === this.#startIndex) return this.#startTerm;
     return this.#entries[index - this.#startIndex - 1]?.term;
@@ -57,12 +57,12 @@ export class RaftLog {
     return this.#entries[index - this.#startIndex - 1];
   }
 
-  /** True when there is an entry of this index and term. Paper, 5.3: then all before it agree. */
-  agrees(index: LogIndex, term: Term): boolean {
+  /** Reports whether the log has this entry, and therefore all that precede it (paper, 5.3). */
+  matches(index: LogIndex, term: Term): boolean {
     return this.termAt(index) === term;
   }
 
-  /** Paper, 5.4.1: which of two logs is more up to date, by the last entries' terms, then lengths. */
+  /** Reports whether another log is at least as up to date as this one (paper, 5.4.1). */
   isUpToDate(lastIndex: LogIndex, lastTerm: Term): boolean {
     if (lastTerm !== this.lastTerm) return lastTerm > this.lastTerm;
     return lastIndex >= this.lastIndex;
@@ -71,41 +71,41 @@ export class RaftLog {
   append(entries: readonly Entry[]): void {
     for (const entry of entries) {
       const { index } = entry;
-      // The text is made only when it is needed: this is on the way of every entry.
+      // This runs for every entry, so the message is built only on failure.
       if (index !== this.lastIndex + 1) assert(false, `entry ${index} follows ${this.lastIndex}`);
-      assert(entry.term >= this.lastTerm, 'terms never fall along a log');
+      assert(entry.term >= this.lastTerm, 'entry has a lower term than its predecessor');
       this.#entries.push(entry);
     }
   }
 
   /** Drops the entries after `index`. */
   truncate(index: LogIndex): void {
-    assert(index >= this.#startIndex, 'what a snapshot stands for is never cut off');
+    assert(index >= this.#startIndex, 'cannot truncate entries covered by the snapshot');
     this.#entries.length = Math.min(this.#entries.length, index - this.#startIndex);
   }
 
-  /** Drops the entries up to `index`, which must be here. */
+  /** Drops the entries up to `index`, which must be in the log. */
   compact(index: LogIndex): void {
     const term = this.termAt(index);
-    assert(term !== undefined, 'a log is compacted within its bounds');
+    assert(term !== undefined, 'compaction index is outside the log');
     this.#entries = this.#entries.slice(index - this.#startIndex);
     this.#startIndex = index;
     this.#startTerm = term;
   }
 
-  /** Begins anew after a snapshot. */
+  /** Empties the log, which then starts after the given snapshot. */
   restart(startIndex: LogIndex, startTerm: Term): void {
     this.#entries = [];
     this.#startIndex = startIndex;
     this.#startTerm = startTerm;
   }
 
-  /** Entries `from` to `to`, both included. */
+  /** Returns the entries from `from` to `to`, inclusive. */
   slice(from: LogIndex, to: LogIndex): Entry[] {
     return this.#entries.slice(from - this.#startIndex - 1, to - this.#startIndex);
   }
 
-  /** Entries from `from` on, of at most `bytesMax` together, but at least one. */
+  /** Returns up to `bytesMax` of entries starting at `from`. The first may exceed the limit. */
   batch(from: LogIndex, bytesMax: number): Entry[] {
     let to = from;
     let bytes = 0;
@@ -116,14 +116,14 @@ export class RaftLog {
     return this.slice(from, to - 1);
   }
 
-  /** The first of `entries` that isn't here as it is; undefined if all are. */
+  /** Returns the first of `entries` that is missing or has a different term here, if any. */
   findConflict(entries: readonly Entry[]): Entry | undefined {
-    return entries.find((entry) => !this.agrees(entry.index, entry.term));
+    return entries.find((entry) => !this.matches(entry.index, entry.term));
   }
 
   /**
-   * The last index up to `index` whose term is at most `term`: further up the two logs
-   * can't agree. Paper, 5.3, end: passes over all entries of a term in one step.
+   * Returns the last index up to `index` whose term is at most `term`. The two logs cannot match
+   * beyond it, so whole terms are skipped in one round trip (paper, end of 5.3).
    */
   lastAtOrBelow(index: LogIndex, term: Term): LogIndex {
     let at = Math.min(index, this.lastIndex);
@@ -131,7 +131,7 @@ export class RaftLog {
     return at;
   }
 
-  /** Of the entries here, in order. */
+  /** Returns the term of each entry, in order. */
   terms(): Term[] {
     return this.#entries.map((entry) => entry.term);
   }

@@ -1,29 +1,29 @@
-// Changes of membership, as a leader makes them. Paper, 6; thesis, chapter 4.
+// Membership changes on the leader (paper, 6; thesis, chapter 4).
 //
-// 1. A change is an entry, and counts once it is appended. The next one waits until
-//    it is committed; and none is made before the leader has committed an entry of
-//    its own term, or two leaders could each make a single step from a different
-//    configuration (the bug in the thesis' algorithm that Ongaro reported in 2015).
-// 2. A joint configuration that leaves by itself is left when it is committed.
-// 3. A change counts at once, so one that never gets a majority can't be committed, and
-//    nothing after it can, nor be taken back. So a majority of the new members must have
-//    been heard of lately. Who hasn't is asked; without an answer the change is refused.
-//    (Thesis, 4.2.1, would have a new server catch up first. That is up to whoever asks:
-//    add it as a learner, and then give it a vote.)
-// 4. A leader that is no voter any more leads until that is committed, not counting
-//    itself, and then steps down (thesis, 4.2.2), and asks another one to take over (3.10).
+// 1. A change is a log entry that takes effect when it is appended, and the next change must wait
+//    until it is committed. A leader must also commit an entry of its own term first. Otherwise two
+//    leaders could each make a single-server change and end up with disjoint quorums (the bug in
+//    the thesis that Ongaro reported in 2015).
+// 2. With `autoLeave`, the leader leaves a joint configuration as soon as it is committed.
+// 3. A configuration without a live majority would block the cluster, because neither it nor any
+//    later entry could be committed, and it could not be reverted. A majority of the new voters
+//    must therefore have responded recently. The leader probes the others, and rejects the change
+//    if too few respond. (Thesis, 4.2.1, has a new server catch up first. That is left to the
+//    caller, which can add the server as a learner and then promote it.)
+// 4. A leader that is no longer a voter keeps leading, without counting itself, until the change is
+//    committed. It then steps down (thesis, 4.2.2) and transfers leadership (thesis, 3.10).
 
 import type { NodeId } from '../env/program.ts';
-import { changed, encodeConfiguration, isJoint, isVoter, left } from './configuration.ts';
+import { applyChange, encodeConfiguration, isJoint, isVoter, leaveJoint } from './configuration.ts';
 import type { Core, InputOf } from './core.ts';
 import type { RefusalReason } from './effects.ts';
 import type { Leadership } from './leadership.ts';
 import type { Configuration, Entry } from './message.ts';
 import { quorumReached } from './quorum.ts';
-import { appendOwn, replicateAll, sendHeartbeat } from './replicate.ts';
+import { appendEntry, replicateAll, sendHeartbeat } from './replicate.ts';
 import { handOver } from './transfer.ts';
 
-/** A change of membership is asked for. @throws FERRIS_INVALID_ARGUMENT when it makes no sense */
+/** Handles a membership change request. @throws FERRIS_INVALID_ARGUMENT if it is invalid */
 export function configure(core: Core, { context, change }: InputOf<'configure'>): void {
   const leadership = core.leadership;
   if (leadership === undefined) {
@@ -32,7 +32,7 @@ export function configure(core: Core, { context, change }: InputOf<'configure'>)
   }
   const { current } = core.configurations;
   const isBusy = leadership.pendingChange !== undefined;
-  const reason = isBusy ? 'change under way' : obstacle(core, leadership);
+  const reason = isBusy ? 'change under way' : reasonToReject(core, leadership);
   if (reason !== undefined) {
     core.refuse(context, reason);
     return;
@@ -41,36 +41,41 @@ export function configure(core: Core, { context, change }: InputOf<'configure'>)
     core.refuse(context, 'change under way');
     return;
   }
-  const wanted = changed(current, change);
-  const absent = absentOf(core, leadership, wanted);
-  if (absent.length === 0) make(core, leadership, context, wanted);
+  const wanted = applyChange(current, change);
+  const absent = missingVoters(core, leadership, wanted);
+  if (absent.length === 0) proposeChange(core, leadership, context, wanted);
   else postpone(core, leadership, context, wanted, absent);
 }
 
-function obstacle(core: Core, leadership: Leadership): RefusalReason | undefined {
+function reasonToReject(core: Core, leadership: Leadership): RefusalReason | undefined {
   if (leadership.transfer !== undefined) return 'transferring';
-  // Thesis, 4.1: one at a time; and not before the no-op is committed, see 1 above.
+  // One change at a time (thesis, 4.1), and none before the no-op is committed; see (1).
   const needed = Math.max(core.configurations.index, leadership.firstIndex);
   return core.commitIndex < needed ? 'change under way' : undefined;
 }
 
-function make(core: Core, leadership: Leadership, context: number, wanted: Configuration): void {
+function proposeChange(
+  core: Core,
+  leadership: Leadership,
+  context: number,
+  wanted: Configuration,
+): void {
   const { index, term } = appendConfiguration(core, leadership, wanted);
   core.answers.push({ type: 'proposed', context, index, term });
 }
 
-/** The voters that aren't there, if a majority can't do without them. */
-function absentOf(
+/** Returns the inactive voters if there is no quorum without them, and otherwise none. */
+function missingVoters(
   core: Core,
   leadership: Leadership,
   { voters, outgoing }: Configuration,
 ): NodeId[] {
-  const isThere = (id: NodeId) => leadership.isThere(id, core.nowTicks);
-  if (quorumReached(voters, outgoing, (id) => Number(isThere(id))) > 0) return [];
-  return [...new Set([...voters, ...outgoing])].filter((id) => !isThere(id));
+  const isActive = (id: NodeId) => leadership.isActive(id, core.nowTicks);
+  if (quorumReached(voters, outgoing, (id) => Number(isActive(id))) > 0) return [];
+  return [...new Set([...voters, ...outgoing])].filter((id) => !isActive(id));
 }
 
-/** Members get heartbeats anyway; newcomers do from now on. */
+/** Defers a change while the absent voters are probed. Members get heartbeats already. */
 function postpone(
   core: Core,
   leadership: Leadership,
@@ -80,37 +85,37 @@ function postpone(
 ): void {
   const newcomers = absent
     .filter((id) => leadership.progressOf(id) === undefined)
-    .map((id) => leadership.fresh(id, core.log.lastIndex, core.nowTicks));
+    .map((id) => leadership.newProgress(id, core.log.lastIndex, core.nowTicks));
   const deadlineTicks = core.nowTicks + core.settings.electionTicksMax;
   leadership.pendingChange = { context, wanted, deadlineTicks, newcomers };
-  tellAbsent(core, wanted, absent, false);
-  askNewcomers(core, leadership);
+  traceAbsent(core, wanted, absent, false);
+  probeNewcomers(core, leadership);
 }
 
-export function askNewcomers(core: Core, leadership: Leadership): void {
+export function probeNewcomers(core: Core, leadership: Leadership): void {
   for (const newcomer of leadership.pendingChange?.newcomers ?? [])
     sendHeartbeat(core, leadership, newcomer);
 }
 
-/** Somebody has answered, or time has gone by: can the change be made now? */
-export function pursueChange(core: Core, leadership: Leadership): void {
+/** Proposes or rejects the pending change if possible. Called on each reply and heartbeat. */
+export function advanceChange(core: Core, leadership: Leadership): void {
   if (leadership.pendingChange === undefined) return;
   const { context, wanted, deadlineTicks } = leadership.pendingChange;
-  const reason = obstacle(core, leadership);
-  const absent = absentOf(core, leadership, wanted);
+  const reason = reasonToReject(core, leadership);
+  const absent = missingVoters(core, leadership, wanted);
   if (reason === undefined && absent.length > 0 && core.nowTicks < deadlineTicks) return;
   leadership.pendingChange = undefined;
   if (reason !== undefined) {
     core.refuse(context, reason);
   } else if (absent.length === 0) {
-    make(core, leadership, context, wanted);
+    proposeChange(core, leadership, context, wanted);
   } else {
-    tellAbsent(core, wanted, absent, true);
+    traceAbsent(core, wanted, absent, true);
     core.answers.push({ type: 'refused', context, reason: 'no majority', absent });
   }
 }
 
-function tellAbsent(
+function traceAbsent(
   core: Core,
   { voters }: Configuration,
   servers: readonly NodeId[],
@@ -124,21 +129,22 @@ function appendConfiguration(
   leadership: Leadership,
   configuration: Configuration,
 ): Entry {
-  return appendOwn(core, leadership, 'configuration', encodeConfiguration(configuration));
+  return appendEntry(core, leadership, 'configuration', encodeConfiguration(configuration));
 }
 
-/** The commit index has moved: is a change complete? */
-export function followCommit(core: Core, leadership: Leadership): void {
+/** Completes a membership change once the commit index has reached it. */
+export function completeChange(core: Core, leadership: Leadership): void {
   const { current, index } = core.configurations;
   if (core.commitIndex < index) return;
-  // Paper, 6: once C(old,new) is committed, the leader makes an entry for C(new).
-  if (isJoint(current) && current.autoLeave) appendConfiguration(core, leadership, left(current));
+  // Paper, 6: once C(old,new) is committed, the leader appends C(new).
+  if (isJoint(current) && current.autoLeave)
+    appendConfiguration(core, leadership, leaveJoint(current));
   else if (!isVoter(current, core.id)) stepDown(core, leadership);
 }
 
-/** Paper, 6: the leader steps down once it has committed C(new), which it isn't in. */
+/** Steps down after committing a C(new) that excludes this leader (paper, 6). */
 function stepDown(core: Core, leadership: Leadership): void {
-  replicateAll(core, leadership); // those who stay learn what is committed
+  replicateAll(core, leadership); // send the new commit index to the remaining members
   handOver(core, leadership);
   core.becomeFollower(core.term, 0, 'removed');
 }

@@ -1,74 +1,77 @@
-// What Raft servers say to each other, and what a log is made of.
+// The messages that Raft servers exchange, and the entries of the replicated log.
 //
-// Names are those of the paper (Ongaro and Ousterhout, "In Search of an
-// Understandable Consensus Algorithm", extended version, 2014) and of Ongaro's
-// thesis (2014), with two differences. A heartbeat is an `append` without entries,
-// as in the paper, and every `append` carries a `round`, so that its reply also
-// proves that the sender was still leader when the round began (thesis, 6.4).
-// A reply names what it answers, so it can come late, twice or never.
+// Names follow the Raft paper (Ongaro and Ousterhout, "In Search of an Understandable Consensus
+// Algorithm", extended version, 2014) and Ongaro's thesis (2014). As in the paper, a heartbeat is
+// an `append` without entries. The messages differ from the paper's RPCs in two ways. Every
+// `append` carries a `round`, so that its reply also proves that the sender was still the leader
+// when the round began (thesis, 6.4). And every reply identifies its request, so it can safely be
+// delayed, duplicated or lost.
 
 import type { NodeId } from '../env/program.ts';
 
-/** One more with each election, 0 before the first. Paper, 5.1. */
+/** Increases with each election, and is 0 before the first (paper, 5.1). */
 export type Term = number;
-/** Position in the log; the first entry has 1. Paper, 5.3. */
+/** A position in the log, starting at 1 (paper, 5.3). */
 export type LogIndex = number;
 
 /** One entry of the replicated log. */
 export interface Entry {
   readonly index: LogIndex;
   readonly term: Term;
-  /** `noop`: what a new leader appends first (paper, 8). `configuration`: takes effect when appended (thesis, 4.1). */
+  /**
+   * A `noop` is the first entry of a new leader (paper, 8). A `configuration` takes effect when it
+   * is appended (thesis, 4.1).
+   */
   readonly kind: 'noop' | 'command' | 'configuration';
-  /** A command's own bytes; an encoded `Configuration`; empty for a no-op. */
+  /** The command, the encoded `Configuration`, or empty for a no-op. */
   readonly data: Uint8Array;
 }
 
 /**
- * Who takes part. While `outgoing` isn't empty, decisions need a majority of `voters`
- * and another of `outgoing` (joint consensus, paper, 6).
+ * The members of a cluster. While `outgoing` is not empty, decisions need a majority of `voters`
+ * and a majority of `outgoing` (joint consensus; paper, 6).
  */
 export interface Configuration {
   /** Sorted. */
   readonly voters: readonly NodeId[];
-  /** The voters before the change that is under way; empty outside of one. Sorted. */
+  /** The previous voters during a joint change, and otherwise empty. Sorted. */
   readonly outgoing: readonly NodeId[];
-  /** Get the log and have no vote (thesis, 4.2.1). Sorted. */
+  /** Members that receive the log but do not vote (thesis, 4.2.1). Sorted. */
   readonly learners: readonly NodeId[];
-  /** Voters of `outgoing` that become learners when the change is over. Sorted. */
+  /** Voters in `outgoing` that become learners when the change completes. Sorted. */
   readonly learnersNext: readonly NodeId[];
-  /** The leader leaves the joint configuration by itself when it is committed. */
+  /** Whether the leader leaves the joint configuration automatically once it is committed. */
   readonly autoLeave: boolean;
 }
 
-/** Stands for every entry up to `index`. Paper, 7. */
+/** Identifies a snapshot, which replaces all entries up to `index` (paper, 7). */
 export interface SnapshotMeta {
   readonly index: LogIndex;
   readonly term: Term;
   readonly configuration: Configuration;
 }
 
-/** Would you vote for me? Asked before a term is spent on it (thesis, 9.6). */
+/** Asks whether the receiver would grant its vote, without starting a new term (thesis, 9.6). */
 export interface PreVote {
   readonly type: 'pre-vote';
-  /** The term that the sender would campaign in: one more than its own. */
+  /** The term in which the sender would campaign: its current term plus 1. */
   readonly term: Term;
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
 }
 export interface PreVoteReply {
   readonly type: 'pre-vote-reply';
-  /** The term asked about if granted; else the voter's own. */
+  /** The requested term if granted, and otherwise the voter's own term. */
   readonly term: Term;
   readonly granted: boolean;
 }
-/** Paper, 5.2 and 5.4.1. */
+/** RequestVote (paper, 5.2 and 5.4.1). */
 export interface Vote {
   readonly type: 'vote';
   readonly term: Term;
   readonly lastIndex: LogIndex;
   readonly lastTerm: Term;
-  /** The old leader asked for this election: don't refuse it for having heard of one (thesis, 3.10). */
+  /** The leader requested this election, so voters must not ignore it (thesis, 3.10). */
   readonly transfer: boolean;
 }
 export interface VoteReply {
@@ -76,33 +79,33 @@ export interface VoteReply {
   readonly term: Term;
   readonly granted: boolean;
 }
-/** AppendEntries: paper, 5.3. Without entries, a heartbeat. */
+/** AppendEntries (paper, 5.3). An append without entries is a heartbeat. */
 export interface Append {
   readonly type: 'append';
   readonly term: Term;
   readonly previousIndex: LogIndex;
   readonly previousTerm: Term;
   readonly commitIndex: LogIndex;
-  /** Counts the leader's heartbeat rounds of this term; for ReadIndex and leases. */
+  /** The leader's heartbeat round in this term, used for ReadIndex and leases. */
   readonly round: number;
   readonly entries: readonly Entry[];
 }
 export interface AppendReply {
   readonly type: 'append-reply';
   readonly term: Term;
-  /** Of the append that this answers. */
+  /** The round of the corresponding append. */
   readonly round: number;
   readonly rejected: boolean;
-  /** Accepted: the log agrees with the leader's up to here, durably. Rejected: the `previousIndex` refused. */
+  /** If accepted, the last index that matches and is durable. Otherwise the `previousIndex`. */
   readonly index: LogIndex;
   /**
-   * Rejected: the logs may agree up to `conflictIndex` - 1, where this one has `conflictTerm`;
-   * surely no further (paper, 5.3, end). Both 0 if accepted.
+   * If rejected, the logs can match at most up to `conflictIndex` - 1, where the follower has
+   * `conflictTerm` (paper, end of 5.3). Both are 0 if accepted.
    */
   readonly conflictTerm: Term;
   readonly conflictIndex: LogIndex;
 }
-/** InstallSnapshot, one chunk: paper, 7. */
+/** One chunk of InstallSnapshot (paper, 7). */
 export interface Snapshot {
   readonly type: 'snapshot';
   readonly term: Term;
@@ -116,42 +119,42 @@ export interface SnapshotReply {
   readonly type: 'snapshot-reply';
   readonly term: Term;
   readonly round: number;
-  /** Of the snapshot this is about. */
+  /** The index of the snapshot. */
   readonly index: LogIndex;
-  /** The next byte wanted; `totalBytes` when it is installed and durable. */
+  /** The next expected offset, or `totalBytes` once all chunks have arrived. */
   readonly offsetBytes: number;
   readonly installed: boolean;
 }
-/** You acknowledged this entry in this term, and refuse it now: your disk has forgotten. */
-export interface Amnesia {
+/** Tells a follower that it rejected an entry that it had acknowledged (log-loss.ts). */
+export interface LogLoss {
   readonly type: 'amnesia';
   readonly term: Term;
   readonly index: LogIndex;
   readonly entryTerm: Term;
 }
-/** Start an election now (thesis, 3.10). */
+/** Tells the receiver to start an election immediately (thesis, 3.10). */
 export interface TimeoutNow {
   readonly type: 'timeout-now';
   readonly term: Term;
 }
-/** A proposal on its way to the leader. */
+/** A proposal that a follower forwards to the leader. */
 export interface Propose {
   readonly type: 'propose';
   readonly term: Term;
   readonly data: Uint8Array;
 }
-/** A follower asks the leader how far it must have applied to answer a read (thesis, 6.4). */
+/** A follower's request for the index that it must apply before serving a read (thesis, 6.4). */
 export interface ReadIndex {
   readonly type: 'read-index';
   readonly term: Term;
-  /** The sender's own, a safe integer; comes back in the reply. */
+  /** A safe integer chosen by the sender and echoed in the reply. */
   readonly context: number;
 }
 export interface ReadIndexReply {
   readonly type: 'read-index-reply';
   readonly term: Term;
   readonly context: number;
-  /** 0: refused; ask again. */
+  /** 0 if the request was rejected and should be retried. */
   readonly index: LogIndex;
 }
 
@@ -164,7 +167,7 @@ export type Message =
   | AppendReply
   | Snapshot
   | SnapshotReply
-  | Amnesia
+  | LogLoss
   | TimeoutNow
   | Propose
   | ReadIndex

@@ -1,5 +1,5 @@
-// Options with their defaults filled in, and checked: a wrong one is the caller's
-// mistake and gets a sentence, before the first message is sent.
+// Defaults and validation for the Raft options. Invalid options are rejected before the first
+// message is sent.
 
 import { FerrisError } from '../base/errors.ts';
 import { checkConfiguration } from './configuration.ts';
@@ -9,7 +9,7 @@ export type Settings = Required<RaftOptions>;
 
 const KIB = 1024;
 
-/** All options. @throws FERRIS_INVALID_ARGUMENT */
+/** Fills in the defaults and validates the result. @throws FERRIS_INVALID_ARGUMENT */
 export function settingsOf(options: RaftOptions): Settings {
   const settings: Settings = {
     preVote: true,
@@ -37,35 +37,35 @@ function checkNumbers(settings: Settings): void {
   for (const [name, value] of Object.entries(settings)) {
     if (typeof value !== 'number') continue;
     const least = name === 'keptEntriesMax' ? 0 : 1;
-    demand(
+    checkOption(
       Number.isSafeInteger(value) && value >= least,
-      `${name} is ${value}; give a whole number of at least ${least}`,
+      `${name} must be an integer of at least ${least}, got ${value}`,
     );
   }
 }
 
 function checkTimes(settings: Settings): void {
   const { electionTicksMin, electionTicksMax, heartbeatTicks, leaseTicks } = settings;
-  demand(
+  checkOption(
     electionTicksMin <= electionTicksMax,
-    `electionTicksMin ${electionTicksMin} is over electionTicksMax ${electionTicksMax}; give a range`,
+    `electionTicksMin ${electionTicksMin} exceeds electionTicksMax ${electionTicksMax}`,
   );
-  // Paper, 5.6: broadcast time << election timeout. One lost heartbeat must not be an election.
-  demand(
+  // Paper, 5.6: broadcast time << election timeout. One lost heartbeat must not cause an election.
+  checkOption(
     heartbeatTicks * 2 <= electionTicksMin,
-    `heartbeatTicks ${heartbeatTicks} is over half of electionTicksMin ${electionTicksMin}; followers would campaign all the time`,
+    `heartbeatTicks ${heartbeatTicks} exceeds half of electionTicksMin ${electionTicksMin}, which would cause constant elections`,
   );
   if (!settings.leaseReads) return;
-  demand(
+  checkOption(
     settings.checkQuorum,
-    'leaseReads needs checkQuorum: a lease rests on followers refusing votes',
+    'leaseReads needs checkQuorum, because a lease depends on followers rejecting votes',
   );
-  demand(
+  checkOption(
     leaseTicks <= electionTicksMin,
-    `leaseTicks ${leaseTicks} is over electionTicksMin ${electionTicksMin}; another leader could be elected within the lease`,
+    `leaseTicks ${leaseTicks} exceeds electionTicksMin ${electionTicksMin}, so another leader could be elected during a lease`,
   );
 }
 
-function demand(fact: boolean, sentence: string): asserts fact {
-  if (!fact) throw new FerrisError('FERRIS_INVALID_ARGUMENT', sentence);
+function checkOption(isValid: boolean, message: string): asserts isValid {
+  if (!isValid) throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

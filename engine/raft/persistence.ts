@@ -1,143 +1,185 @@
-// What the disk was asked to keep, and what it has kept.
+// Tracks which parts of the log and hard state (term and vote) are requested or durable on disk,
+// and holds back the messages that depend on them.
 //
 //     log in memory    1 2 3 4 5 6 7 8 9
-//                      ─────┘ │   │   └── not asked for yet: the next request, 9
+//                      ─────┘ │   │   └── not requested yet: goes into request 9
 //              persisted: 3 ──┘   └────── request 8: up to 7;  request 7: up to 5
 //
-// 1. Requests are numbered and become durable in order.
-// 2. What a request wrote and a later truncation cut off does not count when the
-//    request becomes durable: its end is moved down to the cut. Otherwise a new leader's
-//    entry at the same index, not yet durable, would be acknowledged (etcd calls it the
-//    ABA problem of asynchronous storage).
-// 3. Term and vote are in every request. Paper, figure 2: "updated on stable storage
-//    before responding to RPCs"; `identitySequence` is the request to wait for.
+// 1. Persist requests are numbered, and become durable in order.
+// 2. A truncation lowers the last index of every pending request. Otherwise, when such a request
+//    completed, a new leader's entry at the same index would be acknowledged before it was durable
+//    (etcd calls this the ABA problem of asynchronous storage writes).
+// 3. Every request includes the hard state, which must be "updated on stable storage before
+//    responding to RPCs" (paper, figure 2). `hardStateSequence` is the request to wait for.
 
 import { assert } from '../base/assert.ts';
 import type { NodeId } from '../env/program.ts';
 import type { PersistRequest } from './effects.ts';
 import type { RaftLog } from './log.ts';
-import type { LogIndex, SnapshotMeta, Term } from './message.ts';
+import type { LogIndex, Message, SnapshotMeta, Term } from './message.ts';
 
-interface Identity {
+interface HardState {
   readonly term: Term;
   readonly vote: NodeId;
 }
 
-/** A request that isn't durable yet. */
+/** A request that is not durable yet. */
 interface Pending {
   readonly sequence: number;
   lastIndex: LogIndex;
-  readonly identity: Identity;
+  readonly hardState: HardState;
 }
 
 export class Persistence {
-  /** The newest request handed out, and the newest that is durable. */
+  /** The sequence numbers of the latest request issued and the latest that is durable. */
   #requested = 0;
-  #done = 0;
+  #durable = 0;
   /** The request that holds the current term and vote. */
-  #identitySequence = 0;
-  /** The log agrees with the disk, durably, up to here. */
+  #hardStateSequence = 0;
+  /** The last index at which the durable log matches the in-memory log. */
   #persistedIndex: LogIndex;
-  /** The first entry that is in no request yet. */
-  #firstUnasked: LogIndex;
+  /** The first index that is not in any request yet. */
+  #firstUnrequested: LogIndex;
   #truncateAfter: LogIndex | undefined;
   #snapshot: SnapshotMeta | undefined;
   readonly #pending: Pending[] = [];
   /** The term and vote that are durable. */
-  identity: Identity;
+  hardState: HardState;
 
-  /** @param lastIndex of the log recovered */
-  constructor(lastIndex: LogIndex, identity: Identity) {
+  /** @param lastIndex the last index of the recovered log */
+  constructor(lastIndex: LogIndex, hardState: HardState) {
     this.#persistedIndex = lastIndex;
-    this.identity = identity;
-    this.#firstUnasked = lastIndex + 1;
+    this.hardState = hardState;
+    this.#firstUnrequested = lastIndex + 1;
   }
 
   get persistedIndex(): LogIndex {
     return this.#persistedIndex;
   }
 
-  get doneSequence(): number {
-    return this.#done;
+  get durableSequence(): number {
+    return this.#durable;
   }
 
-  get identitySequence(): number {
-    return this.#identitySequence;
+  get hardStateSequence(): number {
+    return this.#hardStateSequence;
   }
 
-  /** The request that everything said so far will be in. */
+  /** The sequence number of the next request, which will include all changes so far. */
   get nextSequence(): number {
     return this.#requested + 1;
   }
 
-  /** Term or vote changed. */
-  changeIdentity(): void {
-    this.#identitySequence = this.nextSequence;
+  /** Records that the term or vote has changed. */
+  markHardStateChanged(): void {
+    this.#hardStateSequence = this.nextSequence;
   }
 
-  /** Entries after `index` are gone. */
+  /** Records that the entries after `index` were removed. */
   truncate(index: LogIndex): void {
     this.#persistedIndex = Math.min(this.#persistedIndex, index);
     for (const request of this.#pending) request.lastIndex = Math.min(request.lastIndex, index);
-    if (index + 1 >= this.#firstUnasked) return; // the disk never heard of what is cut off
+    if (index + 1 >= this.#firstUnrequested) return; // the removed entries were never written
     this.#truncateAfter = Math.min(this.#truncateAfter ?? index, index);
-    this.#firstUnasked = index + 1;
+    this.#firstUnrequested = index + 1;
   }
 
-  /** The whole log is replaced by a snapshot. */
+  /** Records that a snapshot has replaced the whole log. */
   restart(snapshot: SnapshotMeta): void {
     this.#persistedIndex = 0;
     for (const request of this.#pending) request.lastIndex = 0;
     this.#truncateAfter = snapshot.index;
-    this.#firstUnasked = snapshot.index + 1;
+    this.#firstUnrequested = snapshot.index + 1;
     this.#snapshot = snapshot;
   }
 
-  /** The log on disk may begin after this one. */
+  /** Records that the log on disk can be compacted up to `snapshot`. */
   compact(snapshot: SnapshotMeta): void {
     this.#snapshot = snapshot;
   }
 
-  /** The request that makes everything up to `index` durable; 0 if it is. */
+  /** Returns the request that makes the log durable up to `index`, or 0 if it already is. */
   sequenceFor(index: LogIndex): number {
     if (index <= this.#persistedIndex) return 0;
     const request = this.#pending.find(({ lastIndex }) => lastIndex >= index);
     return request?.sequence ?? this.nextSequence;
   }
 
-  /** What to ask of the disk now; undefined if it has been asked for everything. */
+  /** Returns the next persist request, or undefined if nothing has changed since the last. */
   request(term: Term, vote: NodeId, log: RaftLog): PersistRequest | undefined {
     const lastIndex = log.lastIndex;
-    const isNews =
-      this.#identitySequence > this.#requested ||
-      this.#firstUnasked <= lastIndex ||
+    const hasChanged =
+      this.#hardStateSequence > this.#requested ||
+      this.#firstUnrequested <= lastIndex ||
       this.#truncateAfter !== undefined ||
       this.#snapshot !== undefined;
-    if (!isNews) return undefined;
+    if (!hasChanged) return undefined;
     const sequence = ++this.#requested;
     const request: PersistRequest = {
       sequence,
       term,
       vote,
-      entries: log.slice(this.#firstUnasked, lastIndex),
+      entries: log.slice(this.#firstUnrequested, lastIndex),
       ...(this.#truncateAfter !== undefined && { truncateAfter: this.#truncateAfter }),
       ...(this.#snapshot !== undefined && { snapshot: this.#snapshot }),
     };
-    this.#pending.push({ sequence, lastIndex, identity: { term, vote } });
-    this.#firstUnasked = lastIndex + 1;
+    this.#pending.push({ sequence, lastIndex, hardState: { term, vote } });
+    this.#firstUnrequested = lastIndex + 1;
     this.#truncateAfter = undefined;
     this.#snapshot = undefined;
     return request;
   }
 
-  /** Everything up to this request is durable. */
+  /** Records that all requests up to `sequence` are durable. */
   complete(sequence: number): void {
-    assert(sequence <= this.#requested, 'only what was asked for becomes durable');
-    this.#done = Math.max(this.#done, sequence);
+    assert(sequence <= this.#requested, 'persisted sequence was never requested');
+    this.#durable = Math.max(this.#durable, sequence);
     while (this.#pending.length > 0 && this.#pending[0]!.sequence <= sequence) {
-      const { lastIndex, identity } = this.#pending.shift()!;
+      const { lastIndex, hardState } = this.#pending.shift()!;
       this.#persistedIndex = Math.max(this.#persistedIndex, lastIndex);
-      this.identity = identity;
+      this.hardState = hardState;
     }
+  }
+}
+
+export interface Addressed {
+  readonly to: NodeId;
+  readonly message: Message;
+}
+
+interface Waiting extends Addressed {
+  readonly sequence: number;
+}
+
+/**
+ * Outgoing messages that are held until the state that they depend on is durable.
+ *
+ * 1. A message is released when its persist request is durable (paper, figure 2: persistent state
+ *    is updated before responding). Otherwise a crash could let a server vote twice, or lose an
+ *    entry that it had acknowledged.
+ * 2. Messages are released in the order in which they were added.
+ * 3. Held messages are dropped when the term changes, because an old acknowledgment could refer to
+ *    entries that the new leader has since truncated.
+ */
+export class HeldMessages {
+  #waiting: Waiting[] = [];
+
+  add(sequence: number, to: NodeId, message: Message): void {
+    this.#waiting.push({ sequence, to, message });
+  }
+
+  /** Moves the messages that waited for requests up to `sequence` into `out`. */
+  release(sequence: number, out: Addressed[]): void {
+    if (this.#waiting.length === 0) return;
+    const still: Waiting[] = [];
+    for (const held of this.#waiting) {
+      if (held.sequence > sequence) still.push(held);
+      else out.push({ to: held.to, message: held.message });
+    }
+    this.#waiting = still;
+  }
+
+  clear(): void {
+    if (this.#waiting.length > 0) this.#waiting = [];
   }
 }

@@ -1,4 +1,4 @@
-// What a leader knows of one server, and how it sends to it.
+// The leader's view of one follower's replication progress, and the flow control for it.
 //
 //            rejected                              window full: wait
 //      ┌──────────────────┐                          ┌─────┐
@@ -8,21 +8,21 @@
 //      │ └── log too short here ──> snapshot ── chunk by chunk
 //      └──────────── installed ────────┘
 //
-// 1. `matchIndex` is what the follower has durably; it never falls within a term.
-//    `nextIndex` is a guess, and always over it (paper, figure 2).
-// 2. Probe: the leader doesn't know where the logs agree. One append at a time.
-// 3. Replicate: it knows. Appends leave before earlier ones are answered, and
-//    `nextIndex` runs ahead (thesis, 10.2.2), within a window of messages and bytes.
-// 4. Snapshot: what the follower needs is compacted. One chunk at a time.
+// 1. `matchIndex` is the last entry known to be durable on the follower, and never decreases within
+//    a term. `nextIndex` is an estimate that is always greater (paper, figure 2).
+// 2. Probe: the leader does not know where the logs match, and sends one append at a time.
+// 3. Replicate: appends are pipelined, and `nextIndex` advances optimistically (thesis, 10.2.2),
+//    within a limit on the messages and bytes in flight.
+// 4. Snapshot: the entries that the follower needs are compacted. One chunk is sent at a time.
 //
-// The three states are those of etcd's raft.
+// The three states are those of etcd's raft package.
 
 import type { NodeId } from '../env/program.ts';
 import type { ProgressState } from '../trace/events-raft.ts';
 import type { LogIndex, SnapshotMeta } from './message.ts';
 
-/** Appends that are not answered yet, oldest first, in a ring. */
-export class Window {
+/** A ring buffer of unacknowledged appends, oldest first. */
+export class Inflights {
   readonly #lastIndexes: Float64Array;
   readonly #sizes: Float64Array;
   readonly #bytesMax: number;
@@ -52,7 +52,7 @@ export class Window {
     this.#bytes += bytes;
   }
 
-  /** Everything up to `index` was answered. */
+  /** Frees the appends that end at or before `index`. */
   freeTo(index: LogIndex): void {
     while (this.#count > 0 && this.#lastIndexes[this.#first]! <= index) {
       this.#bytes -= this.#sizes[this.#first]!;
@@ -70,49 +70,49 @@ export class Window {
 /** Larger probes and snapshot chunks are too expensive to resend with every heartbeat. */
 const BLIND_RESEND_BYTES_MAX = 128 << 10;
 
-/** A snapshot on its way to a follower. */
+/** A snapshot that is being sent to a follower. */
 interface SnapshotSending {
   readonly meta: SnapshotMeta;
   readonly totalBytes: number;
-  /** The next byte that the follower wants; `totalBytes`: it has them all and installs it. */
+  /** The follower's next expected offset. Equals `totalBytes` while the follower installs it. */
   offsetBytes: number;
 }
 
 export class Progress {
   readonly id: NodeId;
-  readonly window: Window;
+  readonly window: Inflights;
   state: ProgressState = 'probe';
   matchIndex: LogIndex = 0;
   nextIndex: LogIndex;
-  /** The round that was under way when `matchIndex` was acknowledged. */
+  /** The leader's round when `matchIndex` was acknowledged. */
   #matchRound = 0;
-  /** When it was last heard from. */
+  /** The time of the follower's latest reply. */
   heardTicks: number;
-  /** The newest round that it answered. */
+  /** The latest round that the follower has acknowledged. */
   round = 0;
-  /** The highest commit index that it was told and could take over. */
-  commitTold: LogIndex = 0;
-  /** Probe and snapshot: a message is out, nothing more until it is answered or a heartbeat passes. */
-  waits = false;
+  /** The highest commit index sent to the follower that it was able to adopt. */
+  sentCommitIndex: LogIndex = 0;
+  /** True while a probe or snapshot chunk is in flight. A reply or a resend clears it. */
+  isPaused = false;
   /** The round that the follower must acknowledge before that message is resent. */
   #resendRound = 0;
-  /** Something was acknowledged since the last heartbeat. */
-  moved = false;
-  /** The last heartbeat at which that was so, or it lacked nothing of what is committed. */
-  wroteTicks: number;
+  /** True if the follower has acknowledged anything new since the last heartbeat. */
+  hasAdvanced = false;
+  /** The last heartbeat at which the follower had advanced or had every committed entry. */
+  advancedTicks: number;
   sending: SnapshotSending | undefined;
 
-  constructor(id: NodeId, nextIndex: LogIndex, heardTicks: number, window: Window) {
+  constructor(id: NodeId, nextIndex: LogIndex, heardTicks: number, window: Inflights) {
     this.id = id;
     this.nextIndex = nextIndex;
     this.heardTicks = heardTicks;
-    this.wroteTicks = heardTicks;
+    this.advancedTicks = heardTicks;
     this.window = window;
   }
 
   /** Pauses sending after a probe or snapshot chunk of `sizeBytes` was sent in `round`. */
   awaitReply(round: number, sizeBytes: number): void {
-    this.waits = true;
+    this.isPaused = true;
     this.#resendRound = sizeBytes > BLIND_RESEND_BYTES_MAX ? round + 1 : 0;
   }
 
@@ -121,17 +121,17 @@ export class Progress {
    * to a later heartbeat, so it is not resent to a dead follower or while it crosses a slow link.
    */
   get shouldResend(): boolean {
-    return !this.moved && this.round >= this.#resendRound;
+    return !this.hasAdvanced && this.round >= this.#resendRound;
   }
 
-  /** Looked at with each heartbeat: a disk that hangs is not heard of otherwise. */
-  look(commitIndex: LogIndex, nowTicks: number): void {
-    if (this.moved || this.matchIndex >= commitIndex) this.wroteTicks = nowTicks;
-    this.moved = false;
+  /** Samples the progress at each heartbeat, which is the only way to detect a stalled disk. */
+  sampleProgress(commitIndex: LogIndex, nowTicks: number): void {
+    if (this.hasAdvanced || this.matchIndex >= commitIndex) this.advancedTicks = nowTicks;
+    this.hasAdvanced = false;
   }
 
   /**
-   * It has everything up to `index`, as was heard in `round`. True if that is news.
+   * Records an acknowledgment up to `index`, received in `round`. Returns true if anything changed.
    * Paper, figure 2, leaders: "If successful: update nextIndex and matchIndex for follower".
    */
   accept(index: LogIndex, round: number): boolean {
@@ -147,13 +147,12 @@ export class Progress {
     this.matchIndex = index;
     this.#matchRound = round;
     this.nextIndex = Math.max(this.nextIndex, index + 1);
-    this.moved = true;
+    this.hasAdvanced = true;
   }
 
   /**
-   * It has nothing at `previousIndex` that agrees; `hint` is the next guess. True if
-   * this is news and not an answer that came late.
-   * Paper, 5.3: "the leader decrements nextIndex and retries".
+   * Records a rejection at `previousIndex`, and probes at `hint` next. Returns false if the
+   * rejection is stale. Paper, 5.3: "the leader decrements nextIndex and retries".
    */
   reject(previousIndex: LogIndex, hint: LogIndex): boolean {
     if (this.state === 'snapshot' || previousIndex <= this.matchIndex) return false;
@@ -164,20 +163,20 @@ export class Progress {
   }
 
   /**
-   * True if it can't have what it acknowledged. A refusal from the round in which that was heard,
-   * or from one before it, may only have come late.
+   * Reports whether a rejection proves that the follower has lost acknowledged entries. A rejection
+   * from the round of the acknowledgment, or an earlier one, may merely have been delayed.
    */
-  hasForgotten(previousIndex: LogIndex, round: number): boolean {
+  hasLostEntries(previousIndex: LogIndex, round: number): boolean {
     return previousIndex <= this.matchIndex && round > this.#matchRound;
   }
 
-  /** It needs a snapshot, from its first byte. */
+  /** Starts sending a snapshot from its first byte. */
   becomeSnapshot(meta: SnapshotMeta, totalBytes: number): void {
     this.#become('snapshot', meta.index + 1);
     this.sending = { meta, totalBytes, offsetBytes: 0 };
   }
 
-  /** Its snapshot is installed, or not needed any more. */
+  /** Returns to probing, because the snapshot is installed or no longer needed. */
   becomeProbe(): void {
     this.#become('probe', this.matchIndex + 1);
     this.sending = undefined;
@@ -186,11 +185,11 @@ export class Progress {
   #become(state: ProgressState, nextIndex: LogIndex): void {
     this.state = state;
     this.nextIndex = nextIndex;
-    this.waits = false;
+    this.isPaused = false;
     this.window.clear();
   }
 }
 
 export const matchOf = (progress: Progress): number => progress.matchIndex;
-export const heardOf = (progress: Progress): number => progress.heardTicks;
+export const lastContactOf = (progress: Progress): number => progress.heardTicks;
 export const roundOf = (progress: Progress): number => progress.round;

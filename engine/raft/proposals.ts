@@ -1,13 +1,13 @@
-// Commands on their way into the log: at the leader, or by way of it.
+// Proposals: the leader appends commands to its log, and a follower forwards them to the leader.
 
 import type { NodeId } from '../env/program.ts';
 import type { Core, InputOf } from './core.ts';
 import type { RefusalReason } from './effects.ts';
 import type { Leadership } from './leadership.ts';
 import type { Entry, Propose } from './message.ts';
-import { appendOwn } from './replicate.ts';
+import { appendEntry } from './replicate.ts';
 
-/** A caller's command. */
+/** Handles a command from the local caller. */
 export function onPropose(core: Core, { context, data }: InputOf<'propose'>): void {
   if (core.leadership === undefined) {
     forward(core, context, data);
@@ -31,7 +31,7 @@ function forward(core: Core, context: number, data: Uint8Array): void {
   core.answers.push({ type: 'forwarded', context, to: core.leader });
 }
 
-/** A follower has sent a command on. */
+/** Handles a command that a follower has forwarded. */
 export function onForwarded(core: Core, from: NodeId, message: Propose): void {
   if (core.leadership === undefined) {
     core.drop(from, message, 'this server leads no more');
@@ -41,11 +41,11 @@ export function onForwarded(core: Core, from: NodeId, message: Propose): void {
   if (typeof result === 'string') core.drop(from, message, result);
 }
 
-/** A command for the log; or why not. */
+/** Appends a command and returns its entry, or the reason for rejecting it. */
 function propose(core: Core, leadership: Leadership, data: Uint8Array): Entry | RefusalReason {
   if (leadership.transfer !== undefined) return 'transferring'; // Thesis, 3.10, step 1
   const { uncommittedBytes } = leadership;
   if (uncommittedBytes > 0 && uncommittedBytes + data.length > core.settings.uncommittedBytesMax)
     return 'too much in flight';
-  return appendOwn(core, leadership, 'command', data);
+  return appendEntry(core, leadership, 'command', data);
 }

@@ -1,24 +1,23 @@
-// Majorities: of one set of voters, or of two at once while a change is under way.
+// Quorum arithmetic for simple and joint configurations (paper, 5.3 and 6).
 //
-//     match  7 5 9        sorted from the top: 9 7 5        two of three have 7
+//     match  7 5 9        sorted descending: 9 7 5        two of three have 7
 //
-// What a majority has reached is one question with several answers: which index is
-// replicated (commit), which round of messages was answered (reads), when a majority
-// was last heard from (check-quorum). Paper, 5.3 and 6.
+// The same computation, the highest value that a majority has reached, yields the commit index, the
+// latest confirmed heartbeat round (for reads), and the last contact with a quorum (CheckQuorum).
 
 import { assert } from '../base/assert.ts';
 import type { NodeId } from '../env/program.ts';
 import type { Configuration } from './message.ts';
 
-/** How many of `count` are a majority. */
+/** Returns the size of a majority of `count` voters. */
 export function majority(count: number): number {
   return Math.floor(count / 2) + 1;
 }
 
-// Sorted in place for each question, so that none makes garbage.
+// Reused by every call, to avoid allocation.
 const scratch: number[] = [];
 
-/** The largest number that a majority of `members` has reached; infinite if there are none. */
+/** Returns the highest value that a majority of `members` has reached, or Infinity if empty. */
 export function majorityReached<T>(members: readonly T[], reached: (member: T) => number): number {
   const count = members.length;
   if (count === 0) return Number.POSITIVE_INFINITY;
@@ -26,26 +25,26 @@ export function majorityReached<T>(members: readonly T[], reached: (member: T) =
   return scratch[majority(count) - 1]!;
 }
 
-/** Keeps the first `count` + 1 of the scratch sorted from the top. */
+/** Inserts `value` among the first `count` elements of `scratch`, in descending order. */
 function insert(count: number, value: number): void {
   let at = count;
   for (; at > 0 && scratch[at - 1]! < value; at--) scratch[at] = scratch[at - 1]!;
   scratch[at] = value;
 }
 
-/** The same for both halves of a joint configuration. Paper, 6: agreement needs both majorities. */
+/** Returns the highest value reached by majorities of both `voters` and `outgoing` (paper, 6). */
 export function quorumReached<T>(
   voters: readonly T[],
   outgoing: readonly T[],
   reached: (member: T) => number,
 ): number {
-  assert(voters.length > 0, 'a configuration has voters');
+  assert(voters.length > 0, 'configuration has no voters');
   return Math.min(majorityReached(voters, reached), majorityReached(outgoing, reached));
 }
 
 export type VoteResult = 'won' | 'lost' | 'open';
 
-/** How an election stands. Paper, 5.2; in a joint configuration both halves must be won (6). */
+/** Tallies an election (paper, 5.2). A joint configuration needs both majorities (paper, 6). */
 export function voteResult(
   configuration: Configuration,
   votes: ReadonlyMap<NodeId, boolean>,

@@ -1,30 +1,33 @@
-// One server of a Raft cluster, without its disk, network and clock.
+// The Raft core: one server of a cluster, as a state machine without disk, network or clock. It
+// corresponds to `RawNode` in etcd's raft package.
 //
 //     const raft = new Raft(options, recovered, random, { snapshots, trace });
-//     raft.step(nowTicks, { type: 'wake' });     the first step starts its timers
-//     raft.take()                                what is to be done: effects.ts
+//     raft.step(nowTicks, { type: 'wake' });     the first step starts the timers
+//     raft.take()                                the work for the caller; see effects.ts
 //
-// Where the rules are:
+// The protocol is divided among these files:
 //
-//     receive.ts     terms; who does what comes in         paper, 5.1
-//     follower.ts    taking over the leader's log          paper, 5.3
+//     receive.ts     term checks and message dispatch      paper, 5.1
+//     follower.ts    receiving AppendEntries               paper, 5.3
 //     candidate.ts   elections                             paper, 5.2 and 5.4.1
-//     leader.ts      commit, heartbeats, check-quorum      paper, 5.3 and 5.4.2
-//     proposals.ts   commands, from here or forwarded      paper, 5.1
-//     replicate.ts   what is sent to whom                  paper, 5.3; thesis, 10.2.2
-//     install.ts     taking a snapshot                     paper, 7
-//     applying.ts    applying, and compacting the log      paper, 5.3 and 7
-//     membership.ts  changing who takes part               paper, 6; thesis, 4
-//     read-index.ts  reads without a log entry             thesis, 6.4
-//     transfer.ts    handing leadership over               thesis, 3.10
-//     log-loss.ts     a follower whose disk has forgotten
-//     core.ts        the state they share                  paper, figure 2
+//     leader.ts      commit, heartbeats, CheckQuorum       paper, 5.3 and 5.4.2
+//     proposals.ts   local and forwarded commands          paper, 5.1
+//     replicate.ts   sending entries and snapshots         paper, 5.3; thesis, 10.2.2
+//     install.ts     receiving InstallSnapshot             paper, 7
+//     applying.ts    applying entries, log compaction      paper, 5.3 and 7
+//     membership.ts  membership changes                    paper, 6; thesis, 4
+//     read-index.ts  linearizable reads                    thesis, 6.4
+//     transfer.ts    leadership transfer                   thesis, 3.10
+//     log-loss.ts    detecting lost entries on a follower
+//     core.ts        the shared state                      paper, figure 2
 //
-// Three kinds of trouble are told apart. A wrong option or a configuration that makes
-// no sense throws a FerrisError. A message that no correct server would send now is
-// dropped, with `raft.drop`. A broken precondition (a gap in the log recovered) is an
-// assertion, and a disk that has forgotten what it had acknowledged is FERRIS_CORRUPTION:
-// going on could lose what was promised, so whoever drives this server has to stop it.
+// Comments cite sections of the Raft paper and of Ongaro's thesis; message.ts has the references.
+//
+// Failures are handled in three ways. An invalid option or configuration throws a FerrisError. A
+// stale or invalid message is dropped, with a `raft.drop` event. A violated precondition, such as a
+// gap in the recovered log, fails an assertion, and the loss of acknowledged entries throws
+// FERRIS_CORRUPTION. In those two cases the caller must stop the server, because continuing could
+// lose committed entries.
 
 import { assert } from '../base/assert.ts';
 import type { Random } from '../base/random.ts';
@@ -53,24 +56,24 @@ import { onRead } from './read-index.ts';
 import { onMessage } from './receive.ts';
 import { transfer } from './transfer.ts';
 
-/** What a server is up to: to look at, never to change. */
+/** A read-only view of a server's state. */
 export interface RaftStatus {
   readonly id: NodeId;
   readonly term: Term;
   readonly vote: NodeId;
   readonly role: RaftRole;
-  /** 0: unknown. */
+  /** 0 if unknown. */
   readonly leader: NodeId;
   readonly commitIndex: LogIndex;
-  /** Entries up to here were handed out to be applied. */
+  /** The last index handed to the caller to apply. */
   readonly handedIndex: LogIndex;
   readonly persistedIndex: LogIndex;
   readonly configuration: Configuration;
-  /** Of the entry that brought the configuration. */
+  /** The index of the current configuration's entry. */
   readonly configurationIndex: LogIndex;
   readonly snapshot: SnapshotMeta;
   readonly log: Pick<RaftLog, 'startIndex' | 'lastIndex' | 'lastTerm' | 'termAt' | 'entryAt'>;
-  /** Of a leader: the others. */
+  /** The progress of the other members. Empty unless this server is the leader. */
   readonly peers: readonly Readonly<
     Pick<Progress, 'id' | 'state' | 'matchIndex' | 'nextIndex' | 'heardTicks' | 'round'>
   >[];
@@ -82,7 +85,7 @@ export class Raft {
   readonly #core: Core;
   #isStarted = false;
 
-  /** @throws FERRIS_INVALID_ARGUMENT when an option is wrong */
+  /** @throws FERRIS_INVALID_ARGUMENT if an option is invalid */
   constructor(
     options: RaftOptions,
     recovered: RecoveredRaft,
@@ -93,14 +96,14 @@ export class Raft {
   }
 
   /**
-   * Does one input; what comes of it is in the next `take`.
-   * @param nowTicks the server's own clock, which never goes back
-   * @throws FERRIS_INVALID_ARGUMENT for a `configure` or `transfer` that makes no sense;
-   *   FERRIS_CORRUPTION when the disk has forgotten, and this server must not go on
+   * Processes one input. The next `take` returns its effects.
+   * @param nowTicks the server's monotonic clock
+   * @throws FERRIS_INVALID_ARGUMENT for an invalid `configure` or `transfer`; FERRIS_CORRUPTION if
+   *   acknowledged entries have been lost, in which case the server must stop
    */
   step(nowTicks: number, input: RaftInput): void {
     const core = this.#core;
-    assert(!this.#isStarted || nowTicks >= core.nowTicks, "a server's clock never goes back");
+    assert(!this.#isStarted || nowTicks >= core.nowTicks, 'clock moved backward');
     core.nowTicks = nowTicks;
     if (!this.#isStarted) this.#start();
     switch (input.type) {
@@ -145,7 +148,7 @@ export class Raft {
     this.#core.setElectionTimer();
   }
 
-  /** Everything to do since the last call; see effects.ts for the order. */
+  /** Returns the effects accumulated since the last call. See effects.ts for their order. */
   take(): RaftEffects {
     const core = this.#core;
     if (core.leadership !== undefined) flush(core, core.leadership);
@@ -170,7 +173,7 @@ export class Raft {
     return this.#core.role;
   }
 
-  /** 0: unknown. */
+  /** 0 if unknown. */
   get leader(): NodeId {
     return this.#core.leader;
   }
@@ -210,10 +213,10 @@ function onWake(core: Core): void {
 }
 
 function onPersisted(core: Core, sequence: number): void {
-  if (sequence <= core.persistence.doneSequence) return;
+  if (sequence <= core.persistence.durableSequence) return;
   core.persistence.complete(sequence);
-  const { persistedIndex: lastIndex, identity } = core.persistence;
-  core.trace?.({ type: 'raft.persisted', term: identity.term, vote: identity.vote, lastIndex });
+  const { persistedIndex: lastIndex, hardState } = core.persistence;
+  core.trace?.({ type: 'raft.persisted', term: hardState.term, vote: hardState.vote, lastIndex });
   core.held.release(sequence, core.ready);
   countOwnVote(core);
   if (core.leadership !== undefined) onOwnPersisted(core, core.leadership);

@@ -1,5 +1,5 @@
-// Linearizable reads without a log entry: the rules, see reads.ts for the picture.
-// Thesis, 6.4 (ReadIndex) and 6.4.1 (leases).
+// Linearizable reads without a log entry, using ReadIndex (thesis, 6.4) or a lease (6.4.1). The
+// queues and their invariants are in reads.ts.
 
 import type { NodeId } from '../env/program.ts';
 import type { Core } from './core.ts';
@@ -9,7 +9,7 @@ import { roundOf } from './progress.ts';
 import type { Read } from './reads.ts';
 import { sendHeartbeat } from './replicate.ts';
 
-/** A caller of this server wants to read. */
+/** Handles a read from the local caller. */
 export function onRead(core: Core, context: number): void {
   if (core.leadership !== undefined) {
     serve(core, core.leadership, { from: 0, context });
@@ -23,7 +23,7 @@ export function onRead(core: Core, context: number): void {
   core.send(core.leader, { type: 'read-index', term: core.term, context: number });
 }
 
-/** A follower asks on behalf of a caller of its own. */
+/** Handles a read that a follower has forwarded. */
 export function onReadIndex(core: Core, from: NodeId, message: ReadIndex): void {
   const { context } = message;
   if (core.leadership !== undefined) {
@@ -51,35 +51,35 @@ function serve(core: Core, leadership: Leadership, read: Read): void {
   else leadership.reads.add(read);
 }
 
-/** Thesis, 6.4, step 1: before that, a new leader doesn't know which entries are committed. */
+/** A new leader knows the commit index only after committing in its term (thesis, 6.4, step 1). */
 function hasCommitted(core: Core, leadership: Leadership): boolean {
   return core.commitIndex >= leadership.firstIndex;
 }
 
-/** Thesis, 6.4.1. Off by default: it trusts that nobody's clock runs much faster than this one. */
+/** Leases (thesis, 6.4.1) are off by default, because they assume bounded clock drift. */
 function hasLease(core: Core, leadership: Leadership): boolean {
   const { leaseReads, leaseTicks } = core.settings;
   if (!leaseReads || leadership.leaseForfeited || !hasCommitted(core, leadership)) return false;
   return core.nowTicks < leadership.reads.leaseStartTicks + leaseTicks;
 }
 
-/** Reads that wait get a round of their own, if none is under way. */
+/** Starts a heartbeat round for the queued reads, unless an earlier batch is in flight. */
 export function startReadRound(core: Core, leadership: Leadership): void {
   if (!leadership.reads.wantsRound || !hasCommitted(core, leadership)) return;
   beginRound(core, leadership);
   for (const peer of leadership.peers) sendHeartbeat(core, leadership, peer);
 }
 
-/** Whatever leaves from now on carries a new number. Thesis, 6.4, steps 2 and 3. */
+/** Increments the round that subsequent messages carry (thesis, 6.4, steps 2 and 3). */
 export function beginRound(core: Core, leadership: Leadership): void {
   const index = hasCommitted(core, leadership) ? core.commitIndex : undefined;
   leadership.round++;
   leadership.reads.begin(leadership.round, index, core.nowTicks);
   if (leadership.self !== undefined) leadership.self.round = leadership.round;
-  confirmRounds(core, leadership); // a leader alone is its own quorum
+  confirmRounds(core, leadership); // a single voter is its own quorum
 }
 
-/** Which rounds has a quorum answered? Their reads may be served. Thesis, 6.4, step 3. */
+/** Releases the reads of all rounds that a quorum has acknowledged (thesis, 6.4, step 3). */
 export function confirmRounds(core: Core, leadership: Leadership): void {
   const round = leadership.quorum(roundOf);
   if (round <= leadership.roundConfirmed) return;

@@ -1,29 +1,28 @@
-// Reads without a log entry (thesis, 6.4).
+// The queues of pending ReadIndex requests on a leader and on a follower (thesis, 6.4).
 //
 //     leader   read ─> queue ──── round 7 starts: index = commit index ──┐
 //                                   append, append, append               │
 //                                   <─ replies ─ a quorum has seen 7 ────┘ readable at index
 //
-// 1. The index is the commit index at the time the round starts, never earlier than the
-//    read came. The leader must have committed an entry of its term: before that it
-//    doesn't know what is committed.
-// 2. The round starts after the read came. That a quorum answers it proves that nobody
-//    else could have committed anything before it started.
-// 3. One round carries all reads that have come by then; while it is under way, others
-//    gather for the next.
-// 4. A lease stands in for the round, if the last one isn't long ago: until it runs out
-//    no follower votes for anyone else, by *their* clocks (thesis, 6.4.1).
+// 1. The read index is the commit index at the start of the round, which is never before the read
+//    arrived. The leader must first commit an entry of its own term, because until then it does not
+//    know which entries are committed.
+// 2. The round starts after the read arrived. An acknowledgment from a quorum proves that no other
+//    leader can have committed anything before the round started.
+// 3. One round confirms all reads queued so far. Reads that arrive during it wait for the next.
+// 4. A lease replaces the round if the last confirmed round is recent enough. Followers vote for no
+//    other server until the lease expires, as measured by their own clocks (thesis, 6.4.1).
 
 import type { NodeId } from '../env/program.ts';
 import type { LogIndex } from './message.ts';
 
-/** Who wants to read. `from` 0: this server's own caller. */
+/** A pending read. `from` is 0 for the local caller. */
 export interface Read {
   readonly from: NodeId;
   readonly context: number;
 }
 
-/** Nobody answers: older rounds than these can't give a lease worth having. */
+/** The limit on unconfirmed rounds tracked. Older rounds could not yield a useful lease. */
 const ROUNDS_MAX = 64;
 
 interface Batch {
@@ -32,11 +31,11 @@ interface Batch {
   readonly reads: readonly Read[];
 }
 
-/** The reads of a leader. */
+/** A leader's pending reads. */
 export class ReadQueue {
   #queue: Read[] = [];
   #batches: Batch[] = [];
-  /** Rounds under way and when they began, oldest first. */
+  /** The unconfirmed rounds and their start times, oldest first. */
   #rounds: { readonly round: number; readonly startTicks: number }[] = [];
   #leaseStart = Number.NEGATIVE_INFINITY;
 
@@ -44,12 +43,12 @@ export class ReadQueue {
     this.#queue.push(read);
   }
 
-  /** True when reads wait and no round of theirs is under way. */
+  /** True if reads are queued and no batch is in flight. */
   get wantsRound(): boolean {
     return this.#queue.length > 0 && this.#batches.length === 0;
   }
 
-  /** A round begins; `index` is undefined before the first commit of the term. */
+  /** Starts a round. `index` is undefined before the first commit of the term. */
   begin(round: number, index: LogIndex | undefined, nowTicks: number): void {
     this.#rounds.push({ round, startTicks: nowTicks });
     if (this.#rounds.length > ROUNDS_MAX) this.#rounds.shift();
@@ -58,7 +57,7 @@ export class ReadQueue {
     this.#queue = [];
   }
 
-  /** A quorum has answered `round`. Returns the batches that were waiting for it. */
+  /** Records that a quorum has acknowledged `round`, and returns the batches that it confirms. */
   confirm(round: number): readonly Batch[] {
     while (this.#rounds.length > 0 && this.#rounds[0]!.round <= round)
       this.#leaseStart = this.#rounds.shift()!.startTicks;
@@ -68,12 +67,12 @@ export class ReadQueue {
     return done;
   }
 
-  /** When the newest round that a quorum has answered began. */
+  /** The start time of the latest confirmed round. */
   get leaseStartTicks(): number {
     return this.#leaseStart;
   }
 
-  /** Everything that waits; it waits no more. */
+  /** Removes and returns all pending reads. */
   drain(): Read[] {
     const all = [...this.#batches.flatMap((batch) => batch.reads), ...this.#queue];
     this.#queue = [];
@@ -85,34 +84,33 @@ export class ReadQueue {
 const NO_BATCHES: readonly Batch[] = [];
 
 /**
- * Reads that a follower has sent on to the leader. On the wire they have numbers that
- * no other boot of this server uses: an answer to a read of the last boot may still be
- * on its way, and its index would be too old.
+ * The reads that a follower has forwarded to the leader. Their numbers on the wire differ from boot
+ * to boot, because a reply to a previous boot may still be in flight with an outdated index.
  */
 export class ForwardedReads {
   #waiting = new Map<number, { readonly context: number; readonly sinceTicks: number }>();
   #nextNumber: number;
 
-  /** @param firstNumber drawn at random for each boot */
+  /** @param firstNumber chosen at random for each boot */
   constructor(firstNumber: number) {
     this.#nextNumber = firstNumber;
   }
 
-  /** The number to send. */
+  /** Registers a read and returns the number to send. */
   add(context: number, nowTicks: number): number {
     const number = this.#nextNumber++;
     this.#waiting.set(number, { context, sinceTicks: nowTicks });
     return number;
   }
 
-  /** The context of an answered read; undefined if nobody waits for it. */
+  /** Removes a read and returns its context, or undefined if it is not pending. */
   take(number: number): number | undefined {
     const waiting = this.#waiting.get(number);
     this.#waiting.delete(number);
     return waiting?.context;
   }
 
-  /** Contexts of the reads sent before `ticks`, oldest first; they are given up. */
+  /** Removes the reads sent before `ticks` and returns their contexts, oldest first. */
   expire(ticks: number): number[] {
     const contexts: number[] = [];
     for (const [number, { context, sinceTicks }] of this.#waiting) {

@@ -1,22 +1,22 @@
-// A message has come: whose business is it?
+// Checks the term of each incoming message and dispatches it to its handler.
 //
-// 1. Terms are compared first (paper, 5.1): a later one makes a follower of whoever gets
-//    it, an older one is answered with the current term if it asks for anything.
-// 2. A vote asked for is different: it may be refused without taking its term over.
-// 3. Whatever no correct server would send now is dropped, and that is told.
+// 1. Terms are compared first (paper, 5.1). A newer term makes the receiver a follower. An append
+//    or snapshot from an older term is rejected with the current term.
+// 2. Vote requests are the exception, because they can be rejected without adopting their term.
+// 3. Stale and invalid messages are dropped, with a `raft.drop` event.
 
 import type { NodeId } from '../env/program.ts';
 import { onTimeoutNow, onVoteReply, onVoteRequest } from './candidate.ts';
 import type { Core } from './core.ts';
-import { onAppend, refuseOldTerm } from './follower.ts';
+import { onAppend, rejectOldTerm } from './follower.ts';
 import { onSnapshot } from './install.ts';
 import { onAppendReply, onSnapshotReply } from './leader.ts';
-import { onAmnesia } from './log-loss.ts';
+import { onLogLoss } from './log-loss.ts';
 import type { Message } from './message.ts';
 import { onForwarded } from './proposals.ts';
 import { onReadIndex, onReadIndexReply } from './read-index.ts';
 
-/** Paper, figure 2, all servers: terms are compared before anything else. */
+/** Handles a message from another server (paper, figure 2, all servers). */
 export function onMessage(core: Core, from: NodeId, message: Message): void {
   if (from === core.id) {
     core.drop(from, message, 'it comes from this server itself');
@@ -26,7 +26,7 @@ export function onMessage(core: Core, from: NodeId, message: Message): void {
     onVoteRequest(core, from, message);
     return;
   }
-  // A granted pre-vote names the term asked about, which nobody is in yet (thesis, 9.6).
+  // A granted pre-vote carries the requested term, which has not started yet (thesis, 9.6).
   const isOfNextTerm = message.type === 'pre-vote-reply' && message.granted;
   if (message.term < core.term) {
     onOldTerm(core, from, message);
@@ -35,7 +35,7 @@ export function onMessage(core: Core, from: NodeId, message: Message): void {
   if (message.term > core.term && !isOfNextTerm) {
     const isLeader = message.type === 'append' || message.type === 'snapshot';
     core.becomeFollower(message.term, isLeader ? from : 0, 'higher term');
-    if (isReply(message)) return; // it answers nothing of the new term
+    if (isReply(message)) return; // this server has sent no request in the new term
   }
   dispatch(core, from, message);
 }
@@ -49,11 +49,11 @@ function isReply({ type }: Message): boolean {
   );
 }
 
-/** Paper, 5.1: a request of an old term is refused; a reply of one is of no use. */
+/** Rejects an append or snapshot from an old term, and ignores anything else (paper, 5.1). */
 function onOldTerm(core: Core, from: NodeId, message: Message): void {
   core.drop(from, message, 'it is of an old term');
-  if (message.type === 'append') refuseOldTerm(core, from, message.previousIndex);
-  if (message.type === 'snapshot') refuseOldTerm(core, from, message.meta.index);
+  if (message.type === 'append') rejectOldTerm(core, from, message.previousIndex);
+  if (message.type === 'snapshot') rejectOldTerm(core, from, message.meta.index);
 }
 
 function dispatch(
@@ -79,7 +79,7 @@ function dispatch(
       onSnapshotReply(core, from, message);
       return;
     case 'amnesia':
-      onAmnesia(core, from, message);
+      onLogLoss(core, from, message);
       return;
     case 'timeout-now':
       onTimeoutNow(core);

@@ -1,12 +1,12 @@
-// How a leader brings its log to the others: appends, heartbeats and snapshot chunks.
+// Log replication on the leader: sending appends, heartbeats and snapshot chunks.
 //
-// 1. Everything to send is gathered in one pass when effects are taken: entries
-//    proposed together travel together.
-// 2. A heartbeat is an append without entries (paper, 5.2). It names an entry that the
-//    follower surely has; but if nothing was acknowledged for a whole heartbeat while
-//    appends are out, it names the last one sent. A follower that never got it refuses,
-//    and the leader sends again. So nothing needs a retransmission timer.
-// 3. A follower whose next entry is compacted gets a snapshot (paper, 7).
+// 1. Messages are built in one pass when effects are taken, so entries that were proposed together
+//    are sent together.
+// 2. A heartbeat is an append without entries (paper, 5.2). Its previous entry is normally one that
+//    the follower is known to have. If appends have gone unacknowledged for a whole heartbeat
+//    interval, it is the last entry sent instead. A follower that never received that entry rejects
+//    the heartbeat and the leader resends, so no retransmission timer is needed.
+// 3. A follower whose next entry has been compacted receives a snapshot (paper, 7).
 
 import { EMPTY_BYTES } from '../base/bytes.ts';
 import { isFerrisError } from '../base/errors.ts';
@@ -18,8 +18,8 @@ import type { Progress } from './progress.ts';
 
 const NO_ENTRIES: readonly Entry[] = [];
 
-/** An entry of its own term at the end of its log. */
-export function appendOwn(
+/** Appends a new entry of the leader's term. */
+export function appendEntry(
   core: Core,
   leadership: Leadership,
   kind: Entry['kind'],
@@ -32,14 +32,14 @@ export function appendOwn(
   return entry;
 }
 
-/** Sends all that may be sent now. */
+/** Sends to every follower as much as flow control allows. */
 export function replicateAll(core: Core, leadership: Leadership): void {
   leadership.isDue = false;
   for (const peer of leadership.peers) replicateTo(core, leadership, peer);
 }
 
 function replicateTo(core: Core, leadership: Leadership, peer: Progress): void {
-  if (peer.waits) return;
+  if (peer.isPaused) return;
   if (peer.state === 'snapshot') {
     sendChunk(core, leadership, peer);
     return;
@@ -55,13 +55,13 @@ function replicateTo(core: Core, leadership: Leadership, peer: Progress): void {
   }
   while (peer.nextIndex <= core.log.lastIndex && !peer.window.isFull)
     sendEntries(core, leadership, peer);
-  // What is committed is worth a message of its own: a client may wait at that server.
+  // Send a new commit index immediately, because a client may be waiting on that follower.
   const { tellsCommits } = core.settings;
-  if (tellsCommits && Math.min(core.commitIndex, peer.matchIndex) > peer.commitTold)
+  if (tellsCommits && Math.min(core.commitIndex, peer.matchIndex) > peer.sentCommitIndex)
     sendHeartbeat(core, leadership, peer);
 }
 
-/** AppendEntries. Paper, 5.3; the next one may leave before this is answered (thesis, 10.2.2). */
+/** Sends AppendEntries (paper, 5.3), pipelined in the replicate state (thesis, 10.2.2). */
 function sendEntries(core: Core, leadership: Leadership, peer: Progress): void {
   const previousIndex = peer.nextIndex - 1;
   const entries = core.log.batch(peer.nextIndex, core.settings.appendBytesMax);
@@ -80,14 +80,14 @@ function totalBytes(entries: readonly Entry[]): number {
   return bytes;
 }
 
-/** An append without entries. Paper, 5.2. */
+/** Sends an append without entries (paper, 5.2). */
 export function sendHeartbeat(core: Core, leadership: Leadership, peer: Progress): void {
   sendAppend(core, leadership, peer, heartbeatPrevious(core, peer), NO_ENTRIES);
 }
 
-/** The entry that a heartbeat names as the one before; see 2 above. Everyone agrees on 0. */
+/** Returns the `previousIndex` for a heartbeat; see (2). Index 0 matches every log. */
 function heartbeatPrevious(core: Core, peer: Progress): LogIndex {
-  const isStalled = peer.state === 'replicate' && peer.window.count > 0 && !peer.moved;
+  const isStalled = peer.state === 'replicate' && peer.window.count > 0 && !peer.hasAdvanced;
   if (!isStalled && core.log.termAt(peer.matchIndex) !== undefined) return peer.matchIndex;
   const sent = peer.nextIndex - 1;
   return peer.state === 'replicate' && core.log.termAt(sent) !== undefined ? sent : 0;
@@ -100,8 +100,8 @@ function sendAppend(
   previousIndex: LogIndex,
   entries: readonly Entry[],
 ): void {
-  const told = Math.min(core.commitIndex, previousIndex + entries.length);
-  peer.commitTold = Math.max(peer.commitTold, told);
+  const adoptable = Math.min(core.commitIndex, previousIndex + entries.length);
+  peer.sentCommitIndex = Math.max(peer.sentCommitIndex, adoptable);
   core.send(peer.id, {
     type: 'append',
     term: core.term,
@@ -113,9 +113,9 @@ function sendAppend(
   });
 }
 
-/** Paper, 7. Nothing is sent as long as there is no snapshot that reaches into the log here. */
+/** Starts sending a snapshot (paper, 7), provided that the log continues from the newest one. */
 function startSnapshot(core: Core, leadership: Leadership, peer: Progress): void {
-  peer.waits = true;
+  peer.isPaused = true;
   const newest = core.snapshots.newest();
   if (newest === undefined || newest.index < core.log.startIndex) return;
   const { index, totalBytes } = newest;
@@ -123,11 +123,13 @@ function startSnapshot(core: Core, leadership: Leadership, peer: Progress): void
   if (term === undefined) return;
   const configuration = core.configurations.at(index);
   peer.becomeSnapshot({ index, term, configuration }, totalBytes);
-  tellProgress(core, peer);
+  traceProgress(core, peer);
   sendChunk(core, leadership, peer);
 }
 
-/** InstallSnapshot, one chunk. Paper, figure 13. When all were sent: is it installed? */
+/**
+ * Sends one chunk of InstallSnapshot (paper, figure 13), or an empty one to poll after the last.
+ */
 function sendChunk(core: Core, leadership: Leadership, peer: Progress): void {
   const { meta, totalBytes, offsetBytes } = peer.sending!;
   const bytes = readChunk(core, meta.index, offsetBytes, totalBytes);
@@ -148,7 +150,7 @@ function sendChunk(core: Core, leadership: Leadership, peer: Progress): void {
   core.send(peer.id, { type: 'snapshot', term, round, meta, offsetBytes, totalBytes, bytes });
 }
 
-/** Undefined: the snapshot was replaced by a newer one meanwhile. */
+/** Returns undefined if a newer snapshot has replaced this one. */
 function readChunk(
   core: Core,
   index: LogIndex,
@@ -165,8 +167,8 @@ function readChunk(
   }
 }
 
-/** What is known of a follower changed. */
-export function tellProgress(core: Core, peer: Progress): void {
+/** Traces a change in a follower's progress. */
+export function traceProgress(core: Core, peer: Progress): void {
   core.trace?.({
     type: 'raft.progress',
     peer: peer.id,

@@ -1,32 +1,31 @@
-// Log entries as bytes, the same in a message and in the log on disk.
+// The encoding of Raft log entries, which is the same in messages and in the log on disk.
 //
 //    0        8      9        13
 //    +--------+------+--------+------+
-//    | term   | kind | length | data |      as many as there are, one after the other
+//    | term   | kind | length | data |      repeated for each entry
 //    +--------+------+--------+------+
 //
-// An entry's index isn't in it: entries stand without a gap, and what holds them says where
-// the first one belongs.
+// The index is not stored with each entry, because entries are contiguous and the enclosing message
+// or record gives the first index.
 
 import { FerrisError } from '../base/errors.ts';
 import { layout, type Span, u8, u32, u64, viewOf } from '../base/layout.ts';
 import { decodeConfiguration, encodeConfiguration } from '../raft/configuration.ts';
 import type { Configuration, Entry, LogIndex, SnapshotMeta } from '../raft/message.ts';
-import { describeCommand } from '../teaching/raft-kv/commands.ts';
 import type { ByteReader, ByteWriter } from '../wire/byte-cursor.ts';
 
-/** What stands before the data of an entry. */
+/** The header of an entry, which precedes its data. */
 export const EntryHead = layout('log entry', {
-  term: u64('the term of the leader that made it', 'sequence'),
+  term: u64('term of the leader that created the entry', 'sequence'),
   kind: u8('1 no-op, 2 command, 3 configuration', 'type'),
-  length: u32('bytes of the data', 'length'),
+  length: u32('length of the data', 'length'),
 });
 
-/** What a snapshot stands for; its configuration follows. */
+/** The header of a snapshot mark, which identifies a snapshot. The configuration follows it. */
 export const SnapshotHead = layout('snapshot mark', {
-  index: u64('the last entry that the snapshot holds', 'sequence'),
+  index: u64('last index that the snapshot covers', 'sequence'),
   term: u64('the term of that entry', 'sequence'),
-  configurationBytes: u32('bytes of the configuration at that entry', 'length'),
+  configurationBytes: u32('length of the configuration at that index', 'length'),
 });
 
 const KINDS: readonly Entry['kind'][] = ['noop', 'command', 'configuration'];
@@ -40,13 +39,13 @@ export function writeEntries(writer: ByteWriter, entries: readonly Entry[]): voi
   }
 }
 
-/** Reads `count` entries; their data are views. @throws FERRIS_CORRUPTION */
+/** Reads `count` entries, with views into the input as their data. @throws FERRIS_CORRUPTION */
 export function readEntries(reader: ByteReader, firstIndex: LogIndex, count: number): Entry[] {
   const entries: Entry[] = [];
   for (let i = 0; i < count; i++) {
     const term = reader.u64();
     const kind = KINDS[reader.u8() - 1];
-    if (kind === undefined) throw new FerrisError('FERRIS_CORRUPTION', 'an entry of no known kind');
+    if (kind === undefined) throw new FerrisError('FERRIS_CORRUPTION', 'unknown log entry kind');
     entries.push({ index: firstIndex + i, term, kind, data: reader.raw(reader.u32()) });
   }
   return entries;
@@ -68,16 +67,21 @@ export function readSnapshotMeta(reader: ByteReader): SnapshotMeta {
   return { index, term, configuration };
 }
 
-/** Names the data of a command, which begin at `offset`: they are the service's own. */
+/** Describes a command that starts at `offset`. Each service has its own command format. */
 export type DescribeData = (data: Uint8Array, offset: number) => Span[];
 
-/** The entries from `offset` up to `end`, named, the first with this index. */
+/** Describes a command of an unknown service as one opaque span. */
+export const describeOpaqueCommand: DescribeData = (data, offset) => [
+  { name: 'command', kind: 'value', offset, size: data.length, doc: 'a command of the service' },
+];
+
+/** Describes the entries between `offset` and `end`, numbering them from `firstIndex`. */
 export function describeEntries(
   bytes: Uint8Array,
   offset: number,
   end: number,
   firstIndex: LogIndex,
-  describeOwn: DescribeData = describeCommand,
+  describeCommand: DescribeData,
 ): Span[] {
   const view = viewOf(bytes);
   const spans: Span[] = [];
@@ -90,7 +94,7 @@ export function describeEntries(
     const kind = view.getUint8(at + EntryHead.at.kind);
     const children = [
       ...EntryHead.spans(view, at),
-      ...describeData(kind, data, dataAt, describeOwn),
+      ...describeData(kind, data, dataAt, describeCommand),
     ];
     const doc = 'one entry of the replicated log';
     spans.push({
@@ -106,7 +110,7 @@ export function describeEntries(
   return spans;
 }
 
-/** A snapshot mark at `offset`, named; undefined when it doesn't fit before `end`. */
+/** Describes the snapshot mark at `offset`. Returns undefined if it extends beyond `end`. */
 export function describeSnapshotMeta(
   bytes: Uint8Array,
   offset: number,
@@ -119,11 +123,11 @@ export function describeSnapshotMeta(
   if (next > end) return undefined;
   const data = bytes.subarray(dataAt, next);
   const children = [...SnapshotHead.spans(view, offset), configurationSpan(data, dataAt)];
-  const doc = 'a snapshot stands for all entries up to its index';
+  const doc = 'a snapshot replaces all entries up to its index';
   return { name: 'snapshot', kind: 'header', offset, size: next - offset, doc, children };
 }
 
-/** `1,2,3`, and what else there is: `1,2,4 and 1,2,3, learners 5`. */
+/** Formats a configuration as `1,2,3`, or in full as `1,2,4 and 1,2,3, learners 5`. */
 export function showConfiguration({ voters, outgoing, learners }: Configuration): string {
   const joint = outgoing.length > 0 ? ` and ${outgoing}` : '';
   return `${voters}${joint}${learners.length > 0 ? `, learners ${learners}` : ''}`;
@@ -133,26 +137,31 @@ function describeData(
   kind: number,
   data: Uint8Array,
   offset: number,
-  describeOwn: DescribeData,
+  describeCommand: DescribeData,
 ): Span[] {
   if (data.length === 0) return [];
   const name = KINDS[kind - 1];
-  if (name === 'command') return describeOwn(data, offset);
+  if (name === 'command') return describeCommand(data, offset);
   if (name === 'configuration') return [configurationSpan(data, offset)];
-  return [{ name: 'data', kind: 'corrupt', offset, size: data.length, doc: 'of no known kind' }];
+  return [{ name: 'data', kind: 'corrupt', offset, size: data.length, doc: 'unknown entry kind' }];
 }
 
 function configurationSpan(data: Uint8Array, offset: number): Span {
   const span = { name: 'configuration', offset, size: data.length };
   try {
     const value = showConfiguration(decodeConfiguration(data));
-    return { ...span, kind: 'value', value, doc: 'who votes: a flag, then four lists of varints' };
+    return {
+      ...span,
+      kind: 'value',
+      value,
+      doc: 'the members: a flag, then four lists of varints',
+    };
   } catch (error) {
     if (!(error instanceof FerrisError)) throw error;
-    return { ...span, kind: 'corrupt', doc: 'no configuration' };
+    return { ...span, kind: 'corrupt', doc: 'malformed configuration' };
   }
 }
 
 function cutShort(offset: number, end: number): Span {
-  return { name: 'entry', kind: 'corrupt', offset, size: end - offset, doc: 'it is cut short' };
+  return { name: 'entry', kind: 'corrupt', offset, size: end - offset, doc: 'truncated' };
 }

@@ -1,12 +1,12 @@
-// What the files of a server are called.
+// The names of a replicated server's files.
 //
-//    000002.rft           the Raft log: term, vote and entries
-//    000120.snp           the snapshot up to entry 120
-//    g000003-000007.wal   a file of the state machine's third generation, if it keeps any
-//    000004.run           a client was started for the fourth time
+//     000002.rft           the Raft log: term, vote and entries
+//     000120.snp           the snapshot up to entry 120
+//     g000003-000007.wal   a file of generation 3 of the state machine, if it keeps files
+//     000004.run           marks the fourth start of a client
 //
-// Logs are numbered in the order in which they were begun; snapshots by their index, so
-// that every server has the same snapshot under the same name.
+// Logs are numbered in order of creation. Snapshots are numbered by index, so a snapshot has the
+// same name on every server.
 
 export type ServerFileKind = 'raft-log' | 'snapshot' | 'run';
 
@@ -16,7 +16,7 @@ export function serverFileName(kind: ServerFileKind, number: number): string {
   return `${String(number).padStart(6, '0')}.${EXTENSIONS[kind]}`;
 }
 
-/** The numbers of all files of a kind, ascending. */
+/** Returns the numbers of all files of a kind, in ascending order. */
 export function numbersOf(kind: ServerFileKind, names: readonly string[]): number[] {
   const ending = `.${EXTENSIONS[kind]}`;
   const numbers: number[] = [];
@@ -28,9 +28,10 @@ export function numbersOf(kind: ServerFileKind, names: readonly string[]): numbe
 }
 
 /**
- * What the records of a Raft log are sealed with in place of its plain number. The logs of the
- * state machine's store have the same numbers on the same disk, and after a power cut a block may
- * hold what lay there before: a record of the one would count in the other (decision 0002).
+ * Returns the number that seeds the checksums of a Raft log in place of its file number. The state
+ * machine's WALs use the same file numbers on the same disk, and after a power failure a block may
+ * expose its previous contents. A WAL record could then pass as a Raft record, or the reverse
+ * (decision 0002).
  */
 export function raftLogSeal(number: number): number {
   return RAFT_LOG_SEALS + number;
@@ -39,12 +40,12 @@ export function raftLogSeal(number: number): number {
 /** Far above the file numbers of any store. */
 const RAFT_LOG_SEALS = 0x5200_0000;
 
-/** What the names of a generation's files begin with. */
+/** Returns the prefix of a generation's file names. */
 export function generationPrefix(generation: number): string {
   return `g${String(generation).padStart(6, '0')}-`;
 }
 
-/** The generation that a file belongs to, and its name there; undefined for any other file. */
+/** Splits a file name into its generation and the rest. Returns undefined if it has no prefix. */
 export function inGeneration(name: string): { generation: number; name: string } | undefined {
   const [, digits, rest] = /^g(\d{6,16})-(.+)$/.exec(name) ?? [];
   return rest === undefined ? undefined : { generation: Number(digits), name: rest };

@@ -1,66 +1,64 @@
-// A server and its full disk: it stops, says nothing, and begins again until there is room.
+// Suspends a server when its disk is full, and restarts it periodically until space is available.
 //
-//     serving ──no room──> waiting ──a while──> serving, from its disk ──no room──> waiting ...
+//     serving ──disk full──> suspended ──retry delay──> recover from disk ──> serving
 //
-// 1. A step that met a full disk has sent nothing: what it was about to say may rest on what was
-//    not written.
-// 2. Of a step that broke off in the middle, memory and disk tell two stories. So memory is
-//    forgotten, as in a crash of the process, and the disk is read again: whatever can be found
-//    there after any crash is sound (raft-storage.ts).
-// 3. While it waits it hears nothing. The others take it for a server that is down: if it led,
-//    they elect another one, and nothing is acknowledged that is not on a majority's disks.
-// 4. Reading the disk again needs no room. A server that still finds none with its first record
-//    waits once more.
+// 1. The failed step sends no messages, because they may depend on unwritten data.
+// 2. A partial step can leave memory and disk inconsistent. The server therefore discards its
+//    in-memory state and runs normal crash recovery (see raft-storage.ts).
+// 3. A suspended server drops incoming messages, so its peers treat it as down and elect a new
+//    leader if necessary. Writes are still acknowledged only once durable on a majority.
+// 4. Recovery needs no free space. If the first write after it also fails, the server is suspended
+//    again.
 //
-// A disk that fails a sync is another matter: nobody knows what is on it, and the server stays down.
+// A failed fsync is not retried: the state of the disk is unknown, so the server stays down.
 
 import { isFerrisError } from '../base/errors.ts';
 import type { NodeEffects, NodeInput, RunningProgram } from '../env/program.ts';
 import type { WorldTrace } from '../trace/events.ts';
 
-/** A program that can be stopped from within. */
+/** A program that its wrapper can stop. */
 export interface Stoppable extends RunningProgram {
-  /** Lets go of its files; what is under way is not finished. */
+  /** Closes the program's files without finishing pending work. */
   close(): void;
 }
 
 const NOTHING: NodeEffects['send'] = [];
 const START: NodeInput = { type: 'start' };
 
-/** Runs the server that `begin` makes, and another one from the same disk when that had no room. */
-export class FullDisk<P extends Stoppable> implements RunningProgram {
-  /** The one that runs now; undefined while it waits. */
+/** Runs the server that `create` returns, and recreates it from its disk after FERRIS_NO_SPACE. */
+export class RestartingServer<P extends Stoppable> implements RunningProgram {
+  /** The running server, or undefined while suspended. */
   protected server: P | undefined;
-  readonly #begin: () => P;
+  readonly #create: () => P;
   readonly #pauseTicks: number;
   readonly #trace: WorldTrace | undefined;
-  #againTicks = 0;
+  #retryAtTicks = 0;
 
-  /** @param pauseTicks how long it waits before it looks for room again */
-  constructor(begin: () => P, pauseTicks: number, trace: WorldTrace | undefined) {
-    this.#begin = begin;
+  /** @param pauseTicks the delay before each restart */
+  constructor(create: () => P, pauseTicks: number, trace: WorldTrace | undefined) {
+    this.#create = create;
     this.#pauseTicks = pauseTicks;
     this.#trace = trace;
-    this.server = begin();
+    this.server = create();
   }
 
   step(nowTicks: number, input: NodeInput): NodeEffects {
-    if (this.server !== undefined) return this.#try(this.server, nowTicks, input);
-    if (nowTicks < this.#againTicks) return { send: NOTHING, wakeAtTicks: this.#againTicks };
-    this.server = this.#begin();
-    return this.#try(this.server, nowTicks, START);
+    if (this.server !== undefined) return this.#stepOrSuspend(this.server, nowTicks, input);
+    if (nowTicks < this.#retryAtTicks) return { send: NOTHING, wakeAtTicks: this.#retryAtTicks };
+    this.server = this.#create();
+    return this.#stepOrSuspend(this.server, nowTicks, START);
   }
 
-  #try(server: P, nowTicks: number, input: NodeInput): NodeEffects {
+  #stepOrSuspend(server: P, nowTicks: number, input: NodeInput): NodeEffects {
     try {
       return server.step(nowTicks, input);
     } catch (error) {
       if (!isFerrisError(error, 'FERRIS_NO_SPACE')) throw error;
       server.close();
       this.server = undefined;
-      this.#againTicks = nowTicks + this.#pauseTicks;
+      this.#retryAtTicks = nowTicks + this.#pauseTicks;
       this.#trace?.({ type: 'replica.full', pauseTicks: this.#pauseTicks });
-      return { send: NOTHING, wakeAtTicks: this.#againTicks };
+      return { send: NOTHING, wakeAtTicks: this.#retryAtTicks };
     }
   }
 }

@@ -1,22 +1,22 @@
-// The bodies of Raft's messages: for each a layout table of its fixed part, and beside it
-// the code that writes and reads it. Most are fixed; three end in something of any length:
+// The wire format of Raft messages. Each message has a layout for its fixed-size part, and
+// functions that write and read it. Three messages end with a variable-length part:
 //
 //    append       | fixed part | entries              (entry-codec.ts)
 //    snapshot     | fixed part | mark | bytes of the snapshot
 //    propose      | fixed part | a command
 //
-// The tables name the bytes for people and for hex views; messages themselves are written
-// and read field by field, because a simulation does it a hundred thousand times a second.
-// tests/unit/cluster/codec.test.ts holds the two together.
+// The layouts serve only as documentation and for hex views. Messages are written and read field by
+// field, because a simulation handles 100,000 of them per second. tests/unit/cluster/codec.test.ts
+// checks that the two agree.
 
 import { layout, type Span, u8, u32, u64 } from '../base/layout.ts';
 import type { Message } from '../raft/message.ts';
-import { describeCommand } from '../teaching/raft-kv/commands.ts';
 import type { ByteReader } from '../wire/byte-cursor.ts';
 import type { Bodies } from '../wire/message-codec.ts';
 import {
   type DescribeData,
   describeEntries,
+  describeOpaqueCommand,
   describeSnapshotMeta,
   readEntries,
   readSnapshotMeta,
@@ -25,64 +25,65 @@ import {
 } from './entry-codec.ts';
 
 const term = u64('the term of the sender', 'sequence');
-const round = u64('counts the heartbeat rounds of this leader', 'sequence');
+const round = u64('heartbeat round of the leader', 'sequence');
 const lastIndex = u64("index of the last entry in the sender's log", 'sequence');
 const lastTerm = u64('term of that entry', 'sequence');
 const granted = u8('1: yes', 'type');
-const context = u64('which read this is about', 'sequence');
+const context = u64('identifies the read', 'sequence');
 
 const PreVoteBody = layout('pre-vote', { term, lastIndex, lastTerm });
 const VoteBody = layout('vote', {
   term,
   lastIndex,
   lastTerm,
-  transfer: u8('1: the old leader asked for this election', 'type'),
+  transfer: u8('1: the leader requested this election', 'type'),
 });
 const VoteReplyBody = layout('vote reply', { term, granted });
 export const AppendBody = layout('append', {
   term,
-  previousIndex: u64('index of the entry before the first one here', 'sequence'),
+  previousIndex: u64('index of the entry preceding these entries', 'sequence'),
   previousTerm: u64('term of that entry', 'sequence'),
-  commitIndex: u64('everything up to here is committed', 'sequence'),
+  commitIndex: u64('commit index of the leader', 'sequence'),
   round,
-  count: u32('how many entries follow; 0: a heartbeat', 'length'),
+  count: u32('number of entries; 0 for a heartbeat', 'length'),
 });
 export const AppendReplyBody = layout('append reply', {
   term,
   round,
-  index: u64('the logs agree up to here; or the previous index that was refused', 'sequence'),
-  conflictTerm: u64('refused: the term found there', 'sequence'),
-  conflictIndex: u64('refused: try from here', 'sequence'),
-  rejected: u8('1: refused', 'type'),
+  index: u64('last matching index, or the previous index that was rejected', 'sequence'),
+  conflictTerm: u64('if rejected: the term before conflictIndex', 'sequence'),
+  conflictIndex: u64('if rejected: the next index to try', 'sequence'),
+  rejected: u8('1: rejected', 'type'),
 });
 const SnapshotBody = layout('snapshot chunk', {
   term,
   round,
-  offsetBytes: u64('where in the snapshot these bytes belong', 'offset'),
-  totalBytes: u64('bytes of the whole snapshot', 'length'),
+  offsetBytes: u64('offset of this chunk in the snapshot', 'offset'),
+  totalBytes: u64('size of the whole snapshot', 'length'),
 });
 const SnapshotReplyBody = layout('snapshot reply', {
   term,
   round,
-  index: u64('the snapshot that this is about', 'sequence'),
-  offsetBytes: u64('the next byte wanted', 'offset'),
-  installed: u8('1: it is installed and durable', 'type'),
+  index: u64('index of the snapshot', 'sequence'),
+  offsetBytes: u64('next expected offset', 'offset'),
+  installed: u8('1: installed and durable', 'type'),
 });
 const TermBody = layout('term', { term });
-const AmnesiaBody = layout('amnesia', {
+const LogLossBody = layout('amnesia', {
   term,
-  index: u64('the entry that was acknowledged, and is refused now', 'sequence'),
+  index: u64('index that was acknowledged and later rejected', 'sequence'),
   entryTerm: u64('its term', 'sequence'),
 });
 const ReadIndexBody = layout('read index', { term, context });
 const ReadIndexReplyBody = layout('read index reply', {
   term,
   context,
-  index: u64('answer once this is applied; 0: refused', 'sequence'),
+  index: u64('index to apply before reading; 0: rejected', 'sequence'),
 });
 
 const flag = (reader: ByteReader): boolean => reader.u8() === 1;
 
+/** A service overrides `describeRest` of `append` and `propose` to describe its own commands. */
 export const RAFT_BODIES: Bodies<Message> = {
   'pre-vote': {
     kind: 1,
@@ -142,14 +143,15 @@ export const RAFT_BODIES: Bodies<Message> = {
       writeEntries(w, m.entries);
     },
     read(r) {
-      const head = { term: r.u64(), previousIndex: r.u64(), previousTerm: r.u64() };
-      const { term, previousIndex, previousTerm } = head;
+      const term = r.u64();
+      const previousIndex = r.u64();
+      const previousTerm = r.u64();
       const commitIndex = r.u64();
       const round = r.u64();
       const entries = readEntries(r, previousIndex + 1, r.u32());
       return { type: 'append', term, previousIndex, previousTerm, commitIndex, round, entries };
     },
-    describeRest: (bytes, offset) => describeAppended(bytes, offset),
+    describeRest: (bytes, offset) => describeAppended(bytes, offset, describeOpaqueCommand),
   },
   'append-reply': {
     kind: 6,
@@ -214,7 +216,7 @@ export const RAFT_BODIES: Bodies<Message> = {
   },
   amnesia: {
     kind: 13,
-    fixed: AmnesiaBody,
+    fixed: LogLossBody,
     write(w, m) {
       w.u64(m.term);
       w.u64(m.index);
@@ -236,7 +238,7 @@ export const RAFT_BODIES: Bodies<Message> = {
       w.raw(m.data);
     },
     read: (r) => ({ type: 'propose', term: r.u64(), data: r.rest() }),
-    describeRest: (bytes, offset) => describeCommand(bytes.subarray(offset), offset),
+    describeRest: (bytes, offset) => describeOpaqueCommand(bytes.subarray(offset), offset),
   },
   'read-index': {
     kind: 11,
@@ -264,15 +266,15 @@ export const RAFT_BODIES: Bodies<Message> = {
   },
 };
 
-/** The entries of an `append`, which begin at `offset`. */
+/** Describes the entries of an `append`, which start at `offset`. */
 export function describeAppended(
   bytes: Uint8Array,
   offset: number,
-  describeOwn?: DescribeData,
+  describeCommand: DescribeData,
 ): Span[] {
   const view = new DataView(bytes.buffer, bytes.byteOffset + offset - AppendBody.size);
   const { previousIndex } = AppendBody.read(view, 0);
-  return describeEntries(bytes, offset, bytes.length, previousIndex + 1, describeOwn);
+  return describeEntries(bytes, offset, bytes.length, previousIndex + 1, describeCommand);
 }
 
 function describeChunk(bytes: Uint8Array, offset: number): Span[] {
@@ -280,6 +282,6 @@ function describeChunk(bytes: Uint8Array, offset: number): Span[] {
   const at = mark === undefined ? offset : offset + mark.size;
   const size = bytes.length - at;
   const kind = mark === undefined ? 'corrupt' : 'value';
-  const rest: Span = { name: 'bytes', kind, offset: at, size, doc: 'a piece of the snapshot' };
+  const rest: Span = { name: 'bytes', kind, offset: at, size, doc: 'a chunk of the snapshot' };
   return [...(mark === undefined ? [] : [mark]), ...(size > 0 ? [rest] : [])];
 }

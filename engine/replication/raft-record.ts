@@ -1,4 +1,4 @@
-// A record of the Raft log: what one request to persist changes, as one unit.
+// The record format of the Raft log on disk. Each record holds one persist request.
 //
 //    0       1            5        13      17            25           33
 //    +-------+------------+--------+-------+-------------+------------+-------+
@@ -6,11 +6,11 @@
 //    +-------+------------+--------+-------+-------------+------------+-------+
 //    | snapshot mark, if there is one | entries ...
 //
-// 1. A term and its vote are never apart, and neither are a snapshot mark and the cut that
-//    comes with it: half of a record is no record.
-// 2. Records are applied in this order: cut off, forget what the snapshot stands for, append.
-//    A file begins with a *whole* record, which stands for everything before it.
-// 3. Entries stand without a gap, after the snapshot.
+// 1. A record is atomic, so a term is never separated from its vote, nor a snapshot mark from the
+//    truncation that accompanies it.
+// 2. The parts of a record are applied in this order: truncate, discard the entries that the
+//    snapshot covers, append. A file starts with a full record, which replaces all earlier state.
+// 3. Entries are contiguous and follow the snapshot.
 
 import { assert } from '../base/assert.ts';
 import { copyOf } from '../base/bytes.ts';
@@ -31,20 +31,20 @@ import {
 } from './entry-codec.ts';
 
 export const RaftRecord = layout('raft record', {
-  flags: u8('1: stands for all before it; 2: cuts off; 4: has a snapshot mark', 'type'),
-  generation: u32("which of the state machine's generations counts"),
-  term: u64('the newest term that this server knows', 'sequence'),
-  vote: u32('who got its vote in that term; 0: nobody'),
-  truncateAfter: u64('entries after this one are cut off, if the flag says so', 'sequence'),
+  flags: u8('1: full record; 2: truncates; 4: has a snapshot mark', 'type'),
+  generation: u32("the state machine's current generation"),
+  term: u64('the current term', 'sequence'),
+  vote: u32('the candidate voted for in that term; 0: none'),
+  truncateAfter: u64('with flag 2: entries after this index are removed', 'sequence'),
   firstIndex: u64('index of the first entry below', 'sequence'),
-  count: u32('how many entries follow', 'length'),
+  count: u32('number of entries', 'length'),
 });
 
-const WHOLE = 1;
+const FULL = 1;
 const TRUNCATES = 2;
-const MARKS = 4;
+const HAS_SNAPSHOT = 4;
 
-/** What one record says. */
+/** The contents of one record. */
 export interface RaftChange {
   readonly isWhole: boolean;
   readonly generation: number;
@@ -55,13 +55,13 @@ export interface RaftChange {
   readonly entries: readonly Entry[];
 }
 
-/** Writes the bytes of a record. */
+/** Encodes a record. */
 export function writeChange(writer: ByteWriter, change: RaftChange): void {
   const { truncateAfter, snapshot, entries } = change;
   const flags =
-    (change.isWhole ? WHOLE : 0) |
+    (change.isWhole ? FULL : 0) |
     (truncateAfter === undefined ? 0 : TRUNCATES) |
-    (snapshot === undefined ? 0 : MARKS);
+    (snapshot === undefined ? 0 : HAS_SNAPSHOT);
   writer.u8(flags);
   writer.u32(change.generation);
   writer.u64(change.term);
@@ -73,49 +73,53 @@ export function writeChange(writer: ByteWriter, change: RaftChange): void {
   writeEntries(writer, entries);
 }
 
-/** Reads a record; data of entries are copied. @throws FERRIS_CORRUPTION */
+/** Decodes a record, copying the data of its entries. @throws FERRIS_CORRUPTION */
 export function readChange(payload: Uint8Array): RaftChange {
   const reader = new ByteReader(copyOf(payload));
   const flags = reader.u8();
-  const head = { generation: reader.u32(), term: reader.u64(), vote: reader.u32() };
+  const generation = reader.u32();
+  const term = reader.u64();
+  const vote = reader.u32();
   const truncateAfter = reader.u64();
   const firstIndex = reader.u64();
   const count = reader.u32();
-  const snapshot = (flags & MARKS) === 0 ? undefined : readSnapshotMeta(reader);
+  const snapshot = (flags & HAS_SNAPSHOT) === 0 ? undefined : readSnapshotMeta(reader);
   const entries = readEntries(reader, firstIndex, count);
   reader.finish();
   return {
-    isWhole: (flags & WHOLE) !== 0,
-    ...head,
+    isWhole: (flags & FULL) !== 0,
+    generation,
+    term,
+    vote,
     truncateAfter: (flags & TRUNCATES) === 0 ? undefined : truncateAfter,
     snapshot,
     entries,
   };
 }
 
-/** The bytes of a record, named; `offset` is where they begin in the file. An empty one has none. */
+/** Describes a record that starts at `offset` in its file. An empty record has no spans. */
 export function describeChange(
   payload: Uint8Array,
   offset: number,
-  describeOwn?: DescribeData,
+  describeCommand: DescribeData,
 ): Span[] {
   if (payload.length === 0) return [];
-  if (payload.length < RaftRecord.size) throw damaged('a record is too short');
+  if (payload.length < RaftRecord.size) throw damaged('record is too short');
   const view = viewOf(payload);
   const { flags, firstIndex } = RaftRecord.read(view, 0);
   const spans = RaftRecord.spans(view, 0);
   let at = RaftRecord.size;
-  if ((flags & MARKS) !== 0) {
+  if ((flags & HAS_SNAPSHOT) !== 0) {
     const mark = describeSnapshotMeta(payload, at, payload.length);
-    if (mark === undefined) throw damaged('a snapshot mark is cut short');
+    if (mark === undefined) throw damaged('snapshot mark is truncated');
     spans.push(mark);
     at += mark.size;
   }
-  spans.push(...describeEntries(payload, at, payload.length, firstIndex, describeOwn));
-  return spans.map((span) => moved(span, offset));
+  spans.push(...describeEntries(payload, at, payload.length, firstIndex, describeCommand));
+  return spans.map((span) => shifted(span, offset));
 }
 
-/** What all records of a log together say: the state that a server comes back with. */
+/** The result of applying all records of a log: the state that a restarted server recovers. */
 export class RaftImage {
   term: Term = 0;
   vote: NodeId = 0;
@@ -131,7 +135,7 @@ export class RaftImage {
     return this.#entries.at(-1)?.index ?? this.snapshot?.index ?? 0;
   }
 
-  /** @throws FERRIS_CORRUPTION when the record can't follow what was before it */
+  /** @throws FERRIS_CORRUPTION if the record is inconsistent with the earlier records */
   apply(change: RaftChange): void {
     const { term, vote, generation, truncateAfter, snapshot, entries } = change;
     if (change.isWhole) this.#clear();
@@ -144,14 +148,13 @@ export class RaftImage {
     this.#append(entries);
   }
 
-  /** A record that stands for all of this. */
+  /** Returns a full record of the current state. */
   whole(): RaftChange {
     const { generation, term, vote, snapshot, entries } = this;
-    const head = { isWhole: true, generation, term, vote };
-    return { ...head, truncateAfter: undefined, snapshot, entries };
+    return { isWhole: true, generation, term, vote, truncateAfter: undefined, snapshot, entries };
   }
 
-  /** A record for a request. */
+  /** Returns the record for a persist request. */
   change(request: PersistRequest): RaftChange {
     const { generation } = this;
     const { term, vote, truncateAfter, snapshot, entries } = request;
@@ -168,13 +171,13 @@ export class RaftImage {
     this.#entries.length = Math.max(0, Math.min(this.#entries.length, keep));
   }
 
-  /** Paper, 7: what follows the snapshot's last entry stays if that entry is the log's own. */
+  /** Keeps the entries after a snapshot only if the log contains its last entry (paper, 7). */
   #compact(snapshot: SnapshotMeta): void {
     const { index, term } = snapshot;
     const first = this.lastIndex - this.#entries.length + 1;
-    const isOurs = this.#entries[index - first]?.term === term;
-    const isWhereItBegins = this.snapshot?.index === index && this.snapshot.term === term;
-    if (!isWhereItBegins) this.#entries = isOurs ? this.#entries.slice(index - first + 1) : [];
+    const hasLastEntry = this.#entries[index - first]?.term === term;
+    const isCurrent = this.snapshot?.index === index && this.snapshot.term === term;
+    if (!isCurrent) this.#entries = hasLastEntry ? this.#entries.slice(index - first + 1) : [];
     this.snapshot = snapshot;
   }
 
@@ -184,17 +187,17 @@ export class RaftImage {
     if (first.index !== this.lastIndex + 1)
       throw damaged(`entry ${first.index} follows entry ${this.lastIndex}`);
     for (const entry of entries) this.#entries.push(entry);
-    assert(this.lastIndex === entries.at(-1)?.index, 'entries stand without a gap');
+    assert(this.lastIndex === entries.at(-1)?.index, 'entries are not contiguous');
   }
 }
 
-function moved(span: Span, by: number): Span {
+function shifted(span: Span, by: number): Span {
   const { children } = span;
   const offset = span.offset + by;
   if (children === undefined) return { ...span, offset };
-  return { ...span, offset, children: children.map((child) => moved(child, by)) };
+  return { ...span, offset, children: children.map((child) => shifted(child, by)) };
 }
 
 function damaged(what: string): FerrisError {
-  return new FerrisError('FERRIS_CORRUPTION', `the Raft log makes no sense: ${what}`);
+  return new FerrisError('FERRIS_CORRUPTION', `invalid Raft log: ${what}`);
 }

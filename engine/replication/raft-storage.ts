@@ -1,36 +1,36 @@
-// The Raft log on disk: term, vote, entries and snapshot marks, in the frames of the
-// write-ahead log (decision 0002).
+// The Raft log on disk. It stores the term, vote, entries and snapshot marks in the frame format of
+// the write-ahead log (decision 0002).
 //
-//     000001.rft                          000002.rft
-//     whole | change | change | change    whole | change | ...
-//                                ^        ^
-//                the log was compacted ---+  stands for all that is before it
+//     000001.rft                         000002.rft
+//     full | change | change | change    full | change | ...
+//                               ^        ^
+//               the log was compacted ---+  replaces all earlier records
 //
-// 1. Each request of the consensus core is one record; a crash leaves it whole or not at all.
-// 2. A file begins with a record that stands for everything: one file is enough to recover.
-//    A new one is begun when a snapshot makes most of the old one needless, and after each
-//    start (files only grow, and the last one may end in debris). The old one is deleted
-//    when the new one is durable up to its first record.
-// 3. What comes back after a crash is a prefix of the requests that holds every one that was
-//    reported durable. A torn tail is cut off; anything else is corruption, and the server
-//    must not start: it may have forgotten a vote.
-// 4. What was read is made durable before the server acts on it (`ready`): the process that
-//    wrote it may have ended before its sync.
-// 5. One sync is under way at a time; what is appended meanwhile waits for the next (group
-//    commit). On a disk that is durable at once every append is.
+// 1. Each persist request of the Raft core is one record, which a crash keeps or loses atomically.
+// 2. Each file starts with a full record, so recovery needs only one file. A new file is started
+//    when a snapshot makes most of the old one obsolete, and after every restart (files are
+//    append-only, and the last one may have a torn tail). The old file is deleted once the first
+//    record of the new one is durable.
+// 3. Recovery yields a prefix of the requests that includes every request reported as durable. A
+//    torn tail is discarded. Any other damage is corruption, and the server must not start, because
+//    it may have lost a vote.
+// 4. Recovered data is synced before the server acts on it (`ready`), because the previous process
+//    may have exited before its last sync.
+// 5. Only one sync is in flight at a time, and records appended during it wait for the next (group
+//    commit). On a disk whose syncs complete immediately, no record has to wait.
+// 6. When all records are durable, an empty record is appended. Like every record, it states how
+//    much of the file was durable before it, which distinguishes damage to the last real record
+//    from a torn tail:
 //
-// 6. When all records are durable, an empty one goes behind them. Like every record it says how
-//    much was durable before it, so damage to the last real one is told from a torn tail:
+//        term 4, vote 2 | #### entry 70 #### | empty: all earlier bytes durable  -> corruption
+//        term 4, vote 2 | #### entry 70 #### |                                   -> torn tail
 //
-//        term 4, vote 2 | #### entry 70 #### | empty: all before me was durable  -> corruption
-//        term 4, vote 2 | #### entry 70 #### |                                   -> a torn tail
-//
-//    It costs no sync, so a power cut in the moment after a sync may take it, and rot of the last
-//    record is a torn tail then. Waiting for a second sync would double the price of every vote and
-//    every entry. etcd guesses here: a damaged last record is torn if a sector of it is all zeros.
-//    (Alagappan et al., "Protocol-Aware Recovery for Consensus-Based Storage", FAST 2018, keep a
-//    second copy of each entry's identity apart, and repair entries from other servers; here the
-//    server has to be removed, and a new one added.)
+//    The empty record is not synced, because a second sync would double the cost of every vote and
+//    entry. A power failure just after a sync can therefore lose it, and damage to the last record
+//    then looks like a torn tail. etcd uses a heuristic instead: a damaged last record is torn if
+//    one of its sectors is all zeros. (Alagappan et al., "Protocol-Aware Recovery for
+//    Consensus-Based Storage", FAST 2018, store each entry's identifier separately and repair
+//    entries from other servers. Here the server must be replaced.)
 
 import { EMPTY_BYTES } from '../base/bytes.ts';
 import { FerrisError, isFerrisError } from '../base/errors.ts';
@@ -41,7 +41,7 @@ import { Durability } from '../lsm/durability.ts';
 import { readLog, type SingleLog } from '../lsm/wal/replay.ts';
 import { LogWriter } from '../lsm/wal/writer.ts';
 import type { PersistRequest } from '../raft/effects.ts';
-import { ADD_ANEW } from '../raft/log-loss.ts';
+import { REPLACE_SERVER_ADVICE } from '../raft/log-loss.ts';
 import { ByteWriter } from '../wire/byte-cursor.ts';
 import { numbersOf, raftLogSeal, serverFileName } from './file-names.ts';
 import { type RaftChange, RaftImage, readChange, writeChange } from './raft-record.ts';
@@ -50,37 +50,37 @@ export const RAFT_FORMAT: FileFormat = {
   magic: 'FDB_RFT\0',
   version: 1,
   noun: 'a Raft log',
-  links: ['zero: the first record stands for all files before this one', 'zero'],
+  links: ['zero: the first record replaces all earlier files', 'zero'],
 };
 
-/** A log of this size is followed by a new one at the next snapshot. */
+/** A log of at least this size is rotated at the next snapshot. */
 const ROTATE_BYTES = 1 << 14;
 
 export class RaftStorage {
-  /** What the records say so far. */
+  /** The state that the records appended so far describe. */
   readonly image: RaftImage;
   readonly #files: Files;
   readonly #durability = new Durability(0);
   #scratch = new ByteWriter();
   readonly #oldNames: string[] = [];
-  /** What was recovered, until it is durable. */
+  /** The recovered file, held open until it is durable. */
   readonly #recovered: File | undefined;
   #isReady = true;
   #writer: LogWriter | undefined;
   #number: number;
   #tickets = 0;
-  /** Old files may go when this ticket is durable. */
+  /** The ticket that must be durable before the old files are deleted. */
   #deleteAt = 0;
-  /** Requests that aren't durable yet, oldest first. */
+  /** The requests that are not durable yet, oldest first. */
   readonly #requests: { readonly ticket: number; readonly sequence: number }[] = [];
   #persisted = 0;
-  /** Of the last record that a sync was asked for, and of the last that has an empty one behind it. */
+  /** The last record whose sync was requested, and the last followed by an empty record. */
   #syncedTicket = 0;
-  #vouchedTicket = 0;
+  #confirmedTicket = 0;
 
   /**
-   * Reads what an earlier run has left, and asks that it be durable; see `ready`.
-   * @throws FERRIS_CORRUPTION when it can't be trusted; FERRIS_IO, FERRIS_UNSUPPORTED
+   * Recovers the log and starts syncing it; see `ready`.
+   * @throws FERRIS_CORRUPTION if the log is damaged; FERRIS_IO, FERRIS_UNSUPPORTED
    */
   static open(files: Files): RaftStorage {
     return new RaftStorage(files);
@@ -94,7 +94,7 @@ export class RaftStorage {
     this.image = image;
     for (const number of numbers) this.#oldNames.push(serverFileName('raft-log', number));
     if (numbers.length === 0) return;
-    // Debris too must stay as long as no newer file stands for it: see `recover`.
+    // Even an unusable file must survive until a newer one replaces it; see `recover`.
     syncNames(files);
     this.#isReady = false;
     if (name === undefined) return;
@@ -102,7 +102,7 @@ export class RaftStorage {
     syncFile(this.#recovered);
   }
 
-  /** True when all that was recovered is durable. */
+  /** True once everything recovered is durable. */
   get ready(): boolean {
     if (this.#isReady) return true;
     const file = this.#recovered;
@@ -113,35 +113,42 @@ export class RaftStorage {
     return true;
   }
 
-  /** Stands for everything appended so far; compare with `durableTicket`. */
+  /** The number of the last record appended, for comparison with `durableTicket`. */
   get ticket(): number {
     return this.#tickets;
   }
 
-  /** Records up to this ticket survive a power cut. */
+  /** The number of the last record that would survive a power failure. */
   get durableTicket(): number {
     return this.#durability.durableSequence;
   }
 
-  /** The newest request that is durable, with all before it. */
+  /** The sequence number up to which all persist requests are durable. */
   get persistedSequence(): number {
     return this.#persisted;
   }
 
-  /** Appends a request; `sync` asks for its durability. @throws FERRIS_NO_SPACE, FERRIS_IO */
+  /** Appends a request. Call `sync` to make it durable. @throws FERRIS_NO_SPACE, FERRIS_IO */
   persist(request: PersistRequest): void {
     this.#append(this.image.change(request));
     this.#requests.push({ ticket: this.#tickets, sequence: request.sequence });
   }
 
-  /** From now on this generation of the state machine counts; errors are those of `persist`. */
+  /** Records the state machine's current generation. Throws the same errors as `persist`. */
   switchGeneration(generation: number): void {
     const { term, vote } = this.image;
-    const nothing = { truncateAfter: undefined, snapshot: undefined, entries: [] };
-    this.#append({ isWhole: false, generation, term, vote, ...nothing });
+    this.#append({
+      isWhole: false,
+      generation,
+      term,
+      vote,
+      truncateAfter: undefined,
+      snapshot: undefined,
+      entries: [],
+    });
   }
 
-  /** Asks that all records become durable, unless a sync is under way. @throws FERRIS_IO */
+  /** Starts a sync of all records, unless one is in flight. @throws FERRIS_IO */
   sync(): void {
     const writer = this.#writer;
     if (writer === undefined || this.#syncedTicket === this.#tickets) return;
@@ -149,21 +156,21 @@ export class RaftStorage {
     this.#sync(writer);
   }
 
-  /** Looks at the watermarks again; true if a request has become durable. @throws FERRIS_IO */
+  /** Checks for completed syncs. Returns true if a request became durable. @throws FERRIS_IO */
   advance(): boolean {
-    // Most steps find that all is durable, and was told.
-    if (this.#vouchedTicket === this.#tickets) return false;
+    // Fast path: everything is durable and has already been reported.
+    if (this.#confirmedTicket === this.#tickets) return false;
     const durable = this.#durability.advance();
     if (this.#deleteAt > 0 && durable >= this.#deleteAt) this.#deleteOld();
     const before = this.#persisted;
     while (this.#requests.length > 0 && (this.#requests[0]?.ticket as number) <= durable)
       this.#persisted = this.#requests.shift()?.sequence as number;
-    if (durable === this.#tickets && this.#vouchedTicket < durable) this.#vouch();
+    if (durable === this.#tickets && this.#confirmedTicket < durable) this.#confirmDurable();
     this.sync();
     return this.#persisted > before;
   }
 
-  /** Lets go of its files; what isn't durable yet may become so, or not. */
+  /** Closes the files. Unsynced records may or may not become durable. */
   close(): void {
     this.#recovered?.close();
     this.#writer?.close();
@@ -172,9 +179,9 @@ export class RaftStorage {
   #append(change: RaftChange): void {
     this.image.apply(change);
     const writer = this.#writer;
-    // Not before the file that is written now is sure to be there: a crash may keep any of two.
+    // Rotate only once the current file is durable, because a crash could keep either of two.
     const mayRotate = this.#deleteAt === 0 && change.snapshot !== undefined;
-    if (writer === undefined || (mayRotate && writer.size >= ROTATE_BYTES)) this.#begin();
+    if (writer === undefined || (mayRotate && writer.size >= ROTATE_BYTES)) this.#startFile();
     else this.#write(writer, change);
   }
 
@@ -185,8 +192,8 @@ export class RaftStorage {
     this.#durability.wrote(writer, endBytes, ++this.#tickets, writer.syncRequestedBytes);
   }
 
-  /** Begins a file with all there is. */
-  #begin(): void {
+  /** Starts a new file with a full record. */
+  #startFile(): void {
     const old = this.#writer;
     old?.sync();
     const fileName = serverFileName('raft-log', ++this.#number);
@@ -207,11 +214,11 @@ export class RaftStorage {
     this.#syncedTicket = this.#tickets;
   }
 
-  /** See (6). Where there is no room for it, it is tried again at the next look. */
-  #vouch(): void {
+  /** Appends the empty record of (6). If the disk is full, the next `advance` retries. */
+  #confirmDurable(): void {
     try {
       this.#writer?.append(EMPTY_BYTES);
-      this.#vouchedTicket = this.#tickets;
+      this.#confirmedTicket = this.#tickets;
     } catch (error) {
       if (!isFerrisError(error, 'FERRIS_NO_SPACE')) throw error;
     }
@@ -223,17 +230,17 @@ export class RaftStorage {
   }
 }
 
-/** What the newest file that can be used says, and which one that is; none of them: all is new. */
+/** Replays the newest usable file. If there is none, returns the state of a new server. */
 function recover(files: Files, numbers: readonly number[]): { image: RaftImage; name?: string } {
   for (const number of numbers.toReversed()) {
     const name = serverFileName('raft-log', number);
     const image = new RaftImage();
     const log = replay(files, name, number, image);
-    if (log.bad?.vouched === true) throw refused(name, log);
+    if (log.bad?.vouched === true) throw corruptionError(name, log);
     if (log.records > 0) return { image, name };
-    // It was begun when the power went. What it was to stand for is in the one before it, which
-    // is deleted only when this one is durable. Before the first there is nothing.
-    if (number > 1 && number === numbers[0]) throw refused(name, log);
+    // The power failed while this file was being created. The previous file has the same state, and
+    // is deleted only once this one is durable. Only file 1 has no predecessor.
+    if (number > 1 && number === numbers[0]) throw corruptionError(name, log);
   }
   return { image: new RaftImage() };
 }
@@ -245,15 +252,18 @@ function replay(files: Files, fileName: string, number: number, image: RaftImage
     if (payload.length === 0) return;
     const change = readChange(payload);
     if (change.isWhole !== isFirst)
-      throw new FerrisError('FERRIS_CORRUPTION', 'a Raft log begins with one whole record');
+      throw new FerrisError(
+        'FERRIS_CORRUPTION',
+        'a Raft log must have exactly one full record, at its start',
+      );
     isFirst = false;
     image.apply(change);
   });
 }
 
-function refused(file: string, { bad, endBytes }: SingleLog): FerrisError {
+function corruptionError(file: string, { bad, endBytes }: SingleLog): FerrisError {
   const offsetBytes = bad?.offset ?? endBytes;
-  const why = bad === undefined ? 'it holds no record' : bad.reason;
-  const message = `${file} is damaged at byte ${offsetBytes} (${why}), and no crash explains that: this server may have forgotten its vote; ${ADD_ANEW}`;
+  const reason = bad === undefined ? 'no records' : bad.reason;
+  const message = `${file} is damaged at byte ${offsetBytes} (${reason}), which a crash cannot explain, so this server may have lost its vote; ${REPLACE_SERVER_ADVICE}`;
   return new FerrisError('FERRIS_CORRUPTION', message, { file, offsetBytes }, bad?.cause);
 }

@@ -1,12 +1,14 @@
-// A server of a replicated service, as a program (env/program.ts).
+// A server of a replicated service, which connects the Raft core to its disk, network and state
+// machine. It runs as a program (env/program.ts).
 //
 //     message ──decode──> Raft core ──> persist ──> RaftStorage ──durable──> core: persisted
 //                           │  ▲  └──> messages ──encode──> send
-//                           │  └────── proposals, reads <── desk <── requests of clients
-//                           └──> entries ──> state ──> desk ──> answers
+//                           │  └────── proposals, reads <── handler <── client requests
+//                           └──> entries ──> state ──> handler ──> responses
 //
-// The service (service.ts) defines the replicated state and the client requests. The key-value store
-// in replica.ts is one service, and the coordinator of the distributed database is another.
+// The service (service.ts) defines the replicated state and the client requests. The key-value
+// store in teaching/raft-kv is one service, and the coordinator of the distributed database is
+// another.
 //
 // 1. The server performs the core's effects in order (raft/effects.ts): log writes, then messages.
 //    The core itself holds back any message that depends on a write that is not yet durable.
@@ -31,10 +33,10 @@ import type { Entry, LogIndex, Message, SnapshotMeta } from '../raft/message.ts'
 import { Raft } from '../raft/raft.ts';
 import type { AnyMessage } from '../wire/message-codec.ts';
 import { Outbox } from '../wire/outbox.ts';
-import { FullDisk, type Stoppable } from './full-disk.ts';
+import { RestartingServer, type Stoppable } from './full-disk.ts';
 import { LeadershipTransfer } from './leadership-transfer.ts';
 import { RaftStorage } from './raft-storage.ts';
-import type { Desk, Service } from './service.ts';
+import type { RequestHandler, Service } from './service.ts';
 import { SnapshotFiles, SnapshotWriter } from './snapshot-files.ts';
 import { type SnapshotOptions, SnapshotPolicy } from './snapshot-policy.ts';
 import type { MachinePlace, ReplicatedState } from './state-machine.ts';
@@ -53,24 +55,25 @@ export interface ServerView<S extends ReplicatedState, D = unknown> extends Runn
   readonly raft: Raft | undefined;
   readonly machine: S | undefined;
   readonly storage: RaftStorage | undefined;
+  /** The service's request handler. */
   readonly desk: D | undefined;
   /** True from the `transfer leadership` command until the transfer completes or is abandoned. */
   readonly isTransferringLeadership: boolean;
 }
 
-/** The program of a server of this service. */
+/** Returns the program for a server of `service`. */
 export function serverOf<
   S extends ReplicatedState,
   M extends AnyMessage,
-  D extends Desk<S, M> = Desk<S, M>,
+  D extends RequestHandler<S, M> = RequestHandler<S, M>,
 >(
   service: Service<S, M, D>,
   options: ServerOptions,
 ): (environment: NodeEnvironment) => ServerView<S, D> {
   const pauseTicks = options.raft.electionTicksMax * FULL_PAUSE_TIMEOUTS;
   return (environment) => {
-    const begin = () => new Server(service, options, environment);
-    return new SuspendableServer(begin, pauseTicks, environment.trace);
+    const create = () => new Server(service, options, environment);
+    return new RestartingServerView(create, pauseTicks, environment.trace);
   };
 }
 
@@ -79,8 +82,12 @@ const FULL_PAUSE_TIMEOUTS = 4;
 
 const SLICE_TICKS = 100;
 
-class SuspendableServer<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, M>>
-  extends FullDisk<Server<S, M, D>>
+class RestartingServerView<
+    S extends ReplicatedState,
+    M extends AnyMessage,
+    D extends RequestHandler<S, M>,
+  >
+  extends RestartingServer<Server<S, M, D>>
   implements ServerView<S, D>
 {
   get raft(): Raft | undefined {
@@ -96,7 +103,7 @@ class SuspendableServer<S extends ReplicatedState, M extends AnyMessage, D exten
   }
 
   get desk(): D | undefined {
-    return this.server?.desk;
+    return this.server?.handler;
   }
 
   get isTransferringLeadership(): boolean {
@@ -104,13 +111,13 @@ class SuspendableServer<S extends ReplicatedState, M extends AnyMessage, D exten
   }
 }
 
-class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, M>>
-  implements Stoppable, ServerView<S, D>
+class Server<S extends ReplicatedState, M extends AnyMessage, D extends RequestHandler<S, M>>
+  implements Stoppable
 {
   raft: Raft | undefined;
   machine: S | undefined;
   storage: RaftStorage | undefined;
-  readonly desk: D;
+  readonly handler: D;
   readonly #service: Service<S, M, D>;
   readonly #options: ServerOptions;
   readonly #environment: NodeEnvironment;
@@ -135,7 +142,7 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
     this.#options = options;
     this.#environment = environment;
     this.#outbox = new Outbox(environment.id, service.codec);
-    this.desk = service.desk(environment, this.#outbox);
+    this.handler = service.createHandler(environment, this.#outbox);
     this.#snapshots = new SnapshotFiles(environment.files);
     this.#policy = new SnapshotPolicy(options);
     this.#transfer = new LeadershipTransfer(options.raft.electionTicksMin);
@@ -152,12 +159,12 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
     const raft = this.raft as unknown as Raft;
     if (input.type === 'message') this.#onMessage(raft, input.from, input.bytes);
     if (nowTicks >= this.#wakeAtTicks) raft.step(nowTicks, { type: 'wake' });
-    if (nowTicks >= this.desk.wakeAtTicks) this.desk.wake(raft, nowTicks, this.machine as S);
+    if (nowTicks >= this.handler.wakeAtTicks) this.handler.wake(raft, nowTicks, this.machine as S);
     if (this.#workAtTicks !== undefined && nowTicks >= this.#workAtTicks) this.#work();
-    this.#settle(raft);
+    this.#processCompletions(raft);
     this.#transfer.step(raft, nowTicks, input);
     do this.#perform(raft, raft.take());
-    while (this.#settle(raft));
+    while (this.#processCompletions(raft));
     return this.#outbox.take(this.#nextWake());
   }
 
@@ -180,7 +187,7 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
     this.storage = RaftStorage.open(this.#environment.files);
     const { snapshot } = this.storage.image;
     if (snapshot !== undefined && snapshot.index > 0)
-      this.#recoveredSnapshot = this.#snapshots.settle(snapshot.index);
+      this.#recoveredSnapshot = this.#snapshots.syncRecovered(snapshot.index);
   }
 
   /** Starts the Raft core. Returns false while the recovered files are not yet durable. */
@@ -219,7 +226,7 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
   }
 
   #publishSnapshot(index: LogIndex): void {
-    this.#policy.stored(index, this.#snapshots.offer(index));
+    this.#policy.stored(index, this.#snapshots.publish(index));
   }
 
   #placeOf(generation: number): MachinePlace {
@@ -235,7 +242,8 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
       this.#environment.trace?.({ type: 'replica.drop', from, sizeBytes: bytes.length });
       return;
     }
-    if (this.#service.isOwn(message)) this.desk.hear(raft, this.#nowTicks, from, message);
+    if (this.#service.isServiceMessage(message))
+      this.handler.onMessage(raft, this.#nowTicks, from, message);
     else raft.step(this.#nowTicks, { type: 'message', from, message });
   }
 
@@ -253,8 +261,8 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
     for (const chunk of effects.receive) this.#receive(chunk);
     if (effects.restore !== undefined) this.#restore(storage, effects.restore.index);
     for (const entry of effects.apply) this.#apply(raft, entry);
-    for (const answer of effects.answers) this.desk.answered(raft, answer);
-    if (this.machine !== undefined) this.desk.settled(raft, this.machine);
+    for (const answer of effects.answers) this.handler.answered(raft, answer);
+    if (this.machine !== undefined) this.handler.settled(raft, this.machine);
     this.#snapshotIfDue(raft);
     storage.sync();
     this.#wakeAtTicks = effects.wakeAtTicks;
@@ -288,7 +296,7 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
     const generation = storage.image.generation + (kind.keepsFiles ? 1 : 0);
     const place = this.#placeOf(generation);
     const machine = kind.restore(place, this.#snapshots.parts(index, kind.id));
-    assert(machine.appliedIndex === index, 'a snapshot holds what its name says');
+    assert(machine.appliedIndex === index, 'restored index differs from the snapshot index');
     this.machine = machine;
     this.#policy.reset(machine);
     this.#publishSnapshot(index);
@@ -299,7 +307,7 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
   }
 
   /** Makes a restored, durable state machine the current generation, then deletes the old one. */
-  #switch(storage: RaftStorage, place: MachinePlace): void {
+  #switchGeneration(storage: RaftStorage, place: MachinePlace): void {
     this.#restored = undefined;
     storage.switchGeneration(place.generation);
     storage.sync();
@@ -313,17 +321,17 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
     const machine = this.machine as S;
     const applied = machine.apply(entry) as ReturnType<S['apply']>;
     this.#policy.applied(entry.data.length);
-    this.desk.applied(raft, entry, applied, machine);
+    this.handler.applied(raft, entry, applied, machine);
   }
 
   // Completed syncs.
 
   /** Handles writes that have become durable. Returns true if the core received an input. */
-  #settle(raft: Raft): boolean {
+  #processCompletions(raft: Raft): boolean {
     const storage = this.storage as RaftStorage;
     const { files } = this.#environment;
     if (this.#restored !== undefined && files.directoryDurable)
-      this.#switch(storage, this.#restored);
+      this.#switchGeneration(storage, this.#restored);
     const hasPersisted = storage.advance();
     if (hasPersisted)
       raft.step(this.#nowTicks, { type: 'persisted', sequence: storage.persistedSequence });
@@ -383,7 +391,7 @@ class Server<S extends ReplicatedState, M extends AnyMessage, D extends Desk<S, 
     if (!hasWork) this.#workAtTicks = undefined;
     else this.#workAtTicks ??= this.#nowTicks + (this.#options.sliceTicks ?? SLICE_TICKS);
     const workAtTicks = this.#workAtTicks ?? Number.POSITIVE_INFINITY;
-    return Math.min(this.#wakeAtTicks, workAtTicks, this.desk.wakeAtTicks);
+    return Math.min(this.#wakeAtTicks, workAtTicks, this.handler.wakeAtTicks);
   }
 
   #abandonSnapshot(): void {

@@ -1,5 +1,5 @@
-// A service: what a group of servers replicates, and what its clients may ask. server.ts is the
-// rest, and the same for all.
+// The interface of a replicated service: its state machine, its messages and its request handler.
+// server.ts supplies everything else, and is the same for all services.
 
 import type { NodeEnvironment, NodeId } from '../env/program.ts';
 import type { Answer } from '../raft/effects.ts';
@@ -9,30 +9,30 @@ import type { AnyMessage, MessageCodec } from '../wire/message-codec.ts';
 import type { Outbox } from '../wire/outbox.ts';
 import type { MachineKind, ReplicatedState } from './state-machine.ts';
 
-/** @typeParam M the messages that clients and servers of the service send, Raft's own aside */
+/** @typeParam M the service's own messages, excluding those of Raft */
 export interface Service<
   S extends ReplicatedState,
   M extends AnyMessage,
-  D extends Desk<S, M> = Desk<S, M>,
+  D extends RequestHandler<S, M> = RequestHandler<S, M>,
 > {
   readonly machine: MachineKind<S>;
   readonly codec: MessageCodec<Message | M>;
-  /** True for a message that is for the desk, and not for the Raft core. */
-  isOwn(message: Message | M): message is M;
-  desk(environment: NodeEnvironment, outbox: Outbox<Message | M>): D;
+  /** Reports whether a message is for the request handler rather than the Raft core. */
+  isServiceMessage(message: Message | M): message is M;
+  createHandler(environment: NodeEnvironment, outbox: Outbox<Message | M>): D;
 }
 
-/** Where a server meets its clients. It is told what happens in the order of these calls. */
-export interface Desk<S extends ReplicatedState, M extends AnyMessage> {
-  /** Somebody has sent this. */
-  hear(raft: Raft, nowTicks: number, from: NodeId, message: M): void;
-  /** An entry was applied; `applied` is what the state made of it. */
+/** The client-facing part of a server. A step calls the first four methods in this order. */
+export interface RequestHandler<S extends ReplicatedState, M extends AnyMessage> {
+  /** Handles a message of the service. */
+  onMessage(raft: Raft, nowTicks: number, from: NodeId, message: M): void;
+  /** Called after each entry is applied, with the result from the state machine. */
   applied(raft: Raft, entry: Entry, applied: ReturnType<S['apply']>, state: S): void;
-  /** The core has answered a proposal, or a question for a read. */
+  /** Called with the Raft core's response to a proposal or read. */
   answered(raft: Raft, answer: Answer): void;
-  /** All that was to be applied in this step is. */
+  /** Called after each batch of effects, once its entries have been applied. */
   settled(raft: Raft, state: S): void;
-  /** When `wake` is due, by the server's own clock; Infinity: never. */
+  /** When to call `wake`, by the server's clock, or Infinity for never. */
   readonly wakeAtTicks: number;
   wake(raft: Raft, nowTicks: number, state: S): void;
 }

@@ -1,23 +1,17 @@
-// Snapshots on disk: the state machine up to one index, in one file.
+// Writes, sends, receives and verifies snapshot files (see snapshot-format.ts for the layout).
 //
-//    0              64                          size - 24        size
-//    +--------------+---------------------------+----------------+
-//    | file header  | what the machine wrote    | trailer        |
-//    +--------------+---------------------------+----------------+
-//      number: index; link a: state hash          machine, size, crc
+// The file is also the transfer format: a follower receives the same bytes, chunk by chunk, and
+// stores them under the same name.
 //
-// The file is also what crosses the network: a follower gets the same bytes, chunk by chunk,
-// under the same name.
-//
-// 1. A snapshot counts when the Raft log has a mark with its index, which is written after
-//    the file is durable. A file without a mark is debris of a crash.
-// 2. The one before it goes when the mark is durable. So there is always one that counts.
-// 3. The trailer is written last and its checksum covers all before it but the header, which
-//    has its own: a file without a sound trailer is not a snapshot.
-// 4. A chunk that doesn't continue what is there is not taken: the leader is told how far it
-//    has come, and goes on from there.
-// 5. A snapshot is looked through before it is sent. One that rots would be refused by whoever gets
-//    it, and asked for again, for ever: its server stops instead, and another one leads.
+// 1. A snapshot takes effect when the Raft log has a mark with its index. The mark is written after
+//    the file is durable, so a file without a mark is a leftover from a crash.
+// 2. The previous snapshot is deleted only once the mark is durable, so one is always valid.
+// 3. The trailer is written last, and its checksum covers everything except the header, which has
+//    its own. A file without a valid trailer is not a snapshot.
+// 4. A chunk that does not continue the file is ignored. The leader learns the expected offset and
+//    resumes from there.
+// 5. A snapshot is verified before it is sent, because a follower would reject a corrupt one and
+//    request it again forever. The sender stops instead, and another server becomes the leader.
 
 import { crc32 } from '../base/crc32.ts';
 import { FerrisError, isFerrisError } from '../base/errors.ts';
@@ -26,16 +20,16 @@ import type { File, Files } from '../env/files.ts';
 import { decodeHeader, encodeHeader, HEADER_BYTES } from '../env/header.ts';
 import { discard, syncFile, syncNames } from '../env/sync.ts';
 import type { ReceivedChunk, SnapshotSource } from '../raft/effects.ts';
-import { ADD_ANEW } from '../raft/log-loss.ts';
+import { REPLACE_SERVER_ADVICE } from '../raft/log-loss.ts';
 import type { LogIndex } from '../raft/message.ts';
 import { numbersOf, serverFileName } from './file-names.ts';
 import { SNAPSHOT_FORMAT, SnapshotTrailer } from './snapshot-format.ts';
 import type { FrozenState } from './state-machine.ts';
 
-/** How much of a snapshot is read at once. */
+/** The size of each read from a snapshot. */
 const PIECE_BYTES = 1 << 16;
 
-/** What of a snapshot is under way to the disk. */
+/** Writes a frozen state to a snapshot file, one part at a time. */
 export class SnapshotWriter {
   readonly index: LogIndex;
   readonly file: File;
@@ -65,12 +59,12 @@ export class SnapshotWriter {
     return this.#isWritten;
   }
 
-  /** True when the whole of it survives a power cut. */
+  /** True once the complete file would survive a power failure. */
   get isDurable(): boolean {
     return this.#isWritten && isDurable(this.#files, this.file);
   }
 
-  /** Writes the next piece; the last one asks for durability too. @throws FERRIS_NO_SPACE, FERRIS_IO */
+  /** Writes the next part, or finishes and syncs the file. @throws FERRIS_NO_SPACE, FERRIS_IO */
   work(): void {
     const next = this.#frozen.parts.next();
     if (next.done === true) {
@@ -82,7 +76,7 @@ export class SnapshotWriter {
     this.#crc = crc32(next.value, 0, next.value.length, this.#crc);
   }
 
-  /** Gives up; what is on the disk is debris. */
+  /** Stops writing and deletes the file. */
   abandon(): void {
     this.#frozen.close();
     this.file.close();
@@ -92,8 +86,13 @@ export class SnapshotWriter {
   #finish(): void {
     const bytes = new Uint8Array(SnapshotTrailer.size);
     const view = viewOf(bytes);
-    const head = { machine: this.#machine, reserved: 0, bodyBytes: this.#bodyBytes, reserved2: 0 };
-    SnapshotTrailer.write(view, 0, { ...head, crc: 0 });
+    SnapshotTrailer.write(view, 0, {
+      machine: this.#machine,
+      reserved: 0,
+      bodyBytes: this.#bodyBytes,
+      reserved2: 0,
+      crc: 0,
+    });
     const crc = crc32(bytes, 0, SnapshotTrailer.at.crc, this.#crc);
     view.setUint32(SnapshotTrailer.at.crc, crc, true);
     this.file.append(bytes);
@@ -121,13 +120,13 @@ export class SnapshotFiles implements SnapshotSource {
     return this.#newest;
   }
 
-  /** @throws FERRIS_CORRUPTION at its beginning when it is damaged; FERRIS_NOT_FOUND, FERRIS_IO */
+  /** @throws FERRIS_CORRUPTION at offset 0 if the file is damaged; FERRIS_NOT_FOUND, FERRIS_IO */
   read(index: LogIndex, offsetBytes: number, sizeBytes: number): Uint8Array<ArrayBuffer> {
     const name = serverFileName('snapshot', index);
     if (offsetBytes === 0) this.#check(index);
     if (this.#open?.name !== name) {
       this.#open?.close();
-      this.#open = undefined; // opening may fail: it may have been deleted
+      this.#open = undefined; // `open` throws if the file has been deleted
       this.#open = this.#files.open(name);
     }
     const bytes = new Uint8Array(sizeBytes);
@@ -135,21 +134,21 @@ export class SnapshotFiles implements SnapshotSource {
   }
 
   /** Makes a durable snapshot the one that is sent to followers, and returns its size. */
-  offer(index: LogIndex): number {
+  publish(index: LogIndex): number {
     const file = this.#files.open(serverFileName('snapshot', index));
     this.#newest = { index, totalBytes: file.size };
     file.close();
     return this.#newest.totalBytes;
   }
 
-  /** Deletes the snapshots of lower indexes. */
+  /** Deletes the snapshots before `index`. */
   dropBefore(index: LogIndex): void {
-    this.#letGo();
+    this.#closeReader();
     for (const number of numbersOf('snapshot', this.#files.list()))
       if (number < index) this.#drop(serverFileName('snapshot', number));
   }
 
-  /** Deletes all but this one; 0: all. For the start, when nothing is under way. */
+  /** Deletes every snapshot except `index` (0 deletes all). Call only at startup. */
   dropOthers(index: LogIndex): void {
     for (const number of numbersOf('snapshot', this.#files.list()))
       if (number !== index) this.#drop(serverFileName('snapshot', number));
@@ -167,7 +166,7 @@ export class SnapshotFiles implements SnapshotSource {
     this.#partialIndex = 0;
   }
 
-  /** Keeps a chunk; true when it was the last one. @throws FERRIS_NO_SPACE, FERRIS_IO */
+  /** Stores a chunk. Returns true if it was the last. @throws FERRIS_NO_SPACE, FERRIS_IO */
   receive({ meta, offsetBytes, totalBytes, bytes }: ReceivedChunk): boolean {
     const name = serverFileName('snapshot', meta.index);
     if (offsetBytes === 0) this.#beginReceiving(name);
@@ -181,12 +180,12 @@ export class SnapshotFiles implements SnapshotSource {
     return true;
   }
 
-  /** True when what was received survives a power cut. */
+  /** True once the received bytes would survive a power failure. */
   get isReceivedDurable(): boolean {
     return this.#receiving !== undefined && isDurable(this.#files, this.#receiving);
   }
 
-  /** True for a snapshot that is whole, and of this kind of machine. */
+  /** Reports whether a snapshot is intact and belongs to this kind of state machine. */
   isSound(index: LogIndex, machine: number): boolean {
     try {
       this.#check(index, machine);
@@ -197,7 +196,7 @@ export class SnapshotFiles implements SnapshotSource {
     }
   }
 
-  /** What the machine wrote, piece by piece. @throws FERRIS_CORRUPTION, FERRIS_NOT_FOUND, FERRIS_IO */
+  /** Yields the body of a snapshot. @throws FERRIS_CORRUPTION, FERRIS_NOT_FOUND, FERRIS_IO */
   *parts(index: LogIndex, machine: number): Generator<Uint8Array, void, void> {
     this.#check(index, machine);
     const file = this.#files.open(serverFileName('snapshot', index));
@@ -213,8 +212,11 @@ export class SnapshotFiles implements SnapshotSource {
     }
   }
 
-  /** Asks that a snapshot that was found be durable; its watermark tells. @throws FERRIS_CORRUPTION, FERRIS_IO */
-  settle(index: LogIndex): File {
+  /**
+   * Opens a recovered snapshot and starts syncing it. The caller watches its `durableBytes`.
+   * @throws FERRIS_CORRUPTION, FERRIS_IO
+   */
+  syncRecovered(index: LogIndex): File {
     const name = serverFileName('snapshot', index);
     if (!this.#files.exists(name)) throw damaged(name, 'is missing');
     const file = this.#files.open(name);
@@ -222,7 +224,7 @@ export class SnapshotFiles implements SnapshotSource {
     return file;
   }
 
-  /** Whoever reads it for a follower is told that it is gone, and sends a newer one. */
+  /** Deletes a file. A transfer that reads it gets FERRIS_NOT_FOUND and switches to a newer one. */
   #drop(name: string): void {
     if (this.#open?.name === name) {
       this.#open.close();
@@ -231,13 +233,13 @@ export class SnapshotFiles implements SnapshotSource {
     discard(this.#files, name);
   }
 
-  /** Lets go of its files. What is being received is debris. */
+  /** Closes the files, abandoning any snapshot that is being received. */
   close(): void {
-    this.#letGo();
+    this.#closeReader();
     this.#receiving?.close();
   }
 
-  #letGo(): void {
+  #closeReader(): void {
     this.#open?.close();
     this.#open = undefined;
   }
@@ -253,11 +255,11 @@ export class SnapshotFiles implements SnapshotSource {
     const name = serverFileName('snapshot', index);
     const file = this.#files.open(name);
     try {
-      if (file.size < HEADER_BYTES + SnapshotTrailer.size) throw damaged(name, 'is cut short');
+      if (file.size < HEADER_BYTES + SnapshotTrailer.size) throw damaged(name, 'is truncated');
       const header = new Uint8Array(HEADER_BYTES);
       file.read(0, header);
       const { fileNumber } = decodeHeader(SNAPSHOT_FORMAT, header, name);
-      if (fileNumber !== index) throw damaged(name, `is that of entry ${fileNumber}`);
+      if (fileNumber !== index) throw damaged(name, `contains the snapshot at index ${fileNumber}`);
       checkTrailer(file, machine);
     } finally {
       file.close();
@@ -275,7 +277,7 @@ function checkTrailer(file: File, machine: number | undefined): void {
   if (view.getUint32(SnapshotTrailer.at.crc, true) !== crc)
     throw damaged(file.name, 'has a wrong checksum');
   if (machine !== undefined && view.getUint32(SnapshotTrailer.at.machine, true) !== machine)
-    throw damaged(file.name, 'is of another kind of state machine');
+    throw damaged(file.name, 'belongs to another kind of state machine');
 }
 
 function crcOf(file: File, from: number, to: number): number {
@@ -294,6 +296,6 @@ function isDurable(files: Files, file: File): boolean {
 }
 
 function damaged(file: string, what: string): FerrisError {
-  const message = `${file} ${what}; to get another snapshot from the leader, ${ADD_ANEW}`;
+  const message = `${file} ${what}; to get another snapshot from the leader, ${REPLACE_SERVER_ADVICE}`;
   return new FerrisError('FERRIS_CORRUPTION', message, { file });
 }

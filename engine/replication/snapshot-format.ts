@@ -1,12 +1,12 @@
-// The bytes of a snapshot file:
+// The format of a snapshot file, which holds the state machine at one log index.
 //
 //    0              64                          size - 24        size
 //    +--------------+---------------------------+----------------+
-//    | file header  | what the machine wrote    | trailer        |
+//    | file header  | state machine data        | trailer        |
 //    +--------------+---------------------------+----------------+
 //      number: index; link a: state hash          machine, size, crc
 //
-// The trailer's checksum covers all before it but the header, which has its own.
+// The trailer's checksum covers everything before it except the header, which has its own.
 
 import { crc32 } from '../base/crc32.ts';
 import { layout, type Span, u32, u64, viewOf } from '../base/layout.ts';
@@ -19,16 +19,16 @@ export const SNAPSHOT_FORMAT: FileFormat = {
   links: ['the state hash of the machine at that entry', 'zero'],
 };
 
-/** What ends a snapshot. */
+/** The last bytes of a snapshot file. */
 export const SnapshotTrailer = layout('snapshot trailer', {
   machine: u32('the kind of state machine that wrote it', 'type'),
-  reserved: u32('zero; kept for later versions', 'padding'),
+  reserved: u32('zero; reserved for later versions', 'padding'),
   bodyBytes: u64('bytes between header and trailer', 'length'),
-  reserved2: u32('zero; kept for later versions', 'padding'),
-  crc: u32('CRC32 of all after the header', 'checksum'),
+  reserved2: u32('zero; reserved for later versions', 'padding'),
+  crc: u32('CRC32 of everything after the header', 'checksum'),
 });
 
-/** The bytes of a snapshot, named; `describeBody` names what the machine wrote. */
+/** Describes a snapshot file. `describeBody` describes the state machine's data. */
 export function describeSnapshot(
   bytes: Uint8Array,
   describeBody: (body: Uint8Array, offset: number, machine: number) => Span[],
@@ -37,7 +37,7 @@ export function describeSnapshot(
   const whole = { name: SNAPSHOT_FORMAT.noun, kind: 'header', offset: 0, size } as const;
   const trailerAt = size - SnapshotTrailer.size;
   if (trailerAt < HEADER_BYTES) {
-    const doc = 'it is cut short';
+    const doc = 'truncated';
     const children: Span[] =
       size === 0 ? [] : [{ name: 'header', kind: 'corrupt', offset: 0, size, doc }];
     return { ...whole, doc: 'the whole file', children };
@@ -51,7 +51,7 @@ export function describeSnapshot(
     offset: trailerAt,
     size: SnapshotTrailer.size,
     kind: isSound ? 'header' : 'corrupt',
-    doc: isSound ? 'says that the snapshot is whole' : 'its checksum is wrong',
+    doc: isSound ? 'marks the snapshot as complete' : 'checksum mismatch',
     children: SnapshotTrailer.spans(view, trailerAt),
   };
   const body = bytes.subarray(HEADER_BYTES, trailerAt);

@@ -1,8 +1,8 @@
-// What the B-tree says of what it does; the rules are those of events.ts.
+// The trace events of the B-tree. See events.ts for the conventions.
 
-/** The B-tree. `tree` is the number of its file, `page` that of a page in it. */
+/** A B-tree event. `tree` is a file number, and `page` is a page number in that file. */
 export type BTreeEvent =
-  /** It was opened, and this commit counts; 0 of everything when there is none. */
+  /** The tree was opened at this commit. All fields are 0 if there is no commit. */
   | {
       readonly type: 'btree.open';
       readonly tree: number;
@@ -11,7 +11,7 @@ export type BTreeEvent =
       readonly entries: number;
       readonly height: number;
     }
-  /** A page that was not in memory; `level` is 0 in a leaf. */
+  /** A page was read after a cache miss. `level` is 0 for a leaf. */
   | {
       readonly type: 'btree.page.read';
       readonly tree: number;
@@ -19,7 +19,7 @@ export type BTreeEvent =
       readonly level: number;
       readonly size: number;
     }
-  /** A new node. `replaces` is the page it is a changed copy of, or 0. */
+  /** A new node was written. `replaces` is the page that it was copied from, or 0. */
   | {
       readonly type: 'btree.page.write';
       readonly tree: number;
@@ -29,7 +29,7 @@ export type BTreeEvent =
       readonly firstKey: Uint8Array;
       readonly replaces: number;
     }
-  /** A node was too large for a page: `left` entries stay, `right` go to a new one. */
+  /** An overflowing node was split: `left` entries stay, and `right` move to a new node. */
   | {
       readonly type: 'btree.split';
       readonly level: number;
@@ -37,9 +37,9 @@ export type BTreeEvent =
       readonly right: number;
       readonly separator: Uint8Array;
     }
-  /** A node was nearly empty, and is now one with its neighbor. */
+  /** An underfull node was merged with its sibling. */
   | { readonly type: 'btree.merge'; readonly level: number; readonly entries: number }
-  /** From here on this root counts. `freed`: pages that it doesn't reach and the one before did. */
+  /** A new root was committed. `freed` lists the pages that became unreachable. */
   | {
       readonly type: 'btree.commit';
       readonly tree: number;
@@ -48,7 +48,7 @@ export type BTreeEvent =
       readonly root: number;
       readonly freed: readonly number[];
     }
-  /** All that can be reached was copied to a new file. */
+  /** All reachable pages were copied to a new file. */
   | {
       readonly type: 'btree.vacuum';
       readonly from: number;

@@ -1,5 +1,4 @@
-// What the servers of the distributed database say of themselves. Types are emitted by
-// engine/distributed.
+// The trace events of the distributed database's servers and clients (engine/distributed).
 
 export type DatabaseEvent =
   /** The leader is dropping a failed storage server's replicas, so that the tail can be trimmed. */
@@ -10,31 +9,31 @@ export type DatabaseEvent =
       readonly change: 'jumped forward' | 'behind';
       readonly byMs: number;
     }
-  /** A coordinator has applied an entry of its log: this is what became of it. */
+  /** A coordinator applied a log entry. */
   | {
       readonly type: 'coordinator.apply';
       readonly version: number;
-      /** What kind of record it was. */
+      /** The type of the record. */
       readonly record: string;
-      /** `stale`: nobody waits for it any more. */
+      /** `stale` means that the client has since sent a newer request. */
       readonly outcome: string;
-      /** Stands for all records so far, and for what each was answered. */
+      /** A running hash of all applied records and their results. */
       readonly stateHash: number;
-      /** What a commit has written, as storage servers get it. */
+      /** The writes of a commit, as storage servers receive them. */
       readonly writes:
         | { readonly batch: Uint8Array; readonly openEnded: readonly number[] }
         | undefined;
     }
-  /** A storage server is up, and has followed the log that far. */
+  /** A storage server started, with the log applied up to `version`. */
   | { readonly type: 'storage.start'; readonly server: number; readonly version: number }
   | {
       readonly type: 'storage.apply';
       readonly after: number;
       readonly upTo: number;
-      /** So many of them were for it. */
+      /** The number of versions in the range that were addressed to this server. */
       readonly versions: number;
     }
-  /** It has answered a read as of a version. */
+  /** A storage server served a read at `version`. */
   | {
       readonly type: 'storage.read';
       readonly version: number;
@@ -44,10 +43,10 @@ export type DatabaseEvent =
       readonly reverse: boolean;
       readonly limit: number;
       readonly more: boolean;
-      /** A batch of puts. */
+      /** The result, encoded as a batch of puts. */
       readonly entries: Uint8Array;
     }
-  /** It was away for so long that it begins again with nothing. */
+  /** A storage server fell behind the trimmed log, and starts over with no data. */
   | { readonly type: 'storage.trimmed'; readonly version: number }
   /** A storage server has found its store damaged. `reason` is written for the operator. */
   | { readonly type: 'storage.corrupt'; readonly reason: string }
@@ -56,11 +55,11 @@ export type DatabaseEvent =
    * `started`: the server is copying them into a new store. `finished`: the damaged one is deleted.
    */
   | { readonly type: 'storage.rebuild'; readonly stage: 'blocked' | 'started' | 'finished' }
-  /** An operator has asked for another map; see engine/distributed/client/admin.ts. */
+  /** An operator requested a change to the range map; see engine/distributed/client/admin.ts. */
   | { readonly type: 'database.change'; readonly change: string; readonly outcome: string }
-  /** A program outside of the simulation has its answer; undefined: nobody could give one. */
+  /** The result of a request from outside the simulation. Undefined if there was no response. */
   | { readonly type: 'database.answer'; readonly id: number; readonly answer: unknown }
-  /** A client waits until a key holds something else than what it has `seen` as of a version. */
+  /** A client started to watch for a key to differ from the value `seen` at `version`. */
   | {
       readonly type: 'watch.begin';
       readonly id: number;
@@ -68,31 +67,31 @@ export type DatabaseEvent =
       readonly seen: Uint8Array | undefined;
       readonly version: number;
     }
-  /** It was told that it does. */
+  /** The client was notified of the change. */
   | { readonly type: 'watch.end'; readonly id: number }
-  /** A client has read all there is as of a version, or had to give up. */
+  /** A client finished reading all data at `version`, or failed to. */
   | {
       readonly type: 'backup.end';
       readonly id: number;
       readonly version: number;
       readonly outcome: 'ok' | 'too old' | 'no answer';
-      /** Of the money in all accounts. */
+      /** The total balance of all accounts. */
       readonly sum: number;
     }
-  /** A client tries a transaction. */
+  /** A client started an attempt of a transaction. */
   | { readonly type: 'transaction.begin'; readonly id: number; readonly call: string }
-  /** It reads as of this version. */
+  /** The attempt obtained its read version. */
   | { readonly type: 'transaction.version'; readonly id: number; readonly version: number }
-  /** That try has ended. `unknown`: it may have been committed, or may yet. */
+  /** The attempt ended. If `unknown`, it may have committed, or may still do so. */
   | {
       readonly type: 'transaction.end';
       readonly id: number;
       readonly call: string;
       readonly outcome: 'committed' | 'conflict' | 'unknown' | 'failed';
-      /** Where it stands in the log; 0 if it doesn't. */
+      /** The attempt's position in the log, or 0 if it has none. */
       readonly version: number;
-      /** What its program gave back, or why it failed. */
+      /** The transaction's return value, or the reason that it failed. */
       readonly value: string;
-      /** What it read and wrote: `Step`s of engine/check/transaction-history.ts. */
+      /** Its reads and writes, as `Step`s of engine/check/transaction-history.ts. */
       readonly steps: readonly object[];
     };

@@ -1,8 +1,8 @@
-// What the hash table says of what it does; the rules are those of events.ts.
+// The trace events of the hash table. See events.ts for the conventions.
 
-/** The hash table. A bucket is named by its index. */
+/** A hash table event. Buckets are identified by index. */
 export type HashEvent =
-  /** A key was hashed, and its hash chose a bucket among `buckets`. */
+  /** A key was hashed to one of `buckets` buckets. */
   | {
       readonly type: 'hash.pick';
       readonly key: Uint8Array;
@@ -10,7 +10,7 @@ export type HashEvent =
       readonly bucket: number;
       readonly buckets: number;
     }
-  /** The entry at `position` of the bucket's chain was looked at; `key` is that entry's. */
+  /** A lookup examined the entry at `position` in a chain. `key` is that entry's key. */
   | {
       readonly type: 'hash.probe';
       readonly bucket: number;
@@ -37,19 +37,19 @@ export type HashEvent =
       readonly key: Uint8Array;
       readonly found: boolean;
     }
-  /** There are `to` buckets from now on; a move of each entry follows. */
+  /** The table is growing to `to` buckets. A `hash.move` follows for each entry. */
   | {
       readonly type: 'hash.grow';
       readonly from: number;
       readonly to: number;
       readonly entries: number;
     }
-  /** One entry found its place among twice as many buckets; it may have stayed. */
+  /** An entry was placed in the grown table, possibly in the same bucket. */
   | {
       readonly type: 'hash.move';
       readonly key: Uint8Array;
       readonly from: number;
       readonly to: number;
     }
-  /** A walk over all entries looked into a bucket. */
+  /** An iteration visited a bucket. */
   | { readonly type: 'hash.visit'; readonly bucket: number; readonly entries: number };

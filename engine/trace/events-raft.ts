@@ -1,15 +1,15 @@
-// What Raft says of itself. The recorder's stamp tells which server it was, and when.
+// The trace events of Raft. The recorder stamps each event with its server and time.
 //
-// Types are emitted by engine/raft, but for the last few, which the replica and the
-// clients of engine/teaching/raft-kv emit. Servers are numbers, terms and indexes are counts.
+// engine/raft emits the `RaftEvent` types. engine/replication and engine/teaching/raft-kv emit the
+// `ReplicaEvent` types. Servers are identified by node ID.
 
-/** What a server is. `pre-candidate`: it asks whether an election would be of use. */
+/** A server's role. A `pre-candidate` is running a pre-vote. */
 export type RaftRole = 'follower' | 'pre-candidate' | 'candidate' | 'leader';
 
-/** How the leader treats one follower. */
+/** The leader's replication mode for one follower; see raft/progress.ts. */
 export type ProgressState = 'probe' | 'replicate' | 'snapshot';
 
-/** Plain copy of a configuration. */
+/** A plain copy of a configuration. */
 export interface ConfigurationView {
   readonly voters: readonly number[];
   readonly outgoing: readonly number[];
@@ -17,14 +17,14 @@ export interface ConfigurationView {
 }
 
 export type RaftEvent =
-  /** It is up, with what its disk has kept. */
+  /** The server started with this recovered state. */
   | {
       readonly type: 'raft.start';
       readonly term: number;
       readonly vote: number;
       readonly firstIndex: number;
       readonly lastIndex: number;
-      /** Terms of the entries from `firstIndex` on. */
+      /** The terms of the entries from `firstIndex` on. */
       readonly terms: readonly number[];
       readonly appliedIndex: number;
       readonly configuration: ConfigurationView;
@@ -33,13 +33,13 @@ export type RaftEvent =
       readonly type: 'raft.role';
       readonly role: RaftRole;
       readonly term: number;
-      /** 0: unknown. */
+      /** 0 if unknown. */
       readonly leader: number;
       readonly reason: RoleReason;
     }
-  /** The election timer was set: it goes off at `deadlineTicks` of the server's own clock. */
+  /** The election timer was reset, and fires at `deadlineTicks` on the server's own clock. */
   | { readonly type: 'raft.timer'; readonly deadlineTicks: number; readonly timeoutTicks: number }
-  /** It answered a request for its vote. `reason` says why not. */
+  /** The server decided on a vote request. `reason` explains a rejection. */
   | {
       readonly type: 'raft.vote';
       readonly candidate: number;
@@ -57,23 +57,23 @@ export type RaftEvent =
       readonly votes: number;
       readonly needed: number;
     }
-  /** Entries went to the end of the log in memory; they are not durable yet. */
+  /** Entries were appended to the in-memory log. They are not durable yet. */
   | {
       readonly type: 'raft.append';
       readonly firstIndex: number;
       readonly terms: readonly number[];
       readonly kinds: readonly ('noop' | 'command' | 'configuration')[];
     }
-  /** Entries after `lastIndex` conflicted with the leader's and are gone. */
+  /** The entries after `lastIndex` conflicted with the leader's log and were removed. */
   | { readonly type: 'raft.truncate'; readonly lastIndex: number; readonly removed: number }
-  /** Term, vote and log are durable up to here. */
+  /** This term and vote, and the log up to `lastIndex`, are durable. */
   | {
       readonly type: 'raft.persisted';
       readonly term: number;
       readonly vote: number;
       readonly lastIndex: number;
     }
-  /** A follower refused an append: its log doesn't have the entry before it. */
+  /** A follower rejected an append, because its log lacks the preceding entry. */
   | {
       readonly type: 'raft.reject';
       readonly previousIndex: number;
@@ -81,7 +81,7 @@ export type RaftEvent =
       readonly conflictIndex: number;
       readonly conflictTerm: number;
     }
-  /** What the leader knows of a follower changed. */
+  /** The leader's record of a follower's progress changed. */
   | {
       readonly type: 'raft.progress';
       readonly peer: number;
@@ -89,7 +89,7 @@ export type RaftEvent =
       readonly matchIndex: number;
       readonly nextIndex: number;
     }
-  /** A follower refuses an entry that it had acknowledged as durable, up to `matchIndex`: its disk has forgotten. */
+  /** Log loss: a follower that had acknowledged up to `matchIndex` rejected entry `index`. */
   | {
       readonly type: 'raft.amnesia';
       readonly peer: number;
@@ -103,8 +103,8 @@ export type RaftEvent =
       readonly configuration: ConfigurationView;
     }
   /**
-   * A change to these voters is asked for, and too many of them have not been heard of: they are
-   * asked first. `refused`: they didn't answer, and nothing is changed.
+   * A requested change to `voters` has no live majority, so the leader is probing `servers`. If
+   * `refused` is true, they did not respond and the change was rejected.
    */
   | {
       readonly type: 'raft.absent';
@@ -113,7 +113,7 @@ export type RaftEvent =
       readonly refused: boolean;
     }
   | { readonly type: 'raft.transfer'; readonly to: number }
-  /** The log before `firstIndex` is gone; a snapshot stands for it. */
+  /** The entries before `firstIndex` were discarded, because a snapshot covers them. */
   | { readonly type: 'raft.compact'; readonly firstIndex: number }
   | {
       readonly type: 'raft.snapshot.send';
@@ -123,14 +123,14 @@ export type RaftEvent =
       readonly totalBytes: number;
     }
   | { readonly type: 'raft.snapshot.install'; readonly index: number; readonly term: number }
-  /** A read may be answered once `index` is applied. `lease`: no round of messages was needed. */
+  /** A read can be served once `index` is applied. `lease` is true if no round was needed. */
   | {
       readonly type: 'raft.read';
       readonly context: number;
       readonly index: number;
       readonly lease: boolean;
     }
-  /** A message that no correct server would send now, or that came too late, was dropped. */
+  /** A stale or invalid message was dropped. */
   | {
       readonly type: 'raft.drop';
       readonly from: number;
@@ -158,11 +158,11 @@ export type VoteReason =
   | 'log is behind'
   | 'heard from leader';
 
-/** The replicated key-value store and its clients. */
+/** An event of a replicated server, or of a client of the key-value store. */
 export type ReplicaEvent =
-  /** Bytes came that are no message, or not one from there to here. */
+  /** A malformed or wrongly addressed message was dropped. */
   | { readonly type: 'replica.drop'; readonly from: number; readonly sizeBytes: number }
-  /** A command was applied to the state machine. `duplicate`: its session had it already. */
+  /** A command was applied. `duplicate` is true if its session had already seen it. */
   | {
       readonly type: 'replica.apply';
       readonly index: number;
@@ -171,10 +171,10 @@ export type ReplicaEvent =
       readonly request: number;
       readonly duplicate: boolean;
       readonly call: string;
-      /** Stands for every command applied so far, in order. */
+      /** A running hash of all applied commands. */
       readonly stateHash: number;
     }
-  /** Its disk has no room: it does nothing for so long, and begins again from what is there. */
+  /** The disk is full, so the server suspends for `pauseTicks` and then restarts. */
   | { readonly type: 'replica.full'; readonly pauseTicks: number }
   | { readonly type: 'replica.snapshot'; readonly index: number; readonly sizeBytes: number }
   | {
@@ -187,11 +187,11 @@ export type ReplicaEvent =
       readonly request: number;
       readonly call: string;
       readonly key: string;
-      /** What it writes, or expects; null for none. */
+      /** The value to write, or null. */
       readonly value: string | null;
       readonly expected: string | null;
     }
-  /** It asks this server, for the `attempt`-th time. */
+  /** The client sent attempt number `attempt` of a request to server `to`. */
   | {
       readonly type: 'client.send';
       readonly request: number;
@@ -201,7 +201,7 @@ export type ReplicaEvent =
   | {
       readonly type: 'client.return';
       readonly request: number;
-      /** `unknown`: it may have taken effect, or may yet. */
+      /** If `unknown`, the call may have taken effect, or may still do so. */
       readonly outcome: 'ok' | 'failed' | 'unknown';
       readonly value: string | null;
     };

@@ -1,8 +1,8 @@
-// What the simulator says: what became of messages, machines and the network.
-// Disks speak for themselves (`file.*`, `power.*`, `disk.*`), stamped with their node.
+// The trace events of the simulator, for messages, nodes and the network. Simulated disks emit
+// their own events (`file.*`, `power.*`, `disk.*`), stamped with their node.
 
 export type SimEvent =
-  /** `message` counts all messages of the run from 1. `name` and `note` are for people. */
+  /** `message` numbers the messages of a run from 1. `name` and `note` are display labels. */
   | {
       readonly type: 'net.send';
       readonly message: number;
@@ -11,7 +11,7 @@ export type SimEvent =
       readonly sizeBytes: number;
       readonly name: string;
       readonly note: string;
-      /** When it will arrive if nothing happens to it; absent: it won't. */
+      /** The scheduled arrival time. Absent if the message will not be delivered. */
       readonly arrivesAtTicks?: number | undefined;
     }
   | {
@@ -27,7 +27,7 @@ export type SimEvent =
       readonly to: number;
       readonly reason: DropReason;
     }
-  /** It will also arrive a second time, as `copy`. */
+  /** The message will be delivered a second time, under the number `copy`. */
   | {
       readonly type: 'net.duplicate';
       readonly message: number;
@@ -43,37 +43,39 @@ export type SimEvent =
       readonly offset: number;
       readonly bit: number;
     }
-  /** The links that are cut now, each `[from, to]`, one way. Empty: all is well. */
+  /** The one-way links that are currently severed. Empty if the network is fully connected. */
   | {
       readonly type: 'net.links';
       readonly severed: readonly (readonly [from: number, to: number])[];
     }
   | { readonly type: 'node.start'; readonly boot: number }
   | { readonly type: 'node.crash' }
-  /** Its program threw: an assertion, or an error that it didn't expect. */
+  /** The node's program threw an unexpected error or failed an assertion. */
   | { readonly type: 'node.fail'; readonly message: string; readonly code: string }
   | { readonly type: 'node.pause' }
   | { readonly type: 'node.resume' }
-  /** Each of its steps takes this much longer than it should; 0: none. */
+  /** Each step of the node is delayed by `stepTicks`. 0 restores normal speed. */
   | { readonly type: 'node.slow'; readonly stepTicks: number }
-  /** Its clock runs this much fast (parts in a million), and was moved by `jumpTicks`. */
+  /** The node's clock runs fast by `ratePpm` parts per million, and jumped by `jumpTicks`. */
   | {
       readonly type: 'node.clock';
       readonly ratePpm: number;
       readonly jumpTicks: number;
-      /** A step of the wall clock alone. */
+      /** A jump of the wall clock only. */
       readonly wallStepTicks?: number;
     }
-  /** `lies`: it says "durable" from now on, and writes nothing. */
+  /**
+   * The disk's behavior changed. With `lies`, it reports syncs as complete but persists nothing.
+   */
   | {
       readonly type: 'node.disk';
       readonly syncTicks: number;
       readonly stuck: boolean;
       readonly lies?: true;
     }
-  /** It was given another disk, with so many files on it: an empty one, or an older copy of its own. */
+  /** The disk was replaced by an empty one or an older copy, which holds `files` files. */
   | { readonly type: 'node.disk.replace'; readonly files: number }
-  /** An invariant is broken. `entries`: indexes of the events that show it. */
+  /** An invariant was violated. `entries` holds the indexes of the events that show it. */
   | {
       readonly type: 'sim.violation';
       readonly invariant: string;

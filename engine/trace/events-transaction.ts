@@ -1,18 +1,18 @@
-// What is said when a transaction is decided.
+// The trace events of transaction validation and commit.
 
 export type TransactionEvent =
-  /** It had read this key, or this range of keys, and somebody looks whether that still holds. */
+  /** A key or range that the transaction read was checked for later writes. */
   | {
       readonly type: 'transaction.check';
       readonly start: Uint8Array;
-      /** Not included. 'alone': only the key `start` was read; undefined: all keys from it on. */
+      /** The exclusive end of the range: 'alone' for a single key, or undefined if unbounded. */
       readonly end: Uint8Array | 'alone' | undefined;
-      /** Sequence number up to which it saw what others wrote. */
+      /** The sequence number of the transaction's snapshot. */
       readonly since: number;
-      /** A key of it that was written since. */
+      /** A key in the range that was written after the snapshot, if any. */
       readonly changed: Uint8Array | undefined;
     }
-  /** It may commit; its writes have sequence numbers from `version` on. */
+  /** The transaction passed validation. Its writes get sequence numbers from `version` on. */
   | { readonly type: 'transaction.commit'; readonly since: number; readonly version: number }
-  /** It is sent back. */
+  /** The transaction was aborted because of a conflict on `key`. */
   | { readonly type: 'transaction.conflict'; readonly since: number; readonly key: Uint8Array };

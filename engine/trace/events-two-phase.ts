@@ -1,14 +1,14 @@
-// What two-phase commit says of itself. The recorder's stamp tells which node said it: the client,
-// the coordinator, or a participant.
+// The trace events of two-phase commit. The recorder stamps each event with its node, which is a
+// client, a coordinator or a participant.
 //
-// An account is a number, and so is a transaction; `run` counts the starts of the coordinator.
+// Accounts and transactions are identified by number, and `run` counts a coordinator's starts.
 
-/** An account and what is on it. */
+/** An account and its balance. */
 export type Balance = readonly [account: number, amount: number];
 
 export type RefusalReason = 'no such account' | 'account is locked' | 'not enough money';
 
-/** Why a transaction was decided as it was. */
+/** The reason for a commit or abort decision. */
 export type DecisionReason =
   | 'all have voted yes'
   | 'a participant has voted no'
@@ -21,21 +21,21 @@ interface TransferView {
 }
 
 export type TwoPhaseEvent =
-  /** The client wants a transfer. */
+  /** The client requested a transfer. */
   | ({ readonly type: 'two-phase.ask'; readonly request: number } & TransferView)
-  /** The client is told; `unknown`: it has waited long enough. */
+  /** The client learned the outcome, which is `unknown` after a timeout. */
   | {
       readonly type: 'two-phase.answer';
       readonly request: number;
       readonly outcome: 'committed' | 'aborted' | 'unknown';
     }
-  /** The coordinator is up. `committed`: transactions that somebody may not have heard of. */
+  /** The coordinator started. `committed` lists the commits that may be unacknowledged. */
   | {
       readonly type: 'two-phase.coordinate';
       readonly run: number;
       readonly committed: readonly number[];
     }
-  /** The coordinator asks all participants whether they can commit. */
+  /** The coordinator sent a prepare to all participants. */
   | ({
       readonly type: 'two-phase.begin';
       readonly transaction: number;
@@ -43,40 +43,40 @@ export type TwoPhaseEvent =
       readonly request: number;
       readonly participants: readonly number[];
     } & TransferView)
-  /** The coordinator has made up its mind; a commit is not durable yet. */
+  /** The coordinator decided. A commit decision is not durable yet. */
   | {
       readonly type: 'two-phase.decide';
       readonly transaction: number;
       readonly commit: boolean;
       readonly reason: DecisionReason;
     }
-  /** The decision is on the coordinator's disk: from this moment on the transaction is committed. */
+  /** The decision is durable on the coordinator's disk. This is the commit point. */
   | { readonly type: 'two-phase.commit'; readonly transaction: number }
-  /** All participants have acknowledged: the coordinator may forget it. */
+  /** All participants have acknowledged the commit, so the coordinator can forget it. */
   | { readonly type: 'two-phase.end'; readonly transaction: number }
-  /** A participant is up. `inDoubt`: it has promised to commit these, and wasn't told to. */
+  /** A participant started. `inDoubt` lists its prepared transactions without a decision. */
   | {
       readonly type: 'two-phase.recover';
       readonly balances: readonly Balance[];
       readonly locked: readonly number[];
       readonly inDoubt: readonly number[];
     }
-  /** A participant writes down that it will commit if it is told to, and locks its accounts. */
+  /** A participant logged a prepare record and locked its accounts. */
   | {
       readonly type: 'two-phase.prepare';
       readonly transaction: number;
       readonly locked: readonly number[];
     }
-  /** A participant votes. After a yes it is in doubt until it is told what was decided. */
+  /** A participant voted. After a yes, it is in doubt until it receives the decision. */
   | {
       readonly type: 'two-phase.vote';
       readonly transaction: number;
-      /** Of a no. */
+      /** The reason for a no vote. */
       readonly refusal?: RefusalReason | undefined;
     }
-  /** A participant in doubt asks what was decided. */
+  /** A participant in doubt asked for the decision. */
   | { readonly type: 'two-phase.inquire'; readonly transaction: number }
-  /** A participant was told: it has changed its balances, or not, and unlocks its accounts. */
+  /** A participant applied the decision and unlocked its accounts. */
   | {
       readonly type: 'two-phase.apply';
       readonly transaction: number;

@@ -1,16 +1,16 @@
-// Everything the engine can say of what it does: one union of plain data.
+// The engine's trace events, as one union of plain data.
 //
-// Figures fold these events into pictures, tests print them as transcripts,
-// checkers read histories from them, metrics count them. So an event holds numbers,
-// strings and copied bytes, never a live object, and names things as the code does.
+// Figures fold these events into pictures, tests print them as transcripts, checkers extract
+// histories from them, and metrics count them. An event therefore holds only numbers, strings and
+// copied bytes, never a live object, and uses the same names as the code.
 //
 // Code emits an event through one optional function:
 //
 //     this.trace?.({ type: 'wal.append', log, offset, size, firstSequence, count });
 //
-// With `?.` the object is never built when nobody listens. Once an operation,
-// never once a byte. Each type is emitted at one place in the engine, so the
-// source panel can light the line that said it (tests/tidy.test.ts counts).
+// With `?.`, the object is never built when tracing is off. Events are emitted per operation, never
+// per byte. Each type is emitted in exactly one place, so that the source panel can highlight that
+// line (tests/tidy.test.ts enforces this).
 
 import type { BTreeEvent } from './events-btree.ts';
 import type { DatabaseEvent } from './events-database.ts';
@@ -20,14 +20,14 @@ import type { SimEvent } from './events-sim.ts';
 import type { TransactionEvent } from './events-transaction.ts';
 import type { TwoPhaseEvent } from './events-two-phase.ts';
 
-/** What became of one sector that wasn't durable when the power went. */
+/** The effect of a power failure on one sector that was not durable. */
 export interface SectorFate {
   readonly offset: number;
   readonly size: number;
   readonly fate: 'kept' | 'lost' | 'torn';
 }
 
-/** Seams to the disk; emitted by the traced and the faulty file system. */
+/** A file system event, emitted by the traced and the faulty file systems. */
 export type FileEvent =
   | { readonly type: 'file.create'; readonly file: string }
   | {
@@ -47,14 +47,14 @@ export type FileEvent =
   | { readonly type: 'file.delete'; readonly file: string }
   | { readonly type: 'directory.sync' }
   | { readonly type: 'directory.durable' }
-  /** A simulated fault: the call named threw an error with this code. */
+  /** An injected fault: `call` threw an error with this code. */
   | {
       readonly type: 'disk.error';
       readonly file: string;
       readonly call: string;
       readonly code: string;
     }
-  /** A bit of a stored byte flipped by itself. */
+  /** Bit rot: one bit of a stored byte flipped. */
   | {
       readonly type: 'disk.rot';
       readonly file: string;
@@ -62,9 +62,9 @@ export type FileEvent =
       readonly before: number;
       readonly after: number;
     }
-  /** The machine lost power: everything in memory is gone. */
+  /** The machine lost power, and with it everything in memory. */
   | { readonly type: 'power.cut' }
-  /** What the power cut left of one file: `tail` replaces all bytes from `durableBytes` on. */
+  /** A file's state after a power failure: `tail` replaces all bytes from `durableBytes` on. */
   | {
       readonly type: 'power.file';
       readonly file: string;
@@ -76,9 +76,9 @@ export type FileEvent =
   | { readonly type: 'power.restored' };
 
 /**
- * Why a place in a log holds no record. Four are found in the record itself; a payload
- * is refused when its checksum is right and its bytes make no sense all the same; the
- * last two are found at offset 0.
+ * The reason that a log has no valid record at some offset. The first four are framing errors.
+ * `payload refused` means that the checksum is valid but the payload cannot be decoded. The last
+ * two are reported at offset 0.
  */
 export type BadRecordReason =
   | 'header cut short'
@@ -89,10 +89,10 @@ export type BadRecordReason =
   | 'file header'
   | 'file missing';
 
-/** How recovery judged the end of a log. */
+/** Recovery's classification of the end of a log. */
 export type LogVerdict = 'whole' | 'torn tail' | 'corrupt' | 'ended by decree' | 'dropped';
 
-/** The write-ahead log. */
+/** A write-ahead log event. */
 export type WalEvent =
   | {
       readonly type: 'wal.create';
@@ -104,9 +104,9 @@ export type WalEvent =
       readonly type: 'wal.append';
       readonly log: number;
       readonly offset: number;
-      /** Frame and payload together. */
+      /** The size of the frame and payload together. */
       readonly size: number;
-      /** How far this log was durable when the record was written; the record's own claim. */
+      /** The durable size of the log when the record was written, as stored in the record. */
       readonly durableBytes: number;
     }
   | { readonly type: 'wal.sync'; readonly log: number; readonly size: number }
@@ -136,7 +136,7 @@ export type WalEvent =
       readonly verdict: LogVerdict;
     };
 
-/** The memtable. `memtable` counts them from 1 as they are made. */
+/** A memtable event. Memtables are numbered from 1 in order of creation. */
 export type MemtableEvent =
   | {
       readonly type: 'memtable.insert';
@@ -145,14 +145,14 @@ export type MemtableEvent =
       readonly sequence: number;
       readonly kind: 'put' | 'delete' | 'merge' | 'expiring';
       readonly value: Uint8Array;
-      /** Levels of the skip list the new node is linked into. */
+      /** The number of skip list levels that the new node is linked into. */
       readonly height: number;
     }
   | {
       readonly type: 'memtable.range-delete';
       readonly memtable: number;
       readonly start: Uint8Array;
-      /** The first key that is not deleted. */
+      /** The exclusive end of the range. */
       readonly end: Uint8Array;
       readonly sequence: number;
     }
@@ -163,7 +163,7 @@ export type MemtableEvent =
       readonly bytes: number;
     };
 
-/** Sorted tables. `table` is the file number. */
+/** An SSTable event. `table` is the file number. */
 export type TableEvent =
   | { readonly type: 'table.create'; readonly table: number }
   | {
@@ -197,13 +197,13 @@ export type TableEvent =
       readonly offset: number;
       readonly size: number;
     }
-  /** Its index, filter and handle are dropped until it is used again, as `table.open`. */
+  /** A table's index, filter and file handle were released until its next `table.open`. */
   | { readonly type: 'table.sleep'; readonly table: number };
 
-/** The block cache. `block` counts a table's data blocks from 0. */
+/** A block cache event. `block` numbers a table's data blocks from 0. */
 export type CacheEvent =
   | { readonly type: 'cache.hit'; readonly table: number; readonly block: number }
-  /** A block that was read is kept; `bytes` is what it counts for. */
+  /** A block was added to the cache. `bytes` is its charge against the capacity. */
   | {
       readonly type: 'cache.admit';
       readonly table: number;
@@ -211,7 +211,7 @@ export type CacheEvent =
       readonly queue: 'small' | 'main';
       readonly bytes: number;
     }
-  /** It was asked for meanwhile, so it stays: it goes to the end of the main queue. */
+  /** A block was accessed while queued, so it moves to the end of the main queue. */
   | {
       readonly type: 'cache.move';
       readonly table: number;
@@ -219,10 +219,10 @@ export type CacheEvent =
       readonly from: 'small' | 'main';
     }
   | { readonly type: 'cache.evict'; readonly table: number; readonly block: number }
-  /** Not even its name is remembered any more. */
+  /** An evicted block was removed from the ghost queue. */
   | { readonly type: 'cache.forget'; readonly table: number; readonly block: number };
 
-/** The manifest: which files make up the database. */
+/** An event of the manifest, which records the files that make up the database. */
 export type ManifestEvent =
   | {
       readonly type: 'superblock.read';
@@ -242,7 +242,7 @@ export type ManifestEvent =
       readonly type: 'manifest.edit';
       readonly manifest: number;
       readonly added: readonly number[];
-      /** Of the added tables, one each. A table that is added and removed at once has moved. */
+      /** The level of each added table. A table that is both added and removed has moved. */
       readonly levels: readonly number[];
       readonly removed: readonly number[];
       readonly logNumber: number;
@@ -253,22 +253,22 @@ export type ManifestEvent =
       readonly manifest: number;
       readonly edits: number;
       readonly tables: readonly number[];
-      /** Of the tables, one each. */
+      /** The level of each table. */
       readonly levels: readonly number[];
       readonly logNumber: number;
     };
 
-/** Compaction: tables are merged and go a level down. */
+/** An event of compaction, which merges tables into a lower level. */
 export type CompactionEvent =
   | {
       readonly type: 'compaction.begin';
       readonly inputs: readonly number[];
       readonly outputLevel: number;
       readonly reason: string;
-      /** How urgent it was, in hundredths: 100 is due. */
+      /** The urgency, in hundredths. A compaction is due at 100. */
       readonly score: number;
     }
-  /** Nothing had to be rewritten: the table is on another level now. */
+  /** A trivial move: the table changed levels without being rewritten. */
   | { readonly type: 'compaction.move'; readonly table: number; readonly outputLevel: number }
   | {
       readonly type: 'compaction.end';
@@ -279,10 +279,10 @@ export type CompactionEvent =
       readonly bytesIn: number;
       readonly bytesOut: number;
     }
-  /** It failed, or the store was closed: these tables come to nothing. */
+  /** The compaction failed or the store was closed, so these output tables are discarded. */
   | { readonly type: 'compaction.abandon'; readonly tables: readonly number[] };
 
-/** The store as a whole. */
+/** An event of the store as a whole. */
 export type StoreEvent =
   | { readonly type: 'store.open.begin'; readonly mode: string }
   | {
@@ -298,18 +298,18 @@ export type StoreEvent =
       readonly count: number;
       readonly sync: string;
     }
-  /** The caller is told. `durable`: it would survive a power cut at this instant. */
+  /** A write was acknowledged. `durable` is true if it would survive a power failure now. */
   | {
       readonly type: 'store.write.acknowledge';
       readonly lastSequence: number;
       readonly durable: boolean;
     }
-  /** One run was asked for a key. `ends`: nothing older matters. */
+  /** A lookup searched one run. `ends` is true if older runs need not be searched. */
   | {
       readonly type: 'lookup.ask';
       readonly run: 'memtable' | 'table';
       readonly number: number;
-      /** The kind of the newest entry that may be seen, or what hides it. */
+      /** The kind of the newest visible entry, or `range delete` if one hides it. */
       readonly answer: 'put' | 'delete' | 'merge' | 'expiring' | 'range delete' | 'nothing';
       readonly ends: boolean;
     }
@@ -325,7 +325,7 @@ export type StoreEvent =
       readonly table: number;
       readonly size: number;
     }
-  /** A writer is held back: it does a share of compaction, or all that is due. */
+  /** A write stall: the writer performs some (`slowdown`) or all (`stop`) due compaction. */
   | {
       readonly type: 'store.stall';
       readonly verdict: 'slowdown' | 'stop';
@@ -351,10 +351,10 @@ export type EngineEvent =
 export type EventType = EngineEvent['type'];
 export type EventOf<T extends EventType> = Extract<EngineEvent, { type: T }>;
 
-/** Who listens; absent when nobody does. */
+/** A listener for engine events. */
 export type Trace = (event: EngineEvent) => void;
 
-/** Any event of a world of several nodes: those of the engine on each, and what is between them. */
+/** Any event of a multi-node simulation: each node's engine events, and those between nodes. */
 export type WorldEvent =
   | EngineEvent
   | RaftEvent
@@ -362,5 +362,5 @@ export type WorldEvent =
   | DatabaseEvent
   | TwoPhaseEvent
   | SimEvent;
-/** Who listens to a world; it can be handed to everything that wants a `Trace`. */
+/** A listener for all events of a simulation. It can be used wherever a `Trace` is expected. */
 export type WorldTrace = (event: WorldEvent) => void;

@@ -1,12 +1,11 @@
-// A fold: the state that a pure projection makes of the first n events of a run.
+// Computes the state that a pure projection derives from the first n events of a run.
 //
-// Going back must cost no more than going forward, so the fold keeps a checkpoint
-// every few events and replays from the nearest one. States are never changed in
-// place, which is what makes a checkpoint nothing but a reference.
+// To make stepping backward cheap, the fold keeps a checkpoint at regular intervals and replays
+// from the nearest one. States are immutable, so a checkpoint is only a reference.
 
 import { assert } from '../base/assert.ts';
 
-/** Pure: the same state and entry always give the same next state. */
+/** A pure function that returns the state after one more entry. */
 export type Projection<State, Entry> = (state: State, entry: Entry) => State;
 
 const CHECKPOINT_EVERY = 64;
@@ -26,10 +25,10 @@ export class Fold<State, Entry> {
     this.#last = initial;
   }
 
-  /** The state after the first `count` entries; `at(0)` is the initial one. */
+  /** Returns the state after the first `count` entries. `at(0)` is the initial state. */
   at(count: number): State {
-    assert(count >= 0, 'a fold starts at 0');
-    assert(count <= this.#entries.length, 'a fold ends with its entries');
+    assert(count >= 0, 'fold position is negative');
+    assert(count <= this.#entries.length, 'fold position is beyond the last entry');
     let { from, state } = this.#nearest(count);
     for (; from < count; from++) {
       state = this.#project(state, this.#entries[from] as Entry);
@@ -41,7 +40,7 @@ export class Fold<State, Entry> {
     return state;
   }
 
-  /** Stepping forward starts from the last answer; anything else from a checkpoint. */
+  /** Returns the closest starting point: the previous result or a checkpoint. */
   #nearest(count: number): { from: number; state: State } {
     const known = Math.min(Math.floor(count / CHECKPOINT_EVERY), this.#checkpoints.length - 1);
     const from = known * CHECKPOINT_EVERY;

@@ -1,4 +1,4 @@
-// Bytes as an annotated hexdump: one line for each named range, indented as the spans are.
+// Formats bytes as an annotated hex dump, with one line per named span, indented by depth.
 //
 //    00000000  46 44 42 5f 57 41 4c 00                            magic     FDB_WAL\0  what kind ...
 //    00000008  01 00                                              version   1          version of ...
@@ -8,10 +8,10 @@ import type { Span } from '../base/layout.ts';
 
 const BYTES_A_LINE = 16;
 const HEX_COLUMNS = BYTES_A_LINE * 3 - 1;
-/** A long value shows its first lines; who wants all of it opens a hex view. */
+/** Longer values are truncated after this many lines. */
 const LINES_MAX = 4;
 
-/** The bytes of `span` and of all its children, named; lines end with a line feed. */
+/** Formats `span` and all its children. Every line ends with a line feed. */
 export function hexdump(bytes: Uint8Array, span: Span): string {
   const lines: string[] = [];
   dump(bytes, span, 0, lines);
@@ -56,7 +56,7 @@ function spaced(bytes: Uint8Array): string {
   return hex(bytes).replace(/..(?=.)/g, '$& ');
 }
 
-/** Checksums are read in hexadecimal, everything else as it is; control characters escaped. */
+/** Prints checksums in hexadecimal, and other values as text with unprintable bytes escaped. */
 function printedValue({ kind, value }: Span): string {
   if (value === undefined) return '';
   if (kind === 'checksum' && typeof value === 'number') return `0x${hexOffset(value)}`;

@@ -1,15 +1,15 @@
-// Metrics: what a run amounted to, counted from its events.
+// Metrics of a run, computed from its trace events.
 //
-// A pure fold, like a figure's projection: the same events give the same numbers,
-// and no code has to remember to count. File events are there only if the files
-// are traced, so counts that must hold everywhere come from the events of the parts.
+// The computation is a pure fold, so the same events give the same numbers and the engine needs no
+// counters of its own. File events exist only if the file system is traced, so metrics that must
+// always be available are derived from the events of the WAL, memtable and tables.
 
 import type { EngineEvent, EventOf, EventType } from './events.ts';
 
-/** Kinds of files by the extension of their names; superblocks and others have none. */
+/** A file's kind, by extension. Superblocks and all remaining files are `other`. */
 export type FileKind = 'wal' | 'sst' | 'man' | 'other';
 
-/** Counts since the beginning of the run. */
+/** Totals since the start of the run. */
 export interface Metrics {
   // Files, if they are traced.
   readonly fileAppends: number;
@@ -20,23 +20,23 @@ export interface Metrics {
   readonly powerCuts: number;
   // The write-ahead log.
   readonly walRecords: number;
-  /** Frames and payloads. */
+  /** The size of frames and payloads together. */
   readonly walBytes: number;
   readonly walSyncs: number;
-  /** Records that the last sync didn't cover yet. */
+  /** Records appended since the last sync. */
   readonly walUnsyncedRecords: number;
-  /** Records that syncs have covered. */
+  /** Records covered by a sync. */
   readonly walSyncedRecords: number;
-  /** Most records that one sync covered. */
+  /** The most records covered by a single sync. */
   readonly walGroupRecordsMax: number;
   readonly walReplayedRecords: number;
   readonly walBadPlaces: number;
-  /** True inside recovery: entries put into the memtable then were counted when they were new. */
+  /** True during recovery, whose memtable inserts were already counted when first written. */
   readonly isReplaying: boolean;
-  // The memtable; replayed entries don't count again.
+  // The memtable, excluding replayed entries.
   readonly puts: number;
   readonly deletes: number;
-  /** Keys and values of puts, keys of deletes. */
+  /** The size of the keys and values of puts, and of the keys of deletes. */
   readonly entryBytes: number;
   // Tables and the manifest.
   readonly flushes: number;
@@ -44,7 +44,7 @@ export interface Metrics {
   readonly tableBytes: number;
   readonly tableBlockReads: number;
   readonly tableBlockReadBytes: number;
-  /** How often a bloom filter spared a block, and how often it didn't. */
+  /** Bloom filter checks that avoided a block read, and those that did not. */
   readonly bloomNo: number;
   readonly bloomMaybe: number;
   readonly manifestEdits: number;
@@ -56,7 +56,7 @@ export interface Metrics {
   readonly getHits: number;
 }
 
-/** Nothing counted yet. */
+/** The metrics of an empty run. */
 export const METRICS_ZERO: Metrics = {
   fileAppends: 0,
   fileAppendedBytes: { wal: 0, sst: 0, man: 0, other: 0 },
@@ -105,7 +105,7 @@ const COUNTERS: Counters = {
     fileReadBytes: m.fileReadBytes + e.size,
   }),
   'power.cut': (m) => ({ powerCuts: m.powerCuts + 1, isReplaying: false }),
-  // Whatever an older log holds, no sync of the new one covers it.
+  // A sync of the new log does not cover the records of an older one.
   'wal.create': () => ({ walUnsyncedRecords: 0 }),
   'wal.append': (m, e) => ({
     walRecords: m.walRecords + 1,
@@ -147,7 +147,7 @@ const COUNTERS: Counters = {
   }),
 };
 
-/** The metrics after one more event. */
+/** Returns the metrics after one more event. */
 export function countEvent(metrics: Metrics, event: EngineEvent): Metrics {
   const counter = COUNTERS[event.type] as
     | ((m: Metrics, event: EngineEvent) => Partial<Metrics>)
@@ -155,12 +155,12 @@ export function countEvent(metrics: Metrics, event: EngineEvent): Metrics {
   return counter === undefined ? metrics : { ...metrics, ...counter(metrics, event) };
 }
 
-/** Mean number of records that one sync made durable: what group commit wins. 0 before the first. */
+/** Returns the mean records per sync, a measure of group commit, or 0 before the first sync. */
 export function recordsPerSync(metrics: Metrics): number {
   return metrics.walSyncs === 0 ? 0 : metrics.walSyncedRecords / metrics.walSyncs;
 }
 
-/** Bytes written for each byte of keys and values. 0 as long as nothing was written. */
+/** Returns the bytes written per byte of keys and values, or 0 before the first write. */
 export function writeAmplification(metrics: Metrics): number {
   const written = metrics.walBytes + metrics.tableBytes;
   return metrics.entryBytes === 0 ? 0 : written / metrics.entryBytes;

@@ -1,4 +1,4 @@
-// Events of the distributed database as text; see print.ts.
+// Formats the trace events of the distributed database as text; see print.ts.
 
 import { show } from '../base/bytes.ts';
 import type { DatabaseEvent } from './events-database.ts';

@@ -1,4 +1,4 @@
-// What the replicated store and its clients say, as text.
+// Formats the trace events of replicated servers and their clients as text.
 
 import type { ReplicaEvent } from './events-raft.ts';
 
@@ -6,7 +6,7 @@ type Printers = {
   readonly [T in ReplicaEvent['type']]: (event: Extract<ReplicaEvent, { type: T }>) => string;
 };
 
-/** The line of each event, without its type; see print.ts. */
+/** The formatter for each event type, which omits the type itself; see print.ts. */
 export const REPLICA_PRINTERS: Printers = {
   'replica.drop': (e) => `from ${e.from} +${e.sizeBytes}`,
   'replica.apply': (e) =>

@@ -1,4 +1,4 @@
-// What the simulator says, as text.
+// Formats the simulator's trace events as text.
 
 import type { SimEvent } from './events-sim.ts';
 
@@ -6,7 +6,7 @@ type Printers = {
   readonly [T in SimEvent['type']]: (event: Extract<SimEvent, { type: T }>) => string;
 };
 
-/** The line of each event, without its type; see print.ts. */
+/** The formatter for each event type, which omits the type itself; see print.ts. */
 export const SIM_PRINTERS: Printers = {
   'net.send': (e) =>
     `${way(e)} ${e.name}${e.note && ` ${e.note}`} +${e.sizeBytes}${e.arrivesAtTicks === undefined ? '' : ` arrives ${e.arrivesAtTicks}`}`,
@@ -31,7 +31,7 @@ export const SIM_PRINTERS: Printers = {
   'sim.violation': (e) => `${e.invariant}: ${e.message} [${e.entries.join(' ')}]`,
 };
 
-/** `#12 1>2` */
+/** Formats a message's number, sender and receiver as `#12 1>2`. */
 function way(e: { readonly message: number; readonly from: number; readonly to: number }): string {
   return `#${e.message} ${e.from}>${e.to}`;
 }

@@ -1,4 +1,4 @@
-// What two-phase commit says, as text.
+// Formats the trace events of two-phase commit as text.
 
 import type { Balance, TwoPhaseEvent } from './events-two-phase.ts';
 
@@ -6,7 +6,7 @@ type Printers = {
   readonly [T in TwoPhaseEvent['type']]: (event: Extract<TwoPhaseEvent, { type: T }>) => string;
 };
 
-/** The line of each event, without its type; see print.ts. */
+/** The formatter for each event type, which omits the type itself; see print.ts. */
 export const TWO_PHASE_PRINTERS: Printers = {
   'two-phase.ask': (e) => `request ${e.request} ${transfer(e)}`,
   'two-phase.answer': (e) => `request ${e.request} ${e.outcome}`,
@@ -32,7 +32,7 @@ function verdict({ commit }: { readonly commit: boolean }): string {
   return commit ? 'commit' : 'abort';
 }
 
-/** `101=70 102=100 locked [102]` */
+/** Formats balances and locks as `101=70 102=100 locked [102]`. */
 function accounts(e: {
   readonly balances: readonly Balance[];
   readonly locked: readonly number[];

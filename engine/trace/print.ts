@@ -1,11 +1,10 @@
-// Events as text: one terse line each, the type in a column of its own.
+// Formats trace events as text: one short line each, with the type in its own column.
 //
 //    wal.append               log 3 @64 +39 durable 64
 //    wal.sync                 log 3 to 103
 //
-// `@` is an offset, `+` a size. Tests keep whole runs as such transcripts, so a line
-// never changes for its looks alone, and never holds anything that differs between
-// two runs of the same seed.
+// `@` marks an offset and `+` a size. Tests store whole runs as such transcripts, so do not change
+// a line for cosmetic reasons, or include anything that differs between runs with the same seed.
 
 import { show } from '../base/bytes.ts';
 import type { EventOf, EventType, SectorFate, WorldEvent } from './events.ts';
@@ -15,7 +14,7 @@ import { REPLICA_PRINTERS } from './print-replica.ts';
 import { SIM_PRINTERS } from './print-sim.ts';
 import { TWO_PHASE_PRINTERS } from './print-two-phase.ts';
 
-/** The longest type and two spaces. */
+/** The length of the longest type, plus two spaces. */
 const TYPE_COLUMNS = 25;
 
 type Printers = { readonly [T in EventType]: (event: EventOf<T>) => string };
@@ -126,7 +125,7 @@ const PRINTERS: Printers = {
   'store.close': () => '',
 };
 
-/** Of every type: those of the engine, and those of a world of several nodes. */
+/** The formatters for all event types, including those of multi-node simulations. */
 const ALL_PRINTERS = {
   ...PRINTERS,
   ...RAFT_PRINTERS,
@@ -136,7 +135,7 @@ const ALL_PRINTERS = {
   ...SIM_PRINTERS,
 };
 
-/** One line for one event, without a line feed. */
+/** Formats an event as one line, without a line feed. */
 export function printEvent(event: WorldEvent): string {
   const print = ALL_PRINTERS[event.type] as (event: WorldEvent) => string;
   return `${event.type.padEnd(TYPE_COLUMNS)}${print(event)}`.trimEnd();
@@ -150,7 +149,7 @@ function numbers(list: readonly number[]): string {
   return `[${list.join(' ')}]`;
 }
 
-/** Tables with their levels: `[4 7@1]`; level 0 is left out. */
+/** Formats tables with their levels as `[4 7@1]`, omitting level 0. */
 function placed(tables: readonly number[], levels: readonly number[]): string {
   const names = tables.map((table, i) => (levels[i] ? `${table}@${levels[i]}` : `${table}`));
   return `[${names.join(' ')}]`;
@@ -164,7 +163,7 @@ function entry(e: EventOf<'memtable.insert'>): string {
   return e.kind === 'delete' ? show(e.key) : `${show(e.key)} = ${show(e.value)}`;
 }
 
-/** `: kept +448, lost +512`; neighbors of one fate are one range. */
+/** Formats sectors as `: kept +448, lost +512`, merging adjacent ones with the same fate. */
 function sectors(fates: readonly SectorFate[]): string {
   const ranges: { fate: string; size: number }[] = [];
   for (const { fate, size } of fates) {

@@ -1,14 +1,14 @@
-// Writing and reading bytes one field after the other, for bodies of variable length.
+// A sequential writer and reader of little-endian fields, for variable-length data.
 //
-//   writer.clear(); writer.u64(term); writer.u8(kind); writer.raw(data); writer.take()
-//   reader.over(bytes, 20); reader.u64(); reader.u8(); reader.raw(size)
+//     writer.clear(); writer.u64(term); writer.u8(kind); writer.raw(data); writer.take()
+//     reader = new ByteReader(bytes, 20); reader.u64(); reader.u8(); reader.raw(size)
 //
-// 1. A writer goes on in the same memory after `take`, so that making a message copies nothing.
-// 2. A reader copies nothing: `raw` is a view of what it reads.
-// 3. Numbers are put together from bytes: a `DataView` for each message would cost more than
-//    reading it.
-// 4. What isn't there is FERRIS_CORRUPTION, never a RangeError: bytes from a disk or a
-//    network may be anything.
+// 1. After `take`, a writer continues in the same buffer, so small messages are never copied.
+// 2. A reader copies nothing: `raw` returns a view of its input.
+// 3. A reader assembles numbers from bytes, because creating a `DataView` for each message would
+//    cost more than decoding it.
+// 4. Reading past the end throws FERRIS_CORRUPTION, never a RangeError, because the input comes
+//    from a disk or network and may be damaged.
 
 import { EMPTY_BYTES } from '../base/bytes.ts';
 import { crc32 } from '../base/crc32.ts';
@@ -16,20 +16,20 @@ import { FerrisError } from '../base/errors.ts';
 import { viewOf, writeU64 } from '../base/layout.ts';
 import { u32At } from '../base/little-endian.ts';
 
-// V8 asks the system for the memory of each array of more than 64 bytes, which costs ten times as
-// much as all else that is done for a message. So those that are taken are cut from a block, where
-// they were written: nothing is copied. A block lives as long as one of its messages, and most of
-// what is cut from it is entries, which logs keep together anyway.
+// V8 allocates typed arrays of more than 64 bytes outside its heap, which costs ten times as much
+// as all other work on a message. Small messages are therefore views into a shared block. A block
+// stays alive as long as any of its messages, but most of those bytes are log entries, which are
+// retained together anyway.
 const BLOCK_BYTES = 1 << 14;
 const SHARE_BYTES_MAX = BLOCK_BYTES / 8;
 
-/** Bytes that grow at their end. */
+/** A growable output buffer. */
 export class ByteWriter {
   #bytes: Uint8Array<ArrayBuffer>;
   #view: DataView;
-  /** Of both. A view is made from it in two thirds of the time that `subarray` takes. */
+  /** Cached, because creating a view from it takes two thirds of the time of `subarray`. */
   #buffer: ArrayBuffer;
-  /** What is before it was taken. */
+  /** The bytes before this offset have been taken. */
   #start = 0;
   #end = 0;
 
@@ -43,7 +43,7 @@ export class ByteWriter {
     return this.#end - this.#start;
   }
 
-  /** What is written so far; it holds until the next call that changes it. */
+  /** A view of the bytes written, which is valid until the writer is next modified. */
   get written(): Uint8Array<ArrayBuffer> {
     return new Uint8Array(this.#buffer, this.#start, this.size);
   }
@@ -69,7 +69,7 @@ export class ByteWriter {
     this.#end += 4;
   }
 
-  /** A safe integer, 0 or more. */
+  /** Writes a non-negative safe integer. */
   u64(value: number): void {
     this.#grow(8);
     writeU64(this.#view, this.#end, value);
@@ -82,17 +82,17 @@ export class ByteWriter {
     this.#end += bytes.length;
   }
 
-  /** Writes over four bytes that were written before. */
+  /** Overwrites four bytes that were written earlier. */
   patchU32(offset: number, value: number): void {
     this.#view.setUint32(this.#start + offset, value, true);
   }
 
-  /** CRC32 of what is written from `offset` on. */
+  /** Returns the CRC32 of the bytes written from `offset` on. */
   crcFrom(offset: number): number {
     return crc32(this.#bytes, this.#start + offset, this.#end);
   }
 
-  /** What is written, which nobody will change any more; the writer is empty afterwards. */
+  /** Returns the bytes written, which will not be modified again, and empties the writer. */
   take(): Uint8Array<ArrayBuffer> {
     const { written } = this;
     const isShared = written.length <= SHARE_BYTES_MAX;
@@ -105,7 +105,7 @@ export class ByteWriter {
     if (this.#end + more > this.#bytes.length) this.#move(more);
   }
 
-  /** Goes on in other memory: what was taken keeps the old one. */
+  /** Switches to a new block. Bytes that were already taken keep the old one alive. */
   #move(more: number): void {
     const { size } = this;
     const bytes = new Uint8Array(Math.max(BLOCK_BYTES, 2 * size, size + more));
@@ -118,7 +118,7 @@ export class ByteWriter {
   }
 }
 
-/** Bytes taken from the front. */
+/** A bounds-checked cursor over input bytes. */
 export class ByteReader {
   readonly #bytes: Uint8Array;
   readonly #end: number;
@@ -130,7 +130,7 @@ export class ByteReader {
     this.#end = to;
   }
 
-  /** How many bytes are left. */
+  /** The number of unread bytes. */
   get left(): number {
     return this.#end - this.#at;
   }
@@ -152,34 +152,36 @@ export class ByteReader {
     const at = this.#pass(8);
     const high = u32At(this.#bytes, at + 4);
     const low = u32At(this.#bytes, at);
-    // Nearly always; and a product would be a number with a box of its own, here and wherever
-    // it is kept.
+    // The common case. The multiplication below would make V8 box the result as a heap number, here
+    // and wherever it is stored.
     if (high === 0) return low;
     const value = high * 0x100000000 + low;
-    if (value > Number.MAX_SAFE_INTEGER) throw ended(`the number at ${at} is over 2^53 - 1`);
+    if (value > Number.MAX_SAFE_INTEGER)
+      throw malformed(`integer at offset ${at} exceeds 2^53 - 1`);
     return value;
   }
 
-  /** A view of the next `size` bytes. */
+  /** Returns a view of the next `size` bytes. */
   raw(size: number): Uint8Array {
     if (size === 0) return EMPTY_BYTES;
     const from = this.#pass(size);
     return this.#bytes.subarray(from, from + size);
   }
 
-  /** A view of all that is left. */
+  /** Returns a view of all remaining bytes. */
   rest(): Uint8Array {
     return this.raw(this.left);
   }
 
-  /** @throws FERRIS_CORRUPTION when something is left */
+  /** @throws FERRIS_CORRUPTION if any bytes are unread */
   finish(): void {
-    if (this.left > 0) throw ended(`${this.left} bytes follow at ${this.#at}`);
+    if (this.left > 0) throw malformed(`${this.left} unexpected bytes at offset ${this.#at}`);
   }
 
   #pass(size: number): number {
     const from = this.#at;
-    if (from + size > this.#end) throw ended(`it ends at ${this.#end}, inside a field at ${from}`);
+    if (from + size > this.#end)
+      throw malformed(`field at offset ${from} extends past the end (${this.#end})`);
     this.#at = from + size;
     return from;
   }
@@ -187,7 +189,7 @@ export class ByteReader {
 
 const NOTHING: readonly never[] = [];
 
-/** So many things of a kind, one after the other. */
+/** Reads `count` consecutive items. */
 export function readMany<T>(
   reader: ByteReader,
   count: number,
@@ -199,6 +201,6 @@ export function readMany<T>(
   return items;
 }
 
-function ended(what: string): FerrisError {
-  return new FerrisError('FERRIS_CORRUPTION', `these bytes are not what they should be: ${what}`);
+function malformed(problem: string): FerrisError {
+  return new FerrisError('FERRIS_CORRUPTION', `malformed data: ${problem}`);
 }

@@ -1,4 +1,4 @@
-// The envelope: what every message between two nodes begins with.
+// The envelope: the header of every message between two nodes.
 //
 //    0        4        8    9     10     12     14     16         20
 //    +--------+--------+----+-----+------+------+------+----------+------
@@ -6,12 +6,11 @@
 //    +--------+--------+----+-----+------+------+------+----------+------
 //             |        |<----------- what the crc covers ---------------->|
 //
-// 1. The checksum covers sender and receiver, and whoever opens an envelope says who it
-//    came from and who it is for. So a message that was delivered to somebody else, or
-//    that pretends to another sender, is no message.
-// 2. A checksum finds accidents. It is no signature: servers trust each other, as Raft's
-//    failure model has it (paper, 2: non-Byzantine).
-// 3. Length and version are looked at before the body, so a later version can be told
+// 1. The checksum covers the sender and receiver, and the decoder checks both against the expected
+//    nodes. A misdelivered message, or one with the wrong sender, is therefore dropped.
+// 2. The checksum detects accidental damage only. It is not a signature, because Raft assumes that
+//    servers are not Byzantine (paper, 2).
+// 3. The length and version are checked before the body, so a newer version can be distinguished
 //    from damage.
 
 import { copyOf } from '../base/bytes.ts';
@@ -21,19 +20,19 @@ import { u32At } from '../base/little-endian.ts';
 import type { NodeId } from '../env/program.ts';
 import type { ByteWriter } from './byte-cursor.ts';
 
-/** What stands before the body of every message. */
+/** The header that precedes every message body. */
 export const EnvelopeHeader = layout('envelope', {
   magic: magic('FDBM', 'a message between nodes'),
-  crc: u32('CRC32 of all that follows', 'checksum'),
+  crc: u32('CRC32 of the rest of the message', 'checksum'),
   version: u8('version of the format', 'version'),
-  kind: u8('what the body is', 'type'),
-  from: u16('the node that sent it'),
-  to: u16('the node that it is for'),
+  kind: u8('type of the message', 'type'),
+  from: u16('node ID of the sender'),
+  to: u16('node ID of the receiver'),
   reserved: reserved(2),
-  length: u32('bytes of the body', 'length'),
+  length: u32('length of the body', 'length'),
 });
 
-/** Where the body begins. */
+/** The offset of the body. */
 export const BODY_AT = EnvelopeHeader.size;
 
 /** Version 1 is the only one so far. */
@@ -44,7 +43,7 @@ const MAGIC = 0x4d424446;
 
 const COVERED_FROM = EnvelopeHeader.at.version;
 
-/** Writes a header whose length and checksum `seal` fills in. The writer must be empty. */
+/** Writes a header to an empty writer. `sealEnvelope` fills in its length and checksum. */
 export function beginEnvelope(writer: ByteWriter, kind: number, from: NodeId, to: NodeId): void {
   writer.u32(MAGIC);
   writer.u32(0);
@@ -54,14 +53,14 @@ export function beginEnvelope(writer: ByteWriter, kind: number, from: NodeId, to
   writer.u32(0);
 }
 
-/** Ends the message: fills in length and checksum, and returns a copy of the whole. */
+/** Fills in the length and checksum, and returns the finished message. */
 export function sealEnvelope(writer: ByteWriter): Uint8Array<ArrayBuffer> {
   writer.patchU32(EnvelopeHeader.at.length, writer.size - BODY_AT);
   writer.patchU32(EnvelopeHeader.at.crc, writer.crcFrom(COVERED_FROM));
   return writer.take();
 }
 
-/** The kind of a message that is whole, and of our version; undefined for anything else. */
+/** Returns the kind of a message, or undefined if it is damaged or has another version. */
 export function kindOf(bytes: Uint8Array): number | undefined {
   if (bytes.length < BODY_AT) return undefined;
   if (u32At(bytes, EnvelopeHeader.at.magic) !== MAGIC) return undefined;
@@ -71,13 +70,13 @@ export function kindOf(bytes: Uint8Array): number | undefined {
   return bytes[EnvelopeHeader.at.kind];
 }
 
-/** True when the envelope goes from one of these to the other. Needs a whole header. */
+/** Reports whether a message has this sender and receiver. Requires a complete header. */
 export function isBetween(bytes: Uint8Array, from: NodeId, to: NodeId): boolean {
-  // Sender and receiver stand side by side: one number for both.
+  // The two fields are adjacent, so one comparison checks both.
   return u32At(bytes, EnvelopeHeader.at.from) === (from | (to << 16)) >>> 0;
 }
 
-/** Returns a copy of a message with another sender and receiver. A damaged message stays damaged. */
+/** Copies a message with another sender and receiver. A damaged message stays damaged. */
 export function readdress(bytes: Uint8Array, from: NodeId, to: NodeId): Uint8Array {
   if (kindOf(bytes) === undefined) return bytes;
   const copy = copyOf(bytes);
@@ -88,7 +87,7 @@ export function readdress(bytes: Uint8Array, from: NodeId, to: NodeId): Uint8Arr
   return copy;
 }
 
-/** The header's bytes, named; never throws. Needs all of them. */
+/** Describes the header, which must be complete. Never throws. */
 export function describeEnvelope(bytes: Uint8Array): Span {
   const isWhole = kindOf(bytes) !== undefined;
   return {
@@ -96,7 +95,7 @@ export function describeEnvelope(bytes: Uint8Array): Span {
     kind: isWhole ? 'header' : 'corrupt',
     offset: 0,
     size: BODY_AT,
-    doc: isWhole ? 'opens a message' : 'the checksum, the length or the version is wrong',
+    doc: isWhole ? 'the message header' : 'the checksum, the length or the version is wrong',
     children: EnvelopeHeader.spans(viewOf(bytes), 0),
   };
 }

@@ -1,12 +1,11 @@
-// Messages to bytes and back, for any set of messages: a table says how each is written.
+// A table-driven codec for any set of message types.
 //
-//    codec.encode(from, to, message)  ->  | envelope | body |
-//    codec.decode(bytes, from, to)    ->  the message, or undefined: drop it
+//     codec.encode(from, to, message)  ->  | envelope | body |
+//     codec.decode(bytes, from, to)    ->  the message, or undefined if it must be dropped
 //
-// 1. Whatever the bytes are, decoding never throws: a network may bring anything, and a bad
-//    message must not stop a server.
-// 2. Entries, values and chunks of a decoded message are views of the bytes that came.
-// 3. `describe` names every byte; its spans tile the message, damaged or not.
+// 1. Decoding never throws, because a malformed message must not stop a server.
+// 2. The entries, values and chunks of a decoded message are views into the received bytes.
+// 3. The spans from `describe` cover every byte exactly once, even in a damaged message.
 
 import { isFerrisError } from '../base/errors.ts';
 import { type Span, viewOf } from '../base/layout.ts';
@@ -22,24 +21,24 @@ import {
   sealEnvelope,
 } from './envelope.ts';
 
-/** Anything that is sent: its type says what it is. */
+/** A message of any type. */
 export interface AnyMessage {
   readonly type: string;
 }
 
-/** How one type of message is written, read and described. */
+/** The encoding of one message type. */
 export interface Body<M extends AnyMessage = AnyMessage> {
-  /** In the envelope; never used for anything else. */
+  /** The type's number in the envelope. Numbers are never reused. */
   readonly kind: number;
   readonly fixed: { readonly size: number; spans(view: DataView, offset: number): Span[] };
   write(writer: ByteWriter, message: M): void;
   /** @throws FERRIS_CORRUPTION */
   read(reader: ByteReader): M;
-  /** Names what follows the fixed part: the bytes from `offset` on. */
+  /** Describes the variable-length part, which starts at `offset`. */
   describeRest?(bytes: Uint8Array, offset: number): Span[];
 }
 
-/** A body for each type of message. */
+/** The encodings of all types in a message union. */
 export type Bodies<M extends AnyMessage> = {
   readonly [K in M['type']]: Body<Extract<M, { type: K }>>;
 };
@@ -59,7 +58,7 @@ export class MessageCodec<M extends AnyMessage> {
     }
   }
 
-  /** The bytes of a message, which nobody else holds. */
+  /** Encodes a message. The caller owns the result. */
   encode(from: NodeId, to: NodeId, message: M): Uint8Array<ArrayBuffer> {
     const body = this.#bodies[message.type] as Body;
     scratch.clear();
@@ -68,25 +67,25 @@ export class MessageCodec<M extends AnyMessage> {
     return sealEnvelope(scratch);
   }
 
-  /** The message in these bytes, if it is whole, known, and really from the one to the other. */
+  /** Decodes a message. Returns undefined if it is damaged, unknown or wrongly addressed. */
   decode(bytes: Uint8Array, from: NodeId, to: NodeId): M | undefined {
     const kind = kindOf(bytes);
     if (kind === undefined || !isBetween(bytes, from, to)) return undefined;
     return this.#read(bytes, kind);
   }
 
-  /** The same, whoever it is for: to look at. */
+  /** Decodes a message for inspection, without checking its sender and receiver. */
   peek(bytes: Uint8Array): M | undefined {
     const kind = kindOf(bytes);
     return kind === undefined ? undefined : this.#read(bytes, kind);
   }
 
-  /** The bytes of a message, named. */
+  /** Describes the bytes of a message. */
   describe(bytes: Uint8Array): Span {
     const size = bytes.length;
-    const doc = 'what one node sends to another';
+    const doc = 'a message between two nodes';
     if (size < BODY_AT) {
-      const children = size > 0 ? [corrupt('envelope', 0, size, 'it is cut short')] : [];
+      const children = size > 0 ? [corrupt('envelope', 0, size, 'truncated')] : [];
       return { name: 'a message', kind: 'header', offset: 0, size, doc, children };
     }
     const children = [describeEnvelope(bytes), ...this.#describeBody(bytes)];
@@ -112,18 +111,18 @@ export class MessageCodec<M extends AnyMessage> {
     const body = this.#byKind[kind];
     const size = bytes.length - BODY_AT;
     if (size === 0) return [];
-    if (body === undefined) return [corrupt('body', BODY_AT, size, 'of no known kind')];
-    if (size < body.fixed.size) return [corrupt('body', BODY_AT, size, 'it is cut short')];
+    if (body === undefined) return [corrupt('body', BODY_AT, size, 'unknown message kind')];
+    if (size < body.fixed.size) return [corrupt('body', BODY_AT, size, 'truncated')];
     const restAt = BODY_AT + body.fixed.size;
     const fixed = body.fixed.spans(viewOf(bytes), BODY_AT);
     const children = [...fixed, ...describeRest(body, bytes, restAt)];
-    const doc = 'what the message says';
+    const doc = 'the message body';
     const name = this.#names[kind] ?? '';
     return [{ name, kind: 'value', offset: BODY_AT, size, doc, children }];
   }
 }
 
-/** What follows the fixed part, if it can be made sense of. */
+/** Describes the variable-length part, or marks it as corrupt. */
 function describeRest(body: Body, bytes: Uint8Array, offset: number): Span[] {
   const size = bytes.length - offset;
   if (size === 0) return [];
@@ -133,7 +132,7 @@ function describeRest(body: Body, bytes: Uint8Array, offset: number): Span[] {
   } catch (error) {
     if (!isFerrisError(error)) throw error;
   }
-  return [corrupt('rest', offset, size, 'nothing belongs here')];
+  return [corrupt('rest', offset, size, 'unexpected bytes')];
 }
 
 function corrupt(name: string, offset: number, size: number, doc: string): Span {

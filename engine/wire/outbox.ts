@@ -1,9 +1,9 @@
-// What a node says in one step: messages made into bytes, in the order in which they leave.
+// A buffer of the encoded messages that a node sends in one step, in order.
 
 import type { NodeEffects, NodeId, Outgoing } from '../env/program.ts';
 import type { AnyMessage, MessageCodec } from './message-codec.ts';
 
-/** Whoever sends messages of this kind. */
+/** A destination for outgoing messages of type `M`. */
 export interface Sender<M extends AnyMessage> {
   send(to: NodeId, message: M): void;
 }
@@ -22,7 +22,7 @@ export class Outbox<M extends AnyMessage> implements Sender<M> {
     this.#send.push({ to, bytes: this.#codec.encode(this.#from, to, message) });
   }
 
-  /** All of it, and when to wake up; the outbox is empty afterwards. */
+  /** Empties the outbox, and returns its messages with the node's next wake-up time. */
   take(wakeAtTicks: number | undefined): NodeEffects {
     const send = this.#send;
     this.#send = [];

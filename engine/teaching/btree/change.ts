@@ -1,25 +1,25 @@
-// One write to a B-tree, before it is on the disk: a new root, and what hangs on it that is new.
+// An uncommitted write to a copy-on-write B-tree: a new root and the new nodes below it.
 //
 //     before        root 9                     after        root *
 //                  /      \                                /      \
 //             leaf 7      leaf 8                      leaf 7      leaf *      * has no page yet
 //
-// Nothing is changed in place. A changed leaf is a new leaf, so its parent is a new parent, up to
-// the root; all the rest is shared with the tree before (shadow paging: Lorie, 1977; with B-trees:
-// Rodeh, 2008). Who holds the old root sees the old tree.
+// Nodes are never modified in place. Changing a leaf copies the leaf and every ancestor up to the
+// root, and all other nodes are shared with the previous tree (shadow paging: Lorie, 1977; for
+// B-trees: Rodeh, 2008). A reader that holds the old root still sees the old tree.
 //
-// 1. A node that takes more than a page is cut in two. At the right end of the tree the left part
-//    stays full: keys that come in order leave no half-empty pages behind.
-// 2. One of which a delete leaves less than a quarter is joined with a neighbor, and cut again if
-//    that is too much.
-// 3. `freed` are the pages that the new tree doesn't reach. They stay in the file.
+// 1. A node that overflows its page is split. At the right edge of the tree the left part stays
+//    full, so sequential inserts leave no half-empty pages.
+// 2. A node that a delete leaves less than a quarter full is merged with a sibling, and split again
+//    if the result overflows.
+// 3. `freed` lists the pages that are unreachable from the new root. They remain in the file.
 
 import { assert } from '../../base/assert.ts';
 import type { Trace } from '../../trace/events.ts';
 import { Branch, type Child, Leaf, type Node } from './node.ts';
 import { encodeNode, PageHeader } from './page.ts';
 
-/** Where clean nodes come from. */
+/** A source of the nodes that are already on disk. */
 export interface NodeSource {
   node(page: number): Node;
 }
@@ -34,7 +34,7 @@ export class Change {
   #added = 0;
   #written: Node[] = [];
 
-  /** @param root page of the tree's root, 0 when it is empty */
+  /** @param root the page of the tree's root, or 0 if the tree is empty */
   constructor(source: NodeSource, root: number, pageBytes: number, trace: Trace | undefined) {
     this.#source = source;
     this.#root = root;
@@ -42,7 +42,7 @@ export class Change {
     this.#trace = trace;
   }
 
-  /** Entries that were added, less those that were removed. */
+  /** The net number of entries added. */
   get added(): number {
     return this.#added;
   }
@@ -56,34 +56,34 @@ export class Change {
     return this.#node(this.#root).level + 1;
   }
 
-  /** Page of the root; after `encode`. */
+  /** The page of the root. Valid after `encode`. */
   get rootPage(): number {
     return typeof this.#root === 'number' ? this.#root : this.#root.page;
   }
 
-  /** The new nodes in the order of their pages; after `encode`. */
+  /** The new nodes in page order. Valid after `encode`. */
   get written(): readonly Node[] {
     return this.#written;
   }
 
   put(key: Uint8Array, value: Uint8Array): void {
-    const root = this.#root === 0 ? new Leaf() : this.#own(this.#root);
+    const root = this.#root === 0 ? new Leaf() : this.#mutable(this.#root);
     if (this.#putInto(root, key, value, true)) this.#added++;
-    this.#settleRoot(root, isAtEnd(root, key));
+    this.#rebalanceRoot(root, isAtEnd(root, key));
   }
 
-  /** Removes a key, if it is there. */
+  /** Removes a key if it exists. */
   delete(key: Uint8Array): void {
     if (this.#root === 0 || !this.#has(key)) return;
-    const root = this.#own(this.#root);
+    const root = this.#mutable(this.#root);
     this.#removeFrom(root, key);
     this.#added--;
-    this.#settleRoot(root, false);
+    this.#rebalanceRoot(root, false);
   }
 
   /**
-   * Gives pages from `firstPage` on to the new nodes, children before parents, and returns their
-   * bytes with room for one page more.
+   * Assigns pages from `firstPage` on to the new nodes, children before parents. Returns their
+   * encoding, followed by one spare page for the commit.
    */
   encode(file: number, firstPage: number, pageBytes: number): Uint8Array<ArrayBuffer> {
     this.#written = [];
@@ -99,7 +99,7 @@ export class Change {
     return bytes;
   }
 
-  /** The page that a written node is a changed copy of; 0: none. */
+  /** Returns the page that a new node was copied from, or 0 if there is none. */
   replacedBy(node: Node): number {
     return this.#replaced.get(node) ?? 0;
   }
@@ -115,8 +115,8 @@ export class Change {
     return typeof child === 'number' ? this.#source.node(child) : child;
   }
 
-  /** The child itself if it is new, else a copy of it. */
-  #own(child: Child): Node {
+  /** Returns a mutable version of a child: the child itself if it is new, and otherwise a copy. */
+  #mutable(child: Child): Node {
     if (typeof child !== 'number') return child;
     const copy = this.#source.node(child).copy();
     this.freed.push(child);
@@ -130,15 +130,15 @@ export class Change {
     return node.get(key) !== undefined;
   }
 
-  /** True when the key is new. `isLast`: nothing in the tree is right of this node. */
+  /** Returns true if the key is new. `isLast` is true on the right edge of the tree. */
   #putInto(node: Node, key: Uint8Array, value: Uint8Array, isLast: boolean): boolean {
     if (node instanceof Leaf) return node.set(key, value);
     const at = node.indexOf(key);
-    const child = this.#own(node.children[at] as Child);
+    const child = this.#mutable(node.children[at] as Child);
     node.children[at] = child;
     const isLastChild = isLast && at === node.children.length - 1;
     const isNew = this.#putInto(child, key, value, isLastChild);
-    if (child.bytes > this.#roomBytes) this.#cut(node, at, isLastChild && isAtEnd(child, key));
+    if (child.bytes > this.#roomBytes) this.#split(node, at, isLastChild && isAtEnd(child, key));
     return isNew;
   }
 
@@ -148,16 +148,16 @@ export class Change {
       return;
     }
     const at = node.indexOf(key);
-    const child = this.#own(node.children[at] as Child);
+    const child = this.#mutable(node.children[at] as Child);
     node.children[at] = child;
     this.#removeFrom(child, key);
     const isSmall = child.bytes < this.#roomBytes >>> 2;
-    if (isSmall && node.children.length > 1) this.#join(node, Math.max(at - 1, 0));
+    if (isSmall && node.children.length > 1) this.#mergeChildren(node, Math.max(at - 1, 0));
   }
 
-  #settleRoot(root: Node, isAppend: boolean): void {
+  #rebalanceRoot(root: Node, isAppend: boolean): void {
     if (root.bytes > this.#roomBytes) {
-      const { right, separator } = this.#cutNode(root, isAppend);
+      const { right, separator } = this.#splitNode(root, isAppend);
       this.#root = Branch.over(root, right, separator);
     } else if (root instanceof Branch && root.children.length === 1) {
       this.#root = root.children[0] as Child;
@@ -166,13 +166,13 @@ export class Change {
     }
   }
 
-  #cut(parent: Branch, at: number, isAppend: boolean): void {
-    const { right, separator } = this.#cutNode(parent.children[at] as Node, isAppend);
+  #split(parent: Branch, at: number, isAppend: boolean): void {
+    const { right, separator } = this.#splitNode(parent.children[at] as Node, isAppend);
     parent.insert(at + 1, separator, right);
   }
 
-  #cutNode(node: Node, isAppend: boolean): { right: Node; separator: Uint8Array } {
-    const made = node.cut(cutPlace(node, isAppend));
+  #splitNode(node: Node, isAppend: boolean): { right: Node; separator: Uint8Array } {
+    const made = node.split(splitIndex(node, isAppend));
     const { level, keys } = node;
     const left = keys.length;
     const right = made.right.keys.length;
@@ -180,24 +180,24 @@ export class Change {
     return made;
   }
 
-  #join(parent: Branch, at: number): void {
-    const left = this.#own(parent.children[at] as Child);
-    const right = this.#own(parent.children[at + 1] as Child);
+  #mergeChildren(parent: Branch, at: number): void {
+    const left = this.#mutable(parent.children[at] as Child);
+    const right = this.#mutable(parent.children[at + 1] as Child);
     parent.children[at] = left;
     const separator = parent.drop(at + 1);
-    if (left instanceof Leaf) left.join(right as Leaf);
-    else left.join(right as Branch, separator);
+    if (left instanceof Leaf) left.merge(right as Leaf);
+    else left.merge(right as Branch, separator);
     this.#trace?.({ type: 'btree.merge', level: left.level, entries: left.keys.length });
-    if (left.bytes > this.#roomBytes) this.#cut(parent, at, false);
+    if (left.bytes > this.#roomBytes) this.#split(parent, at, false);
   }
 }
 
-/** Index of the first entry that goes to the right: where half of the bytes are on either side. */
-function cutPlace(node: Node, isAppend: boolean): number {
+/** Returns the index at which to split a node: normally the midpoint by size. */
+function splitIndex(node: Node, isAppend: boolean): number {
   const count = node.keys.length;
-  // A branch needs two children, also on its right.
+  // The right part of a branch also needs at least two children.
   const most = count - (node instanceof Branch ? 2 : 1);
-  assert(most > 0, 'a node that is too large has several entries');
+  assert(most > 0, 'overflowing node has too few entries to split');
   if (isAppend) return most;
   let left = 0;
   for (let at = 0; at < most; at++) {
@@ -207,7 +207,7 @@ function cutPlace(node: Node, isAppend: boolean): number {
   return most;
 }
 
-/** True when `key` has just been put at the node's right end, or below it. */
+/** Reports whether `key` was just inserted at the right end of the node or its subtree. */
 function isAtEnd(node: Node, key: Uint8Array): boolean {
   if (node instanceof Leaf) return node.keys.at(-1) === key;
   return node.indexOf(key) >= node.children.length - 2;

@@ -1,45 +1,45 @@
-// The nodes of a B-tree in memory, and the four things that are done to them.
+// The in-memory nodes of a B-tree, and the operations on a single node.
 //
 //     branch        [      | f      | m      ]      keys[0] is empty: everything before "f"
 //                    /       |         \
-//     leaves   [a b d]    [f g k]    [m p]           keys in order, a value each
+//     leaves   [a b d]    [f g k]    [m p]           sorted keys, each with a value
 //
-//     set     a key in its place                cut    one node becomes two, at a key
-//     remove  a key, or a child                 join   a node takes in its right neighbor
+//     set     inserts or replaces a key         split  divides a node in two
+//     remove  deletes a key                     merge  absorbs the right sibling
 //
-// 1. A node with a page is as it is on the disk, and must not be changed: `copy` it. A copy has
-//    no page until it is written.
-// 2. `bytes` is what the entries take in a page. A branch has at least two children, but for the
-//    moment between a join and the look at its parent.
-// 3. A separator need not be a key: the shortest text that tells two leaves apart will do (Bayer
-//    and Unterauer, 1977).
+// 1. A node that has a page mirrors the disk and must not be modified; call `copy` first. A copy
+//    has no page until it is written.
+// 2. `bytes` is the encoded size of the entries. A branch has at least two children, except briefly
+//    after a merge, until its parent is rebalanced.
+// 3. A separator need not be a key. The shortest prefix that distinguishes two leaves is enough
+//    (Bayer and Unterauer, 1977).
 
 import { compareBytes, copyOf, EMPTY_BYTES, sharedPrefixBytes } from '../../base/bytes.ts';
 import { varintSize } from '../../base/varint.ts';
 
 export type Node = Leaf | Branch;
-/** A child is named by its page, or is there itself while it has none. */
+/** A page number, or the node itself if it has not been written yet. */
 export type Child = number | Node;
 
 const CHILD_BYTES = 4;
 
-/** What an entry takes in a leaf. */
+/** Returns the encoded size of a leaf entry. */
 export function entryBytes(key: Uint8Array, value: Uint8Array): number {
   return varintSize(key.length) + varintSize(value.length) + key.length + value.length;
 }
 
-/** What a separator and its child take in a branch. */
+/** Returns the encoded size of a separator and its child pointer. */
 export function branchEntryBytes(key: Uint8Array): number {
   return CHILD_BYTES + varintSize(key.length) + key.length;
 }
 
-/** A page of entries. */
+/** A node that holds keys and values. */
 export class Leaf {
   readonly level = 0;
   readonly keys: Uint8Array[];
   readonly values: Uint8Array[];
   bytes: number;
-  /** Where it lies in the file; 0 while it is new. */
+  /** The node's page number, or 0 if it has not been written yet. */
   page: number;
 
   constructor(keys: Uint8Array[] = [], values: Uint8Array[] = [], bytes = 0, page = 0) {
@@ -58,7 +58,7 @@ export class Leaf {
     return this.#isAt(at, key) ? this.values[at] : undefined;
   }
 
-  /** Puts an entry in its place; true when there was none of that key. */
+  /** Inserts or replaces an entry. Returns true if the key is new. */
   set(key: Uint8Array, value: Uint8Array): boolean {
     const at = lowerBound(this.keys, key);
     const replaces = this.#isAt(at, key);
@@ -77,8 +77,8 @@ export class Leaf {
     this.values.splice(at, 1);
   }
 
-  /** Gives the entries from `at` on to a new right neighbor. */
-  cut(at: number): { right: Leaf; separator: Uint8Array } {
+  /** Moves the entries from `at` on to a new right sibling. */
+  split(at: number): { right: Leaf; separator: Uint8Array } {
     const keys = this.keys.splice(at);
     const values = this.values.splice(at);
     let bytes = 0;
@@ -89,13 +89,13 @@ export class Leaf {
     return { right: new Leaf(keys, values, bytes), separator };
   }
 
-  join(right: Leaf): void {
+  merge(right: Leaf): void {
     this.keys.push(...right.keys);
     this.values.push(...right.values);
     this.bytes += right.bytes;
   }
 
-  /** What the entry at `at` takes. */
+  /** Returns the encoded size of the entry at `at`. */
   bytesAt(at: number): number {
     return entryBytes(this.keys[at] as Uint8Array, this.values[at] as Uint8Array);
   }
@@ -106,7 +106,7 @@ export class Leaf {
   }
 }
 
-/** A page of separators and of the pages between them. */
+/** An internal node, which holds separator keys and child pointers. */
 export class Branch {
   readonly level: number;
   readonly keys: Uint8Array[];
@@ -122,7 +122,7 @@ export class Branch {
     this.page = page;
   }
 
-  /** A new root over two nodes. */
+  /** Creates a new root above two nodes. */
   static over(left: Node, right: Node, separator: Uint8Array): Branch {
     const keys = [EMPTY_BYTES, separator];
     return new Branch(left.level + 1, keys, [left, right], bytesOf(keys));
@@ -132,7 +132,7 @@ export class Branch {
     return new Branch(this.level, this.keys.slice(), this.children.slice(), this.bytes);
   }
 
-  /** Index of the child that `key` belongs into. */
+  /** Returns the index of the child whose range contains `key`. */
   indexOf(key: Uint8Array): number {
     const at = lowerBound(this.keys, key);
     const there = this.keys[at];
@@ -145,7 +145,7 @@ export class Branch {
     this.bytes += branchEntryBytes(separator);
   }
 
-  /** Forgets a child that is not the first; returns the separator before it. */
+  /** Removes a child other than the first, and returns the separator before it. */
   drop(at: number): Uint8Array {
     const [separator] = this.keys.splice(at, 1) as [Uint8Array];
     this.children.splice(at, 1);
@@ -153,7 +153,7 @@ export class Branch {
     return separator;
   }
 
-  cut(at: number): { right: Branch; separator: Uint8Array } {
+  split(at: number): { right: Branch; separator: Uint8Array } {
     const keys = this.keys.splice(at);
     const children = this.children.splice(at);
     this.bytes -= bytesOf(keys);
@@ -162,7 +162,7 @@ export class Branch {
     return { right: new Branch(this.level, keys, children, bytesOf(keys)), separator };
   }
 
-  join(right: Branch, separator: Uint8Array): void {
+  merge(right: Branch, separator: Uint8Array): void {
     const keys = [separator, ...right.keys.slice(1)];
     this.keys.push(...keys);
     this.children.push(...right.children);
@@ -178,7 +178,7 @@ function bytesOf(keys: readonly Uint8Array[]): number {
   return keys.reduce((sum, key) => sum + branchEntryBytes(key), 0);
 }
 
-/** Index of the first key that is not before `key`. */
+/** Returns the index of the first key that is at least `key`. */
 export function lowerBound(keys: readonly Uint8Array[], key: Uint8Array): number {
   let low = 0;
   let high = keys.length;
@@ -190,7 +190,7 @@ export function lowerBound(keys: readonly Uint8Array[], key: Uint8Array): number
   return low;
 }
 
-/** The shortest beginning of `after` that sorts after `before`. */
+/** Returns the shortest prefix of `after` that sorts after `before`. */
 function separatorOf(before: Uint8Array, after: Uint8Array): Uint8Array {
   return copyOf(after.subarray(0, sharedPrefixBytes(before, after) + 1));
 }

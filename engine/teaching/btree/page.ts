@@ -1,16 +1,16 @@
-// The pages of a B-tree file, all of one size.
+// The page format of a B-tree file. All pages of a file have the same size.
 //
-//    page 0        header of the file
-//    node          | crc | kind 1 | level | count | entries ...            | zeros
-//    commit        | crc | kind 2 | 0     | 0     | which root, since when | zeros
+//     page 0        file header
+//     node          | crc | kind 1 | level | count | entries ...            | zeros
+//     commit        | crc | kind 2 | 0     | 0     | number, root ...       | zeros
 //
-//    leaf entry    key length varint | value length varint | key | value
-//    branch entry  child u32 | key length varint | key         keys before it are not in the child
+//     leaf entry    key length varint | value length varint | key | value
+//     branch entry  child u32 | key length varint | key         the key is the child's lower bound
 //
-// 1. Page n begins at byte n * pageBytes. A page is never changed once it is written.
-// 2. Its checksum covers all of it, and is seeded with the number of the file and of the page: a
-//    page that lies in the wrong place is damaged.
-// 3. The first key of a branch is empty, and stands for everything before the second.
+// 1. Page n starts at byte n * pageBytes. A page is immutable once written.
+// 2. The checksum covers the whole page and is seeded with the file and page numbers, so a
+//    misplaced page is detected as corrupt.
+// 3. The first key of a branch is empty, and its child holds all keys before the second key.
 
 import { crc32 } from '../../base/crc32.ts';
 import { FerrisError } from '../../base/errors.ts';
@@ -23,26 +23,26 @@ export const BTREE_FORMAT: FileFormat = {
   magic: 'FDB_BTR\0',
   version: 1,
   noun: 'a B-tree',
-  links: ['bytes of a page', 'zero'],
+  links: ['the page size', 'zero'],
 };
 
-/** What every page but the first begins with. */
+/** The header of every page except page 0. */
 export const PageHeader = layout('page', {
-  crc: u32('CRC32 of the rest, seeded with its place', 'checksum'),
+  crc: u32('CRC32 of the rest, seeded with the file and page numbers', 'checksum'),
   kind: u8('1: a node of the tree, 2: a commit', 'type'),
-  level: u8('0 in a leaf, one more above it', 'length'),
-  count: u16('how many entries the node has', 'length'),
+  level: u8('height above the leaves; 0 for a leaf', 'length'),
+  count: u16('number of entries in the node', 'length'),
 });
 
-/** What follows in a commit page. */
+/** The body of a commit page. */
 export const CommitPage = layout('commit', {
   commit: u64('number of the commit', 'sequence'),
   root: u32('page of the root; 0: an empty tree', 'offset'),
-  height: u8('how many levels the tree has', 'length'),
-  entries: u64('how many entries the tree has', 'length'),
-  livePages: u32('nodes that the root reaches', 'length'),
+  height: u8('number of levels in the tree', 'length'),
+  entries: u64('number of entries in the tree', 'length'),
+  livePages: u32('number of nodes reachable from the root', 'length'),
   firstPage: u32('first page of this commit', 'offset'),
-  previous: u32('page of the commit before; 0: none', 'offset'),
+  previous: u32('page of the previous commit; 0: none', 'offset'),
   durablePages: u32('pages that were durable when this was written', 'length'),
   pagesCrc: u32('CRC32 of the checksums of its pages', 'checksum'),
 });
@@ -52,7 +52,7 @@ export type Commit = ReturnType<typeof CommitPage.read>;
 const KIND_NODE = 1;
 const KIND_COMMIT = 2;
 
-/** Writes a node into `into`, which is a page of zeros. */
+/** Encodes a node into a zeroed page. */
 export function encodeNode(into: Uint8Array, file: number, page: number, node: Node): void {
   const view = viewOf(into);
   const count = node.keys.length;
@@ -76,7 +76,7 @@ export function encodeNode(into: Uint8Array, file: number, page: number, node: N
   seal(into, file, page);
 }
 
-/** Writes a commit into `into`, which is a page of zeros. */
+/** Encodes a commit into a zeroed page. */
 export function encodeCommit(into: Uint8Array, file: number, page: number, commit: Commit): void {
   const view = viewOf(into);
   PageHeader.write(view, 0, { crc: 0, kind: KIND_COMMIT, level: 0, count: 0 });
@@ -84,34 +84,34 @@ export function encodeCommit(into: Uint8Array, file: number, page: number, commi
   seal(into, file, page);
 }
 
-/** True when the page's checksum is right, for this file and this place. */
-export function isSound(bytes: Uint8Array, file: number, page: number): boolean {
+/** Reports whether the checksum is valid for this file and page number. */
+export function hasValidChecksum(bytes: Uint8Array, file: number, page: number): boolean {
   return checksumOf(bytes) === checksum(bytes, file, page);
 }
 
-/** The checksum that a page says it has. */
+/** Returns the checksum stored in a page. */
 export function checksumOf(bytes: Uint8Array): number {
   return viewOf(bytes).getUint32(PageHeader.at.crc, true);
 }
 
-/** The commit in a page that is sound; undefined when it holds something else. */
+/** Decodes a verified page as a commit. Returns undefined if it is another kind of page. */
 export function decodeCommit(bytes: Uint8Array): Commit | undefined {
   const view = viewOf(bytes);
   if (view.getUint8(PageHeader.at.kind) !== KIND_COMMIT) return undefined;
   return CommitPage.read(view, PageHeader.size);
 }
 
-/** The node in a page. @throws FERRIS_CORRUPTION when its bytes are not what was written */
+/** Decodes a node. @throws FERRIS_CORRUPTION if the page is damaged */
 export function decodeNode(bytes: Uint8Array, file: number, page: number, name: string): Node {
   const view = viewOf(bytes);
   const { kind, level, count } = PageHeader.read(view, 0);
-  if (!isSound(bytes, file, page) || kind !== KIND_NODE)
+  if (!hasValidChecksum(bytes, file, page) || kind !== KIND_NODE)
     throw damaged(name, page * bytes.length, page);
   return level === 0 ? decodeLeaf(bytes, count, page) : decodeBranch(bytes, level, count, page);
 }
 
 export function damaged(file: string, offsetBytes: number, page: number): FerrisError {
-  const message = `${file} is damaged: page ${page} is not what was written there; restore a backup`;
+  const message = `${file} is damaged: page ${page} failed verification; restore from a backup`;
   return new FerrisError('FERRIS_CORRUPTION', message, { file, offsetBytes });
 }
 

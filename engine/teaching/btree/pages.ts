@@ -1,17 +1,19 @@
-// One file of pages: read through a cache, written at the end, and searched for its last commit.
+// An append-only file of B-tree pages, with a node cache and recovery of the last commit.
 //
 //     | header | leaf leaf root commit 1 | leaf root commit 2 | leaf ##### commit 3 |
-//                                                  ^ whole            ^ not whole
+//                                                  ^ complete         ^ incomplete
 //
-// 1. A write is one append: its new nodes, then its commit page. The commit counts if every page
-//    that it needs is there. Those below its own `durablePages` were durable before it was
-//    written. The others, back to there, are looked at when the file is opened.
-// 2. So one sync is enough for a write. (LMDB syncs its pages, then writes the root, and syncs
-//    again.) A power cut may keep a commit page and lose what lies before it: then the commit
-//    before it counts.
-// 3. What lies behind the last whole commit is left there; files only grow. The next write begins
-//    at the next page.
-// 4. A page that is damaged where it had been durable is corruption, found when it is read. One
+// 1. Each write is one append: the new nodes, then the commit page. A commit is valid if all pages
+//    that it needs are intact. Pages below its `durablePages` were durable before it was written,
+//    so recovery verifies only the later ones.
+// 2. A write therefore needs only one sync. (LMDB syncs its pages, writes the root, and syncs
+//    again.) If a power failure keeps a commit page but loses an earlier page, recovery falls back
+//    to the previous commit.
+// 3. Bytes after the last complete commit stay in the file, and the next write starts at the next
+//    page boundary.
+// 4. Damage to a durable page is corruption, and is detected when the page is read. The exception
+//    is the last commit, where corruption cannot be distinguished from a torn write and is treated
+//    as one.
 //    thing can't be told: whether the very last commit is torn or has rotted. It reads as torn.
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
@@ -31,10 +33,10 @@ import {
   damaged,
   decodeCommit,
   decodeNode,
-  isSound,
+  hasValidChecksum,
 } from './page.ts';
 
-/** A commit, and the page that it is in. */
+/** A commit and its page number. */
 export interface CommitAt {
   readonly page: number;
   readonly commit: Commit;
@@ -42,7 +44,7 @@ export interface CommitAt {
 
 export interface PagesOptions {
   readonly pageBytes: number;
-  /** Nodes kept in memory. */
+  /** The number of nodes to cache. */
   readonly cachePages: number;
   readonly trace: Trace | undefined;
 }
@@ -52,12 +54,12 @@ export class Pages implements NodeSource {
   readonly pageBytes: number;
   readonly #file: File;
   readonly #options: PagesOptions;
-  /** The least recently used first. */
+  /** Ordered from least to most recently used. */
   readonly #cache = new Map<number, Node>();
-  /** Scans that read this file. */
+  /** The number of open scans of this file. */
   holders = 0;
 
-  /** @param pageBytes of this file, which may be another than that of new files */
+  /** @param pageBytes the page size of this file, which may differ from that of new files */
   constructor(file: File, number: number, pageBytes: number, options: PagesOptions) {
     this.#file = file;
     this.number = number;
@@ -73,17 +75,17 @@ export class Pages implements NodeSource {
     return this.#file.size;
   }
 
-  /** True when all of it would survive a power cut. */
+  /** True if the whole file would survive a power failure. */
   get isDurable(): boolean {
     return this.#file.durableBytes >= this.#file.size;
   }
 
-  /** Pages whose bytes all lie below the watermark. */
+  /** The number of pages that are entirely durable. */
   get durablePages(): number {
     return Math.floor(this.#file.durableBytes / this.pageBytes);
   }
 
-  /** Where the next write begins. */
+  /** The page at which the next write starts. */
   get nextPage(): number {
     return Math.ceil(this.#file.size / this.pageBytes);
   }
@@ -102,11 +104,11 @@ export class Pages implements NodeSource {
     const { level } = node;
     const size = this.pageBytes;
     this.#options.trace?.({ type: 'btree.page.read', tree: this.number, page, level, size });
-    this.#keep(node);
+    this.#addToCache(node);
     return node;
   }
 
-  /** Appends pages behind whatever there is, and keeps their nodes in memory. */
+  /** Appends pages at the next page boundary, and caches their nodes. */
   append(bytes: Uint8Array, nodes: readonly Node[], freed: readonly number[]): void {
     const gap = this.nextPage * this.pageBytes - this.#file.size;
     if (gap === 0) this.#file.append(bytes);
@@ -116,11 +118,11 @@ export class Pages implements NodeSource {
       this.#file.append(padded);
     }
     for (const page of freed) this.#cache.delete(page);
-    for (const node of nodes) this.#keep(node);
+    for (const node of nodes) this.#addToCache(node);
   }
 
-  /** Says that a node was written. `replaces`: the page it is a changed copy of, or 0. */
-  tell(node: Node, replaces: number): void {
+  /** Traces a written node. `replaces` is the page that it was copied from, or 0. */
+  traceWrite(node: Node, replaces: number): void {
     const { page, level } = node;
     this.#options.trace?.({
       type: 'btree.page.write',
@@ -142,18 +144,18 @@ export class Pages implements NodeSource {
     this.#cache.clear();
   }
 
-  /** The last commit that is whole, if there is one. @throws FERRIS_CORRUPTION, FERRIS_IO */
+  /** Returns the last complete commit, if any. @throws FERRIS_CORRUPTION, FERRIS_IO */
   lastCommit(): CommitAt | undefined {
     for (let page = this.nextPage - 1; page > 0; page--) {
       const commit = this.#commitAt(page);
-      if (commit === undefined || !this.#isWhole({ page, commit })) continue;
+      if (commit === undefined || !this.#isComplete({ page, commit })) continue;
       if (!this.#hasHeader()) throw damaged(this.name, 0, 0);
       return { page, commit };
     }
     return undefined;
   }
 
-  #keep(node: Node): void {
+  #addToCache(node: Node): void {
     this.#cache.delete(node.page);
     this.#cache.set(node.page, node);
     for (const [page] of this.#cache) {
@@ -162,8 +164,8 @@ export class Pages implements NodeSource {
     }
   }
 
-  /** Looks at this commit and those before it, back to what it says was durable. */
-  #isWhole(last: CommitAt): boolean {
+  /** Verifies a commit and its predecessors, back to the pages that it records as durable. */
+  #isComplete(last: CommitAt): boolean {
     const { durablePages } = last.commit;
     let at: CommitAt = last;
     while (at.page >= durablePages) {
@@ -181,7 +183,7 @@ export class Pages implements NodeSource {
     const checksums: number[] = [];
     for (let page = commit.firstPage; page < end; page++) {
       const bytes = this.#read(page);
-      if (bytes === undefined || !isSound(bytes, this.number, page)) return false;
+      if (bytes === undefined || !hasValidChecksum(bytes, this.number, page)) return false;
       checksums.push(checksumOf(bytes));
     }
     return crcOf(checksums) === commit.pagesCrc;
@@ -189,14 +191,14 @@ export class Pages implements NodeSource {
 
   #commitAt(page: number): Commit | undefined {
     const bytes = this.#read(page);
-    return bytes && isSound(bytes, this.number, page) ? decodeCommit(bytes) : undefined;
+    return bytes && hasValidChecksum(bytes, this.number, page) ? decodeCommit(bytes) : undefined;
   }
 
   #hasHeader(): boolean {
     return readHeader(this.#file) === this.pageBytes;
   }
 
-  /** The bytes of a page, unless the file ends before its end. */
+  /** Reads a page. Returns undefined if it extends past the end of the file. */
   #read(page: number): Uint8Array | undefined {
     const bytes = new Uint8Array(this.pageBytes);
     const read = this.#file.read(page * this.pageBytes, bytes);
@@ -204,12 +206,12 @@ export class Pages implements NodeSource {
   }
 }
 
-/** A branch's own first key is empty; where it begins, its parent says. */
+/** Skips the first key of a branch, which is empty because the parent holds the lower bound. */
 function firstKeyOf(node: Node): Uint8Array {
   return (node.keys[node.level === 0 ? 0 : 1] ?? EMPTY_BYTES).slice();
 }
 
-/** Bytes of a page, by the header of the file; undefined when that is damaged. @throws FERRIS_UNSUPPORTED */
+/** Returns the page size, or undefined if the header is damaged. @throws FERRIS_UNSUPPORTED */
 export function readHeader(file: File): number | undefined {
   const bytes = new Uint8Array(HEADER_BYTES);
   const read = file.read(0, bytes);
@@ -221,7 +223,7 @@ export function readHeader(file: File): number | undefined {
   }
 }
 
-/** The first page of a file. */
+/** Returns page 0 of a new file. */
 export function headerPage(number: number, pageBytes: number): Uint8Array<ArrayBuffer> {
   const page = new Uint8Array(pageBytes);
   const links = { linkA: pageBytes, linkB: 0 };
@@ -229,7 +231,7 @@ export function headerPage(number: number, pageBytes: number): Uint8Array<ArrayB
   return page;
 }
 
-/** Checksum of checksums, so that each page of a commit is known to be of that commit. */
+/** Returns a checksum of page checksums, which ties the pages to their commit. */
 export function crcOf(checksums: readonly number[]): number {
   const bytes = new Uint8Array(4 * checksums.length);
   const view = viewOf(bytes);

@@ -1,17 +1,17 @@
-// Walking over a B-tree in order, as it was when the walk began.
+// An ordered scan over a snapshot of a B-tree.
 //
-//     path    root [2]  >  branch [0]  >  leaf [5]        which entry of each node
+//     path    root [2]  >  branch [0]  >  leaf [5]        the current position in each node
 //
-// The next key is the next entry of the leaf. At its end the path goes up to the first node that
-// has a next child, and down again along first children. So a page is read once, when the walk
-// comes to it. (LMDB walks like this; trees that link their leaves can't copy a leaf without
-// copying its neighbor too.)
+// The scan steps through the current leaf. At the end of the leaf it ascends to the nearest
+// ancestor with another child, and descends along first children, so each page is read once. LMDB
+// scans the same way. Sibling links would not work with copy-on-write, because copying a leaf would
+// require copying its neighbors too.
 
 import { compareBytes, copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import { Branch, type Leaf, lowerBound, type Node } from './node.ts';
 import type { Pages } from './pages.ts';
 
-/** Keys from `start` on, up to `end`, which is not in it. */
+/** The keys from `start` (inclusive) to `end` (exclusive). */
 export interface TreeScanRange {
   readonly start?: Uint8Array | undefined;
   readonly end?: Uint8Array | undefined;
@@ -29,7 +29,7 @@ export class TreeScan {
   #path: Step[] = [];
   #isOpen: boolean;
 
-  /** @param release called when it lets go of the file */
+  /** @param release called when the scan releases the file */
   constructor(
     pages: Pages | undefined,
     root: number,
@@ -50,7 +50,7 @@ export class TreeScan {
     return this.#path.length > 0;
   }
 
-  /** The entry it is at; `valid` must be true. */
+  /** The current key. `valid` must be true. */
   get key(): Uint8Array {
     const { node, at } = this.#leaf;
     return node.keys[at] as Uint8Array;
@@ -67,7 +67,7 @@ export class TreeScan {
     this.#skipEmpty();
   }
 
-  /** Lets go of the file; closing twice is fine. */
+  /** Releases the file. Safe to call more than once. */
   close(): void {
     this.#path = [];
     if (!this.#isOpen || this.#pages === undefined) return;
@@ -80,7 +80,7 @@ export class TreeScan {
     return this.#path.at(-1) as { node: Leaf; at: number };
   }
 
-  /** Down to the leaf that `key` belongs into, and to the first entry that is not before it. */
+  /** Descends from `page` to the first entry that is at least `key`. */
   #descend(page: number, key: Uint8Array): void {
     let node = (this.#pages as Pages).node(page);
     while (node instanceof Branch) {
@@ -91,7 +91,7 @@ export class TreeScan {
     this.#path.push({ node, at: lowerBound(node.keys, key) });
   }
 
-  /** On to the next leaf where this one has no more; ends the walk behind the range. */
+  /** Advances past exhausted leaves, and closes the scan at the end of its range. */
   #skipEmpty(): void {
     while (this.valid && this.#leaf.at >= this.#leaf.node.keys.length) this.#nextLeaf();
     const isBehind =

@@ -1,26 +1,27 @@
-// A B-tree on files that only grow: the other way to keep a key in its place.
+// An append-only, copy-on-write B-tree, included for comparison with the LSM tree.
 //
 //     write(puts and deletes)
 //        new leaf, new parents, new root, commit page     one append, one sync
 //                                              |
 //     get, scan  <-- root <--------------------+
 //
-// It is here to be compared with the log-structured tree (lsm/store.ts): same files, same
-// promises, another bargain. A read goes down one path of pages. A write of one entry writes
-// every page on that path anew, and leaves the old ones behind as garbage. CouchDB keeps its data
-// like this; LMDB shares the idea, and uses the old pages again, for which it has to overwrite.
+// It uses the same file API and gives the same guarantees as lsm/store.ts, with different costs. A
+// read follows one path of pages. Writing one entry rewrites every page on that path, and leaves
+// the old pages behind as garbage. CouchDB stores its data this way. LMDB is similar, but
+// overwrites old pages to reuse them.
 //
-// 1. A write is atomic: its commit page is there with all that it needs, or the tree before
-//    counts (pages.ts). What was acknowledged as durable stays; what survives is a prefix.
-// 2. There is no log, and nothing is replayed: opening finds the last commit, and writes nothing.
-// 3. A scan reads the tree as it was when it began. Nothing is ever changed in place, so that
-//    costs nothing, but for the garbage that it may hold.
-// 4. `vacuum` copies what can be reached to a new file. It counts once its commit is whole; the
-//    old file is deleted when that is durable and no scan reads it.
-// 5. After a failure of unknown outcome nothing more is written until it is opened again.
+// 1. A write is atomic: either its commit page and all pages that it needs are intact, or the
+//    previous tree remains current (pages.ts). A crash preserves a prefix of the writes, which
+//    includes every write acknowledged as durable.
+// 2. There is no log to replay. Opening the tree finds the last commit, and writes nothing.
+// 3. A scan reads the tree as of its start. Because pages are immutable, the only cost is the
+//    garbage that an open scan retains.
+// 4. `vacuum` copies the reachable pages to a new file, which takes effect once its commit is
+//    complete. The old file is deleted when that commit is durable and no scan is reading it.
+// 5. After a write with an unknown outcome, the tree rejects writes until it is reopened.
 //
-// The B-tree is Bayer and McCreight's (1972). We keep it simple: an entry takes at most a quarter
-// of a page, keys of a page don't share prefixes, and there is one writer.
+// The B-tree is due to Bayer and McCreight (1972). This one is simplified: an entry must fit in a
+// quarter of a page, keys are not prefix-compressed, and there is a single writer.
 
 import { copyOf } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
@@ -37,14 +38,14 @@ import { copyTree } from './vacuum.ts';
 
 export interface BTreeOptions {
   readonly files: Files;
-  /** Of a new tree, 256 to 65536; default 4096. */
+  /** The page size of a new tree, from 256 to 65536. Default 4096. */
   readonly pageBytes?: number;
-  /** Pages kept in memory; default 256. */
+  /** The number of pages to cache. Default 256. */
   readonly cachePages?: number;
   readonly trace?: Trace | undefined;
 }
 
-/** A key, and what it becomes; undefined: it is deleted. */
+/** A key and its new value, or undefined to delete the key. */
 export type TreeOperation = readonly [key: Uint8Array, value: Uint8Array | undefined];
 
 export interface BTreeStats {
@@ -52,7 +53,7 @@ export interface BTreeStats {
   readonly height: number;
   readonly commits: number;
   readonly pageBytes: number;
-  /** Pages of the file, and those of them that can be reached from the root. */
+  /** The number of pages in the file. `livePages` of them are reachable from the root. */
   readonly pages: number;
   readonly livePages: number;
 }
@@ -75,21 +76,21 @@ const NOTHING: CommitAt = {
   },
 };
 
-/** An open B-tree. One at a time for a directory of files. */
+/** An open B-tree. Only one instance may use a directory at a time. */
 export class BTree {
   readonly #files: Files;
   readonly #health: Health;
   readonly #options: PagesOptions;
   #pages: Pages | undefined;
   #last: CommitAt;
-  /** Files that are not needed once the current one is durable. */
+  /** Files to delete once the current file is durable. */
   #old: string[];
   #retired: Pages[] = [];
   #highestNumber: number;
   #closed = false;
 
   /**
-   * Opens the tree in `options.files`, or begins one where there is none.
+   * Opens the tree in `options.files`, or starts an empty one.
    * @throws FERRIS_CORRUPTION, FERRIS_UNSUPPORTED, FERRIS_IO, FERRIS_INVALID_ARGUMENT
    */
   static open(options: BTreeOptions): BTree {
@@ -98,7 +99,7 @@ export class BTree {
 
   private constructor({ files, pageBytes = 4096, cachePages = 256, trace }: BTreeOptions) {
     if (!(pageBytes >= PAGE_BYTES_MIN && pageBytes <= PAGE_BYTES_MAX)) {
-      const message = `a page has ${PAGE_BYTES_MIN} to ${PAGE_BYTES_MAX} bytes, not ${pageBytes}`;
+      const message = `pageBytes must be from ${PAGE_BYTES_MIN} to ${PAGE_BYTES_MAX}, got ${pageBytes}`;
       throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
     }
     this.#files = files;
@@ -112,7 +113,7 @@ export class BTree {
     const { commit, root, entries, height } = this.#last.commit;
     const tree = this.#pages?.number ?? 0;
     trace?.({ type: 'btree.open', tree, commit, root, entries, height });
-    files.onDurable = () => this.#reap();
+    files.onDurable = () => this.#deleteObsolete();
   }
 
   get stats(): BTreeStats {
@@ -122,12 +123,15 @@ export class BTree {
     return { entries, height, commits: commit, pageBytes, pages, livePages };
   }
 
-  /** True when every write so far would survive a power cut. */
+  /** True if every write so far would survive a power failure. */
   get isDurable(): boolean {
     return this.#pages === undefined || (this.#pages.isDurable && this.#files.directoryDurable);
   }
 
-  /** The value of `key`, or undefined. It must not be changed. @throws FERRIS_CORRUPTION, FERRIS_IO */
+  /**
+   * Returns the value of `key`, or undefined. The caller must not modify the value.
+   * @throws FERRIS_CORRUPTION, FERRIS_IO
+   */
   get(key: Uint8Array): Uint8Array | undefined {
     this.#assertOpen();
     const { root } = this.#last.commit;
@@ -138,19 +142,19 @@ export class BTree {
     return node.get(key);
   }
 
-  /** The keys of a range in order, as of now. Read it to its end or close it. */
+  /** Scans a range in key order, as of now. The caller must finish or close the scan. */
   scan(range: TreeScanRange = {}): TreeScan {
     this.#assertOpen();
     return new TreeScan(this.#pages, this.#last.commit.root, range, () => {
-      if (this.#retired.length > 0) this.#reap();
+      if (this.#retired.length > 0) this.#deleteObsolete();
     });
   }
 
   /**
-   * Applies all operations in order, or none; returns the number of the commit. `isDurable` says
-   * when it would survive a power cut; without `sync` that is when a later one has asked for it.
-   * @throws FERRIS_TOO_LARGE, FERRIS_NO_SPACE (nothing has changed), FERRIS_IO (unknown; open it
-   *   again), FERRIS_CORRUPTION, FERRIS_CLOSED
+   * Applies the operations atomically and in order, and returns the commit number. `isDurable`
+   * reports when the write is durable. Without `sync`, that requires a later write with `sync`.
+   * @throws FERRIS_TOO_LARGE, FERRIS_NO_SPACE (nothing was changed), FERRIS_IO (outcome unknown;
+   *   reopen the tree), FERRIS_CORRUPTION, FERRIS_CLOSED
    */
   write(operations: readonly TreeOperation[], sync = true): number {
     this.#assertWritable();
@@ -167,9 +171,9 @@ export class BTree {
   }
 
   /**
-   * Copies the tree to a new file, in order and without garbage. False when it waits for an
-   * earlier step to be durable.
-   * @throws FERRIS_NO_SPACE (nothing has changed), FERRIS_IO, FERRIS_CORRUPTION
+   * Copies the tree to a new file, in key order and without garbage. Returns false, and does
+   * nothing, if earlier writes are not durable yet.
+   * @throws FERRIS_NO_SPACE (nothing was changed), FERRIS_IO, FERRIS_CORRUPTION
    */
   vacuum(): boolean {
     this.#assertWritable();
@@ -178,7 +182,7 @@ export class BTree {
     if (!this.isDurable) return false;
     const to = this.#create(from.pageBytes);
     let copied = NOTHING;
-    this.#into(to, () => {
+    this.#writeTo(to, () => {
       copied = copyTree(from, to, this.#last.commit);
       syncNames(this.#files);
     });
@@ -186,11 +190,11 @@ export class BTree {
     this.#retired.push(from);
     const pages = to.nextPage;
     this.#options.trace?.({ type: 'btree.vacuum', from: from.number, to: to.number, pages });
-    this.#reap();
+    this.#deleteObsolete();
     return true;
   }
 
-  /** Lets go of all files; it syncs nothing. */
+  /** Closes all files without syncing them. */
   close(): void {
     this.#closed = true;
     this.#files.onDurable = undefined;
@@ -198,7 +202,7 @@ export class BTree {
     for (const pages of this.#retired) pages.close();
   }
 
-  /** The highest file with a whole commit counts. */
+  /** Opens the highest-numbered file that has a complete commit. */
   #find(numbers: readonly number[]): void {
     for (const number of numbers) {
       const file = this.#files.open(treeName(number));
@@ -208,7 +212,7 @@ export class BTree {
       if (last !== undefined) {
         this.#pages = pages;
         this.#last = last;
-        // A process may have ended between an append and its sync.
+        // The previous process may have exited between an append and its sync.
         syncFile(file);
         syncNames(this.#files);
         return;
@@ -226,18 +230,18 @@ export class BTree {
     const commit = this.#next(change, pages, first, bytes);
     const at = bytes.subarray(written.length * pages.pageBytes);
     encodeCommit(at, pages.number, page, commit);
-    this.#into(pages, () => {
+    this.#writeTo(pages, () => {
       const isFirst = pages.nextPage === 0;
       pages.append(isFirst ? withHeader(pages, bytes) : bytes, written, freed);
       if (sync) pages.sync();
       if (isFirst) syncNames(this.#files);
     });
     this.#last = { page, commit };
-    for (const node of written) pages.tell(node, change.replacedBy(node));
+    for (const node of written) pages.traceWrite(node, change.replacedBy(node));
     const { root } = commit;
     const tree = pages.number;
     this.#options.trace?.({ type: 'btree.commit', tree, commit: commit.commit, page, root, freed });
-    this.#reap();
+    this.#deleteObsolete();
   }
 
   #next(change: Change, pages: Pages, firstPage: number, bytes: Uint8Array): Commit {
@@ -263,8 +267,8 @@ export class BTree {
     return new Pages(file, number, pageBytes, this.#options);
   }
 
-  /** Deletes what the current file stands for, once it is durable. */
-  #reap(): void {
+  /** Deletes obsolete files once the current file is durable. */
+  #deleteObsolete(): void {
     if (this.#closed || !this.isDurable) return;
     this.#retired = this.#retired.filter((pages) => {
       if (pages.holders > 0) return true;
@@ -276,10 +280,11 @@ export class BTree {
   }
 
   /**
-   * Writes to a file, which is the current one from then on. After a refusal all is as before; after
-   * anything else nobody knows, and a file that was given up might come back and count.
+   * Writes to a file and makes it the current one. If the write is rejected, nothing has changed.
+   * After any other error the outcome is unknown, because a discarded file could reappear after a
+   * crash and be recovered.
    */
-  #into(pages: Pages, write: () => void): void {
+  #writeTo(pages: Pages, write: () => void): void {
     try {
       this.#health.guard(write);
       this.#pages = pages;
@@ -293,7 +298,7 @@ export class BTree {
   }
 
   #assertOpen(): void {
-    if (this.#closed) throw new FerrisError('FERRIS_CLOSED', 'this tree is closed; open it again');
+    if (this.#closed) throw new FerrisError('FERRIS_CLOSED', 'the tree is closed; open it again');
   }
 
   #assertWritable(): void {
@@ -302,7 +307,7 @@ export class BTree {
   }
 }
 
-/** Name of the tree's file of this number: `000001.btree`. */
+/** Returns the file name for a number, such as `000001.btree`. */
 export function treeName(number: number): string {
   return `${String(number).padStart(6, '0')}.btree`;
 }
@@ -324,13 +329,13 @@ function withHeader(pages: Pages, bytes: Uint8Array): Uint8Array {
 }
 
 function pageOf(child: Child | undefined): number {
-  return child as number; // nodes that were read have pages for children
+  return child as number; // the children of a decoded node are always page numbers
 }
 
 function assertFits([key, value]: TreeOperation, pageBytes: number): void {
   const bytes = entryBytes(key, value ?? new Uint8Array(0));
-  const most = (pageBytes - PageHeader.size) >>> 2;
-  if (bytes <= most) return;
-  const message = `an entry takes ${bytes} bytes; with pages of ${pageBytes} bytes ${most} is the most: take larger pages`;
+  const bytesMax = (pageBytes - PageHeader.size) >>> 2;
+  if (bytes <= bytesMax) return;
+  const message = `entry of ${bytes} bytes exceeds the limit of ${bytesMax} for ${pageBytes}-byte pages; use larger pages`;
   throw new FerrisError('FERRIS_TOO_LARGE', message);
 }

@@ -1,10 +1,10 @@
-// Copying a B-tree without its garbage: leaves first, in order, then what stands above them.
+// Copies a B-tree to a new file without its garbage, by bulk loading it from the leaves up.
 //
 //     page    1     2     3     4       5         6
 //           leaf  leaf  leaf  leaf    branch    commit
 //
-// Leaves are filled to seven eighths: a tree that is full to the last byte would split a page with
-// every key that comes next. The commit comes after a sync, so that it can say what was durable.
+// Leaves are filled to seven eighths, because in a completely full tree every insert would split a
+// page. The commit is written after a sync, so that it can record the copied pages as durable.
 
 import { EMPTY_BYTES, sharedPrefixBytes } from '../../base/bytes.ts';
 import { Branch, branchEntryBytes, entryBytes, Leaf, type Node } from './node.ts';
@@ -12,13 +12,13 @@ import { type Commit, checksumOf, encodeCommit, encodeNode, PageHeader } from '.
 import { type CommitAt, crcOf, headerPage, type Pages } from './pages.ts';
 import { TreeScan } from './scan.ts';
 
-/** A node of the copy, and the shortest key that is not before it. */
+/** A node of the copy, and the separator that is its lower bound. */
 interface Placed {
   readonly page: number;
   readonly separator: Uint8Array;
 }
 
-/** Copies the tree of this commit into an empty file; returns the commit of the copy. */
+/** Copies the tree at `commit` into an empty file, and returns the commit of the copy. */
 export function copyTree(from: Pages, to: Pages, commit: Commit): CommitAt {
   const copy = new Copy(to);
   copy.addHeader();
@@ -38,7 +38,7 @@ class Copy {
     this.#to = to;
     const roomBytes = to.pageBytes - PageHeader.size;
     this.#leafBytes = Math.floor((roomBytes * 7) / 8);
-    // The longest key takes a quarter, and the last child of a level may come on top.
+    // Leave room for the last child of a level, whose key can take a quarter of a page.
     this.#branchBytes = Math.floor((roomBytes * 3) / 4) - 8;
   }
 
@@ -76,7 +76,7 @@ class Copy {
     let separator: Uint8Array = EMPTY_BYTES;
     for (const [index, child] of children.entries()) {
       const bytes = branch.bytes + branchEntryBytes(child.separator);
-      // The last child must not be left alone: a branch has two at least.
+      // Never start a branch with the last child, because a branch needs at least two.
       const isFull = bytes > this.#branchBytes && children.length - index > 1;
       if (isFull && branch.children.length > 1) {
         placed.push({ page: this.#write(branch), separator });
@@ -94,7 +94,7 @@ class Copy {
     this.#to.sync();
     const page = this.#to.nextPage;
     const { durablePages } = this.#to;
-    // What is durable by now need not be looked at when the file is opened.
+    // Pages that are already durable need no verification when the file is opened.
     const isSafe = durablePages >= page;
     const commit: Commit = {
       ...before,
@@ -119,7 +119,7 @@ class Copy {
     node.page = page;
     encodeNode(bytes, this.#to.number, page, node);
     this.#to.append(bytes, [node], []);
-    this.#to.tell(node, 0);
+    this.#to.traceWrite(node, 0);
     this.#checksums.push(checksumOf(bytes));
     return page;
   }

@@ -1,30 +1,29 @@
-// A hash table: the simplest key-value store there is.
+// An in-memory hash table with separate chaining: the simplest key-value store.
 //
-//     key --murmur3--> 32 bits --the lowest few--> bucket --walk the chain--> entry
+//     key --murmur3--> 32 bits --the low bits--> bucket --walk the chain--> entry
 //
 //     bucket 00   [ann 10] -> [eve 50]         a chain: entries whose hashes end in 00
 //     bucket 01
 //     bucket 10   [bob 20]
 //     bucket 11   [cy 30] -> [dee 40]
 //
-// What a key is decides where it lies, so finding it looks at one bucket, however many
-// there are. Keys that are neighbors to you lie anywhere: there is no order to walk in.
-// It is what Memcached, Redis' dictionaries and a JavaScript Map are at heart.
+// A key's hash determines its bucket, so a lookup examines one bucket regardless of the table's
+// size. Adjacent keys land in unrelated buckets, so the table cannot be scanned in key order.
+// Memcached, Redis dictionaries and the JavaScript Map are all built on hash tables.
 //
-// 1. The number of buckets is a power of two. A key's bucket is as many of the lowest
-//    bits of its hash as that takes.
-// 2. A chain holds each key once, in the order in which its keys came.
-// 3. When there would be more entries than `loadMax` to a bucket, the buckets are doubled. One
-//    more bit of each hash counts then: the entries of bucket b stay there, or go to
-//    b + the old number of buckets. A put that grows the table moves every entry, and
-//    over a long run each put pays for fewer than two such moves.
-// 4. An entry keeps its hash, so growing hashes no key again, and most keys that are
-//    not the one sought are told apart without comparing bytes.
-// 5. It never shrinks, and it is in memory alone.
+// 1. The number of buckets is a power of two, and the low bits of a hash select the bucket.
+// 2. A chain holds each key once, in insertion order.
+// 3. The table doubles when it would exceed `loadMax` entries per bucket. One more bit of each hash
+//    then counts, so an entry in bucket b either stays or moves to b plus the old bucket count. A
+//    put that grows the table moves every entry, but the amortized cost is less than two moves per
+//    put.
+// 4. Each entry caches its hash, so growing never rehashes a key, and most mismatches are detected
+//    without comparing bytes.
+// 5. The table never shrinks, and nothing is written to disk.
 //
-// The hash is always the same one, so that runs can be repeated. Somebody who chooses
-// the keys can therefore put them all into one bucket; a server for strangers draws a
-// secret seed (SipHash: Aumasson and Bernstein, 2012). We keep it simple.
+// The hash function is fixed, so that runs are reproducible. An attacker who chooses the keys can
+// therefore force them all into one bucket. A server for untrusted clients would use a secret seed
+// (SipHash: Aumasson and Bernstein, 2012).
 
 import { copyOf, equalBytes } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
@@ -35,27 +34,27 @@ const BUCKETS = 8;
 const BUCKETS_MAX = 1 << 30;
 
 export interface HashTableOptions {
-  /** To begin with: a power of two. Default 8. */
+  /** The initial number of buckets, a power of two. Default 8. */
   readonly buckets?: number;
-  /** Entries to a bucket, on average, before the table grows: its load factor. Default 1. */
+  /** The maximum load factor: average entries per bucket before the table grows. Default 1. */
   readonly loadMax?: number;
   readonly trace?: Trace | undefined;
 }
 
-/** An entry as the table holds it. Its bytes are views: copy what you change. */
+/** An entry of the table. Its bytes belong to the table, so copy them before modifying them. */
 export interface HashEntry {
   readonly key: Uint8Array;
   readonly value: Uint8Array;
   readonly hash: number;
 }
 
-/** A link of a chain. */
+/** A node in a bucket's chain. */
 interface Link extends HashEntry {
   value: Uint8Array;
   next: Link | undefined;
 }
 
-/** Where a key is: its link, and the one before it in the chain. */
+/** The position of a key: its node, if any, and the previous node in the chain. */
 interface Place {
   readonly hash: number;
   readonly bucket: number;
@@ -65,37 +64,39 @@ interface Place {
 
 const hasher = new Murmur3();
 
-/** Keys and values in memory, found by hash. */
+/** An unordered, in-memory map from byte keys to byte values. */
 export class HashTable {
   readonly #loadMax: number;
   readonly #trace: Trace | undefined;
   readonly #buckets: (Link | undefined)[];
   #count = 0;
-  /** Puts and deletes so far: who walks the table sees by it that it has changed. */
+  /** Counts puts and deletes, so that an iteration can detect concurrent modification. */
   #changes = 0;
 
-  /** @throws FERRIS_INVALID_ARGUMENT when `buckets` is no power of two or `loadMax` isn't positive. */
+  /**
+   * @throws FERRIS_INVALID_ARGUMENT unless `buckets` is a power of two and `loadMax` is positive
+   */
   constructor({ buckets = BUCKETS, loadMax = 1, trace }: HashTableOptions = {}) {
     const fits = Number.isInteger(buckets) && buckets >= 1 && buckets <= BUCKETS_MAX;
     if (!fits || (buckets & (buckets - 1)) !== 0)
-      throw invalid(`${buckets} buckets: give a power of two`);
-    if (!(loadMax > 0)) throw invalid(`a load of ${loadMax}: give a number above 0`);
+      throw invalid(`buckets must be a power of two, got ${buckets}`);
+    if (!(loadMax > 0)) throw invalid(`loadMax must be positive, got ${loadMax}`);
     this.#buckets = new Array<Link | undefined>(buckets).fill(undefined);
     this.#loadMax = loadMax;
     this.#trace = trace;
   }
 
-  /** How many keys it holds. */
+  /** The number of keys. */
   get count(): number {
     return this.#count;
   }
 
-  /** How many buckets there are now. */
+  /** The current number of buckets. */
   get bucketCount(): number {
     return this.#buckets.length;
   }
 
-  /** Sets a key; both are copied. It grows first if there would be too many entries. */
+  /** Stores copies of a key and value, growing the table first if necessary. */
   put(key: Uint8Array, value: Uint8Array): void {
     let place = this.#find(key);
     const isNew = place.link === undefined;
@@ -114,7 +115,7 @@ export class HashTable {
     });
   }
 
-  /** The value of a key: the table's own bytes, which nobody may write to. */
+  /** Returns the value of a key. The caller must not modify it. */
   get(key: Uint8Array): Uint8Array | undefined {
     const { bucket, link } = this.#find(key);
     const value = link?.value;
@@ -122,7 +123,7 @@ export class HashTable {
     return value;
   }
 
-  /** Takes a key out; false if it wasn't there. */
+  /** Removes a key. Returns false if it did not exist. */
   delete(key: Uint8Array): boolean {
     const { bucket, previous, link } = this.#find(key);
     if (link !== undefined) {
@@ -137,8 +138,8 @@ export class HashTable {
   }
 
   /**
-   * All entries, bucket by bucket. That order means nothing, and growth changes it.
-   * @throws FERRIS_INVALID_ARGUMENT when the table was changed since the walk began.
+   * Yields all entries, bucket by bucket. The order is arbitrary, and changes when the table grows.
+   * @throws FERRIS_INVALID_ARGUMENT if the table is modified during the iteration
    */
   *entries(): Generator<HashEntry, undefined> {
     const changes = this.#changes;
@@ -148,17 +149,17 @@ export class HashTable {
       for (; link !== undefined; link = link.next) {
         yield link;
         if (this.#changes !== changes)
-          throw invalid('the table was changed while its entries were read: collect them first');
+          throw invalid('the table was modified during iteration; collect the entries first');
       }
     }
   }
 
-  /** The bucket in which a key is, or would be, at the present size. */
+  /** Returns the bucket that a key maps to at the current size. */
   bucketOf(key: Uint8Array): number {
     return bucketOf(hashOf(key), this.#buckets.length);
   }
 
-  /** Hashes the key and walks the chain of its bucket, up to the key or the end. */
+  /** Hashes a key and searches the chain of its bucket. */
   #find(key: Uint8Array): Place {
     const hash = hashOf(key);
     const bucket = bucketOf(hash, this.#buckets.length);
@@ -187,7 +188,7 @@ export class HashTable {
     this.#count++;
   }
 
-  /** Twice the buckets; every entry goes to its own, chains keep their order. */
+  /** Doubles the buckets and redistributes the entries, preserving their order in each chain. */
   #grow(): void {
     const buckets = this.#buckets;
     const from = buckets.length;
@@ -197,20 +198,20 @@ export class HashTable {
     for (let bucket = 0; bucket < from; bucket++) this.#split(bucket, from);
   }
 
-  /** Parts the chain of a bucket by the one bit of the hash that counts from now on. */
+  /** Splits a bucket's chain by the newly significant bit of the hash. */
   #split(bucket: number, bit: number): void {
     const trace = this.#trace;
-    const ends: [stay?: Link, go?: Link] = [];
+    const ends: [low?: Link, high?: Link] = [];
     let link = this.#buckets[bucket];
     this.#buckets[bucket] = undefined;
     while (link !== undefined) {
       const { key, next }: Link = link;
-      const goes = link.hash & bit ? 1 : 0;
-      const to = goes ? bucket + bit : bucket;
-      const end: Link | undefined = ends[goes];
+      const half = link.hash & bit ? 1 : 0;
+      const to = half ? bucket + bit : bucket;
+      const end: Link | undefined = ends[half];
       if (end === undefined) this.#buckets[to] = link;
       else end.next = link;
-      ends[goes] = link;
+      ends[half] = link;
       link.next = undefined;
       trace?.({ type: 'hash.move', key: key.slice(), from: bucket, to });
       link = next;

@@ -1,7 +1,7 @@
-// What the person or the test behind a client asks for, as plain JSON:
+// The operations that a user or test can submit to a client, as plain JSON:
 //
 //     { call: 'put', key: 'a', value: '1' }        { call: 'get', key: 'a' }
-//     { call: 'cas', key: 'a', expected: '1', value: '2' }     expected null: nothing is there
+//     { call: 'cas', key: 'a', expected: '1', value: '2' }     expected null: the key is absent
 //     { call: 'delete', key: 'a' }                 { call: 'add', key: 'n', value: '5' }
 //     { call: 'configure', voters: [1, 2, 4], learners: [5], how: 'joint' }
 //     { call: 'transfer', to: 2 }
@@ -13,7 +13,7 @@ import type { ConfigurationChange } from '../../raft/effects.ts';
 import { encodeCommand } from './commands.ts';
 import type { ClusterMessage } from './message.ts';
 
-/** A call of the key-value store. */
+/** An operation on one key. */
 export type KeyCall =
   | { readonly call: 'get' | 'delete'; readonly key: string }
   | { readonly call: 'put'; readonly key: string; readonly value: string }
@@ -23,17 +23,17 @@ export type KeyCall =
       readonly expected: string | null;
       readonly value: string | null;
     }
-  /** `value`: a whole number in decimal; default 1. */
+  /** `value` is a decimal integer. Default 1. */
   | { readonly call: 'add'; readonly key: string; readonly value?: string };
 
-/** A call that changes the cluster itself. */
+/** An operation that changes the cluster's membership or leader. */
 export type AdminCall =
   | ({ readonly call: 'configure' } & ConfigurationChange)
   | { readonly call: 'transfer'; readonly to: NodeId };
 
 export type ClientCall = KeyCall | AdminCall;
 
-/** A call as events tell it. */
+/** A call as it appears in trace events. */
 export interface CallView {
   readonly call: string;
   readonly key: string;
@@ -41,9 +41,9 @@ export interface CallView {
   readonly expected: string | null;
 }
 
-/** The call that `value` is. @throws FERRIS_INVALID_ARGUMENT when it is none */
+/** Validates a call. @throws FERRIS_INVALID_ARGUMENT if it is malformed */
 export function parseCall(value: unknown): ClientCall {
-  if (typeof value !== 'object' || value === null) throw invalid('a call is an object');
+  if (typeof value !== 'object' || value === null) throw invalid('a call must be an object');
   const call = value as Readonly<Record<string, unknown>>;
   const isKeyed = typeof call['key'] === 'string';
   const hasValue = typeof call['value'] === 'string';
@@ -51,30 +51,30 @@ export function parseCall(value: unknown): ClientCall {
     case 'get':
     case 'delete':
       if (isKeyed) return value as KeyCall;
-      throw invalid(`${call['call']} needs a key, which is text`);
+      throw invalid(`${call['call']} needs a key, as a string`);
     case 'put':
       if (isKeyed && hasValue) return value as KeyCall;
-      throw invalid('put needs a key and a value, both text');
+      throw invalid('put needs a key and a value, both strings');
     case 'cas':
       if (isKeyed && isTextOrNull(call['expected']) && isTextOrNull(call['value']))
         return value as KeyCall;
-      throw invalid('cas needs a key, and expected and value, each text or null');
+      throw invalid('cas needs a key, plus expected and value, each a string or null');
     case 'add':
       if (isKeyed && (hasValue || call['value'] === undefined)) return value as KeyCall;
-      throw invalid('add needs a key, and a whole number as text');
+      throw invalid('add needs a key, and an optional integer value as a string');
     case 'configure':
       if (isIds(call['voters']) && (call['learners'] === undefined || isIds(call['learners'])))
         return value as AdminCall;
       throw invalid('configure needs voters, a list of up to 255 servers');
     case 'transfer':
       if (isId(call['to'])) return value as AdminCall;
-      throw invalid('transfer needs the server to transfer to');
+      throw invalid("transfer needs a node ID in 'to'");
     default:
-      throw invalid('a call is get, put, delete, cas, add, configure or transfer');
+      throw invalid('call must be get, put, delete, cas, add, configure or transfer');
   }
 }
 
-/** The message that asks for a call. */
+/** Returns the request message for a call. */
 export function messageOf(call: ClientCall, client: number, request: number): ClusterMessage {
   if (call.call === 'transfer') return { type: 'transfer', request, to: call.to };
   if (call.call === 'configure') {
@@ -93,7 +93,7 @@ export function messageOf(call: ClientCall, client: number, request: number): Cl
   return { type: 'request', command };
 }
 
-/** The call as events tell it; those that have no key tell what they want as their value. */
+/** Converts a call for tracing. An administrative call reports its argument as `value`. */
 export function viewOf(call: ClientCall): CallView {
   const view = { call: call.call, key: '', value: null, expected: null };
   switch (call.call) {

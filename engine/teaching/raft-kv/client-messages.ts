@@ -1,4 +1,4 @@
-// The bodies of what clients ask and are told; see raft-messages.ts for how to read them.
+// The wire format of client requests and replies, in the style of replication/raft-messages.ts.
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
@@ -10,22 +10,22 @@ import type { Bodies } from '../../wire/message-codec.ts';
 import { describeCommand } from './commands.ts';
 import type { ClientMessage, Reply } from './message.ts';
 
-const request = u64('counts the requests of this client', 'sequence');
+const request = u64('the request number', 'sequence');
 
 const RequestBody = layout('request', {});
 const ConfigureBody = layout('configure', {
   request,
   how: u8('1 auto, 2 joint, 3 leave', 'type'),
-  keeps: u8('1: learners stay as they are', 'type'),
-  voters: u8('how many voters follow', 'length'),
-  learners: u8('how many learners follow them', 'length'),
+  keeps: u8('1: keep the current learners', 'type'),
+  voters: u8('number of voters', 'length'),
+  learners: u8('number of learners', 'length'),
 });
-const TransferBody = layout('transfer', { request, to: u16('the leader wanted') });
+const TransferBody = layout('transfer', { request, to: u16('the target of the transfer') });
 const ReplyBody = layout('reply', {
   request,
   outcome: u8('1 ok, 2 failed, 3 refused', 'type'),
   hasValue: u8('1: a value follows', 'type'),
-  leader: u16('who leads, as far as the sender knows; 0: nobody'),
+  leader: u16('the leader known to the sender; 0: none'),
 });
 
 const HOWS: readonly NonNullable<ConfigurationChange['how']>[] = ['auto', 'joint', 'leave'];
@@ -53,11 +53,12 @@ export const CLIENT_BODIES: Bodies<ClientMessage> = {
     },
     read(r) {
       const request = r.u64();
-      const how = known(HOWS[r.u8() - 1], 'way to change');
+      const how = known(HOWS[r.u8() - 1], 'change mode');
       const keeps = r.u8() === 1;
-      const counts = { voters: r.u8(), learners: r.u8() };
-      const voters = readIds(r, counts.voters);
-      const learners = readIds(r, counts.learners);
+      const voterCount = r.u8();
+      const learnerCount = r.u8();
+      const voters = readIds(r, voterCount);
+      const learners = readIds(r, learnerCount);
       const change = keeps ? { voters, how } : { voters, learners, how };
       return { type: 'configure', request, change };
     },
@@ -91,7 +92,7 @@ export const CLIENT_BODIES: Bodies<ClientMessage> = {
       const value = r.rest();
       return { type: 'reply', request, outcome, leader, value: hasValue ? value : null };
     },
-    describeRest: (bytes, offset) => opaque('value', bytes, offset, 'what was found'),
+    describeRest: (bytes, offset) => opaque('value', bytes, offset, 'the result'),
   },
 };
 
@@ -105,7 +106,7 @@ function readIds(reader: ByteReader, count: number): NodeId[] {
 
 function known<T>(value: T | undefined, what: string): T {
   if (value !== undefined) return value;
-  throw new FerrisError('FERRIS_CORRUPTION', `a message names no known ${what}`);
+  throw new FerrisError('FERRIS_CORRUPTION', `message has an unknown ${what}`);
 }
 
 function opaque(name: string, { length }: Uint8Array, offset: number, doc: string): Span[] {

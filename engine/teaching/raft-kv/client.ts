@@ -1,15 +1,15 @@
-// A client: a program that asks the servers, and asks again until it is answered.
+// A client of the replicated key-value store, which retries each call until it gets a response.
 //
-//     invoke ── send to 1 ──x            send to 2 ── refused: 3 leads ── send to 3 ── return
-//                   └ no answer in time ──┘
+//     invoke ── send to 1 ──x            send to 2 ── redirect to 3 ── send to 3 ── return
+//                   └────── timeout ──────┘
 //
-// 1. One call at a time; others wait in a queue.
-// 2. Each attempt of a call has the same number, so that it is applied once however often it
-//    is sent (sessions.ts). Numbers grow over restarts too: each run has its own million, and
-//    which run it is, is on the client's disk before it says anything.
-// 3. After `giveUpTicks` a call is `unknown`: it may have taken effect, or may yet. No client of
-//    any database can know more than that.
-// 4. It remembers who led last. If that fails it tries the others in turn.
+// 1. One call is in flight at a time, and the others are queued.
+// 2. Every attempt of a call has the same request number, so the call is applied at most once
+//    (sessions.ts). Request numbers increase across restarts too: each run has its own range of
+//    2^20, and the client persists its run number before sending anything.
+// 3. After `giveUpTicks`, the outcome of a call is `unknown`: it may have taken effect, or may
+//    still do so. No database client can avoid this case.
+// 4. The client starts with the server that last responded, and then tries the others in turn.
 
 import { text } from '../../base/bytes.ts';
 import type { Random } from '../../base/random.ts';
@@ -29,35 +29,35 @@ import type { ClusterMessage, Reply } from './message.ts';
 import { Workload, type WorkloadOptions } from './workload.ts';
 
 export interface ClientOptions {
-  /** Whom it may ask. */
+  /** The servers to contact. */
   readonly servers: readonly NodeId[];
-  /** An attempt that has had no answer for so long is followed by another. Default 500,000. */
+  /** The timeout for one attempt. Default 500,000. */
   readonly timeoutTicks?: number;
-  /** A call that has had no answer for so long is given up. Default 10,000,000. */
+  /** The timeout for a call, including its retries. Default 10,000,000. */
   readonly giveUpTicks?: number;
-  /** Pause after a server has refused and named nobody. Default 50,000. */
+  /** The minimum backoff after a rejection that names no leader. Default 50,000. */
   readonly retryTicks?: number;
-  /** Calls that it makes by itself. */
+  /** Generates calls automatically if set. */
   readonly workload?: WorkloadOptions;
 }
 
-/** So many requests belong to one run. */
+/** The request numbers reserved for each run. */
 const RUN_REQUESTS = 1 << 20;
 
 const DEFAULTS = { timeoutTicks: 500_000, giveUpTicks: 10_000_000, retryTicks: 50_000 };
 
-/** The program of a client. */
+/** Returns the program for a client. */
 export function client(options: ClientOptions): (environment: NodeEnvironment) => RunningProgram {
   return (environment) => new Client(options, environment);
 }
 
-/** The call under way. */
-interface Current {
+/** The call in flight. */
+interface PendingCall {
   readonly request: number;
   readonly call: ClientCall;
   readonly giveUpAtTicks: number;
   attempts: number;
-  /** When to send it again. */
+  /** The time of the next attempt. */
   sendAtTicks: number;
 }
 
@@ -71,11 +71,11 @@ class Client implements RunningProgram {
   #run: File | undefined;
   #isReady = false;
   #requests = 0;
-  #current: Current | undefined;
-  /** Whom to ask: a place in the list of servers, or a server that another one has named. */
-  #turn = 0;
+  #current: PendingCall | undefined;
+  /** The index in `servers` to try next, unless a redirect has set `#leader`. */
+  #serverIndex = 0;
   #leader: NodeId = 0;
-  /** When the workload makes its next call. */
+  /** The time of the workload's next call. */
   #nextCallAtTicks = 0;
 
   constructor(options: ClientOptions, environment: NodeEnvironment) {
@@ -83,7 +83,7 @@ class Client implements RunningProgram {
     this.#environment = environment;
     this.#outbox = new Outbox(environment.id, CLUSTER_CODEC);
     this.#random = environment.random.fork('client');
-    this.#turn = this.#random.below(options.servers.length);
+    this.#serverIndex = this.#random.below(options.servers.length);
     const { workload } = options;
     if (workload !== undefined)
       this.#workload = new Workload(workload, environment.random.fork('workload'));
@@ -92,12 +92,12 @@ class Client implements RunningProgram {
   step(nowTicks: number, input: NodeInput): NodeEffects {
     if (input.type === 'start') this.#start(nowTicks);
     else if (input.type === 'command') this.#queue.push(parseCall(input.command));
-    else if (input.type === 'message') this.#hear(nowTicks, input.from, input.bytes);
-    if (this.#isReady || this.#becomesReady()) this.#goOn(nowTicks);
+    else if (input.type === 'message') this.#onMessage(nowTicks, input.from, input.bytes);
+    if (this.#isReady || this.#becomesReady()) this.#advance(nowTicks);
     return this.#outbox.take(this.#wakeAtTicks());
   }
 
-  /** Writes down that this is another run. */
+  /** Persists a new run number. */
   #start(nowTicks: number): void {
     const { files } = this.#environment;
     const run = (numbersOf('run', files.list()).at(-1) ?? 0) + 1;
@@ -115,8 +115,8 @@ class Client implements RunningProgram {
     return true;
   }
 
-  /** Gives up, begins, or sends: whatever it is time for. */
-  #goOn(nowTicks: number): void {
+  /** Times out, starts or resends a call, whichever is due. */
+  #advance(nowTicks: number): void {
     const current = this.#current;
     if (current !== undefined && nowTicks >= current.giveUpAtTicks)
       this.#return(nowTicks, 'unknown', null);
@@ -127,7 +127,7 @@ class Client implements RunningProgram {
 
   #begin(nowTicks: number): void {
     if (this.#current !== undefined) return;
-    const call = this.#queue.shift() ?? this.#ownCall(nowTicks);
+    const call = this.#queue.shift() ?? this.#nextWorkloadCall(nowTicks);
     if (call === undefined) return;
     const request = ++this.#requests;
     const giveUpAtTicks = nowTicks + this.#options.giveUpTicks;
@@ -135,38 +135,39 @@ class Client implements RunningProgram {
     this.#environment.trace?.({ type: 'client.invoke', request, ...viewOf(call) });
   }
 
-  #ownCall(nowTicks: number): ClientCall | undefined {
+  #nextWorkloadCall(nowTicks: number): ClientCall | undefined {
     if (this.#workload === undefined || nowTicks < this.#nextCallAtTicks) return undefined;
     return this.#workload.next(`${this.#environment.id}.${this.#requests + 1}`);
   }
 
-  #send(nowTicks: number, current: Current): void {
+  #send(nowTicks: number, current: PendingCall): void {
     const { servers, timeoutTicks } = this.#options;
-    if (current.attempts > 0 && this.#leader === 0) this.#turn = (this.#turn + 1) % servers.length;
-    const to = this.#leader === 0 ? (servers[this.#turn] as NodeId) : this.#leader;
+    if (current.attempts > 0 && this.#leader === 0)
+      this.#serverIndex = (this.#serverIndex + 1) % servers.length;
+    const to = this.#leader === 0 ? (servers[this.#serverIndex] as NodeId) : this.#leader;
     const { request, call } = current;
     const attempt = ++current.attempts;
     current.sendAtTicks = nowTicks + timeoutTicks;
     this.#environment.trace?.({ type: 'client.send', request, to, attempt });
     this.#outbox.send(to, messageOf(call, this.#environment.id, request));
-    // If this one doesn't answer in time, the next in turn is asked. Whoever was named has no
-    // turn: two servers that name each other would have it for ever.
+    // Follow a redirect for one attempt only, without changing the rotation. Otherwise two servers
+    // that redirect to each other could capture the client forever.
     this.#leader = 0;
   }
 
-  #hear(nowTicks: number, from: NodeId, bytes: Uint8Array): void {
+  #onMessage(nowTicks: number, from: NodeId, bytes: Uint8Array): void {
     const message = decodeMessage(bytes, from, this.#environment.id);
     if (message?.type !== 'reply' || message.request !== this.#current?.request) return;
     if (message.outcome === 'refused') this.#redirect(nowTicks, from, message);
     else {
-      this.#turn = Math.max(0, this.#options.servers.indexOf(from));
+      this.#serverIndex = Math.max(0, this.#options.servers.indexOf(from));
       this.#return(nowTicks, message.outcome, message.value);
     }
   }
 
-  /** Asks who is said to lead, or anybody after a pause. */
+  /** Retries at the suggested leader immediately, or at the next server after a backoff. */
   #redirect(nowTicks: number, from: NodeId, { leader }: Reply): void {
-    const current = this.#current as Current;
+    const current = this.#current as PendingCall;
     if (leader !== 0 && leader !== from) {
       this.#leader = leader;
       current.sendAtTicks = nowTicks;
@@ -177,7 +178,7 @@ class Client implements RunningProgram {
   }
 
   #return(nowTicks: number, outcome: 'ok' | 'failed' | 'unknown', bytes: Uint8Array | null): void {
-    const { request } = this.#current as Current;
+    const { request } = this.#current as PendingCall;
     this.#current = undefined;
     const value = bytes === null ? null : text(bytes);
     this.#environment.trace?.({ type: 'client.return', request, outcome, value });

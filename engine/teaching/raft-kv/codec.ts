@@ -1,13 +1,25 @@
-// The messages of the replicated store as bytes: message-codec.ts with their table.
+// The message codec of the replicated key-value store, for both Raft and client messages.
 
 import type { Span } from '../../base/layout.ts';
 import type { NodeId } from '../../env/program.ts';
-import { RAFT_BODIES } from '../../replication/raft-messages.ts';
+import { describeAppended, RAFT_BODIES } from '../../replication/raft-messages.ts';
 import { MessageCodec } from '../../wire/message-codec.ts';
 import { CLIENT_BODIES } from './client-messages.ts';
+import { describeCommand } from './commands.ts';
 import type { ClusterMessage } from './message.ts';
 
-export const CLUSTER_CODEC = new MessageCodec<ClusterMessage>({ ...RAFT_BODIES, ...CLIENT_BODIES });
+export const CLUSTER_CODEC = new MessageCodec<ClusterMessage>({
+  ...RAFT_BODIES,
+  append: {
+    ...RAFT_BODIES.append,
+    describeRest: (bytes, offset) => describeAppended(bytes, offset, describeCommand),
+  },
+  propose: {
+    ...RAFT_BODIES.propose,
+    describeRest: (bytes, offset) => describeCommand(bytes.subarray(offset), offset),
+  },
+  ...CLIENT_BODIES,
+});
 
 export const encodeMessage = (from: NodeId, to: NodeId, message: ClusterMessage) =>
   CLUSTER_CODEC.encode(from, to, message);

@@ -1,18 +1,18 @@
-// Commands: what clients ask of the replicated key-value store, as bytes.
+// The commands of the replicated key-value store: their encoding and their execution.
 //
 //    0        4          12     13      14         18              22
 //    +--------+----------+------+-------+----------+---------------+-----+----------+-------+
 //    | client | request  | call | flags | key size | expected size | key | expected | value |
 //    +--------+----------+------+-------+----------+---------------+-----+----------+-------+
 //
-// A client makes these bytes once. They are the body of its request, the data of the log
-// entry, and what every server applies, so nothing is encoded twice on the way.
+// The client encodes a command once. The same bytes are the request body, the data of the log
+// entry, and the input that every server applies.
 //
-// 1. (client, request) names a command for ever: see sessions.ts.
-// 2. `execute` is deterministic, and is all that a command does. What it answers depends on
-//    the state and the command alone, so all servers that applied the same log agree.
-// 3. `add` works on decimal text, so that what is stored reads the same for `get`. A value
-//    that is no whole number, or a sum beyond 2^53 - 1, changes nothing: 'failed'.
+// 1. The pair (client, request) identifies a command uniquely; see sessions.ts.
+// 2. `execute` is deterministic and is a command's only effect. Its result depends only on the
+//    state and the command, so all servers that apply the same log agree.
+// 3. `add` operates on decimal text, so that `get` returns a readable value. It fails without a
+//    change if a value is not an integer or the sum exceeds 2^53 - 1.
 
 import { copyOf, EMPTY_BYTES, equalBytes, text, utf8 } from '../../base/bytes.ts';
 import { crc32 } from '../../base/crc32.ts';
@@ -20,56 +20,56 @@ import { FerrisError } from '../../base/errors.ts';
 import { layout, type Span, u8, u32, u64, viewOf } from '../../base/layout.ts';
 import { ByteReader, ByteWriter } from '../../wire/byte-cursor.ts';
 
-/** What stands before key, expected value and value. */
+/** The header that precedes a command's key, expected value and value. */
 export const CommandHead = layout('command', {
-  client: u32('who asks'),
-  request: u64('counts the requests of this client', 'sequence'),
+  client: u32('the client ID'),
+  request: u64('the request number', 'sequence'),
   call: u8('1 get, 2 put, 3 delete, 4 compare and set, 5 add', 'type'),
   flags: u8('1: a value is expected; 2: there is a value', 'type'),
-  keyBytes: u32('bytes of the key', 'length'),
-  expectedBytes: u32('bytes of the expected value', 'length'),
+  keyBytes: u32('length of the key', 'length'),
+  expectedBytes: u32('length of the expected value', 'length'),
 });
 
 const CALLS = ['get', 'put', 'delete', 'cas', 'add'] as const;
 
-/** What can be asked of a key. `cas`: compare and set. */
+/** The operations on a key. `cas` is compare-and-set. */
 export type CallName = (typeof CALLS)[number];
 
 const EXPECTS = 1;
 const HAS_VALUE = 2;
 
-/** One command. */
+/** A decoded command. */
 export interface Command {
   readonly client: number;
   readonly request: number;
   readonly call: CallName;
   readonly key: Uint8Array;
-  /** For `cas`: what must be there; null: nothing. */
+  /** For `cas`: the required current value, or null if the key must be absent. */
   readonly expected: Uint8Array | null;
-  /** What to write, or to add; null for a `cas` that deletes, and where there is none. */
+  /** The value to write or add. Null if the command has none, or for a `cas` that deletes. */
   readonly value: Uint8Array | null;
 }
 
-/** What a command is answered. */
+/** The result of a command. */
 export interface Answer {
-  /** `failed`: it changed nothing, because it could not. */
+  /** A `failed` command has changed nothing. */
   readonly outcome: 'ok' | 'failed';
-  /** What `get` found, the sum of `add`, or what a `cas` that failed found; null for nothing. */
+  /** The value from `get`, the sum from `add`, or the current value after a failure, or null. */
   readonly value: Uint8Array | null;
 }
 
-/** The keys and values that commands work on. */
+/** The key-value state that commands operate on. */
 export interface KeyValues {
-  /** A view that holds until the next change, or undefined. */
+  /** Returns a view of the value, which is valid until the next change. */
   get(key: Uint8Array): Uint8Array | undefined;
-  /** Copies both. */
+  /** Copies the key and value. */
   put(key: Uint8Array, value: Uint8Array): void;
   delete(key: Uint8Array): void;
 }
 
 const scratch = new ByteWriter(256);
 
-/** The bytes of a command. */
+/** Encodes a command. */
 export function encodeCommand(command: Command): Uint8Array<ArrayBuffer> {
   const { client, request, call, key, expected, value } = command;
   scratch.clear();
@@ -85,13 +85,13 @@ export function encodeCommand(command: Command): Uint8Array<ArrayBuffer> {
   return scratch.take();
 }
 
-/** Reads a command; its bytes are views. @throws FERRIS_CORRUPTION when it is none */
+/** Decodes a command, whose fields are views into `bytes`. @throws FERRIS_CORRUPTION */
 export function decodeCommand(bytes: Uint8Array): Command {
   const reader = new ByteReader(bytes);
   const client = reader.u32();
   const request = reader.u64();
   const call = CALLS[reader.u8() - 1];
-  if (call === undefined) throw new FerrisError('FERRIS_CORRUPTION', 'a command of no known call');
+  if (call === undefined) throw new FerrisError('FERRIS_CORRUPTION', 'unknown command type');
   const flags = reader.u8();
   const keyBytes = reader.u32();
   const expectedBytes = reader.u32();
@@ -108,7 +108,7 @@ export function decodeCommand(bytes: Uint8Array): Command {
   };
 }
 
-/** Does what a command says. */
+/** Executes a command against `state`. */
 export function execute(command: Command, state: KeyValues): Answer {
   const { call, key, value } = command;
   switch (call) {
@@ -127,7 +127,7 @@ export function execute(command: Command, state: KeyValues): Answer {
   }
 }
 
-/** What an answer and its command leave in a running hash of all that was applied. */
+/** Folds a command and its result into the running state hash. */
 export function foldState(hash: number, command: Uint8Array, answer: Answer | undefined): number {
   const folded = crc32(command, 0, command.length, hash);
   if (answer === undefined) return folded;
@@ -136,9 +136,9 @@ export function foldState(hash: number, command: Uint8Array, answer: Answer | un
   return value === null ? marked : crc32(value, 0, value.length, marked);
 }
 
-/** The bytes of a command, named; offsets begin at `offset`. Damage is one span of kind 'corrupt'. */
+/** Describes a command that starts at `offset`. Damage becomes one span of kind 'corrupt'. */
 export function describeCommand(bytes: Uint8Array, offset: number): Span[] {
-  const doc = 'what a client asks';
+  const doc = 'a client command';
   if (bytes.length < CommandHead.size) return [whole('command', 'corrupt', offset, bytes, doc)];
   const view = viewOf(bytes);
   const head = CommandHead.spans(view, 0).map((span) => ({
@@ -152,7 +152,13 @@ export function describeCommand(bytes: Uint8Array, offset: number): Span[] {
     return [...head, whole('rest', 'corrupt', offset + keyAt, bytes.subarray(keyAt), 'too short')];
   const parts = [
     whole('key', 'key', offset + keyAt, bytes.subarray(keyAt, expectedAt), 'the key'),
-    whole('expected', 'value', offset + expectedAt, bytes.subarray(expectedAt, valueAt), 'compare'),
+    whole(
+      'expected',
+      'value',
+      offset + expectedAt,
+      bytes.subarray(expectedAt, valueAt),
+      'the expected value',
+    ),
     whole('value', 'value', offset + valueAt, bytes.subarray(valueAt), 'the value'),
   ];
   return [...head, ...parts.filter(({ size }) => size > 0)];
@@ -179,7 +185,7 @@ function add(key: Uint8Array, value: Uint8Array | null, state: KeyValues): Answe
   return { outcome: 'ok', value: bytes };
 }
 
-/** A whole number in decimal, or NaN. */
+/** Parses a decimal integer, or returns NaN. */
 function numberIn(bytes: Uint8Array | undefined, missing: string): number {
   const digits = bytes === undefined ? missing : text(bytes);
   return /^-?\d{1,16}$/.test(digits) ? Number(digits) : Number.NaN;

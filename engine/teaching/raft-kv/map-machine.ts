@@ -1,8 +1,7 @@
-// The state machine in memory: a map of keys and values.
+// An in-memory state machine: a map from keys to values.
 //
-// It keeps no files of its own. After a crash it begins with the newest snapshot, and the
-// log makes the rest of it again. A snapshot is the whole map, written out in the order of
-// its keys, so that equal states have equal bytes:
+// It keeps no files. After a crash it is rebuilt from the newest snapshot and the rest of the log.
+// A snapshot holds the whole map in key order, so equal states have equal encodings:
 //
 //    index u64 | state hash u32 | sessions u32 | keys u32
 //    session:  client u32 | request u64 | outcome u8 | has value u8 | size u32 | value
@@ -11,37 +10,32 @@
 import { copyOf } from '../../base/bytes.ts';
 import { layout, type Span, u8, u32, u64, viewOf } from '../../base/layout.ts';
 import type { Entry, LogIndex } from '../../raft/message.ts';
-import type {
-  Applied,
-  FrozenState,
-  KeyValue,
-  MachineKind,
-  StateMachine,
-} from '../../replication/state-machine.ts';
+import type { FrozenState } from '../../replication/state-machine.ts';
 import { ByteReader, ByteWriter } from '../../wire/byte-cursor.ts';
 import { type Answer, decodeCommand, execute, foldState, type KeyValues } from './commands.ts';
-import { judge, readSession, type Session, writeSession } from './sessions.ts';
+import { checkSession, readSession, type Session, writeSession } from './sessions.ts';
+import type { Applied, KeyValue, StateMachine, StateMachineKind } from './state-machine.ts';
 
-/** What a snapshot of a map begins with. */
+/** The header of a map snapshot. */
 export const MapHead = layout('map', {
   index: u64('the last entry that was applied', 'sequence'),
-  stateHash: u32('stands for every command applied', 'checksum'),
-  sessions: u32('how many sessions follow', 'length'),
-  keys: u32('how many keys follow them', 'length'),
+  stateHash: u32('running hash of all applied commands', 'checksum'),
+  sessions: u32('number of sessions', 'length'),
+  keys: u32('number of keys', 'length'),
 });
 const SessionHead = layout('session', {
-  client: u32('whose session this is'),
+  client: u32('the client ID'),
   request: u64('the number of its last request', 'sequence'),
-  outcome: u8('what it was answered: 1 ok, 2 failed', 'type'),
-  hasValue: u8('1: the answer has a value', 'type'),
-  valueBytes: u32('bytes of that value', 'length'),
+  outcome: u8('its result: 1 ok, 2 failed', 'type'),
+  hasValue: u8('1: the result has a value', 'type'),
+  valueBytes: u32('length of that value', 'length'),
 });
 const KeyHead = layout('key and value', {
-  keyBytes: u32('bytes of the key', 'length'),
-  valueBytes: u32('bytes of the value', 'length'),
+  keyBytes: u32('length of the key', 'length'),
+  valueBytes: u32('length of the value', 'length'),
 });
 
-/** Keys and values, by the text of their bytes: one character a byte, which sorts as bytes do. */
+/** Keys and values, indexed by strings with one character per byte, which sort like the bytes. */
 class Keys implements KeyValues {
   readonly map = new Map<string, KeyValue>();
 
@@ -76,7 +70,7 @@ class MapMachine implements StateMachine {
     if (entry.kind !== 'command') return undefined;
     const command = decodeCommand(entry.data);
     const { client, request, call } = command;
-    const verdict = judge(this.#sessions.get(client), request);
+    const verdict = checkSession(this.#sessions.get(client), request);
     const duplicate = verdict !== 'apply';
     let answer: Answer | undefined;
     if (verdict === 'apply') {
@@ -105,17 +99,18 @@ class MapMachine implements StateMachine {
 
   close(): void {}
 
-  /** Takes over what `freeze` wrote. @throws FERRIS_CORRUPTION */
+  /** Loads the output of `freeze`. @throws FERRIS_CORRUPTION */
   load(bytes: Uint8Array): void {
     const reader = new ByteReader(bytes);
     this.appliedIndex = reader.u64();
     this.stateHash = reader.u32();
-    const counts = { sessions: reader.u32(), keys: reader.u32() };
-    for (let i = 0; i < counts.sessions; i++) {
+    const sessionCount = reader.u32();
+    const keyCount = reader.u32();
+    for (let i = 0; i < sessionCount; i++) {
       const client = reader.u32();
       this.#sessions.set(client, readSession(reader));
     }
-    for (let i = 0; i < counts.keys; i++) {
+    for (let i = 0; i < keyCount; i++) {
       const keyBytes = reader.u32();
       const valueBytes = reader.u32();
       this.#keys.put(reader.raw(keyBytes), reader.raw(valueBytes));
@@ -145,8 +140,8 @@ class MapMachine implements StateMachine {
   }
 }
 
-/** The state machine in memory. */
-export const MAP_MACHINE: MachineKind = {
+/** The in-memory state machine. */
+export const MAP_MACHINE: StateMachineKind = {
   id: 1,
   keepsFiles: false,
   open: () => new MapMachine(),
@@ -160,7 +155,7 @@ export const MAP_MACHINE: MachineKind = {
   discardOthers() {},
 };
 
-/** The bytes of a map in a snapshot, named; offsets begin at `offset`. */
+/** Describes the body of a map snapshot that starts at `offset`. */
 export function describeMap(body: Uint8Array, offset: number): Span[] {
   const view = viewOf(body);
   if (body.length < MapHead.size) return [rest(offset, body.length)];
@@ -220,5 +215,5 @@ function shifted(span: Span, by: number): Span {
 }
 
 function rest(offset: number, size: number): Span {
-  return { name: 'rest', kind: 'corrupt', offset, size, doc: 'no part of a map' };
+  return { name: 'rest', kind: 'corrupt', offset, size, doc: 'unexpected bytes' };
 }

@@ -1,35 +1,35 @@
-// Everything that nodes say to each other: servers among themselves, and clients to them.
+// The messages of the replicated key-value store: client requests, replies, and those of Raft.
 
 import type { NodeId } from '../../env/program.ts';
 import type { ConfigurationChange } from '../../raft/effects.ts';
 import type { Message } from '../../raft/message.ts';
 
-/** A client asks for a command to be done. */
+/** A client's request to execute a command. */
 export interface Request {
   readonly type: 'request';
-  /** An encoded `Command`; it says who asks, and the number of the request. */
+  /** An encoded `Command`, which includes the client ID and request number. */
   readonly command: Uint8Array;
 }
 
-/** An operator asks for another membership. */
+/** An operator's request to change the membership. */
 export interface Configure {
   readonly type: 'configure';
   readonly request: number;
   readonly change: ConfigurationChange;
 }
 
-/** An operator asks for another leader. */
+/** An operator's request to transfer leadership. */
 export interface Transfer {
   readonly type: 'transfer';
   readonly request: number;
   readonly to: NodeId;
 }
 
-/** What became of a request. */
+/** The response to a request. */
 export interface Reply {
   readonly type: 'reply';
   readonly request: number;
-  /** `refused`: nothing was done here; ask `leader`, or anybody later when that is 0. */
+  /** `refused`: nothing was done. Retry at `leader`, or at any server later if that is 0. */
   readonly outcome: 'ok' | 'failed' | 'refused';
   readonly leader: NodeId;
   readonly value: Uint8Array | null;

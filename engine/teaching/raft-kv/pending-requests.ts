@@ -1,102 +1,102 @@
-// Requests of clients that a server has taken and not answered yet.
+// The client requests that a server has accepted but not yet responded to.
 //
-//     command   proposed ──────────────> applied: answer     kept by client: one each
-//     read      asked ───> readable at ─> applied: answer    kept until then
-//     change    proposed ──────────────> applied: answer     kept by the entry's index
-//               ... joint ────> left ──> applied: answer     kept until then
+//     command   proposed ──────────────> applied: reply      one per client
+//     read      requested ─> read index ─> applied: reply    queued until then
+//     change    proposed ──────────────> applied: reply      keyed by the entry's index
+//               ... joint ────> left ──> applied: reply      kept until then
 //
-// 1. A request has at most one answer from here, and none when this server no longer knows
-//    what became of it: then the client asks again, and its session knows.
-// 2. What is kept is bounded by the clients, not by how often they ask: the next request of
-//    a client replaces the last.
+// 1. A request gets at most one reply from this server, and none if the server loses track of it.
+//    The client then retries, and its session supplies the result.
+// 2. Pending commands are bounded by the number of clients rather than by their retries, because a
+//    client's next request replaces its previous one.
 
 import type { NodeId } from '../../env/program.ts';
 import type { LogIndex, Term } from '../../raft/message.ts';
 
-/** Who is to be answered, and which request of theirs. */
-export interface Asked {
+/** The client and request number to reply to. */
+export interface Requester {
   readonly from: NodeId;
   readonly request: number;
 }
 
-/** A request that the consensus core knows by its context. */
-export type Waiting = Asked &
+/** A request that was submitted to the Raft core under a context number. */
+export type PendingRequest = Requester &
   (
     | { readonly kind: 'command'; readonly client: number }
     | { readonly kind: 'read'; readonly key: Uint8Array }
     | { readonly kind: 'change' }
   );
-type Read = Extract<Waiting, { kind: 'read' }>;
+type Read = Extract<PendingRequest, { kind: 'read' }>;
 
-export class Requests {
+export class PendingRequests {
   #context = 0;
-  readonly #contexts = new Map<number, Waiting>();
-  readonly #commands = new Map<number, Asked>();
-  readonly #changes = new Map<LogIndex, Asked & { readonly term: Term }>();
-  /** Its joint configuration is applied; the next one is the end of it. */
-  #leaving: Asked | undefined;
+  readonly #contexts = new Map<number, PendingRequest>();
+  readonly #commands = new Map<number, Requester>();
+  readonly #changes = new Map<LogIndex, Requester & { readonly term: Term }>();
+  /** The change whose joint configuration is applied. The next configuration completes it. */
+  #leaving: Requester | undefined;
   #reads: { readonly read: Read; readonly index: LogIndex }[] = [];
 
-  /** A context for the core to answer by. */
-  add(waiting: Waiting): number {
+  /** Registers a request, and returns its context for the Raft core. */
+  add(waiting: PendingRequest): number {
     const context = ++this.#context;
     this.#contexts.set(context, waiting);
     if (waiting.kind === 'command') this.#commands.set(waiting.client, waiting);
     return context;
   }
 
-  /** What the core has answered by this context, once. */
-  take(context: number): Waiting | undefined {
+  /** Removes and returns the request with this context. */
+  take(context: number): PendingRequest | undefined {
     const waiting = this.#contexts.get(context);
     this.#contexts.delete(context);
     return waiting;
   }
 
-  /** A command was not taken after all. */
-  forget(waiting: Waiting): void {
+  /** Drops a command that the Raft core has rejected. */
+  forget(waiting: PendingRequest): void {
     if (waiting.kind !== 'command') return;
     if (this.#commands.get(waiting.client)?.request === waiting.request)
       this.#commands.delete(waiting.client);
   }
 
-  /** Who waits for this command, if anybody does. */
-  applied(client: number, request: number): Asked | undefined {
-    const asked = this.#commands.get(client);
-    if (asked?.request !== request) return undefined;
+  /** Removes and returns the requester of an applied command, if there is one. */
+  applied(client: number, request: number): Requester | undefined {
+    const requester = this.#commands.get(client);
+    if (requester?.request !== request) return undefined;
     this.#commands.delete(client);
-    return asked;
+    return requester;
   }
 
-  changeAt(index: LogIndex, term: Term, { from, request }: Asked): void {
+  changeAt(index: LogIndex, term: Term, { from, request }: Requester): void {
     this.#changes.set(index, { from, request, term });
   }
 
-  /** Who waits for the change at this index; `isIt`: it is theirs, and not another's there. */
-  changed(index: LogIndex, term: Term): (Asked & { readonly isIt: boolean }) | undefined {
+  /** Removes and returns the change proposed at `index`. `isOwn` is false if it was overwritten. */
+  changed(index: LogIndex, term: Term): (Requester & { readonly isOwn: boolean }) | undefined {
     const change = this.#changes.get(index);
     if (change === undefined) return undefined;
     this.#changes.delete(index);
-    return { from: change.from, request: change.request, isIt: change.term === term };
+    return { from: change.from, request: change.request, isOwn: change.term === term };
   }
 
-  /** The joint configuration of a change is applied; nobody else's change comes before it is left. */
-  untilLeft({ from, request }: Asked): void {
+  /** Waits for a joint configuration to be left. No other change can intervene. */
+  awaitLeaveJoint({ from, request }: Requester): void {
     this.#leaving = { from, request };
   }
 
-  /** A configuration was applied: whose change it ends. */
-  left(): Asked | undefined {
-    const asked = this.#leaving;
+  /** Removes and returns the change that a newly applied configuration completes. */
+  left(): Requester | undefined {
+    const requester = this.#leaving;
     this.#leaving = undefined;
-    return asked;
+    return requester;
   }
 
-  /** A read may be answered when `index` is applied. */
+  /** Queues a read until `index` is applied. */
   readableAt(index: LogIndex, read: Read): void {
     this.#reads.push({ read, index });
   }
 
-  /** Reads that can be answered now that everything up to `index` is applied. */
+  /** Removes and returns the reads that can be served with `index` applied. */
   readable(index: LogIndex): readonly Read[] {
     if (this.#reads.length === 0) return [];
     const ready = this.#reads.filter((waiting) => waiting.index <= index);

@@ -1,41 +1,42 @@
-// A replica: one server of the replicated store, a small key-value store under Raft.
+// A server of the replicated key-value store, the small Raft service that the tutorial uses.
 //
-// 1. A request is answered by the server that took it, when its entry is applied there. One that
-//    is not leader names the leader, or with `forward` sends the request on.
-// 2. A read is answered from the state machine when everything is applied up to the index that
-//    the core gave for it (ReadIndex; thesis, 6.4).
+// 1. The server that accepts a request replies once it has applied the entry. A follower redirects
+//    the client to the leader or, with `forward`, forwards the request.
+// 2. A read is served from the state machine once its read index is applied (ReadIndex; thesis,
+//    6.4).
 
 import type { NodeEnvironment } from '../../env/program.ts';
 import { type ServerOptions, type ServerView, serverOf } from '../../replication/server.ts';
 import type { Service } from '../../replication/service.ts';
-import type { MachineKind, StateMachine } from '../../replication/state-machine.ts';
 import { CLUSTER_CODEC } from './codec.ts';
 import { MAP_MACHINE } from './map-machine.ts';
 import type { ClientMessage } from './message.ts';
-import { ClientDesk, type DeskOptions } from './request-handler.ts';
+import { ClientRequestHandler, type HandlerOptions } from './request-handler.ts';
+import type { StateMachine, StateMachineKind } from './state-machine.ts';
 
-/** What a replica is told; the same on every server of a cluster. */
-export interface ReplicaOptions extends ServerOptions, Partial<DeskOptions> {
-  /** Default: in memory. */
-  readonly machine?: MachineKind;
+/** Options of a replica. Use the same values on every server of a cluster. */
+export interface ReplicaOptions extends ServerOptions, Partial<HandlerOptions> {
+  /** The state machine. In-memory by default. */
+  readonly machine?: StateMachineKind;
 }
 
-/** A server, to look at. */
+/** A read-only view of a running replica. */
 export type ReplicaView = ServerView<StateMachine>;
 
-/** The program of a server. */
+/** Returns the program for a replica. */
 export function replica(options: ReplicaOptions): (environment: NodeEnvironment) => ReplicaView {
   const { machine = MAP_MACHINE, forward = false, reads = 'index' } = options;
   const service: Service<StateMachine, ClientMessage> = {
     machine,
     codec: CLUSTER_CODEC,
-    isOwn: (message): message is ClientMessage => OWN.has(message.type),
-    desk: ({ trace }, outbox) => new ClientDesk({ forward, reads }, outbox, trace),
+    isServiceMessage: (message): message is ClientMessage => CLIENT_MESSAGE_TYPES.has(message.type),
+    createHandler: ({ trace }, outbox) =>
+      new ClientRequestHandler({ forward, reads }, outbox, trace),
   };
   return serverOf(service, options);
 }
 
-const OWN: ReadonlySet<string> = new Set<ClientMessage['type']>([
+const CLIENT_MESSAGE_TYPES: ReadonlySet<string> = new Set<ClientMessage['type']>([
   'request',
   'configure',
   'transfer',

@@ -1,14 +1,14 @@
-// Where a server meets its clients: it takes requests to the consensus core, and answers them
-// when the core and the state machine have done their part.
+// The request handler of the replicated key-value store. It submits client requests to the Raft
+// core, and replies once they have been applied.
 //
-//     request, leader     propose or read ────> ... ────> applied here ──> reply
-//     request, follower   refused, with the leader's name; or sent on (`forward`)
+//     request, leader     propose or read ────> ... ────> applied locally ──> reply
+//     request, follower   redirected to the leader, or forwarded (`forward`)
 //
-// A request is answered by the server that took it. If another leader cuts its entry off, nobody
-// answers; the client asks again after a while, and its session tells what became of it.
+// Only the server that accepted a request replies. If another leader truncates the entry, there is
+// no reply. The client then times out and retries, and its session prevents a duplicate.
 //
-// A change of membership that goes by way of joint majorities is two entries. It is answered at
-// the second: from then on the servers that have left may be switched off.
+// A membership change that uses joint consensus takes two entries. The reply follows the second,
+// after which the removed servers can be shut down.
 
 import { utf8 } from '../../base/bytes.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
@@ -17,8 +17,7 @@ import { decodeConfiguration } from '../../raft/configuration.ts';
 import type { Answer, RaftInput } from '../../raft/effects.ts';
 import type { Entry } from '../../raft/message.ts';
 import type { Raft } from '../../raft/raft.ts';
-import type { Desk } from '../../replication/service.ts';
-import type { Applied, StateMachine } from '../../replication/state-machine.ts';
+import type { RequestHandler } from '../../replication/service.ts';
 import type { WorldTrace } from '../../trace/events.ts';
 import type { Outbox } from '../../wire/outbox.ts';
 import { type Command, decodeCommand } from './commands.ts';
@@ -30,25 +29,30 @@ import type {
   Request,
   Transfer,
 } from './message.ts';
-import { type Asked, Requests, type Waiting } from './pending-requests.ts';
+import { type PendingRequest, PendingRequests, type Requester } from './pending-requests.ts';
+import type { Applied, StateMachine } from './state-machine.ts';
 
-/** How clients are served. */
-export interface DeskOptions {
-  /** Send requests on to the leader instead of naming it. Default false. */
+/** Options for serving clients. */
+export interface HandlerOptions {
+  /** Forward requests to the leader instead of redirecting the client. Default false. */
   readonly forward: boolean;
-  /** How reads are answered: by ReadIndex, or by an entry of their own. Default 'index'. */
+  /** Serve reads with ReadIndex (`index`) or with a log entry each (`log`). Default `index`. */
   readonly reads: 'index' | 'log';
 }
 
-export class ClientDesk implements Desk<StateMachine, ClientMessage> {
-  /** It does nothing by itself. */
+export class ClientRequestHandler implements RequestHandler<StateMachine, ClientMessage> {
+  /** This handler has no timers. */
   readonly wakeAtTicks = Number.POSITIVE_INFINITY;
-  readonly #options: DeskOptions;
+  readonly #options: HandlerOptions;
   readonly #outbox: Outbox<ClusterMessage>;
   readonly #trace: WorldTrace | undefined;
-  readonly #requests = new Requests();
+  readonly #requests = new PendingRequests();
 
-  constructor(options: DeskOptions, outbox: Outbox<ClusterMessage>, trace: WorldTrace | undefined) {
+  constructor(
+    options: HandlerOptions,
+    outbox: Outbox<ClusterMessage>,
+    trace: WorldTrace | undefined,
+  ) {
     this.#options = options;
     this.#outbox = outbox;
     this.#trace = trace;
@@ -56,14 +60,14 @@ export class ClientDesk implements Desk<StateMachine, ClientMessage> {
 
   wake(): void {}
 
-  /** Takes a request to the core. */
-  hear(raft: Raft, nowTicks: number, from: NodeId, message: ClientMessage): void {
+  /** Submits a request to the Raft core. */
+  onMessage(raft: Raft, nowTicks: number, from: NodeId, message: ClientMessage): void {
     if (message.type === 'request') this.#request(raft, nowTicks, from, message);
     else if (message.type === 'configure') this.#configure(raft, nowTicks, from, message);
     else if (message.type === 'transfer') this.#transfer(raft, nowTicks, from, message);
   }
 
-  /** The core has answered. */
+  /** Handles the Raft core's response to a submitted request. */
   answered(raft: Raft, answer: Answer): void {
     if (answer.type === 'forwarded') return;
     const waiting = this.#requests.take(answer.context);
@@ -79,7 +83,7 @@ export class ClientDesk implements Desk<StateMachine, ClientMessage> {
     }
   }
 
-  /** An entry was applied; `applied` is what became of it if it was a command. */
+  /** Replies to the command or membership change that an applied entry completes. */
   applied(raft: Raft, entry: Entry, applied: Applied | undefined, state: StateMachine): void {
     if (applied === undefined) {
       this.#changed(raft, entry);
@@ -98,32 +102,32 @@ export class ClientDesk implements Desk<StateMachine, ClientMessage> {
       call,
       stateHash,
     });
-    const asked = this.#requests.applied(client, request);
-    if (asked !== undefined && answer !== undefined)
-      this.#reply(raft, asked, answer.outcome, answer.value);
+    const requester = this.#requests.applied(client, request);
+    if (requester !== undefined && answer !== undefined)
+      this.#reply(raft, requester, answer.outcome, answer.value);
   }
 
-  /** Answers the reads that have waited for what is applied now. */
+  /** Serves the reads whose read index has been applied. */
   settled(raft: Raft, state: StateMachine): void {
     for (const read of this.#requests.readable(state.appliedIndex))
       this.#reply(raft, read, 'ok', state.get(read.key) ?? null);
   }
 
-  /** An entry that is no command was applied: a change may be complete. */
+  /** Checks whether a no-op or configuration entry completes a membership change. */
   #changed(raft: Raft, { index, term, kind, data }: Entry): void {
     const left = kind === 'configuration' ? this.#requests.left() : undefined;
     if (left !== undefined) this.#reply(raft, left, 'ok', null);
-    const asked = this.#requests.changed(index, term);
-    if (asked === undefined) return;
-    if (!asked.isIt) this.#refuse(raft, asked);
-    else if (decodeConfiguration(data).autoLeave) this.#requests.untilLeft(asked);
-    else this.#reply(raft, asked, 'ok', null);
+    const requester = this.#requests.changed(index, term);
+    if (requester === undefined) return;
+    if (!requester.isOwn) this.#refuse(raft, requester);
+    else if (decodeConfiguration(data).autoLeave) this.#requests.awaitLeaveJoint(requester);
+    else this.#reply(raft, requester, 'ok', null);
   }
 
   #request(raft: Raft, nowTicks: number, from: NodeId, { command }: Request): void {
-    const asked = readCommand(command);
-    if (asked === undefined) return;
-    const { client, request, call, key } = asked;
+    const decoded = readCommand(command);
+    if (decoded === undefined) return;
+    const { client, request, call, key } = decoded;
     if (raft.role !== 'leader' && !this.#options.forward) {
       this.#refuse(raft, { from, request });
     } else if (call === 'get' && this.#options.reads === 'index') {
@@ -136,38 +140,38 @@ export class ClientDesk implements Desk<StateMachine, ClientMessage> {
   }
 
   #configure(raft: Raft, nowTicks: number, from: NodeId, { request, change }: Configure): void {
-    const asked: Waiting = { kind: 'change', from, request };
+    const requester: PendingRequest = { kind: 'change', from, request };
     if (raft.role !== 'leader') {
-      this.#refuse(raft, asked);
+      this.#refuse(raft, requester);
       return;
     }
-    const context = this.#requests.add(asked);
+    const context = this.#requests.add(requester);
     const input = { type: 'configure', context, change } as const;
-    if (!this.#tryStep(raft, nowTicks, input, asked)) this.#requests.take(context);
+    if (!this.#tryStep(raft, nowTicks, input, requester)) this.#requests.take(context);
   }
 
-  /** It is answered at once: whether it comes about, only time tells. */
+  /** Replies as soon as the transfer has started, without waiting for it to succeed. */
   #transfer(raft: Raft, nowTicks: number, from: NodeId, { request, to }: Transfer): void {
-    const asked = { from, request };
-    if (raft.role !== 'leader') this.#refuse(raft, asked);
-    else if (this.#tryStep(raft, nowTicks, { type: 'transfer', to }, asked))
-      this.#reply(raft, asked, 'ok', null);
+    const requester = { from, request };
+    if (raft.role !== 'leader') this.#refuse(raft, requester);
+    else if (this.#tryStep(raft, nowTicks, { type: 'transfer', to }, requester))
+      this.#reply(raft, requester, 'ok', null);
   }
 
-  /** False, and answered, if the core finds that it makes no sense. */
-  #tryStep(raft: Raft, nowTicks: number, input: RaftInput, asked: Asked): boolean {
+  /** Steps the core. If the input is invalid, replies with the error and returns false. */
+  #tryStep(raft: Raft, nowTicks: number, input: RaftInput, requester: Requester): boolean {
     try {
       raft.step(nowTicks, input);
       return true;
     } catch (error) {
       if (!isFerrisError(error, 'FERRIS_INVALID_ARGUMENT')) throw error;
-      this.#reply(raft, asked, 'failed', utf8(error.message));
+      this.#reply(raft, requester, 'failed', utf8(error.message));
       return false;
     }
   }
 
-  /** Nothing was done; says who leads, unless that is this server, which can't do it now. */
-  #refuse(raft: Raft, { from, request }: Asked): void {
+  /** Rejects a request, and redirects the client unless this server is the leader itself. */
+  #refuse(raft: Raft, { from, request }: Requester): void {
     const { role, leader: known } = raft;
     const leader = role === 'leader' ? 0 : known;
     this.#outbox.send(from, { type: 'reply', request, outcome: 'refused', leader, value: null });
@@ -175,7 +179,7 @@ export class ClientDesk implements Desk<StateMachine, ClientMessage> {
 
   #reply(
     raft: Raft,
-    { from, request }: Asked,
+    { from, request }: Requester,
     outcome: Reply['outcome'],
     value: Uint8Array | null,
   ): void {
@@ -184,17 +188,17 @@ export class ClientDesk implements Desk<StateMachine, ClientMessage> {
   }
 }
 
-/** The change of members would be the last: nothing after it could be committed. */
+/** The error for a membership change after which nothing could be committed. */
 function withoutMajority(absent: readonly NodeId[]): FerrisError {
-  const who =
+  const servers =
     absent.length === 1 ? `server ${absent} doesn't` : `servers ${absent.join(', ')} don't`;
   return new FerrisError(
     'FERRIS_NO_QUORUM',
-    `the members are left as they are: ${who} answer, and the new ones would have no majority; start what is missing, or name others`,
+    `the members are left as they are: ${servers} answer, and the new ones would have no majority; start what is missing, or name others`,
   );
 }
 
-/** What a command says, or undefined for bytes that are none. */
+/** Decodes a command, or returns undefined if it is malformed. */
 function readCommand(bytes: Uint8Array): Command | undefined {
   try {
     return decodeCommand(bytes);

@@ -1,41 +1,39 @@
-// Sessions: so that a command that was sent twice is applied once.
+// Client sessions, which ensure that a retried command is applied only once (thesis, 6.3).
 //
-// A client whose answer didn't come can't know whether its command was applied. It sends the
-// same command again, with the same number, perhaps to another server; and then it may be in
-// the log twice. The state machine keeps the last answer of each client, by number:
+// A client that gets no response cannot know whether its command was applied. It resends the
+// command with the same request number, possibly to another server, so the log may contain the
+// command twice. The state machine therefore stores each client's last request number and result:
 //
-//     client 101, request 7      newer than 6: apply it, keep the answer
-//     client 101, request 7      the same: give the answer again
-//     client 101, request 6      older: the client has gone on, nobody waits for it
+//     client 101, request 7      newer than 6: apply it and store the result
+//     client 101, request 7      a duplicate: return the stored result
+//     client 101, request 6      stale: the client has moved on, so ignore it
 //
-// 1. A client has one request outstanding, so that one answer a client is enough.
-// 2. Numbers only grow, over restarts of the client too (client.ts).
-// 3. Sessions are part of the state: they are in snapshots, and change with the log alone.
+// 1. A client has one request in flight, so one stored result per client is enough.
+// 2. Request numbers only increase, even across client restarts (client.ts).
+// 3. Sessions are replicated state: they are included in snapshots, and only the log changes them.
 //
-// Sessions never expire here: a client that is gone for ever leaves one small record. With
-// many short-lived clients the log would have to agree on when to forget one.
-//
-// Ongaro's thesis, 6.3.
+// Sessions never expire here, so every client leaves one small record behind. With many short-lived
+// clients, servers would have to agree on session expiry through the log.
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
 import type { ByteReader, ByteWriter } from '../../wire/byte-cursor.ts';
 import type { Answer } from './commands.ts';
 
-/** The last request of one client, and what it was answered. */
+/** A client's last request number and its result. */
 export interface Session {
   readonly request: number;
   readonly answer: Answer;
 }
 
-/** What a session says of a request: apply it, give this answer again, or give none. */
+/** The action for a request: apply it, ignore it, or return this stored result. */
 export type Verdict = 'apply' | 'stale' | Answer;
 
-export function judge(session: Session | undefined, request: number): Verdict {
+export function checkSession(session: Session | undefined, request: number): Verdict {
   if (session === undefined || request > session.request) return 'apply';
   return request === session.request ? session.answer : 'stale';
 }
 
-// A session as bytes:  request u64 | outcome u8 | has value u8 | size u32 | value
+// Session encoding:  request u64 | outcome u8 | has value u8 | size u32 | value
 
 export function writeSession(writer: ByteWriter, { request, answer }: Session): void {
   const { outcome, value } = answer;
@@ -46,7 +44,7 @@ export function writeSession(writer: ByteWriter, { request, answer }: Session): 
   writer.raw(value ?? EMPTY_BYTES);
 }
 
-/** What `writeSession` wrote. @throws FERRIS_CORRUPTION */
+/** Decodes the output of `writeSession`. @throws FERRIS_CORRUPTION */
 export function readSession(reader: ByteReader): Session {
   const request = reader.u64();
   const outcome = reader.u8() === 1 ? 'ok' : 'failed';

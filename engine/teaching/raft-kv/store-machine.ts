@@ -1,19 +1,19 @@
-// The state machine on disk: a store of engine/lsm under a prefix of the node's files.
+// An on-disk state machine: an LSM store (engine/lsm) under a prefix of the node's files.
 //
-//     key in the store          what
-//     00 'm'                    index u64 | state hash u32: how far it has come
-//     00 's' | client u32       the last request of a client, and its answer
-//     01 | key                  a key of the user's
+//     key in the store          value
+//     00 'm'                    applied index u64 | state hash u32
+//     00 's' | client u32       the client's last request number and result
+//     01 | key                  the value of a user key
 //
-// 1. Each entry is one batch, with its index and its session's answer: a crash can't separate
-//    them, so a command is applied once also over crashes.
-// 2. Its log isn't synced: what a crash takes from it, the Raft log has, up to the newest
-//    snapshot; and that stands for what is durable.
-// 3. A snapshot is a checkpoint: the memtable is flushed, the tables are pinned, and they go
-//    into the snapshot as a backup stream (lsm/backup-stream.ts), while the store goes on.
-// 4. `restore` writes those files under the prefix of a new generation. The Raft log says which
-//    one counts, so a restoration that was interrupted leaves debris and nothing else.
-// 5. No two generations of a server have a log of the same number: see lsm/reserve-numbers.ts.
+// 1. Each entry is one atomic batch that includes the applied index and the session, so a command
+//    is applied exactly once, even across crashes.
+// 2. The store's WAL is not synced. Writes lost in a crash are replayed from the Raft log, which
+//    reaches back to the newest snapshot, and the snapshot covers only durable state.
+// 3. A snapshot is a checkpoint: the memtable is flushed, and the tables are pinned and written as
+//    a backup stream (lsm/backup-stream.ts) while the store continues to accept writes.
+// 4. `restore` writes those files under the prefix of a new generation. The Raft log records the
+//    current generation, so an interrupted restore leaves only unused files.
+// 5. No two generations on a server use the same WAL number; see lsm/reserve-numbers.ts.
 
 import { concatBytes } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
@@ -32,38 +32,32 @@ import { reserveFileNumbers } from '../../lsm/reserve-numbers.ts';
 import { Store } from '../../lsm/store.ts';
 import type { Entry, LogIndex } from '../../raft/message.ts';
 import { generationPrefix, inGeneration } from '../../replication/file-names.ts';
-import type {
-  Applied,
-  FrozenState,
-  KeyValue,
-  MachineKind,
-  MachinePlace,
-  StateMachine,
-} from '../../replication/state-machine.ts';
+import type { FrozenState, MachinePlace } from '../../replication/state-machine.ts';
 import { ByteReader, ByteWriter } from '../../wire/byte-cursor.ts';
 import { type Answer, decodeCommand, execute, foldState, type KeyValues } from './commands.ts';
-import { judge, readSession, type Session, writeSession } from './sessions.ts';
+import { checkSession, readSession, type Session, writeSession } from './sessions.ts';
+import type { Applied, KeyValue, StateMachine, StateMachineKind } from './state-machine.ts';
 
-/** How far the store has come. */
+/** The record of the last applied entry. */
 const Progress = layout('progress', {
   index: u64('the last entry that was applied', 'sequence'),
-  stateHash: u32('stands for every command applied', 'checksum'),
+  stateHash: u32('running hash of all applied commands', 'checksum'),
 });
 
 const PROGRESS_KEY = Uint8Array.of(0, 0x6d);
 const SESSION_PREFIX = Uint8Array.of(0, 0x73);
 const USER_PREFIX = Uint8Array.of(1);
 
-/** Bytes of a table that go into a snapshot at once. */
+/** The bytes of a table that are copied into a snapshot at a time. */
 const PIECE_BYTES = 1 << 16;
 const WORK_ENTRIES = 256;
 
-/** Small: it is one of several on a page, and most of its state is young. */
+/** Small sizes, because several servers share a browser page and most of their state is recent. */
 const TUNING: TuningOptions = { memtableBytes: 1 << 18, logBytes: 1 << 20, tableBytes: 1 << 18 };
 
-/** What a store machine can be told besides its store's options. */
+/** The store's tuning options, plus those of the state machine. */
 export interface StoreMachineOptions extends TuningOptions {
-  /** The store tells what it does; many events. Default false. */
+  /** Emit the store's trace events, which are numerous. Default false. */
   readonly traced?: boolean;
 }
 
@@ -73,7 +67,7 @@ class StoreMachine implements StateMachine, KeyValues {
   readonly #store: Store;
   readonly #batch = new Batch();
   readonly #scratch = new ByteWriter(256);
-  /** Entries up to this one shall be in the next snapshot. */
+  /** The sequence number that must be flushed before the next snapshot. */
   #flushTo: number | undefined;
 
   constructor(files: Files, place: MachinePlace, options: StoreMachineOptions) {
@@ -109,12 +103,12 @@ class StoreMachine implements StateMachine, KeyValues {
     return this.#store.get(concatBytes(USER_PREFIX, key));
   }
 
-  /** Part of `apply`: into its batch. */
+  /** Adds a put to the batch of the entry being applied. */
   put(key: Uint8Array, value: Uint8Array): void {
     this.#batch.put(concatBytes(USER_PREFIX, key), value);
   }
 
-  /** Part of `apply`: into its batch. */
+  /** Adds a delete to the batch of the entry being applied. */
   delete(key: Uint8Array): void {
     this.#batch.delete(concatBytes(USER_PREFIX, key));
   }
@@ -156,30 +150,30 @@ class StoreMachine implements StateMachine, KeyValues {
     const sessionKey = keyOfSession(client);
     const found = this.#store.get(sessionKey);
     const session = found === undefined ? undefined : readSession(new ByteReader(found));
-    const verdict = judge(session, request);
+    const verdict = checkSession(session, request);
     const duplicate = verdict !== 'apply';
     const answer = duplicate ? verdict : execute(command, this);
-    if (!duplicate) this.#keepSession(sessionKey, { request, answer: answer as Answer });
+    if (!duplicate) this.#writeSession(sessionKey, { request, answer: answer as Answer });
     const known = answer === 'stale' ? undefined : answer;
     this.stateHash = foldState(this.stateHash, data, known);
     return { client, request, call, duplicate, answer: known };
   }
 
-  #keepSession(key: Uint8Array, session: Session): void {
+  #writeSession(key: Uint8Array, session: Session): void {
     this.#scratch.clear();
     writeSession(this.#scratch, session);
     this.#batch.put(key, this.#scratch.written);
   }
 }
 
-/** A kind of state machine whose state is in a store on disk, with these options. */
-export function storeMachine(options: StoreMachineOptions = {}): MachineKind {
+/** Returns the on-disk kind of state machine, with these options. */
+export function storeMachine(options: StoreMachineOptions = {}): StateMachineKind {
   return {
     id: 2,
     keepsFiles: true,
     open: (place) => new StoreMachine(filesOf(place), place, options),
     restore(place, parts) {
-      const taken = numberTaken(place);
+      const taken = highestFileNumber(place);
       discardGenerations(place, (generation) => generation === place.generation);
       const files = filesOf(place);
       const restorer = new Restorer(files);
@@ -194,7 +188,7 @@ export function storeMachine(options: StoreMachineOptions = {}): MachineKind {
   };
 }
 
-/** The files of a backup as one stream. */
+/** Yields the files of a backup as one stream. */
 function* streamOf(backup: BackupFiles): Generator<Uint8Array, void, void> {
   const writer = new BackupWriter();
   yield writer.header(0);
@@ -217,8 +211,8 @@ function discardGenerations({ files }: MachinePlace, which: (generation: number)
   }
 }
 
-/** The highest file number of any generation. */
-function numberTaken({ files }: MachinePlace): number {
+/** Returns the highest file number in any generation. */
+function highestFileNumber({ files }: MachinePlace): number {
   let taken = 0;
   for (const name of files.list()) {
     const inside = inGeneration(name);
@@ -231,7 +225,7 @@ function numberTaken({ files }: MachinePlace): number {
 function progressIn(bytes: Uint8Array | undefined): { index: LogIndex; stateHash: number } {
   if (bytes === undefined) return { index: 0, stateHash: 0 };
   if (bytes.length === Progress.size) return Progress.read(viewOf(bytes), 0);
-  throw new FerrisError('FERRIS_CORRUPTION', 'the store of a server does not say how far it is');
+  throw new FerrisError('FERRIS_CORRUPTION', "the store's applied-index record is corrupt");
 }
 
 function keyOfSession(client: number): Uint8Array {

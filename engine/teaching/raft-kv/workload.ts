@@ -1,21 +1,21 @@
-// Calls that a client makes by itself: keys, a mix and pauses, drawn from its own stream.
+// A random workload for a client: keys, operations and pauses from its own random stream.
 //
-// Every value that is written is written once in the whole history, `100.7` for the seventh
-// request of client 100. So a value that is read says which write it came from, which makes
-// checking a history much easier (Jepsen's registers do the same).
+// Every written value is unique in the history, such as `100.7` for the seventh request of client
+// 100. A read therefore identifies the write that it observed, which makes histories much easier to
+// check (Jepsen's register tests do the same).
 
 import type { Random } from '../../base/random.ts';
 import type { KeyCall } from './calls.ts';
 
 export interface WorkloadOptions {
-  /** Keys are k0, k1, ...; so many. Default 3. */
+  /** The number of keys, which are named k0, k1 and so on. Default 3. */
   readonly keys?: number;
-  /** How often each call is made, in shares. Default: get 4, put 4, cas 2. */
+  /** The relative frequency of each operation. Default: get 4, put 4, cas 2. */
   readonly mix?: Partial<Readonly<Record<KeyCall['call'], number>>>;
-  /** Pause between an answer and the next call. Default 0 to 20,000. */
+  /** The pause between a response and the next call. Default 0 to 20,000. */
   readonly pauseTicksMin?: number;
   readonly pauseTicksMax?: number;
-  /** After so many calls it is over. Default: never. */
+  /** The total number of calls. Unlimited by default. */
   readonly calls?: number;
 }
 
@@ -25,7 +25,7 @@ export class Workload {
   readonly #options: WorkloadOptions & typeof DEFAULTS;
   readonly #random: Random;
   readonly #shares: readonly (readonly [call: KeyCall['call'], share: number])[];
-  /** What was last written from here, so that some compares succeed. */
+  /** This client's last write to each key, so that some `cas` calls succeed. */
   readonly #written = new Map<string, string>();
   #left: number;
 
@@ -45,7 +45,7 @@ export class Workload {
     return this.#random.between(this.#options.pauseTicksMin, this.#options.pauseTicksMax);
   }
 
-  /** The next call; if it writes, it writes this value. Undefined: it is over. */
+  /** Returns the next call, which uses `value` if it writes, or undefined after the last. */
   next(value: string): KeyCall | undefined {
     if (this.isOver) return undefined;
     this.#left--;

@@ -1,16 +1,17 @@
-// The coordinator: it asks all participants for their votes, and decides.
+// The coordinator of two-phase commit, which collects the participants' votes and decides.
 //
-//     request ── prepare ──> votes ── all yes ── decision written ──sync──> committed: tell everybody
-//                              └──── a no, or none in time ──> aborted: tell everybody
+//     request ── prepare ──> votes ── all yes ── log the decision ──sync──> committed: notify all
+//                              └──── a no, or a timeout ──> aborted: notify all
 //
-// 1. A transaction is committed at one moment and in one place: when the decision is durable on
-//    this disk. Whatever is said about a commit, to a participant or to the client, is said later.
-// 2. Of an abort nothing is written. What this log doesn't know is aborted (presumed abort), so a
-//    coordinator that comes back has an answer for every participant that is in doubt.
-// 3. A commit is repeated until all participants have acknowledged it.
-// 4. The number of a transaction holds those of the coordinator and of its run: there may be others,
-//    and a vote from before a crash must not count for a transaction after it.
-// 5. A request that was sent to an earlier run, and left no decision, is aborted for good: a late
+// 1. The commit point is the moment at which the decision is durable on the coordinator's disk.
+//    Neither the participants nor the client learn of a commit before then.
+// 2. Aborts are not logged. A transaction without a record is aborted (presumed abort), so a
+//    restarted coordinator can resolve every participant that is in doubt.
+// 3. A commit decision is resent until all participants have acknowledged it.
+// 4. A transaction ID includes the coordinator's node ID and run number, because there may be
+//    several coordinators, and a vote from before a crash must not count for a later transaction.
+// 5. A request that was sent to an earlier run and left no decision is permanently aborted, so that
+//    a delayed duplicate cannot execute. Each request therefore names the run that it is for.
 //    copy of it must not pay again. So a client says which run it takes this one for.
 
 import type {
@@ -28,43 +29,43 @@ import type { TwoPhaseRecord } from './record.ts';
 import { RecordLog } from './record-log.ts';
 
 export interface CoordinatorOptions {
-  /** A vote that isn't here after so long counts as a no. */
+  /** The time after which a missing vote counts as a no. */
   readonly voteTicks: number;
-  /** Pause before a commit is repeated to those who haven't acknowledged it. */
+  /** The interval at which an unacknowledged commit decision is resent. */
   readonly repeatTicks: number;
 }
 
-/** So many transactions belong to one run, and so many runs to one coordinator. */
+/** The transaction IDs reserved for each run, and the runs reserved for each coordinator. */
 const RUN_TRANSACTIONS = 1_000_000;
 const RUNS = 1000;
 
 type Request = Extract<TwoPhaseMessage, { type: 'request' }>;
 type Decision = Extract<TwoPhaseRecord, { type: 'decision' }>;
 
-/** A transaction that isn't decided, or whose decision isn't durable. */
-interface Open {
+/** A transaction that is undecided, or whose decision is not durable yet. */
+interface OpenTransaction {
   readonly client: NodeId;
   readonly request: number;
   readonly transfer: Transfer;
-  /** Whose votes are missing. */
+  /** The participants that have not voted yet. */
   readonly missing: Set<NodeId>;
-  /** Infinity when the votes are complete. */
+  /** Infinity once all votes have arrived. */
   abortAtTicks: number;
 }
 
-/** A committed transaction that isn't acknowledged by all. */
-interface Committed {
+/** A committed transaction that some participants have not acknowledged yet. */
+interface CommittedTransaction {
   readonly missing: Set<NodeId>;
   repeatAtTicks: number;
 }
 
-/** The newest request of a client; `committed` is undefined while it is open. */
-interface Newest {
+/** A client's latest request. `committed` is undefined until it is decided. */
+interface LatestRequest {
   readonly request: number;
   committed: boolean | undefined;
 }
 
-/** The program of the coordinator. */
+/** Returns the program for a coordinator. */
 export function coordinator(
   options: CoordinatorOptions,
 ): (environment: NodeEnvironment) => RunningProgram {
@@ -76,9 +77,9 @@ class Coordinator implements RunningProgram {
   readonly #environment: NodeEnvironment;
   readonly #outbox: Outbox;
   readonly #log: RecordLog;
-  readonly #open = new Map<number, Open>();
-  readonly #committed = new Map<number, Committed>();
-  readonly #newest = new Map<NodeId, Newest>();
+  readonly #open = new Map<number, OpenTransaction>();
+  readonly #committed = new Map<number, CommittedTransaction>();
+  readonly #latest = new Map<NodeId, LatestRequest>();
   #isReady = false;
   #transactions = 0;
   #nowTicks = 0;
@@ -93,12 +94,12 @@ class Coordinator implements RunningProgram {
   step(nowTicks: number, input: NodeInput): NodeEffects {
     this.#nowTicks = nowTicks;
     if (!this.#isReady && !this.#begin()) return this.#outbox.take([]);
-    if (input.type === 'message') this.#hear(input.from, input.bytes);
+    if (input.type === 'message') this.#onMessage(input.from, input.bytes);
     this.#log.advance();
     for (const [transaction, { abortAtTicks }] of this.#open)
       if (nowTicks >= abortAtTicks) this.#abort(transaction, 'a vote is missing');
     for (const [transaction, committed] of this.#committed)
-      if (nowTicks >= committed.repeatAtTicks) this.#tell(transaction, committed);
+      if (nowTicks >= committed.repeatAtTicks) this.#sendCommit(transaction, committed);
     const wakes = [...this.#open.values()].map(({ abortAtTicks }) => abortAtTicks);
     for (const { repeatAtTicks } of this.#committed.values()) wakes.push(repeatAtTicks);
     return this.#outbox.take(wakes);
@@ -107,7 +108,7 @@ class Coordinator implements RunningProgram {
   // Starting.
 
   #recover(record: TwoPhaseRecord): void {
-    if (record.type === 'decision') this.#remember(record);
+    if (record.type === 'decision') this.#recordCommit(record);
     if (record.type === 'end') this.#committed.delete(record.transaction);
   }
 
@@ -120,32 +121,32 @@ class Coordinator implements RunningProgram {
     return true;
   }
 
-  /** What is committed, its client and its participants may ask for. */
-  #remember(decision: Decision): void {
+  /** Records a commit, so that it can be reported to its client and participants. */
+  #recordCommit(decision: Decision): void {
     const { transaction, client, request } = decision;
     const missing = new Set(holdersOf(decision));
     this.#committed.set(transaction, { missing, repeatAtTicks: this.#nowTicks });
-    const newest = this.#newest.get(client);
-    if (newest === undefined || newest.request <= request)
-      this.#newest.set(client, { request, committed: true });
+    const latest = this.#latest.get(client);
+    if (latest === undefined || latest.request <= request)
+      this.#latest.set(client, { request, committed: true });
   }
 
   // Messages.
 
-  #hear(from: NodeId, bytes: Uint8Array): void {
+  #onMessage(from: NodeId, bytes: Uint8Array): void {
     const message = decodeTwoPhase(bytes, from, this.#environment.id);
     if (message?.type === 'request') this.#request(from, message);
     if (message?.type === 'vote') this.#vote(from, message.transaction, message.yes === 1);
-    if (message?.type === 'inquire') this.#answer(from, message.transaction);
+    if (message?.type === 'inquire') this.#resolveInDoubt(from, message.transaction);
     if (message?.type === 'acknowledge') this.#acknowledged(from, message.transaction);
   }
 
   #request(client: NodeId, message: Request): void {
     const { request, run } = message;
-    const newest = this.#newest.get(client);
-    if (newest !== undefined && request < newest.request) return;
-    if (newest?.request === request) {
-      if (newest.committed !== undefined) this.#reply(client, request, newest.committed);
+    const latest = this.#latest.get(client);
+    if (latest !== undefined && request < latest.request) return;
+    if (latest?.request === request) {
+      if (latest.committed !== undefined) this.#reply(client, request, latest.committed);
     } else if (run === this.#log.run) this.#prepare(client, message);
     else this.#reply(client, request, false);
   }
@@ -157,10 +158,16 @@ class Coordinator implements RunningProgram {
     const participants = holdersOf(transfer);
     const abortAtTicks = this.#nowTicks + this.#options.voteTicks;
     const missing = new Set(participants);
-    this.#newest.set(client, { request, committed: undefined });
+    this.#latest.set(client, { request, committed: undefined });
     this.#open.set(transaction, { client, request, transfer, missing, abortAtTicks });
-    const asked = { client, request, participants, ...transfer };
-    this.#environment.trace?.({ type: 'two-phase.begin', transaction, ...asked });
+    this.#environment.trace?.({
+      type: 'two-phase.begin',
+      transaction,
+      client,
+      request,
+      participants,
+      ...transfer,
+    });
     for (const to of participants)
       this.#outbox.send(to, { type: 'prepare', transaction, ...transfer });
   }
@@ -168,18 +175,18 @@ class Coordinator implements RunningProgram {
   #vote(from: NodeId, transaction: number, isYes: boolean): void {
     const open = this.#open.get(transaction);
     if (open === undefined) {
-      if (isYes) this.#answer(from, transaction);
+      if (isYes) this.#resolveInDoubt(from, transaction);
       return;
     }
-    // What is decided stays decided, and a late copy of a vote decides nothing.
+    // A decision is final, so ignore duplicate votes that arrive after it.
     if (open.missing.size === 0) return;
     if (isYes) open.missing.delete(from);
     if (!isYes) this.#abort(transaction, 'a participant has voted no');
     else if (open.missing.size === 0) this.#commit(transaction, open);
   }
 
-  /** A participant is in doubt. While nothing is decided it gets no answer. */
-  #answer(from: NodeId, transaction: number): void {
+  /** Responds to a participant that is in doubt, unless the transaction is still undecided. */
+  #resolveInDoubt(from: NodeId, transaction: number): void {
     if (this.#open.has(transaction)) return;
     const commit = this.#committed.has(transaction) ? 1 : 0;
     this.#outbox.send(from, { type: 'decision', transaction, commit });
@@ -195,7 +202,7 @@ class Coordinator implements RunningProgram {
 
   // Decisions.
 
-  #commit(transaction: number, open: Open): void {
+  #commit(transaction: number, open: OpenTransaction): void {
     const { client, request, transfer } = open;
     open.abortAtTicks = Number.POSITIVE_INFINITY;
     this.#decide(transaction, true, 'all have voted yes');
@@ -203,20 +210,20 @@ class Coordinator implements RunningProgram {
     this.#log.append(decision);
     this.#log.whenDurable(() => {
       this.#open.delete(transaction);
-      this.#remember(decision);
+      this.#recordCommit(decision);
       this.#environment.trace?.({ type: 'two-phase.commit', transaction });
       this.#reply(client, request, true);
     });
   }
 
   #abort(transaction: number, reason: DecisionReason): void {
-    const { client, request, transfer } = this.#open.get(transaction) as Open;
+    const { client, request, transfer } = this.#open.get(transaction) as OpenTransaction;
     this.#open.delete(transaction);
     this.#decide(transaction, false, reason);
     for (const to of holdersOf(transfer))
       this.#outbox.send(to, { type: 'decision', transaction, commit: 0 });
-    const newest = this.#newest.get(client);
-    if (newest?.request === request) newest.committed = false;
+    const latest = this.#latest.get(client);
+    if (latest?.request === request) latest.committed = false;
     this.#reply(client, request, false);
   }
 
@@ -224,7 +231,7 @@ class Coordinator implements RunningProgram {
     this.#environment.trace?.({ type: 'two-phase.decide', transaction, commit, reason });
   }
 
-  #tell(transaction: number, committed: Committed): void {
+  #sendCommit(transaction: number, committed: CommittedTransaction): void {
     committed.repeatAtTicks = this.#nowTicks + this.#options.repeatTicks;
     for (const to of committed.missing)
       this.#outbox.send(to, { type: 'decision', transaction, commit: 1 });

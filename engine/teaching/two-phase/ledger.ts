@@ -1,19 +1,19 @@
-// The accounts of one participant: what its records say, one after the other.
+// A participant's accounts and locks, derived by applying its log records in order.
 //
-//    prepare 7: 30 from 101 to 201     101 is locked
-//    outcome 7: commit                 101 has 30 less, and is free
+//     prepare 7: 30 from 101 to 201     101 is locked
+//     outcome 7: commit                 101 is debited 30 and unlocked
 //
-// 1. State changes by records alone, so what a crash leaves of them is what the participant
-//    comes back with, locks and all.
-// 2. An account is locked from the prepare to the outcome. Another transfer that touches it
-//    meanwhile is refused, and doesn't wait: so there are no deadlocks.
+// 1. Only log records change the state, so replaying the log after a crash restores both the
+//    balances and the locks.
+// 2. An account is locked from the prepare until the outcome. A conflicting transfer is rejected
+//    instead of waiting, so deadlocks are impossible.
 
 import { assert } from '../../base/assert.ts';
 import type { NodeId } from '../../env/program.ts';
 import type { RefusalReason } from '../../trace/events-two-phase.ts';
 import type { TwoPhaseRecord } from './record.ts';
 
-/** Its hundreds are the number of the participant that holds it: account 201 is on node 2. */
+/** An account number. Its hundreds identify the participant: account 201 is on node 2. */
 export type AccountId = number;
 
 export interface Transfer {
@@ -22,7 +22,7 @@ export interface Transfer {
   readonly amount: number;
 }
 
-/** A transfer that waits for the decision of its coordinator. */
+/** A transfer that is waiting for its coordinator's decision. */
 interface Prepared extends Transfer {
   readonly coordinator: NodeId;
 }
@@ -31,14 +31,14 @@ function holderOf(account: AccountId): NodeId {
   return Math.floor(account / 100);
 }
 
-/** Who takes part in a transfer: two participants, or one that holds both accounts. */
+/** Returns the participants of a transfer: two, or one if it holds both accounts. */
 export function holdersOf({ from, to }: Transfer): NodeId[] {
   return [...new Set([holderOf(from), holderOf(to)])];
 }
 
 export class Ledger {
   readonly balances: Map<AccountId, number>;
-  /** Transactions whose outcome isn't known here yet. */
+  /** The transactions whose outcome this participant does not know yet. */
   readonly prepared = new Map<number, Prepared>();
   readonly #holder: NodeId;
   readonly #committed = new Set<number>();
@@ -52,12 +52,12 @@ export class Ledger {
     return this.#committed.has(transaction);
   }
 
-  /** The accounts that wait for an outcome. */
+  /** The accounts of all prepared transactions. */
   get locked(): AccountId[] {
     return [...this.prepared.values()].flatMap((transfer) => this.#accountsOf(transfer));
   }
 
-  /** Why this participant can't commit to the transfer; undefined: it can. */
+  /** Returns the reason to vote no on a transfer, or undefined to vote yes. */
   refusalOf(transfer: Transfer): RefusalReason | undefined {
     const { locked } = this;
     const accounts = this.#accountsOf(transfer);
@@ -72,7 +72,7 @@ export class Ledger {
     if (record.type !== 'outcome') return;
     const { transaction, commit } = record;
     const transfer = this.prepared.get(transaction);
-    assert(transfer !== undefined, 'an outcome follows its prepare');
+    assert(transfer !== undefined, 'outcome record without a prepare record');
     this.prepared.delete(transaction);
     if (commit === 0) return;
     this.#committed.add(transaction);
@@ -80,7 +80,7 @@ export class Ledger {
     this.#add(transfer.to, transfer.amount);
   }
 
-  /** Those of the two that are held here. */
+  /** Returns the accounts of a transfer that this participant holds. */
   #accountsOf({ from, to }: Transfer): AccountId[] {
     return [from, to].filter((account) => holderOf(account) === this.#holder);
   }

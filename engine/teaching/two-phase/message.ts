@@ -1,13 +1,13 @@
-// What client, coordinator and participants say to each other, in the envelope of all messages.
+// The messages of two-phase commit and their encoding, which uses wire/envelope.ts.
 //
 //    client                coordinator               participants
 //       | -- request ----------> |                        |
-//       |                        | -- prepare ----------> |   lock, write it down, sync
+//       |                        | -- prepare ----------> |   lock, log, sync
 //       |                        | <--------------- vote  |
-//       |       write it down, sync                       |
-//       | <------------- reply   | -- decision ---------> |   write it down, sync, unlock
+//       |                    log, sync                    |
+//       | <------------- reply   | -- decision ---------> |   log, sync, unlock
 //       |                        | <-------- acknowledge  |
-//       |                        | <------------ inquire  |   when no decision comes
+//       |                        | <------------ inquire  |   if no decision arrives
 
 import { layout, type Span, u8, u32, u64 } from '../../base/layout.ts';
 import type { NodeId } from '../../env/program.ts';
@@ -21,40 +21,52 @@ import {
   kindOf,
   sealEnvelope,
 } from '../../wire/envelope.ts';
-import { bodyOf, describeAs, readAs, type Said } from './tables.ts';
+import { bodyOf, describeAs, type ObjectOf, readAs } from './tables.ts';
 
-const request = u64('counts the requests of this client', 'sequence');
-const run = u32('which run of the coordinator this belongs to', 'sequence');
+const request = u64('the request number', 'sequence');
+const run = u32('the run number of the coordinator', 'sequence');
 
-/** Names a transaction, and is never used for another one. */
-export const transaction = u64(
-  'the transaction: its coordinator, the run of that, and a count',
-  'sequence',
-);
+/** A transaction ID, which is never reused. */
+export const transaction = u64('transaction ID: coordinator, run and counter', 'sequence');
 
-/** Money that goes from one account to another. */
+/** The fields of a transfer between two accounts. */
 export const TRANSFER = {
   from: u32('the account that pays', 'key'),
   to: u32('the account that is paid', 'key'),
-  amount: u64('how much', 'value'),
+  amount: u64('the amount', 'value'),
 };
 
 const MESSAGES = {
-  request: { kind: 64, body: layout('a client wants a transfer', { run, request, ...TRANSFER }) },
-  prepare: { kind: 65, body: layout('can you commit this?', { transaction, ...TRANSFER }) },
+  request: {
+    kind: 64,
+    body: layout('a client requests a transfer', { run, request, ...TRANSFER }),
+  },
+  prepare: {
+    kind: 65,
+    body: layout('the coordinator requests a vote', { transaction, ...TRANSFER }),
+  },
   vote: {
     kind: 66,
     body: layout('a participant votes', { transaction, yes: u8('1: yes; 0: no', 'type') }),
   },
   decision: {
     kind: 67,
-    body: layout('it is decided', { transaction, commit: u8('1: commit; 0: abort', 'type') }),
+    body: layout('the coordinator announces its decision', {
+      transaction,
+      commit: u8('1: commit; 0: abort', 'type'),
+    }),
   },
-  acknowledge: { kind: 68, body: layout('the commit is on my disk', { transaction }) },
-  inquire: { kind: 69, body: layout('I am in doubt: what was decided?', { transaction }) },
+  acknowledge: {
+    kind: 68,
+    body: layout('a participant has persisted the commit', { transaction }),
+  },
+  inquire: {
+    kind: 69,
+    body: layout('a participant in doubt requests the decision', { transaction }),
+  },
   reply: {
     kind: 70,
-    body: layout('what became of a request', {
+    body: layout('the outcome of a request', {
       run,
       request,
       committed: u8('1: committed; 0: aborted', 'type'),
@@ -62,9 +74,9 @@ const MESSAGES = {
   },
 };
 
-export type TwoPhaseMessage = Said<typeof MESSAGES>;
+export type TwoPhaseMessage = ObjectOf<typeof MESSAGES>;
 
-/** The message as bytes, with sender and receiver under its checksum. */
+/** Encodes a message. The checksum covers its sender and receiver. */
 export function encodeTwoPhase(
   from: NodeId,
   to: NodeId,
@@ -77,7 +89,7 @@ export function encodeTwoPhase(
   return sealEnvelope(writer);
 }
 
-/** The message in these bytes, if it is whole, and from the one to the other. It never throws. */
+/** Decodes a message. Returns undefined if it is damaged or wrongly addressed. Never throws. */
 export function decodeTwoPhase(
   bytes: Uint8Array,
   from: NodeId,
@@ -88,18 +100,18 @@ export function decodeTwoPhase(
   return readAs(MESSAGES, kind, bytes, BODY_AT);
 }
 
-/** The bytes of a message, named: for people. */
+/** Describes the bytes of a message. */
 export function describeTwoPhase(bytes: Uint8Array): Span {
   const size = bytes.length;
-  const doc = 'what one node of a two-phase commit sends to another';
+  const doc = 'a two-phase commit message';
   const span = { name: 'a message', kind: 'header', offset: 0, size, doc } as const;
-  if (size < BODY_AT) return { ...span, kind: 'corrupt', doc: 'it is cut short' };
+  if (size < BODY_AT) return { ...span, kind: 'corrupt', doc: 'truncated' };
   const kind = bytes[EnvelopeHeader.at.kind] as number;
   const children = [describeEnvelope(bytes), ...describeAs(MESSAGES, kind, bytes, BODY_AT)];
   return { ...span, children };
 }
 
-/** What the arrow of a message is called, and a few words more. */
+/** Returns a short label for a message, shown in figures and traces. */
 export function nameTwoPhase(bytes: Uint8Array): { readonly name: string; readonly note: string } {
   const message = readAs(MESSAGES, kindOf(bytes) ?? 0, bytes, BODY_AT);
   if (message === undefined) return { name: 'damaged', note: `${bytes.length} bytes` };

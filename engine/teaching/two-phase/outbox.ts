@@ -1,4 +1,4 @@
-// What a node says in one step, as bytes, in the order in which it leaves.
+// A buffer of the encoded two-phase commit messages that a node sends in one step, in order.
 
 import type { NodeEffects, NodeId, Outgoing } from '../../env/program.ts';
 import { encodeTwoPhase, type TwoPhaseMessage } from './message.ts';
@@ -15,7 +15,7 @@ export class Outbox {
     this.#send.push({ to, bytes: encodeTwoPhase(this.#from, to, message) });
   }
 
-  /** All of it, and when to wake up: the earliest of these times, if there is one. */
+  /** Empties the outbox, and returns its messages with the earliest wake-up time, if any. */
   take(wakesAtTicks: readonly number[]): NodeEffects {
     const send = this.#send;
     this.#send = [];

@@ -1,15 +1,15 @@
-// A participant: it holds accounts, and promises to commit before it knows whether it will.
+// A participant in two-phase commit, which holds accounts and votes on transfers.
 //
 //              prepare                        decision
-//     free ──────────────> locked ──sync──> in doubt ──────────> free, and acknowledged if committed
-//       └─ vote no                 vote yes    └ inquire ┘ again and again
+//     free ──────────────> locked ──sync──> in doubt ──────────> free; acknowledge a commit
+//       └─ vote no                 vote yes    └ inquire ┘ periodically
 //
-// 1. A yes is a promise, so it is durable before it is given.
-// 2. Before its yes it may abort alone (by voting no). After it, it can't: the coordinator may have
-//    decided either way. Nor can it ask the other participants: they may know as little. So it
-//    keeps its accounts locked for as long as the coordinator is away. This is why two-phase
-//    commit is called *blocking* (Skeen, "Nonblocking Commit Protocols", SIGMOD 1981).
-// 3. A prepare that comes again after its commit is a late copy; it isn't done twice.
+// 1. A yes vote is a promise to commit, so it is made durable before it is sent.
+// 2. A participant can abort unilaterally only by voting no. After a yes vote, the coordinator may
+//    have decided either way, and the other participants may be in doubt too. The accounts
+//    therefore stay locked for as long as the coordinator is unavailable, which is why two-phase
+//    commit is called blocking (Skeen, "Nonblocking Commit Protocols", SIGMOD 1981).
+// 3. A duplicate prepare that arrives after its commit is ignored.
 
 import { assert } from '../../base/assert.ts';
 import type {
@@ -26,20 +26,20 @@ import { Outbox } from './outbox.ts';
 import { RecordLog } from './record-log.ts';
 
 export interface ParticipantOptions {
-  /** What its accounts hold at first. Their numbers are `100 * node + ...`. */
+  /** The initial balances. Account numbers start at 100 times the node ID. */
   readonly balances: readonly (readonly [AccountId, number])[];
-  /** After so long in doubt it asks, and then as often. */
+  /** The interval at which a participant in doubt asks the coordinator for the decision. */
   readonly inquireTicks: number;
 }
 
-/** A participant, to look at. */
+/** A read-only view of a running participant. */
 export interface ParticipantView extends RunningProgram {
   readonly ledger: Ledger;
-  /** Transactions that it has promised to commit, and wasn't told about. */
+  /** The transactions that it has voted yes on, and whose decision it has not received. */
   readonly inDoubt: readonly number[];
 }
 
-/** The program of a participant. */
+/** Returns the program for a participant. */
 export function participant(
   options: ParticipantOptions,
 ): (environment: NodeEnvironment) => ParticipantView {
@@ -52,7 +52,7 @@ class Participant implements ParticipantView {
   readonly #environment: NodeEnvironment;
   readonly #outbox: Outbox;
   readonly #log: RecordLog;
-  /** When to ask about each transaction that is in doubt. */
+  /** The time of the next inquiry for each transaction in doubt. */
   readonly #inquireAtTicks = new Map<number, number>();
   #isReady = false;
   #nowTicks = 0;
@@ -72,25 +72,29 @@ class Participant implements ParticipantView {
   step(nowTicks: number, input: NodeInput): NodeEffects {
     this.#nowTicks = nowTicks;
     if (!this.#isReady && !this.#begin()) return this.#outbox.take([]);
-    if (input.type === 'message') this.#hear(input.from, input.bytes);
+    if (input.type === 'message') this.#onMessage(input.from, input.bytes);
     this.#log.advance();
     this.#inquire();
     return this.#outbox.take([...this.#inquireAtTicks.values()]);
   }
 
-  /** Goes on from what the disk has kept. */
+  /** Resumes from the recovered state. Returns false until that state is durable. */
   #begin(): boolean {
     if (!this.#log.ready) return false;
     this.#isReady = true;
     const { balances, locked, prepared } = this.ledger;
     const inDoubt = [...prepared.keys()];
     for (const transaction of inDoubt) this.#inquireAtTicks.set(transaction, this.#nowTicks);
-    const state = { balances: [...balances], locked, inDoubt };
-    this.#environment.trace?.({ type: 'two-phase.recover', ...state });
+    this.#environment.trace?.({
+      type: 'two-phase.recover',
+      balances: [...balances],
+      locked,
+      inDoubt,
+    });
     return true;
   }
 
-  #hear(from: NodeId, bytes: Uint8Array): void {
+  #onMessage(from: NodeId, bytes: Uint8Array): void {
     const message = decodeTwoPhase(bytes, from, this.#environment.id);
     if (message?.type === 'prepare') this.#prepare(from, message.transaction, message);
     if (message?.type === 'decision') this.#decided(from, message.transaction, message.commit);
@@ -110,7 +114,7 @@ class Participant implements ParticipantView {
     const { locked } = ledger;
     this.#environment.trace?.({ type: 'two-phase.prepare', transaction, locked });
     this.#log.whenDurable(() => {
-      // Another participant may have voted no meanwhile, and then it is aborted already.
+      // The transaction may already have been aborted, because another participant voted no.
       if (ledger.prepared.has(transaction)) this.#vote(coordinator, transaction);
     });
   }
@@ -131,15 +135,20 @@ class Participant implements ParticipantView {
       ledger.apply(record);
       this.#inquireAtTicks.delete(transaction);
       const { balances, locked } = ledger;
-      const state = { commit: commit === 1, balances: [...balances], locked };
-      this.#environment.trace?.({ type: 'two-phase.apply', transaction, ...state });
+      this.#environment.trace?.({
+        type: 'two-phase.apply',
+        transaction,
+        commit: commit === 1,
+        balances: [...balances],
+        locked,
+      });
     }
     if (commit === 1) this.#acknowledge(coordinator, transaction);
   }
 
-  /** The coordinator may forget the commit only when it is durable here. */
+  /** Acknowledges a commit once it is durable, because the coordinator may then forget it. */
   #acknowledge(coordinator: NodeId, transaction: number): void {
-    assert(this.ledger.hasCommitted(transaction), 'a commit needs the yes of this participant');
+    assert(this.ledger.hasCommitted(transaction), 'commit decision without a yes vote');
     this.#log.whenDurable(() => {
       this.#outbox.send(coordinator, { type: 'acknowledge', transaction });
     });

@@ -1,10 +1,11 @@
-// A client that asks the coordinator for transfers, one after the other, and again until it is told.
+// A client of two-phase commit, which requests transfers one at a time and retries each of them.
 //
 //     { from: 101, to: 201, amount: 30 }          as plain JSON
 //
-// 1. Each attempt of a request has the same number, so that it is paid once. Numbers grow over
-//    restarts too: each run has its own million.
-// 2. When it gives up, it doesn't know: the transfer may be committed, or may be yet.
+// 1. Every attempt of a request has the same number, so the transfer executes at most once. Numbers
+//    increase across restarts too: each run has its own range of one million.
+// 2. If the client times out, the outcome is unknown: the transfer may have committed, or may still
+//    do so.
 
 import { FerrisError } from '../../base/errors.ts';
 import type {
@@ -21,25 +22,25 @@ import { RecordLog } from './record-log.ts';
 
 export interface PayerOptions {
   readonly coordinator: NodeId;
-  /** A request that has had no answer for so long is sent again. */
+  /** The interval at which a request without a response is resent. */
   readonly retryTicks: number;
-  /** And after so long it is given up. */
+  /** The timeout for a request, including its retries. */
   readonly giveUpTicks: number;
 }
 
-/** So many requests belong to one run. */
+/** The request numbers reserved for each run. */
 const RUN_REQUESTS = 1_000_000;
 
-interface Current {
+interface PendingRequest {
   readonly request: number;
   readonly transfer: Transfer;
-  /** The run of the coordinator that it was sent to first. */
+  /** The coordinator run that the request was first sent to. */
   readonly run: number;
   readonly giveUpAtTicks: number;
   sendAtTicks: number;
 }
 
-/** The program of such a client. */
+/** Returns the program for a client. */
 export function payer(options: PayerOptions): (environment: NodeEnvironment) => RunningProgram {
   return (environment) => new Payer(options, environment);
 }
@@ -48,12 +49,12 @@ class Payer implements RunningProgram {
   readonly #options: PayerOptions;
   readonly #environment: NodeEnvironment;
   readonly #outbox: Outbox;
-  /** It stays empty: a client needs nothing of it but the number of its run. */
+  /** Always empty. The client uses it only for its run number. */
   readonly #log: RecordLog;
   readonly #queue: Transfer[] = [];
   #requests = 0;
-  #current: Current | undefined;
-  /** Which run of the coordinator it has heard of last. */
+  #current: PendingRequest | undefined;
+  /** The latest coordinator run that this client knows of. */
   #run = 1;
 
   constructor(options: PayerOptions, environment: NodeEnvironment) {
@@ -66,9 +67,9 @@ class Payer implements RunningProgram {
   step(nowTicks: number, input: NodeInput): NodeEffects {
     if (input.type === 'command') this.#queue.push(parseTransfer(input.command));
     if (!this.#log.ready) return this.#outbox.take([]);
-    if (input.type === 'message') this.#hear(input.from, input.bytes);
+    if (input.type === 'message') this.#onMessage(input.from, input.bytes);
     if (this.#current !== undefined && nowTicks >= this.#current.giveUpAtTicks)
-      this.#answer(this.#current.request, 'unknown');
+      this.#complete(this.#current.request, 'unknown');
     this.#current ??= this.#next(nowTicks);
     const current = this.#current;
     if (current === undefined) return this.#outbox.take([]);
@@ -76,7 +77,7 @@ class Payer implements RunningProgram {
     return this.#outbox.take([current.sendAtTicks, current.giveUpAtTicks]);
   }
 
-  #next(nowTicks: number): Current | undefined {
+  #next(nowTicks: number): PendingRequest | undefined {
     const transfer = this.#queue.shift();
     if (transfer === undefined) return undefined;
     const request = this.#log.run * RUN_REQUESTS + ++this.#requests;
@@ -85,33 +86,33 @@ class Payer implements RunningProgram {
     return { request, transfer, run: this.#run, giveUpAtTicks, sendAtTicks: nowTicks };
   }
 
-  #send(nowTicks: number, current: Current): void {
+  #send(nowTicks: number, current: PendingRequest): void {
     const { run, request, transfer } = current;
     this.#outbox.send(this.#options.coordinator, { type: 'request', run, request, ...transfer });
     current.sendAtTicks = nowTicks + this.#options.retryTicks;
   }
 
-  #hear(from: NodeId, bytes: Uint8Array): void {
+  #onMessage(from: NodeId, bytes: Uint8Array): void {
     const message = decodeTwoPhase(bytes, from, this.#environment.id);
     if (message?.type !== 'reply') return;
     this.#run = Math.max(this.#run, message.run);
     if (message.request !== this.#current?.request) return;
-    this.#answer(message.request, message.committed === 1 ? 'committed' : 'aborted');
+    this.#complete(message.request, message.committed === 1 ? 'committed' : 'aborted');
   }
 
-  #answer(request: number, outcome: 'committed' | 'aborted' | 'unknown'): void {
+  #complete(request: number, outcome: 'committed' | 'aborted' | 'unknown'): void {
     this.#current = undefined;
     this.#environment.trace?.({ type: 'two-phase.answer', request, outcome });
   }
 }
 
-/** @throws FERRIS_INVALID_ARGUMENT when `value` is no transfer */
+/** @throws FERRIS_INVALID_ARGUMENT if `value` is not a valid transfer */
 function parseTransfer(value: unknown): Transfer {
   const { from, to, amount } = (value ?? {}) as Readonly<Record<string, unknown>>;
   if (isAccount(from) && isAccount(to) && from !== to && isAmount(amount))
     return { from, to, amount };
   const message =
-    'a transfer is { from, to, amount }: two accounts, which differ, and a whole number above 0';
+    'a transfer must be { from, to, amount }, with two different accounts and a positive integer amount';
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 

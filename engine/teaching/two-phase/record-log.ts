@@ -1,15 +1,15 @@
-// The log of a coordinator or a participant: records that are whole or not there.
+// The write-ahead log of a two-phase commit node. Each record is atomic.
 //
-//    000001.2pc                    000002.2pc
-//    prepare | outcome | prep##    outcome | prepare | ...
-//                          ^ torn when the power went
+//     000001.2pc                    000002.2pc
+//     prepare | outcome | prep##    outcome | prepare | ...
+//                           ^ torn by a power failure
 //
-// 1. Each start begins a file, whose number is the number of the run. It says nothing, and lets
-//    nobody else say anything, before this file and all that was found are durable.
-// 2. A record is synced only if somebody waits for it (`whenDurable`). With a later record that
-//    is durable, every earlier one is.
-// 3. Nothing is ever deleted: this is an exhibit that runs for seconds. A database writes down
-//    its state from time to time, and drops the log before it (replication/raft-storage.ts does).
+// 1. Each start creates a new file, whose number is the run number. The node sends nothing until
+//    this file and all recovered records are durable.
+// 2. The log is synced only when a caller waits for it (`whenDurable`). If a record is durable, so
+//    are all earlier ones.
+// 3. Nothing is ever deleted, because this demonstration runs for only seconds. A real database
+//    checkpoints its state and discards the older log, as replication/raft-storage.ts does.
 
 import { FerrisError } from '../../base/errors.ts';
 import type { File, Files } from '../../env/files.ts';
@@ -28,17 +28,17 @@ const FORMAT: FileFormat = {
 const EXTENSION = '.2pc';
 
 export class RecordLog {
-  /** Counts the starts of this node from 1; no two have the same number. */
+  /** The number of times that this node has started, from 1. Never repeated. */
   readonly run: number;
   readonly #files: Files;
-  /** The file before this one, until it is durable. */
-  #found: File | undefined;
+  /** The previous run's file, held open until it is durable. */
+  #previous: File | undefined;
   readonly #writer: LogWriter;
   readonly #waiting: { readonly endBytes: number; readonly then: () => void }[] = [];
 
   /**
-   * Hands over the records of all earlier runs, and begins a file for this one.
-   * @throws FERRIS_CORRUPTION when one is damaged, and no power cut explains that
+   * Replays the records of all earlier runs through `visit`, and creates a file for this run.
+   * @throws FERRIS_CORRUPTION if a file has damage that a power failure cannot explain
    */
   constructor(files: Files, visit: (record: TwoPhaseRecord) => void) {
     this.#files = files;
@@ -47,8 +47,8 @@ export class RecordLog {
     const last = names.at(-1);
     this.run = last === undefined ? 1 : numberOf(last) + 1;
     if (last !== undefined) {
-      this.#found = files.open(last);
-      syncFile(this.#found);
+      this.#previous = files.open(last);
+      syncFile(this.#previous);
     }
     const fileName = `${String(this.run).padStart(6, '0')}${EXTENSION}`;
     const links = { previousLog: 0, previousEndBytes: 0 };
@@ -56,13 +56,13 @@ export class RecordLog {
     this.#writer = LogWriter.create(files, log);
   }
 
-  /** See (1). */
+  /** True once the node may send messages; see (1). */
   get ready(): boolean {
-    const found = this.#found;
+    const found = this.#previous;
     if (found !== undefined && found.durableBytes < found.size) return false;
     if (!this.#files.directoryDurable || this.#writer.durableBytes < HEADER_BYTES) return false;
     found?.close();
-    this.#found = undefined;
+    this.#previous = undefined;
     return true;
   }
 
@@ -70,13 +70,13 @@ export class RecordLog {
     this.#writer.append(encodeRecord(record));
   }
 
-  /** Syncs all records so far, and calls `then` when they are durable: in `advance`. */
+  /** Syncs all records so far. `advance` calls `then` once they are durable. */
   whenDurable(then: () => void): void {
     this.#writer.sync();
     this.#waiting.push({ endBytes: this.#writer.size, then });
   }
 
-  /** Does what had to wait for records that are durable now. */
+  /** Runs the callbacks whose records have become durable. */
   advance(): void {
     for (let next = this.#waiting[0]; next !== undefined; next = this.#waiting[0]) {
       if (this.#writer.durableBytes < next.endBytes) return;
@@ -90,11 +90,11 @@ function replay(files: Files, fileName: string, visit: (record: TwoPhaseRecord) 
   const log = { format: FORMAT, fileName, fileNumber: numberOf(fileName) };
   const { bad } = readLog(files, log, (payload) => {
     const record = decodeRecord(payload);
-    if (record === undefined) throw new FerrisError('FERRIS_CORRUPTION', 'this is no record');
+    if (record === undefined) throw new FerrisError('FERRIS_CORRUPTION', 'invalid log record');
     visit(record);
   });
   if (bad?.vouched !== true) return;
-  const message = `${fileName} is damaged at byte ${bad.offset} (${bad.reason}), and no power cut explains that: this node may have forgotten what it promised`;
+  const message = `${fileName} is damaged at byte ${bad.offset} (${bad.reason}), which a power failure cannot explain, so this node may have lost a vote or decision`;
   throw new FerrisError('FERRIS_CORRUPTION', message, { file: fileName, offsetBytes: bad.offset });
 }
 

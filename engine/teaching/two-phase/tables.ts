@@ -1,49 +1,49 @@
-// Plain objects as bytes, by tables alone: all messages and records of two-phase commit have a
-// fixed size, so a number for the type and a layout for its fields say everything.
+// A table-driven codec for fixed-size objects. All messages and records of two-phase commit have a
+// fixed size, so a kind number and a field layout describe each type completely.
 //
 //    const TABLES = { vote: { kind: 65, body: layout('vote', { transaction, yes }) } };
-//    type Message = Said<typeof TABLES>;            { type: 'vote', transaction: 7, yes: 1 }
+//    type Message = ObjectOf<typeof TABLES>;        { type: 'vote', transaction: 7, yes: 1 }
 
 import { isFerrisError } from '../../base/errors.ts';
 import { type Field, type Layout, type Span, viewOf } from '../../base/layout.ts';
 
-/** The type of an object, its number in the bytes, and its fields. */
+/** The kind number and field layout of one type. */
 export interface Table {
   readonly kind: number;
   readonly body: Layout<Readonly<Record<string, Field<number>>>>;
 }
 export type Tables = Readonly<Record<string, Table>>;
 
-/** Any object that these tables can write. */
-export type Said<T extends Tables> = {
+/** The union of the objects that a set of tables can encode. */
+export type ObjectOf<T extends Tables> = {
   [K in keyof T]: { readonly type: K } & Readonly<ReturnType<T[K]['body']['read']>>;
 }[keyof T];
 
-/** The bytes of the fields. */
+/** Encodes the fields of an object. */
 export function bodyOf({ body }: Table, fields: Readonly<Record<string, unknown>>): Uint8Array {
   const bytes = new Uint8Array(body.size);
   body.write(viewOf(bytes), 0, fields as Record<string, number>);
   return bytes;
 }
 
-/** The object whose fields fill `bytes` from `offset` to the end; undefined: there is none. */
+/** Decodes the object that fills `bytes` from `offset` on. Returns undefined if it is malformed. */
 export function readAs<T extends Tables>(
   tables: T,
   kind: number,
   bytes: Uint8Array,
   offset: number,
-): Said<T> | undefined {
+): ObjectOf<T> | undefined {
   const [type, table] = find(tables, kind) ?? [];
   if (table === undefined || bytes.length !== offset + table.body.size) return undefined;
   try {
-    return { type, ...table.body.read(viewOf(bytes), offset) } as Said<T>;
+    return { type, ...table.body.read(viewOf(bytes), offset) } as ObjectOf<T>;
   } catch (error) {
     if (isFerrisError(error, 'FERRIS_CORRUPTION')) return undefined;
     throw error;
   }
 }
 
-/** The same bytes, named. */
+/** Describes the bytes that `readAs` decodes. */
 export function describeAs(
   tables: Tables,
   kind: number,
@@ -54,7 +54,7 @@ export function describeAs(
   const size = bytes.length - offset;
   if (size === 0) return [];
   if (type === undefined || table?.body.size !== size)
-    return [{ name: 'body', kind: 'corrupt', offset, size, doc: 'of no known kind and size' }];
+    return [{ name: 'body', kind: 'corrupt', offset, size, doc: 'unknown kind or wrong size' }];
   const children = table.body.spans(viewOf(bytes), offset);
   return [{ name: type, kind: 'value', offset, size, doc: table.body.name, children }];
 }
