@@ -1,5 +1,5 @@
-// The public API: everything of the engine that runs in a browser and anywhere else.
-// Pages, figures and tests of the site import from here alone.
+// The engine's portable public API, which runs in browsers and in Node. The site's pages, figures
+// and tests import the engine only through this file.
 
 export { restore } from './api/backups.ts';
 export { ClusterDatabase, type ClusterStatus } from './api/cluster/cluster-database.ts';
@@ -151,7 +151,13 @@ export { ChunkHeader, StreamHeader } from './lsm/chunk-stream.ts';
 export type { Cursor, KeyCursor } from './lsm/cursor.ts';
 export { describeBatch } from './lsm/describe-batch.ts';
 export { type DescribeOptions, describeFile, fileKind } from './lsm/describe-file.ts';
-export { Found, KIND_DELETE, KIND_DELETE_RANGE, KIND_PUT, SEQUENCE_MAX } from './lsm/entry.ts';
+export {
+  KIND_DELETE,
+  KIND_DELETE_RANGE,
+  KIND_PUT,
+  LookupResult,
+  SEQUENCE_MAX,
+} from './lsm/entry.ts';
 export { LevelCursor } from './lsm/level-cursor.ts';
 export { EditHeader, EditTable, type VersionEdit } from './lsm/manifest/edit.ts';
 export { type PlacedEdit, readEdits } from './lsm/manifest/read-edits.ts';

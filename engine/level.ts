@@ -1,24 +1,24 @@
-// The engine behind Level's interface, so that what was written for Level runs on it.
+// An implementation of the Level API, so that code written for Level can run on FerrisDB.
 //
 //     const db = new FerrisLevel<string, Order>('shop', { valueEncoding: 'json' });
 //     await db.put('order 1', { coffees: 2 });
 //     for await (const [key, order] of db.iterator({ gte: 'order' })) ...
 //
-// abstract-level holds what all of Level's databases share (opening by itself, encodings,
-// sublevels, hooks, events); its methods call the ones here that begin with an underscore.
-// They speak to a backend, as the engine's own `Database` does:
+// abstract-level provides the features that all Level databases share: deferred opening, encodings,
+// sublevels, hooks and events. It calls the methods here that start with an underscore, and they
+// use a backend in the same way that `Database` does:
 //
 //     abstract-level    FerrisLevel           backend: this thread, or a worker
 //     put, batch  --->  one Batch       --->  write
-//     iterator    --->  Pages           --->  scanPage, as of one snapshot
+//     iterator    --->  Pages           --->  scanPage, from one snapshot
 //     get         --->                        get
 //
-// 1. A write resolves when it would survive a power cut, unless `sync` says otherwise: the
-//    engine's default is kept, which is stricter than that of Level's other databases.
-// 2. An iterator reads as of the moment when it was made; `getMany` and `hasMany` likewise.
-// 3. Errors carry Level's codes, with the engine's own error as their cause.
+// 1. A write resolves when it is durable, unless `sync` specifies otherwise. This is FerrisDB's
+//    default, and is stricter than that of other Level databases.
+// 2. An iterator reads from a snapshot taken when it is created, as do `getMany` and `hasMany`.
+// 3. Errors have Level's codes, with the FerrisError as their `cause`.
 //
-// abstract-level is needed by who imports this file, and by nothing else of the engine.
+// Only programs that import this file need abstract-level. The rest of the engine does not.
 
 import { type AbstractDatabaseOptions, AbstractLevel, type AbstractSnapshot } from 'abstract-level';
 import type { Backend } from './api/backend.ts';
@@ -51,7 +51,7 @@ import type { StoreStats } from './lsm/store-stats.ts';
 
 export type { LevelLocation } from './level/place.ts';
 
-/** Level's options for encodings, and the engine's for the store. */
+/** Level's encoding options combined with FerrisDB's store options. */
 export interface FerrisLevelOptions<K, V>
   extends AbstractDatabaseOptions<K, V>,
     Omit<OpenOptions, 'files' | 'encoding' | 'sync'>,
@@ -74,9 +74,9 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
   #opened: OpenedBackend | undefined;
 
   /**
-   * A database at `location`, which opens by itself: a name in browsers (files in OPFS) and a
-   * directory in Node, or any place for files, such as `memoryFiles()`.
-   * @throws FERRIS_INVALID_ARGUMENT for another location
+   * Creates a database that opens automatically. `location` is an OPFS database name in browsers,
+   * a directory in Node, or any storage backend, such as `memoryFiles()`.
+   * @throws FERRIS_INVALID_ARGUMENT for any other location
    */
   constructor(location: LevelLocation, options?: FerrisLevelOptions<KDefault, VDefault>) {
     const kind = filesKind(checkLocation(location));
@@ -84,22 +84,22 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
     this.#location = location;
   }
 
-  /** The directory, or the name of the database. */
+  /** The directory or name of the database. */
   get location(): string {
     return typeof this.#location === 'string' ? this.#location : this.#location.name;
   }
 
-  /** Why the open database is somewhere else than was asked for, if it is. */
+  /** The reason why opening fell back to another storage backend, or undefined if it did not. */
   get notice(): string | undefined {
     return this.#opened?.notice;
   }
 
-  /** Writes what is in memory out as a sorted table. @throws LEVEL_DATABASE_NOT_OPEN, LEVEL_IO_ERROR */
+  /** Writes the memtable as a sorted table. @throws LEVEL_DATABASE_NOT_OPEN, LEVEL_IO_ERROR */
   flush(): Promise<void> {
     return underLevelCodes(() => this.#backend.flush());
   }
 
-  /** The store's counters since it was opened. @throws LEVEL_DATABASE_NOT_OPEN */
+  /** Returns the store's counters since it was opened. @throws LEVEL_DATABASE_NOT_OPEN */
   stats(): Promise<StoreStats> {
     return underLevelCodes(() => this.#backend.stats());
   }
@@ -109,7 +109,7 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
     throw new LevelError('LEVEL_DATABASE_NOT_OPEN', 'the database is not open; await open() first');
   }
 
-  // What abstract-level calls, with keys and values encoded.
+  // The methods that abstract-level calls. Keys and values are already encoded.
 
   async _open(options: FerrisLevelOptions<KDefault, VDefault>): Promise<void> {
     await underLevelCodes(async () => {
@@ -121,7 +121,7 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
 
   async _close(): Promise<void> {
     const backend = this.#backend;
-    this.#opened = undefined; // whatever closing says, there is no going on with it
+    this.#opened = undefined; // the backend is unusable even if closing fails
     await underLevelCodes(() => backend.close());
   }
 
@@ -229,7 +229,7 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
   }
 }
 
-/** What such a database can do; the part of it that Level's types know. */
+/** Returns the manifest of supported features, narrowed to the type that Level declares. */
 function manifestOf(kind: FilesKind): Manifest {
   const manifest = {
     encodings: { utf8: true, view: true },
@@ -243,7 +243,7 @@ function manifestOf(kind: FilesKind): Manifest {
   return manifest;
 }
 
-/** From a store in this thread: text is made straight from its memory, bytes are copied. */
+/** Reads from a local store. Text is decoded directly from its memory, and bytes are copied. */
 function getNow(
   backend: LocalBackend,
   key: Formatted,

@@ -1,4 +1,4 @@
-// The public API for Node: everything portable, and files in a directory.
+// The public API for Node: the portable API plus directory storage and TCP clusters.
 //
 //     import { nodeFiles, open } from './engine/node.ts';
 //     const db = await open({ files: nodeFiles('data') });

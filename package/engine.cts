@@ -1,5 +1,6 @@
-// `ferrisdb/engine` for CommonJS; see node.cts. Its names are too many to list: what compiles for
-// `module: node16`, which knows no `require` of a module, needs `skipLibCheck`.
+// The CommonJS entry point of `ferrisdb/engine`; see node.cts. It has too many exports to list, so
+// projects that compile with `module: node16`, which cannot `require` an ES module, need
+// `skipLibCheck`.
 
 import engine = require('../engine/node.ts');
 

@@ -1,4 +1,4 @@
-// `ferrisdb/level` for CommonJS; see node.cts.
+// The CommonJS entry point of `ferrisdb/level`; see node.cts.
 
 import type * as door from '../engine/level.ts' with { 'resolution-mode': 'import' };
 

@@ -1,5 +1,5 @@
-// `ferrisdb` for CommonJS: the very module that `import` gives, so that there is one of each class.
-// TypeScript wants the names listed.
+// The CommonJS entry point of `ferrisdb`. It loads the same module as `import` does, so that each
+// class exists only once. TypeScript requires the exports to be listed.
 
 import type * as door from './node.ts' with { 'resolution-mode': 'import' };
 

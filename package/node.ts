@@ -1,11 +1,12 @@
 /// <reference lib="esnext.disposable" preserve="true" />
-// `ferrisdb` in Node. Its types are those of every platform: browser.ts has the same names.
+// The Node entry point of `ferrisdb`. Its types serve every platform, because browser.ts exports
+// the same names.
 
 export { type ConnectOptions, connect } from '../engine/api/cluster/connect.ts';
 export { nodeFiles } from '../engine/env/node/files-node.ts';
 export * from './common.ts';
 
 declare global {
-  // Types for programs that have no DOM: where there is one, this adds nothing to it.
+  // Lets projects without the DOM library compile. With that library, this declaration is a no-op.
   interface FileSystemDirectoryHandle {}
 }

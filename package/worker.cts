@@ -1,4 +1,4 @@
-// `ferrisdb/worker` for bundlers that are given it as CommonJS.
+// The CommonJS entry point of `ferrisdb/worker`, for bundlers.
 
 require('../engine/api/worker.js');
 

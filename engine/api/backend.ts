@@ -1,5 +1,6 @@
-// A backend: a store somewhere, reached by promises. `LocalBackend` runs it in this
-// thread; `RemoteBackend` talks to one in a worker. The database above sees no difference.
+// The asynchronous interface between `Database` and a store. `LocalBackend` runs the store in this
+// thread, `RemoteBackend` forwards calls to a worker, and the backend in cluster/ sends them to a
+// cluster.
 
 import type { FilesKind, FilesSource } from '../env/files.ts';
 import type { BackupFile, CheckpointReport } from '../lsm/backup.ts';
@@ -11,67 +12,67 @@ import type { RecoveryReport } from '../lsm/wal/recovery-report.ts';
 import type { Commit } from '../txn/committer.ts';
 import type { LatencyReport } from './local/latencies.ts';
 
-/** Names a snapshot that a backend holds. */
+/** Identifies a snapshot that a backend holds. */
 export type SnapshotId = number;
 
-/** Names what is waited for; the caller chooses it. */
+/** Identifies a watch. The caller chooses the ID. */
 export type WatchId = number;
 
-/** Names a scan that a backend holds open between two pages. */
+/** Identifies a scan that a backend keeps open between pages. */
 export type ScanId = number;
 
-/** Some entries of a scan. */
+/** One page of a scan's results. */
 export interface ScanPage {
-  /** A `Batch` of puts in the order of the scan: one flat buffer. */
+  /** The entries in scan order, encoded as a `Batch` of puts. */
   readonly entries: Uint8Array<ArrayBuffer>;
   /** False when the range is exhausted. */
   readonly more: boolean;
-  /** The scan that was kept open for the next page, if it was. */
+  /** The open scan to pass to `nextPage`, or undefined if it was closed. */
   readonly scan: ScanId | undefined;
 }
 
-/** Which entries of a scan a page holds. */
+/** The range of a scan, and the form in which its pages return entries. */
 export interface PageRange extends ScanRange {
-  /** Leaves the values empty, for who only wants to know the keys. */
+  /** Returns empty values, for callers that need only the keys. */
   readonly keysOnly?: boolean | undefined;
-  /** What expires is in the page as an expiring put, with its time. */
+  /** Returns an entry that has a TTL as an expiring put, with its expiry time. */
   readonly expiries?: boolean | undefined;
 }
 
-/** A transaction that asks to be committed. */
+/** A transaction submitted for commit. */
 export interface CommitRequest extends Commit {
-  /** What it read as of; the commit lets go of it. Undefined: it read nothing that counts. */
+  /** The snapshot that it read, which the commit releases. Undefined if no read can conflict. */
   readonly snapshot: SnapshotId | undefined;
-  /** Which of its entries are range deletes without an upper end; see operations.ts. */
+  /** Indexes of the range deletes that have no upper bound; see operations.ts. */
   readonly openEnded: readonly number[] | undefined;
 }
 
-/** What became of it. */
+/** The outcome of a commit. */
 export interface CommitAnswer {
-  /** A key that others have written since it was read; undefined: it is committed. */
+  /** A key that was written after the transaction read it, or undefined if it committed. */
   readonly conflict: Uint8Array | undefined;
-  /** Its place in the order of commits; undefined when it wrote nothing, or was refused. */
+  /** The position in commit order. Undefined if the transaction wrote nothing or aborted. */
   readonly versionstamp: Uint8Array | undefined;
 }
 
-/** Names a backup that a backend holds open while it is read. */
+/** Identifies a backup that a backend keeps open while it is read. */
 export type BackupId = number;
 
-/** Names an import that a backend has under way. */
+/** Identifies an import in progress. */
 export type ImportId = number;
 
-/** A backup to be read, file by file; close it when done. */
+/** A backup that is read file by file. The caller must close it. */
 export interface OpenBackup {
   readonly id: BackupId;
-  /** All of them, or the first if it is made while it is read: see `nextOfBackup`. */
+  /** All files, or only the first ones if the backup is generated lazily; see `nextOfBackup`. */
   readonly files: readonly BackupFile[];
 }
 
-/** What a backend can say of itself. */
+/** Static information about a backend. */
 export interface BackendFacts {
   readonly kind: FilesKind;
   readonly name: string;
-  /** Where the store runs. */
+  /** The thread that runs the store. */
   readonly runsIn: 'this thread' | 'a worker';
   readonly report: RecoveryReport;
   /** How long a transaction's read version stays readable. Absent if there is no limit. */
@@ -81,25 +82,25 @@ export interface BackendFacts {
 export interface Backend {
   readonly facts: BackendFacts;
   /**
-   * Applies one encoded batch; resolves when it is acknowledged in its sync mode.
-   * @param openEnded entries that are range deletes without an upper end; see operations.ts
+   * Applies one encoded batch and resolves when its sync mode acknowledges it.
+   * @param openEnded indexes of the range deletes that have no upper bound; see operations.ts
    */
   write(
     payload: Uint8Array,
     sync: SyncMode | undefined,
     openEnded?: readonly number[],
   ): Promise<void>;
-  /** The caller may keep and change the bytes. */
+  /** Returns a copy of the value, which the caller may keep and modify. */
   get(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<Uint8Array | undefined>;
-  /** The values of several keys, in their order, as of one moment. */
+  /** Returns the values of several keys, in order, from one consistent view. */
   getMany(
     keys: readonly Uint8Array[],
     snapshot: SnapshotId | undefined,
   ): Promise<(Uint8Array | undefined)[]>;
   has(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<boolean>;
-  /** The first entries of a range, about `PAGE_BYTES` of them. It holds on to nothing. */
+  /** Returns the first entries of a range, about `PAGE_BYTES` of them, and keeps nothing open. */
   scanPage(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage>;
-  /** The same, but if there is more the scan stays open: ask with `nextPage`, or close it. */
+  /** Like `scanPage`, but keeps an unfinished scan open for `nextPage` or `closeScan`. */
   openScan(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage>;
   nextPage(scan: ScanId): Promise<ScanPage>;
   closeScan(scan: ScanId): Promise<void>;
@@ -113,31 +114,31 @@ export interface Backend {
     sync: SyncMode | undefined,
     validate?: () => void,
   ): Promise<CommitAnswer>;
-  /** Resolves when `key` no longer holds what was `seen`; undefined: nothing. */
+  /** Resolves when the value of `key` differs from `seen`, where undefined means absent. */
   watch(id: WatchId, key: Uint8Array, seen: Uint8Array | undefined): Promise<void>;
-  /** Nobody waits for it any more: it need not resolve. */
+  /** Cancels a watch. Its promise may never settle. */
   cancelWatch(id: WatchId): void;
-  /** Names a snapshot at once, so that reads may follow without waiting for an answer. */
+  /** Returns a snapshot ID immediately, so that reads can follow without a round trip. */
   snapshotNow(): SnapshotId;
-  /** Settles when such a snapshot has its moment; absent where that is at once. */
+  /** Settles when a `snapshotNow` snapshot has its read version. Absent if that is immediate. */
   begun?(id: SnapshotId): Promise<unknown> | undefined;
   snapshot(): Promise<SnapshotId>;
   releaseSnapshot(id: SnapshotId): Promise<void>;
   flush(): Promise<void>;
-  /** Makes one sorted run of the tables that hold keys from `start` up to and with `end`. */
+  /** Compacts the tables that overlap `[start, end]` into one sorted run. */
   compact(start: Uint8Array | undefined, end: Uint8Array | undefined): Promise<void>;
-  /** Changes options while the store is open; answers with those in force. */
+  /** Changes options of the open store and returns the options now in effect. */
   setOptions(options: TuningOptions): Promise<Tuning>;
   stats(): Promise<StoreStats>;
   latencies(): Promise<LatencyReport>;
-  /** Begins an import; end it or cancel it. See imports.ts. */
+  /** Starts an import, which the caller must end or cancel. See local/imports.ts. */
   beginImport(): Promise<ImportId>;
-  /** @param batch puts and expiring puts, keys ascending, behind those of the batch before */
+  /** @param batch puts and expiring puts in ascending key order, after the previous batch */
   addToImport(id: ImportId, batch: Uint8Array): Promise<void>;
-  /** Resolves when all of it is part of the database and durable; if it fails, none of it is. */
+  /** Resolves when the whole import is visible and durable. On failure, none of it is. */
   endImport(id: ImportId): Promise<void>;
   cancelImport(id: ImportId): Promise<void>;
-  /** Flushes, and holds the files of that moment; see lsm/backup.ts. */
+  /** Flushes the memtable and pins the resulting files; see lsm/backup.ts. */
   openBackup(): Promise<OpenBackup>;
   readBackup(
     id: BackupId,
@@ -145,16 +146,16 @@ export interface Backend {
     offset: number,
     length: number,
   ): Promise<Uint8Array<ArrayBuffer>>;
-  /** The files that follow those that were read; none: that was all. Undefined where all are known at once. */
+  /** Returns the next files, or none at the end. Absent if `openBackup` lists every file. */
   nextOfBackup?(id: BackupId): Promise<readonly BackupFile[]>;
   closeBackup(id: BackupId): Promise<void>;
-  /** @throws FERRIS_UNSUPPORTED where the store runs in a worker */
+  /** @throws FERRIS_UNSUPPORTED if the store runs in a worker */
   checkpoint(target: FilesSource): Promise<CheckpointReport>;
   verify(): Promise<VerifyReport>;
   close(): Promise<void>;
-  /** Ends as a crash of the process would: nothing is synced, flushed or closed in order. */
+  /** Simulates a process crash: nothing is synced, flushed or shut down cleanly. */
   crash(): Promise<void>;
 }
 
-/** A page of a scan is cut after so many bytes: large enough to be rare, small enough to be quick. */
+/** The target size of a scan page: large enough to amortize a request, small enough to be quick. */
 export const PAGE_BYTES = 64 << 10;

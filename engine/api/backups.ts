@@ -1,4 +1,4 @@
-// Backup and restore as streams.
+// Streaming backup and restore.
 //
 //     const stream = db.backup();
 //     await restore(stream, opfsFiles('copy'));
@@ -12,7 +12,7 @@ import { type ByteStream, piecesOf } from './streams.ts';
 import { WorkerLink } from './worker/worker-client.ts';
 import { runsInWorker } from './worker-only-storage.ts';
 
-/** Bytes of a file in one chunk. */
+/** The maximum number of file bytes in one chunk. */
 const CHUNK_BYTES = 256 << 10;
 
 export async function* backupChunks(
@@ -49,9 +49,9 @@ async function* fileChunks(
 }
 
 /**
- * Makes a database of a backup, in an empty place. If that fails, what was written is deleted.
- * @throws FERRIS_EXISTS when the place isn't empty, FERRIS_CORRUPTION when the backup is damaged,
- *   FERRIS_UNSUPPORTED when it is of a later version, FERRIS_NO_SPACE, FERRIS_IO, FERRIS_LOCKED,
+ * Restores a backup into empty storage. On failure, the files written so far are deleted.
+ * @throws FERRIS_EXISTS if the target is not empty; FERRIS_CORRUPTION if the backup is damaged;
+ *   FERRIS_UNSUPPORTED if a later version wrote it; FERRIS_NO_SPACE, FERRIS_IO, FERRIS_LOCKED,
  *   FERRIS_INVALID_ARGUMENT
  * @example
  * await restore(db.backup(), nodeFiles('copy'));
@@ -75,7 +75,7 @@ async function restoreInWorker(stream: ByteStream, name: string): Promise<Restor
     for await (const piece of piecesOf(stream)) await link.call('restorePart', piece.slice());
     return await link.call('restoreEnd', undefined);
   } catch (error) {
-    // Nothing more comes: what arrived is cut short, and undone.
+    // Ending a truncated restore makes the worker roll it back.
     await link.call('restoreEnd', undefined).catch(() => {});
     throw error;
   } finally {
@@ -83,12 +83,12 @@ async function restoreInWorker(stream: ByteStream, name: string): Promise<Restor
   }
 }
 
-/** A restoration under way. */
+/** A restore in progress. */
 export class Restoration {
   readonly #volume: Volume;
   readonly #restorer: Restorer;
 
-  /** Errors are those of `restore`. */
+  /** Mounts the target. Throws the same errors as `restore`. */
   static async begin(target: FilesSource): Promise<Restoration> {
     const volume = await target.mount();
     try {
@@ -104,14 +104,14 @@ export class Restoration {
     this.#restorer = restorer;
   }
 
-  /** Call `undo` when it throws. */
+  /** Writes the next part of the stream. If this throws, the caller must call `undo`. */
   async push(piece: Uint8Array): Promise<void> {
     await turnOfOthers();
     if (this.#volume.upkeepDue) await this.#volume.upkeep();
     this.#restorer.push(piece);
   }
 
-  /** Ends it, for good or with an error. */
+  /** Completes the restore, or rolls it back and throws. */
   async end(): Promise<RestoreReport> {
     try {
       const report = this.#restorer.finish();
@@ -123,7 +123,7 @@ export class Restoration {
     }
   }
 
-  /** Deletes what was written. */
+  /** Deletes the files written so far. */
   async undo(): Promise<void> {
     this.#restorer.undo();
     await this.#volume.close();

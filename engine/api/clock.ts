@@ -1,8 +1,8 @@
-// The system's clock, for databases that were given no other.
+// The system clock, which a database uses unless it is given another one.
 
 import type { Clock } from '../env/clock.ts';
 
 export type { Clock } from '../env/clock.ts';
 
-/** Milliseconds since 1970. */
+/** Reports milliseconds since the Unix epoch. */
 export const SYSTEM_CLOCK: Clock = { nowMs: () => Date.now() };

@@ -1,4 +1,4 @@
-// The database, as programs use it: promises over a backend.
+// `Database`, the promise-based public API on top of a backend.
 //
 //     const db = await open({ files: memoryFiles() });
 //     await db.put('crab', 'orange');
@@ -7,8 +7,8 @@
 //     for await (const [key, value] of db.scan({ prefix: 'c' })) ...
 //     await db.close();
 //
-// Keys are ordered as bytes. A write is acknowledged, its promise resolved, when its
-// sync mode says so; `full`, the default, means that it would survive a power cut.
+// Keys are ordered bytewise. A write's sync mode determines when it is acknowledged, that is, when
+// its promise resolves. With `full`, the default, an acknowledged write survives a power cut.
 
 import { FerrisError } from '../base/errors.ts';
 import type { FilesKind, FilesSource } from '../env/files.ts';
@@ -29,21 +29,14 @@ import { type Clock, SYSTEM_CLOCK } from './clock.ts';
 import type { BytesLike, Encoded, Encoding } from './encoding.ts';
 import type { EntryScan, ScanOptions } from './entry-scan.ts';
 import { exportChunks, importChunks, scanRangeOf } from './exports.ts';
-import {
-  KEY_RANGE,
-  lookedAt,
-  optionsOf,
-  PUT_OPTIONS,
-  TRANSACT_OPTIONS,
-  TUNING_OPTIONS,
-  WATCH_OPTIONS,
-  WRITE_OPTIONS,
-} from './known-options.ts';
+import { type KnownOptions, optionsOf } from './known-options.ts';
 import type { LatencyReport } from './local/latencies.ts';
 import {
   type BatchOperation,
   boundsOf,
+  checkFields,
   encodeOperations,
+  KEY_RANGE,
   type KeyRange,
   type Operand,
 } from './operations.ts';
@@ -51,33 +44,64 @@ import { BackendReader, DatabaseSnapshot, type Reader, type ReadOptions } from '
 import { type ByteStream, toStream } from './streams.ts';
 import { type TransactOptions, transact } from './transact.ts';
 import type { Transaction } from './transaction.ts';
-import { type WatchOptions, watch } from './watch.ts';
+import { WATCH_OPTIONS, type WatchOptions, watch } from './watch.ts';
 
 export interface WriteOptions {
-  /** When the promise resolves; see `SyncMode`. Default: the database's own. */
+  /** Determines when the write is acknowledged; see `SyncMode`. Default: the database's mode. */
   readonly sync?: SyncMode | undefined;
 }
 
 export interface PutOptions extends WriteOptions {
-  /** Milliseconds from now on after which the key is gone. Default: it stays. */
+  /** Time to live in milliseconds, after which the key expires. Default: no expiry. */
   readonly ttlMs?: number | undefined;
 }
 
-/** The counters of a store, and what follows from them. */
+const WRITE_OPTIONS: KnownOptions<WriteOptions> = { sync: true };
+const PUT_OPTIONS: KnownOptions<PutOptions> = { sync: true, ttlMs: true };
+const TRANSACT_OPTIONS: KnownOptions<TransactOptions> = {
+  isolation: true,
+  sync: true,
+  signal: true,
+  seed: true,
+  triesMax: true,
+  retryMsMax: true,
+  ageMsMax: true,
+  bytesMax: true,
+  keyBytesMax: true,
+  valueBytesMax: true,
+};
+export const TUNING_OPTIONS: KnownOptions<TuningOptions> = {
+  sync: true,
+  memtableBytes: true,
+  logBytes: true,
+  syncEveryBytes: true,
+  blockBytes: true,
+  bloomBitsPerKey: true,
+  codec: true,
+  compaction: true,
+  level0Tables: true,
+  levelBytes: true,
+  levelFanout: true,
+  tableBytes: true,
+  slowdownTables: true,
+  stopTables: true,
+};
+
+/** A store's counters and the figures derived from them. */
 export interface Properties extends StoreStats {
-  /** Bytes written for each byte that was asked for. */
+  /** Bytes written to storage per byte written by the application. */
   readonly writeAmplification: number;
-  /** Sorted runs that a lookup may have to ask. */
+  /** The number of sorted runs that a lookup may have to search. */
   readonly readAmplification: number;
-  /** Bytes in tables for each byte of the deepest level. */
+  /** Total bytes in tables per byte in the deepest level. */
   readonly spaceAmplification: number;
-  /** How long what it did took, measured where the store runs; see latencies.ts. */
+  /** Operation latencies, measured in the thread that runs the store. */
   readonly latencies: LatencyReport;
 }
 
-/** An open database. `D` is the encoding it hands results out in. */
+/** An open database. `D` is the default encoding of results. */
 export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncDisposable {
-  /** Why the database is somewhere else than was asked for, if it is. */
+  /** The reason why `open` fell back to another storage backend, or undefined if it did not. */
   readonly notice: string | undefined;
   readonly #backend: Backend;
   readonly #encoding: D;
@@ -100,7 +124,7 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
     this.notice = notice;
   }
 
-  /** Where the bytes are: 'opfs', 'idb', 'memory', 'node', ... */
+  /** The storage backend in use, such as 'opfs', 'idb', 'memory' or 'node'. */
   get kind(): FilesKind {
     return this.#backend.facts.kind;
   }
@@ -114,29 +138,38 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
     return this.#backend.facts.runsIn;
   }
 
-  /** What recovery found when the database was opened. */
+  /** The results of the recovery that ran when the database was opened. */
   get report(): RecoveryReport {
     return this.#backend.facts.report;
   }
 
-  /** Sets `key` to `value`, for ever or for `ttlMs`. @throws FERRIS_TOO_LARGE, FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CLOSED, FERRIS_INVALID_ARGUMENT */
+  /**
+   * Sets `key` to `value`. With `ttlMs`, the key expires after that many milliseconds.
+   * @throws FERRIS_TOO_LARGE, FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CLOSED, FERRIS_INVALID_ARGUMENT
+   */
   put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<void> {
     const { sync, ttlMs } = optionsOf('put', options, PUT_OPTIONS);
     return this.#write([{ type: 'put', key, value, ttlMs }], sync);
   }
 
-  /** Removes `key`; removing what isn't there is fine. Errors are those of `put`. */
+  /** Deletes `key`. Deleting a missing key is not an error. Throws the same errors as `put`. */
   delete(key: BytesLike, options?: WriteOptions): Promise<void> {
     return this.#write([{ type: 'delete', key }], syncOf('delete', options));
   }
 
-  /** Removes every key of a range, in one step and without reading them: `{ gte, gt, lte, lt, prefix }`. Errors are those of `put`. */
+  /**
+   * Atomically deletes every key in a range, given as `{ gte, gt, lte, lt, prefix }`, without
+   * reading the keys. Throws the same errors as `put`.
+   */
   deleteRange(range: KeyRange, options?: WriteOptions): Promise<void> {
     const bounds = optionsOf('deleteRange', range, KEY_RANGE);
     return this.#write([{ ...bounds, type: 'deleteRange' }], syncOf('deleteRange', options));
   }
 
-  /** Changes `key` by an operator without reading it; 'own' is the function that `open` was given. Errors are those of `put`. */
+  /**
+   * Applies a merge operator to `key` without reading it. The operator 'own' is the `merge`
+   * function passed to `open`. Throws the same errors as `put`.
+   */
   merge(
     key: BytesLike,
     operator: OperatorName,
@@ -146,39 +179,54 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
     return this.#write([{ type: 'merge', key, operator, operand }], syncOf('merge', options));
   }
 
-  /** Adds to the number that `key` holds, 8 bytes with the lowest first, or to 0; a negative amount subtracts. It wraps at 2^64. Errors are those of `put`. */
+  /**
+   * Atomically adds `amount` to the 8-byte little-endian integer at `key`, modulo 2^64. A missing
+   * key counts as 0, and a negative amount subtracts. Throws the same errors as `put`.
+   */
   add(key: BytesLike, amount: Operand = 1, options?: WriteOptions): Promise<void> {
     return this.merge(key, 'add', amount, options);
   }
 
-  /** Keeps the bits of `key` that `bits` has too. Where there is no value, it is `bits`. Errors are those of `put`. */
+  /**
+   * Sets `key` to the bitwise AND of its value and `bits`, or to `bits` if the key is missing.
+   * Throws the same errors as `put`.
+   */
   and(key: BytesLike, bits: Operand, options?: WriteOptions): Promise<void> {
     return this.merge(key, 'and', bits, options);
   }
 
-  /** Sets the bits of `bits` in what `key` holds. Errors are those of `put`. */
+  /** Sets `key` to the bitwise OR of its value and `bits`. Throws the same errors as `put`. */
   or(key: BytesLike, bits: Operand, options?: WriteOptions): Promise<void> {
     return this.merge(key, 'or', bits, options);
   }
 
-  /** Flips the bits of `bits` in what `key` holds. Errors are those of `put`. */
+  /** Sets `key` to the bitwise XOR of its value and `bits`. Throws the same errors as `put`. */
   xor(key: BytesLike, bits: Operand, options?: WriteOptions): Promise<void> {
     return this.merge(key, 'xor', bits, options);
   }
 
-  /** Sets `key` to `number` if what it holds is higher, or nothing. Errors are those of `put`. */
+  /**
+   * Sets `key` to `number` if the key is missing or its value is greater. Throws the same errors as
+   * `put`.
+   */
   min(key: BytesLike, number: Operand, options?: WriteOptions): Promise<void> {
     return this.merge(key, 'min', number, options);
   }
 
-  /** Sets `key` to `number` if what it holds is lower, or nothing. Errors are those of `put`. */
+  /**
+   * Sets `key` to `number` if the key is missing or its value is less. Throws the same errors as
+   * `put`.
+   */
   max(key: BytesLike, number: Operand, options?: WriteOptions): Promise<void> {
     return this.merge(key, 'max', number, options);
   }
 
-  /** Applies all operations or, if it fails or the power goes, none. Errors are those of `put`. */
+  /**
+   * Applies the operations atomically: after an error or a power cut, either all of them have taken
+   * effect or none has. Throws the same errors as `put`.
+   */
   batch(operations: Iterable<BatchOperation>, options?: WriteOptions): Promise<void> {
-    return this.#write(lookedAt(operations), syncOf('batch', options));
+    return this.#write(checkFields(operations), syncOf('batch', options));
   }
 
   async get<E extends Encoding = D>(
@@ -208,10 +256,10 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
   }
 
   /**
-   * Runs `run`, commits what it wrote, and runs it again when others have changed what it read;
-   * resolves with what it returned. What it reads is of one moment, with its own writes.
-   * @throws FERRIS_CONFLICT when it was tried too often; FERRIS_TOO_OLD, FERRIS_TOO_LARGE over a
-   *   limit; what `run` throws, and then nothing is written; and the errors of `put`
+   * Runs `run` in a transaction, commits its writes and resolves with its result. Reads see one
+   * snapshot plus the transaction's own writes. After a conflict, `run` is called again.
+   * @throws FERRIS_CONFLICT after too many attempts; FERRIS_TOO_OLD or FERRIS_TOO_LARGE if a limit
+   *   is exceeded; any error from `run`, in which case nothing is written; and the errors of `put`
    */
   transact<T>(
     run: (tx: Transaction<D>) => T | PromiseLike<T>,
@@ -222,65 +270,89 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
     return transact({ ...home, merge: this.#merge }, run, given);
   }
 
-  /** Resolves when `key` holds something else: than now, or than `seen`, the value that you know. A change that is taken back at once may be missed. */
+  /**
+   * Resolves when the value of `key` differs from `seen`, which defaults to its current value. A
+   * change that is reverted immediately may be missed.
+   */
   watch(key: BytesLike, options: WatchOptions = {}): Promise<void> {
     return watch(this.#backend, key, optionsOf('watch', options, WATCH_OPTIONS));
   }
 
-  /** Holds this moment for later reads, whatever is written meanwhile. Release it when done. */
+  /** Takes a snapshot, a read-only view that later writes do not affect. Release it when done. */
   async snapshot(): Promise<DatabaseSnapshot<D>> {
     const id = await this.#backend.snapshot();
     return new DatabaseSnapshot(this.#backend, this.#encoding, id);
   }
 
-  /** Writes what is in memory out as a sorted table. */
+  /** Writes the memtable to storage as a sorted table. */
   flush(): Promise<void> {
     return this.#backend.flush();
   }
 
-  /** Merges the tables of a range (default: all) into one sorted run, without what nobody can see any more. */
+  /**
+   * Compacts the tables in a range (default: all keys) into one sorted run, dropping entries that
+   * are no longer visible to any reader.
+   */
   async compact(range?: KeyRange): Promise<void> {
     const { start, end } = boundsOf(optionsOf('compact', range, KEY_RANGE));
     await this.#backend.compact(start, end);
   }
 
-  /** Changes options while it is open, and answers with all that are in force. @throws FERRIS_INVALID_ARGUMENT for a value out of range, and then nothing is changed */
+  /**
+   * Changes options of the open database and returns all tuning options now in effect.
+   * @throws FERRIS_INVALID_ARGUMENT if a value is out of range, in which case nothing changes
+   */
   async setOptions(options: TuningOptions): Promise<Tuning> {
     return this.#backend.setOptions(optionsOf('setOptions', options, TUNING_OPTIONS));
   }
 
-  /** The keys and values of one moment (of a range, or all) as a stream that `import` takes; see lsm/export-stream.ts. */
+  /**
+   * Returns a consistent snapshot of the keys and values in a range (default: all keys) as a stream
+   * for `import`. The format is described in lsm/export-stream.ts.
+   */
   export(range?: KeyRange): ReadableStream<Uint8Array<ArrayBuffer>> {
     const bounds = scanRangeOf(optionsOf('export', range, KEY_RANGE));
     return toStream(exportChunks(this.#backend, bounds, this.#clock));
   }
 
-  /** Imports an export and resolves with the number of entries once they are durable. An embedded database stores all of them or none; a cluster keeps the batches committed before a failure. Damaged input fails with FERRIS_CORRUPTION. */
+  /**
+   * Imports an export and resolves with the number of entries once they are durable. An embedded
+   * database stores all of them or none; a cluster keeps the batches committed before a failure.
+   * Damaged input fails with FERRIS_CORRUPTION.
+   */
   import(stream: ByteStream): Promise<number> {
     return importChunks(this.#backend, stream);
   }
 
-  /** The whole database of one moment as a stream that `restore` takes, while it goes on; see lsm/backup-stream.ts. */
+  /**
+   * Returns a consistent backup of the whole database as a stream for `restore`, without blocking
+   * reads or writes. The format is described in lsm/backup-stream.ts.
+   */
   backup(): ReadableStream<Uint8Array<ArrayBuffer>> {
     return toStream(backupChunks(this.#backend, this.#clock));
   }
 
-  /** Copies the database of one moment to another place, while it goes on. Into the same place again it copies what is new. @throws FERRIS_EXISTS when something else is there, FERRIS_UNSUPPORTED where the store runs in a worker: use `backup` */
+  /**
+   * Copies a consistent snapshot of the database to `target` without blocking reads or writes.
+   * Repeating a checkpoint to the same target copies only the new files.
+   * @throws FERRIS_EXISTS if the target contains something else; FERRIS_UNSUPPORTED if the store
+   *   runs in a worker, where `backup` works instead
+   */
   checkpoint(target: FilesSource): Promise<CheckpointReport> {
     return this.#backend.checkpoint(target);
   }
 
-  /** Reads every byte that has a checksum, checks that everything agrees, and says what is wrong. */
+  /** Verifies every checksum, checks that the files are consistent, and reports any problems. */
   verify(): Promise<VerifyReport> {
     return this.#backend.verify();
   }
 
-  /** Counters since it was opened. */
+  /** Returns the counters accumulated since the database was opened. */
   stats(): Promise<StoreStats> {
     return this.#backend.stats();
   }
 
-  /** What it holds and what that costs: the counters; write, read and space amplification; and how long things took. */
+  /** Returns the counters, the write, read and space amplification, and operation latencies. */
   async properties(): Promise<Properties> {
     const [stats, latencies] = await Promise.all([
       this.#backend.stats(),
@@ -295,14 +367,17 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
     };
   }
 
-  /** Waits for the writes in flight, makes them durable, and releases files, locks and connections. Watches and transactions whose function is still running fail with FERRIS_CLOSED. */
+  /**
+   * Waits for the writes in flight, makes them durable, and releases files, locks and connections.
+   * Watches and transactions whose function is still running fail with FERRIS_CLOSED.
+   */
   close(): Promise<void> {
     return this.#backend.close();
   }
 
   /**
-   * Ends as a crash of this process would: nothing more is synced or closed in order, and
-   * promises under way are rejected. Opening again recovers. Meant for trying it out.
+   * Simulates a process crash, for experiments and tests. Nothing more is synced or shut down
+   * cleanly, and pending promises are rejected. The next `open` runs recovery.
    */
   crash(): Promise<void> {
     return this.#backend.crash();

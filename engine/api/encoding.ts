@@ -1,23 +1,24 @@
-// Keys and values are bytes. Text is accepted wherever bytes are, as UTF-8, and
-// results come back as bytes unless the encoding 'utf8' was asked for: for one call,
-// or for all calls of a database when it is opened.
+// Conversion of keys and values between strings and bytes. A string is accepted wherever bytes are,
+// and is stored as UTF-8. Results are bytes unless the encoding 'utf8' is set, either for one call
+// or for the whole database in `open`.
 
 import { copyOf, isBytes, plain, text, utf8 } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { warnOnce } from './warnings.ts';
 
-/** What is accepted as a key or value. */
+/** A key or value, as bytes or as a string that is stored as UTF-8. */
 export type BytesLike = Uint8Array | string;
 
-/** How keys and values are handed out. */
+/** The form in which keys and values are returned. */
 export type Encoding = 'bytes' | 'utf8';
 
-/** The type that an encoding hands out. */
+/** The result type of an encoding. */
 export type Encoded<E extends Encoding> = E extends 'utf8' ? string : Uint8Array;
 
 /**
- * Bytes of a key or value, as a plain Uint8Array over the caller's memory: copy what outlives the
- * call. @throws FERRIS_INVALID_ARGUMENT when it is neither bytes nor a string
+ * Converts a key or value to a plain Uint8Array. The result may share the caller's memory, so it
+ * must be copied if it outlives the call.
+ * @throws FERRIS_INVALID_ARGUMENT if `given` is neither bytes nor a string
  */
 export function toBytes(what: 'key' | 'value' | 'bound' | 'operand', given: BytesLike): Uint8Array {
   if (typeof given === 'string')
@@ -34,7 +35,7 @@ export function isThenable(value: unknown): value is PromiseLike<unknown> {
   return typeof (value as PromiseLike<unknown> | null | undefined)?.then === 'function';
 }
 
-/** Names what was given in place of something else. */
+/** Describes the type of an invalid argument for an error message. */
 export function whatIs(given: unknown): string {
   if (given === null || typeof given !== 'object') return given === null ? 'null' : typeof given;
   if (isThenable(given)) return 'a promise: await it first';
@@ -43,22 +44,23 @@ export function whatIs(given: unknown): string {
 }
 
 /**
- * Bytes of a key that is text. @throws FERRIS_INVALID_ARGUMENT when it holds half a character: UTF-8
- * has no bytes for that, and all such keys would be one
+ * Encodes a string key as UTF-8.
+ * @throws FERRIS_INVALID_ARGUMENT if it contains a lone surrogate, which UTF-8 cannot represent, so
+ *   that distinct keys would collide
  */
 export function keyBytes(key: string): Uint8Array {
   if (key.isWellFormed()) return utf8(key);
   const message =
-    'this key holds half a character (a lone surrogate), perhaps because it was cut; cut it elsewhere, or give key.toWellFormed(), as which version 0.1.0 stored it';
+    'key contains a lone surrogate, possibly from truncating a string; truncate at a character boundary, or pass key.toWellFormed(), which is how version 0.1.0 stored it';
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
-/** `bytes` as the encoding wants them. The bytes must be the caller's own. */
+/** Converts `bytes` to the result encoding without copying, so the caller must own them. */
 export function encode<E extends Encoding>(bytes: Uint8Array, encoding: E): Encoded<E> {
   return (encoding === 'utf8' ? decodeText(bytes) : bytes) as Encoded<E>;
 }
 
-/** Like `encode`, for bytes that the caller of the API must not share. */
+/** Like `encode`, but copies bytes that must not be shared with the application. */
 export function encodeCopy<E extends Encoding>(bytes: Uint8Array, encoding: E): Encoded<E> {
   return encode(encoding === 'utf8' ? bytes : copyOf(bytes), encoding);
 }

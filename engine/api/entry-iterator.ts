@@ -1,20 +1,22 @@
-// The loop over a scan: one entry a step, and a page of them at a time.
+// The async iterator of a scan, which fetches pages and returns one entry per step.
 //
-//     next()  ──> the page has one more ──> it, at once
-//        └──────> the page is at its end ──> the next page, then as above
+//     next()  ──> the page has another entry ──> return it immediately
+//        └──────> the page is exhausted ──> fetch the next page, then as above
 //
-// An async generator does the same in fewer lines, but makes each entry wait for three promises:
-// that takes longer than to read it.
+// An async generator would be shorter, but it awaits three promises per entry, which takes longer
+// than reading the entry.
 //
-// 1. Steps that are asked for while a page is on its way wait for their turn.
-// 2. The scan is closed where the store is when the loop ends, is left early, or fails.
+// 1. Calls made while a page is being fetched are queued and run in order.
+// 2. The backend's scan is closed when the loop finishes, exits early or fails.
 
 import { walkBatch } from '../lsm/batch.ts';
 import type { ScanId, ScanPage } from './backend.ts';
 import { type Encoded, type Encoding, encode } from './encoding.ts';
-import type { ScanEntry } from './entry-scan.ts';
 
-/** Where pages come from. */
+/** A key and its value, as a scan returns them. */
+export type ScanEntry<E extends Encoding> = [key: Encoded<E>, value: Encoded<E>];
+
+/** Fetches the pages of one scan. */
 export interface PageSource {
   open(): Promise<ScanPage>;
   next(scan: ScanId): Promise<ScanPage>;
@@ -25,7 +27,7 @@ type Step<E extends Encoding> = IteratorResult<ScanEntry<E>, void>;
 
 const END = { done: true, value: undefined } as const;
 
-/** Numbers that say where an entry lies in its page: its key's start and end, its value's. */
+/** Each entry has four offsets into its page: the start and end of its key and of its value. */
 const PLACES = 4;
 
 export class EntryIterator<E extends Encoding> implements AsyncGenerator<ScanEntry<E>, void, void> {
@@ -36,7 +38,7 @@ export class EntryIterator<E extends Encoding> implements AsyncGenerator<ScanEnt
   #places: number[] = [];
   #at = 0;
   #isOver = false;
-  /** Settles when everything that was asked for is done; undefined: nothing is under way. */
+  /** Settles when all queued calls have finished. Undefined if none is pending. */
   #busy: Promise<void> | undefined;
 
   constructor(source: PageSource, encoding: E, signal: AbortSignal | undefined) {
@@ -114,7 +116,7 @@ export class EntryIterator<E extends Encoding> implements AsyncGenerator<ScanEnt
     return { done: false, value };
   }
 
-  /** What lies between two places, in memory of its own. */
+  /** Copies or decodes the bytes between the offsets at index `at` and `at + 1`. */
   #own(at: number): Encoded<E> {
     const { entries } = this.#page as ScanPage;
     const from = this.#places[at];

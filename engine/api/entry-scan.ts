@@ -1,42 +1,51 @@
-// A scan as programs see it: an async iterable of [key, value], read a page at a time.
+// The result of `scan`: an async iterable of [key, value] pairs that is read page by page.
 //
-// All of it is of one moment. Between pages the scan stays open where the store is; when
-// the loop over it ends, is left early or is aborted, it is closed.
+// A scan sees one consistent snapshot. The backend keeps it open between pages and closes it when
+// the loop finishes, exits early or is aborted.
 
 import { FerrisError } from '../base/errors.ts';
 import type { ScanRange } from '../lsm/scan.ts';
 import type { Backend, ScanId, SnapshotId } from './backend.ts';
-import type { BytesLike, Encoded, Encoding } from './encoding.ts';
-import { EntryIterator } from './entry-iterator.ts';
-import { boundOf } from './operations.ts';
+import type { BytesLike, Encoding } from './encoding.ts';
+import { EntryIterator, type ScanEntry } from './entry-iterator.ts';
+import type { KnownOptions } from './known-options.ts';
+import { boundOf, KEY_RANGE } from './operations.ts';
 
-/** Which entries, in which order, and how they are handed out. */
+/** The range, order and encoding of a scan. */
 export interface ScanOptions<E extends Encoding = 'bytes'> {
-  /** From this key on. */
+  /** Inclusive lower bound. */
   readonly gte?: BytesLike | undefined;
-  /** From after this key on. */
+  /** Exclusive lower bound. */
   readonly gt?: BytesLike | undefined;
-  /** Up to and with this key. */
+  /** Inclusive upper bound. */
   readonly lte?: BytesLike | undefined;
-  /** Up to before this key. */
+  /** Exclusive upper bound. */
   readonly lt?: BytesLike | undefined;
-  /** Only keys that begin with this. */
+  /** Selects only keys that start with this prefix. */
   readonly prefix?: BytesLike | undefined;
-  /** From the highest key down. */
+  /** Returns entries in descending key order. */
   readonly reverse?: boolean | undefined;
-  /** At most so many entries. */
+  /** The maximum number of entries to return. */
   readonly limit?: number | undefined;
-  /** How keys and values are handed out. Default: the database's own. */
+  /** The encoding of the returned keys and values. Default: the database's encoding. */
   readonly encoding?: E | undefined;
-  /** Ends the scan when it is aborted: the loop throws the signal's reason. */
+  /** Cancels the scan when aborted. The loop then throws the signal's reason. */
   readonly signal?: AbortSignal | undefined;
 }
 
-export type ScanEntry<E extends Encoding> = [key: Encoded<E>, value: Encoded<E>];
+export const SCAN_OPTIONS: KnownOptions<ScanOptions<Encoding>> = {
+  ...KEY_RANGE,
+  reverse: true,
+  limit: true,
+  encoding: true,
+  signal: true,
+};
 
-/** The entries of a range: loop over them, or take all. */
+export type { ScanEntry };
+
+/** The entries of a range, which can be iterated or collected into an array. */
 export interface Entries<E extends Encoding> extends AsyncIterable<ScanEntry<E>> {
-  /** All entries at once. */
+  /** Collects all entries into an array. */
   all(): Promise<ScanEntry<E>[]>;
 }
 
@@ -80,11 +89,11 @@ export class EntryScan<E extends Encoding> implements Entries<E> {
 /** @throws FERRIS_INVALID_ARGUMENT for anything but an AbortSignal */
 export function checkSignal(signal: AbortSignal | undefined): AbortSignal | undefined {
   if (signal === undefined || typeof signal?.throwIfAborted === 'function') return signal;
-  const message = 'signal must be an AbortSignal, such as that of an AbortController';
+  const message = 'signal must be an AbortSignal, such as new AbortController().signal';
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
-/** The range that the options of a scan mean, in bytes. @throws FERRIS_INVALID_ARGUMENT */
+/** Converts scan options to a range with byte bounds. @throws FERRIS_INVALID_ARGUMENT */
 export function rangeOf(options: ScanOptions<Encoding>): ScanRange {
   const bound = (given: BytesLike | undefined) =>
     given === undefined ? undefined : boundOf(given);

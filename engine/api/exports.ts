@@ -1,5 +1,5 @@
-// Export and import: pages of a scan are the chunks of an export, and the chunks of an export are
-// batches for tables (imports.ts). Neither side holds more than one of them.
+// Streaming export and import. Each page of a scan becomes one chunk of the export, and each chunk
+// is imported as one batch (local/imports.ts), so only one is in memory at a time.
 
 import type { Clock } from '../env/clock.ts';
 import { ExportReader, ExportWriter } from '../lsm/export-stream.ts';
@@ -8,7 +8,7 @@ import type { Backend } from './backend.ts';
 import { boundsOf, type KeyRange } from './operations.ts';
 import { type ByteStream, piecesOf } from './streams.ts';
 
-/** The half-open range that a scan for an export goes over. @throws FERRIS_INVALID_ARGUMENT */
+/** Returns the half-open range that an export scans. @throws FERRIS_INVALID_ARGUMENT */
 export function scanRangeOf(range: KeyRange): ScanRange {
   const { start, end } = boundsOf(range);
   return { gte: start, lt: end };
@@ -34,7 +34,7 @@ export async function* exportChunks(
   }
 }
 
-/** Adds batches as they arrive, and makes them part of the database when all of them are there. */
+/** Adds batches to an import as they arrive, and completes it at the end of the stream. */
 export async function importChunks(backend: Backend, stream: ByteStream): Promise<number> {
   const reader = new ExportReader();
   const id = await backend.beginImport();
@@ -45,7 +45,7 @@ export async function importChunks(backend: Backend, stream: ByteStream): Promis
     await backend.endImport(id);
     return entries;
   } catch (error) {
-    await backend.cancelImport(id).catch(() => {}); // the first error says more
+    await backend.cancelImport(id).catch(() => {}); // report the original error
     throw error;
   }
 }

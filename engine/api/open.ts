@@ -1,13 +1,12 @@
-// `open`: from a place for files to a database.
+// `open`, which opens a database on a storage backend.
 //
-// OPFS has synchronous handles in workers alone, so on a page the store runs in one.
-// Where a place isn't to be had (a private window without OPFS, say), the next best
-// is taken, in this order, and the database says so in `notice`:
+// OPFS provides synchronous handles only in workers, so a page runs such a store in a worker. If a
+// storage backend is unavailable (OPFS in a private window, for example), `open` falls back to the
+// next one and explains why in `notice`:
 //
 //     OPFS  ->  IndexedDB  ->  memory
 //
-// But where a database of that name is kept on OPFS already, and only can't be reached now, `open`
-// fails.
+// If a database with that name already exists in OPFS but is unreachable, `open` fails instead.
 
 import { FerrisError, isFerrisError } from '../base/errors.ts';
 import type { FilesSource } from '../env/files.ts';
@@ -16,31 +15,50 @@ import { idbFiles } from '../env/idb/files-idb.ts';
 import { isKeptInOpfs } from '../env/opfs/files-opfs.ts';
 import type { StoreOptions } from '../lsm/options.ts';
 import type { Backend } from './backend.ts';
-import { Database } from './database.ts';
+import { Database, TUNING_OPTIONS } from './database.ts';
 import { checkEncoding, type Encoding } from './encoding.ts';
-import { OPEN_OPTIONS, optionsOf } from './known-options.ts';
+import { type KnownOptions, optionsOf } from './known-options.ts';
 import { openLocal } from './local/open-local.ts';
 import { warnOnce } from './warnings.ts';
 import { RemoteBackend } from './worker/remote-backend.ts';
 import { cannotCross, runsInWorker } from './worker-only-storage.ts';
 
 export interface OpenOptions<D extends Encoding = 'bytes'> extends Omit<StoreOptions, 'files'> {
-  /** Where the database lives: `memoryFiles()`, `opfsFiles(name)`, `idbFiles(name)`, `nodeFiles(directory)`. */
+  /**
+   * The storage backend: `memoryFiles()`, `opfsFiles(name)`, `idbFiles(name)` or
+   * `nodeFiles(directory)`.
+   */
   readonly files: FilesSource;
-  /** How reads hand results out unless they say otherwise. Default 'bytes'. */
+  /** The encoding of read results, unless a call overrides it. Default 'bytes'. */
   readonly encoding?: D | undefined;
-  /** Whether another place is taken where the one asked for isn't supported. Default true. */
+  /** Whether to fall back to another storage backend if `files` is unsupported. Default true. */
   readonly fallback?: boolean | undefined;
 }
 
+const OPEN_OPTIONS: KnownOptions<OpenOptions> = {
+  files: true,
+  encoding: true,
+  fallback: true,
+  clock: true,
+  trace: true,
+  seed: true,
+  recovery: true,
+  blockCacheBytes: true,
+  openTablesMax: true,
+  driven: true,
+  merge: true,
+  compactionFilter: true,
+  ...TUNING_OPTIONS,
+};
+
 /**
- * Opens a database, or begins one.
- * @throws FERRIS_LOCKED when another tab, worker or process has it open; FERRIS_CORRUPTION when
- *   recovery can't trust what it finds; FERRIS_UNSUPPORTED without a fallback;
- *   FERRIS_INVALID_ARGUMENT for an option out of range
+ * Opens a database, creating it if it does not exist.
+ * @throws FERRIS_LOCKED if another tab, worker or process has it open; FERRIS_CORRUPTION if
+ *   recovery finds damage; FERRIS_UNSUPPORTED if the storage backend is unavailable and there is
+ *   no fallback; FERRIS_INVALID_ARGUMENT if an option is out of range
  * @example
  * const db = await open({ files: nodeFiles('data'), encoding: 'utf8' });
- * await db.put('order 1', 'two coffees'); // resolves when it is on the disk
+ * await db.put('order 1', 'two coffees'); // resolves when the write is durable
  */
 export async function open<D extends Encoding = 'bytes'>(
   options: OpenOptions<D>,
@@ -49,7 +67,7 @@ export async function open<D extends Encoding = 'bytes'>(
   const { encoding = 'bytes' as D, ...rest } = given;
   checkEncoding(encoding);
   const { backend, notice } = await openBackend(rest);
-  // A worker has its own clock, the system's.
+  // A store in a worker always uses the system clock.
   const clock = backend.facts.runsIn === 'a worker' ? undefined : given.clock;
   if (clock !== given.clock)
     warnOnce(
@@ -58,13 +76,13 @@ export async function open<D extends Encoding = 'bytes'>(
   return new Database(backend, encoding, notice, clock, given.merge);
 }
 
-/** A backend, and why it is somewhere else than was asked for, if it is. */
+/** An opened backend, with the reason for the fallback if there was one. */
 export interface OpenedBackend {
   readonly backend: Backend;
   readonly notice: string | undefined;
 }
 
-/** What `open` makes its database of. @throws as `open` does */
+/** Opens the backend that `open` wraps in a `Database`. @throws as `open` does */
 export async function openBackend(options: Omit<OpenOptions, 'encoding'>): Promise<OpenedBackend> {
   const { files, fallback = true, ...store } = options;
   checkSource(files);
@@ -75,7 +93,7 @@ export async function openBackend(options: Omit<OpenOptions, 'encoding'>): Promi
       return { backend, notice: noticeOf(refusals, source) };
     } catch (error) {
       if (!isUnsupportedPlace(error) || !fallback || source.kind === 'memory') throw error;
-      // What is kept there would seem to be lost: an empty database elsewhere is no answer.
+      // Falling back to an empty database would make the existing data appear lost.
       if (source.kind === 'opfs' && (await isKeptInOpfs(source.name))) throw error;
       const { code, message } = error as FerrisError;
       refusals.push(message.slice(code.length + 2));
@@ -83,7 +101,7 @@ export async function openBackend(options: Omit<OpenOptions, 'encoding'>): Promi
   }
   throw new FerrisError(
     'FERRIS_UNSUPPORTED',
-    `no place for files is to be had here: ${refusals.join('; ')}`,
+    `no storage backend is available: ${refusals.join('; ')}`,
   );
 }
 
@@ -101,7 +119,7 @@ function fallbacks({ kind, name }: FilesSource): FilesSource[] {
   return kind === 'idb' ? [memoryFiles(name)] : [];
 }
 
-/** A format version that isn't supported is no reason to go elsewhere; it names a file. */
+/** An unsupported format version, whose error names a file, must not cause a fallback. */
 function isUnsupportedPlace(error: unknown): boolean {
   return isFerrisError(error, 'FERRIS_UNSUPPORTED') && error.place.file === undefined;
 }
@@ -112,20 +130,20 @@ function noticeOf(refusals: readonly string[], source: FilesSource): string | un
     source.kind === 'memory'
       ? 'in memory and is lost when the page or process ends'
       : 'in IndexedDB';
-  return `The database is kept ${lasting}. (${refusals.join('; ')})`;
+  return `The database is stored ${lasting}. (${refusals.join('; ')})`;
 }
 
 function checkSource(files: FilesSource | undefined): void {
   if (typeof files?.mount === 'function') return;
-  const message = 'open needs a place for files, such as open({ files: memoryFiles() })';
+  const message = 'open requires a storage backend, such as open({ files: memoryFiles() })';
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
-/** What a worker would find out as well, only later. */
+/** Reports missing OPFS support without first starting a worker. */
 function noOpfs(): FerrisError {
   const why = globalThis.isSecureContext
-    ? 'a private window may be why'
-    : 'pages get one over https and from localhost only';
-  const message = `this browser gives the page no private file system (OPFS); ${why}`;
+    ? 'this may be a private window'
+    : 'it requires HTTPS or localhost';
+  const message = `the origin private file system (OPFS) is not available to this page; ${why}`;
   return new FerrisError('FERRIS_UNSUPPORTED', message);
 }

@@ -1,13 +1,12 @@
-// From what a program asks for to the bytes of a batch.
+// Encodes the API's write operations as a batch.
 //
 //     { type: 'put', key: 'a', value: '1', ttlMs: 5000 }   ->   expiring put, a, now + 5000, 1
 //     { type: 'merge', key: 'n', operator: 'add', operand: 1 } ->   merge, n, add, 01 00 00 ...
 //     { type: 'deleteRange', prefix: 'a' }                 ->   range delete, a, b
 //
-// A range without an upper end ("from k on") has no end key that could be written down:
-// there is always a longer key. Such an entry is written as the shortest range there is and
-// its place noted; the store's thread, which knows what is the last key when the batch's
-// turn comes, writes it anew (`closeRanges`).
+// A range with no upper bound has no end key to encode, because there is always a longer key. It is
+// encoded as the shortest possible range, and its index is recorded. When the batch is applied, the
+// store's thread knows the last key and rewrites the entry (`closeRanges`).
 
 import { compareBytes, copyOf, EMPTY_BYTES, prefixEnd } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
@@ -23,31 +22,40 @@ import { expiresMsOf, expiringValue } from '../lsm/expiry.ts';
 import { successor } from '../lsm/key-span.ts';
 import { type OperatorName, operatorNameOf, type UserMerge } from '../lsm/operators.ts';
 import { type BytesLike, toBytes, whatIs } from './encoding.ts';
+import { type KnownOptions, optionsOf } from './known-options.ts';
 
-/** An operand: bytes, or a number that is written as 8 bytes, the lowest first. */
+/** A merge operand: bytes, or an integer that is encoded as 8 little-endian bytes. */
 export type Operand = BytesLike | number | bigint;
 
-/** Which keys a range delete takes: one lower and one upper bound at most, or a prefix. */
+/** A range of keys, given by at most one lower and one upper bound, or by a prefix. */
 export interface KeyRange {
-  /** From this key on. */
+  /** Inclusive lower bound. */
   readonly gte?: BytesLike | undefined;
-  /** From after this key on. */
+  /** Exclusive lower bound. */
   readonly gt?: BytesLike | undefined;
-  /** Up to and with this key. */
+  /** Inclusive upper bound. */
   readonly lte?: BytesLike | undefined;
-  /** Up to before this key. */
+  /** Exclusive upper bound. */
   readonly lt?: BytesLike | undefined;
-  /** Only keys that begin with this. */
+  /** Selects only keys that start with this prefix. */
   readonly prefix?: BytesLike | undefined;
 }
 
-/** One step of a batch. */
+export const KEY_RANGE: KnownOptions<KeyRange> = {
+  gte: true,
+  gt: true,
+  lte: true,
+  lt: true,
+  prefix: true,
+};
+
+/** One operation in a batch. */
 export type BatchOperation =
   | {
       readonly type: 'put';
       readonly key: BytesLike;
       readonly value: BytesLike;
-      /** Milliseconds from now on after which the key is gone. Default: it stays. */
+      /** Time to live in milliseconds, after which the key expires. Default: no expiry. */
       readonly ttlMs?: number | undefined;
     }
   | { readonly type: 'delete'; readonly key: BytesLike }
@@ -59,28 +67,53 @@ export type BatchOperation =
     }
   | ({ readonly type: 'deleteRange' } & KeyRange);
 
-/** A batch on its way to the store. */
+/** The options of a put whose sync mode is set elsewhere, as in a transaction. */
+export const TTL_OPTIONS: KnownOptions<{ ttlMs?: number }> = { ttlMs: true };
+
+const OPERATION_FIELDS: Readonly<Record<string, KnownOptions<Record<string, unknown>>>> = {
+  put: { type: true, key: true, value: true, ttlMs: true },
+  delete: { type: true, key: true },
+  merge: { type: true, key: true, operator: true, operand: true },
+  deleteRange: { type: true, ...KEY_RANGE },
+};
+
+/** A misspelled field shows up in a program's first batches, so later checks only cost time. */
+const FIELD_CHECKS_MAX = 1000;
+let fieldChecks = 0;
+
+/** Warns about unknown fields in batch operations, and returns the operations unchanged. */
+export function checkFields(operations: Iterable<BatchOperation>): Iterable<BatchOperation> {
+  if (fieldChecks >= FIELD_CHECKS_MAX || !Array.isArray(operations)) return operations;
+  for (const operation of operations.slice(0, FIELD_CHECKS_MAX - fieldChecks)) {
+    const known = OPERATION_FIELDS[operation?.type];
+    if (known) optionsOf(`${operation.type} in a batch`, operation, known);
+    fieldChecks++;
+  }
+  return operations;
+}
+
+/** An encoded batch, ready for a backend. */
 export interface EncodedBatch {
   readonly payload: Uint8Array;
-  /** Which of its entries are range deletes without an upper end; undefined: none. */
+  /** Indexes of the range deletes that have no upper bound, or undefined if there are none. */
   readonly openEnded: readonly number[] | undefined;
 }
 
-/** Bytes of an operation's operand. @throws FERRIS_INVALID_ARGUMENT for a number that 8 bytes can't hold */
+/** Encodes an operand. @throws FERRIS_INVALID_ARGUMENT if a number does not fit in 8 bytes */
 export function operandBytes(operator: OperatorName, operand: Operand): Uint8Array {
   if (typeof operand !== 'number' && typeof operand !== 'bigint')
     return toBytes('operand', operand);
   if (typeof operand === 'number' && !Number.isSafeInteger(operand))
     throw badOperand(operator, operand);
   const number = BigInt(operand);
-  const low = operator === 'add' ? -(1n << 63n) : 0n; // adding 2^64 - 1 is taking 1 away
+  const low = operator === 'add' ? -(1n << 63n) : 0n; // adding 2^64 - 1 subtracts 1
   if (number < low || number >= 1n << 64n) throw badOperand(operator, operand);
   const bytes = new Uint8Array(8);
   new DataView(bytes.buffer).setBigUint64(0, BigInt.asUintN(64, number), true);
   return bytes;
 }
 
-/** An unsigned whole number from its bytes, the lowest first: what `add` and its kind keep. */
+/** Decodes an unsigned little-endian integer, as stored by `add` and the other operators. */
 export function numberOf(bytes: Uint8Array): bigint {
   let number = 0n;
   for (let i = bytes.length - 1; i >= 0; i--) number = (number << 8n) | BigInt(bytes[i] as number);
@@ -88,9 +121,9 @@ export function numberOf(bytes: Uint8Array): bigint {
 }
 
 /**
- * The bytes of a batch.
- * @param nowMs what the clock says, for the operations that say how long a value lives
- * @param merge the function that the database was opened with, which the operator 'own' needs
+ * Encodes operations as a batch.
+ * @param nowMs returns the current time, for operations that have a TTL
+ * @param merge the database's merge function, which the operator 'own' requires
  * @throws FERRIS_INVALID_ARGUMENT, FERRIS_TOO_LARGE
  */
 export function encodeOperations(
@@ -99,7 +132,9 @@ export function encodeOperations(
   merge?: UserMerge,
 ): EncodedBatch {
   if (typeof operations === 'string' || typeof operations?.[Symbol.iterator] !== 'function')
-    throw invalid(`a batch is a list like [{ type: 'delete', key }], not ${whatIs(operations)}`);
+    throw invalid(
+      `a batch must be an array like [{ type: 'delete', key }], not ${whatIs(operations)}`,
+    );
   const batch = new Batch();
   const openEnded: number[] = [];
   for (const operation of operations) {
@@ -110,8 +145,8 @@ export function encodeOperations(
 }
 
 /**
- * The batch with an end for its open-ended ranges: after the last key that there is.
- * @param lastKey the last key of the store at this moment, undefined when it is empty
+ * Rewrites a batch so that its open-ended ranges end just after the last existing key.
+ * @param lastKey the store's current last key, or undefined if the store is empty
  */
 export function closeRanges(
   payload: Uint8Array,
@@ -142,24 +177,25 @@ function deleteThrough(batch: Batch, start: Uint8Array, last: Uint8Array): void 
   else batch.deleteRange(start, end);
 }
 
-/** The half-open range that `range` means; no `end` when it goes on for ever. */
+/** Converts `range` to half-open bounds. `end` is undefined if there is no upper bound. */
 export function boundsOf(range: KeyRange): { start: Uint8Array; end: Uint8Array | undefined } {
   const { gte, gt, lte, lt, prefix } = range;
-  if (gte !== undefined && gt !== undefined) throw invalid('give gte or gt, not both');
-  if (lte !== undefined && lt !== undefined) throw invalid('give lte or lt, not both');
+  if (gte !== undefined && gt !== undefined) throw invalid('specify gte or gt, not both');
+  if (lte !== undefined && lt !== undefined) throw invalid('specify lte or lt, not both');
   if (prefix !== undefined) {
-    if ((gte ?? gt ?? lte ?? lt) !== undefined) throw invalid('give a prefix or bounds, not both');
+    if ((gte ?? gt ?? lte ?? lt) !== undefined)
+      throw invalid('specify a prefix or bounds, not both');
     const start = boundOf(prefix);
     return { start, end: prefixEnd(start) };
   }
   const after = gt === undefined ? EMPTY_BYTES : keyAfter(boundOf(gt));
-  if (after === undefined) return { start: EMPTY_BYTES, end: EMPTY_BYTES }; // there is no such key
+  if (after === undefined) return { start: EMPTY_BYTES, end: EMPTY_BYTES }; // no key follows
   const start = gte === undefined ? after : boundOf(gte);
   const through = lte === undefined ? undefined : keyAfter(boundOf(lte));
   return { start, end: lt === undefined ? through : boundOf(lt) };
 }
 
-/** Bytes of a bound, in memory of their own: a range is often read when its caller has gone on. */
+/** Copies a bound, because a range is often read after the caller has reused its buffer. */
 export function boundOf(given: BytesLike): Uint8Array {
   return copyOf(toBytes('bound', given));
 }
@@ -187,43 +223,49 @@ function addOne(
   }
 }
 
-/** @throws FERRIS_INVALID_ARGUMENT when it is the user's function and there is none: no read would get past such a merge */
+/**
+ * Rejects the operator 'own' if there is no merge function, because the key would become
+ * unreadable.
+ * @throws FERRIS_INVALID_ARGUMENT
+ */
 export function checkOperator(operator: OperatorName, merge: UserMerge | undefined): void {
   if (operator !== 'own' || merge !== undefined) return;
-  throw invalid("merging by 'own' needs your function: open the database with the option merge");
+  throw invalid("the 'own' operator requires a merge function; pass the merge option to open");
 }
 
-/** Adds the deletion of a range to a batch; notes it in `openEnded` when it has no upper end. */
+/** Adds a range delete to a batch, and records its index in `openEnded` if it is unbounded. */
 export function addRange(batch: Batch, range: KeyRange, openEnded: number[]): void {
   const { gte, gt, lte, lt, prefix } = range;
   if ((gte ?? gt ?? lte ?? lt ?? prefix) === undefined)
-    throw invalid("deleteRange needs a bound or a prefix; to delete everything say { gte: '' }");
+    throw invalid("deleteRange needs a bound or a prefix; to delete everything, pass { gte: '' }");
   const { start, end } = boundsOf(range);
   const index = batch.count;
-  // A range whose bounds cross has no keys, as in a scan.
+  // As in a scan, a range whose bounds are reversed is empty.
   const shortest = end ?? keyAfter(start);
   if (shortest === undefined) batch.delete(start);
   else if (compareBytes(start, shortest) < 0) batch.deleteRange(start, shortest);
   if (end === undefined) openEnded.push(index); // last, because adding the entry can throw
 }
 
-/** @throws FERRIS_INVALID_ARGUMENT unless it is a whole number above 0 */
+/** @throws FERRIS_INVALID_ARGUMENT unless `ttlMs` is a positive integer */
 export function checkTtl(ttlMs: number): number {
   if (Number.isSafeInteger(ttlMs) && ttlMs > 0 && ttlMs <= TTL_MS_MAX) return ttlMs;
-  throw invalid(`ttlMs must be a whole number of milliseconds above 0, not ${String(ttlMs)}`);
+  throw invalid(`ttlMs must be a positive integer, not ${String(ttlMs)}`);
 }
 
-/** Some 140,000 years; more than that is a mistake. */
+/** About 140,000 years. A larger value must be a mistake. */
 const TTL_MS_MAX = 2 ** 52;
 
-/** The smallest key after `key` that there can be: one of the longest has none that is longer. */
+/** Returns the smallest valid key after `key`. A key of maximum length cannot be extended. */
 function keyAfter(key: Uint8Array): Uint8Array | undefined {
   return key.length === KEY_BYTES_MAX ? prefixEnd(key) : successor(key);
 }
 
 function badOperation(operation: unknown): FerrisError {
   if (typeof operation !== 'object' || operation === null || Array.isArray(operation))
-    return invalid(`a batch operation is like { type: 'delete', key }, not ${whatIs(operation)}`);
+    return invalid(
+      `a batch operation must be an object like { type: 'delete', key }, not ${whatIs(operation)}`,
+    );
   const { type } = operation as { type?: unknown };
   const types = "'put', 'delete', 'merge' or 'deleteRange'";
   return invalid(`a batch operation's type must be ${types}, not ${String(type)}`);
@@ -234,8 +276,8 @@ function badOperand(operator: OperatorName, operand: number | bigint): FerrisErr
     return invalid(
       `the operand of ${operator} must not be negative, but is ${operand}; stored numbers are unsigned`,
     );
-  const what = `the operand of ${operator} must be bytes, or a whole number that fits into 8 bytes`;
-  return invalid(`${what}, not ${operand}; give larger numbers as a bigint or as bytes`);
+  const what = `the operand of ${operator} must be bytes or an integer that fits in 8 bytes`;
+  return invalid(`${what}, not ${operand}; pass larger numbers as a bigint or as bytes`);
 }
 
 function invalid(message: string): FerrisError {

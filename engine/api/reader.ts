@@ -1,4 +1,4 @@
-// Reading, now or as of a snapshot: what a database and its snapshots have in common.
+// The read methods that a database and its snapshots share.
 
 import { FerrisError } from '../base/errors.ts';
 import type { Backend, SnapshotId } from './backend.ts';
@@ -11,37 +11,51 @@ import {
   mayBeLossy,
   toBytes,
 } from './encoding.ts';
-import { type Entries, EntryScan, type ScanOptions } from './entry-scan.ts';
-import { optionsOf, READ_OPTIONS, SCAN_OPTIONS } from './known-options.ts';
+import { type Entries, EntryScan, SCAN_OPTIONS, type ScanOptions } from './entry-scan.ts';
+import { type KnownOptions, optionsOf } from './known-options.ts';
 import { recordLossyRead } from './lossy-reads.ts';
 import { numberOf } from './operations.ts';
 
 export interface ReadOptions<E extends Encoding> {
-  /** How the value is handed out. Default: the database's own, 'bytes' unless it was opened otherwise. */
+  /** The encoding of the returned value. Default: the database's encoding. */
   readonly encoding?: E | undefined;
 }
 
-/** What can be read, now or as of a snapshot. */
+export const READ_OPTIONS: KnownOptions<ReadOptions<Encoding>> = { encoding: true };
+
+/** Read access to a database or a snapshot. */
 export interface Reader<D extends Encoding> {
-  /** The value of `key`, or undefined. @throws FERRIS_CLOSED, FERRIS_CORRUPTION, FERRIS_IO, FERRIS_INVALID_ARGUMENT */
+  /**
+   * Returns the value of `key`, or undefined if the key does not exist.
+   * @throws FERRIS_CLOSED, FERRIS_CORRUPTION, FERRIS_IO, FERRIS_INVALID_ARGUMENT
+   */
   get<E extends Encoding = D>(
     key: BytesLike,
     options?: ReadOptions<E>,
   ): Promise<Encoded<E> | undefined>;
-  /** The values of several keys, in their order, all as of one moment. Errors are those of `get`. */
+  /**
+   * Returns the values of several keys, in the order given, from one consistent snapshot. Throws
+   * the same errors as `get`.
+   */
   getMany<E extends Encoding = D>(
     keys: Iterable<BytesLike>,
     options?: ReadOptions<E>,
   ): Promise<(Encoded<E> | undefined)[]>;
-  /** The value of `key` as an unsigned whole number, lowest byte first: what `add` keeps. Errors are those of `get`. */
+  /**
+   * Returns the value of `key` as an unsigned little-endian integer, the format that `add` uses.
+   * Throws the same errors as `get`.
+   */
   getNumber(key: BytesLike): Promise<bigint | undefined>;
-  /** Whether there is a value for `key`. Errors are those of `get`. */
+  /** Reports whether `key` exists. Throws the same errors as `get`. */
   has(key: BytesLike): Promise<boolean>;
-  /** The entries of a range in key order, all as of one moment. Errors are those of `get`. */
+  /**
+   * Returns the entries of a range in key order, from one consistent snapshot. Throws the same
+   * errors as `get`.
+   */
   scan<E extends Encoding = D>(options?: ScanOptions<E>): Entries<E>;
 }
 
-/** Reads a backend. `D` is the encoding of results unless a call says otherwise. */
+/** Implements `Reader` on a backend. `D` is the default encoding of results. */
 export class BackendReader<D extends Encoding> implements Reader<D> {
   readonly #backend: Backend;
   readonly #encoding: D;
@@ -99,7 +113,7 @@ export class BackendReader<D extends Encoding> implements Reader<D> {
   }
 }
 
-/** A moment of a database, readable until it is released. */
+/** A point-in-time view of a database, which is readable until it is released. */
 export class DatabaseSnapshot<D extends Encoding>
   extends BackendReader<D>
   implements AsyncDisposable
@@ -111,7 +125,7 @@ export class DatabaseSnapshot<D extends Encoding>
     this.#release = () => backend.releaseSnapshot(id);
   }
 
-  /** Lets go; reads through it are FERRIS_CLOSED from now on. */
+  /** Releases the snapshot. Later reads from it fail with FERRIS_CLOSED. */
   release(): Promise<void> {
     return this.#release();
   }
@@ -121,9 +135,9 @@ export class DatabaseSnapshot<D extends Encoding>
   }
 }
 
-/** A string is iterable too, but its characters are seldom the keys that were meant. */
+/** Rejects non-iterables and also strings, whose characters are rarely the intended keys. */
 export function checkIterable(keys: Iterable<BytesLike>): Iterable<BytesLike> {
   if (typeof keys === 'object' && keys !== null && Symbol.iterator in keys) return keys;
-  const message = `getMany needs a list of keys, not ${keys === null ? 'null' : typeof keys}`;
+  const message = `getMany requires an array of keys, not ${keys === null ? 'null' : typeof keys}`;
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

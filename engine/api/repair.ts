@@ -1,4 +1,4 @@
-// Repairing a database that doesn't open any more, or that `verify` finds damage in.
+// `repair`, for a database that fails to open or in which `verify` finds damage.
 
 import type { FilesSource } from '../env/files.ts';
 import type { UserMerge } from '../lsm/operators.ts';
@@ -9,17 +9,18 @@ import { cannotCross, runsInWorker } from './worker-only-storage.ts';
 
 export interface RepairSourceOptions {
   readonly clock?: Clock | undefined;
-  /** The function that the database was opened with, if it was. */
+  /** The merge function that the database was opened with, if any. */
   readonly merge?: UserMerge | undefined;
 }
 
 /**
- * Makes a database of what can still be read, and says what is lost; see lsm/repair.ts. The old
- * files are deleted when it is opened the next time: copy them before if you want to keep them.
- * @throws FERRIS_LOCKED when it is open; FERRIS_NO_SPACE, FERRIS_IO; FERRIS_INVALID_ARGUMENT for a
- *   merge function on a page, for a database on OPFS: it can't cross to the worker
+ * Rebuilds a database from the data that is still readable and reports what was lost; see
+ * lsm/repair.ts. The next `open` deletes the old files, so copy them first if you need them.
+ * @throws FERRIS_LOCKED if the database is open; FERRIS_NO_SPACE, FERRIS_IO;
+ *   FERRIS_INVALID_ARGUMENT if a page passes `merge` for an OPFS database, because a function
+ *   cannot be sent to the worker
  * @example
- * const { whole, files } = await repair(nodeFiles('data')); // what is lost, file by file
+ * const { whole, files } = await repair(nodeFiles('data')); // the losses, file by file
  */
 export async function repair(
   files: FilesSource,

@@ -1,4 +1,4 @@
-// Scheduling: run something after the events that are waiting now.
+// Event-loop scheduling: deferring a task, and yielding during long runs of synchronous work.
 
 /** The timer functions as they were on import, before a test could install fake timers. */
 const { setImmediate: initialSetImmediate, setTimeout: initialSetTimeout } = globalThis;
@@ -7,8 +7,8 @@ const waiting: (() => void)[] = [];
 let channel: MessageChannel | undefined;
 
 /**
- * Runs `task` as a task of its own, behind the messages that have arrived by now. Unlike
- * `setTimeout` it isn't held back by four milliseconds when tasks follow one another.
+ * Runs `task` in a new event-loop task, after the messages that have already arrived. Unlike nested
+ * calls to `setTimeout`, it is not subject to a minimum delay of 4 ms.
  */
 export function later(task: () => void): void {
   if (typeof setImmediate === 'function') {
@@ -43,15 +43,17 @@ function once(task: () => void): () => void {
   };
 }
 
-/** What a program may have of the thread in one go: a page's frame has 16 ms. */
+/** The time that a caller may hold the thread before yielding. A browser frame lasts 16 ms. */
 const TURN_MS = 4;
-/** When the task that runs now first made a call; undefined once others have had their turn. */
+/** The time of the current task's first call. Reset once the event loop has run. */
 let turnBeganMs: number | undefined;
 
 /**
- * For calls that could answer at once, and that programs make in loops: between awaits that need
- * not wait, no timer, no request and no abort ever gets a turn. So when a task has had its time this
- * is something to wait for; else undefined, at the price of a look at the clock.
+ * Returns a promise to await if the current task has used up its time, or else undefined. Each call
+ * reads the clock once.
+ *
+ * Calls that can complete immediately use this because awaiting a resolved promise does not yield
+ * to the event loop, so a loop of such calls would starve timers, I/O and abort signals.
  */
 export function turnOfOthers(): Promise<void> | undefined {
   const nowMs = performance.now();
@@ -65,7 +67,7 @@ export function turnOfOthers(): Promise<void> | undefined {
   return nowMs - turnBeganMs < TURN_MS ? undefined : new Promise<void>(later);
 }
 
-/** An answer that is there, behind the turn of others when that is due. */
+/** Returns `answer`, after yielding to the event loop if that is due. */
 export function afterOthers<T>(answer: T): T | Promise<T> {
   return turnOfOthers()?.then(() => answer) ?? answer;
 }

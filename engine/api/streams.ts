@@ -1,17 +1,17 @@
-// Streams of bytes, as programs have them, and as the engine makes and takes them.
+// Adapters between an application's byte streams and the engine's async generators.
 
 import { isBytes, plain } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 
-/** What `import` and `restore` read: a stream, or anything that gives bytes one after the other. */
+/** The input of `import` and `restore`: a stream or any iterable of byte arrays. */
 export type ByteStream =
   | ReadableStream<Uint8Array>
   | AsyncIterable<Uint8Array>
   | Iterable<Uint8Array>;
 
 /**
- * A stream of what `chunks` makes, made when it is asked for and not before: a stream that nobody
- * reads holds nothing. Canceling it ends the generator.
+ * Wraps a generator in a stream that pulls only on demand, so an unread stream holds no resources.
+ * Canceling the stream ends the generator.
  */
 export function toStream(
   chunks: AsyncGenerator<Uint8Array<ArrayBuffer>, void, void>,
@@ -29,7 +29,7 @@ export function toStream(
   return new ReadableStream(source, { highWaterMark: 0 });
 }
 
-/** The bytes of a stream, piece by piece. @throws FERRIS_INVALID_ARGUMENT for anything else */
+/** Iterates over a stream's chunks. @throws FERRIS_INVALID_ARGUMENT if it is not a byte stream */
 export async function* piecesOf(stream: ByteStream): AsyncGenerator<Uint8Array, void, void> {
   const pieces = isReadable(stream) ? readAll(stream) : stream;
   if (typeof pieces !== 'object' || pieces === null || !isIterable(pieces)) throw notAStream();
@@ -47,7 +47,7 @@ function isIterable(pieces: object): boolean {
   return Symbol.asyncIterator in pieces || Symbol.iterator in pieces;
 }
 
-/** Not every browser can iterate over a stream. */
+/** Uses a reader, because not every browser supports async iteration of a stream. */
 async function* readAll(
   stream: ReadableStream<Uint8Array>,
 ): AsyncGenerator<Uint8Array, void, void> {
@@ -61,11 +61,11 @@ async function* readAll(
       yield value;
     }
   } finally {
-    if (!isDone) await reader.cancel().catch(() => {}); // the first error says more
+    if (!isDone) await reader.cancel().catch(() => {}); // report the original error
   }
 }
 
 function notAStream(): FerrisError {
-  const message = 'a stream must be a ReadableStream, or something to iterate over, of Uint8Arrays';
+  const message = 'a stream must be a ReadableStream or an iterable of Uint8Arrays';
   return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

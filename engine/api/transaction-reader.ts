@@ -17,12 +17,12 @@ import {
   checkSignal,
   type Entries,
   rangeOf,
-  type ScanEntry,
+  SCAN_OPTIONS, type ScanEntry,
   type ScanOptions,
 } from './entry-scan.ts';
-import { optionsOf, READ_OPTIONS, SCAN_OPTIONS } from './known-options.ts';
+import { optionsOf } from './known-options.ts';
 import { numberOf } from './operations.ts';
-import { checkIterable, type Reader, type ReadOptions } from './reader.ts';
+import { checkIterable, READ_OPTIONS, type Reader, type ReadOptions } from './reader.ts';
 import type { Attempt, ScanSettings } from './transaction-attempt.ts';
 
 /** Reads from a transaction's snapshot, including the transaction's own writes. */

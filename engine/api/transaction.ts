@@ -23,15 +23,15 @@ import type { Isolation } from '../txn/transaction-state.ts';
 import { Stamped } from '../txn/versionstamp.ts';
 import type { Clock } from './clock.ts';
 import { type BytesLike, type Encoding, toBytes, whatIs } from './encoding.ts';
-import { KEY_RANGE, optionsOf, TX_PUT_OPTIONS } from './known-options.ts';
+import { optionsOf } from './known-options.ts';
 import {
   addRange,
   boundsOf,
   checkOperator,
   checkTtl,
-  type KeyRange,
+  KEY_RANGE, type KeyRange,
   type Operand,
-  operandBytes,
+  operandBytes, TTL_OPTIONS,
 } from './operations.ts';
 import type { Reader } from './reader.ts';
 import type { Attempt } from './transaction-attempt.ts';
@@ -42,7 +42,7 @@ import { warnOnce } from './warnings.ts';
  * Builds a key or value for `tx.put` that contains the commit's versionstamp: ten bytes that are
  * unique to the commit and sort in commit order.
  * @example
- * await db.transact((tx) => tx.put(withVersionstamp('event/'), 'sold')); // keys in the order of commits
+ * await db.transact((tx) => tx.put(withVersionstamp('event/'), 'sold')); // keys sort in commit order
  */
 export function withVersionstamp(before: BytesLike, after: BytesLike = ''): Stamped {
   return new Stamped(toBytes('key', before), toBytes('key', after));
@@ -92,7 +92,7 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
     value: BytesLike | Stamped,
     options?: { readonly ttlMs?: number | undefined },
   ): void {
-    const { ttlMs } = optionsOf('tx.put', options, TX_PUT_OPTIONS);
+    const { ttlMs } = optionsOf('tx.put', options, TTL_OPTIONS);
     const keyBytes = this.#key(key instanceof Stamped ? key.bytes : key);
     const valueBytes = value instanceof Stamped ? value.bytes : toBytes('value', value);
     this.attempt.checkValue(valueBytes);
@@ -167,7 +167,10 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
     this.#merge(key, 'max', number, options);
   }
 
-  /** Retries the transaction, at any isolation level, if the range is written between its first read and its commit. A transaction that writes nothing is never retried. */
+  /**
+   * Retries the transaction, at any isolation level, if the range is written between its first read
+   * and its commit. A transaction that writes nothing is never retried.
+   */
   addReadConflict(range: KeyRange): void {
     this.attempt.addReadConflict(conflictSpan('addReadConflict', range));
   }

@@ -1,17 +1,23 @@
-// `db.watch`: wait until a key holds something else.
+// `db.watch`, which waits for the value of a key to change.
 
 import { copyOf } from '../base/bytes.ts';
 import type { Backend, WatchId } from './backend.ts';
 import { type BytesLike, mayBeLossy, toBytes } from './encoding.ts';
 import { checkSignal } from './entry-scan.ts';
+import type { KnownOptions } from './known-options.ts';
 import { originalBytes } from './lossy-reads.ts';
 
 export interface WatchOptions {
-  /** The value that you know, undefined for none; give it, and no change since you read it is missed. Default: what is there now. */
+  /**
+   * The value that you last read, or undefined if the key was missing. Pass it so that a change
+   * since that read is not missed. Default: the current value.
+   */
   readonly seen?: BytesLike | undefined;
-  /** Ends the wait when it is aborted: rejects with the signal's reason. */
+  /** Cancels the watch when aborted. The promise then rejects with the signal's reason. */
   readonly signal?: AbortSignal | undefined;
 }
+
+export const WATCH_OPTIONS: KnownOptions<WatchOptions> = { seen: true, signal: true };
 
 let lastId: WatchId = 0;
 
@@ -23,7 +29,7 @@ export async function watch(
 ): Promise<void> {
   const { signal } = options;
   checkSignal(signal)?.throwIfAborted();
-  const keyBytes = copyOf(toBytes('key', key)); // it is needed again when the value is there
+  const keyBytes = copyOf(toBytes('key', key)); // copied because it is used after an await
   const { seen } = options;
   let baseline: Uint8Array | undefined;
   if (!('seen' in options)) baseline = await backend.get(keyBytes, undefined);

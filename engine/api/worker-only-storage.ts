@@ -1,15 +1,15 @@
-// Which places for files a page can't reach by itself.
+// Identifies the storage backends that a page can use only through a worker.
 
 import { FerrisError } from '../base/errors.ts';
 import type { FilesKind } from '../env/files.ts';
 
-/** Whether a store on such files is opened in a worker of its own: OPFS is, on a page. */
+/** Reports whether a store on this storage backend needs a worker, as OPFS does on a page. */
 export function runsInWorker(kind: FilesKind): boolean {
   return kind === 'opfs' && typeof document !== 'undefined';
 }
 
-/** A function was given where the store runs in a worker. */
+/** Returns the error for a function-valued option, which cannot be sent to a worker. */
 export function cannotCross(option: string): FerrisError {
-  const message = `on a page the store runs in a worker on OPFS, and the function \`${option}\` can't cross to it; call open in a worker of your own, or give idbFiles`;
+  const message = `cannot send the \`${option}\` function to the worker that runs an OPFS store; call open in your own worker, or use idbFiles`;
   return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

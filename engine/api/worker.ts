@@ -1,5 +1,5 @@
-// Entry of the worker that runs a store on OPFS: synchronous file handles exist
-// in workers alone.
+// The entry point of the worker that runs a store on OPFS, whose synchronous file handles are
+// available only in workers.
 
 import type { Request } from './worker/protocol.ts';
 import { type Port, WorkerServer } from './worker/worker-server.ts';

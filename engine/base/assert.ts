@@ -1,13 +1,13 @@
-// An assertion states what must be true whatever the world does. When one fails
-// there is a bug in this code, and going on could turn a bug into lost data.
-// One fact an assertion, both sides of a boundary (TigerBeetle's TIGER_STYLE).
+// Assertions, which check conditions that must hold regardless of input or environment. A failed
+// assertion is a bug, and continuing could lose data. Following TigerBeetle's TIGER_STYLE, assert
+// one fact at a time, and on both sides of a boundary.
 
-/** Thrown when the engine contradicts itself; never caught inside the engine. */
+/** Thrown when an internal invariant is violated. The engine never catches it. */
 export class AssertionError extends Error {
   override readonly name = 'AssertionError';
 }
 
-/** Throws `AssertionError` unless `fact` holds. `message` says what should have been true. */
+/** Throws `AssertionError` unless `fact` is true. `message` states the expected condition. */
 export function assert(fact: boolean, message: string): asserts fact {
   if (!fact) throw new AssertionError(`assertion failed: ${message}`);
 }

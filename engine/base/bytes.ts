@@ -1,16 +1,16 @@
-// Bytes: comparing, joining, and crossing to text and hexadecimal.
-// Keys are ordered as unsigned bytes, shorter first: the order of memcmp.
+// Helpers to compare, copy and concatenate byte arrays and to convert them to text and hexadecimal.
+// Keys are ordered as by memcmp: as unsigned bytes, with a prefix before its extensions.
 
 const encoder = new TextEncoder();
-// With its default a decoder drops a leading U+FEFF; a value must come back as it went in.
+// By default the decoder strips a leading U+FEFF, but values must round-trip unchanged.
 const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
 export const EMPTY_BYTES = new Uint8Array(0);
 
-/** A shorter text is made into bytes faster here than by the platform, if it is ASCII. */
+/** Up to this length, a loop encodes an ASCII string faster than `TextEncoder` does. */
 const ENCODED_HERE_MAX = 64;
 
-/** UTF-8 bytes of `text`. */
+/** Encodes `text` as UTF-8. */
 export function utf8(text: string): Uint8Array {
   const { length } = text;
   if (length > ENCODED_HERE_MAX) return encoder.encode(text);
@@ -23,14 +23,14 @@ export function utf8(text: string): Uint8Array {
   return bytes;
 }
 
-/** Text of UTF-8 `bytes`; what isn't UTF-8 becomes U+FFFD. */
+/** Decodes UTF-8. Invalid sequences become U+FFFD. */
 export function text(bytes: Uint8Array): string {
   return decoder.decode(bytes);
 }
 
 /**
- * The same bytes in memory of their own. For what comes from outside this is the only way to copy: a
- * Buffer of Node is a Uint8Array whose `slice` shares its memory.
+ * Copies `bytes` into a new buffer. Always use this for an application's bytes, because they may be
+ * a Node Buffer, whose `slice` does not copy.
  */
 export function copyOf(bytes: Uint8Array): Uint8Array<ArrayBuffer> {
   return new Uint8Array(bytes);
@@ -42,15 +42,15 @@ export function isBytes(value: unknown): value is Uint8Array {
   return ArrayBuffer.isView(value) && (value as Uint8Array)[Symbol.toStringTag] === 'Uint8Array';
 }
 
-/** The same memory without what a subclass does differently: what a Buffer is to code that slices. */
+/** Returns a plain Uint8Array over the same memory, so that `slice` copies even for a Buffer. */
 export function plain(bytes: Uint8Array): Uint8Array {
   if (bytes.constructor === Uint8Array) return bytes;
   return new Uint8Array(bytes.buffer, bytes.byteOffset, bytes.length);
 }
 
 /**
- * Negative, zero or positive as `a` sorts before, equal to or after `b`, as unsigned bytes. They are
- * known to be alike before `from`.
+ * Returns a negative number, zero or a positive number if `a` sorts before, equal to or after `b`.
+ * The caller guarantees that the first `from` bytes are equal.
  */
 export function compareBytes(a: Uint8Array, b: Uint8Array, from = 0): number {
   const length = a.length < b.length ? a.length : b.length;
@@ -61,14 +61,14 @@ export function compareBytes(a: Uint8Array, b: Uint8Array, from = 0): number {
   return a.length - b.length;
 }
 
-/** True when both hold the same bytes. Neighboring keys differ at their ends, so it looks there first. */
+/** Reports whether `a` and `b` are equal. It starts at the end, where neighboring keys differ. */
 export function equalBytes(a: Uint8Array, b: Uint8Array): boolean {
   if (a.length !== b.length) return false;
   for (let i = a.length - 1; i >= 0; i--) if (a[i] !== b[i]) return false;
   return true;
 }
 
-/** How many leading bytes `a` and `b` share. */
+/** Returns the length of the common prefix of `a` and `b`. */
 export function sharedPrefixBytes(a: Uint8Array, b: Uint8Array): number {
   const length = a.length < b.length ? a.length : b.length;
   let shared = 0;
@@ -76,10 +76,10 @@ export function sharedPrefixBytes(a: Uint8Array, b: Uint8Array): number {
   return shared;
 }
 
-/** Fewer bytes than this are copied faster one by one than by a call. */
+/** Below this length, a loop copies faster than `set` does. */
 const COPY_BYTES_MIN = 32;
 
-/** Copies `from[at, end)` into `into`, from `to` on. */
+/** Copies `from[at, end)` to offset `to` of `into`. */
 export function copyBytes(
   from: Uint8Array,
   at: number,
@@ -93,7 +93,7 @@ export function copyBytes(
   else into.set(length === from.length ? from : from.subarray(at, end), to);
 }
 
-/** One new array holding all `parts` in order. */
+/** Concatenates `parts` into a new array. */
 export function concatBytes(...parts: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
   let length = 0;
   for (const part of parts) length += part.length;
@@ -107,8 +107,8 @@ export function concatBytes(...parts: readonly Uint8Array[]): Uint8Array<ArrayBu
 }
 
 /**
- * The smallest key that sorts after every key starting with `prefix`,
- * or undefined when there is none (the prefix is all 0xff, or empty).
+ * Returns the smallest key that sorts after every key that starts with `prefix`, or undefined if
+ * there is none because the prefix is empty or all 0xff.
  */
 export function prefixEnd(prefix: Uint8Array): Uint8Array | undefined {
   let length = prefix.length;
@@ -121,7 +121,7 @@ export function prefixEnd(prefix: Uint8Array): Uint8Array | undefined {
 
 const DIGITS = '0123456789abcdef';
 
-/** Two lower-case hexadecimal digits a byte. `hex(Uint8Array.of(1, 255))` is `'01ff'`. */
+/** Encodes bytes as lowercase hexadecimal. `hex(Uint8Array.of(1, 255))` is `'01ff'`. */
 export function hex(bytes: Uint8Array): string {
   const digits = new Uint8Array(2 * bytes.length);
   for (let i = 0; i < bytes.length; i++) {
@@ -132,7 +132,7 @@ export function hex(bytes: Uint8Array): string {
   return text(digits);
 }
 
-/** What `hex` was given. There must be nothing but digits, of either case. */
+/** Decodes hexadecimal in either case. The input is not validated. */
 export function fromHex(digits: string): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(digits.length >> 1);
   for (let i = 0; i < bytes.length; i++)
@@ -140,15 +140,15 @@ export function fromHex(digits: string): Uint8Array<ArrayBuffer> {
   return bytes;
 }
 
-/** In ASCII a letter has its place in the alphabet in the low bits, and a bit that digits don't have. */
+/** In ASCII, only letters have bit 6 set, and their low bits count from 1 for `a` or `A`. */
 function digitAt(digits: string, index: number): number {
   const code = digits.charCodeAt(index);
   return (code & 15) + (code >> 6) * 9;
 }
 
 /**
- * Printable form of a key or value for messages and transcripts: text in quotes
- * where every byte is printable ASCII, hexadecimal otherwise, cut after `maxBytes`.
+ * Formats a key or value for messages and transcripts: as quoted text if every byte is printable
+ * ASCII, and as hexadecimal otherwise. The output is truncated after `maxBytes`.
  */
 export function show(bytes: Uint8Array, maxBytes = 32): string {
   const cut = bytes.length > maxBytes ? bytes.subarray(0, maxBytes) : bytes;

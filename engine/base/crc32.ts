@@ -1,12 +1,12 @@
 // CRC32, the checksum of Ethernet, gzip and PNG: polynomial 0x04c11db7, reflected.
 //
-// A byte at a time the loop waits for each table lookup before the next can start.
-// Slicing by sixteen looks up sixteen bytes in sixteen tables and joins the results, so
-// the lookups overlap (Kounavis and Berry of Intel had it by four and by eight in 2005).
-// `npm run bench` measures it; the tables take 16 KiB.
+// A byte-at-a-time loop must wait for each table lookup before it can start the next. Slicing-by-16
+// looks up 16 bytes in 16 tables and combines the results, so the lookups overlap (Kounavis and
+// Berry of Intel described slicing-by-4 and slicing-by-8 in 2005). The tables take 16 KiB, and `npm
+// run bench` measures the throughput.
 //
-// A platform that has a CRC32 of its own may lend it (Node does): its instructions for
-// carry-less multiplication do 4 KiB in half the time or less, but each call costs more.
+// A platform can supply a native CRC32, as Node does. Its carry-less multiplication instructions
+// process 4 KiB in half the time or less, but each call has more overhead.
 
 import { copyBytes } from './bytes.ts';
 import { u32At } from './little-endian.ts';
@@ -26,28 +26,28 @@ for (let i = 256; i < 256 * SLICES; i++) {
   tables[i] = (before >>> 8) ^ (tables[before & 0xff] as number);
 }
 
-/** Bytes are copied here to be read four at a time: that costs less than making a view of them. */
+/** Input is copied here to be read as 32-bit words, which is cheaper than creating a view. */
 const piece = new Uint8Array(4096);
 const words = new DataView(piece.buffer);
-/** Fewer are read where they are. */
+/** Shorter input is read in place. */
 const COPIED_BYTES_MIN = 96;
 
-/** The platform's own: the CRC32 of `bytes`, going on from that of what comes before. */
+/** A native CRC32 of `bytes`. `seed` is the CRC32 of the preceding data. */
 type PlatformCrc32 = (bytes: Uint8Array, seed: number) => number;
 
-/** Below this the platform's call costs more than it saves. */
+/** Below this length, the overhead of a native call outweighs its speed. */
 const PLATFORM_BYTES_MIN = 1024;
 
 let platformCrc32: PlatformCrc32 | undefined;
 
-/** From now on long ranges are left to the platform's own CRC32; undefined: to none. */
+/** Sets the native CRC32 that is used for long inputs. Pass undefined to use none. */
 export function lendCrc32(platform: PlatformCrc32 | undefined): void {
   platformCrc32 = platform;
 }
 
 /**
- * CRC32 of `bytes[start, end)` as an unsigned 32-bit number.
- * `seed` is the CRC32 of what comes before: `crc32(b, 0, b.length, crc32(a))` is that of a then b.
+ * Returns the CRC32 of `bytes[start, end)` as an unsigned 32-bit integer. `seed` is the CRC32 of
+ * the preceding data, so `crc32(b, 0, b.length, crc32(a))` is the CRC32 of `a` followed by `b`.
  */
 export function crc32(bytes: Uint8Array, start = 0, end = bytes.length, seed = 0): number {
   const length = end - start;
@@ -87,7 +87,7 @@ function ofPiece(before: number, count: number): number {
   return crc;
 }
 
-/** Looks four bytes up in the four tables from `first` on. */
+/** Looks up the four bytes of `word` in the four tables that start at index `first`. */
 function ofWord(word: number, first: number): number {
   return (
     (tables[first + 0x300 + (word & 0xff)] as number) ^

@@ -1,36 +1,38 @@
-// Two kinds of failure, never mixed (the distinction is toydb's and TigerBeetle's).
+// `FerrisError` and its error codes. Like toydb and TigerBeetle, the engine keeps two kinds of
+// failure separate:
 //
-//   an assertion   means a bug in this code: stop, see assert.ts
-//   a FerrisError  means the world: a full disk, a rotted block, a closed database
+//   an assertion   is a bug in the engine, which must stop; see assert.ts
+//   a FerrisError  has an external cause, such as a full disk, a corrupt block or a closed database
 //
-// Errors are a closed set. Each has a code that never changes, a sentence that
-// says what to do, and says whether trying the same call again can help.
+// The set of errors is closed. Each error has a stable code, a message that suggests a remedy, and
+// a flag that says whether retrying the call can help.
 
-/** Every code, and what it means. */
+/** The description of every error code. */
 export const ERROR_CODES = {
-  FERRIS_CLOSED: 'The database, file or snapshot was closed before the call.',
-  FERRIS_CONFLICT: 'Each time a transaction was tried, others had changed what it read.',
-  FERRIS_CORRUPTION: 'Bytes on the disk are not the bytes that were written.',
-  FERRIS_EXISTS: 'A file of that name exists already.',
-  FERRIS_INVALID_ARGUMENT: 'An argument has the wrong type, range or combination.',
+  FERRIS_CLOSED: 'The database, file or snapshot has been closed.',
+  FERRIS_CONFLICT: 'A transaction conflicted with concurrent writes on every attempt.',
+  FERRIS_CORRUPTION: 'Stored data is damaged: it differs from what was written.',
+  FERRIS_EXISTS: 'A file already exists, or the target of a restore or checkpoint is not empty.',
+  FERRIS_INVALID_ARGUMENT:
+    'An argument has the wrong type, is out of range or conflicts with another.',
   FERRIS_IO: 'The file system failed to read, write or sync.',
-  FERRIS_LOCKED: 'The database is already open, in this or another tab, worker or process.',
-  FERRIS_NOT_FOUND: 'There is no file of that name.',
-  FERRIS_NO_QUORUM: 'Too few servers of a cluster answer.',
+  FERRIS_LOCKED: 'The database is already open in this or another tab, worker or process.',
+  FERRIS_NOT_FOUND: 'The requested file, directory or other resource does not exist.',
+  FERRIS_NO_QUORUM: 'Too few of the cluster’s servers are responding.',
   FERRIS_NO_SPACE: 'The disk or the storage quota is full.',
-  FERRIS_POWER_CUT: 'The simulated machine lost power; reopen its files to go on.',
-  FERRIS_READ_ONLY: 'The database was opened for reading, and this call would write.',
-  FERRIS_TOO_LARGE: 'A key, value, batch or name is over its size limit.',
+  FERRIS_POWER_CUT: 'The simulated machine lost power. Restart it and reopen its files.',
+  FERRIS_READ_ONLY: 'The call would write to a database that was opened read-only.',
+  FERRIS_TOO_LARGE: 'A key, value, batch or name exceeds its size limit.',
   FERRIS_TOO_OLD:
-    'What was read is too old: a transaction took longer than it may, or a cluster has lost a version.',
-  FERRIS_UNKNOWN_OUTCOME: 'Nobody could say whether a transaction was committed.',
-  FERRIS_UNSUPPORTED: 'This platform, format version or codec is not supported.',
+    'A transaction exceeded its time limit, or the cluster no longer has the version being read.',
+  FERRIS_UNKNOWN_OUTCOME: 'The transaction may or may not have committed.',
+  FERRIS_UNSUPPORTED: 'The platform, format version or codec is not supported.',
 } as const;
 
-/** A stable name for one kind of failure; see `ERROR_CODES` for their meanings. */
+/** A stable identifier for one kind of failure. `ERROR_CODES` describes each one. */
 export type ErrorCode = keyof typeof ERROR_CODES;
 
-// Apart from what the codes mean, which a program that doesn't ask need not load.
+// Separate from `ERROR_CODES` so that bundlers can drop the descriptions if they are unused.
 const RETRYABLE: readonly ErrorCode[] = [
   'FERRIS_CONFLICT',
   'FERRIS_IO',
@@ -39,18 +41,18 @@ const RETRYABLE: readonly ErrorCode[] = [
   'FERRIS_NO_SPACE',
 ];
 
-/** Where in which file an error was found, when that is known. */
+/** The file and offset at which an error occurred, if known. */
 export interface ErrorPlace {
   readonly file?: string;
   readonly offsetBytes?: number;
-  /** The system opened no file, for want of descriptors say, so nothing has happened to it. */
+  /** Set if the file could not be opened (no free descriptors, for example) and so is unchanged. */
   readonly unopened?: true;
 }
 
-/** Everything the engine throws because of the world (and never because of a bug). */
+/** The error that the engine throws for every failure that is not a bug in the engine. */
 export class FerrisError extends Error {
   override readonly name = 'FerrisError';
-  /** Stable: programs may branch on it. */
+  /** A stable code that programs can branch on. */
   readonly code: ErrorCode;
   readonly place: ErrorPlace;
 
@@ -60,14 +62,14 @@ export class FerrisError extends Error {
     this.place = place;
   }
 
-  /** True when the same call may succeed if it is tried again later. */
+  /** True if retrying the same call later may succeed. */
   get retryable(): boolean {
     return RETRYABLE.includes(this.code);
   }
 }
 
 /**
- * True if `error` is a `FerrisError`, with this code when one is given.
+ * Reports whether `error` is a `FerrisError` and, if `code` is given, has that code.
  * @example
  * try {
  *   await db.put(key, value);

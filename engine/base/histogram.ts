@@ -1,28 +1,28 @@
-// A histogram of whole numbers in little, fixed memory: how long things took, say, in microseconds.
+// A fixed-size histogram of integers, such as latencies in microseconds.
 //
-// An average hides the slow ones, and keeping every number takes memory without end. What one wants
-// to know of a time is its first digits. So each power of two is cut into 32 equal buckets:
+// A mean hides outliers, and keeping every sample takes unbounded memory. Only the leading digits
+// of a latency matter, so each power of two is divided into 32 equal buckets:
 //
 //     0 1 2 ... 63 | 64 66 68 ... 126 | 128 132 136 ... 252 | 256 264 ...
 //      steps of 1        of 2                 of 4               of 8
 //
-// 1. A number is known to within a 32nd of itself (3 percent); up to 63 it is known exactly.
-// 2. Counting is a few shifts and an addition. 896 buckets, 7 KiB, hold everything below 2^32.
-// 3. Two histograms are merged by adding up their buckets: nothing is lost by that.
-// 4. Sum, least and greatest are kept beside the buckets and are exact.
+// 1. Values up to 63 are exact. Larger values are accurate to 1/32, or about 3 percent.
+// 2. Recording takes a few shifts and an addition. 896 buckets (7 KiB) cover all values below 2^32.
+// 3. Histograms are merged without loss by adding their buckets.
+// 4. The sum, minimum and maximum are tracked separately and are exact.
 //
-// The idea is that of HdrHistogram (Gil Tene).
+// The design follows Gil Tene's HdrHistogram.
 
 import { assert } from './assert.ts';
 
 /** Each power of two has 2^5 buckets. */
 const STEP_BITS = 5;
 const STEPS = 1 << STEP_BITS;
-/** Larger numbers count as this one. */
+/** Larger values are clamped to this one. */
 const VALUE_MAX = 2 ** 32 - 1;
 const BUCKETS = (32 - STEP_BITS + 1) * STEPS;
 
-/** The numbers from `lowest` up to and with `highest`, and how many of them were counted. */
+/** The number of samples between `lowest` and `highest`, inclusive. */
 export interface Bucket {
   readonly lowest: number;
   readonly highest: number;
@@ -36,27 +36,27 @@ export class Histogram {
   #min = VALUE_MAX;
   #max = 0;
 
-  /** How many numbers were counted. */
+  /** The number of samples. */
   get count(): number {
     return this.#count;
   }
 
-  /** The smallest of them; 0 when there are none. */
+  /** The smallest sample, or 0 if there are none. */
   get min(): number {
     return this.#count === 0 ? 0 : this.#min;
   }
 
-  /** The greatest of them; 0 when there are none. */
+  /** The largest sample, or 0 if there are none. */
   get max(): number {
     return this.#max;
   }
 
-  /** Their average; 0 when there are none. */
+  /** The mean of the samples, or 0 if there are none. */
   get mean(): number {
     return this.#count === 0 ? 0 : this.#sum / this.#count;
   }
 
-  /** Counts a number: fractions are cut off, below 0 is 0, above 2^32 - 1 is that. */
+  /** Records a sample, truncated to an integer and clamped to the range 0 to 2^32 - 1. */
   record(value: number, times = 1): void {
     const whole = Math.min(Math.max(Math.trunc(value), 0), VALUE_MAX);
     const index = indexOf(whole);
@@ -68,11 +68,12 @@ export class Histogram {
   }
 
   /**
-   * A number that `percent` of those counted don't exceed, at most a 32nd too high; 0 when there
-   * are none. `percentile(50)` is the median, `percentile(100)` the greatest.
+   * Returns a value that `percent` percent of the samples do not exceed, or 0 if there are none.
+   * The result is at most 1/32 too high. `percentile(50)` is the median, and `percentile(100)` is
+   * the maximum.
    */
   percentile(percent: number): number {
-    assert(percent >= 0 && percent <= 100, 'a percentile lies between 0 and 100');
+    assert(percent >= 0 && percent <= 100, 'a percentile is between 0 and 100');
     const wanted = Math.max(1, Math.ceil((percent / 100) * this.#count));
     let seen = 0;
     for (let index = 0; index < BUCKETS && this.#count > 0; index++) {
@@ -82,7 +83,7 @@ export class Histogram {
     return this.#max;
   }
 
-  /** Adds what another histogram has counted. */
+  /** Adds the samples of another histogram. */
   merge(other: Histogram): void {
     for (let index = 0; index < BUCKETS; index++)
       this.#counts[index] = (this.#counts[index] as number) + (other.#counts[index] as number);
@@ -92,7 +93,7 @@ export class Histogram {
     this.#max = Math.max(this.#max, other.#max);
   }
 
-  /** Forgets everything. */
+  /** Removes all samples. */
   clear(): void {
     this.#counts.fill(0);
     this.#count = 0;
@@ -101,7 +102,7 @@ export class Histogram {
     this.#max = 0;
   }
 
-  /** The buckets in which anything was counted, in ascending order. */
+  /** Returns the non-empty buckets in ascending order. */
   buckets(): Bucket[] {
     const found: Bucket[] = [];
     this.#counts.forEach((count, index) => {
@@ -111,7 +112,7 @@ export class Histogram {
   }
 }
 
-/** Up to 63 the number itself; above, its highest 6 bits, after 32 buckets for each bit dropped. */
+/** Returns a value's bucket: its top 6 bits, plus 32 for each low bit that was dropped. */
 function indexOf(value: number): number {
   const dropped = Math.max(0, 31 - STEP_BITS - Math.clz32(value));
   return dropped * STEPS + (value >>> dropped);

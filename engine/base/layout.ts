@@ -1,21 +1,21 @@
-// A byte format as a table that code, tests, error messages and pictures share.
+// Declarative byte layouts, which the code, tests, error messages and figures all share.
 //
 //   const Point = layout('point', { x: u16('across, pixels'), y: u16('down, pixels') });
 //
 //   Point.size                          4
 //   view.getUint16(base + Point.at.y, true)       hot code: one load at a known offset
 //   Point.read(view, base)                        { x: 3, y: 7 }: cold code
-//   Point.spans(view, base)                       the same bytes, named, for people
+//   Point.spans(view, base)                       the same bytes, annotated for display
 //
-// All numbers are little-endian. A u64 must be a safe integer (below 2^53): sequence
-// numbers and sizes in this engine never come near it, and BigInt would be slow.
-// Bodies of variable length keep a reader of their own and a `describe` beside it
-// that returns the same `Span` tree, so nothing a person reads can drift from the code.
+// All numbers are little-endian. A u64 must be a safe integer (below 2^53), because BigInt would be
+// slow and sequence numbers and sizes never approach that limit. A variable-length format has its
+// own reader and, next to it, a `describe` function that returns the same kind of `Span` tree, so
+// the displayed format cannot drift from the code.
 
 import { assert } from './assert.ts';
 import { FerrisError } from './errors.ts';
 
-/** What a range of bytes is, so that drawings can tint it. One meaning each. */
+/** The role of a byte range, which determines its color in figures. */
 export type SpanKind =
   | 'magic'
   | 'version'
@@ -30,25 +30,25 @@ export type SpanKind =
   | 'padding'
   | 'corrupt';
 
-/** A named range of bytes; children, when there are any, tile it with no gap or overlap. */
+/** A named byte range. Its children, if any, cover it with no gap or overlap. */
 export interface Span {
   readonly name: string;
   readonly kind: SpanKind;
   readonly offset: number;
   readonly size: number;
-  /** Decoded value, ready to print; absent where only the children mean something. */
+  /** The decoded value for display. Absent if only the children have values. */
   readonly value?: string | number;
   readonly doc: string;
   readonly children?: readonly Span[];
 }
 
-/** A part of a file: from one offset up to another, which is not part of it. */
+/** The half-open range `[from, to)` of offsets in a file. */
 export interface ByteWindow {
   readonly from: number;
   readonly to: number;
 }
 
-/** One field of a layout: a fixed number of bytes at a fixed place. */
+/** One fixed-size field of a layout. */
 export interface Field<T extends number | string = number | string> {
   readonly size: number;
   readonly kind: SpanKind;
@@ -71,11 +71,11 @@ export interface Layout<F extends Fields> {
   readonly fields: F;
   read(view: DataView, offset: number): LayoutValue<F>;
   write(view: DataView, offset: number, value: LayoutValue<F>): void;
-  /** One span a field, tiling `[offset, offset + size)`. */
+  /** Returns one span per field, covering `[offset, offset + size)`. */
   spans(view: DataView, offset: number): Span[];
 }
 
-/** Makes a layout from its fields in order. */
+/** Creates a layout from its fields, in order. */
 export function layout<F extends Fields>(name: string, fields: F): Layout<F> {
   const names = Object.keys(fields) as (keyof F & string)[];
   const at = {} as { [K in keyof F]: number };
@@ -116,7 +116,7 @@ export function layout<F extends Fields>(name: string, fields: F): Layout<F> {
   };
 }
 
-/** A span describes damaged bytes too, so a number that can't be read becomes a remark. */
+/** Spans also describe corrupt data, so an unreadable number becomes a note instead of an error. */
 function printable(get: Field['get'], view: DataView, offset: number): number | string {
   try {
     return get(view, offset);
@@ -162,7 +162,7 @@ export const u64 = (doc: string, kind: SpanKind = 'header'): Field<number> => ({
   set: writeU64,
 });
 
-/** Exactly the bytes of `text`, one a character: what a file must begin with. */
+/** A magic string that identifies a file format, stored as one byte per character. */
 export const magic = (text: string, doc: string): Field<string> => ({
   size: text.length,
   kind: 'magic',
@@ -173,16 +173,16 @@ export const magic = (text: string, doc: string): Field<string> => ({
     return read;
   },
   set(view, offset, value) {
-    assert(value.length === text.length, `a magic of ${text.length} characters`);
+    assert(value.length === text.length, `the magic string has ${text.length} characters`);
     for (let i = 0; i < value.length; i++) view.setUint8(offset + i, value.charCodeAt(i));
   },
 });
 
-/** `size` bytes that are written as zero and kept for later versions. */
+/** `size` zero bytes that are reserved for later versions. */
 export const reserved = (size: number): Field<number> => ({
   size,
   kind: 'padding',
-  doc: 'zero; kept for later versions',
+  doc: 'zero; reserved for later versions',
   get(view, offset) {
     let sum = 0;
     for (let i = 0; i < size; i++) sum += view.getUint8(offset + i);
@@ -195,12 +195,12 @@ export const reserved = (size: number): Field<number> => ({
 
 /**
  * Reads a u64 as a number.
- * @throws FERRIS_CORRUPTION when it is 2^53 or more: no writer of ours made it.
+ * @throws FERRIS_CORRUPTION if it is 2^53 or more, which the engine never writes
  */
 export function readU64(view: DataView, offset: number): number {
   const value = view.getUint32(offset + 4, true) * 0x100000000 + view.getUint32(offset, true);
   if (value > Number.MAX_SAFE_INTEGER) {
-    throw new FerrisError('FERRIS_CORRUPTION', `a 64-bit number at ${offset} is over 2^53 - 1`, {
+    throw new FerrisError('FERRIS_CORRUPTION', `the 64-bit integer at ${offset} exceeds 2^53 - 1`, {
       offsetBytes: offset,
     });
   }
@@ -215,7 +215,7 @@ export function writeU64(view: DataView, offset: number, value: number): void {
   view.setUint32(offset + 4, (value / 0x100000000) >>> 0, true);
 }
 
-/** A `DataView` over exactly the bytes of `bytes`. */
+/** Returns a `DataView` over exactly the bytes of `bytes`. */
 export function viewOf(bytes: Uint8Array): DataView {
   return new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
 }

@@ -1,18 +1,18 @@
-// MurmurHash3 (Austin Appleby, 2011), the 32-bit one for x86, for two seeds at once.
+// The 32-bit x86 variant of MurmurHash3 (Austin Appleby, 2011), computed for two seeds at once.
 //
-// A bloom filter needs two independent hashes of every key; a hash table takes the first.
-// Most of the work, mixing four bytes of the key into one word, doesn't depend on the
-// seed, so both together cost little more than one. What is on the disk depends on this
-// function: it never changes within a format version.
+// A Bloom filter needs two independent hashes of each key, and a hash table uses only the first.
+// Most of the work is mixing each four-byte word of the key, which does not depend on the seed, so
+// two hashes cost little more than one. Stored data depends on this function, so it must not change
+// within a format version.
 
 const C1 = 0xcc9e2d51;
 const C2 = 0x1b873593;
 
-// The seeds: zero, and the one that Murmur's own tests use.
+// The second seed is the one that MurmurHash's own tests use.
 const SEED_A = 0;
 const SEED_B = 0x9747b28c;
 
-/** Hashes bytes; the results of the last call are in `a` and `b`, unsigned. */
+/** A hasher that leaves the two unsigned results of the last `hash` call in `a` and `b`. */
 export class Murmur3 {
   a = 0;
   b = 0;

@@ -1,20 +1,20 @@
-// Memory for many small things that live about as long: it is cut from larger pieces, because making
-// a typed array for each costs more than filling it.
+// A bump allocator for small byte arrays with similar lifetimes. It returns views into larger
+// slabs, because allocating a small typed array costs more than filling it.
 
 import { EMPTY_BYTES } from './bytes.ts';
 
-/** Whoever keeps something that was cut keeps its piece. */
+/** Allocates views into shared slabs. Retaining a view retains its whole slab. */
 export class Pieces {
   readonly #bytesMax: number;
   #piece: Uint8Array = EMPTY_BYTES;
   #usedBytes = 0;
 
-  /** @param bytesMax the size of a piece; the first ones are smaller. */
+  /** @param bytesMax the maximum size of a slab; the first slabs are smaller */
   constructor(bytesMax: number) {
     this.#bytesMax = bytesMax;
   }
 
-  /** `size` bytes that nobody has used. What takes more than a quarter of a piece is alone. */
+  /** Allocates `size` zeroed bytes. More than a quarter of a slab gets its own buffer. */
   room(size: number): Uint8Array {
     if (size > this.#bytesMax / 4) return new Uint8Array(size);
     if (this.#usedBytes + size > this.#piece.length) {

@@ -1,5 +1,5 @@
-// Varints: small numbers in few bytes. Seven bits a byte, lowest first; the high
-// bit says that another byte follows (LEB128, as in LevelDB and Protocol Buffers).
+// Varints, which store small integers in few bytes. Each byte holds seven bits, lowest first, and
+// its high bit is set if another byte follows (LEB128, as in LevelDB and Protocol Buffers).
 //
 //      300 = 0b10_0101100   ->   1010_1100  0000_0010   =  ac 02
 
@@ -8,7 +8,7 @@ import { FerrisError } from './errors.ts';
 /** A u32 takes at most this many bytes. */
 export const VARINT_BYTES_MAX = 5;
 
-/** How many bytes `value` (0 to 2^32 - 1) takes. */
+/** Returns the encoded size of `value` (0 to 2^32 - 1) in bytes. */
 export function varintSize(value: number): number {
   if (value < 0x80) return 1;
   if (value < 0x4000) return 2;
@@ -29,13 +29,13 @@ export function writeVarint(into: Uint8Array, offset: number, value: number): nu
 }
 
 /**
- * Reads a u32 at `offset`. The bytes it took are `varintSize(value)`: only the
- * shortest form is accepted, so that every number has one encoding.
- * @throws FERRIS_CORRUPTION when it is cut short, overlong or over 32 bits.
+ * Reads a u32 at `offset`. Only the shortest encoding is accepted, so the number of bytes read is
+ * always `varintSize(value)`.
+ * @throws FERRIS_CORRUPTION if the varint is truncated, overlong or wider than 32 bits
  */
 export function readVarint(from: Uint8Array, offset: number): number {
   const first = from[offset] as number;
-  if (first < 0x80) return first; // most are short; past the end is undefined, which is not less
+  if (first < 0x80) return first; // the common case; false for undefined, past the end
   let value = first & 0x7f;
   for (let i = 1; i < VARINT_BYTES_MAX; i++) {
     const byte = from[offset + i];
@@ -50,7 +50,7 @@ export function readVarint(from: Uint8Array, offset: number): number {
 }
 
 function bad(what: string, offsetBytes: number): FerrisError {
-  return new FerrisError('FERRIS_CORRUPTION', `a varint ${what}; the bytes around it are damaged`, {
+  return new FerrisError('FERRIS_CORRUPTION', `a varint ${what}; the data is corrupt`, {
     offsetBytes,
   });
 }

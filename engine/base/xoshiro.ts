@@ -1,15 +1,15 @@
-// The generator behind every random stream: xoshiro128** (Blackman and Vigna, 2018), seeded by
-// SplitMix32. 128 bits of state, integer operations only, so the same seed gives the same numbers
-// in every engine. A store tosses coins with it; what else can be drawn is in random.ts.
+// The xoshiro128** generator (Blackman and Vigna, 2018), seeded by SplitMix32. It has 128 bits of
+// state and uses only integer operations, so a seed produces the same numbers in every JavaScript
+// engine. The store uses it directly, and random.ts adds distributions on top.
 
-/** A stream of 32-bit numbers. */
+/** A stream of pseudorandom 32-bit integers. */
 export class Xoshiro {
   #a: number;
   #b: number;
   #c: number;
   #d: number;
 
-  /** @param seed any integer; only its low 32 bits count. */
+  /** @param seed any integer, of which only the low 32 bits are used */
   constructor(seed: number) {
     const mix = splitmix32(seed);
     this.#a = mix();
@@ -18,7 +18,7 @@ export class Xoshiro {
     this.#d = mix();
   }
 
-  /** A whole number from 0 to 2^32 - 1. */
+  /** Returns an integer from 0 to 2^32 - 1. */
   u32(): number {
     const result = Math.imul(rotateLeft(Math.imul(this.#b, 5), 7), 9) >>> 0;
     const shifted = this.#b << 9;

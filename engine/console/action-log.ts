@@ -1,11 +1,11 @@
-// What was done to a world, for a link to the same run. A link holds little, so no more is kept: a
-// page may stay open for days.
+// A log of the actions applied to a simulation, from which a share link is built. A page can stay
+// open for days, so the log keeps no more than a link can hold.
 
 import type { WorldAction } from '../sim/actions.ts';
 import { LINK_ACTIONS_MAX } from './share-link.ts';
 
 export class KeptActions {
-  /** At most one more than a link can hold: then it is refused. */
+  /** Holds at most one action more than a link can, so that `shareLink` detects the overflow. */
   readonly all: WorldAction[] = [];
 
   add(action: WorldAction): void {

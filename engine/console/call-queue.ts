@@ -1,8 +1,8 @@
-// Calls of the console take effect in the order in which they are typed, awaited or not: Safari
-// takes no `await` in pasted lines, and everybody forgets one.
+// A queue that runs console calls in the order in which they were typed, even without `await`.
+// Safari does not accept `await` in pasted lines, and it is easy to forget.
 //
-//     put  put  put{sync: none}  scan  put       writes that promise the same go together;
-//     ────────  ───────────────  ────  ───       anything else waits for all before it
+//     put  put  put{sync: none}  scan  put       consecutive writes with one sync mode overlap;
+//     ────────  ───────────────  ────  ───       any other call waits for all earlier calls
 
 import { FerrisConsole } from './console.ts';
 
@@ -12,11 +12,11 @@ const WRITES = ['put', 'delete', 'deleteRange', 'merge', 'batch'];
 
 export class ConsoleCalls {
   readonly #console = new FerrisConsole() as unknown as Calls;
-  /** What the writes of this turn promise; undefined: it is the turn of another call. */
+  /** The sync mode of the current group of writes, or undefined after any other call. */
   #promise: string | undefined;
-  /** Settles when this turn begins. Neither of the two is ever rejected. */
+  /** Resolves when the current group may start. Never rejects. */
   #turn: Promise<unknown> = Promise.resolve();
-  /** Settles when all calls have. */
+  /** Resolves when all calls so far have settled. Never rejects. */
   #all: Promise<unknown> = this.#turn;
 
   call(name: string, given: readonly unknown[]): Promise<unknown> {

@@ -1,16 +1,16 @@
-// A cluster at hand in the devtools console: real servers in the simulator, virtual time.
+// A Raft cluster for the devtools console, which runs the real servers in the simulator.
 //
 //     const cluster = await ferrisdb.cluster({ nodes: 5, seed: 7 })
-//     cluster.run(1000)                 a second goes by; who leads?
+//     cluster.run(1000)                 simulates one second and reports the leader
 //     cluster.put('crab', 'orange')     'ok'
 //     cluster.crash(cluster.leader())
 //     cluster.partition([1, 2], [3, 4, 5])
 //     cluster.link()                    the same run, as a figure on a page
 //
-// Nothing here waits: time is virtual, so every call has its answer when it returns. All that
-// was done is kept as actions, which are what a link is made of; the figure at its other end
-// does them again.
+// Time is virtual, so every call is synchronous. Each call is also recorded as an action, and a
+// share link holds these actions for a figure to replay.
 
+import type { KnownOptions } from '../api/known-options.ts';
 import { TICKS_PER_MS } from '../env/program.ts';
 import type { Survival, WorldAction } from '../sim/actions.ts';
 import { BEHAVIOR_VERSION } from '../sim/behavior.ts';
@@ -37,18 +37,24 @@ import {
 import { shareLink } from './share-link.ts';
 
 export interface ClusterConsoleOptions {
-  /** Servers, 1 to 7; they have the numbers from 1. Default 5. */
+  /** The number of servers, 1 to 7. Node IDs start at 1. Default 5. */
   readonly nodes?: number;
-  /** Everything that is left to chance comes from it. Default 1. */
+  /** The seed for all randomness in the simulation. Default 1. */
   readonly seed?: number;
-  /** Print every event as it happens. */
+  /** Prints every event as it happens. */
   readonly watch?: boolean;
 }
 
-/** How a call of the store ended. `unknown`: it may have taken effect, or may yet. */
+export const CLUSTER_OPTIONS: KnownOptions<ClusterConsoleOptions> = {
+  nodes: true,
+  seed: true,
+  watch: true,
+};
+
+/** The outcome of a request. `unknown` means that it may have taken effect or may still do so. */
 export type Outcome = 'ok' | 'failed' | 'unknown';
 
-/** One server, as `status` tells it. */
+/** One row of the `status` table. */
 export interface NodeStatus {
   readonly node: number;
   readonly state: string;
@@ -59,15 +65,15 @@ export interface NodeStatus {
   readonly appliedIndex: number;
 }
 
-/** Of the page whose figure opens a link. */
+/** The path of the page that opens share links. */
 const PAGE = 'lab/world/';
 
-/** A call is given up by its client long before. */
+/** An upper bound on one request. The client times out long before it. */
 const CALL_TICKS_MAX = RUN_MS_MAX * TICKS_PER_MS;
 const RUN_MS = 1000;
 const EVENTS_SHOWN = 20;
 
-/** What `ferrisdb.cluster()` gives. */
+/** The object that `ferrisdb.cluster()` returns. */
 export class ClusterConsole {
   readonly #world: World;
   readonly #servers: readonly number[];
@@ -76,11 +82,11 @@ export class ClusterConsole {
   readonly #recorder = new Recorder<WorldEvent>();
   readonly #home: string;
   readonly #isWatched: boolean;
-  /** Set by the answer to the call under way. */
+  /** Set when the pending request completes. */
   #returned: Ended | undefined;
 
   /**
-   * @param home address of the site, with its base path
+   * @param home the site's URL, including its base path
    * @throws FERRIS_INVALID_ARGUMENT
    */
   constructor({ nodes = 5, seed = 1, watch = false }: ClusterConsoleOptions, home: string) {
@@ -106,13 +112,13 @@ export class ClusterConsole {
     return this.#world.nowMs;
   }
 
-  /** Lets `ms` of virtual time go by; tells what came of it. */
+  /** Advances virtual time by `ms` and returns a summary of the cluster's state. */
   run(ms: number = RUN_MS): string {
     this.#do({ do: 'run', ticks: Math.round(checkMs(ms) * TICKS_PER_MS) });
     return this.#told();
   }
 
-  /** Goes on until something is heard; returns it. */
+  /** Runs until the next event and returns it as text. */
   step(): string {
     const before = this.#recorder.entries.length;
     this.#do({ do: 'run', ticks: CALL_TICKS_MAX, events: 1 });
@@ -121,7 +127,7 @@ export class ClusterConsole {
 
   // Faults.
 
-  /** Takes the power of a server away; `survive` says what its disk keeps of what isn't durable. */
+  /** Cuts a server's power. `survive` selects how much unsynced data its disk keeps. */
   crash(node: number, survive?: Survival): string {
     const kept = checkSurvival(survive);
     return this.#toNode(node, { do: 'crash', node, ...(kept && { survive: kept }) });
@@ -131,7 +137,7 @@ export class ClusterConsole {
     return this.#toNode(node, { do: 'restart', node });
   }
 
-  /** It does nothing until `resume`, and its messages wait. */
+  /** Suspends a server until `resume`. Its incoming messages are queued. */
   pause(node: number): string {
     return this.#toNode(node, { do: 'pause', node });
   }
@@ -141,29 +147,29 @@ export class ClusterConsole {
   }
 
   /**
-   * `partition([1, 2], [3, 4, 5])`: servers hear only those of their own group; clients hear all.
-   * One group alone is parted from all other servers.
+   * Partitions the network, as in `partition([1, 2], [3, 4, 5])`. Servers can reach only their own
+   * group, but clients can reach every server. A single group is separated from all other servers.
    */
   partition(...groups: (readonly number[])[]): string {
     this.#do({ do: 'partition', groups: checkGroups(this.#servers, groups) });
     return this.#told();
   }
 
-  /** All links work again. */
+  /** Restores all network links. */
   heal(): string {
     this.#do({ do: 'heal' });
     return this.#told();
   }
 
-  /** Anything else that may be done to a world: `act({ do: 'clock', node: 1, ratePpm: 50000 })`. */
+  /** Applies any simulator action, such as `act({ do: 'clock', node: 1, ratePpm: 50000 })`. */
   act(action: WorldAction): string {
     this.#do(action);
     return this.#told();
   }
 
-  // The store.
+  // Reads and writes.
 
-  /** Sets a key, and lets time go by until the client has its answer. */
+  /** Sets a key, advancing time until the client has a response. */
   put(key: string, value: string): Outcome {
     checkText('key', key);
     checkText('value', value);
@@ -171,53 +177,53 @@ export class ClusterConsole {
     return this.#call({ do: 'put', client: FIRST_CLIENT, key, value }, command).outcome;
   }
 
-  /** What a key has, read linearizably; null: nothing. Undefined: nobody could tell. */
+  /** Reads a key linearizably. Returns null if it is missing, or undefined if the read failed. */
   get(key: string): string | null | undefined {
     const command = { call: 'get', key: checkText('key', key) };
     const { outcome, value } = this.#call({ do: 'get', client: FIRST_CLIENT, key }, command);
     return outcome === 'ok' ? value : undefined;
   }
 
-  // To look at.
+  // Inspection.
 
-  /** Who calls itself leader, in the newest term; 0: nobody. */
+  /** Returns the node that considers itself leader in the highest term, or 0 if there is none. */
   leader(): number {
     const leading = this.#statuses().filter(({ role }) => role === 'leader');
     return leading.sort((a, b) => b.term - a.term)[0]?.node ?? 0;
   }
 
-  /** Prints the servers as a table, and returns it. */
+  /** Prints the status of each server as a table and returns the rows. */
   status(): NodeStatus[] {
     const rows = this.#statuses();
     console.table(rows);
     return rows;
   }
 
-  /** Prints the newest events, and returns them: `events(50)`, or `events('raft.vote')`. */
+  /** Prints and returns the latest events, `events(50)`, or one type, `events('raft.vote')`. */
   events(what: number | string = EVENTS_SHOWN): readonly Recorded<WorldEvent>[] {
     const { entries } = this.#recorder;
     const found =
       typeof what === 'number'
         ? entries.slice(Math.max(0, entries.length - what))
         : entries.filter(({ event }) => event.type.startsWith(checkText('type', what)));
-    const none = `None of ${entries.length} events is called so; events() prints the newest.`;
+    const none = `None of the ${entries.length} events matches; events() prints the latest.`;
     console.info(found.map(lineOf).join('\n') || none);
     return found;
   }
 
-  /** What clients asked and were told, as JSON Lines, an operation a line: for other checkers. */
+  /** Returns the client history as JSON Lines, one operation per line, for external checkers. */
   history(): string {
     const history = new ClientHistory();
     for (const entry of this.#recorder.entries) history.see(entry);
     return history.toJsonLines();
   }
 
-  /** Stands for every event so far: the same seed and calls give the same hash everywhere. */
+  /** A hash of all events so far. The same seed and calls give the same hash on every platform. */
   get hash(): string {
     return this.#recorder.hash;
   }
 
-  /** The address of a figure that shows this very run. @throws FERRIS_TOO_LARGE when no figure can */
+  /** Returns the URL of a figure that replays this run. @throws FERRIS_TOO_LARGE if none can */
   link(): string {
     for (const action of this.#actions) checkLinked(action);
     const history = { version: BEHAVIOR_VERSION, seed: this.#seed, actions: this.#actions };
@@ -237,7 +243,7 @@ export class ClusterConsole {
     world.act({ do: 'command', node: FIRST_CLIENT, command });
     while (this.#returned === undefined && world.nextTicks <= fromTicks + CALL_TICKS_MAX)
       if (!world.step()) break;
-    world.run(0); // all of this moment, as the figure will do it
+    world.run(0); // finish the events at the current time, as the figure's replay does
     this.#actions.push({ ...action, forTicks: world.nowTicks - fromTicks });
     return this.#returned ?? { outcome: 'unknown', value: null };
   }
@@ -274,14 +280,14 @@ export class ClusterConsole {
     return this.#recorder.entries.slice(from).map(lineOf);
   }
 
-  /** `1200 ms: 3 leads in term 2; 1 is down` */
+  /** Summarizes the state, as in `1200 ms: 3 leads in term 2; 1 is down`. */
   #told(): string {
     const { violation } = this.#world;
-    if (violation) return `${violation.invariant} is broken: ${violation.message}`;
+    if (violation) return `${violation.invariant} was violated: ${violation.message}`;
     const leader = this.leader();
     const { term } = this.#statuses().find(({ node }) => node === leader) ?? { term: 0 };
     const away = this.#statuses().filter(({ state }) => state !== 'up');
-    const leads = leader === 0 ? 'nobody leads' : `${leader} leads in term ${term}`;
+    const leads = leader === 0 ? 'no leader' : `${leader} leads in term ${term}`;
     return [
       `${this.nowMs} ms: ${leads}`,
       ...away.map(({ node, state }) => `${node} is ${state}`),
@@ -289,7 +295,7 @@ export class ClusterConsole {
   }
 }
 
-/** An action as the figure at the end of a link does it again. */
+/** An action in the form that a share link's figure replays. */
 interface Done {
   readonly do: string;
   readonly client?: number;
@@ -300,7 +306,7 @@ interface Done {
 }
 
 type Ended = Pick<Extract<WorldEvent, { type: 'client.return' }>, 'outcome' | 'value'>;
-/** `  812.4 ms  3  raft.vote ...` */
+/** Formats an event, as in `  812.4 ms  3  raft.vote ...`. */
 function lineOf({ timeTicks, node, event }: Recorded<WorldEvent>): string {
   return `${(timeTicks / TICKS_PER_MS).toFixed(1).padStart(8)} ms  ${node}  ${printEvent(event)}`;
 }

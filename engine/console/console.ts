@@ -1,22 +1,17 @@
-// `ferrisdb` in the devtools console: one database at hand, results that print well.
+// The `ferrisdb` object in the devtools console: one database, with results that print readably.
 //
 //     await ferrisdb.put('crab', 'orange')     'durable'
 //     await ferrisdb.scan()                    a table of keys and values
-//     await ferrisdb.crash()                   what was written, what is there
+//     await ferrisdb.crash()                   the number of writes recovered and lost
 //
-// The first call opens a database named "console" where it lasts (OPFS, if there is
-// any). `open({ simulate: { seed } })` opens one on a simulated disk instead, and then
-// `crash` is a power cut: what wasn't durable is kept, lost or torn as the seed says.
+// The first call opens a database named "console" on persistent storage (OPFS, if available).
+// `open({ simulate: { seed } })` uses a simulated disk instead. `crash` then cuts the power, and
+// the seed determines whether unsynced data is kept, lost or torn.
 
 import type { Database, Properties, PutOptions, WriteOptions } from '../api/database.ts';
 import type { BytesLike } from '../api/encoding.ts';
 import type { ScanOptions } from '../api/entry-scan.ts';
-import {
-  CLUSTER_OPTIONS,
-  CONSOLE_OPTIONS,
-  DISTRIBUTED_OPTIONS,
-  optionsOf,
-} from '../api/known-options.ts';
+import { type KnownOptions, optionsOf } from '../api/known-options.ts';
 import { open } from '../api/open.ts';
 import type { BatchOperation, KeyRange, Operand } from '../api/operations.ts';
 import type { DatabaseSnapshot } from '../api/reader.ts';
@@ -35,46 +30,58 @@ import type { VerifyReport } from '../lsm/verify.ts';
 import type { LogReport } from '../lsm/wal/recovery-report.ts';
 import type { EngineEvent } from '../trace/events.ts';
 import { printEvent } from '../trace/print.ts';
-import { ClusterConsole, type ClusterConsoleOptions } from './cluster-console.ts';
-import { DatabaseConsole, type DatabaseConsoleOptions } from './database-console.ts';
+import { CLUSTER_OPTIONS, ClusterConsole, type ClusterConsoleOptions } from './cluster-console.ts';
+import {
+  DatabaseConsole,
+  type DatabaseConsoleOptions,
+  DISTRIBUTED_OPTIONS,
+} from './database-console.ts';
 
 export interface ConsoleOpenOptions {
-  /** Which database. Default 'console'. */
+  /** The name of the database. Default 'console'. */
   readonly name?: string | undefined;
-  /** Another place for its files than OPFS. */
+  /** A storage backend to use instead of OPFS. */
   readonly files?: FilesSource | undefined;
-  /** Use a simulated disk, whose power `crash` cuts. */
+  /** Uses a simulated disk, on which `crash` cuts the power. */
   readonly simulate?: { readonly seed?: number } | boolean | undefined;
   readonly sync?: SyncMode | undefined;
-  /** Print every event of the engine. */
+  /** Prints every engine event. */
   readonly watch?: boolean | undefined;
 }
 
-/** What a write was promised when its promise resolved. */
+const CONSOLE_OPTIONS: KnownOptions<ConsoleOpenOptions> = {
+  name: true,
+  files: true,
+  simulate: true,
+  sync: true,
+  watch: true,
+};
+
+/** The guarantee that a write had when its promise resolved. */
 export type Acknowledgment = 'durable' | 'not durable yet';
 
-/** What a crash left. Every write counts one: a put, a delete, each step of a batch. */
+/** The result of a crash. Each put, delete and batch operation counts as one write. */
 export interface CrashReport {
   readonly written: number;
   readonly recovered: number;
   readonly lost: number;
-  /** What recovery found in each log. */
+  /** The recovery report for each log. */
   readonly logs: readonly LogReport[];
 }
 
 type TextDatabase = Database<'utf8'>;
 
-/** A crashed worker's locks are let go a moment after its end. */
+/** A terminated worker's locks are released after a short delay, so reopening is retried. */
 const REOPEN_TRIES = 3;
 const REOPEN_PAUSE_MS = 50;
 
-/** What the global `ferrisdb` forwards to. */
+/** The implementation of the global `ferrisdb` object. */
 export class FerrisConsole {
   #options: ConsoleOpenOptions = {};
   #simulated: FaultySource | undefined;
   #opening: Promise<TextDatabase> | undefined;
 
-  /** Opens a database for the calls below, by its name or with options; an open one is closed first. */
+  /** Opens a database for later calls, by name or with options. Closes the current one first. */
   async open(options?: ConsoleOpenOptions | string): Promise<TextDatabase> {
     const given = typeof options === 'string' ? { name: options } : options;
     await this.close();
@@ -84,33 +91,33 @@ export class FerrisConsole {
       this.#simulated = this.#simulate();
       return await this.#reopen();
     } catch (error) {
-      // What can't be opened at all is not what the next call is for.
+      // Restore the previous options, so that the next call does not fail in the same way.
       if (isFerrisError(error, 'FERRIS_INVALID_ARGUMENT'))
         ({ options: this.#options, simulated: this.#simulated } = before);
       throw error;
     }
   }
 
-  /** Sets a key; resolves when that would survive a power cut, unless `sync` says otherwise. */
+  /** Sets a key. Resolves when the write is durable, unless `sync` specifies otherwise. */
   async put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<Acknowledgment> {
     await (await this.#database()).put(key, value, options);
     return this.#promised(options);
   }
 
-  /** The value of a key as text. */
+  /** Returns the value of a key as a string. */
   async get(key: BytesLike): Promise<string | undefined> {
     const value = await (await this.#database()).get(key);
     if (value?.includes('\0'))
-      console.info('This value is no text. What add has counted is read by getNumber.');
+      console.info('This value is not text. Use getNumber to read a counter written by add.');
     return value;
   }
 
-  /** The value of a key as the number that `add` keeps. */
+  /** Returns the value of a key as an integer, in the format that `add` uses. */
   async getNumber(key: BytesLike): Promise<bigint | undefined> {
     return (await this.#database()).getNumber(key);
   }
 
-  /** Whether there is a value for a key. */
+  /** Reports whether a key exists. */
   async has(key: BytesLike): Promise<boolean> {
     return (await this.#database()).has(key);
   }
@@ -120,13 +127,13 @@ export class FerrisConsole {
     return this.#promised(options);
   }
 
-  /** `await ferrisdb.deleteRange({ prefix: 'order' })` */
+  /** Deletes a range of keys: `await ferrisdb.deleteRange({ prefix: 'order' })`. */
   async deleteRange(range: KeyRange, options?: WriteOptions): Promise<Acknowledgment> {
     await (await this.#database()).deleteRange(range, options);
     return this.#promised(options);
   }
 
-  /** `await ferrisdb.merge('flags', 'or', 4)`; the operators are add, and, or, xor, min and max. */
+  /** Applies add, and, or, xor, min or max to a key: `await ferrisdb.merge('flags', 'or', 4)`. */
   async merge(
     key: BytesLike,
     operator: OperatorName,
@@ -139,7 +146,7 @@ export class FerrisConsole {
     return this.#promised(options);
   }
 
-  /** Adds to the number under a key, and returns what it is then. */
+  /** Adds to the integer stored at a key and returns the new value. */
   async add(key: BytesLike, amount?: Operand, options?: WriteOptions): Promise<bigint> {
     const database = await this.#database();
     await refuseText(database, key);
@@ -149,7 +156,7 @@ export class FerrisConsole {
   }
 
   /**
-   * Runs a function on one moment, commits what it wrote, and runs it again when others were first:
+   * Runs a function in a transaction, and retries it after a conflict:
    * `await ferrisdb.transact(async (tx) => tx.put('n', `${Number(await tx.get('n') ?? 0) + 1}`))`
    */
   async transact<T>(
@@ -159,17 +166,20 @@ export class FerrisConsole {
     return (await this.#database()).transact(run, options);
   }
 
-  /** Resolves when a key holds something else than now. */
+  /** Resolves when the value of a key changes. */
   async watch(key: BytesLike, options?: WatchOptions): Promise<void> {
     return (await this.#database()).watch(key, options);
   }
 
-  /** Holds this moment for later reads; `release` it when done. */
+  /** Takes a snapshot for later reads. Call `release` on it when done. */
   async snapshot(): Promise<DatabaseSnapshot<'utf8'>> {
     return (await this.#database()).snapshot();
   }
 
-  /** `await ferrisdb.batch([{ type: 'put', key, value }, { type: 'delete', key }])` */
+  /**
+   * Applies several writes atomically: `await ferrisdb.batch([{ type: 'put', key, value }, { type:
+   * 'delete', key }])`.
+   */
   async batch(
     operations: Iterable<BatchOperation>,
     options?: WriteOptions,
@@ -178,7 +188,7 @@ export class FerrisConsole {
     return this.#promised(options);
   }
 
-  /** Prints a range, or what begins with a text, and returns its entries. Default: everything. */
+  /** Prints and returns the entries in a range or with a string prefix. Default: all entries. */
   async scan(options?: ScanOptions<'utf8'> | string): Promise<[string, string][]> {
     const given = typeof options === 'string' ? { prefix: options } : options;
     const entries = await (await this.#database()).scan(given).all();
@@ -190,19 +200,19 @@ export class FerrisConsole {
     await (await this.#database()).flush();
   }
 
-  /** Merges tables into one sorted run: `await ferrisdb.compact({ prefix: 'order' })`. Default: all. */
+  /** Compacts a range (default: all keys): `await ferrisdb.compact({ prefix: 'order' })`. */
   async compact(range?: KeyRange): Promise<void> {
     await (await this.#database()).compact(range);
   }
 
-  /** What the database holds, level by level, and what that costs. */
+  /** Prints the size of each level and returns the database's properties. */
   async properties(): Promise<Properties> {
     const properties = await (await this.#database()).properties();
     console.table(properties.levels.filter(({ tables }) => tables > 0));
     return properties;
   }
 
-  /** Reads everything and says what is wrong, if anything is. */
+  /** Verifies every file and reports any problems. */
   async verify(): Promise<VerifyReport> {
     const report = await (await this.#database()).verify();
     console.table(report.files);
@@ -215,7 +225,7 @@ export class FerrisConsole {
     return stats;
   }
 
-  /** Crashes the database, opens it again, and says what was written and what is there. */
+  /** Crashes and reopens the database, and reports how many writes were recovered and lost. */
   async crash(): Promise<CrashReport> {
     const database = await this.#database();
     const { lastSequence: written } = await database.stats();
@@ -234,28 +244,28 @@ export class FerrisConsole {
   }
 
   /**
-   * A cluster in the simulator, with virtual time: `run`, `put`, `get`, `crash`, `partition`, ...
-   * It has nothing to do with the database above, and nothing of it waits.
+   * Starts a simulated Raft cluster with synchronous methods such as `run`, `put`, `get`, `crash`
+   * and `partition`. It runs in virtual time and is independent of the console's database.
    */
   async cluster(options?: ClusterConsoleOptions | number): Promise<ClusterConsole> {
     const sized = typeof options === 'number' ? { nodes: options } : options;
     const given = optionsOf('cluster', sized, CLUSTER_OPTIONS);
     const cluster = new ClusterConsole(given, siteOf(import.meta.url));
     console.info(
-      `${given.nodes ?? 5} servers are switched on. Try run(1000), put("crab", "orange"), leader(), crash(leader()), status(), link().`,
+      `${given.nodes ?? 5} servers are running. Try run(1000), put("crab", "orange"), leader(), crash(leader()), status(), link().`,
     );
     return cluster;
   }
 
   /**
-   * The whole distributed database in the simulator: `transact`, `transfer`, `crash`, `move`, `split`,
-   * `status`, `link`, ... It has nothing to do with the database above.
+   * Starts a simulated distributed database with methods such as `transact`, `transfer`, `crash`,
+   * `move`, `split`, `status` and `link`. It is independent of the console's database.
    */
   async distributed(options?: DatabaseConsoleOptions): Promise<DatabaseConsole> {
     const given = optionsOf('distributed', options, DISTRIBUTED_OPTIONS);
     const database = new DatabaseConsole(given, siteOf(import.meta.url));
     console.info(
-      'Three coordinators (1 to 3) and storage servers (from 11) are switched on, with 4 accounts of 100. Try transfer(0, 1, 30), crash(11), sum(), status(), link().',
+      'Three coordinators (1 to 3) and storage servers (from 11) are running, with 4 accounts of 100. Try transfer(0, 1, 30), crash(11), sum(), status(), link().',
     );
     return database;
   }
@@ -325,7 +335,7 @@ const PLACES: Record<FilesKind, string> = {
   faulty: 'a simulated disk',
 };
 
-/** The site of this module: the folder that it is in, or above the copy that pages load. */
+/** Returns the site's base URL: the module's directory, without any `_astro/…/` suffix. */
 function siteOf(module: string): string {
   return module.replace(/(_astro\/[^/]+\/)?[^/]*$/, '');
 }
@@ -341,11 +351,11 @@ function greet(database: TextDatabase): void {
   if (notice !== undefined) console.info(notice);
 }
 
-/** Text that is taken for a number becomes neither. */
+/** Rejects arithmetic on a text value, because the result would be neither text nor a counter. */
 async function refuseText(database: TextDatabase, key: BytesLike): Promise<void> {
   const value = await database.get(key);
   if (!value || /[\p{C}\uFFFD]/u.test(value)) return;
-  const message = `this key holds the text ${JSON.stringify(value.slice(0, 40))}, and no number to count with; delete it first, or take another key`;
+  const message = `this key holds the text ${JSON.stringify(value.slice(0, 40))}, not a number; delete it first or use another key`;
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 

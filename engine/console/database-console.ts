@@ -1,16 +1,17 @@
-// The distributed database at hand in the devtools console: coordinators, storage servers and a
-// client in the simulator, virtual time.
+// The distributed database for the devtools console, which runs coordinators, storage servers and a
+// client in the simulator, in virtual time.
 //
 //     d = await ferrisdb.distributed({ storage: 5, seed: 7 })
-//     await d.transact(async (tx) => tx.put('crab', 'orange'))     as on one machine
-//     d.transfer(0, 1, 30)          between the accounts 0 to 3, which have 100 each
-//     d.crash(11)                   any server; d.run(1000) lets a second go by
+//     await d.transact(async (tx) => tx.put('crab', 'orange'))     the same API as on one machine
+//     d.transfer(0, 1, 30)          between accounts 0 to 3, which start with 100 each
+//     d.crash(11)                   any server; d.run(1000) simulates one second
 //     d.move('account/0001', 12, 14)
-//     d.status()                    d.metrics(): what each server counts
-//     d.system()                    all that is known of it, as keys and values
+//     d.status()                    d.metrics() prints each server's counters
+//     d.system()                    the cluster's metadata, as keys and values
 //     d.link()                      the same run, as a figure on a page
 
 import type { Database } from '../api/database.ts';
+import type { KnownOptions } from '../api/known-options.ts';
 import type { TransactOptions } from '../api/transact.ts';
 import type { Transaction } from '../api/transaction.ts';
 import { text } from '../base/bytes.ts';
@@ -42,30 +43,37 @@ import { LINK_EVENTS_MAX, shareLink } from './share-link.ts';
 import { SimulatedCluster } from './simulated-cluster.ts';
 
 export interface DatabaseConsoleOptions {
-  /** Storage servers, 3 to 8; they have the numbers from 11. Default 5. */
+  /** The number of storage servers, 3 to 8. Node IDs start at 11. Default 5. */
   readonly storage?: number;
-  /** Everything that is left to chance comes from it. Default 1. */
+  /** The seed for all randomness in the simulation. Default 1. */
   readonly seed?: number;
 }
 
+export const DISTRIBUTED_OPTIONS: KnownOptions<DatabaseConsoleOptions> = {
+  storage: true,
+  seed: true,
+};
+
 export interface RangeRow {
   readonly from: string;
-  /** Not included; '': all that follows. */
+  /** The exclusive end of the range, or '' if it is unbounded. */
   readonly to: string;
-  /** Servers, by their nodes; in brackets: it is still copying. */
+  /** The node IDs of the replicas. An ID is in parentheses while that replica is being copied. */
   readonly copies: string;
 }
 
 export interface ServerRow {
   readonly node: number;
-  /** Of a coordinator what Raft calls it. */
+  /** The Raft role of a coordinator, or 'storage'. */
   readonly role: string;
   readonly state: string;
-  /** The newest version that it has applied. */
+  /** The latest version that the server has applied. */
   readonly version: number;
 }
 
-/** The figure that a link opens has the same. Ranges stay as they are cut and moved by hand. */
+/**
+ * Shared with the figure that replays links. Balancing is off, so ranges change only on request.
+ */
 export const DATABASE_CONSOLE_SETUP = { coordinator: { balances: false } } as const;
 
 const PAGE = 'lab/database/';
@@ -73,7 +81,7 @@ const STORAGE_MIN = 3;
 const STORAGE_MAX = 8;
 const ACCOUNTS = 4;
 const AMOUNT = 100;
-/** Until somebody leads, and the first map is made. */
+/** Enough time to elect a leader and create the first range map. */
 const START_MS = 500;
 const RUN_MS = 1000;
 const CALL_MS_MAX = 20_000;
@@ -81,9 +89,9 @@ const CALL_MS_MAX = 20_000;
 type Asked = { readonly ask?: string };
 type Told = Extract<WorldEvent, { type: 'transaction.end' | 'database.change' }>;
 
-/** What `ferrisdb.distributed()` gives. */
+/** The object that `ferrisdb.distributed()` returns. */
 export class DatabaseConsole {
-  /** The whole of it as a database: `db.put`, `db.scan`, `db.watch`, ... */
+  /** The cluster as an ordinary database, with `db.put`, `db.scan`, `db.watch` and so on. */
   readonly db: Database<'utf8'>;
   readonly #cluster: SimulatedCluster;
   readonly #servers: readonly NodeId[];
@@ -93,16 +101,16 @@ export class DatabaseConsole {
   readonly #home: string;
   readonly #actions = new KeptActions();
   #hasOwnCode = false;
-  /** How the last call ended. */
+  /** The event that completed the last call. */
   #lastTold: Told | undefined;
 
   /**
-   * @param home address of the site, with its base path
+   * @param home the site's URL, including its base path
    * @throws FERRIS_INVALID_ARGUMENT
    */
   constructor({ storage = 5, seed = 1 }: DatabaseConsoleOptions, home: string) {
     if (!Number.isInteger(storage) || storage < STORAGE_MIN || storage > STORAGE_MAX)
-      throw invalid(`storage is a number of servers from ${STORAGE_MIN} to ${STORAGE_MAX}`);
+      throw invalid(`storage must be an integer from ${STORAGE_MIN} to ${STORAGE_MAX}`);
     this.#seed = checkSeed(seed);
     this.#storage = storage;
     this.#home = home;
@@ -144,19 +152,19 @@ export class DatabaseConsole {
     return this.#call({ run: 'transfer', from, to, amount });
   }
 
-  /** All the money there is, counted in one transaction. It is 400. */
+  /** Sums all accounts in one transaction. The total is always 400. */
   sum(): string {
     return this.#call({ run: 'sum', accounts: ACCOUNTS });
   }
 
   // Time and faults.
 
-  /** Lets `ms` of virtual time go by; tells what came of it. */
+  /** Advances virtual time by `ms` and returns a summary of the cluster's state. */
   run(ms: number = RUN_MS): string {
     return this.#act({ do: 'run', ticks: Math.round(checkMs(ms) * TICKS_PER_MS) });
   }
 
-  /** Takes the power of a server away; `survive` says what its disk keeps of what isn't durable. */
+  /** Cuts a server's power. `survive` selects how much unsynced data its disk keeps. */
   crash(node: number, survive?: Survival): string {
     const kept = checkSurvival(survive);
     return this.#toServer(node, { do: 'crash', node, ...(kept && { survive: kept }) });
@@ -174,44 +182,44 @@ export class DatabaseConsole {
     return this.#toServer(node, { do: 'resume', node });
   }
 
-  /** `partition([1], [2, 3])`: servers hear only those of their own group. */
+  /** Partitions the network, as in `partition([1], [2, 3])`. Servers reach only their own group. */
   partition(...groups: (readonly number[])[]): string {
     return this.#act({ do: 'partition', groups: checkGroups(this.#servers, groups) });
   }
 
-  /** All links work again. */
+  /** Restores all network links. */
   heal(): string {
     return this.#act({ do: 'heal' });
   }
 
-  /** Anything else that may be done to a world: `act({ do: 'slow', node: 11, stepTicks: 500 })`. */
+  /** Applies any simulator action, such as `act({ do: 'slow', node: 11, stepTicks: 500 })`. */
   act(action: WorldAction): string {
     return this.#act(checkAction(this.#cluster.world.nodes, action));
   }
 
-  // The map.
+  // The range map.
 
-  /** Cuts the range that holds a key, right before it: `split('account/0002')`. */
+  /** Splits a range so that a new one starts at the given key: `split('account/0002')`. */
   split(at: string): string {
     return this.#call({ admin: 'split', at: checkText('key', at) });
   }
 
-  /** Moves a copy of the range that holds a key from one storage server to another. */
+  /** Moves a replica of the range that contains `key` from one storage server to another. */
   move(key: string, from: number, to: number): string {
     checkText('key', key);
     for (const node of [from, to]) checkServer(this.#servers, node);
     return this.#call({ admin: 'move', key, from, to });
   }
 
-  /** Moves everything away from a storage server; `drain(11, false)` lets it take some again. */
+  /** Moves all replicas off a storage server. `drain(11, false)` lets it accept replicas again. */
   drain(node: number, isWanted = true): string {
     checkServer(this.#servers, node);
     return this.#call({ admin: 'drain', node, isWanted });
   }
 
-  // To look at.
+  // Inspection.
 
-  /** Prints ranges and servers as tables, and returns the rows. */
+  /** Prints the ranges and servers as tables and returns the rows. */
   status(): { readonly ranges: readonly RangeRow[]; readonly servers: readonly ServerRow[] } {
     const rows = { ranges: this.#ranges(), servers: this.#servers.map((node) => this.#row(node)) };
     console.table(rows.ranges);
@@ -219,30 +227,33 @@ export class DatabaseConsole {
     return rows;
   }
 
-  /** Prints what each node that is up counts, a table for each part that it plays, and returns it. */
+  /** Prints and returns the metrics of each running node, with one table per role. */
   metrics(): DatabaseMetrics {
     const metrics = databaseMetrics(this.#cluster.world);
     for (const nodes of Object.values(metrics)) console.table(nodes);
     return metrics;
   }
 
-  /** Prints what the coordinators know of the database, under `/system`, and returns the rows. */
+  /** Prints and returns the coordinators' metadata under `/system`. */
   async system(): Promise<readonly SystemEntry[]> {
     const rows = await this.#cluster.system();
     console.table(rows);
     return rows;
   }
 
-  /** The address of a figure that shows this very run. @throws FERRIS_TOO_LARGE, FERRIS_UNSUPPORTED when no figure can */
+  /**
+   * Returns the URL of a figure that replays this run.
+   * @throws FERRIS_TOO_LARGE or FERRIS_UNSUPPORTED if the run cannot be replayed from a link
+   */
   link(): string {
     if (this.#hasOwnCode) {
       const message =
-        'a link can’t hold what your own code did through db or transact; use transfer, split, move and the faults, and then link()';
+        'a link cannot replay calls made through db or transact; use only transfer, split, move and the fault methods before link()';
       throw new FerrisError('FERRIS_UNSUPPORTED', message);
     }
     const actions = this.#actions.all;
     const history = { version: DATABASE_BEHAVIOR_VERSION, seed: this.#seed, actions };
-    // At its end: the figure tells events of its own, so it has more of them.
+    // Point past the end, because the figure emits additional events of its own.
     const cursor = Math.max(this.#cluster.world.events, LINK_EVENTS_MAX);
     return `${this.#home}${PAGE}${shareLink(`database-${this.#storage}`, { ...history, cursor })}`;
   }
@@ -251,7 +262,7 @@ export class DatabaseConsole {
     return this.#told();
   }
 
-  /** Asks the client for something, and lets time go by until that is done. */
+  /** Sends a command to the client and advances time until it completes. */
   #call(command: ProgramCall | AdminCall): string {
     this.#lastTold = undefined;
     this.#cluster.act({ do: 'command', node: FIRST_CLIENT, command });
@@ -261,7 +272,7 @@ export class DatabaseConsole {
       if (told?.type === 'database.change') return told.outcome;
       if (told !== undefined) return told.outcome === 'committed' ? told.value : told.outcome;
     }
-    return 'no answer yet';
+    return 'no response yet';
   }
 
   #toServer(node: number, action: WorldAction): string {
@@ -274,7 +285,7 @@ export class DatabaseConsole {
     return this.#told();
   }
 
-  /** As the coordinator knows it that has come furthest. */
+  /** The state of the most up-to-date coordinator. */
   get #state(): CoordinatorState | undefined {
     const { world } = this.#cluster;
     const states = this.#coordinators.flatMap((node) => {
@@ -306,11 +317,11 @@ export class DatabaseConsole {
     return { node, role: 'storage', state, version: applied };
   }
 
-  /** `1200 ms: version 14, 1 range on 3 servers; 11 is down` */
+  /** Summarizes the state, as in `1200 ms: version 14, 1 range; 11 is down`. */
   #told(): string {
     const { world } = this.#cluster;
     const { violation } = world;
-    if (violation) return `${violation.invariant} is broken: ${violation.message}`;
+    if (violation) return `${violation.invariant} was violated: ${violation.message}`;
     const { version = 0, map } = this.#state ?? {};
     const ranges = map?.ranges ?? [];
     const away = this.#servers.filter((node) => world.node(node).state !== 'up');
@@ -322,7 +333,7 @@ export class DatabaseConsole {
   }
 }
 
-/** A try that met a conflict is followed by another one. */
+/** Reports whether an event completes a call. A conflict does not, because the client retries. */
 function isEnd(event: WorldEvent): event is Told {
   return (
     event.type === 'database.change' ||
@@ -330,7 +341,7 @@ function isEnd(event: WorldEvent): event is Told {
   );
 }
 
-/** No figure can do it again. */
+/** Reports whether an action came from the user's own code, which a figure cannot replay. */
 function isOwnCode(action: WorldAction): boolean {
   return action.do === 'command' && !['inspect', undefined].includes((action.command as Asked).ask);
 }

@@ -1,36 +1,36 @@
-// A history as the end of an address: what a share link says, and nothing else.
+// Encodes the history of a simulation as the URL fragment of a share link.
 //
 //     <page>#f=<figure>.<base64url of JSON>       JSON: [1, version, seed, actions, cursor]
 
 import { utf8 } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 
-/** Of the JSON above; another one is refused. */
+/** The version of the JSON format above. Links with any other version are rejected. */
 export const LINK_FORMAT = 1;
-/** Longest text after `#f=`; some chat programs cut longer addresses. */
+/** The maximum length after `#f=`. Some chat programs truncate longer URLs. */
 export const LINK_CHARACTERS_MAX = 16_384;
 export const LINK_ACTIONS_MAX = 500;
-/** More events than a reader can look at. */
+/** The maximum number of events, which is more than a reader can step through. */
 export const LINK_EVENTS_MAX = 20_000;
 
-/** Whether a figure can show this as a key or a value. */
+/** Reports whether a figure can display `text` as a key or value. */
 export function isLinkWord(text: string): boolean {
   return /^\P{C}{0,32}$/u.test(text);
 }
 
-/** What a link holds; `actions` are plain JSON. */
+/** The contents of a link. `actions` must be plain JSON. */
 export interface LinkedHistory {
-  /** Of the figure. */
+  /** The version of the figure. */
   readonly version: number;
   readonly seed: number;
   readonly actions: readonly unknown[];
-  /** Events in. */
+  /** The playback position, as a number of events. */
   readonly cursor: number;
 }
 
 /**
- * The fragment of an address, from its `#`.
- * @throws FERRIS_TOO_LARGE when the history doesn't fit in a link
+ * Returns the URL fragment, including the `#`.
+ * @throws FERRIS_TOO_LARGE if the history does not fit in a link
  */
 export function shareLink(figure: string, history: LinkedHistory): string {
   const { version, seed, actions, cursor } = history;

@@ -1,12 +1,12 @@
-// Time, as the engine sees it: a function that somebody else provides.
-// It supplies creation times and decides which values have expired; it never orders writes.
+// The wall clock, which the caller injects into the engine. It supplies creation times and
+// determines which values have expired, but it never orders writes.
 
-/** Milliseconds since 1970, or any other steady count in a simulation. */
+/** A source of milliseconds since the Unix epoch, or of any steady count in a simulation. */
 export interface Clock {
   nowMs(): number;
 }
 
-/** A clock that stands still: two runs of one seed then write the same bytes. */
+/** Returns a clock that never advances, so that two runs with one seed write identical bytes. */
 export function fixedClock(nowMs: number): Clock {
   return { nowMs: () => nowMs };
 }

@@ -1,21 +1,21 @@
-// The half of a file system that is the same on every disk: names, handles, and
-// what is refused. A backend adds how bytes are kept.
+// The base class of every file system, which manages names and handles and validates arguments. A
+// storage backend extends it with a way to store bytes.
 //
-//     Directory  --- name --->  Stored file  <--- any number of ---  Handle
-//     (who exists)              (the bytes)                          (open or closed)
+//     Directory  --- name --->  stored file  <--- any number of ---  Handle
+//     (which files exist)       (the bytes)                          (open or closed)
 //
-// 1. A name leads to one stored file at a time. Deleted and created again, it is
-//    another file; handles of the old one stay closed.
-// 2. A handle asks in this order: is the file system usable (closed, no power)? is
-//    the handle open? are the arguments sound? Only then is the backend called.
-// 3. The size and the watermark belong to the stored file, so all its handles agree.
-// 4. Once a sync of a file has failed, its later ones fail too (rule 7 of files.ts).
+// 1. A name refers to one stored file at a time. Deleting and recreating it produces a different
+//    file, and handles to the old file stay closed.
+// 2. Before calling the backend, a handle checks, in order, that the file system is usable (not
+//    closed or powered off), that the handle is open, and that the arguments are valid.
+// 3. The size and the durability watermark belong to the stored file, so all of its handles agree.
+// 4. Once a sync of a file has failed, all later syncs of it fail too (rule 7 in files.ts).
 
 import { FerrisError } from '../base/errors.ts';
 import { checkFileName } from './file-name.ts';
 import type { File, Files } from './files.ts';
 
-/** One file as its backend keeps it. Arguments have been checked. */
+/** A backend's implementation of one file. Arguments have already been validated. */
 export interface Stored {
   readonly name: string;
   readonly size: number;
@@ -23,24 +23,24 @@ export interface Stored {
   append(bytes: Uint8Array, lazily?: boolean): void;
   read(offset: number, into: Uint8Array): number;
   sync(growing?: boolean): void;
-  /** The last open handle was closed; absent where nothing is held. */
+  /** Called when the last handle is closed. Absent if the backend has nothing to release. */
   release?(): void;
 }
 
-/** The names and handles of one opened file system; backends extend it. */
+/** The names and handles of one mounted file system. Storage backends extend this class. */
 export abstract class Directory<F extends Stored> implements Files {
   onDurable: (() => void) | undefined;
-  /** Set by backends whose durability comes later; the others throw when they are asked. */
+  /** Set by backends that sync asynchronously. The others throw from the call that fails. */
   failure: FerrisError | undefined;
-  /** Every file that exists now. */
+  /** The files that currently exist. */
   protected readonly stored = new Map<string, F>();
   readonly #handles = new Map<F, Set<Handle>>();
   readonly #failedSyncs = new WeakSet<Stored>();
   #closed = false;
 
-  /** Makes an empty file; the name is sound and free. */
+  /** Creates an empty file. The name is valid and unused. */
   protected abstract make(name: string): F;
-  /** Forgets a file; its handles are closed already. */
+  /** Removes a file from storage. `delete` closes its handles afterward. */
   protected abstract discard(file: F): void;
   abstract syncDirectory(): void;
   abstract readonly directoryDurable: boolean;
@@ -61,7 +61,7 @@ export abstract class Directory<F extends Stored> implements Files {
     if (this.stored.has(name)) {
       throw new FerrisError(
         'FERRIS_EXISTS',
-        `"${name}" exists already; delete it first or open it`,
+        `"${name}" already exists; delete it first or open it`,
         { file: name },
       );
     }
@@ -83,22 +83,25 @@ export abstract class Directory<F extends Stored> implements Files {
     for (const handle of this.#handles.get(file) ?? []) handle.close();
   }
 
-  /** Ends the file system: every later call on it and its handles throws FERRIS_CLOSED. */
+  /** Closes the file system. Later calls on it or its handles throw FERRIS_CLOSED. */
   shut(): void {
     this.#closed = true;
     for (const handles of this.#handles.values()) for (const handle of handles) handle.close();
   }
 
-  /** @throws FERRIS_CLOSED after `shut`; a backend may add reasons of its own. */
+  /** @throws FERRIS_CLOSED after `shut`. A backend may add its own checks. */
   usable(): void {
     if (this.#closed) {
-      throw new FerrisError('FERRIS_CLOSED', 'the file system was closed; mount it again to go on');
+      throw new FerrisError(
+        'FERRIS_CLOSED',
+        'the file system was closed; mount it again to continue',
+      );
     }
   }
 
   /**
-   * Syncs a file, and remembers if that failed: its bytes may be gone although no one will say so.
-   * @throws FERRIS_IO when an earlier sync of this file failed, and what the backend throws
+   * Syncs a file and records a failure, because a later sync could succeed despite lost data.
+   * @throws FERRIS_IO if an earlier sync of this file failed, or the backend's error
    */
   syncStored(file: Stored, growing?: boolean): void {
     this.#refuseAfterFailure(file);
@@ -138,13 +141,13 @@ export abstract class Directory<F extends Stored> implements Files {
   }
 }
 
-/** What a handle asks of its directory. */
+/** The part of a directory that its handles use. */
 interface Owner {
   usable(): void;
   syncStored(file: Stored, growing?: boolean): void;
 }
 
-/** An open file of any backend. */
+/** An open file on any backend. */
 class Handle implements File {
   readonly name: string;
   readonly #directory: Owner;
@@ -174,7 +177,7 @@ class Handle implements File {
   read(offset: number, into: Uint8Array): number {
     this.#usable();
     if (!Number.isSafeInteger(offset) || offset < 0) {
-      const message = `a read starts at a whole number of bytes from 0; not at ${offset}`;
+      const message = `read offset must be a non-negative integer, not ${offset}`;
       throw new FerrisError('FERRIS_INVALID_ARGUMENT', message, { file: this.name });
     }
     return this.#file.read(offset, into);
@@ -194,7 +197,7 @@ class Handle implements File {
   #usable(): void {
     this.#directory.usable();
     if (this.#onClose !== undefined) return;
-    const message = `"${this.name}" was closed or deleted; open it again to go on`;
+    const message = `"${this.name}" was closed or deleted; open it again to continue`;
     throw new FerrisError('FERRIS_CLOSED', message, { file: this.name });
   }
 }

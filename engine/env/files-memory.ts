@@ -1,20 +1,20 @@
-// Files in memory: nothing to lose, because nothing outlives the page or the process.
+// The in-memory storage backend, whose data does not outlive the page or process.
 //
-// There is no power cut to survive, so a sync is done when it returns. A source keeps
-// its bytes from one mount to the next, as long as the source itself is kept.
+// There is no power cut to survive, so a sync completes immediately. A source keeps its data
+// between mounts for as long as the source object exists.
 
 import { FerrisError } from '../base/errors.ts';
 import { Directory, type Stored } from './directory.ts';
 import type { FilesSource, Volume } from './files.ts';
 import { GrowingBytes } from './growing-bytes.ts';
 
-/** How large the memory's disk is. */
+/** Options for an in-memory disk. */
 export interface MemoryOptions {
-  /** All files together hold at most this many bytes; no limit by default. */
+  /** The maximum total size of all files. Unlimited by default. */
   readonly capacityBytes?: number;
 }
 
-/** A disk in memory: what stays when a file system on it is closed. */
+/** The data that persists after a file system on it is closed. */
 class MemoryDisk {
   readonly contents = new Map<string, GrowingBytes>();
   readonly capacityBytes: number;
@@ -25,7 +25,7 @@ class MemoryDisk {
   }
 }
 
-/** A file system in memory; `new MemoryFiles()` is an empty one. */
+/** An in-memory file system. `new MemoryFiles()` creates an empty one. */
 export class MemoryFiles extends Directory<MemoryFile> {
   readonly directoryDurable = true;
   readonly #disk: MemoryDisk;
@@ -73,7 +73,7 @@ class MemoryFile implements Stored {
   append(bytes: Uint8Array): void {
     const disk = this.#disk;
     if (disk.usedBytes + bytes.length > disk.capacityBytes) {
-      const message = `the disk holds ${disk.capacityBytes} bytes and ${disk.usedBytes} are taken; delete something first`;
+      const message = `not enough disk space (${disk.usedBytes} of ${disk.capacityBytes} bytes used); delete some data first`;
       throw new FerrisError('FERRIS_NO_SPACE', message, {
         file: this.name,
         offsetBytes: this.size,
@@ -93,10 +93,10 @@ class MemoryFile implements Stored {
 }
 
 /**
- * A database in memory. Its bytes last as long as the returned source.
- * @throws (from `mount`) FERRIS_LOCKED while it is mounted already
+ * Returns an in-memory storage backend. Its data lasts as long as the returned object.
+ * @throws (from `mount`) FERRIS_LOCKED if it is already mounted
  * @example
- * const files = memoryFiles(); // open it again with the same `files`, and everything is there
+ * const files = memoryFiles(); // reopening with the same `files` finds the same data
  * const db = await open({ files });
  */
 export function memoryFiles(name = 'memory', options: MemoryOptions = {}): FilesSource {
@@ -104,7 +104,7 @@ export function memoryFiles(name = 'memory', options: MemoryOptions = {}): Files
   let mounted: MemoryFiles | undefined;
   const refuseMounted = () => {
     if (mounted === undefined) return;
-    const message = `the memory database "${name}" is open already; close it first or use another memoryFiles()`;
+    const message = `the memory database "${name}" is already open; close it first or use another memoryFiles()`;
     throw new FerrisError('FERRIS_LOCKED', message);
   };
   return {

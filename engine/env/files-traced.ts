@@ -1,29 +1,29 @@
-// A listener around any file system: what is asked of the disk, as events.
+// A decorator that reports the operations on any file system as trace events.
 //
-// An event stands where a fold of all events so far gives the disk's true state, so
-// that a power cut "at this event" means one thing:
+// Events are ordered so that every prefix of the trace describes the disk's actual state. This
+// makes "a power cut at this event" well defined:
 //
-//     file.sync  --->  [ the disk works ]  --->  file.durable       asked, then done
-//                      [ the disk works ]  --->  file.append        done, then told
+//     file.sync  --->  [ disk operation ]  --->  file.durable       requested, then completed
+//                      [ disk operation ]  --->  file.append        completed, then reported
 //
-// 1. Asking for durability is told before the disk is called; what it leads to, when
-//    the watermark has moved: at once, or when the disk calls back.
-// 2. Everything else is told when it has succeeded; a call that throws says nothing.
-// 3. Appended bytes are copied: the caller may use its buffer again.
+// 1. A sync request is reported before the disk is called. Its completion is reported when the
+//    watermark advances, either immediately or when the disk calls back.
+// 2. Every other operation is reported after it succeeds. A call that throws emits no event.
+// 3. Appended bytes are copied, because the caller may reuse its buffer.
 //
-// Where nobody listens there is no decorator, so the hot path pays nothing.
+// The decorator is installed only when tracing is on, so it otherwise adds nothing to the hot path.
 
 import { copyOf } from '../base/bytes.ts';
 import type { FerrisError } from '../base/errors.ts';
 import type { Trace } from '../trace/events.ts';
 import type { File, Files } from './files.ts';
 
-/** `inner`, with file.* and directory.* events told to `trace`. It takes over `inner.onDurable`. */
+/** Wraps `inner` to send file.* and directory.* events to `trace`. Replaces `inner.onDurable`. */
 export function tracedFiles(inner: Files, trace: Trace): Files {
   return new TracedFiles(inner, trace);
 }
 
-/** How far a file's durability was told; `handle` is any open handle of it. */
+/** The last watermark reported for a file, and a handle from which to read the current one. */
 interface Watched {
   readonly handle: File;
   toldBytes: number;
@@ -84,7 +84,7 @@ class TracedFiles implements Files {
     return this.#inner.failure;
   }
 
-  /** Tells of every watermark that has moved since it was last told. */
+  /** Reports every watermark that has advanced since it was last reported. */
   tellDurable(): void {
     for (const [file, watched] of this.#watched) {
       const { durableBytes } = watched.handle;
@@ -100,7 +100,7 @@ class TracedFiles implements Files {
   #watch(handle: File): File {
     const { name, durableBytes } = handle;
     const toldBytes = this.#watched.get(name)?.toldBytes ?? durableBytes;
-    // A closed handle still answers `durableBytes`, so the newest one will do.
+    // A closed handle still reports `durableBytes`, so keeping the newest one is enough.
     this.#watched.set(name, { handle, toldBytes });
     return new TracedFile(handle, this, this.#trace);
   }

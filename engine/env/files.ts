@@ -1,140 +1,143 @@
-// Files: the only way the engine reaches a disk.
+// The file system interface, which is the engine's only access to storage.
 //
-// Opening a file system is asynchronous (locks, handles, a database underneath).
-// On an opened one everything is synchronous, so the core never awaits: the same
-// code runs in a worker on OPFS, in Node, in a page's memory, and inside the
-// simulator as part of a reducer.
+// Mounting a file system is asynchronous, because it acquires locks, handles or a database
+// connection. Every call on a mounted file system is synchronous, so the core never awaits. The
+// same code therefore runs in a worker on OPFS, in Node, in a page's memory and in the simulator.
 //
-// A file only grows. It is created, appended to, read, synced and deleted; no byte
-// is overwritten and nothing is renamed. That is all a log-structured store needs,
-// and it makes a crash easy to reason about:
+// Files are append-only. They can be created, appended to, read, synced and deleted, but never
+// overwritten or renamed. A log-structured store needs nothing more, and crashes are easy to reason
+// about:
 //
 //     0            durableBytes              size
 //     |== durable ==|- - - - volatile - - - -|
 //      survives       any subset of sectors may survive, torn
 //
-// What every implementation keeps (tests/conformance/files.ts checks it):
+// Every implementation follows these rules, which tests/conformance/files.ts checks:
 //
-// 1. `append` is visible to `read` and in `size` at once. It promises nothing
-//    about a power cut. The end of the process takes nothing that was appended, but what was
-//    appended lazily, by the task that is running then, and on IndexedDB what was appended in
-//    the last moment, if the process isn't told that it ends.
-// 2. `sync` asks that everything appended so far become durable. `durableBytes` says
-//    how far that has come: before `sync` returns on OPFS and Node, some time
-//    later on IndexedDB, on simulated disks, and on Node if that is asked for. It never says more than is true.
-// 3. Sync requests (of files and of the directory) take effect in the order in
-//    which they were made: if a later one is durable, so is every earlier one.
-// 4. A created file is sure to exist after a power cut only once `syncDirectory` has
-//    taken effect; a deleted one may come back until then. A file's durable bytes
-//    are of no use if its name was lost.
-// 5. After a power cut, each 512-byte sector of the volatile part is kept, lost
-//    (zeros, or whatever lay there before) or torn, independently of the others, and
-//    the size is anything from durableBytes to the old size. `files-faulty.ts`
-//    implements the worst of this.
-// 6. A full disk is FERRIS_NO_SPACE, and an append that throws appended nothing.
-// 7. A sync that failed can't be made good: the system may have dropped the bytes and
-//    yet report success the next time (fsync on Linux does). So every later sync of
-//    that file throws FERRIS_IO too, until it is mounted again.
-// 8. Every call on a closed or deleted file's handle throws FERRIS_CLOSED, but for
-//    `close` itself; a file system has one opener at a time, and the second gets
-//    FERRIS_LOCKED.
-// 9. A file that is synced as one that goes on growing may be given zeros behind its end. They
-//    are in no `size` and no `read` while it is open, and closing its last handle cuts them off.
-//    But after a power cut, or the end of the process, such a file may end in zeros that nobody
-//    appended. Whoever syncs so must take them for nothing, as the reader of logs does.
+// 1. An `append` is immediately visible to `read` and in `size`, but may not survive a power cut.
+//    It does survive the end of the process, with two exceptions: lazy appends made by the task
+//    that was running, and, on IndexedDB, the latest appends if the process ends without notice.
+// 2. `sync` requests that everything appended so far become durable, and `durableBytes` reports the
+//    progress. It advances before `sync` returns on OPFS and Node, and later on IndexedDB, on
+//    simulated disks and on Node with `syncs: 'later'`. It never overstates what is durable.
+// 3. File and directory syncs take effect in the order in which they were requested. If one is
+//    durable, so is every earlier one.
+// 4. A new file is guaranteed to exist after a power cut only once `syncDirectory` has taken
+//    effect. Until then, a deleted file may also reappear. A file's durable bytes are useless if
+//    its directory entry is lost.
+// 5. After a power cut, each 512-byte sector of the volatile part is independently kept, lost
+//    (replaced by zeros or stale data) or torn, and the size is anywhere from `durableBytes` to the
+//    old size. simulated/files-faulty.ts implements the worst case.
+// 6. A full disk causes FERRIS_NO_SPACE. An append that throws has appended nothing.
+// 7. A failed sync cannot be retried, because the operating system may have dropped the data and
+//    still report success the next time, as fsync does on Linux. Every later sync of that file
+//    therefore throws FERRIS_IO until the file system is mounted again.
+// 8. Every call except `close` on a handle to a closed or deleted file throws FERRIS_CLOSED. A file
+//    system can be mounted only once at a time, and a second mount fails with FERRIS_LOCKED.
+// 9. A file that is synced with `growing` may have zeros preallocated after its end. `size` and
+//    `read` exclude them while the file is open, and closing its last handle truncates them. After
+//    a power cut or the end of the process, however, the file may end in zeros that were never
+//    appended. A caller that passes `growing` must ignore them, as the log reader does.
 
 import type { FerrisError } from '../base/errors.ts';
 
-/** What a disk writes or loses as a whole when the power goes. */
+/** The unit in which a disk keeps or loses data in a power cut. */
 export const SECTOR_BYTES = 512;
 
-/** Longest file name, in UTF-8 bytes. Any character may occur in one but NUL. */
+/** The maximum length of a file name in UTF-8 bytes. A name can contain any character but NUL. */
 export const FILE_NAME_BYTES_MAX = 120;
 
-/** An open file. Several handles of one file may be open; they see the same bytes. */
+/** A handle to an open file. All handles to one file see the same bytes. */
 export interface File {
   readonly name: string;
-  /** Bytes appended so far, durable or not. */
+  /** The number of bytes appended so far, whether durable or not. */
   readonly size: number;
   /**
-   * Bytes known to survive a power cut: the durability watermark. All handles of a
-   * file share it. 0 after a mount, whatever the file holds, until a sync says more.
+   * The durability watermark: the number of bytes known to survive a power cut. All handles to a
+   * file share it. After a mount it is 0, whatever the file's size, until a sync advances it.
    */
   readonly durableBytes: number;
   /**
-   * Adds `bytes` at the end; they are copied before it returns. `lazily`: they may wait in memory
-   * until the running task ends, so that many small appends become one call of the system's; on a
-   * full disk they wait on, and it is a later append or sync that throws.
+   * Appends a copy of `bytes`. With `lazily`, they may be buffered until the current task ends, so
+   * that many small appends become one system call. If the disk is then full, they stay buffered
+   * and a later append or sync throws.
    * @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CLOSED
    */
   append(bytes: Uint8Array, lazily?: boolean): void;
   /**
-   * Fills `into` from `offset`; returns how many bytes that was, fewer than
-   * `into.length` only at the end of the file. @throws FERRIS_IO, FERRIS_CLOSED
+   * Reads from `offset` into `into` and returns the number of bytes read, which is less than
+   * `into.length` only at the end of the file.
+   * @throws FERRIS_IO, FERRIS_CLOSED
    */
   read(offset: number, into: Uint8Array): number;
   /**
-   * Asks that all bytes appended so far become durable; see `durableBytes`. `growing`: more will
-   * be appended and synced, and zeros behind the end do no harm; see rule 9.
+   * Requests that all bytes appended so far become durable; see `durableBytes`. Pass `growing` if
+   * more appends and syncs will follow and trailing zeros are harmless; see rule 9.
    * @throws FERRIS_IO, FERRIS_CLOSED
    */
   sync(growing?: boolean): void;
-  /** Gives the handle back; it syncs nothing. Closing twice is fine. */
+  /** Closes the handle without syncing. Closing it again has no effect. */
   close(): void;
 }
 
-/** An opened file system: one flat directory of files. */
+/** A mounted file system, which is one flat directory of files. */
 export interface Files {
-  /** Names of all files, sorted by UTF-16 code units. */
+  /** Returns the names of all files, sorted by UTF-16 code units. */
   list(): string[];
   exists(name: string): boolean;
-  /** A new, empty file. @throws FERRIS_EXISTS, FERRIS_NO_SPACE, FERRIS_TOO_LARGE, FERRIS_INVALID_ARGUMENT */
+  /**
+   * Creates an empty file and opens it.
+   * @throws FERRIS_EXISTS, FERRIS_NO_SPACE, FERRIS_TOO_LARGE, FERRIS_INVALID_ARGUMENT
+   */
   create(name: string): File;
-  /** A handle of an existing file, to read and to append. @throws FERRIS_NOT_FOUND */
+  /** Opens an existing file for reading and appending. @throws FERRIS_NOT_FOUND */
   open(name: string): File;
-  /** Removes a file; its open handles become closed. @throws FERRIS_NOT_FOUND */
+  /** Deletes a file and closes its handles. @throws FERRIS_NOT_FOUND */
   delete(name: string): void;
-  /** Asks that creations and deletions so far become durable. */
+  /** Requests that all creations and deletions so far become durable. */
   syncDirectory(): void;
-  /** True when every `syncDirectory` asked for so far has taken effect. */
+  /** True if every `syncDirectory` requested so far has taken effect. */
   readonly directoryDurable: boolean;
   /**
-   * Called when a watermark moved after its `sync` had returned, and once when
-   * `failure` has come up. Backends that are durable at once never call it.
+   * Called when a watermark advances after its `sync` has returned, and once when `failure` is set.
+   * Backends that sync synchronously never call it.
    */
   onDurable: (() => void) | undefined;
   /**
-   * Why nothing more will become durable until the next mount: a sync whose call had
-   * returned long ago has failed. Then every changing call throws it, and reads go on.
+   * The error from a failed asynchronous sync. Once it is set, nothing more becomes durable until
+   * the next mount, and every call that modifies storage throws it. Reads still work.
    */
   readonly failure: FerrisError | undefined;
 }
 
-/** Which implementation is underneath. */
+/** Identifies a storage backend. */
 export type FilesKind = 'memory' | 'node' | 'opfs' | 'idb' | 'faulty';
 
-/** A mounted file system as its driver (never the core) sees it. */
+/** A mounted file system with the asynchronous operations that only its driver uses. */
 export interface Volume {
   readonly kind: FilesKind;
   readonly name: string;
   readonly files: Files;
-  /** True when `upkeep` should be awaited before more files are created. */
+  /** True if maintenance is due, so `upkeep` should be awaited before creating more files. */
   readonly upkeepDue: boolean;
-  /** Work that can't be done synchronously: refill a pool of handles, drain a queue. */
+  /** Performs asynchronous maintenance, such as refilling a handle pool or draining a queue. */
   upkeep(): Promise<void>;
   /**
-   * Waits for what was asked to be durable, then lets go of handles and locks.
-   * @throws the files' `failure`, after letting go, so that a loss is not missed
+   * Waits for the requested syncs to complete, then releases handles and locks.
+   * @throws the file system's `failure`, after releasing them, so that data loss is reported
    */
   close(): Promise<void>;
 }
 
-/** Where a database lives: what `memoryFiles()`, `opfsFiles(name)` and their like return. */
+/** A storage backend for one database, as returned by `memoryFiles()` or `opfsFiles(name)`. */
 export interface FilesSource {
   readonly kind: FilesKind;
   readonly name: string;
-  /** @throws FERRIS_LOCKED when it is open elsewhere, FERRIS_UNSUPPORTED where the platform lacks it */
+  /**
+   * Locks the storage and opens its file system.
+   * @throws FERRIS_LOCKED if it is open elsewhere; FERRIS_UNSUPPORTED if the platform lacks it
+   */
   mount(): Promise<Volume>;
-  /** Deletes every file for good; fine where there is none. @throws FERRIS_LOCKED when it is open */
+  /** Permanently deletes all files, if there are any. @throws FERRIS_LOCKED if it is open */
   destroy(): Promise<void>;
 }

@@ -1,7 +1,7 @@
-// Bytes that grow at the end, in one buffer that doubles when it is full.
+// An append-only byte buffer that doubles its capacity when it is full.
 //
-// Doubling makes the copying cheap on average: a byte is copied about once, however
-// small the appends are. The price is up to half of the buffer lying empty.
+// With doubling, each byte is moved about once on average, however small the appends are. In
+// exchange, up to half of the buffer is unused.
 
 import { EMPTY_BYTES } from '../base/bytes.ts';
 
@@ -20,7 +20,7 @@ export class GrowingBytes {
     return this.#size;
   }
 
-  /** Copies `bytes` to the end. */
+  /** Appends a copy of `bytes`. */
   append(bytes: Uint8Array): void {
     const end = this.#size + bytes.length;
     if (end > this.#buffer.length) this.#grow(end);
@@ -28,7 +28,7 @@ export class GrowingBytes {
     this.#size = end;
   }
 
-  /** Copies from `offset` into `into`; returns how many bytes that was, 0 past the end. */
+  /** Copies from `offset` into `into` and returns the number of bytes copied, 0 past the end. */
   read(offset: number, into: Uint8Array): number {
     if (offset >= this.#size) return 0;
     const end = Math.min(offset + into.length, this.#size);
@@ -36,7 +36,7 @@ export class GrowingBytes {
     return end - offset;
   }
 
-  /** The bytes from `start` to `end` without copying: good until the next append. */
+  /** Returns a view of `[start, end)`, which is valid until the next append. */
   view(start = 0, end = this.#size): Uint8Array {
     return this.#buffer.subarray(start, Math.min(end, this.#size));
   }

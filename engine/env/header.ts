@@ -1,41 +1,41 @@
-// The first 64 bytes of every file of the engine.
+// The 64-byte header at the start of every file that the engine writes.
 //
 //    0        8    10   12        16        24        32        40        48            60   64
 //    +--------+----+----+---------+---------+---------+---------+---------+-------------+-----+
 //    | magic  |ver |size| (zero)  | file    | created | link a  | link b  | (zero)      | crc |
 //    +--------+----+----+---------+---------+---------+---------+---------+-------------+-----+
 //
-// The two links mean something else in each kind of file; the owner of the format
-// says what. A header is written once, with the file's first append.
+// Each file format defines the meaning of the two links. The header is written once, with the
+// file's first append.
 
 import { crc32 } from '../base/crc32.ts';
 import { FerrisError } from '../base/errors.ts';
 import { layout, magic, reserved, type Span, u16, u32, u64, viewOf } from '../base/layout.ts';
 
-/** Layout of the header that opens every file. */
+/** The layout of the file header. */
 export const FileHeader = layout('file header', {
-  magic: magic('FDB_???\0', 'what kind of file this is'),
+  magic: magic('FDB_???\0', 'identifies the kind of file'),
   version: u16('version of the format', 'version'),
   headerBytes: u16('size of this header: 64', 'length'),
   reserved0: reserved(4),
-  fileNumber: u64('number of the file; never used twice in one database', 'sequence'),
-  createdMs: u64('when it was created, milliseconds since 1970'),
+  fileNumber: u64('file number; never reused within a database', 'sequence'),
+  createdMs: u64('creation time, in milliseconds since 1970'),
   linkA: u64('meaning depends on the kind of file', 'offset'),
   linkB: u64('meaning depends on the kind of file', 'offset'),
   reserved1: reserved(12),
-  crc: u32('CRC32 of the 60 bytes before', 'checksum'),
+  crc: u32('CRC32 of the preceding 60 bytes', 'checksum'),
 });
 
 export const HEADER_BYTES = 64;
 
-/** What tells one kind of file from another. */
+/** The properties that identify one kind of file. */
 export interface FileFormat {
-  /** Eight characters: `FDB_WAL\0`. */
+  /** Eight characters, such as `FDB_WAL\0`. */
   readonly magic: string;
   readonly version: number;
-  /** For messages: 'a write-ahead log'. */
+  /** The name of the format in messages, such as 'a write-ahead log'. */
   readonly noun: string;
-  /** What the two links mean in this kind of file; spans carry these texts. */
+  /** Descriptions of the two links in this format, which appear in spans. */
   readonly links: readonly [a: string, b: string];
 }
 
@@ -46,7 +46,7 @@ export interface HeaderValues {
   readonly linkB: number;
 }
 
-/** The 64 bytes that open a file of this format. */
+/** Encodes the header of a file in this format. */
 export function encodeHeader(format: FileFormat, values: HeaderValues): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(HEADER_BYTES);
   const view = viewOf(bytes);
@@ -64,9 +64,9 @@ export function encodeHeader(format: FileFormat, values: HeaderValues): Uint8Arr
 }
 
 /**
- * Reads and checks a header.
- * @throws FERRIS_CORRUPTION when it is cut short, of another kind, or its checksum is wrong;
- *   FERRIS_UNSUPPORTED when a later version of the engine wrote it.
+ * Decodes and validates a header.
+ * @throws FERRIS_CORRUPTION if it is truncated or has the wrong magic or checksum;
+ *   FERRIS_UNSUPPORTED if it has a different format version
  */
 export function decodeHeader(format: FileFormat, bytes: Uint8Array, file: string): HeaderValues {
   const corrupt = (what: string) =>
@@ -78,7 +78,7 @@ export function decodeHeader(format: FileFormat, bytes: Uint8Array, file: string
     throw corrupt('has a damaged header: its checksum is wrong');
   const header = FileHeader.read(view, 0);
   if (header.magic !== format.magic)
-    throw corrupt(`is not ${format.noun}: it begins with other bytes`);
+    throw corrupt(`is not ${format.noun}: its magic number is wrong`);
   if (header.version !== format.version) {
     const message = `${file} has format version ${header.version}; this engine reads version ${format.version}`;
     throw new FerrisError('FERRIS_UNSUPPORTED', message, {
@@ -90,7 +90,7 @@ export function decodeHeader(format: FileFormat, bytes: Uint8Array, file: string
   return { fileNumber, createdMs, linkA, linkB };
 }
 
-/** The header's bytes, named; never throws, whatever the bytes are. Needs all 64. */
+/** Annotates a header. `bytes` must hold all 64 bytes, but their contents may be corrupt. */
 export function describeHeader(format: FileFormat, bytes: Uint8Array): Span {
   const children = FileHeader.spans(viewOf(bytes), 0).map((span) => {
     if (span.name === 'linkA') return { ...span, doc: format.links[0] };

@@ -1,10 +1,10 @@
-// Health: whether a store may still write to its files.
+// Tracks whether a store can still safely write to its files.
 //
-// Some failures leave everything as it was: a full disk refuses an append, the process has too many
-// files open for a new one, a table can't be written and is thrown away, a read fails. The call throws, and may be tried again.
-// After others nobody knows what is on the disk: a sync that failed, an append of unknown
-// outcome. Then nothing more is written, since it would build on what may not be there.
-// Opening the database again finds out.
+// Some failures change nothing, so the call throws and can be retried. Examples are an append to a
+// full disk, a lack of file descriptors, a failed read, and a failed table write whose output is
+// discarded. Other failures, such as a failed sync or an append with an unknown outcome, leave the
+// disk in an unknown state. The store then stops writing, because later writes could depend on data
+// that is missing. Reopening the database recovers the actual state.
 
 import { FerrisError, isFerrisError } from '../base/errors.ts';
 import type { Files } from './files.ts';
@@ -17,12 +17,12 @@ export class Health {
     this.#files = files;
   }
 
-  /** False after a failure of unknown outcome. */
+  /** False after a failure with an unknown outcome. */
   get mayWrite(): boolean {
     return this.#failure === undefined && this.#files.failure === undefined;
   }
 
-  /** @throws FERRIS_IO, or what has stopped the files, after a failure of unknown outcome */
+  /** @throws FERRIS_IO, or the file system's `failure`, after a failure with an unknown outcome */
   assertMayWrite(): void {
     if (this.#files.failure !== undefined) throw this.#files.failure;
     if (this.#failure === undefined) return;
@@ -31,7 +31,7 @@ export class Health {
     throw new FerrisError('FERRIS_IO', message, this.#failure.place, this.#failure);
   }
 
-  /** Runs a change of the log or the manifest. If it is refused, all is as before; else see above. */
+  /** Runs a change to the log or manifest, and blocks later writes if its outcome is unknown. */
   guard<T>(change: () => T): T {
     try {
       return change();
@@ -42,7 +42,7 @@ export class Health {
   }
 }
 
-/** True for errors that say that nothing has happened. */
+/** Reports whether `error` guarantees that the failed operation changed nothing. */
 export function isRefusal(error: unknown): boolean {
   if (!isFerrisError(error)) return false;
   const { code, place } = error;
@@ -51,5 +51,5 @@ export function isRefusal(error: unknown): boolean {
 
 function asFailure(error: unknown): FerrisError {
   if (isFerrisError(error)) return error;
-  return new FerrisError('FERRIS_IO', `a write was broken off (${error})`, {}, error);
+  return new FerrisError('FERRIS_IO', `a write was interrupted (${error})`, {}, error);
 }

@@ -1,43 +1,43 @@
-// Zeros that a file holds ahead of its end, so that a sync has less to record.
+// Preallocation of zeros after the end of a file, which makes syncs cheaper.
 //
 //     0                              size                    reserved
-//     |==== what was appended ========|0000000000000000000000000|     <- the system's file
+//     |======== appended data ========|0000000000000000000000000|     <- the host file
 //                                      ^ the next appends overwrite these
 //
-// A sync of a file that has grown writes the bytes, and then the file's new blocks and its new
-// length, which lie elsewhere on the disk. One that has only changed bytes within what was
-// written before ends with the bytes: half the time, for a log of small records.
+// Syncing a file that has grown must write its data and then its new block allocation and length,
+// which are elsewhere on the disk. Syncing an overwrite writes only the data, which halves the time
+// for a log of small records.
 //
-// 1. Only a file that says that it goes on growing gets a reserve (`File.sync`), and not before a
-//    few such syncs: most files are synced once.
-// 2. The zeros are written, not left as a hole: a hole has no blocks yet.
-// 3. A disk that has no room for them refuses them, and that is all that happens.
-// 4. When the last handle is closed they are cut off. A process that ends before that leaves
-//    them: rule 9 of files.ts.
+// 1. Space is preallocated only for a file that is synced with `growing` (`File.sync`), and only
+//    after several such syncs, because most files are synced once.
+// 2. The zeros are actually written, because a sparse hole has no blocks allocated.
+// 3. If the disk has no space for the zeros, the failure is ignored.
+// 4. The zeros are truncated when the last handle is closed. They remain if the process ends before
+//    that; see rule 9 in files.ts.
 //
-// What it gained is in docs/decisions/0015-logs-sync-into-a-reserve.md.
+// docs/decisions/0015-logs-sync-into-a-reserve.md has the measurements.
 
 import { EMPTY_BYTES } from '../base/bytes.ts';
 import type { File } from './files.ts';
 
 type Watermark = Pick<File, 'size' | 'durableBytes'>;
 
-/** So many syncs must have found the file longer than its reserve. */
+/** Preallocation starts once this many syncs have had to extend the file. */
 const GROWTHS_MIN = 4;
-/** Syncs of more than this take as long as their bytes do; zeros would double those. */
+/** A larger sync is dominated by writing its data, which preallocation would double. */
 const GROWTH_BYTES_MAX = 1 << 16;
-/** As much again as the file has, and some more; up to 1 MiB. */
+/** Each preallocation is the file's current size plus the minimum, capped at 1 MiB. */
 const RESERVE_BYTES_MIN = 1 << 16;
 const RESERVE_BYTES_MAX = 1 << 20;
 
-/** How far the reserve of one file goes. Its backend writes it, and cuts it off. */
+/** Tracks one file's preallocated space. The backend writes and truncates the zeros. */
 export class Reserve {
   #growths = 0;
   #endBytes = 0;
 
   /**
-   * The zeros to write behind the file's end before a sync of it; mostly none. Those that are
-   * refused aren't asked for again.
+   * Returns the zeros to write after the end of the file before a sync, which is usually none. If
+   * the write fails, that range is not requested again.
    */
   extend({ size, durableBytes }: Watermark): Uint8Array {
     if (size <= this.#endBytes || size - durableBytes > GROWTH_BYTES_MAX) return EMPTY_BYTES;

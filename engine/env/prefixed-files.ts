@@ -1,17 +1,17 @@
-// A part of a file system: the files whose names begin with a prefix, under the rest of
-// their names. Two stores can live in one directory so, side by side.
+// A view of the files whose names start with a prefix, with the prefix removed. It lets two stores
+// share one directory.
 //
 //     files                         prefixedFiles(files, 'g000002-')
 //     000001.rft
 //     g000002-000003.wal            000003.wal
 //
-// Durability is shared: a sync takes its place among those of the whole file system, and
-// names are durable here when all of them are.
+// Durability is shared with the underlying file system. Syncs are ordered across all of its files,
+// and `directoryDurable` covers all of its names.
 
 import type { FerrisError } from '../base/errors.ts';
 import type { File, Files } from './files.ts';
 
-/** The files of `inner` whose names begin with `prefix`. It adds itself to `inner.onDurable`. */
+/** Returns a view of the files in `inner` that start with `prefix`. Chains `inner.onDurable`. */
 export function prefixedFiles(inner: Files, prefix: string): Files {
   return new PrefixedFiles(inner, prefix);
 }

@@ -1,4 +1,5 @@
-// A program: what runs on a node. It is a reducer: one input in, some effects out.
+// The interface between a node's program and its driver. A program is a deterministic state machine
+// that takes one input per step and returns effects.
 //
 //     driver                                  program
 //       | step(now, {type: 'message', ...})      |
@@ -6,93 +7,93 @@
 //       |   { send: [...], wakeAtTicks }         |
 //       |<---------------------------------------|
 //
-// The same program runs in the simulator (virtual time, a network and disks that
-// fail), in a worker (message channels, OPFS) and in Node (real files). Only the
-// driver differs, so a bug found in the simulator is a bug everywhere.
+// The same program runs in the simulator (with virtual time and a faulty network and disks), in a
+// worker (with message channels and OPFS) and in Node (with real files). Only the driver differs,
+// so a bug found in the simulator also exists in production.
 //
-// 1. A program has nothing but its environment: no clock, no chance, no promise. Two
-//    runs with the same inputs give the same effects, bytes and events.
-// 2. `nowTicks` is the node's own clock. It never goes back while the node runs, and
-//    may run fast or slow, and differ from every other node's.
-// 3. Sending promises nothing: a message may be lost, late, doubled or out of order.
-// 4. `durable` comes whenever a watermark of the files has moved after a `sync` had
-//    returned. On a disk that is durable at once it never comes.
-// 5. A crash is not told: the object is dropped, and another one is made from what the
-//    disk has kept.
-// 6. What a program throws stops its node, as an assertion stops a process.
+// 1. A program uses only its environment, and no global clock, randomness or promises. Two runs
+//    with the same inputs produce the same effects, bytes and events.
+// 2. `nowTicks` is the node's own monotonic clock. It never goes backward while the node runs, but
+//    it can run fast or slow and differ from the clocks of other nodes.
+// 3. Delivery is unreliable. A message can be lost, delayed, duplicated or reordered.
+// 4. `durable` arrives whenever a watermark advances after its `sync` has returned. It never
+//    arrives on a disk that syncs synchronously.
+// 5. A program is not notified of a crash. The object is discarded, and a new one starts from the
+//    data that survived on disk.
+// 6. An exception from a program stops its node, as a failed assertion stops a process.
 //
-// The shape is that of etcd's raft (doc.go: Step, Tick, Ready) and TigerBeetle's
-// replica, with effects for a whole node, not for consensus alone.
+// The design follows etcd's raft (Step, Tick and Ready in doc.go) and TigerBeetle's replica, but
+// the effects cover a whole node instead of only consensus.
 
 import type { Random } from '../base/random.ts';
 import type { WorldTrace } from '../trace/events.ts';
 import type { Files } from './files.ts';
 
-/** One tick of every clock is a microsecond. */
+/** A tick is one microsecond on every clock. */
 export const TICKS_PER_MS = 1000;
 
-/** 1 to 99 for servers, from 100 on for clients; 0 means nobody. */
+/** A node ID: 1 to 99 for servers, 100 and up for clients, and 0 for no node. */
 export type NodeId = number;
 
-/** What happens to a node. */
+/** An input to one step of a program. */
 export type NodeInput =
-  /** The first one, once a boot. */
+  /** The first input after each boot. */
   | { readonly type: 'start' }
-  /** Bytes that another node sent, or something that pretends to be that. */
+  /** A message that claims to come from another node. Its bytes are untrusted. */
   | { readonly type: 'message'; readonly from: NodeId; readonly bytes: Uint8Array }
-  /** The time that the last effects asked for has come. */
+  /** The timer that the previous step requested has expired. */
   | { readonly type: 'wake' }
-  /** A watermark of the files has moved. */
+  /** A durability watermark has advanced. */
   | { readonly type: 'durable' }
   /** A connection to the node was closed or refused. This is only a hint, and may never come. */
   | { readonly type: 'unreachable'; readonly node: NodeId }
-  /** What the person or the test behind a client wants: plain JSON. */
+  /** A command to a client from a user or a test, as plain JSON. */
   | { readonly type: 'command'; readonly command: unknown };
 
 export interface Outgoing {
   readonly to: NodeId;
-  /** Not changed by anyone after it was handed over. */
+  /** Must not be modified once it has been passed to the driver. */
   readonly bytes: Uint8Array;
 }
 
-/** What a step asks of the driver. */
+/** The actions that a step asks the driver to perform. */
 export interface NodeEffects {
-  /** In the order in which they leave. */
+  /** The messages to send, in order. */
   readonly send: readonly Outgoing[];
   /**
-   * When to send `wake`, by the node's own clock; a time that has passed means at once.
-   * It replaces the one before it. `undefined`: not until something else happens.
+   * The time on the node's clock at which to deliver `wake`, immediately if it has passed. It
+   * replaces the previous timer, and undefined cancels it.
    */
   readonly wakeAtTicks: number | undefined;
 }
 
-/** A program as it runs. */
+/** A running instance of a program. */
 export interface RunningProgram {
-  /** Does one input to its end. */
+  /** Processes one input to completion. */
   step(nowTicks: number, input: NodeInput): NodeEffects;
   /**
-   * Stands for its whole state, files apart: two programs of which it is equal do the same
-   * from here on. Only a search over orders of events asks; where it is absent, all the
-   * inputs since the boot stand for the state.
+   * Returns a hash of the program's whole state, excluding its files. Programs with equal hashes
+   * must behave identically from then on. Only the exploration of event orders calls this. If it is
+   * absent, the inputs since boot represent the state.
    */
   stateHash?(): number;
 }
 
-/** All that a program gets of the world. */
+/** Everything that a program can access outside itself. */
 export interface NodeEnvironment {
   readonly id: NodeId;
-  /** Empty the first time; later what the last run, or a crash, has left. */
+  /** Empty on the first boot. Later, it holds whatever survived the previous run or crash. */
   readonly files: Files;
-  /** A stream of this boot's own. */
+  /** A random stream that is specific to this boot. */
   readonly random: Random;
   /**
    * Milliseconds since 1970. Unlike `nowTicks`, this clock may step in either direction, so use it
    * for expiry and never for timeouts. If absent, use `nowTicks / TICKS_PER_MS`.
    */
   readonly wallClockMs?: (() => number) | undefined;
-  /** Hears what the program says; the driver stamps node and time. */
+  /** Receives the program's events. The driver adds the node ID and the time. */
   readonly trace?: WorldTrace | undefined;
 }
 
-/** Boots a node; called again, with the disk as it is then, after each crash. */
+/** Boots a node. It is called again after each crash, with the files that survived. */
 export type Program = (environment: NodeEnvironment) => RunningProgram;

@@ -1,23 +1,23 @@
-// One opener at a time, in all tabs and workers of a site: a Web Lock, which the
-// browser gives back by itself when a tab is closed or crashes.
+// A Web Lock that limits a database to one opener across a site's tabs and workers. The browser
+// releases it when the tab is closed or crashes.
 //
-// Browsers have them in secure contexts only. On a page that came over plain http from another
-// machine there are none, and what holds the files must keep others out (connection.ts).
+// Web Locks exist only in secure contexts. On a page served over plain HTTP from another machine,
+// the storage backend must provide the exclusion itself (idb/connection.ts).
 
 import { FerrisError } from '../base/errors.ts';
 
 /**
- * So long others may still hold what they are about to let go of: a tab that was closed and a
- * worker that was ended are gone a moment later.
+ * The time to wait for a lock or handle that is about to be released. A closed tab or a terminated
+ * worker releases its resources after a short delay.
  */
 export const LETTING_GO_MS = 1000;
 
-/** Gives the lock back; resolves when somebody else can have it. */
+/** Releases the lock and resolves when another opener can acquire it. */
 export type Release = () => Promise<void>;
 
 /**
- * Takes the lock of a database; undefined where there are no Web Locks.
- * @throws FERRIS_LOCKED when somebody has it; FERRIS_UNSUPPORTED where site data are blocked
+ * Acquires a database's lock. Returns undefined if Web Locks are unavailable.
+ * @throws FERRIS_LOCKED if the lock is held; FERRIS_UNSUPPORTED if site data is blocked
  */
 export async function takeWebLock(kind: string, name: string): Promise<Release | undefined> {
   const locks = globalThis.navigator?.locks as LockManager | undefined;
@@ -27,7 +27,7 @@ export async function takeWebLock(kind: string, name: string): Promise<Release |
   return release;
 }
 
-/** What the second opener is told. */
+/** Returns the error for a database that is already open. */
 export function lockedElsewhere(name: string): FerrisError {
   const message = `the database "${name}" is open in another tab or worker, or already in this page (after a hot reload, for example); close it there and try again, or reuse the open instance`;
   return new FerrisError('FERRIS_LOCKED', message);
@@ -56,6 +56,6 @@ function take(locks: LockManager, key: string): Promise<Release | undefined> {
 
 function refused(error: Error): Error {
   if (error.name !== 'SecurityError') return error;
-  const message = `the browser keeps no data for this page (${error.message}); allow it to, or use memoryFiles()`;
+  const message = `the browser blocks site data for this page (${error.message}); allow site data, or use memoryFiles()`;
   return new FerrisError('FERRIS_UNSUPPORTED', message, {}, error);
 }

@@ -1,9 +1,9 @@
-// Errors as programs for Level know them: by a code of theirs. The engine's own error, which
-// says where and what to do, is the cause.
+// Converts FerrisErrors to errors with Level's codes. The original error, with its location and
+// remedy, becomes the `cause`.
 
 import { type ErrorCode, isFerrisError } from '../base/errors.ts';
 
-/** The codes that Level's interface has a name for; any other error is handed on as it is. */
+/** The error codes that have a Level equivalent. Other errors pass through unchanged. */
 const LEVEL_CODES: Partial<Record<ErrorCode, string>> = {
   FERRIS_CLOSED: 'LEVEL_DATABASE_NOT_OPEN',
   FERRIS_CORRUPTION: 'LEVEL_CORRUPTION',
@@ -25,14 +25,14 @@ export class LevelError extends Error {
   }
 }
 
-/** `error` under Level's code for it, if Level has one. */
+/** Wraps `error` in a LevelError if its code has a Level equivalent. */
 export function toLevelError(error: unknown): unknown {
   const code = isFerrisError(error) ? LEVEL_CODES[error.code] : undefined;
   if (code === undefined) return error;
   return new LevelError(code, (error as Error).message, error);
 }
 
-/** What `call` answers; what it throws, under Level's codes. */
+/** Runs `call` and converts any error with `toLevelError`. */
 export async function underLevelCodes<T>(call: () => T | Promise<T>): Promise<T> {
   try {
     return await call();
@@ -41,7 +41,7 @@ export async function underLevelCodes<T>(call: () => T | Promise<T>): Promise<T>
   }
 }
 
-/** @throws LEVEL_ABORTED once the signal was given; its name is what the web platform calls it */
+/** @throws LEVEL_ABORTED, with the web platform's name AbortError, if the signal was aborted */
 export function throwIfAborted(signal: AbortSignal | undefined): void {
   if (!signal?.aborted) return;
   const message = 'the read was aborted by its signal';

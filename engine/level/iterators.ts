@@ -1,8 +1,9 @@
-// The three kinds of iterators: entries, keys, values. abstract-level keeps their state and
-// decodes; pages.ts reads. Its classes have no ancestor in common that one could extend.
+// Level's entry, key and value iterators. abstract-level manages their state and decoding, and
+// pages.ts reads the data. Its three iterator classes have no exported common base, so the shared
+// code is in a helper class.
 //
-// Each begins its reading before it calls `super`, which makes it known to the database: one
-// whose reading was refused must not be there to be closed.
+// Each constructor creates its helper before it calls `super`, which registers the iterator with
+// the database. If creating the helper throws, the database has no half-built iterator to close.
 
 import {
   AbstractIterator,
@@ -17,7 +18,7 @@ import { type Format, type Formatted, fromBytes, toKey } from './formats.ts';
 import { type Moment, momentOf, releaseMoment, takeMoment } from './moment.ts';
 import { Pages, type RangeOptions } from './pages.ts';
 
-/** Options as abstract-level hands them to an implementation. */
+/** Iterator options as abstract-level passes them to an implementation. */
 export interface IteratorOptions extends RangeOptions {
   readonly keys?: boolean;
   readonly values?: boolean;
@@ -30,14 +31,14 @@ export interface IteratorOptions extends RangeOptions {
 type Item = Formatted | undefined;
 type Pick<T> = (key: Uint8Array, value: Uint8Array) => T;
 
-/** How many items `all` asks for at a time. */
+/** The number of items that `all` requests at a time. */
 const ALL_ITEMS = 1000;
 
-/** What the three have in common. */
+/** The implementation that the three iterators share. */
 class Reading<T> {
   readonly #backend: Backend;
   readonly #pages: Pages<T>;
-  /** Held until the iterator is closed; undefined if the moment belongs to a snapshot. */
+  /** The implicit snapshot, held until `close`. Undefined if the caller passed a snapshot. */
   readonly #ownMoment: Moment | undefined;
 
   constructor(backend: Backend, options: IteratorOptions, keysOnly: boolean, pick: Pick<T>) {
@@ -77,7 +78,7 @@ class Reading<T> {
   }
 }
 
-/** `db.iterator()` */
+/** The iterator that `db.iterator()` returns. */
 export class FerrisIterator<TDatabase, K, V> extends AbstractIterator<TDatabase, K, V> {
   readonly #reading: Reading<[Item, Item]>;
 
@@ -112,7 +113,7 @@ export class FerrisIterator<TDatabase, K, V> extends AbstractIterator<TDatabase,
   }
 }
 
-/** `db.keys()` */
+/** The iterator that `db.keys()` returns. */
 export class FerrisKeyIterator<TDatabase, K> extends AbstractKeyIterator<TDatabase, K> {
   readonly #reading: Reading<Formatted>;
 
@@ -144,7 +145,7 @@ export class FerrisKeyIterator<TDatabase, K> extends AbstractKeyIterator<TDataba
   }
 }
 
-/** `db.values()` */
+/** The iterator that `db.values()` returns. */
 export class FerrisValueIterator<TDatabase, K, V> extends AbstractValueIterator<TDatabase, K, V> {
   readonly #reading: Reading<Formatted>;
 

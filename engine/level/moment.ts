@@ -1,9 +1,9 @@
-// What a read reads from: a backend, as of a moment.
+// Snapshots for the Level API.
 //
-// Level takes snapshots synchronously, and a write that is asked for afterwards must not be
-// in them. A store in this thread answers at once. To one in a worker the request is on its
-// way, ahead of that write, since messages keep the order of the calls; only its number is
-// a promise, which whoever reads awaits.
+// Level takes snapshots synchronously, and they must exclude any write that is requested later. A
+// local store takes the snapshot immediately. For a store in a worker, the snapshot request arrives
+// before the write because messages are ordered. Only the snapshot's ID is then a promise, which
+// each read awaits.
 
 import { AbstractSnapshot } from 'abstract-level';
 import type { Backend, SnapshotId } from '../api/backend.ts';
@@ -12,24 +12,24 @@ import { FerrisError } from '../base/errors.ts';
 
 export type Moment = SnapshotId | Promise<SnapshotId>;
 
-/** Takes a snapshot before anything that is asked for next. @throws FERRIS_CLOSED */
+/** Takes a snapshot that precedes every later request. @throws FERRIS_CLOSED */
 export function takeMoment(backend: Backend): Moment {
   if (backend instanceof LocalBackend) return backend.snapshotNow();
   const moment = backend.snapshot();
-  moment.catch(() => {}); // whoever reads from it meets the error; perhaps nobody does
+  moment.catch(() => {}); // the reads that use it, if any, report the error
   return moment;
 }
 
-/** Lets go of a snapshot. One that was never had, because its worker died, needs no letting go. */
+/** Releases a snapshot. Does nothing if taking it failed, as when the worker has died. */
 export async function releaseMoment(backend: Backend, moment: Moment): Promise<void> {
   const id = await Promise.resolve(moment).catch(() => undefined);
   if (id !== undefined) await backend.releaseSnapshot(id);
 }
 
-/** The base class takes an option that its types don't tell of: who closes the snapshot. */
+/** The base constructor takes an option that its types omit: the owner that closes the snapshot. */
 const Snapshot = AbstractSnapshot as unknown as new (options: object) => AbstractSnapshot;
 
-/** What `db.snapshot()` returns: names a moment in reads, until it is closed. */
+/** The snapshot that `db.snapshot()` returns. Reads can use it until it is closed. */
 export class FerrisSnapshot extends Snapshot {
   readonly #backend: Backend;
   readonly #moment: Moment;
@@ -41,10 +41,11 @@ export class FerrisSnapshot extends Snapshot {
     this.#moment = moment;
   }
 
-  /** The moment, for a read from `backend`. @throws FERRIS_INVALID_ARGUMENT if it is another's */
+  /** Returns the snapshot's ID. @throws FERRIS_INVALID_ARGUMENT if it belongs to another backend */
   momentIn(backend: Backend): Moment {
     if (backend === this.#backend) return this.#moment;
-    const message = 'this snapshot is of another database; take one of the database you read';
+    const message =
+      'this snapshot belongs to another database; use a snapshot of the database being read';
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
 
@@ -53,13 +54,13 @@ export class FerrisSnapshot extends Snapshot {
   }
 }
 
-/** The moment that the `snapshot` option of a read names; undefined means now. */
+/** Resolves a read's `snapshot` option. Undefined means that the read sees the latest data. */
 export function momentOf(
   backend: Backend,
   snapshot: AbstractSnapshot | undefined,
 ): Moment | undefined {
   if (snapshot === undefined || snapshot === null) return undefined;
   if (snapshot instanceof FerrisSnapshot) return snapshot.momentIn(backend);
-  const message = 'snapshot must be what db.snapshot() returned';
+  const message = 'snapshot must be an object returned by db.snapshot()';
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

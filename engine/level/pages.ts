@@ -1,17 +1,16 @@
 // Reads a range page by page, for iterators and `clear`.
 //
 //     range   |--------------------------------------------------|
-//             | handed out | items of this page |     the rest    |
-//                          ^ next, take          ^ fetched by need
+//             |  returned  | items of this page |     the rest    |
+//                          ^ next, take          ^ fetched on demand
 //
-// 1. All pages are read as of one moment, so they fit together.
-// 2. A page is decoded when it arrives. Bytes are handed out as views of it: nothing is
-//    copied again, and whoever keeps one of them keeps its page, 64 KiB or so.
-// 3. The first fetch gets what was asked for and no more: often the first entry behind a key
-//    is all that is wanted. From the second on pages are whole, and the scan below stays
-//    open between them, so whoever ends early must `close`.
-// 4. A read that fails hands nothing out and loses nothing: the next one begins anew from
-//    where it began.
+// 1. All pages are read from one snapshot, so they are consistent with each other.
+// 2. A page is decoded when it arrives. Bytes are returned as views into the page, which avoids a
+//    copy, but retaining one view retains the whole page of about 64 KiB.
+// 3. The first fetch reads only as many entries as requested, because callers often need only the
+//    first entry after a key. Later fetches read whole pages and keep the backend's scan open, so a
+//    caller that stops early must call `close`.
+// 4. A failed fetch returns no entries and skips none. The next one restarts at the same position.
 
 import type { Backend, ScanId, ScanPage } from '../api/backend.ts';
 import { compareBytes, copyOf } from '../base/bytes.ts';
@@ -21,7 +20,7 @@ import { throwIfAborted } from './errors.ts';
 import { type Formatted, ownKey } from './formats.ts';
 import type { Moment } from './moment.ts';
 
-/** What abstract-level makes of an iterator's options: bounds encoded, a limit of -1 for none. */
+/** Range options as abstract-level passes them, with encoded bounds and -1 for no limit. */
 export interface RangeOptions {
   readonly gte?: Formatted;
   readonly gt?: Formatted;
@@ -31,29 +30,29 @@ export interface RangeOptions {
   readonly limit: number;
 }
 
-/** Where pages come from, and what is made of their entries. */
+/** The source of the pages and the conversion of their entries. */
 export interface PageReading<T> {
   readonly backend: Backend;
   readonly moment: Moment;
   readonly keysOnly: boolean;
   readonly signal?: AbortSignal | undefined;
-  /** Makes an item of an entry. The bytes are the item's own, to keep or to decode. */
+  /** Converts an entry to an item, which may retain the bytes. */
   readonly pick: (key: Uint8Array, value: Uint8Array) => T;
 }
 
-/** How many entries a single `next` fetches at first. */
+/** The number of entries that the first `next` fetches. */
 const FIRST_ENTRIES = 8;
 
 export class Pages<T> {
   readonly #reading: PageReading<T>;
   readonly #whole: ScanRange;
-  /** What lies behind the items; undefined at the end. */
+  /** The range that remains after the fetched items, or undefined at the end. */
   #rest: ScanRange | undefined;
   #items: T[] = [];
   #at = 0;
   #left: number;
   #first = true;
-  /** The scan that stands at the beginning of the rest, if one is open. */
+  /** The open scan, if any, which is positioned at the start of `#rest`. */
   #scan: ScanId | undefined;
 
   constructor(reading: PageReading<T>, options: RangeOptions) {
@@ -63,24 +62,27 @@ export class Pages<T> {
     this.#left = options.limit < 0 ? Number.POSITIVE_INFINITY : options.limit;
   }
 
-  /** Whether an item is there to `shift`. */
+  /** True if `shift` has an item to return. */
   get ready(): boolean {
     return this.#at < this.#items.length;
   }
 
-  /** The next fetched item. */
+  /** Returns the next item that has already been fetched. */
   shift(): T | undefined {
     this.#left--;
     return this.#items[this.#at++];
   }
 
-  /** The next item, or undefined at the end. @throws as `Backend.scanPage` does, and LEVEL_ABORTED */
+  /**
+   * Returns the next item, or undefined at the end.
+   * @throws LEVEL_ABORTED, or the errors of `Backend.scanPage`
+   */
   async next(): Promise<T | undefined> {
     if (!this.ready) await this.#fetch(FIRST_ENTRIES);
     return this.ready ? this.shift() : undefined;
   }
 
-  /** The next `count` items, or fewer at the end. Errors are those of `next`. */
+  /** Returns the next `count` items, or fewer at the end. Throws the same errors as `next`. */
   async take(count: number): Promise<T[]> {
     const taken = this.#takeFetched(count);
     while (taken.length < count && this.#rest !== undefined && this.#left > 0) {
@@ -90,7 +92,7 @@ export class Pages<T> {
     return taken;
   }
 
-  /** Goes to the first key at or behind `target` in the order of the range; outside of it, to the end. */
+  /** Moves to the first key at or after `target` in scan order, or to the end if out of range. */
   seek(target: Uint8Array): void {
     const { gte, gt, lte, lt, reverse } = this.#whole;
     const key = copyOf(target);
@@ -102,11 +104,11 @@ export class Pages<T> {
     else this.#rest = reverse ? { gte, gt, lte: key, reverse } : { gte: key, lte, lt, reverse };
   }
 
-  /** Lets go of the open scan; fine where there is none. */
+  /** Closes the open scan, if there is one. */
   async close(): Promise<void> {
     const scan = this.#scan;
     this.#scan = undefined;
-    if (scan !== undefined) await this.#reading.backend.closeScan(scan).catch(() => {}); // the store is gone
+    if (scan !== undefined) await this.#reading.backend.closeScan(scan).catch(() => {}); // the store may be closed
   }
 
   #takeFetched(count: number): T[] {
@@ -119,7 +121,7 @@ export class Pages<T> {
     return taken;
   }
 
-  /** Fetches the next items: at most `count` if they are the first, else a page of them. */
+  /** Fetches the next items: at most `count` on the first fetch, and a whole page after that. */
   async #fetch(count: number): Promise<void> {
     const range = this.#rest;
     const entriesMax = this.#first ? Math.min(count, this.#left) : this.#left;
@@ -159,13 +161,13 @@ export class Pages<T> {
   }
 }
 
-/** What is left of a range behind `key`. */
+/** Returns the part of a range that follows `key` in scan order. */
 function behind({ gte, gt, lte, lt, reverse }: ScanRange, key: Uint8Array): ScanRange {
-  const from = copyOf(key); // of its own: to a worker, the whole page would go along
+  const from = copyOf(key); // sending a view to a worker would clone the whole page
   return reverse ? { gte, gt, lt: from, reverse } : { gt: from, lte, lt, reverse };
 }
 
-/** Level lets `gte` win over `gt` and `lte` over `lt`; a scan wants one of them. */
+/** Keeps one bound on each side. In Level, `gte` overrides `gt`, and `lte` overrides `lt`. */
 function rangeOf({ gte, gt, lte, lt, reverse }: RangeOptions): ScanRange {
   return {
     gte: boundOf(gte),
@@ -176,7 +178,7 @@ function rangeOf({ gte, gt, lte, lt, reverse }: RangeOptions): ScanRange {
   };
 }
 
-/** The caller may change its bytes while the range is being read. */
+/** Copies a bound, because the caller may modify its bytes while the range is being read. */
 function boundOf(given: Formatted | undefined): Uint8Array | undefined {
   return given === undefined ? undefined : ownKey(given);
 }

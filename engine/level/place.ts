@@ -1,18 +1,18 @@
-// Where a database for Level lives: a place for files, or a string as Level's own
-// implementations take it, which is a directory in Node and a name in a browser.
+// Resolves the location of a Level database. A location is a storage backend or, as in other Level
+// implementations, a string that names a directory in Node or a database in a browser.
 
 import { FerrisError } from '../base/errors.ts';
 import type { FilesSource } from '../env/files.ts';
 import { opfsFiles } from '../env/opfs/files-opfs.ts';
 
-/** A directory (Node), the name of a database (browsers), or a place for files. */
+/** A directory (Node), a database name (browsers) or a storage backend. */
 export type LevelLocation = string | FilesSource;
 
-/** @throws FERRIS_INVALID_ARGUMENT for what is neither a place for files nor a name */
+/** @throws FERRIS_INVALID_ARGUMENT unless `location` is a storage backend or a non-empty string */
 export function checkLocation(location: LevelLocation): LevelLocation {
   if (typeof location === 'string' && location !== '') return location;
   if (typeof (location as FilesSource | undefined)?.mount === 'function') return location;
-  const message = "a database needs a place, such as new FerrisLevel('name') or memoryFiles()";
+  const message = "location must be a name or a storage backend, such as 'shop' or memoryFiles()";
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
@@ -24,7 +24,7 @@ export function filesKind(location: LevelLocation): FilesSource['kind'] {
 export async function filesAt(location: LevelLocation): Promise<FilesSource> {
   if (typeof location !== 'string') return location;
   if (!isNode()) return opfsFiles(location);
-  const { nodeFiles } = await import('../env/node/files-node.ts'); // which no browser could load
+  const { nodeFiles } = await import('../env/node/files-node.ts'); // browsers cannot load this
   return nodeFiles(location);
 }
 

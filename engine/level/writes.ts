@@ -1,4 +1,4 @@
-// Writes: what Level calls a batch becomes one of the engine's, which is applied as a whole.
+// Writes for the Level API. Each Level batch becomes one atomic FerrisDB batch.
 
 import { AbstractChainedBatch } from 'abstract-level';
 import type { Backend } from '../api/backend.ts';
@@ -10,17 +10,17 @@ import { underLevelCodes } from './errors.ts';
 import { type Formatted, toBytes, toKey } from './formats.ts';
 import { type PageReading, Pages, type RangeOptions } from './pages.ts';
 
-/** When a write resolves: Level's `sync: true` is the engine's 'full', `false` is 'none'. */
+/** The sync mode of a write. Level's `sync: true` means 'full', and `false` means 'none'. */
 export interface SyncOption {
   readonly sync?: boolean | SyncMode | undefined;
 }
 
-/** One step of a batch, as abstract-level hands it to an implementation. */
+/** One batch operation as abstract-level passes it to an implementation. */
 export type Operation =
   | { readonly type: 'put'; readonly key: Formatted; readonly value: Formatted }
   | { readonly type: 'del'; readonly key: Formatted };
 
-/** The mode that a write's options name; undefined means the database's own. @throws FERRIS_INVALID_ARGUMENT */
+/** Returns a write's sync mode, or undefined for the default. @throws FERRIS_INVALID_ARGUMENT */
 export function syncOf({ sync }: SyncOption): SyncMode | undefined {
   if (typeof sync === 'boolean') return sync ? 'full' : 'none';
   if (sync === undefined || SYNC_MODES.includes(sync)) return sync;
@@ -28,7 +28,7 @@ export function syncOf({ sync }: SyncOption): SyncMode | undefined {
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
-/** Applies all operations or none. @throws as `Backend.write` does, under Level's codes */
+/** Applies the operations atomically. @throws as `Backend.write` does, with Level's codes */
 export function writeAll(
   backend: Backend,
   operations: readonly Operation[],
@@ -45,11 +45,11 @@ export function writeAll(
   });
 }
 
-/** Deletes every key of a range with one entry. Errors are those of `writeAll`. */
+/** Deletes a range with a single range tombstone. Throws the same errors as `writeAll`. */
 export function deleteRange(backend: Backend, options: RangeOptions & SyncOption): Promise<void> {
   return underLevelCodes(() => {
     const { gte, lte } = options;
-    const gt = gte === undefined ? options.gt : undefined; // in Level `gte` wins, and `lte`
+    const gt = gte === undefined ? options.gt : undefined; // in Level, inclusive bounds win
     const lt = lte === undefined ? options.lt : undefined;
     const isBounded = (gte ?? gt ?? lte ?? lt) !== undefined;
     const range = isBounded ? { gte, gt, lte, lt } : { gte: '' };
@@ -58,13 +58,13 @@ export function deleteRange(backend: Backend, options: RangeOptions & SyncOption
   });
 }
 
-/** No operation here is about time. */
+/** A range delete has no TTL, so the clock is never read. */
 const nowMs = () => 0;
 
-/** How many keys one batch of `deleteKeys` deletes. */
+/** The number of keys that `deleteKeys` deletes per batch. */
 const CLEAR_KEYS = 1000;
 
-/** Deletes the keys of a range, as many as its limit says, that are there at the reading's moment. */
+/** Deletes the keys that a snapshot has in a range, up to the range's limit. */
 export async function deleteKeys(
   reading: Omit<PageReading<Uint8Array>, 'keysOnly' | 'pick'>,
   range: RangeOptions,
@@ -83,7 +83,9 @@ export async function deleteKeys(
   }
 }
 
-/** `db.batch()`: operations are encoded as they are added, so their bytes may change afterwards. */
+/**
+ * The result of `db.batch()`. It encodes operations as they are added, so buffers can be reused.
+ */
 export class FerrisChainedBatch<TDatabase, K, V> extends AbstractChainedBatch<TDatabase, K, V> {
   readonly #backend: Backend;
   readonly #batch = new Batch();

@@ -84,8 +84,8 @@ test('a cluster is run, crashed and read, and says how it is', async ({ page }) 
   const { leader, ran, crashed } = seen as { leader: number; ran: string; crashed: string };
   expect(seen).toMatchObject({ put: 'ok', rows: 5, got: 'orange' });
   expect(ran).toMatch(new RegExp(`^1000 ms: ${leader} leads in term \\d+$`));
-  expect(crashed).toMatch(new RegExp(`^[\\d.]+ ms: nobody leads; ${leader} is down$`));
-  expect(said[0]).toMatch(/^5 servers are switched on\. Try run\(1000\), /);
+  expect(crashed).toMatch(new RegExp(`^[\\d.]+ ms: no leader; ${leader} is down$`));
+  expect(said[0]).toMatch(/^5 servers are running\. Try run\(1000\), /);
 });
 
 test('a page that never uses it pays under a kilobyte', async ({ page }) => {

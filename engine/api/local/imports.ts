@@ -1,20 +1,24 @@
-// Imports into one store: each is an ingest (lsm/ingest.ts), and all of it counts at its end.
+// Bulk imports into a local store. Each import is an ingest (lsm/ingest.ts) that becomes visible
+// atomically when it ends.
 //
-//     begin      add, add, ...              end
-//       |        tables are written,          writes wait while they become
-//       |        while others write           part of the database: all or none
+//     begin      add, add, ...                  end
+//       |        tables are written while       writes are blocked while the
+//       |        other writes continue          tables are installed
 //
-// An import that is given up, or cut short by a crash, leaves none of its entries.
+// An import that is canceled or interrupted by a crash leaves no entries behind.
 
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { Ingest, type Pause } from '../../lsm/ingest.ts';
 import type { Store } from '../../lsm/store.ts';
 import type { ImportId } from '../backend.ts';
 
-/** Lets others have a turn, or something become durable. @throws FERRIS_CLOSED when nothing will */
+/**
+ * Yields to other tasks, or waits until more data is durable.
+ * @throws FERRIS_CLOSED if the store has been closed
+ */
 export type Rest = (pause: Pause) => Promise<void>;
 
-/** The imports of one store that are under way. */
+/** The imports in progress on one store. */
 export class Imports {
   readonly #open = new Map<ImportId, Ingest>();
   #nextId: ImportId = 1;
@@ -24,12 +28,12 @@ export class Imports {
     return this.#open.size;
   }
 
-  /** True while writes have to wait. */
+  /** True while an import is being installed, which blocks writes. */
   get holdsWrites(): boolean {
     return this.#ending > 0;
   }
 
-  /** @param ahead of the store's newest entry its own will be; see Ingest */
+  /** @param ahead the sequence numbers to leave for concurrent writes; see `Ingest` */
   async begin(store: Store, rest: Rest, ahead?: number): Promise<ImportId> {
     await relievePressure(store, rest);
     const ingest = new Ingest(store, ahead);
@@ -39,15 +43,15 @@ export class Imports {
     return id;
   }
 
-  /** Adds a batch whose keys go on where the last one's ended. @throws as `Ingest.add` */
+  /** Adds a batch whose keys follow those of the previous batch. @throws as `Ingest.add` */
   add(id: ImportId, batch: Uint8Array): void {
     const ingest = this.#open.get(id);
     if (ingest === undefined)
-      throw new FerrisError('FERRIS_CLOSED', 'this import has ended; begin a new one');
+      throw new FerrisError('FERRIS_CLOSED', 'this import has ended; start a new one');
     ingest.add(batch);
   }
 
-  /** Resolves when all of it is part of the database and durable. @throws as `Ingest.install` */
+  /** Resolves when the whole import is visible and durable. @throws as `Ingest.install` */
   async end(id: ImportId, rest: Rest): Promise<void> {
     this.#ending++;
     try {
@@ -59,7 +63,7 @@ export class Imports {
     }
   }
 
-  /** Gives one up; one that has ended stays. */
+  /** Abandons an import. Has no effect if the import has already ended. */
   cancel(id: ImportId): void {
     this.#open.get(id)?.abandon();
     this.#open.delete(id);

@@ -1,27 +1,27 @@
-// How long a database's work takes, as the thread that does it sees it. The core reads no clock:
-// its driver does.
+// Latency histograms for a local store. The driver records them, because the deterministic core
+// does not read a clock.
 //
-//     get               one look-up in the store; every 16th is measured
-//     write             from when a write was queued until it was acknowledged
+//     get               one lookup in the store; every 16th is sampled
+//     write             from enqueuing a write to acknowledging it
 //     scanPage          one page of a scan
-//     flush             from a flush's first slice of work to its last, with what ran between
-//     compactionSlice   one slice of compaction: what others wait for at most
+//     flush             from a flush's first slice to its last, including the work in between
+//     compactionSlice   one slice of compaction, which is the longest that it blocks other work
 //
-// 1. Writes of one group began, for this purpose, when the first of them was queued: one reading
-//    of the clock for a group, and a late comer's wait is rounded up.
-// 2. A look-up takes about as long as reading a clock twice, so most of them are left alone.
-// 3. Browsers blur their clocks, by 5 to 1000 microseconds: what is faster reads as 0 or as one
-//    step. Averages are right nevertheless.
-// 4. The way to a worker and back is not in it. Who calls can measure that, and it counts too.
+// 1. All writes in a group are timed from when the first one was enqueued. This takes one clock
+//    read per group, and overstates the latency of later arrivals.
+// 2. A lookup takes about as long as two clock reads, so most lookups are not timed.
+// 3. Browsers coarsen their clocks to between 5 and 1000 microseconds, so a faster operation
+//    measures as zero or as one step. The mean is still accurate.
+// 4. The round trip to a worker is not included, although the application experiences it.
 
 import { type Bucket, Histogram } from '../../base/histogram.ts';
 
-/** What is measured. */
+/** An operation whose latency is recorded. */
 export type MeasuredKind = 'get' | 'write' | 'scanPage' | 'flush' | 'compactionSlice';
 
-/** How long one kind of work took, in microseconds, since the database was opened. */
+/** The latency of one operation since the database was opened, in microseconds. */
 export interface LatencySummary {
-  /** How many were measured. */
+  /** The number of samples. */
   readonly count: number;
   readonly meanUs: number;
   readonly p50Us: number;
@@ -29,7 +29,7 @@ export interface LatencySummary {
   readonly p99Us: number;
   readonly p999Us: number;
   readonly maxUs: number;
-  /** The histogram itself, in microseconds; see base/histogram.ts. */
+  /** The histogram's buckets, in microseconds; see base/histogram.ts. */
   readonly buckets: readonly Bucket[];
 }
 
@@ -47,17 +47,17 @@ export class Latencies {
   };
   #gets = 0;
 
-  /** Something that began at `beganMs` has ended. Times are those of `performance.now`. */
+  /** Records one sample. Both times come from `performance.now`. */
   add(kind: MeasuredKind, beganMs: number, endedMs = performance.now()): void {
     this.#histograms[kind].record(Math.round((endedMs - beganMs) * 1000));
   }
 
-  /** Counts a look-up; true when it is one to be measured. */
+  /** Counts a lookup and reports whether it should be sampled. */
   isGetDue(): boolean {
     return this.#gets++ % GETS_PER_MEASURE === 0;
   }
 
-  /** Does something and measures it, unless it throws. */
+  /** Runs `action` and records its duration, unless it throws. */
   measure<T>(kind: MeasuredKind, action: () => T): T {
     const beganMs = performance.now();
     const result = action();

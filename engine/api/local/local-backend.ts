@@ -1,7 +1,7 @@
-// A backend in this thread: what programs ask of a database, asked of a store.
+// The backend for a store that runs in the calling thread.
 //
-//     write, flush, compact  --->  store-driver.ts: in groups, in slices
-//     get, scan, snapshot    --->  the store, at once
+//     write, flush, compact  --->  store-driver.ts: group commit and background work
+//     get, scan, snapshot    --->  the store, synchronously
 //     backup, verify, import --->  table-jobs.ts, imports.ts
 
 import type { FilesSource, Volume } from '../../env/files.ts';
@@ -40,7 +40,7 @@ import { Watches } from './watches.ts';
 
 const NOTHING_WRITTEN: CommitAnswer = { conflict: undefined, versionstamp: undefined };
 
-/** A look-up takes a microsecond or two, and a look at the clock a part of one. */
+/** A lookup takes only 1 to 2 microseconds, so the clock is not read after each one. */
 const LOOKUPS_PER_TURN = 64;
 
 export class LocalBackend implements Backend {
@@ -127,19 +127,19 @@ export class LocalBackend implements Backend {
     return this.isTurnDue ? afterOthers(value) : value;
   }
 
-  /** True after every so many look-ups: ask then whether it is the turn of others. */
+  /** Counts a lookup, and periodically returns true so that the caller considers yielding. */
   get isTurnDue(): boolean {
     return ++this.#lookups % LOOKUPS_PER_TURN === 0;
   }
 
-  /** The value as it lies in the store: a view that holds until the next write. */
+  /** Returns a view into the store's memory, which is valid until the next write. */
   getNow(key: Uint8Array, snapshot: SnapshotId | undefined): Uint8Array | undefined {
     const store = this.#driver.store;
     const moment = this.#held.snapshot(snapshot);
     return this.#latencies.isGetDue() ? this.#measuredGet(key, moment) : store.get(key, moment);
   }
 
-  /** Apart from `getNow`, whose common path makes no closure. */
+  /** Separate from `getNow` so that its common path does not allocate a closure. */
   #measuredGet(key: Uint8Array, moment: Snapshot | undefined): Uint8Array | undefined {
     return this.#latencies.measure('get', () => this.#store.get(key, moment));
   }
@@ -177,7 +177,7 @@ export class LocalBackend implements Backend {
     this.#held.closeScan(scan);
   }
 
-  /** How many snapshots, scans, backups, imports and watches somebody holds. */
+  /** The number of open snapshots, scans, backups, imports and watches. */
   get heldCount(): number {
     return this.#held.count + this.#copies.count + this.#imports.count + this.#watches.count;
   }
@@ -186,7 +186,7 @@ export class LocalBackend implements Backend {
     return this.snapshotNow();
   }
 
-  /** @param id how a caller that can't wait for the answer has named it */
+  /** @param id an ID chosen by a remote caller that cannot wait for a response */
   snapshotNow(id?: SnapshotId): SnapshotId {
     this.#usable();
     return this.#held.takeSnapshot(id);
@@ -291,7 +291,7 @@ export class LocalBackend implements Backend {
     await this.#driver.close();
   }
 
-  /** The store, unless this database was closed or has crashed. */
+  /** Returns the store. @throws FERRIS_CLOSED if the database was closed or has crashed */
   #usable(): Store {
     return this.#driver.store;
   }

@@ -1,4 +1,4 @@
-// Opens a store in this thread, on whatever files it is given.
+// Opens a store in the calling thread, on any storage backend.
 
 import type { FilesSource } from '../../env/files.ts';
 import type { StoreOptions } from '../../lsm/options.ts';
@@ -7,7 +7,7 @@ import { useDeflate } from '../../lsm/table/deflate.ts';
 import { SYSTEM_CLOCK } from '../clock.ts';
 import { LocalBackend } from './local-backend.ts';
 
-/** @throws as `Store.open` and the source's `mount` do; nothing stays locked then */
+/** @throws as `Store.open` and the source's `mount` do, after releasing any lock */
 export async function openLocal(
   source: FilesSource,
   options: Omit<StoreOptions, 'files'>,
@@ -19,7 +19,7 @@ export async function openLocal(
     const store = Store.open({ ...options, clock, driven: true, files: volume.files });
     return new LocalBackend(volume, store, clock, options.trace);
   } catch (error) {
-    await volume.close().catch(() => {}); // the first error says more
+    await volume.close().catch(() => {}); // report the original error
     throw error;
   }
 }

@@ -1,8 +1,8 @@
-// What readers hold on to in a store: snapshots, and scans between two of their pages.
+// The registry of a store's open snapshots and scans.
 //
-// A scan stays where it is between pages, so that the next one goes on without a search.
-// It is of one moment by itself, so it needs no snapshot. It holds the runs that it reads
-// (docs/decisions/0006), so whoever leaves it early has to say so.
+// A scan keeps its position between pages, so the next page needs no seek. It has its own
+// consistent view and needs no snapshot. It also pins the sorted runs that it reads
+// (docs/decisions/0006), so a caller that stops early must close it.
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
@@ -19,34 +19,34 @@ import {
 } from '../backend.ts';
 import { closed } from './store-driver.ts';
 
-/** Memory for a page that large values made larger than this is given back. */
+/** The page buffer is replaced if large values have grown it beyond this size. */
 const PAGE_KEPT_BYTES_MAX = 4 * PAGE_BYTES;
 
 function newPage(): Batch {
   return new Batch(undefined, BATCH_BYTES_MAX);
 }
 
-/** A scan that stands at the first entry of its next page. */
+/** A scan positioned at the first entry of its next page. */
 interface OpenScan {
   readonly scan: Scan;
   readonly range: PageRange;
 }
 
-/** The snapshots and scans of one store, by number. */
+/** The open snapshots and scans of one store, by ID. */
 export class HeldReads {
   readonly #store: Store;
   readonly #snapshots = new Map<SnapshotId, Snapshot>();
   readonly #scans = new Map<ScanId, OpenScan>();
   #nextId = 1;
   #isClosed = false;
-  /** Pages are gathered in one place and copied out: most are short. */
+  /** Pages are built in one reusable buffer and copied out, because most are short. */
   #page = newPage();
 
   constructor(store: Store) {
     this.#store = store;
   }
 
-  /** How many snapshots and scans are held. */
+  /** The number of open snapshots and scans. */
   get count(): number {
     return this.#snapshots.size + this.#scans.size;
   }
@@ -56,7 +56,7 @@ export class HeldReads {
     return id;
   }
 
-  /** @throws FERRIS_CLOSED when it was released */
+  /** @throws FERRIS_CLOSED if the snapshot was released */
   snapshot(id: SnapshotId | undefined): Snapshot | undefined {
     if (id === undefined) return undefined;
     const snapshot = this.#snapshots.get(id);
@@ -70,7 +70,7 @@ export class HeldReads {
     this.#snapshots.delete(id);
   }
 
-  /** The first page of a range. If there is more and `keep`, the scan stays open under a number. */
+  /** Returns the first page of a range. With `keep`, an unfinished scan stays open under an ID. */
   firstPage(range: PageRange, snapshot: SnapshotId | undefined, keep: boolean): ScanPage {
     const scan = this.#store.scan(range, this.snapshot(snapshot));
     const open = { scan, range };
@@ -85,11 +85,11 @@ export class HeldReads {
     return { entries, more, scan: id };
   }
 
-  /** The next page of an open scan; the scan is closed when that was the last. @throws FERRIS_CLOSED */
+  /** Returns a scan's next page, and closes the scan after the last. @throws FERRIS_CLOSED */
   nextPage(id: ScanId): ScanPage {
     const open = this.#scans.get(id);
     if (open === undefined)
-      throw new FerrisError('FERRIS_CLOSED', 'this scan has ended; begin a new one');
+      throw new FerrisError('FERRIS_CLOSED', 'this scan has ended; start a new one');
     try {
       const more = this.#fill(open, true);
       if (!more) this.closeScan(id);
@@ -100,20 +100,20 @@ export class HeldReads {
     }
   }
 
-  /** Closing one that has ended is fine. */
+  /** Closes a scan. Has no effect if it is already closed. */
   closeScan(id: ScanId): void {
     this.#scans.get(id)?.scan.close();
     this.#scans.delete(id);
   }
 
-  /** Lets go of everything. */
+  /** Closes all scans and releases all snapshots. */
   close(): void {
     this.#isClosed = true;
     for (const id of this.#scans.keys()) this.closeScan(id);
     for (const id of this.#snapshots.keys()) this.releaseSnapshot(id);
   }
 
-  /** Fills the page from where the scan stands, if it `stands` anywhere; true if there is more. */
+  /** Fills the page from the scan's position, if it has one. Returns true if entries remain. */
   #fill({ scan, range }: OpenScan, stands: boolean): boolean {
     if (this.#page.size > PAGE_KEPT_BYTES_MAX) this.#page = newPage();
     const page = this.#page;

@@ -1,21 +1,21 @@
-// The driver of a store in this thread: takes its writes in groups, does its background work.
+// The driver of a local store, which commits writes in groups and runs background work.
 //
 //     write --+
 //     write --+--> queue --later--> one writeGroup: one append, one sync --> acknowledge all
 //     write --+
 //
-// 1. Writes that arrive while the thread is busy form one group (group commit): they
-//    share an append and a sync, and each keeps its own record and its own promise.
-// 2. A write with sync 'full' resolves when the store's durable sequence has passed it:
-//    at once on OPFS and Node, after the transaction on IndexedDB.
-// 3. Every promise settles: those that wait for the disk are rejected when the files fail
-//    for good, and when the database is closed or crashes before they are durable.
-// 4. Between groups the driver does the store's background work in slices, and the
-//    volume's upkeep when that is due. When that work falls behind, groups wait and grow.
-//    Whoever closes doesn't wait for it: the next opening goes on where it was left.
+// 1. Writes that arrive while the thread is busy form one group (group commit). They share an
+//    append and a sync, but each has its own log record and its own promise.
+// 2. A write with sync 'full' resolves when the store's durable sequence number reaches it:
+//    immediately on OPFS and Node, and after the transaction completes on IndexedDB.
+// 3. Every promise settles. Writes that are waiting for durability are rejected if the file system
+//    fails permanently, or if the database closes or crashes first.
+// 4. Between groups, the driver runs a slice of the store's background work and any volume
+//    maintenance that is due. If background work falls behind, groups are delayed and grow larger.
+//    Closing does not wait for background work, which resumes after the next open.
 //
-// Group commit is older than most databases: Gawlick and Kinkade, "Varieties of
-// Concurrency Control in IMS/VS Fast Path", 1985; DeWitt et al., 1984.
+// On group commit, see Gawlick and Kinkade, "Varieties of Concurrency Control in IMS/VS Fast Path",
+// 1985, and DeWitt et al., 1984.
 
 import { FerrisError } from '../../base/errors.ts';
 import type { Volume } from '../../env/files.ts';
@@ -28,11 +28,11 @@ import type { Latencies } from './latencies.ts';
 import { Slices } from './work-slices.ts';
 import { partsOf, type QueuedWrite, strongestSync, WriteQueue } from './write-queue.ts';
 
-/** With sync 'normal', a quiet log is synced this long after a write. */
+/** With sync 'normal', the log is synced once it has been idle for this long. */
 const QUIET_SYNC_MS = 100;
 /**
- * Work that the last closing gave up waits so long: a slice of it would hold up the first reads,
- * with code that is all new to the thread.
+ * The delay before resuming background work left over from the last close. Its code is still cold
+ * at that point, so a slice would noticeably delay the first reads.
  */
 const FIRST_WORK_MS = 200;
 
@@ -43,12 +43,12 @@ export class StoreDriver {
   readonly #slices: Slices;
   readonly #writes: WriteQueue;
   readonly #onWrote: (payloads: readonly Uint8Array[]) => void;
-  /** Called when something became durable, or never will. */
+  /** Callbacks to run when more data becomes durable or the file system fails. */
   #sleepers: (() => void)[] = [];
   #pumping = false;
   #ended = false;
   #hasCrashed = false;
-  /** Why the last slice of work failed, if it did. */
+  /** The error from the last slice of background work, if it failed. */
   #workFailure: unknown;
   #quietTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #firstTimer: ReturnType<typeof setTimeout> | undefined;
@@ -71,13 +71,13 @@ export class StoreDriver {
     if (this.#workWaits()) this.#firstTimer = setTimeout(() => this.#pump(), FIRST_WORK_MS);
   }
 
-  /** The store, unless it was closed or has crashed. @throws FERRIS_CLOSED */
+  /** The store. @throws FERRIS_CLOSED if it was closed or has crashed */
   get store(): Store {
     if (this.#ended) throw closed();
     return this.#store;
   }
 
-  /** As `Backend.write`. @param decide see `AskedWrite` */
+  /** Implements `Backend.write`. @param decide see `AskedWrite` */
   write(
     payload: Uint8Array,
     sync: SyncMode = this.#store.options.sync,
@@ -91,7 +91,7 @@ export class StoreDriver {
     });
   }
 
-  /** Resolves when every write queued by now has been applied or refused. */
+  /** Resolves when every write queued so far has been applied or rejected. */
   async applied(): Promise<void> {
     const last = this.#writes.newest;
     while (last !== undefined && this.#writes.includes(last)) await new Promise<void>(later);
@@ -107,7 +107,7 @@ export class StoreDriver {
   async compact(start: Uint8Array | undefined, end: Uint8Array | undefined): Promise<void> {
     await this.flush();
     const { store } = this;
-    this.#workFailure = undefined; // what failed before is tried again
+    this.#workFailure = undefined; // retry work that failed earlier
     store.compactRange(start, end);
     while (this.store.compaction.busy) {
       const failure = store.compaction.failure ?? this.#workFailure;
@@ -117,7 +117,7 @@ export class StoreDriver {
     }
   }
 
-  /** What an import does between two steps. */
+  /** Pauses an import between two steps. */
   readonly rest: Rest = async (pause) => {
     this.#assertImportable();
     if (pause === 'slice') await new Promise<void>(later);
@@ -132,17 +132,17 @@ export class StoreDriver {
     this.#store.assertWritable();
   }
 
-  /** Upkeep that fails is no news yet: the call that needed it will say so itself. */
+  /** Runs volume maintenance if due. An error is left for the call that needs it to report. */
   async keepUp(): Promise<void> {
     if (this.#volume.upkeepDue) await this.#volume.upkeep().catch(() => {});
   }
 
-  /** Goes on with writes that had to wait for an import. */
+  /** Resumes the writes that an import blocked. */
   resume(): void {
     this.#pump();
   }
 
-  /** Takes nothing more; resolves when what was queued is applied. */
+  /** Stops accepting writes, and resolves when the queued ones have been applied. */
   async end(): Promise<void> {
     this.#ended = true;
     while (this.#pumping || this.#imports.holdsWrites) await new Promise<void>(later);
@@ -150,7 +150,7 @@ export class StoreDriver {
     clearTimeout(this.#firstTimer);
   }
 
-  /** Lets go of the store and its files, and settles what still waits. */
+  /** Closes the store and its files, and settles the remaining writes. */
   async close(): Promise<void> {
     try {
       this.#store.close();
@@ -159,18 +159,18 @@ export class StoreDriver {
     }
   }
 
-  /** Ends without a word to the store; its files are for the caller to close. */
+  /** Stops without closing the store. The caller must close the volume. */
   crash(): void {
     this.#hasCrashed = true;
     this.#ended = true;
     clearTimeout(this.#quietTimer);
     clearTimeout(this.#firstTimer);
-    // The store is dead: what becomes durable on the way out is no longer its business.
+    // A crashed store must not be notified of syncs that complete while the volume closes.
     this.#volume.files.onDurable = undefined;
     this.#rejectAll(closed());
   }
 
-  /** While it closes, a volume makes durable what it was asked to, and the store hears of it. */
+  /** Closes the volume, which completes the requested syncs and notifies the store. */
   async #drain(): Promise<void> {
     try {
       await this.#volume.close();
@@ -181,13 +181,13 @@ export class StoreDriver {
     }
   }
 
-  /** Resolves when something has become durable. @throws what has stopped the files: then nothing will */
+  /** Resolves when more data is durable. @throws the file system's error if it has failed */
   async #untilDurable(): Promise<void> {
     this.store.assertWritable();
     await new Promise<void>((wake) => this.#sleepers.push(wake));
   }
 
-  /** Resolves behind the next slice of work. */
+  /** Resolves after the next slice of background work. */
   async #afterTurn(): Promise<void> {
     this.#pump();
     await new Promise<void>(later);
@@ -199,7 +199,7 @@ export class StoreDriver {
     later(() => void this.#turn());
   }
 
-  /** One group of writes, one slice of work; then again while there is anything to do. */
+  /** Commits one group and runs one slice of work, then reschedules itself if more remains. */
   async #turn(): Promise<void> {
     await this.keepUp();
     const { holdsWrites } = this.#imports;
@@ -237,7 +237,7 @@ export class StoreDriver {
     }
   }
 
-  /** One sync for all parts of a group. */
+  /** Issues one sync for all parts of a group. */
   #syncApplied(sync: SyncMode): void {
     if (sync === 'none' || this.#store.durableSequence >= this.#store.lastSequence) return;
     try {
@@ -248,7 +248,7 @@ export class StoreDriver {
     }
   }
 
-  /** False when it was rejected: what is wrong with one write is no matter of the others. */
+  /** Returns false if the write is rejected, which must not affect the rest of its group. */
   #addPayload({ payload, openEnded, reject }: QueuedWrite, payloads: Uint8Array[]): boolean {
     try {
       payloads.push(openEnded === undefined ? payload : this.#close(payload, openEnded));
@@ -274,7 +274,7 @@ export class StoreDriver {
     if (this.#workWaits()) this.#pump();
   }
 
-  /** A flush that fails here is tried again by the next write that needs room, and fails that. */
+  /** If a flush fails here, the next write that needs space retries it and gets the error. */
   #workSlice(): void {
     if (this.#ended || !this.#store.workDue) return;
     try {
@@ -296,7 +296,7 @@ export class StoreDriver {
       try {
         this.#store.sync();
       } catch {
-        // The store remembers a failed sync and refuses the next write with it.
+        // The store records the failed sync and rejects the next write with it.
       }
     }, QUIET_SYNC_MS);
   }
@@ -307,7 +307,7 @@ export class StoreDriver {
   }
 }
 
-/** A transaction that is refused has its answer, and writes nothing. */
+/** Runs a transaction's conflict check. An aborted one is resolved here and writes nothing. */
 function isAllowed({ decide, resolve, reject }: QueuedWrite): boolean {
   try {
     if (decide === undefined || decide()) return true;
@@ -318,12 +318,13 @@ function isAllowed({ decide, resolve, reject }: QueuedWrite): boolean {
   return false;
 }
 
-/** What whoever uses a closed database is told. */
+/** Returns the error for a call on a closed database. */
 export function closed(): FerrisError {
-  return new FerrisError('FERRIS_CLOSED', 'this database is closed; open it again to go on');
+  return new FerrisError('FERRIS_CLOSED', 'this database is closed; open it again to continue');
 }
 
 function notDurable(): FerrisError {
-  const message = 'the database was closed before this write was durable; open it again and look';
+  const message =
+    'the database was closed before this write was durable; reopen it and check whether the write took effect';
   return new FerrisError('FERRIS_IO', message);
 }

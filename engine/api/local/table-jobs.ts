@@ -1,4 +1,5 @@
-// Copies of a store that goes on, and its verification: work on tables that are pinned, in slices.
+// Backups, checkpoints and verification of a running store. These jobs read pinned tables in
+// slices, so other work continues in between.
 
 import { FerrisError } from '../../base/errors.ts';
 import type { Clock } from '../../env/clock.ts';
@@ -13,7 +14,7 @@ import { type VerifyReport, verifyFiles } from '../../lsm/verify.ts';
 import type { BackupId, OpenBackup } from '../backend.ts';
 import { turnOfOthers } from '../scheduling.ts';
 
-/** The backups of one store that are being read, and what runs over its tables. */
+/** Tracks a store's open backups, and runs its checkpoints and verifications. */
 export class Copies {
   readonly #files: Files;
   readonly #clock: Clock;
@@ -25,7 +26,7 @@ export class Copies {
     this.#clock = clock;
   }
 
-  /** How many backups are open. */
+  /** The number of open backups. */
   get count(): number {
     return this.#open.size;
   }
@@ -41,10 +42,10 @@ export class Copies {
   read(id: BackupId, name: string, offset: number, length: number): Uint8Array<ArrayBuffer> {
     const files = this.#open.get(id);
     if (files !== undefined) return files.read(name, offset, length);
-    throw new FerrisError('FERRIS_CLOSED', 'this backup has ended; begin a new one');
+    throw new FerrisError('FERRIS_CLOSED', 'this backup has ended; start a new one');
   }
 
-  /** Closing one that has ended is fine. */
+  /** Closes a backup. Has no effect if it is already closed. */
   close(id: BackupId): void {
     this.#open.get(id)?.close();
     this.#open.delete(id);
@@ -54,7 +55,7 @@ export class Copies {
     for (const id of this.#open.keys()) this.close(id);
   }
 
-  /** @param alive throws when the store was closed meanwhile */
+  /** @param alive throws if the store has been closed */
   async checkpoint(
     pinned: PinnedTables,
     target: FilesSource,
@@ -76,7 +77,7 @@ export class Copies {
     }
   }
 
-  /** @param alive throws when the store was closed meanwhile */
+  /** @param alive throws if the store has been closed */
   async verify(pinned: PinnedTables, alive: () => void): Promise<VerifyReport> {
     try {
       const slices = verifyFiles(this.#files, pinned.version, this.#clock);
@@ -87,7 +88,7 @@ export class Copies {
   }
 }
 
-/** Runs a generator to its end, with other things in between. */
+/** Runs a generator to completion, yielding to the event loop between steps when due. */
 async function inSlices<T>(
   slices: Generator<void, T, void>,
   between: () => Promise<void>,

@@ -1,11 +1,11 @@
-// Watches: who wants to know when a key holds something else.
+// The watches on a local store, each of which waits for the value of one key to change.
 //
-//     watch k, last seen 1   --->   sorted by key   <--- every group of writes is held against them
-//                                   a   k   k   x          put k 2  ->  both watches of k resolve
+//     watch k, last seen 1   --->   sorted by key   <--- matched against each group of writes
+//                                   a   k   k   x          put k 2  ->  both watches on k resolve
 //
-// 1. What was seen is compared, not what was written: writing the same value again is no change.
-// 2. Without watches a write pays for one comparison of a number.
-// 3. A value that expires changes then, though nobody writes.
+// 1. A watch compares values, so writing the same value again does not trigger it.
+// 2. If there are no watches, a write costs one extra integer comparison.
+// 3. Expiry counts as a change, even though no write occurs.
 
 import { compareBytes, copyOf, equalBytes } from '../../base/bytes.ts';
 import { readBatch } from '../../lsm/batch.ts';
@@ -30,7 +30,7 @@ export class Watches {
   readonly #store: Store;
   readonly #clock: Clock;
   readonly #byId = new Map<WatchId, Watch>();
-  /** By key, ascending. */
+  /** Sorted by key in ascending order. */
   #sorted: Watch[] = [];
 
   constructor(store: Store, clock: Clock) {
@@ -42,7 +42,7 @@ export class Watches {
     return this.#byId.size;
   }
 
-  /** Resolves when `key` no longer holds what was `seen` (undefined: nothing). */
+  /** Resolves when the value of `key` differs from `seen`, where undefined means absent. */
   add(id: WatchId, key: Uint8Array, seen: Uint8Array | undefined): Promise<void> {
     return new Promise((resolve, reject) => {
       const watch: Watch = { key: copyOf(key), seen: seen && copyOf(seen), resolve, reject };
@@ -52,13 +52,13 @@ export class Watches {
     });
   }
 
-  /** Nobody waits any more. */
+  /** Removes a watch without settling its promise. */
   cancel(id: WatchId): void {
     const watch = this.#byId.get(id);
     if (watch !== undefined) this.#end(watch);
   }
 
-  /** Batches were applied. */
+  /** Checks the watches on the keys that these applied batches modified. */
   wrote(payloads: readonly Uint8Array[]): void {
     if (this.#sorted.length === 0) return;
     const touched = new Set<Watch>();
@@ -75,12 +75,12 @@ export class Watches {
     for (const watch of touched) this.#look(watch);
   }
 
-  /** Anything may have changed. */
+  /** Checks every watch, for when any key may have changed. */
   lookAll(): void {
     for (const watch of [...this.#sorted]) this.#look(watch);
   }
 
-  /** The database is closed. */
+  /** Rejects every watch, for when the database closes. */
   rejectAll(error: unknown): void {
     for (const watch of [...this.#sorted]) {
       this.#end(watch);
@@ -107,7 +107,7 @@ export class Watches {
 
   #now(key: Uint8Array): { value?: Uint8Array; expiresMs?: number | undefined } {
     const scan = this.#store.scan({ gte: key, lte: key, limit: 1 });
-    // Under merges, too, something may expire.
+    // The base value beneath merge operands can expire too.
     const expiresMs = () => scan.expiresMs ?? scan.parts?.expiresMs;
     const found = scan.next() ? { value: scan.value, expiresMs: expiresMs() } : {};
     scan.close();
@@ -125,7 +125,7 @@ export class Watches {
     for (const [id, other] of this.#byId) if (other === watch) this.#byId.delete(id);
   }
 
-  /** Index of the first watch of a key at or after `key`. */
+  /** Returns the index of the first watch whose key is at or after `key`. */
   #firstFrom(key: Uint8Array): number {
     let low = 0;
     let high = this.#sorted.length;

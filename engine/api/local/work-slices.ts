@@ -1,8 +1,8 @@
-// Slices: how much background work a driver does before it lets others have the thread.
+// Time slicing for background work, so that flushes and compactions do not block the thread.
 //
-// A slice is counted in entries, so that the core need not know the time; how many entries a
-// slice has follows from how long the last one took. A page's frame is 16 ms, so work that aims
-// at 4 ms, and at times takes twice that, is not noticed.
+// A slice is measured in entries, so the core needs no clock, and its size adapts to how long the
+// previous slice took. The target is 4 ms. A browser frame lasts 16 ms, so even a slice that takes
+// twice the target goes unnoticed.
 
 import type { Store } from '../../lsm/store.ts';
 import type { Latencies } from './latencies.ts';
@@ -10,13 +10,13 @@ import type { Latencies } from './latencies.ts';
 const SLICE_MS = 4;
 const ENTRIES_MIN = 64;
 const ENTRIES_MAX = 1 << 14;
-/** Slices before each group of writes, while compaction is behind. */
+/** The number of slices to run before each group of writes while compaction is behind. */
 const SLOWDOWN_SLICES = 4;
 
 export class Slices {
   readonly #store: Store;
   readonly #latencies: Latencies;
-  /** When the flush that is under way began. */
+  /** The start time of the flush in progress. */
   #flushBeganMs: number | undefined;
   #entries = 512;
   #sinceWrite = 0;
@@ -26,7 +26,7 @@ export class Slices {
     this.#latencies = latencies;
   }
 
-  /** One slice. @throws as `Store.work` does */
+  /** Runs one slice. @throws as `Store.work` does */
   run(): void {
     const { flushDue } = this.#store;
     const beganMs = performance.now();
@@ -40,7 +40,7 @@ export class Slices {
     else if (tookMs < SLICE_MS / 2) this.#entries = Math.min(ENTRIES_MAX, this.#entries << 1);
   }
 
-  /** A slice of a flush; a flush that a writer ends, because it needs the room, isn't measured. */
+  /** Records a slice of a flush. A flush that a writer finishes to free space is not measured. */
   #flushed(beganMs: number, endedMs: number): void {
     this.#flushBeganMs ??= beganMs;
     if (this.#store.flushDue) return;
@@ -48,14 +48,14 @@ export class Slices {
     this.#flushBeganMs = undefined;
   }
 
-  /** True when writers should wait for another slice. */
+  /** True if writes should wait for another slice. */
   get isWriteHeld(): boolean {
     const { pressure } = this.#store;
     if (pressure === 'none') return false;
     return pressure === 'stop' || this.#sinceWrite < SLOWDOWN_SLICES;
   }
 
-  /** Says that writers were let through. */
+  /** Records that a group of writes was admitted. */
   wrote(): void {
     this.#sinceWrite = 0;
   }

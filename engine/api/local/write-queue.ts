@@ -1,30 +1,30 @@
-// The writes of a driver on their way: queued, applied together, waiting for the disk, acknowledged.
+// The queue that tracks a driver's writes from submission to acknowledgment.
 //
 //     push --> queued --takeGroup--> (the store) --applied--> acknowledged
 //                                                   |              ^
 //                                                   '-> waiting ---' durable
 //
-// Every write is settled once: acknowledged, or rejected with the reason.
+// Every write settles exactly once: it is either acknowledged or rejected with an error.
 
 import type { SyncMode } from '../../lsm/options.ts';
 import type { Latencies } from './latencies.ts';
 
-/** A write as it was asked for, and how to answer it. */
+/** A submitted write and the callbacks that settle it. */
 export interface AskedWrite {
   readonly payload: Uint8Array;
   /** See operations.ts. */
   readonly openEnded: readonly number[] | undefined;
   readonly sync: SyncMode;
-  /** Of a transaction: called when all before it is in the store. False: it is refused. */
+  /** A transaction's conflict check, run after all earlier writes are applied. False aborts. */
   readonly decide?: (() => boolean) | undefined;
   readonly resolve: () => void;
   readonly reject: (error: unknown) => void;
 }
 
-/** `queuedMs` is when the first of its group was queued. */
+/** A write in the queue. `queuedMs` is when the first write of its group was enqueued. */
 export type QueuedWrite = AskedWrite & { readonly queuedMs: number };
 
-/** A write that is applied and waits for the durability watermark. */
+/** An applied write that is waiting for the durability watermark. */
 interface WaitingWrite {
   readonly sequence: number;
   readonly write: QueuedWrite;
@@ -39,17 +39,17 @@ export class WriteQueue {
     this.#latencies = latencies;
   }
 
-  /** How many wait to be applied. */
+  /** The number of writes waiting to be applied. */
   get length(): number {
     return this.#queued.length;
   }
 
-  /** The newest that waits to be applied. */
+  /** The most recent write that is waiting to be applied. */
   get newest(): QueuedWrite | undefined {
     return this.#queued.at(-1);
   }
 
-  /** Whether a write waits to be applied. */
+  /** Reports whether `write` is still waiting to be applied. */
   includes(write: QueuedWrite): boolean {
     return this.#queued.includes(write);
   }
@@ -61,8 +61,8 @@ export class WriteQueue {
   }
 
   /**
-   * What goes to the store together: all that waits, but a write with open-ended ranges is the
-   * first of its group, since what it deletes depends on what went before it.
+   * Removes and returns the next group, which is normally the whole queue. A write with open-ended
+   * ranges starts a new group, because the keys that it deletes depend on the writes before it.
    */
   takeGroup(): QueuedWrite[] {
     const queue = this.#queued;
@@ -71,7 +71,7 @@ export class WriteQueue {
     return end < 0 ? queue : queue.slice(0, end);
   }
 
-  /** A group was applied up to `sequence`: acknowledges what need not wait for the disk. */
+  /** Records that a group was applied up to `sequence`, and acknowledges the writes that can be. */
   applied(group: readonly QueuedWrite[], sequence: number, durableSequence: number): void {
     const nowMs = performance.now();
     for (const write of group) {
@@ -80,7 +80,7 @@ export class WriteQueue {
     }
   }
 
-  /** Acknowledges what is durable now. What isn't is rejected if the files have failed for good. */
+  /** Acknowledges the writes that are now durable. If `failure` is set, rejects the others. */
   durable(durableSequence: number, failure: unknown): void {
     const nowMs = performance.now();
     for (const waiting of this.#waiting.splice(0)) {
@@ -103,15 +103,15 @@ export class WriteQueue {
 }
 
 /**
- * What of a group goes to the store in one append. A transaction is decided by what was written
- * before it, so it begins a part.
+ * Splits a group into parts that are each written with one append. A transaction starts a new part,
+ * because its conflict check must see all earlier writes.
  */
 export function partsOf(group: readonly QueuedWrite[]): readonly (readonly QueuedWrite[])[] {
   const begins = group.flatMap(({ decide }, i) => (i === 0 || decide !== undefined ? [i] : []));
   return begins.map((begin, i) => group.slice(begin, begins[i + 1]));
 }
 
-/** A group is synced as its most demanding member wants. */
+/** Returns the strongest sync mode that any write in the group requires. */
 export function strongestSync(group: readonly QueuedWrite[]): SyncMode {
   if (group.some(({ sync }) => sync === 'full')) return 'full';
   return group.some(({ sync }) => sync === 'normal') ? 'normal' : 'none';

@@ -1,11 +1,12 @@
-// Gets of one turn cross to the worker as one call: a message's cost is that of its parts, and 100
-// keys in one buffer are one part.
+// Batches the gets of one event-loop tick into a single call to the worker. The cost of a message
+// grows with the number of objects in it, and 100 keys in one buffer are one object.
 //
-//     get a --+                            +--> a
+//     get a --+                                               +--> a
 //     get b --+--> joined keys --> worker --> joined values --+--> b
-//     get c --+                            +--> c
+//     get c --+                                               +--> c
 //
-// If the call fails, each get is asked alone: one that meets damage is no matter of the others.
+// If the call fails, each get is retried separately, so a corrupt block fails only the gets that
+// read it.
 
 import { copyOf } from '../../base/bytes.ts';
 import type { SnapshotId } from '../backend.ts';
@@ -28,7 +29,7 @@ export class JoinedGets {
     this.#link = link;
   }
 
-  /** Answered when the turn is over, or something else was asked for. */
+  /** Queues a get, which is sent at the end of the tick or before the next other request. */
   add(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<Value> {
     if (this.#turn?.snapshot !== snapshot) this.send();
     const turn = (this.#turn ??= this.#newTurn(snapshot));
@@ -36,7 +37,7 @@ export class JoinedGets {
     return new Promise((resolve) => turn.answers.push(resolve));
   }
 
-  /** What is asked for next must come behind them. */
+  /** Sends the queued gets now, so that they precede the next request. */
   send(): void {
     const turn = this.#turn;
     if (turn === undefined) return;

@@ -1,21 +1,22 @@
-// Messages of one turn cross to the other thread as one: most of what a message costs is its own.
+// Batches the messages of one event-loop tick into a single `postMessage` call, because most of
+// that call's cost is fixed.
 
 type Post<M> = (messages: readonly M[], transfer: Transferable[]) => void;
 
-/** Collects messages until the turn is over. */
+/** Collects messages and posts them together in a microtask. */
 export class TurnPost<M> {
   readonly #post: Post<M>;
   readonly #refused: (message: M, error: unknown) => void;
   #messages: M[] = [];
   #transfer: Transferable[] = [];
 
-  /** @param refused hears of a message that can't be cloned; the others cross without it */
+  /** @param refused called for a message that cannot be cloned; the others are still sent */
   constructor(post: Post<M>, refused: (message: M, error: unknown) => void) {
     this.#post = post;
     this.#refused = refused;
   }
 
-  /** Nobody may change what is in the message any more. */
+  /** Queues a message. The caller must not modify its contents afterward. */
   add(message: M, transfer: readonly Transferable[]): void {
     if (this.#messages.length === 0) queueMicrotask(() => this.#send());
     this.#messages.push(message);
@@ -34,7 +35,7 @@ export class TurnPost<M> {
     }
   }
 
-  /** Copied, not transferred: which memory is whose isn't known any more, and this is rare. */
+  /** Copies instead of transferring, because this rare path cannot tell which buffers to move. */
   #sendAlone(message: M): void {
     try {
       this.#post([message], []);

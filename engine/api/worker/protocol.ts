@@ -1,14 +1,14 @@
-// What a page and its worker say to each other.
+// The protocol between a page and the worker that runs its store.
 //
-// Every request has a number and gets one answer with it. Writes made in one turn
-// cross as one flat buffer, whose memory is transferred, not copied:
+// Every request has an ID and receives one response with that ID. The writes of one event-loop tick
+// are sent as a single buffer, which is transferred rather than copied:
 //
 //    +------------+---------+------------+---------+-- - -
 //    | length u32 | batch 1 | length u32 | batch 2 |
 //    +------------+---------+------------+---------+-- - -
 //
-// The worker hands views of it to the store, so a batch is encoded once, in the page,
-// and its bytes are the log record's payload.
+// The worker passes views of this buffer to the store. A batch is therefore encoded only once, in
+// the page, and those bytes become the payload of the log record.
 
 import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import { type ErrorCode, type ErrorPlace, FerrisError } from '../../base/errors.ts';
@@ -34,13 +34,13 @@ import type {
 } from '../backend.ts';
 import type { LatencyReport } from '../local/latencies.ts';
 
-/** Store options that can cross to a worker: functions can't. */
+/** The store options that can be sent to a worker, which excludes functions. */
 export type RemoteOptions = Omit<
   StoreOptions,
   'files' | 'clock' | 'trace' | 'merge' | 'compactionFilter'
 >;
 
-/** Each request and what answers it. */
+/** The request and response types of each call. */
 export interface Calls {
   open: {
     request: { name: string; options: RemoteOptions; traced: boolean };
@@ -50,7 +50,7 @@ export interface Calls {
     request: {
       group: Uint8Array<ArrayBuffer>;
       sync: SyncMode | undefined;
-      /** Of the only batch of the group; see operations.ts. */
+      /** Set only if the group consists of one batch; see operations.ts. */
       openEnded: readonly number[] | undefined;
     };
     answer: undefined;
@@ -59,7 +59,7 @@ export interface Calls {
     request: { key: Uint8Array; snapshot: SnapshotId | undefined };
     answer: Uint8Array | undefined;
   };
-  /** Gets of one turn. Their keys are joined, and so are their values, if they are small. */
+  /** The gets of one tick. Keys are joined into one buffer, as are the values if they are small. */
   getJoined: {
     request: { keys: Uint8Array<ArrayBuffer>; snapshot: SnapshotId | undefined };
     answer: Uint8Array | (Uint8Array | undefined)[];
@@ -80,7 +80,7 @@ export interface Calls {
   };
   cancelWatch: { request: WatchId; answer: undefined };
   snapshot: { request: undefined; answer: SnapshotId };
-  /** A snapshot under a number that the page has chosen, so that it need not wait for it. */
+  /** Takes a snapshot under an ID that the page chose, so that the page need not wait. */
   snapshotNow: { request: SnapshotId; answer: undefined };
   releaseSnapshot: { request: SnapshotId; answer: undefined };
   flush: { request: undefined; answer: undefined };
@@ -103,7 +103,7 @@ export interface Calls {
   closeBackup: { request: BackupId; answer: undefined };
   verify: { request: undefined; answer: VerifyReport };
   close: { request: undefined; answer: undefined };
-  /** Restoring needs no open database: its parts follow, and `restoreEnd`. */
+  /** Starts a restore, which needs no open database. `restorePart` and `restoreEnd` follow. */
   restoreBegin: { request: { name: string }; answer: undefined };
   restorePart: { request: Uint8Array; answer: undefined };
   restoreEnd: { request: undefined; answer: RestoreReport };
@@ -112,25 +112,25 @@ export interface Calls {
 
 export type CallName = keyof Calls;
 
-/** From page to worker. */
+/** A message from the page to the worker. */
 export type Request = {
   [N in CallName]: { id: number; call: N; body: Calls[N]['request'] };
 }[CallName];
 
-/** From worker to page. */
+/** A message from the worker to the page. */
 export type Answer =
   | { readonly id: number; readonly ok: true; readonly body: unknown }
   | { readonly id: number; readonly ok: false; readonly error: WireError }
   | { readonly events: readonly EngineEvent[] };
 
-/** A `FerrisError` cut down to what structured cloning keeps. */
+/** A `FerrisError` in a form that survives structured cloning. */
 export interface WireError {
   readonly code: ErrorCode | undefined;
   readonly message: string;
   readonly place: ErrorPlace;
 }
 
-/** Joins the batches of one turn, or its keys. */
+/** Joins batches or keys into one buffer of length-prefixed parts. */
 export function joinGroup(payloads: readonly Uint8Array[]): Uint8Array<ArrayBuffer> {
   const size = payloads.reduce((sum, payload) => sum + 4 + payload.length, 0);
   const group = new Uint8Array(size);
@@ -144,10 +144,10 @@ export function joinGroup(payloads: readonly Uint8Array[]): Uint8Array<ArrayBuff
   return group;
 }
 
-/** Stands in the place of a length where there is no value. */
+/** The length that marks a missing value. */
 const ABSENT = 2 ** 32 - 1;
 
-/** Joins values as `joinGroup` does, of which some may be absent. */
+/** Like `joinGroup`, but for values, some of which may be missing. */
 export function joinValues(values: readonly (Uint8Array | undefined)[]): Uint8Array<ArrayBuffer> {
   const joined = joinGroup(values.map((value) => value ?? EMPTY_BYTES));
   const view = viewOf(joined);
@@ -159,7 +159,7 @@ export function joinValues(values: readonly (Uint8Array | undefined)[]): Uint8Ar
   return joined;
 }
 
-/** Copies of joined values, each in memory of its own. */
+/** Splits joined values, copying each into its own buffer. */
 export function splitValues(joined: Uint8Array): (Uint8Array | undefined)[] {
   const view = viewOf(joined);
   const values: (Uint8Array | undefined)[] = [];
@@ -172,7 +172,7 @@ export function splitValues(joined: Uint8Array): (Uint8Array | undefined)[] {
   return values;
 }
 
-/** Views of the parts of a joined group. */
+/** Splits a joined group into views of its parts. */
 export function splitGroup(group: Uint8Array): Uint8Array[] {
   const view = viewOf(group);
   const payloads: Uint8Array[] = [];

@@ -1,9 +1,10 @@
-// The page's side of a store in a worker.
+// The backend that a page uses for a store that runs in a worker.
 //
-// Calls of one turn cross in one message (message-batcher.ts), in their order. Writes of one turn with
-// the same sync mode are one call, and so are gets; whatever is asked for next sends it first.
+// The calls of one event-loop tick are sent in order in a single message (message-batcher.ts).
+// Consecutive writes with the same sync mode are merged into one call, as are consecutive gets. Any
+// other request first sends the pending writes or gets, which preserves the order.
 //
-// What a caller gives is copied at once: when the turn is over, its memory may be in use again.
+// Arguments are copied immediately, because the caller may reuse its buffers before the tick ends.
 
 import { copyOf } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
@@ -31,7 +32,7 @@ import { JoinedGets } from './get-batcher.ts';
 import { type CallName, type Calls, joinGroup, type RemoteOptions } from './protocol.ts';
 import { WorkerLink } from './worker-client.ts';
 
-/** Writes that wait for the end of the turn to cross together. */
+/** Writes that will be sent together at the end of the tick. */
 interface Turn {
   readonly sync: SyncMode | undefined;
   readonly payloads: Uint8Array[];
@@ -136,10 +137,10 @@ export class RemoteBackend implements Backend {
     if (!this.#link.ended) this.#call('cancelWatch', id).catch(() => {});
   }
 
-  /** Numbers that the worker gives are positive. */
+  /** Uses negative IDs, because the IDs that the worker assigns are positive. */
   snapshotNow(): SnapshotId {
     const id = --this.#lastOwnSnapshot;
-    // If it fails, so do the reads that name it.
+    // If this call fails, the reads that use the snapshot fail too.
     this.#call('snapshotNow', id).catch(() => {});
     return id;
   }
@@ -207,7 +208,7 @@ export class RemoteBackend implements Backend {
 
   async checkpoint(): Promise<CheckpointReport> {
     const message =
-      "this store runs in a worker, which can't reach the place for a checkpoint; use backup and restore";
+      'checkpoint is not supported for a store that runs in a worker; use backup and restore';
     throw new FerrisError('FERRIS_UNSUPPORTED', message);
   }
 

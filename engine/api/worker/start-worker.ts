@@ -1,14 +1,15 @@
-// The worker that runs a store on OPFS: where its file is, and how it is started.
+// Locates and starts the worker that runs a store on OPFS.
 //
-// Bundlers know a worker by the very words `new Worker(new URL('…', import.meta.url)`. They put its
-// file beside the program's and its new address in their place; a copy by hand takes both files.
+// Bundlers detect a worker by the literal text `new Worker(new URL('…', import.meta.url)`. They
+// emit its script next to the application's and rewrite the URL. A manual deployment must copy both
+// files.
 //
-// No browser starts a worker from another origin. There a small one of this origin is started,
-// which imports the file. A page's policy may forbid that, with `worker-src` or `script-src`.
+// Browsers do not start cross-origin workers, so in that case a small same-origin worker imports
+// the script. A page's Content Security Policy can forbid this with `worker-src` or `script-src`.
 
 import { FerrisError } from '../../base/errors.ts';
 
-/** Stands in a worker's place, to learn the address that it would be started from. */
+/** A stand-in for `Worker` that captures the URL after the bundler has rewritten it. */
 class Asked {
   readonly address: string;
 
@@ -17,12 +18,15 @@ class Asked {
   }
 }
 
-/** Of the worker's file. */
+/** Returns the URL of the worker's script. */
 function workerAddress(Worker: typeof Asked = Asked): string {
   return new Worker(new URL('../worker.ts', import.meta.url), { type: 'module' }).address;
 }
 
-/** Whether it loads, it says later. @throws FERRIS_UNSUPPORTED where the page may not start it */
+/**
+ * Starts the worker. A failure to load its script is reported later, as an error event.
+ * @throws FERRIS_UNSUPPORTED if the page is not allowed to start it
+ */
 export function startWorker(): Worker {
   const address = workerAddress();
   try {
@@ -37,11 +41,11 @@ export function startWorker(): Worker {
 }
 
 export function notStarted(reason: string, cause?: unknown): FerrisError {
-  const message = `the database's worker could not be started from ${workerAddress()} (${reason}); put its file there, and let the page's policy allow it`;
+  const message = `the database's worker could not be started from ${workerAddress()} (${reason}); serve the script at that URL and allow it in the page's Content Security Policy`;
   return new FerrisError('FERRIS_UNSUPPORTED', message, {}, cause);
 }
 
-/** One is enough for all workers of a page. */
+/** The blob URL of the same-origin loader, which all of a page's workers share. */
 let importing: string | undefined;
 
 function startFromElsewhere(address: string): Worker {

@@ -1,7 +1,7 @@
-// A worker, and the calls under way in it.
+// The page's side of the worker protocol, which starts a worker and tracks pending requests.
 //
-// Each request's promise settles with its answer. If the worker dies, or what either side says
-// can't be read by the other, all of them are rejected.
+// Each request's promise settles with its response. If the worker dies or a message cannot be
+// deserialized, all pending requests are rejected.
 
 import { FerrisError } from '../../base/errors.ts';
 import type { EngineEvent } from '../../trace/events.ts';
@@ -26,7 +26,7 @@ export class WorkerLink {
   #hasAnswered = false;
   #ended = false;
 
-  /** Starts a worker. @throws FERRIS_UNSUPPORTED where the page may not */
+  /** Starts a worker. @throws FERRIS_UNSUPPORTED if the page is not allowed to */
   constructor(trace?: ((event: EngineEvent) => void) | undefined) {
     this.#worker = startWorker();
     this.#trace = trace;
@@ -34,15 +34,19 @@ export class WorkerLink {
       for (const answer of data) this.#receive(answer);
     };
     this.#worker.onerror = ({ message }) => this.#fail(message);
-    this.#worker.onmessageerror = () => this.#fail('an answer of it could not be read');
+    this.#worker.onmessageerror = () => this.#fail('a response could not be deserialized');
   }
 
-  /** True when the worker is gone. */
+  /** True once the worker has been terminated. */
   get ended(): boolean {
     return this.#ended;
   }
 
-  /** @throws (rejects) FERRIS_CLOSED when the worker is gone, FERRIS_UNSUPPORTED when it can't be started, and whatever the call throws in it */
+  /**
+   * Sends a request and resolves with its response.
+   * @throws (rejects) FERRIS_CLOSED if the worker has ended, FERRIS_UNSUPPORTED if it cannot be
+   *   started, or the error that the call throws in the worker
+   */
   call<N extends CallName>(
     call: N,
     body: Calls[N]['request'],
@@ -56,7 +60,7 @@ export class WorkerLink {
     });
   }
 
-  /** Ends the worker at once, and rejects what is under way. */
+  /** Terminates the worker immediately and rejects all pending requests. */
   end(): void {
     this.#ended = true;
     this.#worker.terminate();
@@ -66,7 +70,7 @@ export class WorkerLink {
   #refuse(id: number, error: Error): void {
     const pending = this.#pending.get(id);
     this.#pending.delete(id);
-    const what = `the worker can't be told that (${error.message}); give plain values`;
+    const what = `cannot send the arguments to the worker (${error.message}); pass plain values`;
     pending?.reject(new FerrisError('FERRIS_INVALID_ARGUMENT', what, {}, error));
   }
 
@@ -83,7 +87,7 @@ export class WorkerLink {
   }
 
   #fail(message: string | undefined): void {
-    // A file that can't be loaded is an error without a message.
+    // If the script fails to load, the error event has no message.
     const reason = message || 'it could not be loaded';
     const stopped = `the database's worker stopped (${reason}); open it again`;
     const error = this.#hasAnswered
@@ -100,5 +104,5 @@ export class WorkerLink {
 }
 
 function closed(): FerrisError {
-  return new FerrisError('FERRIS_CLOSED', 'this database is closed; open it again to go on');
+  return new FerrisError('FERRIS_CLOSED', 'this database is closed; open it again to continue');
 }

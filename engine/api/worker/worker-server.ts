@@ -1,4 +1,4 @@
-// The worker's side: answers a page's requests with a `LocalBackend`.
+// The worker's side of the worker protocol, which serves a page's requests from a `LocalBackend`.
 
 import { FerrisError } from '../../base/errors.ts';
 import { opfsFiles } from '../../env/opfs/files-opfs.ts';
@@ -19,7 +19,7 @@ import {
   toWire,
 } from './protocol.ts';
 
-/** The part of a worker's global scope that is needed. */
+/** The part of a worker's global scope that the server uses. */
 export interface Port {
   postMessage(answers: readonly Answer[], transfer: Transferable[]): void;
 }
@@ -41,7 +41,7 @@ export class WorkerServer {
     );
   }
 
-  /** Answers one request; never throws. */
+  /** Handles one request and sends its response. Never throws. */
   async handle(request: Request): Promise<void> {
     const { id } = request;
     try {
@@ -150,7 +150,7 @@ export class WorkerServer {
       const restoration = this.#restoration;
       this.#restoration = undefined;
       if (restoration !== undefined) return restoration.end();
-      throw new FerrisError('FERRIS_CLOSED', 'no restoration is under way; begin one first');
+      throw new FerrisError('FERRIS_CLOSED', 'no restore is in progress; start one first');
     },
     repair: ({ name }) => repair(opfsFiles(name)),
   };
@@ -161,17 +161,17 @@ export class WorkerServer {
   }
 }
 
-/** Larger values than this, on average, move one by one: the page would have to copy them. */
+/** Above this average size, values are transferred separately so the page need not copy them. */
 const JOINED_BYTES_MAX = 1024;
 
-/** Values that lie in the store, as they cross to the page. */
+/** Copies values out of the store's memory for a `getJoined` response. */
 function answerOf(values: readonly (Uint8Array | undefined)[]): Calls['getJoined']['answer'] {
   const bytes = values.reduce((sum, value) => sum + (value?.length ?? 0), 0);
   if (bytes <= values.length * JOINED_BYTES_MAX) return joinValues(values);
   return values.map((value) => value?.slice());
 }
 
-/** Bytes made for this answer alone can move instead of being copied. */
+/** Returns the buffers that were allocated for this response and can be transferred. */
 function transferables(body: unknown): Transferable[] {
   if (Array.isArray(body)) return body.flatMap(transferables);
   if (body instanceof Uint8Array) return [body.buffer as ArrayBuffer];

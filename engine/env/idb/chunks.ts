@@ -1,38 +1,37 @@
-// How the bytes of a growing file are cut into IndexedDB records.
+// Splits an append-only file into chunks, each of which is one IndexedDB record.
 //
-// Each write-behind adds the new bytes as one more piece, keyed [file, offset]: nothing
-// is written twice. Many small syncs would leave many small pieces, so a tail of them
-// is written again as one:
+// Each write-behind stores only the new bytes, as another chunk with the key [file, offset].
+// Frequent small syncs would leave many small chunks, so a tail of them is coalesced into one:
 //
-//     |======== 48 KiB ========|==...==|--|-|---|--|-        small pieces
+//     |======== 48 KiB ========|==...==|--|-|---|--|-        small chunks
 //                                      base          end
-//     |======== 48 KiB ========|==...==|-----------|         the same, gathered
+//     |======== 48 KiB ========|==...==|-----------|         the same bytes, coalesced
 //
-// A transaction is atomic, so a reader finds the small ones or the gathered one.
+// Transactions are atomic, so a reader finds either the small chunks or the coalesced one.
 
-/** Chromium moves values of 64 KiB and more to files of their own, which is slow. */
+/** Chromium stores values of 64 KiB or more in separate files, which is slow. */
 export const PIECE_BYTES_MAX = 48 * 1024;
-/** A tail of this many pieces is gathered: each byte is written a few times at most. */
+/** A tail is coalesced when it reaches this many chunks, which limits how often it is rewritten. */
 const TAIL_PIECES_MAX = 64;
 
-/** A range of bytes to be stored as one record. */
+/** A byte range that is stored as one record. */
 export interface Piece {
   readonly from: number;
   readonly to: number;
 }
 
-/** What a write-behind does to one file's records. */
+/** The changes that one write-behind makes to a file's records. */
 export interface PiecePlan {
-  /** Records with offsets from `from` to before `to` are deleted first. */
+  /** The records with offsets in `[from, to)`, which are deleted first. */
   readonly remove: Piece | undefined;
   readonly put: readonly Piece[];
 }
 
-/** Keeps account of one file's records. */
+/** Tracks how one file is divided into records. */
 export class Pieces {
-  /** How many bytes have been given out to be written. */
+  /** The number of bytes covered by the plans so far. */
   end: number;
-  /** Where the tail of small pieces begins. */
+  /** The offset at which the tail of small chunks starts. */
   #base: number;
   #tailPieces = 0;
 
@@ -41,7 +40,7 @@ export class Pieces {
     this.#base = end;
   }
 
-  /** The plan that stores the bytes up to `to`; it must be carried out before the next is made. */
+  /** Plans how to store the bytes up to `to`. The caller must execute the plans in order. */
   extend(to: number): PiecePlan {
     const gather =
       this.#tailPieces > 0 &&
@@ -52,7 +51,7 @@ export class Pieces {
     return { remove, put };
   }
 
-  /** The base moves behind full pieces: those are never gathered again. */
+  /** Advances the base past full chunks, which are never coalesced again. */
   #account(put: readonly Piece[], gathered: boolean, to: number): void {
     const last = put.at(-1);
     if (last !== undefined) {

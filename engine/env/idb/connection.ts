@@ -1,17 +1,18 @@
-// The connection to a database in IndexedDB, and that there is only one.
+// Opens an exclusive connection to an IndexedDB database.
 //
-// Mostly a Web Lock keeps others out. Where there are none (web-lock.ts), IndexedDB does: it
-// raises the version of a database only while nobody else is connected to it. So there each
-// opener raises it by one, and that is all that versions mean here.
+// A Web Lock normally provides the exclusion (web-lock.ts). Without Web Locks, each opener
+// increments the database's version instead, which IndexedDB allows only if no other connection is
+// open. The version has no other meaning here.
 //
-// 1. The browser ends the connections of a tab that is closed or crashes: the next one gets in.
-// 2. An engine that asks for version 1, as the first release does, is kept out both ways: its
-//    connection stands in the way of a new version, and a new version refuses it.
-// 3. A request that was made to wait can't be taken back. It is abandoned: when its turn comes,
-//    it changes nothing and is closed. Until then IndexedDB lets everybody wait behind it, in
-//    silence, and silence is taken for a no.
-// 4. A deletion can't be refused, only held up, and then takes what was written meanwhile. So
-//    whoever is asked to make way for one does so at once, and says that the data are gone.
+// 1. The browser closes the connections of a tab that is closed or crashes, which frees the lock.
+// 2. The first release always requests version 1 and is excluded in both directions: its connection
+//    blocks an upgrade, and it cannot open an upgraded database.
+// 3. A blocked request cannot be canceled, so it is abandoned: when it finally runs, it aborts and
+//    closes. Until then, IndexedDB queues later requests behind it without firing any event, so a
+//    timeout is treated as a held lock.
+// 4. A deletion can be delayed but not refused, and it also deletes whatever is written during the
+//    delay. A connection that blocks a deletion therefore closes immediately and reports that the
+//    data is gone.
 
 import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from 'idb';
 import { FerrisError } from '../../base/errors.ts';
@@ -24,17 +25,18 @@ interface Schema extends DBSchema {
 
 export type Database = IDBPDatabase<Schema>;
 
-/** Who has heard nothing for so long stands behind somebody who waits. */
+/** A request that gets no event for this long is assumed to be queued behind a blocked one. */
 const SILENCE_MS = 3000;
-/** With a lock there is nobody to wait for, and it is the browser that is slow. */
+/** The timeout while holding a Web Lock, when a delay can only mean that the browser is slow. */
 const SLOWNESS_MS = 30_000;
 
-/** Told when the connection has ended, though nobody here closed it, and why. */
+/** Called with the reason if the connection is closed by anything other than its owner. */
 type Ended = (why: Error) => void;
 
 /**
- * Connects to a database, and makes it if need be. `isAlone`: a lock keeps others out already.
- * @throws FERRIS_LOCKED when it is open elsewhere, FERRIS_UNSUPPORTED, and what the browser throws
+ * Connects to a database, creating it if necessary.
+ * @param isAlone true if a Web Lock already excludes other connections
+ * @throws FERRIS_LOCKED if it is open elsewhere, FERRIS_UNSUPPORTED, or the browser's error
  */
 export async function connect(name: string, isAlone: boolean, ended: Ended): Promise<Database> {
   let version: number | undefined;
@@ -42,20 +44,20 @@ export async function connect(name: string, isAlone: boolean, ended: Ended): Pro
     const attempt = new Attempt(name, ended);
     const database = await attempt.open(version, isAlone ? SLOWNESS_MS : SILENCE_MS);
     if (isAlone || (version !== undefined && attempt.hasUpgraded)) return database;
-    // Not alone yet: this connection only tells the version; or somebody else has just raised it.
+    // Not exclusive yet: this attempt only read the version, or another opener upgraded first.
     version = database.version + 1;
     database.close();
   }
 }
 
-/** Deletes a database; fine where there is none. @throws as `connect` does */
+/** Deletes a database if it exists. @throws as `connect` does */
 export async function remove(name: string, isAlone: boolean): Promise<void> {
   const own = isAlone ? undefined : await connect(name, false, () => {});
   const deletion = patiently(
     (blocked) => deleteDB(databaseName(name), { blocked }),
     () => stillOpen(name),
   );
-  // Only now: whoever comes after this stands behind the deletion.
+  // Close only after requesting the deletion, so that any later opener is queued behind it.
   own?.close();
   await deletion;
 }
@@ -64,9 +66,9 @@ function databaseName(name: string): string {
   return `ferrisdb:${name}`;
 }
 
-/** One request to open a database, which is given up if it has to wait. */
+/** One request to open a database, which is abandoned if it is blocked for too long. */
 class Attempt {
-  /** True when nobody else was connected. */
+  /** True if the request upgraded the database, which proves that it had no other connection. */
   hasUpgraded = false;
   readonly #name: string;
   readonly #ended: Ended;
@@ -77,7 +79,7 @@ class Attempt {
     this.#ended = ended;
   }
 
-  /** At this version, or at the one that it has. */
+  /** Opens the database at `version`, or at its current version if that is undefined. */
   async open(version: number | undefined, silenceMs: number): Promise<Database> {
     let opening: Promise<Database> | undefined;
     const request = (blocked: () => void) => {
@@ -97,7 +99,7 @@ class Attempt {
     return openDB<Schema>(databaseName(this.#name), version, {
       upgrade: (database, _old, _new, transaction) => {
         if (this.#isAbandoned) {
-          transaction.done.catch(() => {}); // nobody waits for it
+          transaction.done.catch(() => {}); // the abort is expected
           transaction.abort();
           return;
         }
@@ -108,26 +110,30 @@ class Attempt {
       },
       blocked,
       blocking: (_version, wanted, event) => {
-        // Who wants another version wants to be alone with it, and has to wait.
+        // An upgrade is another opener trying to take the lock, so it has to wait.
         if (wanted !== null) return;
         (event.target as IDBDatabase).close();
-        this.#ended(new Error('it was deleted, in another tab or with the tools of the browser'));
+        this.#ended(
+          new Error('the database was deleted by another tab or the browser’s developer tools'),
+        );
       },
       terminated: () =>
-        this.#ended(new Error('the browser closed it, as it does when site data are cleared')),
+        this.#ended(
+          new Error('the browser closed the database, as it does when site data is cleared'),
+        ),
     });
   }
 
   #reason(error: unknown): unknown {
     const { name } = error as Error;
-    if (name === 'VersionError') return lockedElsewhere(this.#name); // somebody was quicker, twice
+    if (name === 'VersionError') return lockedElsewhere(this.#name); // other openers upgraded twice
     if (name !== 'InvalidStateError' && name !== 'SecurityError') return error;
-    const message = `the browser refuses IndexedDB here (${error}); use memoryFiles()`;
+    const message = `the browser denied access to IndexedDB (${error}); use memoryFiles()`;
     return new FerrisError('FERRIS_UNSUPPORTED', message, {}, error);
   }
 }
 
-/** Waits for a request, but not long once it is blocked, and not for ever when nothing is heard of it. */
+/** Awaits a request. Rejects if it stays blocked, or gets no event within `silenceMs`. */
 function patiently<T>(
   request: (blocked: () => void) => Promise<T>,
   refusal: () => FerrisError,

@@ -1,18 +1,19 @@
-// Files in IndexedDB, for pages and workers without OPFS.
+// The IndexedDB storage backend, for pages and workers without OPFS.
 //
-// IndexedDB has no synchronous call at all. So the files live in memory, where every
-// call is answered, and their changes are written behind:
+// IndexedDB has no synchronous API, so the files are held in memory, which serves every call, and
+// changes are written back asynchronously:
 //
-//     files -> write-behind.ts (what, and when) -> records.ts -> IndexedDB
+//     files -> write-behind.ts (scheduling) -> records.ts -> IndexedDB
 //
-// 1. A mount reads everything into memory: this backend is for databases that fit.
-// 2. `sync` returns before anything is durable; the watermark moves when a transaction
-//    with `durability: 'strict'` has completed, and `onDurable` is called.
-// 3. Bytes that nobody synced are written behind too, and all that waits is written when the
-//    page is hidden or left. What ends without a word takes the last moment: a tab or a browser
-//    that crashes, and a worker, which isn't told that its page is left.
-// 4. A deletion is written before it makes room, and what it deletes may count against the
-//    quota until the browser tidies up: a full database does not get room by deleting.
+// 1. Mounting loads all files, so the database must fit in memory.
+// 2. `sync` returns before the data is durable. When a transaction with `durability: 'strict'`
+//    completes, the watermark advances and `onDurable` is called.
+// 3. Unsynced bytes are also written back, and all pending changes are written when the page is
+//    hidden or unloaded. The latest changes are lost if there is no such notice: when a tab or the
+//    browser crashes, or in a worker, which is not notified that its page is unloading.
+// 4. A deletion must be written before it frees space, and the deleted data may count against the
+//    quota until the browser cleans up. Deleting therefore cannot free space once the quota is
+//    full.
 
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { Directory, type Stored } from '../directory.ts';
@@ -26,9 +27,9 @@ import { type Loaded, load, Writer } from './records.ts';
 import { type QueuedFile, WriteBehind } from './write-behind.ts';
 
 /**
- * A database in IndexedDB, mirrored in memory.
- * @throws (from `mount`) FERRIS_LOCKED while it is open elsewhere, FERRIS_CORRUPTION,
- *   FERRIS_UNSUPPORTED where there is no IndexedDB
+ * Returns a storage backend that uses IndexedDB and mirrors the whole database in memory.
+ * @throws (from `mount`) FERRIS_LOCKED if it is open elsewhere; FERRIS_CORRUPTION;
+ *   FERRIS_UNSUPPORTED if IndexedDB is unavailable
  * @example
  * const db = await open({ files: idbFiles('shop') });
  */
@@ -65,7 +66,7 @@ function refuseMissing(): void {
   if (globalThis.indexedDB !== undefined) return;
   throw new FerrisError(
     'FERRIS_UNSUPPORTED',
-    'there is no IndexedDB here; use memoryFiles(), or nodeFiles() in Node',
+    'IndexedDB is not available; use memoryFiles(), or nodeFiles() in Node',
   );
 }
 
@@ -108,14 +109,14 @@ function volumeOf(
 }
 
 /**
- * Calls `write` whenever this page may be about to end, until the function that it returns is called.
- * A page that is hidden may be ended without another word, so that counts, too.
+ * Calls `write` whenever the page may be about to end, and returns a function that unsubscribes.
+ * This includes being hidden, because a hidden page can be discarded without further notice.
  */
 function whenLeaving(write: () => void): () => void {
   if (typeof document === 'undefined') return () => {};
   const ends = new AbortController();
   const { signal } = ends;
-  // In the capturing phase, which listeners of the page can't keep from coming here.
+  // Listen in the capture phase, so that the page's own listeners cannot stop the event.
   addEventListener('pagehide', write, { signal, capture: true });
   for (const type of ['visibilitychange', 'freeze'])
     document.addEventListener(type, write, { signal, capture: true });
@@ -152,7 +153,7 @@ class IdbFiles extends Directory<IdbFile> {
     return this.queue.directoryDurable;
   }
 
-  /** @throws what stopped the queue */
+  /** @throws the error that stopped the queue, if any */
   refuseAfterLoss(): void {
     if (this.failure !== undefined) throw this.failure;
   }
@@ -218,12 +219,12 @@ class IdbFile implements Stored, QueuedFile {
   }
 }
 
-/** What the browser threw, as a FerrisError that says what was tried. */
+/** Converts a browser error to a FerrisError that names the failed operation. */
 function idbError(what: string, error: unknown): FerrisError {
   if (isFerrisError(error)) return error;
   const { name, message } = error as Error;
   if (name === 'QuotaExceededError') {
-    const full = `could not ${what}: the site's storage quota is full, and deleting needs room, too. Reading goes on: copy what you need with scan(), then destroy() the files, open the database again and put that back`;
+    const full = `could not ${what}: the site's storage quota is full, and deleting also needs space. Reads still work: copy the data you need with scan(), destroy() the files, reopen the database and write the data back`;
     return new FerrisError('FERRIS_NO_SPACE', full, {}, error);
   }
   return new FerrisError('FERRIS_IO', `could not ${what}: ${message}`, {}, error);

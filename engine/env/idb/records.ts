@@ -1,10 +1,10 @@
-// What of the files is in IndexedDB, and how it gets there and back.
+// The IndexedDB schema for files, and the code that loads and writes its records.
 //
 //     names     id -> { id, name }
 //     pieces    [id, offset] -> bytes        chunks.ts
-//               [0, 0] or [0, 1] -> nothing  a mark: see `Writer`
+//               [0, 0] or [0, 1] -> empty    a marker; see `Writer`
 //
-// No file has the id 0. The first release wrote a name under it, to have something to sync.
+// No file has ID 0. The first release wrote a dummy name with that ID to have something to sync.
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
@@ -12,7 +12,7 @@ import { GrowingBytes } from '../growing-bytes.ts';
 import type { Database } from './connection.ts';
 import type { Job } from './write-behind.ts';
 
-/** A file as it was found. */
+/** A file loaded from IndexedDB. */
 export interface Loaded {
   readonly id: number;
   readonly name: string;
@@ -32,7 +32,7 @@ export async function load(database: Database): Promise<Loaded[]> {
     const bytes = new GrowingBytes();
     for (const [i, [, offset]] of keys.entries()) {
       if (offset !== bytes.size) {
-        const message = `"${name}" has no bytes from ${bytes.size} to ${offset} in IndexedDB; restore it from a copy`;
+        const message = `"${name}" is missing bytes ${bytes.size} to ${offset} in IndexedDB; restore it from a backup`;
         throw new FerrisError('FERRIS_CORRUPTION', message, {
           file: name,
           offsetBytes: bytes.size,
@@ -46,11 +46,11 @@ export async function load(database: Database): Promise<Loaded[]> {
 }
 
 /**
- * Writes jobs, each in a transaction of its own. One may be begun before the last has ended, and
- * must not outlive it if that fails: of two marks each takes one away and makes the other, which
- * can't be made while it is there.
+ * Writes each job in its own transaction. A job can start before the previous one has finished,
+ * and must fail if that one fails. To ensure this, each job deletes one of two markers and adds
+ * the other, which fails if that marker still exists.
  *
- *     job 1: - A, + B        job 2: - B, + A (refused if job 1 has changed nothing)
+ *     job 1: - A, + B        job 2: - B, + A (fails if job 1 was rolled back)
  */
 export class Writer {
   readonly #database: Database;
@@ -66,14 +66,14 @@ export class Writer {
     this.#mark = mark;
   }
 
-  /** All requests are made at once, and then it may commit: a page that ends now doesn't stop it. */
+  /** Issues all requests and the commit synchronously, so the page can end without aborting it. */
   async write(job: Job): Promise<void> {
     const durability = job.strict ? 'strict' : 'relaxed';
     const stores = ['names', 'pieces'] as const;
     const transaction = this.#database.transaction(stores, 'readwrite', { durability });
     const names = transaction.objectStore('names');
     const pieces = transaction.objectStore('pieces');
-    // The marks also give a sync something to write where all bytes are written but not durable.
+    // The markers also give a sync something to write if all data is written but not yet durable.
     const requests: Promise<unknown>[] = [pieces.delete([0, this.#mark])];
     this.#mark = 1 - this.#mark;
     requests.push(pieces.add(EMPTY_BYTES, [0, this.#mark]));
@@ -92,7 +92,7 @@ export class Writer {
     try {
       await Promise.all([...requests, transaction.done]);
     } catch (error) {
-      // A request may only say that its transaction was aborted; the transaction says why.
+      // A request may report only that it was aborted. The transaction has the cause.
       throw transaction.error ?? error;
     }
   }

@@ -1,55 +1,54 @@
-// The queue between synchronous files and an asynchronous database underneath.
+// The write-behind queue between synchronous files and an asynchronous database.
 //
-//     append, create, delete, sync  -->  what has changed  -->  one transaction at a time
-//                                             ^                        |
-//                                             '--- watermarks move <---'
+//     append, create, delete, sync  -->  pending changes  -->  one transaction at a time
+//                                             ^                          |
+//                                             '--- watermarks advance <--'
 //
-// 1. A transaction takes everything that has changed by the time it begins, and the
-//    next one begins when it has completed. So syncs take effect in their order, and
-//    those that were asked for meanwhile share one transaction (group commit).
-//    Only a page that may be about to end doesn't wait for that: see `hurry`.
-// 2. A watermark moves when its transaction has completed, never before.
-// 3. When one fails, the queue stops for good and says why: what came later may depend
-//    on what was lost.
+// 1. A transaction includes all changes pending at its start, and the next one starts after it
+//    completes. Syncs therefore take effect in order, and those requested in the meantime share one
+//    transaction (group commit). Only a page that may be about to end skips the wait; see `hurry`.
+// 2. A watermark advances only after its transaction has completed.
+// 3. If a transaction fails, the queue stops permanently and records the error, because later
+//    changes may depend on the lost ones.
 
 import type { FerrisError } from '../../base/errors.ts';
 import type { PiecePlan } from './chunks.ts';
 
-/** Appended bytes wait this long for company; a sync doesn't wait. */
+/** Appends are delayed this long so that they can be batched. A sync is not delayed. */
 const WRITE_BEHIND_MS = 10;
-/** More than this in the queue, and writers should let it drain. */
+/** Above this backlog, writers should wait for the queue to drain. */
 const BACKLOG_BYTES_MAX = 8 * 1024 * 1024;
 
-/** A file as the queue sees it. */
+/** The part of a file that the queue uses. */
 export interface QueuedFile {
   readonly id: number;
   readonly name: string;
   readonly size: number;
-  /** Bytes not yet given to a transaction. */
+  /** The number of bytes not yet included in a transaction. */
   readonly unwrittenBytes: number;
   durableBytes: number;
-  /** What to write now. */
+  /** Plans the records that store the unwritten bytes. */
   plan(): PiecePlan;
-  /** A copy of some bytes. */
+  /** Returns a copy of the bytes in `[from, to)`. */
   copy(from: number, to: number): Uint8Array;
 }
 
-/** What one transaction does. */
+/** The changes that one transaction writes. */
 export interface Job {
   readonly created: readonly QueuedFile[];
   readonly deleted: readonly number[];
   readonly written: readonly QueuedFile[];
-  /** Somebody waits for it to be durable. */
+  /** True if a sync is waiting for this transaction to be durable. */
   readonly strict: boolean;
 }
 
 interface SyncRequest {
-  /** Absent for the directory. */
+  /** Undefined for a directory sync. */
   readonly file: QueuedFile | undefined;
   readonly upTo: number;
 }
 
-/** Carries changes to a database, in order. */
+/** Writes changes to a database asynchronously and in order. */
 export class WriteBehind {
   failure: FerrisError | undefined;
   onProgress: () => void = () => {};
@@ -62,7 +61,7 @@ export class WriteBehind {
   #directoryRequests = 0;
   #timer: ReturnType<typeof setTimeout> | undefined;
   #running: Promise<void> | undefined;
-  /** Transactions that were begun in a hurry. */
+  /** The overlapping transactions that `hurry` started. */
   #beside: Promise<unknown> | undefined;
 
   constructor(write: (job: Job) => Promise<void>, toError: (error: unknown) => FerrisError) {
@@ -107,7 +106,7 @@ export class WriteBehind {
     return bytes > BACKLOG_BYTES_MAX;
   }
 
-  /** Resolves when nothing is left to write, or nothing more can be. */
+  /** Resolves when the queue is empty or has failed. */
   async drain(): Promise<void> {
     while (this.failure === undefined && (this.#running !== undefined || this.#hasWork)) {
       await this.#run();
@@ -116,8 +115,8 @@ export class WriteBehind {
   }
 
   /**
-   * Begins to write all that waits before it returns, even if a transaction is under way. The
-   * database must see to it that the new one fails if that one does.
+   * Starts writing all pending changes before it returns, even if a transaction is in flight. The
+   * writer must ensure that the new transaction fails if the earlier one does.
    */
   hurry(): void {
     if (this.failure !== undefined || !this.#hasWork) return;
@@ -125,7 +124,7 @@ export class WriteBehind {
     else this.#beside = Promise.all([this.#beside, this.#transact()]);
   }
 
-  /** Stops for good; for a database that was taken away. */
+  /** Stops the queue permanently, for example because the database was deleted. */
   fail(error: unknown): void {
     this.failure ??= this.#toError(error);
     this.onProgress();
@@ -140,18 +139,18 @@ export class WriteBehind {
     this.#timer ??= setTimeout(() => this.#run(), WRITE_BEHIND_MS);
   }
 
-  /** After the current turn, so that all its syncs share a transaction. */
+  /** Starts writing in a microtask, so that all syncs of the current tick share a transaction. */
   #soon(): void {
     if (this.#running === undefined) queueMicrotask(() => this.#run());
   }
 
-  /** Works until nothing is left; there is one at a time. */
+  /** Writes until the queue is empty. Only one such loop runs at a time. */
   #run(): Promise<void> {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.#running ??= this.#work().finally(() => {
       this.#running = undefined;
-      // What came after the last look and before this line was told that work goes on.
+      // A change that arrived after the loop's last check did not schedule a run of its own.
       if (this.#hasWork && this.failure === undefined) this.#soon();
     });
     return this.#running;

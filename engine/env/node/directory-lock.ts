@@ -1,20 +1,20 @@
-// A lock on a directory that ends with whoever holds it.
+// An exclusive lock on a directory that becomes free when its owner exits.
 //
-// Each opener makes a lock file of its own, whose name says who it is, and then
-// looks for others:
+// Each opener creates its own lock file, whose name identifies the owner, and then checks for
+// others:
 //
 //     =lock.<process id>.<when it started>.<token>_<descriptor>_<pid namespace>_<0 or 1>
 //
-// 1. Make your own first, look second. Of two who do so at once at least one sees
-//    the other, so there are never two holders. (Both may give up: try again.)
-// 2. A lock file whose owner is gone is removed by whoever finds it. Its name is
-//    never used again, so nobody's new lock can be removed by mistake.
-// 3. So a lock file must say that its owner is there from its first moment on. One that the kernel
-//    locks is made as `=opening.<token>`, locked, and then given its name. Who ends before that
-//    leaves it behind; the next holder removes it, and whoever was about to name it is too late.
-// 4. How an owner is known to be gone: lock-owner.ts.
-// 5. Version 0.1.0 ends the name after the token. It reads ours by the two numbers in front, and
-//    its own are judged by those.
+// 1. An opener creates its file before it checks. If two race, at least one sees the other, so
+//    there are never two holders. Both may fail, in which case they can retry.
+// 2. Any opener removes a lock file whose owner has exited. Names are never reused, so this cannot
+//    remove a new lock by mistake.
+// 3. A lock file must therefore show that its owner is alive from the moment it appears. A file
+//    with a kernel lock is created as `=opening.<token>`, locked, and then renamed. The next holder
+//    removes leftover `=opening.` files, and an opener that was about to rename one fails.
+// 4. lock-owner.ts determines whether an owner has exited.
+// 5. In version 0.1.0, the name ends after the token. That version uses the two leading numbers to
+//    check newer lock files, and this version checks its lock files in the same way.
 
 import { closeSync, openSync, readdirSync, renameSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -29,20 +29,20 @@ import {
   thisOwner,
 } from './lock-owner.ts';
 
-/** What the names of lock files that aren't locked yet begin with. */
+/** The name prefix of a lock file that does not have its kernel lock yet. */
 const OPENING = '=opening.';
 
-/** A lock that is held until `release`, or the end of the thread. */
+/** A lock that is held until `release` is called or the thread exits. */
 export class DirectoryLock {
   readonly #directory: string;
   #name = '';
   #kernelLock: KernelLock | undefined;
   readonly #descriptor: number | undefined;
 
-  /** @throws FERRIS_LOCKED when a living thread (this one included) holds the directory's lock */
+  /** @throws FERRIS_LOCKED if a running thread, including this one, holds the lock */
   constructor(directory: string) {
     this.#directory = directory;
-    // Windows has no descriptors of directories.
+    // Windows cannot open a directory as a file descriptor.
     this.#descriptor = process.platform === 'win32' ? undefined : openSync(directory, 'r');
     try {
       this.#refuseOthers(this.#make());
@@ -60,7 +60,7 @@ export class DirectoryLock {
 
   #make(): LockOwner {
     const owner = thisOwner(this.#descriptor);
-    // Only where there are pid namespaces does anybody ask for the kernel's lock.
+    // The kernel lock is only ever checked on systems that have PID namespaces.
     if (owner.namespace !== undefined) this.#makeLocked(owner);
     if (this.#kernelLock === undefined) {
       this.#name = lockName(owner);
@@ -69,7 +69,7 @@ export class DirectoryLock {
     return owner;
   }
 
-  /** A file that the kernel has locked before anybody takes it for a lock: see (3). */
+  /** Takes the kernel lock before the file gets its final name; see (3). */
   #makeLocked(owner: LockOwner): void {
     this.#name = `${OPENING}${owner.token}`;
     const path = join(this.#directory, this.#name);
@@ -83,7 +83,7 @@ export class DirectoryLock {
       renameSync(path, join(this.#directory, name));
     } catch (error) {
       if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
-      const message = `the database in ${this.#directory} was opened by somebody else just now; try again when it is closed`;
+      const message = `the database in ${this.#directory} was just opened by another process or thread; try again when it is closed`;
       throw new FerrisError('FERRIS_LOCKED', message, {}, error);
     }
     this.#name = name;
@@ -101,7 +101,7 @@ export class DirectoryLock {
   }
 }
 
-/** For who leaves no lock, nor anything else. @throws FERRIS_LOCKED as `DirectoryLock` does */
+/** Checks the lock without writing anything. @throws FERRIS_LOCKED as `DirectoryLock` does */
 export function refuseLocked(directory: string): void {
   const self = thisOwner(undefined);
   for (const [name, owner] of locksIn(directory))
@@ -124,7 +124,7 @@ function locked(directory: string, name: string, owner: LockOwner, self: LockOwn
 
 function nameOf({ pid, namespace }: LockOwner, self: LockOwner): string {
   if (namespace !== undefined && namespace !== self.namespace)
-    return `another container, by its process ${pid}`;
+    return `another container, by process ${pid}`;
   return pid === self.pid ? 'this process' : `process ${pid}`;
 }
 

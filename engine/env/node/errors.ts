@@ -1,11 +1,11 @@
-// What the system throws, as errors of the engine: with a code, and what was tried.
+// Converts Node's system errors to FerrisErrors that name the failed operation.
 
 import { type ErrorPlace, FerrisError, isFerrisError } from '../../base/errors.ts';
 
-/** The disk, the quota, or the longest file that the process may write (ulimit -f). */
+/** The codes for a full disk, an exceeded quota and the file size limit (ulimit -f). */
 const FULL = ['ENOSPC', 'EDQUOT', 'EFBIG'];
 
-/** Runs `action`; what the system throws becomes a FerrisError that says what was tried. */
+/** Runs `action` and converts a system error to a FerrisError. `what` names the operation. */
 export function attempt<T>(what: string, place: ErrorPlace, action: () => T): T {
   try {
     return action();

@@ -1,4 +1,4 @@
-// One file of a directory of Node: its descriptor, its size, how far it is durable.
+// One file of the Node storage backend, with its descriptor, size and durability watermark.
 
 import {
   closeSync,
@@ -27,7 +27,7 @@ export class NodeFile implements Stored, Syncable {
   readonly #syncs: SyncQueue | undefined;
   readonly #readOnly: boolean;
   #descriptor: number | undefined;
-  /** No handle is open; the descriptor stays while a sync needs it. */
+  /** True if no handle is open. The descriptor still stays open while a sync needs it. */
   #isReleased = true;
 
   constructor(
@@ -68,7 +68,7 @@ export class NodeFile implements Stored, Syncable {
   read(offset: number, into: Uint8Array): number {
     const want = Math.min(into.length, this.size - offset);
     let done = 0;
-    // Not by `#attempt`: a lookup would wait for the words of an error that doesn't come.
+    // This hot path avoids `#attempt`, which builds the error text before any error occurs.
     try {
       while (done < want) {
         const count = readSync(this.#open(), into, done, want - done, offset + done);
@@ -119,7 +119,7 @@ export class NodeFile implements Stored, Syncable {
     this.#descriptor = undefined;
   }
 
-  /** Opened on first use, so that a database may have more files than a process may open. */
+  /** Opens the descriptor lazily, so a database can have more files than the descriptor limit. */
   #open(): number {
     this.#isReleased = false;
     this.#descriptor ??= openSync(this.path, this.#readOnly ? 'r' : 'r+');
@@ -130,16 +130,16 @@ export class NodeFile implements Stored, Syncable {
     try {
       writeWhole(this.#open(), this.#reserve.extend(this), this.size);
     } catch {
-      this.#cutOff(); // the log is as durable without it
+      this.#cutOff(); // preallocation is only an optimization
     }
   }
 
-  /** Cuts off a reserve, or what a failed write has left: it would show after the next mount. */
+  /** Truncates preallocated zeros or a failed write, which the next mount would otherwise see. */
   #cutOff(): void {
     try {
       ftruncateSync(this.#open(), this.size);
     } catch {
-      // Until the next mount the logical size hides the bytes.
+      // The logical size hides the extra bytes until the next mount.
     }
   }
 
@@ -148,9 +148,9 @@ export class NodeFile implements Stored, Syncable {
   }
 }
 
-/** Somebody else cut the file; to call that its end would hide lost bytes. */
+/** Reports a file that was truncated externally. A short read would hide the data loss. */
 function shorter(file: string, offsetBytes: number, size: number): FerrisError {
-  const message = `"${file}" ends at ${offsetBytes} although ${size} bytes were written; was it changed from outside?`;
+  const message = `"${file}" ends at ${offsetBytes} although ${size} bytes were written; another program may have truncated it`;
   return new FerrisError('FERRIS_IO', message, { file, offsetBytes });
 }
 

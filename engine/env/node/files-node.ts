@@ -1,17 +1,18 @@
-// Files in a directory, for Node. Every call is the synchronous one of node:fs.
+// The storage backend for Node, which keeps files in a directory by using the synchronous node:fs
+// API.
 //
-// 1. Appends are written at the file's logical size, never with O_APPEND: what a
-//    failed append left behind is overwritten by the next one.
-// 2. `sync` is fdatasync: it writes the bytes and the size, and skips the times that
-//    fsync would write too. A log's reserve (preallocation.ts) spares it the size. (On macOS Node
-//    asks for F_FULLFSYNC in both, the only call there that reaches the platter.)
-// 3. A new or deleted name is durable once the directory has been fsynced. Windows
-//    can't do that to a directory; NTFS keeps names in a journal of its own.
-// 4. Read-only files are opened without a trace: no directory, no lock file and no byte is
-//    written. Nobody may have the database open then, and whoever opens it later isn't kept out.
-// 5. With `syncs: 'later'` a sync of a file is a request, as on IndexedDB (sync-queue.ts).
+// 1. Appends are positional writes at the file's logical size and never use O_APPEND, so the next
+//    append overwrites anything that a failed one left behind.
+// 2. `sync` calls fdatasync, which writes the data and the size but, unlike fsync, not the
+//    timestamps. Preallocation (preallocation.ts) also avoids the size update for logs. On macOS,
+//    Node implements both calls with F_FULLFSYNC, the only call that flushes the drive's cache.
+// 3. A creation or deletion is durable once the directory has been fsynced. Windows cannot sync a
+//    directory, but NTFS journals directory entries itself.
+// 4. A read-only mount writes nothing, not even a directory or a lock file. It fails if the
+//    database is open, but it does not prevent another process from opening the database later.
+// 5. With `syncs: 'later'`, syncs are asynchronous, as on IndexedDB (sync-queue.ts).
 //
-// This module is not part of engine/index.ts, which browsers load: engine/node.ts has it.
+// engine/node.ts exports this module. engine/index.ts does not, because browsers load it.
 
 import {
   closeSync,
@@ -38,19 +39,22 @@ import { NodeFile } from './file.ts';
 import { type Syncable, SyncQueue } from './sync-queue.ts';
 
 export interface NodeFilesOptions {
-  /** Nothing is written, so reading is allowed to be enough. Writes are FERRIS_READ_ONLY. Default false. */
+  /**
+   * Opens the files read-only, so read permission is enough. Writes fail with FERRIS_READ_ONLY.
+   * Default false.
+   */
   readonly readOnly?: boolean | undefined;
   /**
-   * `later`: a sync returns at once, and `durableBytes` moves when the disk has answered. For a
-   * program that has others to listen to meanwhile. Default 'now'.
+   * With 'later', a sync returns immediately and `durableBytes` advances when it completes, so a
+   * server can handle other requests in the meantime. Default 'now'.
    */
   readonly syncs?: 'now' | 'later' | undefined;
 }
 
 /**
- * A database in `directory`, which is made if it is not there.
- * @throws (from `mount`) FERRIS_LOCKED while a living process has it open, FERRIS_IO;
- *   FERRIS_NOT_FOUND for a directory that is to be read only and isn't there
+ * Returns a storage backend that keeps its files in `directory`, which is created if necessary.
+ * @throws (from `mount`) FERRIS_LOCKED if a running process has it open; FERRIS_IO;
+ *   FERRIS_NOT_FOUND if `readOnly` is set and the directory does not exist
  * @example
  * const archive = await open({ files: nodeFiles('archive', { readOnly: true }) });
  */
@@ -62,7 +66,7 @@ export function nodeFiles(directory: string, options: NodeFilesOptions = {}): Fi
     name: directory,
     async mount(): Promise<Volume> {
       if (options.readOnly) return mountReadOnly(directory, path);
-      attempt(`make the directory ${path}`, {}, () => makeDirectory(path));
+      attempt(`create the directory ${path}`, {}, () => makeDirectory(path));
       const lock = attempt(`lock the directory ${path}`, {}, () => new DirectoryLock(path));
       try {
         return volumeOf(directory, new NodeFiles(path, options), lock);
@@ -79,7 +83,7 @@ export function nodeFiles(directory: string, options: NodeFilesOptions = {}): Fi
 
 function mountReadOnly(name: string, path: string): Volume {
   if (!existsSync(path)) {
-    const message = `there is no directory ${path}; say which one holds the database`;
+    const message = `there is no directory ${path}; specify the directory that contains the database`;
     throw new FerrisError('FERRIS_NOT_FOUND', message);
   }
   attempt(`look for locks in ${path}`, {}, () => refuseLocked(path));
@@ -105,7 +109,7 @@ function volumeOf(name: string, files: NodeFiles, lock?: DirectoryLock): Volume 
   };
 }
 
-/** Deletes our files, then the directory when nothing else is in it. */
+/** Deletes the database's files, and then the directory if it is empty. */
 function destroy(path: string): void {
   const lock = new DirectoryLock(path);
   for (const name of namesIn(path)) unlinkSync(join(path, escapeName(name)));
@@ -115,10 +119,10 @@ function destroy(path: string): void {
 
 class NodeFiles extends Directory<NodeFile> {
   directoryDurable = true;
-  /** Where syncs are later. */
+  /** Set only with `syncs: 'later'`. */
   readonly syncs: SyncQueue | undefined;
   readonly #path: string;
-  /** Open from the start: names must be synced also when no further file can be opened. */
+  /** Opened at mount, so the directory can be synced even if descriptors run out. */
   readonly #descriptor: number | undefined;
 
   constructor(path: string, { readOnly = false, syncs = 'now' }: NodeFilesOptions) {
@@ -186,7 +190,7 @@ class NodeFiles extends Directory<NodeFile> {
   }
 }
 
-/** Names of the database's files; anything else that lies in the directory is left alone. */
+/** Lists the regular files whose names `escapeName` could have produced, ignoring the rest. */
 function namesIn(path: string): string[] {
   const names: string[] = [];
   for (const entry of readdirSync(path, { withFileTypes: true })) {
@@ -199,7 +203,7 @@ function namesIn(path: string): string[] {
 function makeDirectory(path: string): void {
   const made = mkdirSync(path, { recursive: true });
   if (made === undefined) return;
-  // Each new directory is a name in the one above it, up to the first that was there.
+  // Sync the parent of each new directory, up to the first one that already existed.
   for (let child = path; child.length >= made.length; child = dirname(child))
     syncDirectory(dirname(child));
 }
@@ -214,7 +218,7 @@ function syncDirectory(path: string): void {
   }
 }
 
-/** To be synced; undefined on Windows, see (3). */
+/** Opens a directory for syncing. Returns undefined on Windows; see (3). */
 function openDirectory(path: string): number | undefined {
   return process.platform === 'win32' ? undefined : openSync(path, 'r');
 }

@@ -1,20 +1,20 @@
-// A lock on a file that the operating system keeps, and ends with its process.
+// A file lock that the operating system holds and releases when the process exits.
 //
-// Node has no call for it, but its SQLite takes one: a transaction that excludes others locks the
-// file, and one that would read it is told that it is busy. Nothing is ever written to the file.
+// Node has no file locking API, so this module uses its built-in SQLite. An exclusive transaction
+// locks the file, and a reader then gets SQLITE_BUSY. Nothing is ever written to the file.
 //
-// 1. It holds between containers of one machine, which share the kernel and nothing else.
-// 2. Node before 22.13 has no SQLite; some file systems have no locks. Then there is none.
-// 3. These are the locks of POSIX: a process loses its own as soon as it closes the file, however it
-//    had opened it, as when it copies the directory. So within a container they prove nothing.
+// 1. The lock works between containers on one machine, because they share the kernel.
+// 2. It is unavailable before Node 22.13, which added SQLite, and on file systems without locks.
+// 3. It is a POSIX lock, which a process loses when it closes any descriptor for the file, for
+//    example while copying the directory. It is therefore not relied on within one container.
 
 import { existsSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
 
-/** SQLITE_BUSY: somebody else has a lock. */
+/** SQLITE_BUSY, which means that another connection holds a lock. */
 const BUSY = 5;
 
-/** Closing it is what unlocks the file, and so does the garbage collector if nobody refers to it. */
+/** Keeps the connections reachable, because garbage collection would close and unlock them. */
 const held = new Set<DatabaseSync>();
 
 export class KernelLock {
@@ -25,14 +25,14 @@ export class KernelLock {
     held.add(database);
   }
 
-  /** Locks an empty file; undefined where that can't be had. */
+  /** Locks an empty file. Returns undefined if the lock is unavailable. */
   static take(path: string): KernelLock | undefined {
     const sqlite = loadSqlite();
     if (sqlite === undefined) return undefined;
     let database: DatabaseSync | undefined;
     try {
       database = new sqlite.DatabaseSync(path);
-      // A journal on the disk would be one file more.
+      // An on-disk journal would add another file to the directory.
       database.exec('PRAGMA journal_mode = MEMORY; BEGIN EXCLUSIVE');
       return new KernelLock(database);
     } catch {
@@ -47,7 +47,7 @@ export class KernelLock {
   }
 }
 
-/** Whether another process has locked the file; undefined where that can't be found out. */
+/** Reports whether another process has locked the file, or undefined if SQLite is unavailable. */
 export function isLocked(path: string): boolean | undefined {
   const sqlite = loadSqlite();
   if (sqlite === undefined) return undefined;
@@ -58,20 +58,20 @@ export function isLocked(path: string): boolean | undefined {
     return false;
   } catch (error) {
     if ((error as { errcode?: number }).errcode === BUSY) return true;
-    return existsSync(path); // it can't be read, so it may be locked; or its owner has left
+    return existsSync(path); // an unreadable file may be locked, unless it was removed
   } finally {
     database?.close();
   }
 }
 
 function loadSqlite(): typeof import('node:sqlite') | undefined {
-  // Node 22 and 24 warn that it is experimental, which nobody who opens a database can help.
+  // Suppress the experimental-feature warning of Node 22 and 24, which users cannot act on.
   const { emitWarning } = process;
   process.emitWarning = () => {};
   try {
     return process.getBuiltinModule?.('node:sqlite');
   } catch {
-    return undefined; // a Node that was built without it
+    return undefined; // Node was built without SQLite
   } finally {
     process.emitWarning = emitWarning;
   }

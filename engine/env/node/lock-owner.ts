@@ -1,18 +1,18 @@
-// Who made a lock file, and whether it is still there.
+// Identifies the owner of a lock file and determines whether it is still alive.
 //
-//     same pid namespace      the process runs, since the same moment, and is no zombie;
-//                             and the descriptor is still one of the directory
-//     another one             the kernel's lock on the file (kernel-lock.ts)
+//     same PID namespace      the process is running, has the same start time and is not a
+//                             zombie, and its descriptor still refers to the directory
+//     other PID namespace     the file has a kernel lock (kernel-lock.ts)
 //
-// 1. A process id alone would lie when the system gives it to another process. On Linux the start
-//    time, in ticks since boot, tells the two apart. Without /proc, the lock file contains the
+// 1. A process ID alone is not enough, because the system reuses IDs. On Linux, the start time in
+//    ticks since boot distinguishes the processes. Without /proc, the lock file contains the
 //    owner's wall-clock start time, and a process that started later cannot be the owner.
-// 2. A thread has no such number that others could ask for. But Node closes its descriptors when it
-//    ends, and the one named here was opened for the lock. In a copy of the directory it is one of
-//    another directory, so the copy is free.
-// 3. Containers don't see each other's processes: each has ids of its own, from 1 up.
-// 4. What can't be found out counts as present, but for a process of another container without a
-//    kernel's lock: a container that was killed would keep its database shut for ever.
+// 2. A thread has no ID that others can query, but Node closes a thread's descriptors when it
+//    exits, so the lock names a descriptor that was opened for this purpose. In a copy of the
+//    directory, that descriptor refers to a different directory, so the copy is not locked.
+// 3. Containers cannot see each other's processes. Each has its own process IDs, starting at 1.
+// 4. If in doubt, the owner is assumed to be alive. The exception is a process in another container
+//    that has no kernel lock, because a killed container would lock its database forever.
 
 import { type BigIntStats, fstatSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -22,21 +22,21 @@ import { processStartMs } from './process-start.ts';
 
 export interface LockOwner {
   readonly pid: number;
-  /** When the process started, in ticks since boot; 0: not known. */
+  /** The process's start time in ticks since boot, or 0 if unknown. */
   readonly startTicks: number;
-  /** Tells the locks of one process apart. */
+  /** Distinguishes the locks of one process. */
   readonly token: string;
-  /** The directory, open in the thread that has the lock. */
+  /** A descriptor for the directory, which the owning thread keeps open. */
   readonly descriptor: number | undefined;
-  /** Where the process id counts; undefined where there is no /proc. */
+  /** The PID namespace of `pid`, or undefined without /proc. */
   readonly namespace: string | undefined;
-  /** Whether the kernel keeps a lock on the file, too. */
+  /** Whether the file also has a kernel lock. */
   readonly hasKernelLock: boolean;
 }
 
 const LOCK = /^=lock\.(\d+)\.(\d+)\.([a-z0-9]+)(?:_(\d*)_(\d*)_([01]))?$/;
 
-/** This thread, which has opened the directory as `descriptor`. */
+/** Describes the current thread, which has opened the directory as `descriptor`. */
 export function thisOwner(descriptor: number | undefined): LockOwner {
   const { pid } = process;
   const token = crypto.randomUUID().slice(0, 8);
@@ -61,7 +61,7 @@ export function lockContent(self: LockOwner): string {
   return self.startTicks === 0 ? `${Math.floor(performance.timeOrigin)}\n` : '';
 }
 
-/** Reads a lock file's name; undefined for any other file's. */
+/** Parses the name of a lock file. Returns undefined for any other name. */
 export function lockOwner(name: string): LockOwner | undefined {
   const match = LOCK.exec(name);
   if (match === null) return undefined;
@@ -76,7 +76,7 @@ export function lockOwner(name: string): LockOwner | undefined {
   };
 }
 
-/** Whether `owner`, whose lock file `name` is in `directory`, has it open still. */
+/** Reports whether `owner`, whose lock file in `directory` is `name`, still holds the lock. */
 export function isPresent(
   owner: LockOwner,
   self: LockOwner,
@@ -123,7 +123,7 @@ function recordedStartMs(lockPath: string): number | undefined {
 /** Inode numbers may be too large for doubles. */
 const BIG = { bigint: true } as const;
 
-/** True when a descriptor, as `stat` finds it, is one of the directory, or nobody may know. */
+/** Reports whether the descriptor that `stat` examines refers, or may refer, to the directory. */
 function isOf(directory: string, stat: () => BigIntStats): boolean {
   try {
     const open = stat();
@@ -134,12 +134,12 @@ function isOf(directory: string, stat: () => BigIntStats): boolean {
   }
 }
 
-/** True when the process that had this id and start time still runs, as far as can be known. */
+/** Reports whether the process with this ID and start time is, or may be, still running. */
 function isRunning({ pid, startTicks }: LockOwner): boolean {
   try {
     process.kill(pid, 0);
   } catch (error) {
-    // EPERM: it runs, under another user.
+    // EPERM means that it is running as another user.
     if ((error as NodeJS.ErrnoException).code === 'ESRCH') return false;
   }
   const now = stateOf(pid);
@@ -147,22 +147,22 @@ function isRunning({ pid, startTicks }: LockOwner): boolean {
   return !now.hasEnded && (startTicks === 0 || startTicks === now.startTicks);
 }
 
-/** What Linux says of a process; undefined where there is no /proc. */
+/** Reads a process's state from /proc. Returns undefined if that is not possible. */
 function stateOf(pid: number): { startTicks: number; hasEnded: boolean } | undefined {
   try {
     const stat = readFileSync(`/proc/${pid}/stat`, 'latin1');
-    // The second field is the program's name in parentheses, which may hold anything.
+    // The second field is the program name in parentheses, and can contain any character.
     const fields = stat.slice(stat.lastIndexOf(')') + 2).split(' ');
     const startTicks = Number(fields[19]);
     if (!Number.isSafeInteger(startTicks) || startTicks <= 0) return undefined;
-    // Z: a zombie has ended, and whoever started it has not asked how.
+    // Z is a zombie, which has exited but has not been reaped. X is a dead process.
     return { startTicks, hasEnded: fields[0] === 'Z' || fields[0] === 'X' };
   } catch {
     return undefined;
   }
 }
 
-/** The number of the pid namespace that this process is in. */
+/** Returns the ID of this process's PID namespace. */
 function namespaceHere(): string | undefined {
   try {
     return /\d+/.exec(readlinkSync('/proc/self/ns/pid'))?.[0];

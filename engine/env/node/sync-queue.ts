@@ -1,24 +1,24 @@
-// Syncs that a thread of the system waits for, while this one goes on.
+// A queue of asynchronous syncs, which run in Node's thread pool while the main thread continues.
 //
-//     sync of a ──> [ a: up to 4096 ] [ directory ] [ a: up to 9100 ] ──> one after the other
+//     sync of a ──> [ a: up to 4096 ] [ directory ] [ a: up to 9100 ] ──> one at a time
 //
-// fdatasync takes from 50 microseconds to tens of milliseconds. A server that does nothing else
-// meanwhile hears nobody, and syncs each commit by itself. So what is asked for waits in a queue;
-// what comes while a sync is under way shares the next one (group commit).
+// fdatasync takes from 50 microseconds to tens of milliseconds. A server that blocked on it could
+// not receive messages and would sync each commit separately. With a queue, the requests that
+// arrive during one sync share the next (group commit).
 //
-// 1. One at a time, in the order in which they were asked for: rule 3 of files.ts.
-// 2. A sync that fails ends them all: rule 7, and nobody knows what was lost.
+// 1. Syncs run one at a time, in the order requested (rule 3 in files.ts).
+// 2. A failed sync stops the queue, because it is unknown what was lost (rule 7).
 
 import type { FerrisError } from '../../base/errors.ts';
 
-/** A file, or the directory. */
+/** A file or directory that can be synced. */
 export interface Syncable {
   readonly size: number;
-  /** Calls the system, and `done` when that is over. The descriptor stays open until then. */
+  /** Starts the system call and calls `done` afterward. The descriptor stays open until then. */
   startSync(done: (error: Error | null) => void): void;
-  /** Everything up to there is durable. */
+  /** Called when the first `upTo` bytes are durable. */
   synced(upTo: number): void;
-  /** What is to be said of a sync that failed. */
+  /** Converts the error from a failed sync. */
   failed(error: Error): FerrisError;
 }
 
@@ -34,7 +34,7 @@ export class SyncQueue {
   #running: Request | undefined;
   #onIdle: (() => void)[] = [];
 
-  /** @param onDurable hears of each sync that has ended */
+  /** @param onDurable called after each sync, whether it succeeded or failed */
   constructor(onDurable: () => void) {
     this.#onDurable = onDurable;
   }
@@ -50,7 +50,7 @@ export class SyncQueue {
     return this.#running?.target === target || this.#waiting.some((one) => one.target === target);
   }
 
-  /** Resolves when nothing waits any more, or nothing will ever be durable. */
+  /** Resolves when the queue is empty or has failed. */
   async drain(): Promise<void> {
     if (this.#running !== undefined)
       await new Promise<void>((resolve) => this.#onIdle.push(resolve));

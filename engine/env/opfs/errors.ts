@@ -1,8 +1,8 @@
-// What a browser throws when it is asked for files, said in the engine's words.
+// Converts the browser's OPFS errors to FerrisErrors.
 
 import { type ErrorPlace, FerrisError, isFerrisError } from '../../base/errors.ts';
 
-/** Runs `action`; what the browser throws becomes a FerrisError. */
+/** Runs `action` and converts a browser error to a FerrisError. `what` names the operation. */
 export function attempt<T>(what: string, place: ErrorPlace, action: () => T): T {
   try {
     return action();
@@ -11,17 +11,17 @@ export function attempt<T>(what: string, place: ErrorPlace, action: () => T): T 
   }
 }
 
-/** What the browser threw, as a FerrisError that says what was tried. */
+/** Converts a browser error to a FerrisError that names the failed operation. */
 export function opfsError(what: string, place: ErrorPlace, error: unknown): FerrisError {
   if (isFerrisError(error)) return error;
   const { name, message } = error as Error;
   if (isFull(error)) {
-    // What was written last may have to be written again before the deletion counts; opening does that.
+    // The latest writes may need rewriting before a deletion takes effect. Reopening does that.
     const full = `could not ${what}: the site's storage quota is full; delete something, then close the database and open it again`;
     return new FerrisError('FERRIS_NO_SPACE', full, place, error);
   }
   if (name === 'NotSupportedError') {
-    const missing = `this browser has a private file system without synchronous access (${message}); use idbFiles() or memoryFiles()`;
+    const missing = `this browser does not support synchronous access to OPFS (${message}); use idbFiles() or memoryFiles()`;
     return new FerrisError('FERRIS_UNSUPPORTED', missing, {}, error);
   }
   if (name === 'NoModificationAllowedError') {
@@ -31,7 +31,7 @@ export function opfsError(what: string, place: ErrorPlace, error: unknown): Ferr
   return new FerrisError('FERRIS_IO', `could not ${what}: ${message}`, place, error);
 }
 
-/** Whether this is what a browser throws when the site's quota is full. */
+/** Reports whether `error` means that the site's storage quota is full. */
 export function isFull(error: unknown): boolean {
   return (error as Error).name === 'QuotaExceededError';
 }

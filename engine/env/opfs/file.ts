@@ -1,20 +1,20 @@
-// A file of the pool as its directory keeps it, with the bytes that wait to be written.
+// One file of the OPFS storage backend, with a buffer for lazy appends.
 //
 //     0                     writtenBytes                size
-//     |==== with the browser ====|- - waiting in memory - -|
+//     |=== written to the handle ===|- - buffered in memory - -|
 //
-// One call of `write` costs more than all the rest of an unsynced put, however little it writes.
-// So bytes that are appended lazily wait, and go together.
+// Even a tiny `write` call costs more than the rest of an unsynced put, so lazy appends are
+// buffered and written together.
 //
-// 1. Nothing waits longer than the task that appended it: a microtask writes it, before any
-//    promise that is resolved from then on is heard of. In between it is written when the
-//    buffer is full, and before an append that isn't lazy, a sync, or the end of the pool.
-// 2. On a full disk the bytes go on waiting, and can be read. The next append tries to write
-//    them, and is refused if that fails again; a sync fails.
-// 3. What waits for a deleted file is dropped: its handle may be another's by then.
-// 4. A log's zeros ahead (preallocation.ts) lie behind all of this, until its last handle is closed.
+// 1. Buffered bytes never outlast the task that appended them. A microtask writes them before the
+//    callbacks of any promise resolved after the append. They are also written when the buffer is
+//    full, and before a non-lazy append, a sync, or closing the pool.
+// 2. If the disk is full, the bytes stay buffered and remain readable. The next append or sync
+//    retries the write and throws if it fails again.
+// 3. A deleted file's buffer is discarded, because its handle may be reused for another file.
+// 4. A log's preallocated zeros (preallocation.ts) follow the data until its last handle is closed.
 //
-// What that means for writes is in docs/decisions/0014-a-task-is-written-at-once.md.
+// docs/decisions/0014-a-task-is-written-at-once.md describes the consequences for writes.
 
 import { FerrisError } from '../../base/errors.ts';
 import type { Stored } from '../directory.ts';
@@ -23,7 +23,7 @@ import { attempt } from './errors.ts';
 import { POOL_HEADER_BYTES } from './header.ts';
 import { contentBytes, type PoolFile, writeWhole } from './pool.ts';
 
-/** Some 450 records of the benchmarks. The call is then a small part of what the write costs. */
+/** About 450 benchmark records, enough to make the call overhead a small part of a write. */
 const WAITING_BYTES_MAX = 1 << 16;
 
 /** One file in the pool. */
@@ -31,14 +31,16 @@ export class OpfsFile implements Stored {
   readonly name: string;
   readonly pool: PoolFile;
   durableBytes = 0;
-  /** False from its creation to its first flush. */
+  /** False from the file's creation until its first flush. */
   isNameDurable = true;
   readonly #reserve = new Reserve();
   #writtenBytes: number;
-  /** Begins where the written bytes end. Only a log has one, until it is deleted. */
+  /**
+   * The bytes that follow `#writtenBytes`. Allocated on the first lazy append, so only for logs.
+   */
   #waiting: Uint8Array | undefined;
   #waitingBytes = 0;
-  /** True when the task's end found no room for what waits. */
+  /** True if writing the buffer at the end of a task failed. */
   #refused = false;
 
   constructor(name: string, pool: PoolFile) {
@@ -83,7 +85,7 @@ export class OpfsFile implements Stored {
     this.isNameDurable = true;
   }
 
-  /** Writes what waits, if there is room; returns why there isn't. */
+  /** Writes the buffered bytes, and returns the error instead of throwing if that fails. */
   settle(): FerrisError | undefined {
     try {
       this.#attempt('append to', () => this.#writeWaiting());
@@ -94,12 +96,12 @@ export class OpfsFile implements Stored {
     }
   }
 
-  /** The file is deleted. */
+  /** Discards the buffered bytes of a deleted file. */
   drop(): void {
     this.#waitingBytes = 0;
   }
 
-  /** A deleted file is cut shorter already. */
+  /** Truncates the preallocated zeros. A deleted file has already been truncated. */
   release(): void {
     if (contentBytes(this.pool) > this.size) this.#cutOff();
   }
@@ -128,7 +130,7 @@ export class OpfsFile implements Stored {
     try {
       this.#writeBehind(this.#reserve.extend(this));
     } catch {
-      // The log is as durable without it.
+      // Preallocation is only an optimization.
     }
   }
 
@@ -141,12 +143,12 @@ export class OpfsFile implements Stored {
     }
   }
 
-  /** Cuts off a reserve, or what a failed write has left: it would show after the next mount. */
+  /** Truncates preallocated zeros or a failed write, which the next mount would otherwise see. */
   #cutOff(): void {
     try {
       this.pool.handle.truncate(POOL_HEADER_BYTES + this.#writtenBytes);
     } catch {
-      // Until the next mount the logical size hides the bytes.
+      // The logical size hides the extra bytes until the next mount.
     }
   }
 

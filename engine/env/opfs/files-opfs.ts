@@ -1,16 +1,16 @@
-// Files in the origin private file system (OPFS) of a browser, for workers.
+// The storage backend for a browser's origin private file system (OPFS), which runs in a worker.
 //
-// The platform's only files with synchronous calls: sync access handles, of which a
-// pool is kept open (pool.ts), each with the file's name in its header
-// (header.ts). SQLite's `opfs-sahpool` is built the same way.
+// Sync access handles are the web platform's only synchronous file API. This backend keeps a pool
+// of them open (pool.ts) and stores each file's logical name in its header (header.ts). SQLite's
+// `opfs-sahpool` has the same design.
 //
-// 1. `sync` is the handle's flush. What it promises is up to the browser: Chromium
-//    calls fdatasync. A name lies in its file's header, so a file's first sync makes the name
-//    durable too, and a sync of the directory flushes only files that had none. A deletion is
-//    durable when it returns.
-// 2. That the pool's own entries outlive a power cut can't be asked for. They are made
-//    ahead of their use, at a mount or in upkeep.
-// 3. A Web Lock keeps a second opener out; the handles would too, less politely.
+// 1. `sync` calls the handle's `flush`, whose guarantee depends on the browser. Chromium calls
+//    fdatasync. Because the name is in the header, a file's first sync also makes its name durable,
+//    and a directory sync flushes only files that have never been synced. A deletion is durable
+//    when it returns.
+// 2. OPFS has no call to make the pool's own directory entries durable. They are created ahead of
+//    use, during a mount or maintenance.
+// 3. A Web Lock excludes a second opener. The exclusive handles would too, but less cleanly.
 
 import { FerrisError } from '../../base/errors.ts';
 import { Directory } from '../directory.ts';
@@ -23,26 +23,27 @@ import { OpfsFile } from './file.ts';
 import { decodePoolHeader, POOL_HEADER_BYTES } from './header.ts';
 import { OpfsPool, onceLetGo, type PoolFile } from './pool.ts';
 
-/** A file of a database in the origin private file system, for looking at. */
+/** A read-only view of a database file in OPFS. */
 export interface KeptFile {
   readonly database: string;
   readonly name: string;
   readonly sizeBytes: number;
-  /** Its bytes as they are at this moment. */
+  /** Reads the file's current contents. */
   read(): Promise<Uint8Array>;
 }
 
-/** All databases of a site lie in this directory. */
+/** The directory that contains all of a site's databases. */
 const ROOT = 'ferrisdb';
-/** A file that is written all the time can't be read in between. */
+/** A read fails if the file is written concurrently, so it is attempted this many times. */
 const BROWSE_TRIES = 10;
 
 /**
- * A database in the browser's origin private file system; mount it in a worker.
- * @throws (from `mount`) FERRIS_LOCKED while it is open elsewhere, FERRIS_NO_SPACE,
- *   FERRIS_UNSUPPORTED where OPFS is missing or this is no worker
+ * Returns a storage backend that uses the browser's origin private file system (OPFS). It can be
+ * mounted only in a worker.
+ * @throws (from `mount`) FERRIS_LOCKED if it is open elsewhere; FERRIS_NO_SPACE;
+ *   FERRIS_UNSUPPORTED if OPFS is unavailable or the caller is not a worker
  * @example
- * const db = await open({ files: opfsFiles('shop') }); // starts the worker by itself
+ * const db = await open({ files: opfsFiles('shop') }); // starts the worker automatically
  */
 export function opfsFiles(name: string): FilesSource {
   return {
@@ -72,7 +73,7 @@ export function opfsFiles(name: string): FilesSource {
   };
 }
 
-/** Takes the database's lock, and meanwhile looks for what is needed. */
+/** Acquires the database's lock and opens the root directory concurrently. */
 async function begin(
   name: string,
 ): Promise<{ root: FileSystemDirectoryHandle; release: Release | undefined }> {
@@ -98,15 +99,15 @@ async function openRoot(
     const origin = await storage.getDirectory();
     return await origin.getDirectoryHandle(ROOT, { create: true });
   } catch (error) {
-    const message = `the browser refuses its private file system (${error}); private windows do: ${instead}`;
+    const message = `the browser denied access to its private file system (${error}), as it does in private windows; ${instead}`;
     throw unsupported(message, error);
   }
 }
 
 /**
- * The files of all databases of this site, as they are; nothing is opened, locked or changed, so
- * it can be asked on a page, and while a database is in use. What can't be read is left out.
- * @throws FERRIS_UNSUPPORTED where OPFS is missing
+ * Lists the files of all of this site's databases, omitting any that cannot be read. It does not
+ * lock or modify them, so a page can call it even while a database is open.
+ * @throws FERRIS_UNSUPPORTED if OPFS is unavailable
  */
 export async function browseOpfs(): Promise<KeptFile[]> {
   const found: KeptFile[] = [];
@@ -122,13 +123,13 @@ export async function browseOpfs(): Promise<KeptFile[]> {
         if (file !== undefined) found.push(file);
       }
     } catch (error) {
-      if (!hasChanged(error)) throw error; // else the database was deleted meanwhile
+      if (!hasChanged(error)) throw error; // otherwise it was deleted concurrently
     }
   }
   return found.sort((a, b) => (a.database + a.name < b.database + b.name ? -1 : 1));
 }
 
-/** Whether a database with anything in it is kept there. It can be asked on a page, too. */
+/** Reports whether a non-empty database with this name exists in OPFS. Also works on a page. */
 export async function isKeptInOpfs(name: string): Promise<boolean> {
   try {
     const origin = await navigator.storage.getDirectory();
@@ -137,7 +138,7 @@ export async function isKeptInOpfs(name: string): Promise<boolean> {
     for await (const entry of database.values())
       if (entry.kind === 'file' && (await entry.getFile()).size > 0) return true;
   } catch {
-    // Not there, or not to be had: then nobody has kept anything in it.
+    // The database does not exist or OPFS is unavailable, so no data is stored there.
   }
   return false;
 }
@@ -156,13 +157,13 @@ async function browseFile(
   const read = async () => {
     const content = await readNow(entry, (file) => file.slice(POOL_HEADER_BYTES).arrayBuffer());
     if (content !== undefined) return new Uint8Array(content);
-    const message = `"${name}" was deleted, or changes faster than it can be read; look again`;
+    const message = `"${name}" was deleted, or changes faster than it can be read; try again`;
     throw new FerrisError('FERRIS_IO', message, { file: name });
   };
   return { database, name, sizeBytes: found.sizeBytes, read };
 }
 
-/** Reads of a file as it is. One that is written meanwhile is taken anew; undefined after a few times. */
+/** Reads a file, retrying if it changes concurrently. Returns undefined if every attempt fails. */
 async function readNow<T>(
   entry: FileSystemFileHandle,
   read: (file: File) => Promise<T>,
@@ -181,9 +182,9 @@ function hasChanged(error: unknown): boolean {
   return ['NotReadableError', 'NotFoundError'].includes((error as Error).name);
 }
 
-/** Deleting a database needs no such handles, and can be done on a page. */
+/** Checks for sync access handles. `destroy` does not need them, so it also works on a page. */
 function refuseOutsideWorkers(): void {
-  if (globalThis.FileSystemFileHandle === undefined) return; // no OPFS at all: said when it is looked for
+  if (globalThis.FileSystemFileHandle === undefined) return; // `openRoot` reports missing OPFS
   if ('createSyncAccessHandle' in FileSystemFileHandle.prototype) return;
   throw unsupported(
     'sync access handles exist in workers only; mount opfsFiles() in a worker, or use idbFiles()',
@@ -254,7 +255,7 @@ export class OpfsFiles extends Directory<OpfsFile> {
     for (const file of this.stored.values()) if (!file.isNameDurable) this.syncStored(file);
   }
 
-  /** Writes what waits to be written in any file; returns why some of it can't be. */
+  /** Writes the buffered bytes of every file, and returns an error if any write fails. */
   settle(): FerrisError | undefined {
     let loss: FerrisError | undefined;
     for (const file of this.stored.values()) loss = file.settle() ?? loss;

@@ -1,25 +1,25 @@
-// The first 4096 bytes of a pool file: what the file is called, as the engine sees it.
+// The 4096-byte header of a pool file, which holds the file's logical name.
 //
-// OPFS can't create a file synchronously. So files with meaningless names are opened
-// ahead of time, and giving one a name is a write to its header:
+// OPFS cannot create a file synchronously, so the pool opens files with arbitrary names in advance.
+// Creating a logical file then only requires writing a header:
 //
 //     0       8     12      14     16         24           512       513      4096
 //     +-------+-----+-------+------+----------+--- - - ----+---------+--- - - -+---- - -
 //     | magic | crc |version|length| sequence | name, zeros| deleted | zeros   | content
 //     +-------+-----+-------+------+----------+--- - - ----+---------+--- - - -+---- - -
 //
-// A power cut may come at any write, so each step is flushed before the next, but for the name:
-// it is flushed with the first sync of the content, or of the directory.
+// The power can fail during any write, so each step is flushed before the next. The exception is
+// the name, which is flushed by the first sync of the file or the directory.
 //
 //     blank    header and mark are zero, or the mark is set; no content
 //     named    the header is valid, the mark is 0          <- create: one write
 //     deleted  the header is valid, the mark is 1          <- delete: one byte, never torn
-//     blank    the header is zero, the content cut off     <- before it is used again
+//     blank    the header is zero, the content truncated   <- before reuse
 //
-// 1. A header that is torn or lost before its flush, with no content behind it: still blank.
-// 2. A damaged header with content behind it is rot, or a file that had never been synced.
-//    It is kept aside, never used again: its name is unknown, its content may be worth having.
-// 3. Should two files have one name, the higher sequence is the later one.
+// 1. A file with no content whose header was torn or lost before its flush is still blank.
+// 2. A damaged header followed by content means bit rot, or a file that was never synced. Such a
+//    file is set aside and never reused, because its content may be worth recovering.
+// 3. If two files have the same name, the one with the higher sequence number is newer.
 
 import { text, utf8 } from '../../base/bytes.ts';
 import { crc32 } from '../../base/crc32.ts';
@@ -29,34 +29,34 @@ import { FILE_NAME_BYTES_MAX } from '../files.ts';
 const MAGIC = 'FDB_OPF\0';
 const VERSION = 1;
 
-/** Layout of the fixed part of the header; the name follows. */
+/** The layout of the fixed part of the header. The name follows it. */
 const PoolHeader = layout('pool file header', {
-  magic: magic(MAGIC, 'a file of a pool'),
+  magic: magic(MAGIC, 'identifies a pool file'),
   crc: u32('CRC32 from version to the end of the name', 'checksum'),
   version: u16('version of the format', 'version'),
   nameBytes: u16('length of the name', 'length'),
-  sequence: u64('counts names given in this pool', 'sequence'),
+  sequence: u64('increases with each name assigned in this pool', 'sequence'),
 });
 
-/** The mark has a sector of its own, so that writing it touches nothing else. */
+/** The deletion mark has its own sector, so writing it cannot tear the rest of the header. */
 const PoolMark = /* @__PURE__ */ layout('pool file mark', {
   deleted: u8('1 when the file was deleted', 'type'),
 });
 
-/** Where the content begins: at a page, so that table blocks stay aligned. */
+/** The offset of the content. It is page-aligned so that table blocks stay aligned. */
 export const POOL_HEADER_BYTES = 4096;
 export const POOL_MARK_AT = 512;
 
-/** Which file of the engine a pool file is. */
+/** The logical name of a pool file. */
 export interface PoolName {
   readonly name: string;
   readonly sequence: number;
 }
 
-/** What is to be made of a pool file: see the picture above. */
+/** The state of a pool file; see the table above. */
 export type PoolState = PoolName | 'blank' | 'deleted' | 'damaged';
 
-/** The header of a file that is given a name. */
+/** Encodes the header that gives a pool file its name. */
 export function encodePoolHeader({ name, sequence }: PoolName): Uint8Array<ArrayBuffer> {
   const bytes = new Uint8Array(POOL_HEADER_BYTES);
   const encoded = utf8(name);
@@ -67,7 +67,7 @@ export function encodePoolHeader({ name, sequence }: PoolName): Uint8Array<Array
   return bytes;
 }
 
-/** Judges a file by its header (fewer bytes when it is shorter) and the size of its content. */
+/** Determines a file's state from its header, which may be truncated, and its content size. */
 export function decodePoolHeader(bytes: Uint8Array, contentBytes: number): PoolState {
   if (bytes[POOL_MARK_AT] === 1) return 'deleted';
   if (isSound(bytes)) {
@@ -77,7 +77,7 @@ export function decodePoolHeader(bytes: Uint8Array, contentBytes: number): PoolS
   return contentBytes > 0 ? 'damaged' : 'blank';
 }
 
-/** The header's bytes, named; never throws, whatever the bytes are. Needs all 4096. */
+/** Annotates a header. `bytes` must hold all 4096 bytes, but their contents may be corrupt. */
 export function describePoolHeader(bytes: Uint8Array): Span {
   const view = viewOf(bytes);
   const sound = isSound(bytes);
@@ -90,13 +90,13 @@ export function describePoolHeader(bytes: Uint8Array): Span {
       kind: 'key',
       value: text(bytes.subarray(PoolHeader.size, nameEnd)),
     },
-    span('padding', nameEnd, POOL_MARK_AT, 'zero, up to a sector of its own for the mark'),
+    span('padding', nameEnd, POOL_MARK_AT, 'zero, so that the mark has its own sector'),
     ...PoolMark.spans(view, POOL_MARK_AT),
     span(
       'padding',
       POOL_MARK_AT + PoolMark.size,
       POOL_HEADER_BYTES,
-      'zero, up to a page of its own for the content',
+      'zero, so that the content is page-aligned',
     ),
   ];
   const doc = sound ? 'names a pool file' : 'is not a valid header: the file is blank, or damaged';

@@ -1,18 +1,19 @@
-// A pool of open OPFS files, so that creating one takes no promise.
+// A pool of open OPFS files, which makes file creation synchronous.
 //
 //     directory of the database        free: ready to be named (blank or deleted)
-//       pool-000001   "000001.wal"     named: files of the engine
-//       pool-000002   (free)           damaged: kept aside
+//       pool-000001   "000001.wal"     named: in use by the engine
+//       pool-000002   (free)           damaged: set aside
 //       ...
 //
-// A sync access handle belongs to one worker; while it is open nobody else gets one.
-// Opening takes a promise, reading and writing do not (about 1 ms a file, and 20 us a
-// write of 4 KiB in Chromium). So a pool that runs low begins to refill itself while its
-// files are in use, and only one that is nearly empty asks to be waited for.
+// A sync access handle gives one worker exclusive access to a file. Opening one is asynchronous and
+// takes about 1 ms in Chromium, whereas a 4 KiB write is synchronous and takes about 20
+// microseconds. The pool therefore refills in the background when it runs low, and asks the driver
+// to wait for maintenance only when it is nearly empty.
 //
-// A browser may refuse to open more: Safari is said to stop at 252, and a quota may be full. Then
-// the pool goes on with what it has. The last of its free files are kept for the next opening, so
-// that there can be deletions and compactions, which give files back.
+// A browser can refuse to open more files, because of a full quota or a handle limit (reportedly
+// 252 in Safari). The pool then continues with the files that it has. It reserves the last free
+// files for the next mount, so that deletions and compactions can still run and return files to the
+// pool.
 
 import { FerrisError } from '../../base/errors.ts';
 import { LETTING_GO_MS } from '../web-lock.ts';
@@ -26,25 +27,25 @@ import {
 } from './header.ts';
 
 /**
- * So many are free when the pool is opened, and stay when it is closed: each costs up to 1 ms then.
- * A new database takes three, and its first writes need not wait for more.
+ * The number of free files after opening and after closing, each of which adds up to 1 ms to a
+ * mount. A new database uses three, so its first writes do not have to wait for a refill.
  */
 const FREE_FILES_READY = 8;
-/** Upkeep is due when fewer files than this are free: a call of the store's seldom creates two. */
+/** Maintenance is due below this many free files. One store call rarely creates more than one. */
 const FREE_FILES_MIN = 4;
-/** A pool with fewer free files than this refills itself, as soon as its thread has time. */
+/** A background refill starts below this many free files. */
 const FREE_FILES_LOW = 8;
-/** What upkeep brings the pool to: a flush creates a log, a table and perhaps a manifest. */
+/** The number of free files after a refill. A flush creates a log, a table and maybe a manifest. */
 const FREE_FILES_TARGET = 16;
-/** Above this upkeep gives files back: each one open costs memory and mounting time. */
+/** Maintenance removes free files above this number, because each costs memory and mount time. */
 const FREE_FILES_MAX = 64;
-/** So many stay free in a pool that can't grow, until it is opened again. */
+/** The number of free files reserved for the next mount if the pool cannot grow. */
 const FREE_FILES_KEPT = 6;
-/** A refill that was refused is tried again after this. */
+/** The delay before retrying a refill that the browser refused. */
 const REFUSAL_MS = 1000;
 const HANDLE_RETRY_MS = 20;
 
-/** The part of `FileSystemSyncAccessHandle` in use; only workers' type libraries have it. */
+/** The subset of `FileSystemSyncAccessHandle` in use. Only the worker type library declares it. */
 export interface SyncHandle {
   read(into: Uint8Array, options: { at: number }): number;
   write(bytes: Uint8Array, options: { at: number }): number;
@@ -58,13 +59,13 @@ interface SyncFileHandle extends FileSystemFileHandle {
   createSyncAccessHandle(): Promise<SyncHandle>;
 }
 
-/** One file of the pool, open. */
+/** An open file in the pool. */
 export interface PoolFile {
   readonly entry: string;
   readonly handle: SyncHandle;
-  /** True when its header and content are known to be empty on the disk. */
+  /** True if the header and content on disk are known to be empty. */
   isBlank: boolean;
-  /** What its header said when it was opened. */
+  /** The file's state when it was opened. */
   readonly found: PoolState;
 }
 
@@ -76,22 +77,22 @@ export class OpfsPool {
   #sequence = 0;
   #entriesMade = 0;
   #upkeep: Promise<void> | undefined;
-  /** Why the last refill was refused, and when. */
+  /** The reason and time of the last refill's failure, if it failed. */
   #refusal: { readonly reason: Error; readonly atMs: number } | undefined;
-  /** How many free files are kept back. */
+  /** The number of free files reserved for the next mount. */
   #kept = 0;
 
   constructor(directory: FileSystemDirectoryHandle) {
     this.#directory = directory;
   }
 
-  /** Opens every file; returns those that have names. */
+  /** Opens every file and returns the named ones. */
   async open(): Promise<Map<string, PoolFile>> {
     const entries: SyncFileHandle[] = [];
     for await (const entry of this.#directory.values()) entries.push(entry as SyncFileHandle);
     const refused = await this.#openAll(entries.sort((a, b) => (a.name < b.name ? -1 : 1)));
     if (refused.length > 0) {
-      // There are more than the browser opens: those without content make way.
+      // The browser's handle limit was reached, so remove unused files to free handles.
       for (const file of [...this.#other]) if (isUnused(file.found)) await this.#remove(file);
       for (const entry of refused) await this.#openIfUsed(entry);
     }
@@ -105,7 +106,7 @@ export class OpfsPool {
     return this.#available < FREE_FILES_MIN && !this.#isRefusedLately;
   }
 
-  /** Refills the pool, or gives back what it has too many of. */
+  /** Refills the pool or removes surplus files. */
   async upkeep(): Promise<void> {
     this.#upkeep ??= this.#balance().finally(() => {
       this.#upkeep = undefined;
@@ -113,7 +114,10 @@ export class OpfsPool {
     await this.#upkeep;
   }
 
-  /** Gives a free file this name, which is durable with the file's next flush. @throws FERRIS_NO_SPACE when none is free */
+  /**
+   * Assigns a name to a free file. The name becomes durable with the file's next flush.
+   * @throws FERRIS_NO_SPACE if no file is free
+   */
   name(name: string): PoolFile {
     const file = this.#available > 0 ? this.#free.at(-1) : undefined;
     if (file === undefined) throw this.#exhausted(name);
@@ -122,13 +126,13 @@ export class OpfsPool {
     writeWhole(file.handle, encodePoolHeader({ name, sequence: ++this.#sequence }), 0);
     this.#free.pop();
     this.#other.add(file);
-    // A failure is no news yet: upkeep that is due will say so itself.
+    // Ignore a failure here. It is reported when maintenance becomes due and is awaited.
     if (this.#available < FREE_FILES_LOW && !this.#isRefusedLately)
       void this.upkeep().catch(() => {});
     return file;
   }
 
-  /** Deletes a file, durably; it is free again. */
+  /** Durably deletes a file and returns it to the free list. */
   delete(file: PoolFile): void {
     writeWhole(file.handle, Uint8Array.of(1), POOL_MARK_AT);
     file.handle.flush();
@@ -137,13 +141,13 @@ export class OpfsPool {
 
   async close(): Promise<void> {
     await this.#upkeep?.catch(() => {});
-    await this.#giveBack(FREE_FILES_READY).catch(() => {}); // one too many is no harm
+    await this.#giveBack(FREE_FILES_READY).catch(() => {}); // surplus files are harmless
     for (const { handle } of [...this.#free, ...this.#other]) handle.close();
     this.#free.length = 0;
     this.#other.clear();
   }
 
-  /** Tells named files from free ones; of two with one name the older is deleted. */
+  /** Separates named files from free ones. If two files share a name, deletes the older one. */
   #sort(files: readonly PoolFile[]): Map<string, PoolFile> {
     const found = files.flatMap((file) => {
       if (isUnused(file.found)) this.#setFree(file);
@@ -159,7 +163,7 @@ export class OpfsPool {
     return named;
   }
 
-  /** The content is cut off at once, to give its space back. */
+  /** Frees a file, and truncates its content immediately to release the space. */
   #setFree(file: PoolFile): void {
     if (contentBytes(file) > 0) file.handle.truncate(POOL_HEADER_BYTES);
     this.#other.delete(file);
@@ -185,7 +189,7 @@ export class OpfsPool {
     await this.#directory.removeEntry(file.entry);
   }
 
-  /** Makes new files until `count` are free, or the browser refuses. */
+  /** Creates files until `count` are free or the browser refuses. */
   async #makeFree(count: number): Promise<void> {
     const missing = Math.max(0, count - this.#free.length);
     const made = Array.from({ length: missing }, async () => {
@@ -193,7 +197,7 @@ export class OpfsPool {
       try {
         this.#free.push(await this.#openEntry(await this.#entry(entry)));
       } catch (error) {
-        // Left behind, it would want to be opened the next time.
+        // Remove the entry, or the next mount would have to open it.
         await this.#directory.removeEntry(entry).catch(() => {});
         throw error;
       }
@@ -203,7 +207,7 @@ export class OpfsPool {
     this.#refusal = reason && { reason, atMs: Date.now() };
   }
 
-  /** How many files can be named. */
+  /** The number of free files that are not reserved. */
   get #available(): number {
     return this.#free.length - this.#kept;
   }
@@ -221,7 +225,7 @@ export class OpfsPool {
     const { reason } = this.#refusal;
     if (isFull(reason)) return reason;
     const count = this.#free.length + this.#other.size;
-    const message = `the browser opens no more than the ${count} files that this database has (${reason.message}); close it and open it again with larger tableBytes, then compact it or delete something`;
+    const message = `the browser cannot open more than this database's ${count} files (${reason.message}); reopen it with a larger tableBytes, then compact it or delete some data`;
     return new FerrisError('FERRIS_NO_SPACE', message, { file: name }, reason);
   }
 
@@ -229,7 +233,10 @@ export class OpfsPool {
     return `pool-${String(++this.#entriesMade).padStart(6, '0')}`;
   }
 
-  /** Opens these files; returns those that the browser refuses to open. @throws if somebody else has one */
+  /**
+   * Opens files and returns those that the browser refused to open.
+   * @throws the browser's error if another worker holds one of the files
+   */
   async #openAll(entries: readonly SyncFileHandle[]): Promise<SyncFileHandle[]> {
     const opened = await Promise.allSettled(entries.map((entry) => this.#openEntry(entry)));
     for (const one of opened) if (one.status === 'fulfilled') this.#other.add(one.value);
@@ -240,7 +247,7 @@ export class OpfsPool {
     });
   }
 
-  /** Its header can be read without a handle. */
+  /** Opens a file if it is in use, or else removes it. Reading its header needs no handle. */
   async #openIfUsed(entry: SyncFileHandle): Promise<void> {
     const file = await entry.getFile();
     const header = new Uint8Array(await file.slice(0, POOL_HEADER_BYTES).arrayBuffer());
@@ -253,7 +260,7 @@ export class OpfsPool {
     return (await this.#directory.getFileHandle(name, { create: true })) as SyncFileHandle;
   }
 
-  /** Reads its header at once: the browser is busy with the next ones meanwhile. */
+  /** Opens a file and reads its header, which overlaps with the browser opening other files. */
   async #openEntry(entry: SyncFileHandle): Promise<PoolFile> {
     const { name } = entry;
     this.#entriesMade = Math.max(this.#entriesMade, Number(name.slice('pool-'.length)) || 0);
@@ -267,7 +274,7 @@ export class OpfsPool {
   }
 }
 
-/** Does what is refused while somebody has the file; who was ended may still have it for a moment. */
+/** Runs `action`, retrying briefly while a file is locked, as by a just-terminated worker. */
 export async function onceLetGo<T>(action: () => Promise<T>): Promise<T> {
   const endMs = Date.now() + LETTING_GO_MS;
   for (;;) {
@@ -294,14 +301,15 @@ function stateOf(handle: SyncHandle): PoolState {
   return decodePoolHeader(header.subarray(0, read), contentBytes({ handle }));
 }
 
-/** Bytes behind the header. */
+/** Returns the size of a file, excluding its header. */
 export function contentBytes({ handle }: Pick<PoolFile, 'handle'>): number {
   return Math.max(0, handle.getSize() - POOL_HEADER_BYTES);
 }
 
 /**
- * Makes a deleted file, whose content is cut off already, a new one. Without the flush a
- * power cut could join the old header and the new one's mark: an old file come back empty.
+ * Erases the header of a deleted and truncated file so that it can be reused. Without the flush, a
+ * power cut could combine the old header with the new, cleared deletion mark, and the deleted file
+ * would reappear empty.
  */
 function blank(file: PoolFile): void {
   writeWhole(file.handle, new Uint8Array(POOL_MARK_AT), 0);
@@ -309,22 +317,22 @@ function blank(file: PoolFile): void {
   file.isBlank = true;
 }
 
-// Chromium doesn't always throw: it may return its internal error number as an unsigned one. So it
-// says that there is no space (in private windows) and that the file is gone.
+// Instead of throwing, Chromium sometimes returns an internal error code as an unsigned byte count.
+// It does so when there is no space (in private windows) and when the file no longer exists.
 const CHROMIUM_NO_SPACE = 2 ** 32 - 8;
 const CHROMIUM_NOT_FOUND = 2 ** 32 - 4;
 
-/** Writes all of `bytes`; a handle may take a part of them when the disk is full. */
+/** Writes all of `bytes`. A single `write` can be partial if the disk is full. */
 export function writeWhole(handle: SyncHandle, bytes: Uint8Array, at: number): void {
   let done = 0;
   while (done < bytes.length) {
     const left = bytes.length - done;
     const count = handle.write(done === 0 ? bytes : bytes.subarray(done), { at: at + done });
     if (count === 0 || count === CHROMIUM_NO_SPACE)
-      throw new DOMException('the disk took no more bytes', 'QuotaExceededError');
+      throw new DOMException('the disk accepted no more bytes', 'QuotaExceededError');
     if (count === CHROMIUM_NOT_FOUND)
-      throw new Error('the browser has deleted it, as it does when site data are cleared');
-    if (count > left) throw new Error(`the browser says that it wrote ${count} of ${left} bytes`);
+      throw new Error('the browser deleted the file, as it does when site data is cleared');
+    if (count > left) throw new Error(`the browser reported writing ${count} of ${left} bytes`);
     done += count;
   }
 }

@@ -1,22 +1,23 @@
-// What a power cut leaves of a disk: a pure function of the disk and a policy.
+// The power cut model: a pure function that computes what survives from a disk image and a policy.
 //
 //                     durableBytes            new size       old size
 //     before   |=========|~~~|~~~~~~~|~~~~~~~|~~~~:~~~~|~~~~~~~|
 //     after    |=========|~~~|0000000|~~~?????|~~~:
 //                         kept  lost    torn   torn    lost      (sectors, 512 bytes)
 //
-// 1. Durable bytes stay, whatever the policy says; so do durable names.
-// 2. A sector is written or lost as a whole, or torn: some of its bytes got there.
-//    Only the volatile bytes of the sector at the watermark are at stake.
-// 3. The new size is anything from durableBytes to the old size. A kept sector that
-//    the new size cuts is torn; one beyond it is lost.
-// 4. Lost bytes inside the new size read as whatever the policy fills in: zeros, or
-//    what lay on the disk before.
-// 5. Behind a file with a reserve (rule 9 of files.ts) zeros may follow, as many as the policy says.
-// 6. A name leads to any of the states it had since the last directory sync.
+// 1. Durable bytes and durable names survive under every policy.
+// 2. Each sector is kept, lost or torn (partly written). In the sector that contains the watermark,
+//    only the volatile bytes are affected.
+// 3. The new size is anywhere from `durableBytes` to the old size. A kept sector that the new size
+//    cuts through counts as torn, and one beyond the new size counts as lost.
+// 4. Lost bytes within the new size read as whatever the policy fills in, such as zeros or stale
+//    data.
+// 5. A file with preallocated space (rule 9 in files.ts) may end in zeros. The policy decides how
+//    many.
+// 6. A name can revert to any state that it has had since the last directory sync.
 //
-// The model is that of Pillai et al., "All File Systems Are Not Created Equal"
-// (OSDI 2014), with nothing assumed that their table of file systems doesn't grant.
+// The model follows Pillai et al., "All File Systems Are Not Created Equal" (OSDI 2014), and
+// assumes no guarantee that their table of file systems does not support.
 
 import { assert } from '../../base/assert.ts';
 import { copyOf } from '../../base/bytes.ts';
@@ -28,23 +29,25 @@ import { Body, Platter } from './disk-image.ts';
 
 export type Fate = SectorFate['fate'];
 
-/** Everything that is left to chance when the power goes. */
+/** Makes every nondeterministic choice in a power cut. */
 export interface CrashPolicy {
-  /** Which of the name's `count` states survived: 0 the durable one, `count - 1` the newest. */
+  /**
+   * Chooses which of a name's `count` states survives, from 0 (durable) to `count - 1` (newest).
+   */
   entry(file: string, count: number): number;
-  /** The file's new size, from `durableBytes` to `size`. */
+  /** Chooses the file's new size, from `durableBytes` to `size`. */
   sizeBytes(file: string, durableBytes: number, size: number): number;
-  /** The fate of the volatile bytes of one sector: `size` bytes at `offset`. */
+  /** Chooses the fate of one sector's volatile bytes, which are `size` bytes at `offset`. */
   sector(file: string, offset: number, size: number): Fate;
-  /** Which of a torn sector's `size` bytes got there: from start up to end. */
+  /** Chooses the half-open range of a torn sector's `size` bytes that was written. */
   torn(file: string, offset: number, size: number): readonly [start: number, end: number];
-  /** Fills lost bytes at `offset`; they arrive as zeros. */
+  /** Fills in the lost bytes at `offset`. `into` is initially zero. */
   fill(file: string, offset: number, into: Uint8Array): void;
-  /** How many zeros are found behind a file that had a reserve. */
+  /** Chooses the number of zeros after the end of a file that had preallocated space. */
   reserveBytes(file: string): number;
 }
 
-/** Everything that was asked for got there just in time. Torn sectors keep their first half. */
+/** Every write survives. If a derived policy tears a sector, its first half is kept. */
 export const keepAll: CrashPolicy = {
   entry: (_file, count) => count - 1,
   sizeBytes: (_file, _durableBytes, size) => size,
@@ -54,7 +57,7 @@ export const keepAll: CrashPolicy = {
   reserveBytes: () => SECTOR_BYTES,
 };
 
-/** Only what is durable survives. */
+/** Only durable data survives. */
 export const loseAll: CrashPolicy = {
   ...keepAll,
   entry: () => 0,
@@ -62,9 +65,9 @@ export const loseAll: CrashPolicy = {
   sector: () => 'lost',
 };
 
-/** Anything that the contract allows, drawn from `random`; `platter` lends stale bytes. */
+/** Returns a policy that picks any allowed outcome at random. `platter` supplies stale data. */
 export function randomPolicy(random: Random, platter: Platter): CrashPolicy {
-  // How eager the disk was to write each file: without it, a long tail would never be kept whole.
+  // The chance of keeping a sector varies by file. Otherwise a long tail would never be intact.
   let keptOf4 = 0;
   return {
     entry: (_file, count) => random.below(count),
@@ -89,7 +92,7 @@ export function randomPolicy(random: Random, platter: Platter): CrashPolicy {
   };
 }
 
-/** What another file holds at the same offset, as if the sector had been its own before. */
+/** Fills in another file's bytes at the same offset, as if the sector had been reallocated. */
 function fillStale(
   random: Random,
   platter: Platter,
@@ -102,17 +105,17 @@ function fillStale(
   platter.states(random.pick(others))[0]?.bytes.read(offset, into);
 }
 
-/** What became of one file; the event of the same name carries it to listeners. */
+/** The outcome for one file, which is also the payload of the `power.file` event. */
 export type FileOutcome = Omit<EventOf<'power.file'>, 'type'>;
 
 export interface CrashOutcome {
-  /** The disk of the restarted machine: everything on it is durable. */
+  /** The disk after the restart, on which everything is durable. */
   readonly platter: Platter;
-  /** Files that differ from what programs saw, or might have. */
+  /** The files that differ, or could have differed, from what programs last saw. */
   readonly files: readonly FileOutcome[];
 }
 
-/** Cuts the power of `platter`, which stays as it is, so one cut can be tried with many policies. */
+/** Simulates a power cut. `platter` is not modified, so a cut can be tried with many policies. */
 export function crash(platter: Platter, policy: CrashPolicy): CrashOutcome {
   const survived = new Platter();
   const files: FileOutcome[] = [];
@@ -139,7 +142,7 @@ export function crash(platter: Platter, policy: CrashPolicy): CrashOutcome {
   return { platter: survived, files };
 }
 
-/** Listeners may have forgotten a deleted file's bytes, so all of them are told again. */
+/** Reports a deleted file that reappeared, with all its bytes, which listeners may have dropped. */
 function returned(outcome: FileOutcome, bytes: GrowingBytes): FileOutcome {
   return { ...outcome, outcome: 'returned', durableBytes: 0, tail: bytes.view().slice() };
 }
@@ -152,8 +155,8 @@ function crashBody(
   const { durableBytes } = body;
   const size = body.bytes.size;
   const end = size === durableBytes ? size : policy.sizeBytes(file, durableBytes, size);
-  assert(end >= durableBytes, 'a power cut leaves the durable bytes');
-  assert(end <= size, 'a power cut makes no file longer');
+  assert(end >= durableBytes, 'a power cut preserves the durable bytes');
+  assert(end <= size, 'a power cut does not extend a file');
   const tail = body.bytes.view(durableBytes).slice();
   const sectors: SectorFate[] = [];
   for (let offset = durableBytes; offset < size; offset = nextSector(offset)) {
@@ -174,7 +177,7 @@ function nextSector(offset: number): number {
   return offset - (offset % SECTOR_BYTES) + SECTOR_BYTES;
 }
 
-/** Changes `bytes` to what the disk holds of them. */
+/** Overwrites `bytes` with the sector's contents after the power cut. */
 function crashSector(file: string, offset: number, bytes: Uint8Array, policy: CrashPolicy): Fate {
   const fate = policy.sector(file, offset, bytes.length);
   if (fate === 'kept') return fate;
@@ -186,7 +189,7 @@ function crashSector(file: string, offset: number, bytes: Uint8Array, policy: Cr
   return fate;
 }
 
-/** The fate of a sector of which the new size leaves `leftBytes` (or fewer than none). */
+/** Adjusts a sector's fate given that `leftBytes` of it (possibly negative) are within the file. */
 function cutFate(fate: Fate, leftBytes: number, sectorBytes: number): Fate {
   if (leftBytes <= 0) return 'lost';
   return fate === 'kept' && leftBytes < sectorBytes ? 'torn' : fate;

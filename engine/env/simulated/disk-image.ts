@@ -1,23 +1,25 @@
-// What is on a simulated disk: the truth that no program sees until the power is cut.
+// The contents of a simulated disk, including which parts are durable. Programs cannot observe the
+// difference until the power is cut.
 //
 //     names now       a -> body 1      b -> body 3           what programs see
 //     operations         ^ create b (body 2), delete b, create b (body 3)
-//     names durable   a -> body 1                            what is sure to survive
+//     names durable   a -> body 1                            guaranteed to survive
 //
-// 1. A body is a file's bytes: the first `durableBytes` survive, the rest may not.
-// 2. Creating and deleting change the names now, and wait as operations, oldest
-//    first, until a directory sync settles them into the durable names.
-// 3. A name that was deleted and created again has one body each time, so what
-//    returns after a cut may be the old file under the name of the new one.
-// 4. A body that was synced as growing may have a reserve on the disk; programs don't see it.
+// 1. A body holds a file's bytes. The first `durableBytes` survive a power cut, and the rest may
+//    not.
+// 2. Creating or deleting a file changes the current names immediately. The operation is also
+//    queued until a directory sync applies it to the durable names.
+// 3. Recreating a deleted name creates a new body, so after a power cut the name may refer to the
+//    old file.
+// 4. A body that was synced with `growing` may have preallocated space, which programs cannot see.
 
 import { GrowingBytes } from '../growing-bytes.ts';
 
-/** The bytes of one file, and how many of them would survive. */
+/** The bytes of one file and its actual durability watermark. */
 export class Body {
   readonly bytes: GrowingBytes;
   durableBytes: number;
-  /** Zeros may lie behind its end: see env/files.ts, rule 9. */
+  /** True if zeros may follow the end of the file; see rule 9 in env/files.ts. */
   hasReserve = false;
 
   constructor(bytes = new GrowingBytes(), durableBytes = 0) {
@@ -26,7 +28,7 @@ export class Body {
   }
 }
 
-/** A creation (with a body) or a deletion (without) that isn't durable yet. */
+/** A creation (with a body) or deletion (without one) that is not yet durable. */
 interface Operation {
   readonly name: string;
   readonly body: Body | undefined;
@@ -39,18 +41,18 @@ export class Platter {
   #operations: Operation[] = [];
   #settled = 0;
 
-  /** How many operations there have ever been: `settle` takes such a count. */
+  /** The total number of operations so far, which can be passed to `settle`. */
   get operationCount(): number {
     return this.#settled + this.#operations.length;
   }
 
-  /** Gives `body` the name, or takes the name away when there is none. */
+  /** Points `name` at `body`, or removes the name if `body` is undefined. */
   link(name: string, body: Body | undefined): void {
     this.#operations.push({ name, body });
     setName(this.names, name, body);
   }
 
-  /** Makes the first `count` operations ever made durable. */
+  /** Makes the first `count` operations durable, counting from the disk's creation. */
   settle(count: number): void {
     while (this.#settled < count) {
       const operation = this.#operations.shift();
@@ -67,7 +69,7 @@ export class Platter {
     return [...names].sort();
   }
 
-  /** What the name may lead to after a power cut, the durable state first, the newest last. */
+  /** Returns the bodies that `name` may refer to after a power cut, from durable to newest. */
   states(name: string): (Body | undefined)[] {
     const states = [this.durableNames.get(name)];
     for (const operation of this.#operations) {

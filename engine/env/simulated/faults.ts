@@ -1,8 +1,10 @@
-// What is planned to go wrong on a simulated disk, and how often each call was made.
+// The scheduled faults of a simulated disk, and its call counters.
 
 import type { ErrorCode } from '../../base/errors.ts';
 
-/** Calls that can fail or be cut short; all but `read` change the disk. */
+/**
+ * A disk operation that can fail. All but `read` modify the disk and can be cut by a power loss.
+ */
 export type DiskCall = 'create' | 'append' | 'read' | 'sync' | 'delete' | 'syncDirectory';
 
 interface Planned {
@@ -11,9 +13,9 @@ interface Planned {
   skip: number;
 }
 
-/** A plan of faults; each happens once. */
+/** A schedule of faults, each of which fires once. */
 export class Faults {
-  /** How often each call was made, those that failed too. */
+  /** The number of calls of each kind, including failed ones. */
   readonly calls: Record<DiskCall, number> = {
     create: 0,
     append: 0,
@@ -33,7 +35,7 @@ export class Faults {
     this.#planned.push({ call, code, skip });
   }
 
-  /** Counts a call; says what is to happen to it. */
+  /** Counts a call and returns the fault to inject into it, if any. */
   next(call: DiskCall): 'power cut' | ErrorCode | undefined {
     this.calls[call]++;
     if (call !== 'read' && this.#callsToCut > 0 && --this.#callsToCut === 0) return 'power cut';

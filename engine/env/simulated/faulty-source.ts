@@ -1,20 +1,20 @@
-// A simulated disk that a database is opened on like on any other.
+// A storage backend on a simulated disk, which `open` accepts like any other.
 
 import { FerrisError } from '../../base/errors.ts';
 import type { FilesSource, Volume } from '../files.ts';
 import { FaultyFiles, type FaultyOptions, type RestartOptions } from './files-faulty.ts';
 
-/** A source whose disk can be made to fail, and outlives power cuts. */
+/** A storage backend whose disk supports fault injection and persists across power cuts. */
 export interface FaultySource extends FilesSource {
-  /** The disk of the machine as it runs now. */
+  /** The machine's current disk. Each restart or mount replaces this object. */
   readonly disk: FaultyFiles;
-  /** After `disk.powerCut()`: the machine is on again, and can be mounted. */
+  /** Restarts the machine after `disk.powerCut()`, so that it can be mounted again. */
   restart(options?: RestartOptions): FaultyFiles;
 }
 
 /**
- * A database on a simulated disk.
- * @throws (from `mount`) FERRIS_LOCKED while it is mounted, FERRIS_POWER_CUT until `restart`
+ * Returns a storage backend on a simulated disk.
+ * @throws (from `mount`) FERRIS_LOCKED if it is mounted; FERRIS_POWER_CUT until `restart`
  */
 export function faultyFiles(name = 'faulty', options: FaultyOptions = {}): FaultySource {
   let disk = new FaultyFiles(options);
@@ -23,7 +23,7 @@ export function faultyFiles(name = 'faulty', options: FaultyOptions = {}): Fault
     if (mounted !== disk || disk.isDead) return;
     throw new FerrisError(
       'FERRIS_LOCKED',
-      `the simulated disk "${name}" is mounted already; close it first`,
+      `the simulated disk "${name}" is already mounted; close it first`,
     );
   };
   return {

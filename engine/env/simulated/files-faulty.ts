@@ -1,17 +1,17 @@
-// The disk of a simulated machine: it keeps the file contract to the letter, and not
-// a byte more. It fills up, fails, rots, syncs late, lies, and loses power.
+// A simulated disk that provides the guarantees in files.ts and no others. It can fill up, fail,
+// flip bits, delay or fake syncs, and lose power.
 //
 //     const disk = new FaultyFiles({ random: new Random(7) });
 //     ...an engine runs on it...
 //     disk.powerCut();                  every call from now on throws FERRIS_POWER_CUT
 //     const after = disk.restart();     the same disk, with what survived, all durable
 //
-// 1. What programs read is always what they appended; only a power cut loses bytes.
-// 2. What survives a power cut is decided by `crash.ts`, from a policy or a seed.
-// 3. The same seed and the same calls give the same bytes, faults and events.
-// 4. A dead disk stays dead: code that unwinds after the cut can change nothing.
+// 1. Unless `rot` flips a bit, programs read what they appended. Only a power cut loses data.
+// 2. crash.ts determines what survives a power cut, from a policy or a seed.
+// 3. The same seed and calls produce the same bytes, faults and events.
+// 4. A disk object is unusable after a power cut, so code that unwinds afterward cannot modify it.
 //
-// pebble's `errorfs` and TigerBeetle's simulated storage are its models.
+// The design follows Pebble's `errorfs` and TigerBeetle's simulated storage.
 
 import { assert } from '../../base/assert.ts';
 import { type ErrorCode, FerrisError } from '../../base/errors.ts';
@@ -23,31 +23,31 @@ import { type CrashPolicy, crash, keepAll, loseAll, randomPolicy } from './crash
 import { Body, Platter } from './disk-image.ts';
 import { type DiskCall, Faults } from './faults.ts';
 
-/** What kind of disk it is. */
+/** The behavior of a simulated disk. */
 export interface FaultyOptions {
-  /** Decides what calls cut short have done, and what survives; seed 0 by default. */
+  /** Determines the effects of interrupted calls and what survives a power cut. Default: seed 0. */
   readonly random?: Random;
-  /** Hears disk.* and power.* events. */
+  /** Receives disk.* and power.* events. */
   readonly trace?: Trace | undefined;
-  /** `manual`: syncs wait, in order, for `completeSync`. By default they are done at once. */
+  /** With 'manual', syncs are queued until `completeSync`. By default they complete immediately. */
   readonly durability?: 'at-once' | 'manual';
-  /** True for a disk that says "durable" and has written nothing, as some that cheat do. */
+  /** Makes syncs report success without persisting anything, as some real disks do. */
   readonly syncLies?: boolean;
-  /** True for a file system that keeps zeros ready behind files that grow: rule 9 of `Files`. */
+  /** Simulates preallocated zeros after the end of growing files; see rule 9 in files.ts. */
   readonly reserves?: boolean;
-  /** All files together hold at most this many bytes; no limit by default. */
+  /** The maximum total size of all files. Unlimited by default. */
   readonly capacityBytes?: number;
 }
 
-/** How a machine comes back after a power cut. */
+/** Options for restarting a machine after a power cut. */
 export interface RestartOptions {
-  /** By default a stream of the old disk's own. */
+  /** Default: a stream forked from the old disk's. */
   readonly random?: Random;
-  /** `random` by default. What an object leaves out is as in `keep-all`. */
+  /** Default 'random'. Methods that a partial policy omits behave as in 'keep-all'. */
   readonly policy?: 'random' | 'lose-all' | 'keep-all' | Partial<CrashPolicy>;
 }
 
-/** A sync that was asked for: up to which size of a file, or which operation on names. */
+/** A pending sync. `upTo` is a file size, or an operation count for a directory sync. */
 interface SyncRequest {
   readonly file: FaultyFile | undefined;
   readonly upTo: number;
@@ -64,7 +64,7 @@ export class FaultyFiles extends Directory<FaultyFile> {
   #capacityBytes: number | undefined;
   #dead = false;
 
-  /** @param platter what is on the disk already; `restart` and `reopen` pass it. */
+  /** @param platter the disk's existing contents, which `restart` and `reopen` pass in */
   constructor(options: FaultyOptions = {}, platter = new Platter()) {
     super();
     this.#options = options;
@@ -78,7 +78,7 @@ export class FaultyFiles extends Directory<FaultyFile> {
 
   // Faults.
 
-  /** Cuts the power: every call on this object and its handles throws FERRIS_POWER_CUT from now on. */
+  /** Cuts the power. Every later call on this object or its handles throws FERRIS_POWER_CUT. */
   powerCut(): void {
     if (this.#dead) return;
     this.#dead = true;
@@ -89,37 +89,40 @@ export class FaultyFiles extends Directory<FaultyFile> {
     return this.#dead;
   }
 
-  /** Cuts the power inside the `n`-th of the next changing calls (1 is the next one), half done. */
+  /** Cuts the power partway through the `n`th modifying call from now, where 1 is the next. */
   cutAtCall(n: number): void {
     this.#faults.cutAtCall(n);
   }
 
-  /** Makes the next call of this kind, after `skip` others, throw `code`; each fault happens once. */
+  /** Makes one call of this kind throw `code`, after letting `skip` such calls succeed. */
   failNext(call: DiskCall, code: 'FERRIS_IO' | 'FERRIS_NO_SPACE', skip = 0): void {
     this.#faults.failNext(call, code, skip);
   }
 
-  /** From now on syncs are only said to be done, or are done again; see `syncLies`. */
+  /** Turns fake syncs on or off; see `syncLies`. */
   lie(lies: boolean): void {
     this.#lies = lies;
   }
 
-  /** From now on all files together hold at most this many bytes; undefined: there is no limit. */
+  /** Sets the maximum total size of all files. Undefined removes the limit. */
   limit(capacityBytes: number | undefined): void {
     this.#capacityBytes = capacityBytes;
   }
 
-  /** Bytes of all files that exist now. */
+  /** The total size of the files that currently exist. */
   get usedBytes(): number {
     return this.#platter.usedBytes;
   }
 
-  /** Flips bit 0 to 7 of a stored byte, durable or not. @throws FERRIS_NOT_FOUND, FERRIS_INVALID_ARGUMENT */
+  /**
+   * Flips one bit (0 to 7) of a stored byte, whether or not the byte is durable.
+   * @throws FERRIS_NOT_FOUND, FERRIS_INVALID_ARGUMENT
+   */
   rot(file: string, offset: number, bit: number): void {
     const bytes = this.#body(file).bytes.view();
     const before = bytes[offset];
     if (before === undefined) {
-      const message = `"${file}" has ${bytes.length} bytes; there is none at ${offset}`;
+      const message = `"${file}" has ${bytes.length} bytes; offset ${offset} is out of range`;
       throw new FerrisError('FERRIS_INVALID_ARGUMENT', message, { file, offsetBytes: offset });
     }
     const after = before ^ (1 << (bit & 7));
@@ -127,14 +130,14 @@ export class FaultyFiles extends Directory<FaultyFile> {
     this.#options.trace?.({ type: 'disk.rot', file, offset, before, after });
   }
 
-  // Coming back.
+  // Restarting.
 
   /**
-   * The machine's disk when the power is back, after `powerCut`: what survived, all of it
-   * durable. This object stays dead; asked again, it may decide otherwise.
+   * Returns a new disk with the data that survived `powerCut`, all of it durable. This object
+   * remains unusable, and calling `restart` again may produce a different outcome.
    */
   restart(options: RestartOptions = {}): FaultyFiles {
-    assert(this.#dead, 'a machine restarts after a power cut');
+    assert(this.#dead, 'restart is called only after a power cut');
     const random = options.random ?? this.#random.fork('restart');
     const outcome = crash(this.#platter, policyOf(options, random, this.#platter));
     const { trace } = this.#options;
@@ -144,9 +147,10 @@ export class FaultyFiles extends Directory<FaultyFile> {
   }
 
   /**
-   * The disk as a new process finds it when the old one ended without a power cut, and closed no
-   * file: nothing is lost, nothing volatile became durable, reserves show. Shuts this object.
-   * @throws FERRIS_POWER_CUT when `restart` is what it takes
+   * Simulates a process crash without a power cut. Closes this object and returns the disk as the
+   * next process finds it: no data is lost, volatile data is still volatile, and preallocated zeros
+   * are visible.
+   * @throws FERRIS_POWER_CUT after a power cut, which requires `restart` instead
    */
   reopen(): FaultyFiles {
     if (this.#dead) throw powerCutError();
@@ -158,18 +162,18 @@ export class FaultyFiles extends Directory<FaultyFile> {
     return this.#successor(this.#random.fork('reopen'), this.#platter);
   }
 
-  /** What is sure to survive now, as the contents of another disk. */
+  /** Returns a disk image that contains only the data that is currently durable. */
   durableCopy(): Platter {
     return crash(this.#platter, loseAll).platter;
   }
 
-  /** Another disk in this one's place, with these contents; nobody uses this one any more. */
+  /** Closes this object and returns a replacement disk with the given contents. */
   replaced(platter: Platter): FaultyFiles {
     this.shut();
     return this.#successor(this.#random.fork('replaced'), platter);
   }
 
-  /** A disk with the same habits. */
+  /** Creates a disk with the same settings. */
   #successor(random: Random, platter: Platter): FaultyFiles {
     const habits = { ...this.#options, syncLies: this.#lies, random };
     const successor = new FaultyFiles(habits, platter);
@@ -179,7 +183,7 @@ export class FaultyFiles extends Directory<FaultyFile> {
 
   // Durability.
 
-  /** Syncs that were asked for and not done; only ever above 0 when durability is manual. */
+  /** The number of syncs requested but not completed. Always 0 unless durability is 'manual'. */
   get syncsPending(): number {
     return this.#requests.length;
   }
@@ -203,34 +207,34 @@ export class FaultyFiles extends Directory<FaultyFile> {
     return this.#requests.every((request) => request.file !== undefined);
   }
 
-  // Looking inside, for figures and tests; a dead disk can be looked at too.
+  // Inspection, for figures and tests. These members also work after a power cut.
 
-  /** A copy of what programs read. @throws FERRIS_NOT_FOUND */
+  /** Returns a copy of a file's contents as programs see them. @throws FERRIS_NOT_FOUND */
   bytesOf(name: string): Uint8Array {
     return this.#body(name).bytes.view().slice();
   }
 
-  /** How many bytes would survive a power cut, whatever was reported. @throws FERRIS_NOT_FOUND */
+  /** Returns a file's actual durable size, even if syncs were faked. @throws FERRIS_NOT_FOUND */
   durableBytesOf(name: string): number {
     return this.#body(name).durableBytes;
   }
 
-  /** Names of the files that programs see, sorted. */
+  /** The sorted names of the files that programs see. */
   get namesNow(): string[] {
     return [...this.#platter.names.keys()].sort();
   }
 
-  /** Names that are sure to exist after a power cut, sorted. */
+  /** The sorted names in the durable state of the directory. */
   get durableNames(): string[] {
     return [...this.#platter.durableNames.keys()].sort();
   }
 
-  /** How often each call was made, those that failed too. */
+  /** The number of calls of each kind, including failed ones. */
   get calls(): Readonly<Record<DiskCall, number>> {
     return this.#faults.calls;
   }
 
-  // For the directory and its files.
+  // Internal methods for `Directory` and `FaultyFile`.
 
   override usable(): void {
     if (this.#dead) throw powerCutError();
@@ -253,17 +257,19 @@ export class FaultyFiles extends Directory<FaultyFile> {
     this.#platter.link(file.name, undefined);
   }
 
-  /** Counts a call and lets what was planned for it happen; `half` does some of its work. */
+  /**
+   * Counts a call and injects any scheduled fault. Before a power cut, `half` does partial work.
+   */
   begin(call: DiskCall, file: string, half: () => void): void {
     const fault = this.#faults.next(call);
     if (fault === undefined) return;
-    if (fault !== 'power cut') this.fail(call, file, fault, 'the simulated disk was told to fail');
+    if (fault !== 'power cut') this.fail(call, file, fault, 'injected fault on the simulated disk');
     half();
     this.powerCut();
     throw powerCutError();
   }
 
-  /** @throws the error, after saying so. */
+  /** Emits a `disk.error` event and throws the error. */
   fail(call: DiskCall, file: string, code: ErrorCode, message: string): never {
     this.#options.trace?.({ type: 'disk.error', file, call, code });
     throw new FerrisError(code, `${message} (${call} of "${file}")`, { file });
@@ -290,7 +296,7 @@ export class FaultyFiles extends Directory<FaultyFile> {
     if (capacityBytes === undefined) return;
     const { usedBytes } = this;
     if (usedBytes + moreBytes <= capacityBytes) return;
-    const message = `the disk holds ${capacityBytes} bytes and ${usedBytes} are taken; delete something first`;
+    const message = `not enough disk space (${usedBytes} of ${capacityBytes} bytes used); delete some data first`;
     this.fail('append', name, 'FERRIS_NO_SPACE', message);
   }
 
@@ -300,7 +306,7 @@ export class FaultyFiles extends Directory<FaultyFile> {
   }
 
   #completeByChance(request: SyncRequest): void {
-    // An earlier one that is still pending may not be overtaken.
+    // A sync must not overtake an earlier one that is still pending.
     if (this.#requests.length === 0 && this.#random.chance(1, 2)) this.#complete(request);
   }
 
@@ -322,7 +328,9 @@ export class FaultyFiles extends Directory<FaultyFile> {
   }
 }
 
-/** A file as one mount sees it: `durableBytes` is what was reported, its body has the truth. */
+/**
+ * A file within one mount. `durableBytes` is the reported watermark, and `body` has the real one.
+ */
 class FaultyFile implements Stored {
   readonly name: string;
   readonly body: Body;

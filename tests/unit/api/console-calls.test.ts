@@ -44,6 +44,6 @@ test('a call that fails keeps none of the others', async () => {
     ['close'],
   );
   expect(answers[0]).toContain('not number');
-  expect(answers[1]).toContain('a string of one character or more');
+  expect(answers[1]).toContain('must be a non-empty string');
   expect(answers.slice(2, 4)).toEqual(['durable', '2']);
 });

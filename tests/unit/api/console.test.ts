@@ -39,7 +39,7 @@ afterEach(() => ferrisdb.close());
 const isNoText = (what: string, kind: string) =>
   refused(`a ${what} must be a Uint8Array or a string, not ${kind}`);
 const isTextNoNumber = refused(
-  'this key holds the text "5", and no number to count with; delete it first, or take another key',
+  'this key holds the text "5", not a number; delete it first or use another key',
 );
 
 const TYPED: [typed: string, call: (f: Loose) => unknown, answer: Answer, told?: string][] = [
@@ -53,7 +53,7 @@ const TYPED: [typed: string, call: (f: Loose) => unknown, answer: Answer, told?:
   [
     'open({ name: 5 })',
     (f) => f['open']!({ name: 5 }),
-    refused("a database's name is a string of one character or more"),
+    refused("a database's name must be a non-empty string"),
   ],
   [
     "open({ sync: 'yes' })",
@@ -64,13 +64,13 @@ const TYPED: [typed: string, call: (f: Loose) => unknown, answer: Answer, told?:
     "open({ db: 'other' })",
     async (f) => (await f['open']!({ db: 'other' }))['name'],
     'console',
-    'open has no option "db", so it has no effect; there is name, files, simulate, sync, watch',
+    'open has no option "db", so it has no effect; valid options include name, files, simulate, sync, watch',
   ],
   [
     'open({ simulate: { sede: 7 } })',
     async (f) => (await f['open']!({ simulate: { sede: 7 } }))['kind'],
     'faulty',
-    'simulate has no option "sede", so it has no effect; there is seed',
+    'simulate has no option "sede", so it has no effect; valid options include seed',
   ],
   ["put('x', 1)", (f) => f['put']!('x', 1), isNoText('value', 'number')],
   ["put('x')", (f) => f['put']!('x'), isNoText('value', 'undefined')],
@@ -86,7 +86,7 @@ const TYPED: [typed: string, call: (f: Loose) => unknown, answer: Answer, told?:
   [
     'batch()',
     (f) => f['batch']!(),
-    refused("a batch is a list like [{ type: 'delete', key }], not undefined"),
+    refused("a batch must be an array like [{ type: 'delete', key }], not undefined"),
   ],
   ["scan('n')", (f) => f['scan']!('n'), [['n', '5']]],
   ["add('n', 1), where n is the text 5", (f) => f['add']!('n', 1), isTextNoNumber],
@@ -96,7 +96,7 @@ const TYPED: [typed: string, call: (f: Loose) => unknown, answer: Answer, told?:
     "get('visits'), a number",
     async (f) => [await f['add']!('visits', 2), await f['get']!('visits')],
     [2n, '\x02\0\0\0\0\0\0\0'],
-    'This value is no text. What add has counted is read by getNumber.',
+    'This value is not text. Use getNumber to read a counter written by add.',
   ],
   [
     "getNumber('visits')",
@@ -125,13 +125,13 @@ const TYPED: [typed: string, call: (f: Loose) => unknown, answer: Answer, told?:
   [
     "cluster({ nodes: '3' })",
     (f) => f['cluster']!({ nodes: '3' }),
-    refused('a cluster here has 1 to 7 nodes, not "3"'),
+    refused('nodes must be an integer from 1 to 7, not "3"'),
   ],
   [
     'cluster({ servers: 3 })',
     async (f) => ((await f['cluster']!({ servers: 3 })) as ClusterConsole).status().length,
     5,
-    'cluster has no option "servers", so it has no effect; there is nodes, seed, watch',
+    'cluster has no option "servers", so it has no effect; valid options include nodes, seed, watch',
   ],
 ];
 
@@ -152,12 +152,12 @@ test.each(TYPED)('ferrisdb.%s', async (_typed, call, answer, told) => {
 const HOME = 'https://example.org/ferrisdb/';
 type LooseCluster = Record<string, (...given: unknown[]) => unknown>;
 
-const isNoKey = (kind: string) => refused(`a key is text here, as in get("crab"), not ${kind}`);
+const isNoKey = (kind: string) => refused(`a key must be a string, as in get("crab"), not ${kind}`);
 const isNoValue = (kind: string) =>
-  refused(`a value is text here, as in put("crab", "orange"), not ${kind}`);
-const none = (shown: string) => refused(`there is no server ${shown}; there are 1, 2, 3, 4, 5`);
+  refused(`a value must be a string, as in put("crab", "orange"), not ${kind}`);
+const none = (shown: string) => refused(`there is no server ${shown}; the servers are 1, 2, 3, 4, 5`);
 const noAction = refused(
-  "act takes an action such as { do: 'clock', node: 1, ratePpm: 50000 }; engine/sim/actions.ts has them all",
+  "act takes an action such as { do: 'clock', node: 1, ratePpm: 50000 }; see engine/sim/actions.ts for the full list",
 );
 
 const TYPED_AT_CLUSTER: [typed: string, call: (c: LooseCluster) => unknown, answer: Answer][] = [
@@ -171,12 +171,12 @@ const TYPED_AT_CLUSTER: [typed: string, call: (c: LooseCluster) => unknown, answ
   [
     'crash(0)',
     (c) => c['crash']!(0),
-    refused('nobody leads, so there is no server 0; let time go by: run(1000)'),
+    refused('there is no server 0, which means no leader; advance time with run(1000)'),
   ],
   [
     "crash(1, 'all')",
     (c) => c['crash']!(1, 'all'),
-    refused('a disk keeps one of chance, nothing, everything, torn, not "all"'),
+    refused('survive must be one of chance, nothing, everything, torn, not "all"'),
   ],
   [
     "run('soon')",
@@ -191,7 +191,7 @@ const TYPED_AT_CLUSTER: [typed: string, call: (c: LooseCluster) => unknown, answ
   [
     'partition([1], [1, 2])',
     (c) => c['partition']!([1], [1, 2]),
-    refused('server 1 is named twice; it can be in one group'),
+    refused('server 1 is listed twice; a server can be in only one group'),
   ],
   [
     'partition(1, 2)',
@@ -203,17 +203,17 @@ const TYPED_AT_CLUSTER: [typed: string, call: (c: LooseCluster) => unknown, answ
   [
     "act({ do: 'crash', node: 9 })",
     (c) => c['act']!({ do: 'crash', node: 9 }),
-    refused('there is no node 9; there are 1, 2, 3, 4, 5, 100'),
+    refused('there is no node 9; the nodes are 1, 2, 3, 4, 5, 100'),
   ],
   [
     "act({ do: 'command', node: 100, command: { call: 'put', key: 'x', value: 1 } })",
     (c) => c['act']!({ do: 'command', node: 100, command: { call: 'put', key: 'x', value: 1 } }),
-    refused('put needs a key and a value, both text; see engine/teaching/raft-kv/calls.ts'),
+    refused('put needs a key and a value, both strings; see engine/teaching/raft-kv/calls.ts'),
   ],
   [
     'events({})',
     (c) => c['events']!({}),
-    refused('a type is text here, as in events("raft.vote"), not object'),
+    refused('a type must be a string, as in events("raft.vote"), not object'),
   ],
   ["events('nonsense')", (c) => c['events']!('nonsense'), []],
 ];
@@ -251,7 +251,7 @@ test('a link is opened by the page, whatever was done', () => {
   cluster.put('crème brûlée', '"5 €", {warm}');
   cluster.put('', '');
   cluster.act({ do: 'crash', node: 100 });
-  expect(() => cluster.get('a')).toThrow("act({ do: 'restart', node: 100 }) lets it go on");
+  expect(() => cluster.get('a')).toThrow("restart it with act({ do: 'restart', node: 100 })");
   cluster.act({ do: 'restart', node: 100 });
   expect(cluster.get('a')).toBe(null);
   cluster.partition([1]);
@@ -267,11 +267,11 @@ test.each([
     (c: ClusterConsole) => c.act({ do: 'run', ticks: 60_000_001 }),
     'runs of 60000 ms',
   ],
-  ['a long value', (c: ClusterConsole) => c.put('a', 'x'.repeat(33)), 'up to 32 plain characters'],
+  ['a long value', (c: ClusterConsole) => c.put('a', 'x'.repeat(33)), 'up to 32 printable characters'],
   [
     'a key with a line break',
     (c: ClusterConsole) => c.put('a\nb', 'x'),
-    'up to 32 plain characters',
+    'up to 32 printable characters',
   ],
 ])('%s: no link is made, and it says why', (_name, act, why) => {
   const cluster = new ClusterConsole({ nodes: 5, seed: 6 }, HOME);

@@ -46,7 +46,7 @@ test('a copy moves while the money does', () => {
 test('transactions of one’s own, as on one machine; a link says that it can’t hold them', async () => {
   await d.transact(async (tx) => tx.put('crab', `${await tx.get('account/0000')}`));
   expect(await d.db.get('crab')).toContain('100');
-  expect(() => d.link()).toThrow('own code');
+  expect(() => d.link()).toThrow('cannot replay');
 });
 
 test('a link that would be too long is refused, and nothing is kept for it', () => {
@@ -81,7 +81,7 @@ test('/system tells map, members and health, and a link still holds the run', as
 test.each([
   ['transfer(0, 9, 1)', () => d.transfer(0, 9, 1), 'two accounts, 0 to 3'],
   ['transfer()', () => d.transfer(...([] as unknown as [number, number, number])), 'transfer(0, 1'],
-  ['crash(99)', () => d.crash(99), 'there is no server 99; there are 1, 2, 3, 11'],
+  ['crash(99)', () => d.crash(99), 'there is no server 99; the servers are 1, 2, 3, 11'],
   ["move('a')", () => d.move('a', undefined as never, 1), 'there is no server undefined'],
   ['split(2)', () => d.split(2 as never), 'a key is text'],
   ['20 servers', () => new DatabaseConsole({ storage: 20 }, HOME), 'from 3 to 8'],

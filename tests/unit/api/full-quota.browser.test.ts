@@ -57,12 +57,12 @@ test('opfs: what helps is to delete something, close and open again', () =>
     await again.close();
   }));
 
-test('idb: what helps is to copy what is needed, destroy the files and put that back', () =>
+test('idb: what helps is to copy what is needed, destroy the files and write the data back', () =>
   withQuota(12 << 20, async () => {
     const files = idbFiles('full');
     const db = await open({ files, fallback: false });
     const { said } = await fill(db);
-    expect(said).toMatch(/FERRIS_NO_SPACE.*scan\(\).*destroy\(\).*put that back/);
+    expect(said).toMatch(/FERRIS_NO_SPACE.*scan\(\).*destroy\(\).*write the data back/);
     const kept = await db.scan({ lt: 'key 120' }).all();
     await rejects('FERRIS_NO_SPACE', db.close());
     await files.destroy();

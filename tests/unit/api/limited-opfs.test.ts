@@ -25,7 +25,7 @@ test('it says that there are too many files; opened again it can be read, and ma
   const fill = async () => {
     for (; ; count++) await db.put(`key ${10_000 + count}`, 'v'.repeat(100));
   };
-  await expect(fill()).rejects.toThrow(/FERRIS_NO_SPACE.*no more than the 40 files.*tableBytes/);
+  await expect(fill()).rejects.toThrow(/FERRIS_NO_SPACE.*cannot open more.*40 files.*tableBytes/);
   expect(await db.scan().all()).toHaveLength(count);
   await db.close();
 

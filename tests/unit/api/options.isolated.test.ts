@@ -25,47 +25,47 @@ const MISSPELT: [name: string, call: (db: Loose) => unknown, sentence: string][]
   [
     'a time to live by another name',
     (db) => db['put']!('a', '1', { ttl: 5 }),
-    'put has no option "ttl", so it has no effect; there is ttlMs',
+    'put has no option "ttl", so it has no effect; valid options include ttlMs',
   ],
   [
     'in a batch, too',
     (db) => db['batch']!([{ type: 'put', key: 'a', value: '1', ttl: 5 }]),
-    'put in a batch has no option "ttl", so it has no effect; there is ttlMs',
+    'put in a batch has no option "ttl", so it has no effect; valid options include ttlMs',
   ],
   [
     'an option that only other calls have',
     (db) => db['batch']!([], { ttlMs: 5 }),
-    'batch has no option "ttlMs", so it has no effect; there is sync',
+    'batch has no option "ttlMs", so it has no effect; valid options include sync',
   ],
   [
     'a time instead of options',
     (db) => db['put']!('a', '1', 5000),
-    'put takes options like { sync: ... }; a number there has no effect',
+    'put expects options like { sync: ... }; the number argument has no effect',
   ],
   [
     'a callback',
     (db) => db['delete']!('a', () => {}),
-    'delete takes options like { sync: ... }; a function there has no effect',
+    'delete expects options like { sync: ... }; the function argument has no effect',
   ],
   [
     'the bounds of another database',
     (db) => db['scan']!({ start: 'a', end: 'b' }),
-    'scan has no option "start", so it has no effect; there is gte, gt, lte, lt, prefix, reverse, limit, encoding, signal',
+    'scan has no option "start", so it has no effect; valid options include gte, gt, lte, lt, prefix, reverse, limit, encoding, signal',
   ],
   [
     'a limit, where all go',
     (db) => db['deleteRange']!({ prefix: 'x', limit: 1 }),
-    'deleteRange has no option "limit", so it has no effect; there is gte, gt, lte, lt, prefix',
+    'deleteRange has no option "limit", so it has no effect; valid options include gte, gt, lte, lt, prefix',
   ],
   [
     'an encoding by another name',
     (db) => db['get']!('a', { enc: 'utf8' }),
-    'get has no option "enc", so it has no effect; there is encoding',
+    'get has no option "enc", so it has no effect; valid options include encoding',
   ],
   [
     'a size by another name',
     (db) => db['setOptions']!({ memtableSize: 5 }),
-    'setOptions has no option "memtableSize", so it has no effect; there is memtableBytes',
+    'setOptions has no option "memtableSize", so it has no effect; valid options include memtableBytes',
   ],
 ];
 
@@ -108,22 +108,22 @@ const REFUSED: [name: string, call: (db: Loose) => unknown, sentence: string][] 
   [
     'no batch',
     (db) => db['batch']!(),
-    "a batch is a list like [{ type: 'delete', key }], not undefined",
+    "a batch must be an array like [{ type: 'delete', key }], not undefined",
   ],
   [
     'one operation, without its list',
     (db) => db['batch']!({ type: 'delete', key: 'a' }),
-    "a batch is a list like [{ type: 'delete', key }], not object",
+    "a batch must be an array like [{ type: 'delete', key }], not object",
   ],
   [
     'pairs, of an object or a Map',
     (db) => db['batch']!(new Map([['a', '1']])),
-    "a batch operation is like { type: 'delete', key }, not Array",
+    "a batch operation must be an object like { type: 'delete', key }, not Array",
   ],
   [
     'nothing in a list',
     (db) => db['batch']!([null]),
-    "a batch operation is like { type: 'delete', key }, not null",
+    "a batch operation must be an object like { type: 'delete', key }, not null",
   ],
   [
     'an operation without a type',
@@ -133,7 +133,7 @@ const REFUSED: [name: string, call: (db: Loose) => unknown, sentence: string][] 
   [
     'no range to delete',
     (db) => db['deleteRange']!(),
-    "deleteRange needs a bound or a prefix; to delete everything say { gte: '' }",
+    "deleteRange needs a bound or a prefix; to delete everything, pass { gte: '' }",
   ],
 ];
 
@@ -147,5 +147,5 @@ test.each(REFUSED)('%s: refused, and says why', async (_name, call, sentence) =>
 test.each([undefined, null, 'shop', {}])('open(%j) asks for a place for files', async (given) => {
   const error = await open(given as never).catch((error: unknown) => error);
   expect(isFerrisError(error, 'FERRIS_INVALID_ARGUMENT')).toBe(true);
-  expect((error as Error).message).toContain('open needs a place for files');
+  expect((error as Error).message).toContain('open requires a storage backend');
 });

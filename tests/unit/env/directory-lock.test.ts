@@ -163,7 +163,7 @@ test('containers that share a directory exclude each other, until one is killed'
   context.skip(process.getBuiltinModule('node:sqlite') === undefined, 'this Node has no SQLite');
   const first = await opener(...inContainer);
   expect(first.said).toBe('opened');
-  const refusal = /^FERRIS_LOCKED: .* is open in another container, by its process 1;/;
+  const refusal = /^FERRIS_LOCKED: .* is open in another container, by process 1;/;
   expect((await opener(...inContainer)).said).toMatch(refusal);
   await expect(nodeFiles(directory).mount()).rejects.toThrow(refusal);
   await end(first.child);

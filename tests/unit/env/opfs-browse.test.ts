@@ -43,5 +43,5 @@ test('a file that changes while it is read is taken anew, and one that never res
   log.changes = 3;
   expect(await found[0]?.read()).toEqual(Uint8Array.of(1, 2, 3));
   log.changes = Number.POSITIVE_INFINITY;
-  await expect(found[0]?.read()).rejects.toThrow(/FERRIS_IO.*look again/);
+  await expect(found[0]?.read()).rejects.toThrow(/FERRIS_IO.*try again/);
 });

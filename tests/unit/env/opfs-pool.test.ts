@@ -198,7 +198,7 @@ test('a pool that the browser lets grow no further says so, and keeps some files
       named.push(of.name(`f${named.length}`));
     }
   };
-  await expect(fill(pool)).rejects.toThrow(/FERRIS_NO_SPACE.*40 files.*open it again.*compact/);
+  await expect(fill(pool)).rejects.toThrow(/FERRIS_NO_SPACE.*40 files.*reopen it.*compact/);
   expect([named.length, disk.files.size]).toEqual([34, 40]);
   expect(pool.upkeepDue, 'asking again at once is no use').toBe(false);
   await pool.close();

@@ -191,7 +191,7 @@ test('a string is a directory in Node, and its second opener is told that it is 
 });
 
 test('a place that is none, and a snapshot of another database, are told so', async () => {
-  expect(() => new FerrisLevel('')).toThrow(/FERRIS_INVALID_ARGUMENT.*needs a place/);
+  expect(() => new FerrisLevel('')).toThrow(/FERRIS_INVALID_ARGUMENT.*location must be/);
   expect(() => new FerrisLevel({} as FilesSource)).toThrow('FERRIS_INVALID_ARGUMENT');
   const [one, other] = [fresh(), fresh()];
   await Promise.all([one.open(), other.open()]);

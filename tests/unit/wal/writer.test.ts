@@ -80,7 +80,7 @@ test('after a sync that failed nothing is accepted, though the file would', () =
   const log = createLog(files, 3);
   log.append(payload('one'));
   files.failNext('sync', 'FERRIS_IO');
-  expect(() => log.sync()).toThrow('told to fail');
+  expect(() => log.sync()).toThrow('injected fault');
   expect(() => log.sync()).toThrow(/FERRIS_IO.*could not be synced/);
   expect(() => log.append(payload('two'))).toThrow(/FERRIS_IO.*could not be synced/);
   expect(() => log.appendAll([])).toThrow('FERRIS_IO');

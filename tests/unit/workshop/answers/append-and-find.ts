@@ -110,7 +110,7 @@ export const appendAndFind: StepAnswers = {
     ],
     'a new file at each start': [
       changed(SOLUTION, [/this\.log = files.*/, "this.log = files.create('log');"]),
-      'After the program was started again, open(files) throws: FerrisError: FERRIS_EXISTS: "log" exists already',
+      'After the program was started again, open(files) throws: FerrisError: FERRIS_EXISTS: "log" already exists',
     ],
     'a file that nothing has created': [
       changed(SOLUTION, [/this\.log = files.*/, "this.log = files.open('log');"]),
