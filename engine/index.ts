@@ -96,6 +96,7 @@ export {
   shareLink,
 } from './console/share-link.ts';
 export { SimulatedCluster } from './console/simulated-cluster.ts';
+export * from './deprecated.ts';
 export type { AdminCall } from './distributed/client/admin.ts';
 export { describeDatabaseMessage } from './distributed/codec.ts';
 export {

@@ -19,17 +19,17 @@ export class Acknowledgments {
   /** Records that writes are applied up to `lastSequence` and durable up to `durableSequence`. */
   wrote(lastSequence: number, durableSequence: number, sync: SyncMode): void {
     const durable = durableSequence >= lastSequence;
-    if (sync !== 'full' || durable) this.#tell(lastSequence, durable);
+    if (sync !== 'full' || durable) this.#acknowledge(lastSequence, durable);
     else this.#awaitedSequence = lastSequence;
   }
 
   /** Records that the watermark moved from `before` to `durable`. */
   advanced(before: number, durable: number): void {
     if (durable > before && this.#awaitedSequence > before)
-      this.#tell(Math.min(durable, this.#awaitedSequence), true);
+      this.#acknowledge(Math.min(durable, this.#awaitedSequence), true);
   }
 
-  #tell(lastSequence: number, durable: boolean): void {
+  #acknowledge(lastSequence: number, durable: boolean): void {
     this.#trace?.({ type: 'store.write.acknowledge', lastSequence, durable });
   }
 }

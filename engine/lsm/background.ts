@@ -76,18 +76,19 @@ export class Background {
   /** The current stall severity. Each change to 'slowdown' or 'stop' is counted and traced. */
   get pressure(): Pressure {
     const before = this.#pressure;
-    this.#pressure = this.compactor.due ? this.#judge() : 'none';
-    if (this.#pressure !== before && this.#pressure !== 'none') this.#tell(this.#pressure);
+    this.#pressure = this.compactor.due ? this.#computePressure() : 'none';
+    if (this.#pressure !== before && this.#pressure !== 'none') this.#recordStall(this.#pressure);
     return this.#pressure;
   }
 
   /** Stalls a write of `count` entries if compaction has fallen behind. */
-  hold(count: number): void {
+  stall(count: number): void {
     if (this.#settings.driven) return;
     const { stopTables } = this.#settings.current;
-    if (this.pressure === 'slowdown') this.#try(Math.max(SHARE_ENTRIES_MIN, count * SHARE_ENTRIES));
+    if (this.pressure === 'slowdown')
+      this.#tryCompact(Math.max(SHARE_ENTRIES_MIN, count * SHARE_ENTRIES));
     else if (this.#pressure === 'stop') {
-      while (this.compactor.backlog.runs >= stopTables && this.#try(STOP_SLICE_ENTRIES));
+      while (this.compactor.backlog.runs >= stopTables && this.#tryCompact(STOP_SLICE_ENTRIES));
     }
   }
 
@@ -96,14 +97,14 @@ export class Background {
     this.compactor.close();
   }
 
-  #judge(): Pressure {
+  #computePressure(): Pressure {
     const { slowdownTables, stopTables, levelBytes } = this.#settings.current;
     const { runs, debtBytes } = this.compactor.backlog;
     if (runs >= stopTables) return 'stop';
     return runs >= slowdownTables || debtBytes >= DEBT_FACTOR * levelBytes ? 'slowdown' : 'none';
   }
 
-  #tell(verdict: 'slowdown' | 'stop'): void {
+  #recordStall(verdict: 'slowdown' | 'stop'): void {
     if (verdict === 'stop') this.#stalls.stops++;
     else this.#stalls.slowdowns++;
     const { runs, debtBytes } = this.compactor.backlog;
@@ -111,7 +112,7 @@ export class Background {
   }
 
   /** Runs a compaction slice. Errors are not rethrown, because the compactor records them (4). */
-  #try(entriesMax: number): boolean {
+  #tryCompact(entriesMax: number): boolean {
     try {
       return this.compactor.step(entriesMax);
     } catch (error) {

@@ -24,7 +24,7 @@ const BYTES = 2;
 
 /** Starts a file in a backup. The file name follows. */
 export const BackupFileHeader = layout('file in a backup', {
-  kind: u8('1: a file begins', 'type'),
+  kind: u8('1: start of a file', 'type'),
   sizeBytes: u64('size of the file', 'length'),
 });
 
@@ -69,7 +69,7 @@ export interface RestoreReport {
 export class Restorer {
   readonly #files: Files;
   readonly #chunks = new ChunkReader(BACKUP_FORMAT);
-  readonly #made: string[] = [];
+  readonly #created: string[] = [];
   #file: File | undefined;
   #left = 0;
   #bytes = 0;
@@ -78,24 +78,24 @@ export class Restorer {
   constructor(files: Files) {
     const [name] = files.list();
     if (name !== undefined) {
-      const message = `the place to restore to holds ${name}; give an empty one, or destroy what is there`;
+      const message = `cannot restore: the destination already contains ${name}; use an empty destination or destroy the existing database`;
       throw new FerrisError('FERRIS_EXISTS', message, { file: name });
     }
     this.#files = files;
   }
 
   /** @throws FERRIS_CORRUPTION, FERRIS_UNSUPPORTED, FERRIS_NO_SPACE, FERRIS_IO; then call `undo` */
-  push(arrived: Uint8Array): void {
-    for (const payload of this.#chunks.push(arrived)) this.#take(payload);
+  push(input: Uint8Array): void {
+    for (const payload of this.#chunks.push(input)) this.#take(payload);
   }
 
   /** Completes the restore at the end of the stream. Throws the same errors as `push`. */
   finish(): RestoreReport {
     const count = this.#chunks.finish();
     this.#endFile();
-    const last = this.#made.at(-1);
-    if (count !== this.#made.length || last === undefined || !isSuperblock(last))
-      throw corrupt('holds other files than it says');
+    const last = this.#created.at(-1);
+    if (count !== this.#created.length || last === undefined || !isSuperblock(last))
+      throw corrupt('does not match its file count or has no superblock');
     syncNames(this.#files);
     return { files: count, bytes: this.#bytes };
   }
@@ -104,32 +104,33 @@ export class Restorer {
   undo(): void {
     this.#file?.close();
     this.#file = undefined;
-    for (const name of this.#made.reverse()) discard(this.#files, name);
+    for (const name of this.#created.reverse()) discard(this.#files, name);
   }
 
   #take(payload: Uint8Array): void {
     if (payload[0] === FILE && payload.length > BackupFileHeader.size) this.#begin(payload);
     else if (payload[0] === BYTES && this.#file !== undefined) this.#append(payload.subarray(1));
-    else throw corrupt('has a part of an unknown kind');
+    else throw corrupt('has a chunk of an unknown kind');
   }
 
   #begin(payload: Uint8Array): void {
     this.#endFile();
     const name = text(payload.subarray(BackupFileHeader.size));
-    if (parseFileName(name) === undefined) throw corrupt('holds a file that is none of a database');
+    if (parseFileName(name) === undefined)
+      throw corrupt('contains a file that is not a database file');
     if (isSuperblock(name)) syncNames(this.#files);
     this.#left = readU64(viewOf(payload), BackupFileHeader.at.sizeBytes);
     try {
       this.#file = this.#files.create(name);
     } catch (error) {
-      if (isFerrisError(error, 'FERRIS_EXISTS')) throw corrupt('holds a file twice');
+      if (isFerrisError(error, 'FERRIS_EXISTS')) throw corrupt('contains a duplicate file');
       throw error;
     }
-    this.#made.push(name);
+    this.#created.push(name);
   }
 
   #append(bytes: Uint8Array): void {
-    if (bytes.length > this.#left) throw corrupt('holds more of a file than it says');
+    if (bytes.length > this.#left) throw corrupt('contains a file longer than its declared size');
     this.#file?.append(bytes);
     this.#left -= bytes.length;
     this.#bytes += bytes.length;
@@ -137,7 +138,7 @@ export class Restorer {
 
   #endFile(): void {
     if (this.#file === undefined) return;
-    if (this.#left > 0) throw corrupt('holds less of a file than it says');
+    if (this.#left > 0) throw corrupt('contains a file shorter than its declared size');
     syncFile(this.#file);
     this.#file.close();
     this.#file = undefined;

@@ -10,7 +10,7 @@ import { assert } from '../base/assert.ts';
 import type { Clock } from '../env/clock.ts';
 import type { File } from '../env/files.ts';
 import { MemoryFiles } from '../env/files-memory.ts';
-import { type BackupFile, fileOf, nameTables } from './backup.ts';
+import { type BackupFile, fileOf, writeManifestFiles } from './backup.ts';
 import { readBatch } from './batch.ts';
 import { recordOf } from './compaction/compactor.ts';
 import { KIND_DELETE_RANGE } from './entry.ts';
@@ -64,7 +64,7 @@ export class BackupTables {
     const last = tables.slice(before).map(fileOf);
     const numbers = { nextFileNumber: tables.length + 1, lastSequence: this.#sequence };
     const version = { tables, ...numbers, logNumber: 0 };
-    return [...last, ...nameTables(version, this.#files, this.#settings.clock)];
+    return [...last, ...writeManifestFiles(version, this.#files, this.#settings.clock)];
   }
 
   /** Reads up to `length` bytes of a file. Files must be read one at a time, and only once. */

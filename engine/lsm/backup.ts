@@ -94,14 +94,14 @@ export class BackupFiles {
   readonly list: readonly BackupFile[];
   readonly lastSequence: number;
   readonly #pinned: PinnedTables;
-  readonly #made = new MemoryFiles();
+  readonly #manifestFiles = new MemoryFiles();
   readonly #open = new Map<string, File>();
 
   constructor(pinned: PinnedTables, clock: Clock) {
     this.#pinned = pinned;
     this.lastSequence = pinned.version.lastSequence;
-    const naming = nameTables(pinned.version, this.#made, clock);
-    this.list = [...pinned.version.tables.map(fileOf), ...naming];
+    const manifestFiles = writeManifestFiles(pinned.version, this.#manifestFiles, clock);
+    this.list = [...pinned.version.tables.map(fileOf), ...manifestFiles];
   }
 
   /**
@@ -126,14 +126,14 @@ export class BackupFiles {
     // Files are read sequentially, so only one stays open.
     for (const other of this.#open.values()) other.close();
     this.#open.clear();
-    file = (this.#made.exists(name) ? this.#made : this.#pinned.files).open(name);
+    file = (this.#manifestFiles.exists(name) ? this.#manifestFiles : this.#pinned.files).open(name);
     this.#open.set(name, file);
     return file;
   }
 }
 
 /** Writes a manifest and a superblock for these tables, and lists them with the superblock last. */
-export function nameTables(
+export function writeManifestFiles(
   { tables, nextFileNumber, lastSequence, logNumber }: Version,
   into: Files,
   clock: Clock,
@@ -240,6 +240,6 @@ function dropOld(target: Files, manifest: Manifest): void {
 }
 
 function notEmpty(name: string): FerrisError {
-  const message = `the place for the copy holds ${name}, which is no part of an earlier copy; give an empty one`;
+  const message = `the checkpoint destination contains ${name}, which is not part of an earlier checkpoint; use an empty destination`;
   return new FerrisError('FERRIS_EXISTS', message, { file: name });
 }

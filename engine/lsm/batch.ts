@@ -39,7 +39,7 @@ import { type OperatorName, operatorId } from './operators.ts';
 
 export const BatchHeader = layout('batch header', {
   sequence: u64('sequence number of the first entry', 'sequence'),
-  count: u32('how many entries follow', 'length'),
+  count: u32('number of entries', 'length'),
 });
 
 const SEQUENCE_AT = BatchHeader.at.sequence;
@@ -135,7 +135,7 @@ export class Batch {
    */
   deleteRange(start: Uint8Array, end: Uint8Array): this {
     const order = compareBytes(start, end);
-    if (order > 0) throw new FerrisError('FERRIS_INVALID_ARGUMENT', UPSIDE_DOWN);
+    if (order > 0) throw new FerrisError('FERRIS_INVALID_ARGUMENT', INVERTED_RANGE);
     if (end.length > KEY_BYTES_MAX) throw tooLarge('key', end.length, KEY_BYTES_MAX);
     if (order === 0) return this;
     this.#start(KIND_DELETE_RANGE, start, 0, end);
@@ -201,7 +201,7 @@ export function stampBatch(bytes: Uint8Array, sequence: number): number {
 }
 
 /** Receives the offsets of each entry's key and value. A delete has an empty value. */
-type EntryPlaces = (
+type EntryOffsetsVisitor = (
   kind: EntryKind,
   keyAt: number,
   keyEnd: number,
@@ -219,7 +219,7 @@ export type BatchVisitor = (
 ) => void;
 
 /** The fields of a batch header. */
-export interface BatchFacts {
+export interface BatchInfo {
   readonly sequence: number;
   readonly count: number;
 }
@@ -229,7 +229,7 @@ export interface BatchFacts {
  * so call `checkBatch` first if a partial batch must not be applied.
  * @throws FERRIS_CORRUPTION if the batch is malformed
  */
-export function readBatch(bytes: Uint8Array, visit: BatchVisitor): BatchFacts {
+export function readBatch(bytes: Uint8Array, visit: BatchVisitor): BatchInfo {
   return walkBatch(bytes, (kind, keyAt, keyEnd, valueAt, valueEnd, sequence) => {
     const value = valueAt === valueEnd ? EMPTY_BYTES : bytes.subarray(valueAt, valueEnd);
     visit(kind, bytes.subarray(keyAt, keyEnd), value, sequence);
@@ -237,17 +237,17 @@ export function readBatch(bytes: Uint8Array, visit: BatchVisitor): BatchFacts {
 }
 
 /** Validates a batch without visiting its entries. @throws FERRIS_CORRUPTION if it is malformed */
-export function checkBatch(bytes: Uint8Array): BatchFacts {
+export function checkBatch(bytes: Uint8Array): BatchInfo {
   return walkBatch(bytes, undefined);
 }
 
 /** Like `readBatch`, but passes offsets instead of views. */
-export function walkBatch(bytes: Uint8Array, visit: EntryPlaces | undefined): BatchFacts {
-  if (bytes.length < ENTRIES_AT) throw corrupt('ends inside its header', 0);
+export function walkBatch(bytes: Uint8Array, visit: EntryOffsetsVisitor | undefined): BatchInfo {
+  if (bytes.length < ENTRIES_AT) throw corrupt('has a truncated header', 0);
   const sequence = sequenceAt(bytes);
   const count = u32At(bytes, COUNT_AT);
   const end = walkEntries(bytes, ENTRIES_AT, count, sequence, visit);
-  if (end !== bytes.length) throw corrupt('goes on after its last entry', end);
+  if (end !== bytes.length) throw corrupt('has trailing bytes after its last entry', end);
   return { sequence, count };
 }
 
@@ -257,7 +257,7 @@ export function walkEntries(
   at: number,
   count: number,
   sequence: number,
-  visit: EntryPlaces | undefined,
+  visit: EntryOffsetsVisitor | undefined,
 ): number {
   let next = at;
   for (let i = 0; i < count; i++) {
@@ -287,7 +287,7 @@ function checkValue(
   valueEnd: number,
 ): void {
   if (kind === KIND_MERGE && valueAt === valueEnd)
-    throw corrupt('has a merge without operator', valueAt);
+    throw corrupt('has a merge with no operator', valueAt);
   if (kind === KIND_EXPIRING) expiresMsOf(bytes.subarray(valueAt, valueEnd));
   if (kind !== KIND_DELETE_RANGE) return;
   const start = bytes.subarray(keyAt, keyEnd);
@@ -306,7 +306,7 @@ function kindAt(bytes: Uint8Array, at: number): EntryKind {
 function endOf(bytes: Uint8Array, at: number, max: number): number {
   const length = readVarint(bytes, at);
   const end = at + varintSize(length) + length;
-  if (length > max || end > bytes.length) throw corrupt('has an entry longer than itself', at);
+  if (length > max || end > bytes.length) throw corrupt('has an entry with an invalid length', at);
   return end;
 }
 
@@ -316,12 +316,12 @@ function sequenceAt(bytes: Uint8Array): number {
   throw corrupt('has a sequence number over 2^53 - 1', SEQUENCE_AT);
 }
 
-const UPSIDE_DOWN = 'a range to delete ends before it begins; give the lower key first';
+const INVERTED_RANGE = 'the range to delete ends before it begins; pass the lower key first';
 
 function tooLarge(what: string, size: number, max: number): FerrisError {
   return new FerrisError(
     'FERRIS_TOO_LARGE',
-    `a ${what} of ${size} bytes is over the limit of ${max}; split it`,
+    `a ${what} of ${size} bytes exceeds the limit of ${max}; split it`,
   );
 }
 

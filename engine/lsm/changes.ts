@@ -14,17 +14,17 @@
 
 import { compareBytes } from '../base/bytes.ts';
 import type { Cursor } from './cursor.ts';
-import { Found, SEQUENCE_MAX } from './entry.ts';
+import { LookupResult, SEQUENCE_MAX } from './entry.ts';
 import { isBefore, type KeySpan, spansMeet } from './key-span.ts';
 import { type Run, type RunSet, TableRun } from './runs.ts';
 
 /** Finds changed keys. A store reuses one instance for all checks. */
 export class Changes {
-  readonly #found = new Found();
+  readonly #found = new LookupResult();
   #key: Uint8Array = new Uint8Array(0);
   #since = 0;
   #changed = false;
-  readonly #ask = (run: Run): boolean => this.#look(run);
+  readonly #visit = (run: Run): boolean => this.#search(run);
 
   /**
    * Returns true if `key` was put, deleted or merged after `since`.
@@ -34,7 +34,7 @@ export class Changes {
     this.#key = key;
     this.#since = since;
     this.#changed = false;
-    set.walk(key, this.#ask);
+    set.walk(key, this.#visit);
     return this.#changed;
   }
 
@@ -52,7 +52,7 @@ export class Changes {
   }
 
   /** Checks one run. Returns true if older runs cannot affect the result. */
-  #look(run: Run): boolean {
+  #search(run: Run): boolean {
     const since = this.#since;
     if (run instanceof TableRun && run.record.largestSequence <= since) return true;
     const found = run.find(this.#key, SEQUENCE_MAX, this.#found);

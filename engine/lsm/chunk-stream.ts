@@ -6,12 +6,12 @@
 //    +-------+----+----+---------+----------+---------+-----+
 //
 //    +----------+-------+-----------+
-//     | length   | crc   | payload   |      a chunk; repeated
+//    | length   | crc   | payload   |      a chunk; repeated
 //    | u32 > 0  | u32   |           |
 //    +----------+-------+-----------+
 //
 //    +----------+-------+-----------+
-//     | 0        | crc   | count u64 |      the trailer; the format decides what is counted
+//    | 0        | crc   | count u64 |      the trailer; the format decides what is counted
 //    +----------+-------+-----------+
 //
 // 1. Checksums are chained: each is seeded with the previous one, and the first with the header's.
@@ -25,19 +25,19 @@ import { layout, magic, reserved, u16, u32, u64, viewOf } from '../base/layout.t
 
 /** The first 32 bytes of a stream. */
 export const StreamHeader = layout('stream header', {
-  magic: magic('FDB_???\0', 'what kind of stream this is'),
+  magic: magic('FDB_???\0', 'identifies the kind of stream'),
   version: u16('version of the format', 'version'),
   headerBytes: u16('size of this header: 32', 'length'),
   reserved0: reserved(4),
-  createdMs: u64('when it was written, milliseconds since 1970'),
+  createdMs: u64('creation time, in milliseconds since 1970'),
   reserved1: reserved(4),
-  crc: u32('CRC32 of the 28 bytes before', 'checksum'),
+  crc: u32('CRC32 of the preceding 28 bytes', 'checksum'),
 });
 
 /** Precedes each payload, including the trailer's. */
 export const ChunkHeader = layout('chunk header', {
-  length: u32('bytes of the payload; 0 in the trailer', 'length'),
-  crc: u32('CRC32 of the payload, going on from the checksum before', 'checksum'),
+  length: u32('payload size in bytes; 0 in the trailer', 'length'),
+  crc: u32('CRC32 of the payload, seeded with the previous checksum', 'checksum'),
 });
 
 /** Identifies a kind of stream. */
@@ -104,7 +104,7 @@ export class ChunkReader {
   /** The stream offset that corresponds to `#start`. */
   #offset = 0;
   #crc = 0;
-  #isBegun = false;
+  #hasHeader = false;
   #count: number | undefined;
 
   constructor(format: StreamFormat) {
@@ -116,8 +116,8 @@ export class ChunkReader {
    * @throws FERRIS_CORRUPTION if the stream is corrupt, FERRIS_UNSUPPORTED if its format version is
    *   not supported
    */
-  push(arrived: Uint8Array): Uint8Array[] {
-    this.#append(arrived);
+  push(input: Uint8Array): Uint8Array[] {
+    this.#append(input);
     const payloads: Uint8Array[] = [];
     for (let payload = this.#next(); payload !== undefined; payload = this.#next())
       payloads.push(payload);
@@ -126,24 +126,24 @@ export class ChunkReader {
 
   /** Ends the input and returns the trailer's count. @throws FERRIS_CORRUPTION if truncated */
   finish(): number {
-    if (this.#count === undefined) throw this.#corrupt('is cut short: its trailer is missing');
+    if (this.#count === undefined) throw this.#corrupt('is truncated: its trailer is missing');
     return this.#count;
   }
 
   #next(): Uint8Array | undefined {
-    if (!this.#isBegun && !this.#begin()) return undefined;
+    if (!this.#hasHeader && !this.#readHeader()) return undefined;
     if (this.#count !== undefined) {
-      if (this.#end > this.#start) throw this.#corrupt('goes on after its trailer');
+      if (this.#end > this.#start) throw this.#corrupt('has trailing bytes after its trailer');
       return undefined;
     }
     if (this.#end - this.#start < ChunkHeader.size) return undefined;
     const { length, crc } = ChunkHeader.read(viewOf(this.#buffer), this.#start);
-    if (length > CHUNK_BYTES_MAX) throw this.#corrupt('has a chunk longer than any is');
+    if (length > CHUNK_BYTES_MAX) throw this.#corrupt('has a chunk that exceeds the maximum size');
     const size = ChunkHeader.size + (length === 0 ? TRAILER_BYTES : length);
     if (this.#end - this.#start < size) return undefined;
     const payload = this.#buffer.slice(this.#start + ChunkHeader.size, this.#start + size);
     if (crc32(payload, 0, payload.length, this.#crc) !== crc)
-      throw this.#corrupt('is damaged: a checksum is wrong');
+      throw this.#corrupt('is corrupt: checksum mismatch');
     this.#crc = crc;
     this.#skip(size);
     if (length > 0) return payload;
@@ -151,40 +151,40 @@ export class ChunkReader {
     return this.#next();
   }
 
-  #begin(): boolean {
+  #readHeader(): boolean {
     if (this.#end - this.#start < StreamHeader.size) return false;
     const { magic: text, version, noun } = this.#format;
     const view = viewOf(this.#buffer);
     const crc = crc32(this.#buffer, 0, StreamHeader.at.crc);
     if (StreamHeader.fields.magic.get(view, 0) !== text)
-      throw this.#corrupt('begins with other bytes');
+      throw this.#corrupt('has the wrong magic number');
     if (view.getUint32(StreamHeader.at.crc, true) !== crc)
-      throw this.#corrupt('has a damaged header: its checksum is wrong');
+      throw this.#corrupt('has a corrupt header: checksum mismatch');
     const found = view.getUint16(StreamHeader.at.version, true);
     if (found !== version) {
       const message = `${noun} of version ${found} can't be read; this engine reads version ${version}`;
       throw new FerrisError('FERRIS_UNSUPPORTED', message);
     }
     this.#crc = crc;
-    this.#isBegun = true;
+    this.#hasHeader = true;
     this.#skip(StreamHeader.size);
     return true;
   }
 
-  #append(arrived: Uint8Array): void {
+  #append(input: Uint8Array): void {
     const held = this.#end - this.#start;
-    if (this.#end + arrived.length > this.#buffer.length) {
+    if (this.#end + input.length > this.#buffer.length) {
       const grown =
-        held + arrived.length > this.#buffer.length
-          ? new Uint8Array((held + arrived.length) * 2)
+        held + input.length > this.#buffer.length
+          ? new Uint8Array((held + input.length) * 2)
           : this.#buffer;
       grown.set(this.#buffer.subarray(this.#start, this.#end));
       this.#buffer = grown;
       this.#start = 0;
       this.#end = held;
     }
-    this.#buffer.set(arrived, this.#end);
-    this.#end += arrived.length;
+    this.#buffer.set(input, this.#end);
+    this.#end += input.length;
   }
 
   #skip(bytes: number): void {

@@ -25,8 +25,7 @@ const VERBS: Record<EntryKind, string> = {
   [KIND_DELETE_RANGE]: 'range delete',
 };
 
-const KINDS_DOC =
-  '0 deletes the key, 1 puts a value, 2 merges, 3 puts a value that expires, 4 deletes a range';
+const KINDS_DOC = '0 delete, 1 put, 2 merge, 3 expiring put, 4 range delete';
 
 /** Returns the spans of a batch, which must pass `checkBatch`. */
 export function describeBatch(bytes: Uint8Array, offset = 0): Span[] {
@@ -62,17 +61,23 @@ function describeEntry(
 function addValue(parts: Parts, kind: EntryKind, value: Uint8Array): void {
   if (kind === KIND_PUT) parts.addBytes('value', value);
   if (kind === KIND_DELETE_RANGE)
-    parts.add('end', 'key', value.length, show(value), 'the key that the range ends before');
+    parts.add('end', 'key', value.length, show(value), 'end of the range (exclusive)');
   if (kind === KIND_EXPIRING) {
-    const doc = 'from when on the value is gone, ms of the clock';
+    const doc = 'expiry time, in milliseconds on the store clock';
     parts.add('expires', 'header', EXPIRY_BYTES, expiresMsOf(value), doc);
     parts.addBytes('value', value.subarray(EXPIRY_BYTES));
   }
   if (kind === KIND_MERGE) {
-    parts.add('operator', 'type', 1, operatorName(value[0] as number), 'what the operand does');
+    parts.add(
+      'operator',
+      'type',
+      1,
+      operatorName(value[0] as number),
+      'the merge operator to apply',
+    );
     const operand = value.subarray(1);
     if (operand.length > 0)
-      parts.add('operand', 'value', operand.length, show(operand), 'what it is done with');
+      parts.add('operand', 'value', operand.length, show(operand), 'argument of the operator');
   }
 }
 
@@ -92,7 +97,7 @@ class Parts {
   }
 
   addLength(name: 'key' | 'value', length: number): void {
-    const doc = `bytes of the ${name}, as a varint`;
+    const doc = `length of the ${name}, as a varint`;
     this.add(`${name} length`, 'length', varintSize(length), length, doc);
   }
 

@@ -66,7 +66,7 @@ export function describeFile(name: string, bytes: Uint8Array, options: DescribeO
     case 'superblock':
       return describeSuperblock(bytes);
     default:
-      return opaque(bytes, 0, 'no file of a database begins like this or has this name');
+      return opaque(bytes, 0, 'not a database file: unknown magic number and file name');
   }
 }
 
@@ -82,9 +82,9 @@ function numberOf(name: string, bytes: Uint8Array): number | undefined {
 function describeSuperblock(bytes: Uint8Array): Span {
   const { length: size } = bytes;
   if (size < HEADER_BYTES)
-    return { ...opaque(bytes, 0, 'cut short: no superblock'), kind: 'corrupt' };
+    return { ...opaque(bytes, 0, 'too short to be a superblock'), kind: 'corrupt' };
   const children = [describeHeader(SUPERBLOCK_FORMAT, bytes)];
-  if (size > HEADER_BYTES) children.push(opaque(bytes, HEADER_BYTES, 'nothing belongs here'));
+  if (size > HEADER_BYTES) children.push(opaque(bytes, HEADER_BYTES, 'unexpected trailing bytes'));
   return { name: 'a superblock', kind: 'header', offset: 0, size, doc: 'the whole file', children };
 }
 

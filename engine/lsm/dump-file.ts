@@ -27,12 +27,12 @@ export interface FilePart {
 export function* partsOf(
   name: string,
   bytes: Uint8Array,
-  nameBytes: typeof describeFile = describeFile,
+  describe: typeof describeFile = describeFile,
 ): Generator<FilePart> {
   const isTable = fileKind(name, bytes) === 'table';
   for (let from = 0; from < bytes.length; ) {
     const window = { from, to: Math.min(from + WINDOW_BYTES, bytes.length) };
-    const whole = nameBytes(name, bytes, { window, ...(from > 0 && { near: from }) });
+    const whole = describe(name, bytes, { window, ...(from > 0 && { near: from }) });
     for (const span of whole.children?.length ? whole.children : [whole]) {
       const unpacked = isTable ? unpackedBlock(bytes, span) : undefined;
       yield unpacked === undefined ? { span } : { span, unpacked };
@@ -51,18 +51,18 @@ function unpackedBlock(table: Uint8Array, span: Span): BlockContents | undefined
 /**
  * Yields the lines of a dump, without line feeds.
  * @param parts prints one summary line per part instead of its bytes
- * @param nameBytes replaces `describeFile`, to support other file types
+ * @param describe replaces `describeFile`, to support other file types
  */
 export function* dumpLines(
   name: string,
   bytes: Uint8Array,
   parts = false,
-  nameBytes: typeof describeFile = describeFile,
+  describe: typeof describeFile = describeFile,
 ): Generator<string> {
-  const whole = nameBytes(name, bytes, { window: { from: 0, to: 0 } });
+  const whole = describe(name, bytes, { window: { from: 0, to: 0 } });
   yield `${whole.name}, ${count(bytes.length, 'byte')}`;
   const damaged: Span[] = [];
-  for (const part of partsOf(name, bytes, nameBytes)) {
+  for (const part of partsOf(name, bytes, describe)) {
     damaged.push(...damagedIn(part.span));
     if (parts) yield partLine(part);
     else yield* partLines(bytes, part);
@@ -76,7 +76,7 @@ export function* dumpLines(
 function* partLines(bytes: Uint8Array, { span, unpacked }: FilePart): Generator<string> {
   yield* linesOf(hexdump(bytes, span));
   if (unpacked === undefined) return;
-  yield `${span.name}, unpacked; offsets count from the beginning of its contents`;
+  yield `${span.name}, unpacked; offsets are relative to its contents`;
   yield* linesOf(hexdump(unpacked.bytes, unpacked.span));
 }
 

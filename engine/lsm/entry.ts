@@ -36,7 +36,7 @@ export const VALUE_BYTES_MAX = 10 << 20;
  * The output parameter of `find`. One instance is reused to avoid an allocation per lookup, so the
  * next `find` overwrites it. The value is a view (docs/decisions/0008).
  */
-export class Found {
+export class LookupResult {
   sequence = 0;
   kind: PointKind = KIND_DELETE;
   value: Uint8Array = EMPTY_BYTES;

@@ -14,7 +14,7 @@ import { layout, u64 } from '../base/layout.ts';
 
 /** Precedes the value of an expiring put. */
 export const ExpiryHeader = /* @__PURE__ */ layout('expiry', {
-  expiresMs: u64('time from which the value is gone, ms of the clock', 'header'),
+  expiresMs: u64('expiry time, in milliseconds on the store clock', 'header'),
 });
 
 /** `ExpiryHeader.size`, as a constant for hot loops. */
@@ -23,7 +23,7 @@ export const EXPIRY_BYTES = 8;
 /** @throws FERRIS_INVALID_ARGUMENT unless `expiresMs` is a non-negative integer */
 export function checkExpiresMs(expiresMs: number): number {
   if (Number.isSafeInteger(expiresMs) && expiresMs >= 0) return expiresMs;
-  const message = `expiresMs must be a whole number of milliseconds from 0 on, not ${String(expiresMs)}`;
+  const message = `expiresMs must be a non-negative integer number of milliseconds, not ${String(expiresMs)}`;
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
@@ -38,10 +38,10 @@ export function writeExpiry(into: Uint8Array, offset: number, expiresMs: number)
 
 /** Returns the expiry time of a stored value. @throws FERRIS_CORRUPTION if it is malformed */
 export function expiresMsOf(stored: Uint8Array): number {
-  if (stored.length < EXPIRY_BYTES) throw corrupt('is shorter than its time of expiry');
+  if (stored.length < EXPIRY_BYTES) throw corrupt('is too short to hold an expiry time');
   let expiresMs = 0;
   for (let i = EXPIRY_BYTES - 1; i >= 0; i--) expiresMs = expiresMs * 0x100 + (stored[i] as number);
-  if (expiresMs > Number.MAX_SAFE_INTEGER) throw corrupt('expires later than any clock says');
+  if (expiresMs > Number.MAX_SAFE_INTEGER) throw corrupt('has an expiry time over 2^53 - 1');
   return expiresMs;
 }
 
@@ -56,5 +56,5 @@ export function expiringValue(stored: Uint8Array): Uint8Array {
 }
 
 function corrupt(what: string): FerrisError {
-  return new FerrisError('FERRIS_CORRUPTION', `an expiring value ${what}; its bytes are damaged`);
+  return new FerrisError('FERRIS_CORRUPTION', `an expiring value ${what}; the data is corrupt`);
 }

@@ -42,8 +42,8 @@ export class ExportReader {
   #lastKey: Uint8Array | undefined;
 
   /** Consumes more input, and returns the completed batches, validated and ready to write. */
-  push(arrived: Uint8Array): Uint8Array[] {
-    const batches = this.#chunks.push(arrived);
+  push(input: Uint8Array): Uint8Array[] {
+    const batches = this.#chunks.push(input);
     for (const batch of batches) this.#check(batch);
     return batches;
   }
@@ -52,12 +52,13 @@ export class ExportReader {
   finish(): number {
     const count = this.#chunks.finish();
     if (count === this.#entries) return count;
-    throw corrupt(`holds ${this.#entries} entries where its trailer says ${count}`);
+    throw corrupt(`holds ${this.#entries} entries, but its trailer declares ${count}`);
   }
 
   #check(batch: Uint8Array): void {
     readBatch(batch, (kind, key) => {
-      if (kind !== KIND_PUT && kind !== KIND_EXPIRING) throw corrupt('holds more than puts');
+      if (kind !== KIND_PUT && kind !== KIND_EXPIRING)
+        throw corrupt('contains an entry that is not a put');
       if (this.#lastKey !== undefined && compareBytes(this.#lastKey, key) >= 0)
         throw corrupt('has keys out of order');
       this.#lastKey = key;

@@ -46,6 +46,6 @@ export function parseFileName(name: string): { kind: FileNameKind; number: numbe
 }
 
 function numbered(number: number, extension: string): string {
-  assert(Number.isSafeInteger(number) && number >= 0, 'a file number is a whole number');
+  assert(Number.isSafeInteger(number) && number >= 0, 'a file number is a non-negative integer');
   return `${String(number).padStart(6, '0')}.${extension}`;
 }

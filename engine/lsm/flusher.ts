@@ -16,13 +16,13 @@ import { assert } from '../base/assert.ts';
 import type { Health } from '../env/health.ts';
 import { recordOf } from './compaction/compactor.ts';
 import { DeeperTables } from './compaction/deeper-levels.ts';
-import { Keeper } from './compaction/retention.ts';
+import { RetentionPolicy } from './compaction/retention.ts';
 import { Rewrite } from './compaction/rewrite.ts';
-import type { Strata } from './compaction/snapshot-stripes.ts';
+import type { SnapshotStripes } from './compaction/snapshot-stripes.ts';
 import type { Change, Manifest } from './manifest/manifest.ts';
 import { levelsOf } from './manifest/version.ts';
 import type { Memtable } from './memtable/memtable.ts';
-import type { Garbage } from './obsolete-files.ts';
+import type { ObsoleteFiles } from './obsolete-files.ts';
 import { type Settings, writerOptions } from './options.ts';
 import { RangeDeletes } from './range-deletes.ts';
 import type { Runs } from './runs.ts';
@@ -36,10 +36,10 @@ export interface FlusherParts {
   readonly manifest: Manifest;
   readonly runs: Runs;
   readonly tables: TableCache;
-  readonly garbage: Garbage;
+  readonly obsoleteFiles: ObsoleteFiles;
   readonly health: Health;
   /** Returns the current snapshot stripes. */
-  readonly strata: () => Strata;
+  readonly stripes: () => SnapshotStripes;
 }
 
 export class Flusher {
@@ -73,7 +73,7 @@ export class Flusher {
 
   /** True when `step` can make progress. */
   get due(): boolean {
-    return this.#parts.runs.frozen !== undefined && !this.#waits;
+    return this.#parts.runs.frozen !== undefined && !this.#mustWait;
   }
 
   /** Every entry with a sequence number up to this one is in a table. */
@@ -106,12 +106,12 @@ export class Flusher {
    */
   step(entriesMax: number): boolean {
     const memtable = this.#parts.runs.frozen;
-    if (memtable !== undefined && !this.#waits) {
+    if (memtable !== undefined && !this.#mustWait) {
       if (this.#finished === undefined) this.#write(memtable, entriesMax);
       if (this.#finished === undefined) return true;
-      if (!this.#waits) this.#install(memtable, this.#finished);
+      if (!this.#mustWait) this.#install(memtable, this.#finished);
     }
-    this.#parts.garbage.reap();
+    this.#parts.obsoleteFiles.purge();
     return false;
   }
 
@@ -129,7 +129,7 @@ export class Flusher {
    * durable before a table is created, and the table and its directory entry must be durable before
    * the edit that adds it.
    */
-  get #waits(): boolean {
+  get #mustWait(): boolean {
     const { directoryDurable } = this.#parts.settings.files;
     return !this.settled || (this.#finished !== undefined && !directoryDurable);
   }
@@ -151,17 +151,17 @@ export class Flusher {
     if (rewrite === undefined) return;
     for (const number of rewrite.numbers) this.#parts.tables.forget(number);
     rewrite.abandon();
-    this.#parts.garbage.born([this.#tableNumber]);
+    this.#parts.obsoleteFiles.releaseTableNumbers([this.#tableNumber]);
   }
 
   #start(memtable: Memtable): Rewrite {
-    const { settings, manifest, garbage } = this.#parts;
+    const { settings, manifest, obsoleteFiles } = this.#parts;
     const entries = memtable.cursor();
     entries.seekToFirst();
     const [level0 = [], ...levels] = levelsOf(manifest.version.tables);
     const older = new DeeperTables([...level0.map((table) => [table]), ...levels]);
-    const keeper = new Keeper(entries, {
-      strata: this.#parts.strata(),
+    const retention = new RetentionPolicy(entries, {
+      stripes: this.#parts.stripes(),
       rangeDeletes: new RangeDeletes(memtable.rangeDeletes),
       nowMs: settings.clock.nowMs(),
       merge: settings.merge,
@@ -169,12 +169,12 @@ export class Flusher {
       isDeeper: (key) => older.mayHold(key),
       isRangeDeeper: (start, end) => older.mayHoldAny(start, end),
     });
-    this.#tableNumber = garbage.takeTableNumber();
+    this.#tableNumber = obsoleteFiles.takeTableNumber();
     const table = this.#tableNumber;
     settings.trace?.({ type: 'store.flush.begin', memtable: memtable.number, table });
     return new Rewrite({
       files: settings.files,
-      keeper,
+      retention,
       takeNumber: () => table, // a flush writes at most one table
       writer: writerOptions(settings, 0),
       tableBytes: Number.POSITIVE_INFINITY,
@@ -195,7 +195,7 @@ export class Flusher {
     const logNumber = this.#logNumber;
     const lastSequence = this.#frozenSequence;
     this.commit({ added, logNumber, lastSequence }, true);
-    this.#parts.garbage.born([this.#tableNumber]);
+    this.#parts.obsoleteFiles.releaseTableNumbers([this.#tableNumber]);
     this.#finished = undefined;
     this.#rewrite = undefined;
     this.#stats.flushes++;
@@ -212,9 +212,9 @@ export class Flusher {
    * Applies a manifest edit and recomputes the obsolete files. @throws FERRIS_NO_SPACE, FERRIS_IO
    */
   commit(change: Change, flushed: boolean): void {
-    const { health, manifest, runs, garbage } = this.#parts;
+    const { health, manifest, runs, obsoleteFiles } = this.#parts;
     health.guard(() => manifest.apply(change));
     runs.install(manifest.version.tables, flushed);
-    garbage.collect();
+    obsoleteFiles.collect();
   }
 }

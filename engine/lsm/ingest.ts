@@ -22,7 +22,7 @@
 
 import { assert } from '../base/assert.ts';
 import { compareBytes } from '../base/bytes.ts';
-import { isRefusal } from '../env/health.ts';
+import { isCleanFailure } from '../env/health.ts';
 import { discard, syncNames } from '../env/sync.ts';
 import { readBatch } from './batch.ts';
 import { recordOf } from './compaction/compactor.ts';
@@ -31,7 +31,7 @@ import { tableName } from './file-names.ts';
 import type { Flusher } from './flusher.ts';
 import type { TableRecord } from './manifest/edit.ts';
 import { LEVELS } from './manifest/version.ts';
-import type { Garbage } from './obsolete-files.ts';
+import type { ObsoleteFiles } from './obsolete-files.ts';
 import { type Settings, writerOptions } from './options.ts';
 import type { Runs } from './runs.ts';
 import type { Store } from './store.ts';
@@ -42,7 +42,7 @@ import { TableCache } from './table-cache.ts';
 const SEQUENCES_AHEAD = 1 << 17;
 
 /** Size multiplier for ingested tables. Many small tables in level 0 would stall writers. */
-const TABLES_LONGER = 16;
+const TABLE_SIZE_FACTOR = 16;
 
 /** Entries copied between two yields. */
 const SLICE_ENTRIES = 4096;
@@ -54,7 +54,7 @@ export type Pause = 'slice' | 'until durable';
 export interface IngestParts {
   readonly settings: Settings;
   readonly runs: Runs;
-  readonly garbage: Garbage;
+  readonly obsoleteFiles: ObsoleteFiles;
   readonly flusher: Flusher;
   /** Sets the store's last sequence number. */
   readonly wrote: (sequence: number) => void;
@@ -74,10 +74,10 @@ export class Ingest {
   #entries = 0;
   #isBegun = false;
   /** True once the edit was attempted, after which the tables may be part of the database. */
-  #isTried = false;
+  #editAttempted = false;
 
   /**
-   * @param ahead the number of entries that can be written meanwhile without forcing a rewrite
+   * @param ahead the number of entries the store can accept before a rewrite is needed
    * @throws FERRIS_CLOSED, FERRIS_IO if the store is not writable
    */
   constructor(store: Store, ahead = SEQUENCES_AHEAD) {
@@ -135,12 +135,12 @@ export class Ingest {
     this.#writer?.abandon();
     this.#writer = undefined;
     this.#tables.close();
-    if (!this.#isTried) this.#drop([...this.#numbers]);
+    if (!this.#editAttempted) this.#drop([...this.#numbers]);
   }
 
   #put(key: Uint8Array, kind: PointKind, value: Uint8Array): void {
     const { settings } = this.#parts;
-    const sizeMax = settings.current.tableBytes * TABLES_LONGER;
+    const sizeMax = settings.current.tableBytes * TABLE_SIZE_FACTOR;
     if (this.#writer !== undefined && this.#writer.sizeBytes >= sizeMax) this.#finishTable();
     this.#writer ??= this.#begin();
     this.#writer.add(key, this.#sequence, kind, value);
@@ -148,8 +148,8 @@ export class Ingest {
   }
 
   #begin(): TableWriter {
-    const { settings, garbage } = this.#parts;
-    const number = garbage.takeTableNumber();
+    const { settings, obsoleteFiles } = this.#parts;
+    const number = obsoleteFiles.takeTableNumber();
     this.#numbers.add(number);
     return new TableWriter(settings.files, tableName(number), number, writerOptions(settings, 0));
   }
@@ -180,30 +180,30 @@ export class Ingest {
   }
 
   #drop(numbers: readonly number[]): void {
-    const { settings, garbage } = this.#parts;
+    const { settings, obsoleteFiles } = this.#parts;
     for (const number of numbers) {
       this.#tables.forget(number);
       discard(settings.files, tableName(number));
       this.#numbers.delete(number);
     }
-    garbage.born(numbers);
+    obsoleteFiles.releaseTableNumbers(numbers);
   }
 
   /** Adds all the tables to the database in one manifest edit. */
   #commit(): void {
-    const { flusher, garbage } = this.#parts;
+    const { flusher, obsoleteFiles } = this.#parts;
     for (const { number } of this.#finished) this.#tables.open(number).touch(); // must be readable
     this.#tables.close();
     const added = this.#finished.map((info) => recordOf(info, this.#levelFor(info)));
-    this.#isTried = true;
+    this.#editAttempted = true;
     try {
       flusher.commit({ added, lastSequence: this.#sequence }, false);
     } catch (error) {
-      if (isRefusal(error)) this.#isTried = false; // the edit was not applied
+      if (isCleanFailure(error)) this.#editAttempted = false; // the edit was not applied
       throw error;
     }
     this.#parts.wrote(this.#sequence);
-    garbage.born(this.#numbers);
+    obsoleteFiles.releaseTableNumbers(this.#numbers);
   }
 
   /** Chooses the level for a table (4). */
@@ -211,8 +211,10 @@ export class Ingest {
     if (this.#store.compaction.busy) return 0;
     const { version, release } = this.#store.pinTables();
     release();
-    const met = version.tables.filter((table) => overlap(table, info)).map(({ level }) => level);
-    return Math.max(0, Math.min(LEVELS, ...met) - 1);
+    const overlappedLevels = version.tables
+      .filter((table) => overlap(table, info))
+      .map(({ level }) => level);
+    return Math.max(0, Math.min(LEVELS, ...overlappedLevels) - 1);
   }
 }
 

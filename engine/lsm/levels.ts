@@ -4,7 +4,7 @@
 // tables can share a boundary key; see manifest/version.ts.
 
 import { compareBytes, sharedPrefixBytes } from '../base/bytes.ts';
-import { countBelow, longHeadAt } from './table/key-prefixes.ts';
+import { countBelow, longKeyPrefixAt } from './table/key-prefixes.ts';
 
 /** The key range of a table. Both bounds are inclusive. */
 export interface KeyBounds {
@@ -48,35 +48,38 @@ export function firstAtOrAfter(level: readonly KeyBounds[], key: Uint8Array): nu
 export class SortedTables<T extends KeyBounds> {
   readonly #tables: readonly T[];
   /** The prefix that all keys in the level share. */
-  readonly #prefix: Uint8Array;
+  readonly #commonPrefix: Uint8Array;
   /**
    * The key prefix of each table's smallest and largest key, in order. A key is inside a table if
    * an odd number of these are below its own prefix.
    */
-  readonly #heads: Float64Array;
+  readonly #keyPrefixes: Float64Array;
 
   /** @param tables must not be empty */
   constructor(tables: readonly T[]) {
     const ends = tables.flatMap(({ smallestKey, largestKey }) => [smallestKey, largestKey]);
     const first = ends[0] as Uint8Array;
-    const alikeBytes = sharedPrefixBytes(first, ends.at(-1) as Uint8Array);
+    const sharedBytes = sharedPrefixBytes(first, ends.at(-1) as Uint8Array);
     this.#tables = tables;
-    this.#prefix = first.subarray(0, alikeBytes);
-    this.#heads = Float64Array.from(ends, (key) => longHeadAt(key, alikeBytes, key.length));
+    this.#commonPrefix = first.subarray(0, sharedBytes);
+    this.#keyPrefixes = Float64Array.from(ends, (key) =>
+      longKeyPrefixAt(key, sharedBytes, key.length),
+    );
   }
 
   /** Visits each table that covers `key` (two at a shared boundary) until `visit` returns true. */
-  ask(key: Uint8Array, ask: (table: T) => boolean): boolean {
+  visitCovering(key: Uint8Array, visit: (table: T) => boolean): boolean {
     const tables = this.#tables;
-    const alikeBytes = this.#prefix.length;
-    if (sharedPrefixBytes(this.#prefix, key) < alikeBytes) return false;
-    const head = longHeadAt(key, alikeBytes, key.length);
-    const below = countBelow(this.#heads, head);
-    if (this.#heads[below] !== head) return below % 2 === 1 && ask(tables[below >>> 1] as T);
+    const sharedBytes = this.#commonPrefix.length;
+    if (sharedPrefixBytes(this.#commonPrefix, key) < sharedBytes) return false;
+    const keyPrefix = longKeyPrefixAt(key, sharedBytes, key.length);
+    const below = countBelow(this.#keyPrefixes, keyPrefix);
+    if (this.#keyPrefixes[below] !== keyPrefix)
+      return below % 2 === 1 && visit(tables[below >>> 1] as T);
     for (let i = firstAtOrAfter(tables, key); i < tables.length; i++) {
       const table = tables[i] as T;
-      if (compareBytes(table.smallestKey, key, alikeBytes) > 0) return false;
-      if (ask(table)) return true;
+      if (compareBytes(table.smallestKey, key, sharedBytes) > 0) return false;
+      if (visit(table)) return true;
     }
     return false;
   }

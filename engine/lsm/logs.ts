@@ -23,7 +23,7 @@ export class Logs {
   readonly #durability: Durability;
   #log: LogWriter | undefined;
   /** Previous logs that are not yet durable. Only backends with asynchronous syncs have any. */
-  #leaving: (LogWriter | File)[] = [];
+  #pendingLogs: (LogWriter | File)[] = [];
   #syncs = 0;
   #bytes = 0;
 
@@ -35,7 +35,7 @@ export class Logs {
     this.#durability = new Durability(manifest.version.lastSequence);
     if (lastLog === undefined) return;
     this.#durability.wrote(lastLog, report.lastEndBytes, lastSequence, lastLog.size);
-    this.#leaving.push(lastLog);
+    this.#pendingLogs.push(lastLog);
     this.advance();
   }
 
@@ -58,7 +58,7 @@ export class Logs {
     if (old === undefined) return this.#begin().fileNumber;
     this.sync();
     this.#log = this.#create(old.fileNumber, old.size);
-    this.#leaving.push(old);
+    this.#pendingLogs.push(old);
     this.advance();
     return this.#log.fileNumber;
   }
@@ -95,7 +95,7 @@ export class Logs {
   /** Updates and returns the durable sequence, and closes previous logs that are now durable. */
   advance(): number {
     const durable = this.#durability.advance();
-    if (this.#leaving.length > 0) this.#leaving = this.#leaving.filter(isStillVolatile);
+    if (this.#pendingLogs.length > 0) this.#pendingLogs = this.#pendingLogs.filter(isStillVolatile);
     return durable;
   }
 
@@ -105,7 +105,7 @@ export class Logs {
 
   close(): void {
     this.#log?.close();
-    for (const log of this.#leaving) log.close();
+    for (const log of this.#pendingLogs) log.close();
   }
 
   /** Returns the current log, creating it and the manifest if necessary. */

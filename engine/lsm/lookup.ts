@@ -13,7 +13,14 @@
 import { EMPTY_BYTES } from '../base/bytes.ts';
 import type { Clock } from '../env/clock.ts';
 import type { EventOf, Trace } from '../trace/events.ts';
-import { Found, KIND_EXPIRING, KIND_MERGE, KIND_NAMES, KIND_PUT, type PointKind } from './entry.ts';
+import {
+  KIND_EXPIRING,
+  KIND_MERGE,
+  KIND_NAMES,
+  KIND_PUT,
+  LookupResult,
+  type PointKind,
+} from './entry.ts';
 import { expiringValue, isExpired } from './expiry.ts';
 import { fold, type UserMerge } from './operators.ts';
 import { MemtableRun, type Run, type RunSet, TableRun } from './runs.ts';
@@ -25,8 +32,8 @@ export class Lookup {
   readonly #clock: Clock;
   readonly #merge: UserMerge | undefined;
   readonly #trace: Trace | undefined;
-  readonly #found = new Found();
-  readonly #ask = (run: Run): boolean => this.#look(run);
+  readonly #found = new LookupResult();
+  readonly #visit = (run: Run): boolean => this.#search(run);
   #key: Uint8Array = EMPTY_BYTES;
   #sequence = 0;
   /** Entries with lower sequence numbers than this are deleted by a range delete. */
@@ -57,7 +64,7 @@ export class Lookup {
     this.#run = undefined;
     // When tracing, search even an empty memtable so that the step appears in the trace.
     const skipsMemtable = set.memtable.isEmpty && this.#trace === undefined;
-    if (skipsMemtable || !this.#look(set.memtable)) set.walkBelow(key, this.#ask);
+    if (skipsMemtable || !this.#search(set.memtable)) set.walkBelow(key, this.#visit);
     const operands = this.#operands as Uint8Array[] | undefined; // `walk` may have set it
     if (operands === undefined) return this.#base;
     return fold(key, this.#base, operands.reverse(), this.#merge);
@@ -72,14 +79,14 @@ export class Lookup {
   }
 
   /** Searches one run. Returns true if older runs cannot affect the result. */
-  #look(run: Run): boolean {
+  #search(run: Run): boolean {
     this.#kind = undefined;
-    const ends = this.#lookInto(run);
+    const ends = this.#searchEntries(run);
     this.#trace?.({ type: 'lookup.ask', ...nameOf(run), answer: this.#answer, ends });
     return ends;
   }
 
-  #lookInto(run: Run): boolean {
+  #searchEntries(run: Run): boolean {
     const key = this.#key;
     const found = this.#found;
     const covering = run.rangeDeletes.covering(key, this.#sequence);
@@ -107,7 +114,7 @@ export class Lookup {
     return this.#covered > 0 ? 'range delete' : 'nothing';
   }
 
-  #valueOf({ kind, value }: Found): Uint8Array | undefined {
+  #valueOf({ kind, value }: LookupResult): Uint8Array | undefined {
     if (kind === KIND_PUT) return value;
     if (kind !== KIND_EXPIRING || isExpired(value, this.#clock.nowMs())) return undefined;
     return expiringValue(value);

@@ -17,7 +17,7 @@ import type { Runs } from './runs.ts';
 /** Closing flushes a memtable of this size or more, which limits replay to a few milliseconds. */
 const REPLAY_BYTES_MAX = 1 << 18;
 
-export interface TurnoverParts {
+export interface MemtableRotationParts {
   readonly settings: Settings;
   readonly health: Health;
   readonly runs: Runs;
@@ -27,10 +27,10 @@ export interface TurnoverParts {
   readonly lastSequence: () => number;
 }
 
-export class Turnover {
-  readonly #parts: TurnoverParts;
+export class MemtableRotation {
+  readonly #parts: MemtableRotationParts;
 
-  constructor(parts: TurnoverParts) {
+  constructor(parts: MemtableRotationParts) {
     this.#parts = parts;
   }
 
@@ -78,7 +78,7 @@ export class Turnover {
   }
 
   /** Flushes all entries and starts a new log, so that no existing log is needed again. */
-  leaveLogsBehind(): void {
+  retireLogs(): void {
     const { runs, logs, flusher, health } = this.#parts;
     const { memtable } = runs;
     if (memtable.count > 0 || memtable.rangeDeletes.length > 0) this.#freeze();

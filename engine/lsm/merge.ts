@@ -21,7 +21,7 @@ import type { PointKind } from './entry.ts';
 export class MergeCursor implements Cursor {
   readonly #runs: readonly Cursor[];
   /** The valid runs, sorted for the current direction. The leading run is the last element. */
-  #line: Cursor[] = [];
+  #sorted: Cursor[] = [];
   #current: Cursor | undefined;
   #forward = true;
 
@@ -55,20 +55,20 @@ export class MergeCursor implements Cursor {
 
   next(): void {
     const current = this.#here();
-    const turned = !this.#forward;
-    if (turned) this.#turn((run) => run.seek(current.key, current.sequence));
+    const reversed = !this.#forward;
+    if (reversed) this.#repositionOthers((run) => run.seek(current.key, current.sequence));
     current.next();
-    if (turned) this.settle(true);
-    else this.#place(current);
+    if (reversed) this.settle(true);
+    else this.#reinsert(current);
   }
 
   prev(): void {
     const current = this.#here();
-    const turned = this.#forward;
-    if (turned) this.#turn((run) => run.seekBefore(current.key, current.sequence));
+    const reversed = this.#forward;
+    if (reversed) this.#repositionOthers((run) => run.seekBefore(current.key, current.sequence));
     current.prev();
-    if (turned) this.settle(false);
-    else this.#place(current);
+    if (reversed) this.settle(false);
+    else this.#reinsert(current);
   }
 
   get key(): Uint8Array {
@@ -91,34 +91,34 @@ export class MergeCursor implements Cursor {
     return this.#current as Cursor;
   }
 
-  #turn(reposition: (run: Cursor) => void): void {
+  #repositionOthers(reposition: (run: Cursor) => void): void {
     for (const run of this.#runs) if (run !== this.#current) reposition(run);
   }
 
   /** Sorts the runs for the given direction. Call it after moving any run directly. */
   settle(forward: boolean): void {
     this.#forward = forward;
-    this.#line = [];
+    this.#sorted = [];
     for (const run of this.#runs) {
-      this.#line.push(run);
-      this.#place(run);
+      this.#sorted.push(run);
+      this.#reinsert(run);
     }
   }
 
   /** Moves the leading run to its sorted position, or removes it if it is exhausted. */
-  #place(run: Cursor): void {
-    const line = this.#line;
+  #reinsert(run: Cursor): void {
+    const sorted = this.#sorted;
     if (run.valid) {
       const { key } = run;
-      for (let at = line.length - 1; at > 0; at--) {
-        const other = line[at - 1] as Cursor;
+      for (let at = sorted.length - 1; at > 0; at--) {
+        const other = sorted[at - 1] as Cursor;
         const order = compareBytes(key, other.key) || this.#compareVersions(run, other);
         if (this.#forward ? order < 0 : order > 0) break;
-        line[at] = other;
-        line[at - 1] = run;
+        sorted[at] = other;
+        sorted[at - 1] = run;
       }
-    } else line.pop();
-    this.#current = line.at(-1);
+    } else sorted.pop();
+    this.#current = sorted.at(-1);
   }
 
   #compareVersions(a: Cursor, b: Cursor): number {

@@ -12,13 +12,13 @@ import type { Settings } from './options.ts';
 import type { Runs } from './runs.ts';
 import type { TableCache } from './table-cache.ts';
 
-export class Garbage {
+export class ObsoleteFiles {
   readonly #settings: Settings;
   readonly #manifest: Manifest;
   readonly #runs: Runs;
   readonly #tables: TableCache;
   /** File numbers of tables that are being written or are waiting for their manifest edit. */
-  readonly #unborn = new Set<number>();
+  readonly #pendingOutputs = new Set<number>();
   #names: readonly string[] = [];
 
   constructor(settings: Settings, manifest: Manifest, runs: Runs, tables: TableCache) {
@@ -32,13 +32,13 @@ export class Garbage {
   /** Allocates a table's file number and protects the file until `releaseTableNumbers`. */
   takeTableNumber(): number {
     const number = this.#manifest.takeFileNumber();
-    this.#unborn.add(number);
+    this.#pendingOutputs.add(number);
     return number;
   }
 
   /** Stops protecting tables that have been added to the version or abandoned. */
-  born(numbers: Iterable<number>): void {
-    for (const number of numbers) this.#unborn.delete(number);
+  releaseTableNumbers(numbers: Iterable<number>): void {
+    for (const number of numbers) this.#pendingOutputs.delete(number);
   }
 
   /** Recomputes the obsolete files. Call it when the version or the pinned tables change. */
@@ -47,7 +47,7 @@ export class Garbage {
   }
 
   /** Deletes the obsolete files if that is safe. Failed deletions are retried on the next call. */
-  reap(): void {
+  purge(): void {
     if (this.#names.length > 0 && this.#manifest.settled)
       this.#names = this.#names.filter((name) => !this.#delete(name));
   }
@@ -62,7 +62,8 @@ export class Garbage {
     return this.#settings.files.list().filter((name) => {
       const file = parseFileName(name);
       if (file?.kind === 'wal') return file.number < logNumber;
-      if (file?.kind === 'table') return !inUse.has(file.number) && !this.#unborn.has(file.number);
+      if (file?.kind === 'table')
+        return !inUse.has(file.number) && !this.#pendingOutputs.has(file.number);
       return file?.kind === 'manifest' && file.number !== manifest.number;
     });
   }

@@ -88,7 +88,9 @@ export function fold(
     const operand = merge.subarray(1);
     const id = idOf(merge);
     value =
-      id === OWN ? applyOwn(userMerge, key, value, operand) : applyBuiltIn(id, value, operand);
+      id === OWN
+        ? applyUserMerge(userMerge, key, value, operand)
+        : applyBuiltIn(id, value, operand);
   }
   return value ?? EMPTY_BYTES;
 }
@@ -110,7 +112,7 @@ export function combine(older: Uint8Array, newer: Uint8Array): Uint8Array | unde
 function idOf(merge: Uint8Array): number {
   const id = merge[0];
   if (id !== undefined) return id;
-  throw new FerrisError('FERRIS_CORRUPTION', 'a merge has no operator; its bytes are damaged');
+  throw new FerrisError('FERRIS_CORRUPTION', 'a merge has no operator; the data is corrupt');
 }
 
 /** Returns the result in a new array of the operand's width. */
@@ -174,33 +176,37 @@ function byte(bytes: Uint8Array, at: number): number {
   return bytes[at] as number;
 }
 
-function applyOwn(
+function applyUserMerge(
   userMerge: UserMerge | undefined,
   key: Uint8Array,
   base: Uint8Array | undefined,
   operand: Uint8Array,
 ): Uint8Array {
   if (userMerge === undefined) {
-    throw ownFails(key, 'is missing; give the same `merge` function as when this was written');
+    throw userMergeError(key, 'is missing; pass the `merge` function that was used to write it');
   }
   let merged: unknown;
   try {
     merged = userMerge(key, base, operand);
   } catch (error) {
-    throw ownFails(key, `threw (${String(error)}); it must return a value for any input`, error);
+    throw userMergeError(
+      key,
+      `threw (${String(error)}); it must return a value for any input`,
+      error,
+    );
   }
   // Copy the result, which may alias the store's memory or a buffer that the function reuses.
   if (isBytes(merged)) return copyOf(merged);
   const kind = merged === null ? 'null' : typeof merged;
-  throw ownFails(key, `returned ${kind}; it must return a Uint8Array`);
+  throw userMergeError(key, `returned ${kind}; it must return a Uint8Array`);
 }
 
-function ownFails(key: Uint8Array, what: string, cause?: unknown): FerrisError {
-  const message = `the merge function that key ${show(key)} needs ${what}`;
+function userMergeError(key: Uint8Array, what: string, cause?: unknown): FerrisError {
+  const message = `the merge function for key ${show(key)} ${what}`;
   return new FerrisError('FERRIS_INVALID_ARGUMENT', message, {}, cause);
 }
 
 function unknownOperator(id: number): FerrisError {
-  const message = `merge operator ${id} is of a later version; open it with that`;
+  const message = `merge operator ${id} is not supported; open the database with a later version of FerrisDB`;
   return new FerrisError('FERRIS_UNSUPPORTED', message);
 }

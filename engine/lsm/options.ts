@@ -7,7 +7,7 @@ import type { Trace } from '../trace/events.ts';
 import type { CompactionName, CompactionSizes } from './compaction/policy.ts';
 import type { CompactionFilter } from './compaction/retention.ts';
 import type { UserMerge } from './operators.ts';
-import { CODECS, type Codec, needDeflate } from './table/codec.ts';
+import { CODECS, type Codec, requireDeflate } from './table/codec.ts';
 import type { TableWriterOptions } from './table/writer.ts';
 import { RECOVERY_MODE_NAMES, type RecoveryMode } from './wal/recovery-report.ts';
 
@@ -214,7 +214,7 @@ const RANGES = {
 function codecsOf(given: Codec | readonly Codec[]): readonly Codec[] {
   const list = typeof given === 'string' ? [given] : [...given];
   if (list.length === 0) throw invalid('codec must name a codec, or one for each level');
-  for (const codec of list) if (oneOf('codec', CODECS, codec) !== 'none') needDeflate();
+  for (const codec of list) if (oneOf('codec', CODECS, codec) !== 'none') requireDeflate();
   return list;
 }
 
@@ -225,7 +225,7 @@ function oneOf<T extends string>(name: string, allowed: readonly T[], value: T):
 
 function between(name: string, low: number, high: number, value: number): number {
   if (Number.isInteger(value) && value >= low && value <= high) return value;
-  throw invalid(`${name} must be a whole number from ${low} to ${high}, not ${value}`);
+  throw invalid(`${name} must be an integer from ${low} to ${high}, not ${value}`);
 }
 
 function invalid(message: string): FerrisError {

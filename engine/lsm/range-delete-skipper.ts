@@ -29,7 +29,7 @@ export interface ScannedRun {
   covered(key: Uint8Array, sequence: number): RangeDelete | undefined;
 }
 
-export class DeletedStretches {
+export class RangeDeleteSkipper {
   readonly #runs: readonly ScannedRun[];
   readonly #entries: Cursor;
 
@@ -43,11 +43,11 @@ export class DeletedStretches {
    * Moves each run past the deleted range around `key`, as of `sequence`. Every cursor must be at
    * or past the key in the scan direction.
    */
-  pass(key: Uint8Array, sequence: number, reverse: boolean): void {
+  skip(key: Uint8Array, sequence: number, reverse: boolean): void {
     let goal: Uint8Array | undefined;
     for (const run of this.#runs) {
       const { cursor } = run;
-      if (goal !== undefined && cursor !== undefined) seekOn(cursor, goal, reverse);
+      if (goal !== undefined && cursor !== undefined) seekAhead(cursor, goal, reverse);
       const own = run.covered(key, sequence);
       if (own === undefined) continue;
       const border = reverse ? own.start : own.end;
@@ -60,7 +60,7 @@ export class DeletedStretches {
 }
 
 /** Seeks to the first entry at or after `goal` (in reverse, the last before it), but never back. */
-function seekOn(cursor: Cursor, goal: Uint8Array, reverse: boolean): void {
+function seekAhead(cursor: Cursor, goal: Uint8Array, reverse: boolean): void {
   if (!isBefore(cursor, goal, reverse)) return;
   if (reverse) cursor.seekBefore(goal, SEQUENCE_MAX);
   else cursor.seek(goal, SEQUENCE_MAX);

@@ -6,7 +6,7 @@ import type { Health } from '../env/health.ts';
 import { Changes } from './changes.ts';
 import type { KeySpan } from './key-span.ts';
 import { Lookup } from './lookup.ts';
-import type { Garbage } from './obsolete-files.ts';
+import type { ObsoleteFiles } from './obsolete-files.ts';
 import type { Settings } from './options.ts';
 import type { RunSet, Runs } from './runs.ts';
 import { Scan, type ScanRange } from './scan.ts';
@@ -16,17 +16,17 @@ import type { ChangesSince } from './snapshots.ts';
 export class Reader implements ChangesSince {
   readonly #settings: Settings;
   readonly #runs: Runs;
-  readonly #garbage: Garbage;
+  readonly #obsoleteFiles: ObsoleteFiles;
   readonly #health: Health;
   readonly #lookup: Lookup;
   readonly #changes = new Changes();
   readonly #trace: Settings['trace'];
   #closed = false;
 
-  constructor(settings: Settings, runs: Runs, garbage: Garbage, health: Health) {
+  constructor(settings: Settings, runs: Runs, obsoleteFiles: ObsoleteFiles, health: Health) {
     this.#settings = settings;
     this.#runs = runs;
-    this.#garbage = garbage;
+    this.#obsoleteFiles = obsoleteFiles;
     this.#health = health;
     this.#lookup = new Lookup(settings.clock, settings.merge, settings.trace);
     this.#trace = settings.trace;
@@ -48,11 +48,11 @@ export class Reader implements ChangesSince {
   scan(range: ScanRange, sequence: number): Scan {
     const set = this.#runs.current;
     const { clock, merge } = this.#settings;
-    const { entries, rangeDeletes, deleted } = scanRuns(set);
+    const { entries, rangeDeletes, skipper } = scanRuns(set);
     const view = {
       entries,
       rangeDeletes,
-      deleted,
+      skipper,
       sequence,
       nowMs: clock.nowMs(),
       merge,
@@ -92,7 +92,7 @@ export class Reader implements ChangesSince {
   /** Unpins a set of runs, and deletes the files that only it was keeping alive. */
   #unpin(set: RunSet): void {
     if (!this.#runs.unpin(set) || this.#closed || !this.#health.mayWrite) return;
-    this.#garbage.collect();
-    this.#garbage.reap();
+    this.#obsoleteFiles.collect();
+    this.#obsoleteFiles.purge();
   }
 }

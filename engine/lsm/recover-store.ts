@@ -29,7 +29,7 @@ export interface RecoveredStore {
   readonly lastLog: File | undefined;
 }
 
-interface Found {
+interface FileNumbers {
   readonly wal: number[];
   readonly table: number[];
   readonly manifest: number[];
@@ -79,8 +79,8 @@ export function newMemtable({ seed, trace, current }: Settings, number: number):
   return new Memtable({ number, seed: seed + number, capacityBytes, trace });
 }
 
-function listNumbers({ files }: Settings): Found {
-  const found: Found = { wal: [], table: [], manifest: [] };
+function listNumbers({ files }: Settings): FileNumbers {
+  const found: FileNumbers = { wal: [], table: [], manifest: [] };
   for (const name of files.list()) {
     const file = parseFileName(name);
     if (file !== undefined && file.kind !== 'superblock') found[file.kind].push(file.number);
@@ -94,7 +94,7 @@ function checkTables({ files }: Settings, manifest: Manifest): void {
   for (const { number } of manifest.version.tables) {
     const name = tableName(number);
     if (files.exists(name)) continue;
-    const message = `the manifest names ${name}, which does not exist; restore a backup of this database`;
+    const message = `the manifest lists ${name}, which does not exist; restore the database from a backup`;
     throw new FerrisError('FERRIS_CORRUPTION', message, { file: name });
   }
 }

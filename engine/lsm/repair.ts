@@ -23,11 +23,11 @@ import type { Clock } from '../env/clock.ts';
 import type { Files } from '../env/files.ts';
 import { discard, syncNames } from '../env/sync.ts';
 import { readBatch } from './batch.ts';
-import { Keeper } from './compaction/retention.ts';
+import { RetentionPolicy } from './compaction/retention.ts';
 import { Rewrite } from './compaction/rewrite.ts';
-import { Strata } from './compaction/snapshot-stripes.ts';
+import { SnapshotStripes } from './compaction/snapshot-stripes.ts';
 import type { Cursor } from './cursor.ts';
-import { Found, KIND_DELETE_RANGE, SEQUENCE_MAX } from './entry.ts';
+import { KIND_DELETE_RANGE, LookupResult, SEQUENCE_MAX } from './entry.ts';
 import { parseFileName, superblockName, tableName, walName } from './file-names.ts';
 import { Manifest } from './manifest/manifest.ts';
 import { LEVELS } from './manifest/version.ts';
@@ -35,7 +35,7 @@ import { Memtable } from './memtable/memtable.ts';
 import { MergeCursor } from './merge.ts';
 import type { UserMerge } from './operators.ts';
 import { type RangeDelete, RangeDeletes } from './range-deletes.ts';
-import { insertOnce, isDamage, salvageTable } from './salvage.ts';
+import { insertOnce, isCorruption, salvageTable } from './salvage.ts';
 import { Table } from './table/table.ts';
 import { verifyTable } from './table/verify.ts';
 import type { TableInfo } from './table/writer.ts';
@@ -93,8 +93,8 @@ class Repair {
   readonly #runs: Cursor[] = [];
   readonly #rangeDeletes: RangeDelete[] = [];
   readonly #tables: Table[] = [];
-  readonly #found = new Found();
-  #tablesAreSound = true;
+  readonly #found = new LookupResult();
+  #tablesAreIntact = true;
   #lastSequence = 0;
   #entries = 0;
 
@@ -146,7 +146,7 @@ class Repair {
     try {
       return Manifest.open({ files, clock }, needed);
     } catch (error) {
-      if (isDamage(error)) return undefined;
+      if (isCorruption(error)) return undefined;
       throw error;
     }
   }
@@ -158,12 +158,12 @@ class Repair {
       this.#report.push({ name, state: 'missing', read: 0, lost: undefined });
       return;
     }
-    const table = this.#soundTable(number);
+    const table = this.#openIntactTable(number);
     if (table !== undefined) {
       this.#tables.push(table);
       this.#runs.push(table.cursor({ cache: false }));
       this.#rangeDeletes.push(...table.rangeDeletes);
-      this.#see(table.properties.largestSequence);
+      this.#noteSequence(table.properties.largestSequence);
       this.#report.push({ name, state: 'sound', read: table.properties.entries, lost: 0 });
       return;
     }
@@ -173,7 +173,7 @@ class Repair {
   }
 
   /** Opens and verifies a table. Returns undefined if any part of it is corrupt. */
-  #soundTable(number: number): Table | undefined {
+  #openIntactTable(number: number): Table | undefined {
     let table: Table | undefined;
     try {
       table = Table.open(this.#options.files, tableName(number), number);
@@ -181,7 +181,7 @@ class Repair {
       return table;
     } catch (error) {
       table?.close();
-      if (isDamage(error)) return undefined;
+      if (isCorruption(error)) return undefined;
       throw error;
     }
   }
@@ -191,13 +191,13 @@ class Repair {
     const numbers = this.#numbers('wal').filter((number) => number >= fromLog);
     const logs = numbers.map((fileNumber) => ({ fileNumber, fileName: walName(fileNumber) }));
     const memtable = new Memtable({ number: 1 });
-    this.#tablesAreSound = this.#report.every(({ state }) => state === 'sound');
+    this.#tablesAreIntact = this.#report.every(({ state }) => state === 'sound');
     const inTables = this.#lastSequence;
     let first: number | undefined;
     const found = recoverLogs({ files, logs, fromLog, mode: 'skip-corrupt' }, (payload) => {
       readBatch(payload, (kind, key, value, sequence) => {
         first ??= sequence;
-        this.#see(sequence);
+        this.#noteSequence(sequence);
         if (kind === KIND_DELETE_RANGE) memtable.insertRangeDelete(sequence, key, value);
         else if (!this.#isInTables(key, sequence)) insertOnce(memtable, sequence, kind, key, value);
       });
@@ -207,11 +207,11 @@ class Repair {
     const isFlushed = first !== undefined && first <= inTables + 1;
     for (const [index, log] of found.logs.entries()) {
       const { fileName: name, records, droppedBytes, verdict } = log;
-      const isThere = files.exists(name);
-      if (index === 0 && !isThere && isFlushed) continue;
-      const state = isThere ? (droppedBytes > 0 ? 'salvaged' : 'sound') : 'missing';
+      const exists = files.exists(name);
+      if (index === 0 && !exists && isFlushed) continue;
+      const state = exists ? (droppedBytes > 0 ? 'salvaged' : 'sound') : 'missing';
       if (verdict !== 'ended by decree')
-        this.#report.push({ name, state, read: records, lost: isThere ? droppedBytes : undefined });
+        this.#report.push({ name, state, read: records, lost: exists ? droppedBytes : undefined });
     }
     this.#takeMemtable(memtable);
   }
@@ -222,7 +222,7 @@ class Repair {
    * is proof enough. If any table is corrupt, no entry is skipped.
    */
   #isInTables(key: Uint8Array, sequence: number): boolean {
-    if (!this.#tablesAreSound) return false;
+    if (!this.#tablesAreIntact) return false;
     return this.#tables.some(
       (table) => table.find(key, SEQUENCE_MAX, this.#found) && this.#found.sequence >= sequence,
     );
@@ -230,8 +230,8 @@ class Repair {
 
   #takeMemtable(memtable: Memtable): void {
     const cursor = memtable.cursor();
-    for (cursor.seekToFirst(); cursor.valid; cursor.next()) this.#see(cursor.sequence);
-    for (const { sequence } of memtable.rangeDeletes) this.#see(sequence);
+    for (cursor.seekToFirst(); cursor.valid; cursor.next()) this.#noteSequence(cursor.sequence);
+    for (const { sequence } of memtable.rangeDeletes) this.#noteSequence(sequence);
     this.#runs.push(cursor);
     this.#rangeDeletes.push(...memtable.rangeDeletes);
   }
@@ -267,10 +267,15 @@ class Repair {
     input.seekToFirst();
     const nothingIsDeeper = { isDeeper: () => false, isRangeDeeper: () => false };
     const rangeDeletes = new RangeDeletes(this.#rangeDeletes);
-    const rules = { strata: new Strata(), nowMs: clock.nowMs(), merge, filter: undefined };
+    const rules = {
+      stripes: new SnapshotStripes(),
+      nowMs: clock.nowMs(),
+      merge,
+      filter: undefined,
+    };
     return new Rewrite({
       files,
-      keeper: new Keeper(input, { ...rules, rangeDeletes, ...nothingIsDeeper }),
+      retention: new RetentionPolicy(input, { ...rules, rangeDeletes, ...nothingIsDeeper }),
       takeNumber: () => manifest.takeFileNumber(),
       writer: { createdMs: clock.nowMs() },
       tableBytes: TABLE_BYTES,
@@ -285,7 +290,7 @@ class Repair {
     return numbers.sort((a, b) => a - b);
   }
 
-  #see(sequence: number): void {
+  #noteSequence(sequence: number): void {
     if (sequence > this.#lastSequence) this.#lastSequence = sequence;
   }
 }

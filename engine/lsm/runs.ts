@@ -19,7 +19,7 @@
 import { assert } from '../base/assert.ts';
 import { sharedPrefixBytes } from '../base/bytes.ts';
 import type { Cursor, KeyCursor } from './cursor.ts';
-import type { Found } from './entry.ts';
+import type { LookupResult } from './entry.ts';
 import { SortedTables } from './levels.ts';
 import type { TableRecord } from './manifest/edit.ts';
 import { levelsOf } from './manifest/version.ts';
@@ -32,7 +32,7 @@ export interface Run {
   /**
    * Finds the newest point entry for `key` as of `sequence`. @throws FERRIS_CORRUPTION, FERRIS_IO
    */
-  find(key: Uint8Array, sequence: number, found: Found): boolean;
+  find(key: Uint8Array, sequence: number, found: LookupResult): boolean;
   /** The ranges that this run deletes. @throws FERRIS_CORRUPTION, FERRIS_IO */
   readonly rangeDeletes: RangeDeletes;
   cursor(): Cursor;
@@ -52,7 +52,7 @@ export class MemtableRun implements Run {
     return this.memtable.count === 0 && this.memtable.rangeDeletes.length === 0;
   }
 
-  find(key: Uint8Array, sequence: number, found: Found): boolean {
+  find(key: Uint8Array, sequence: number, found: LookupResult): boolean {
     return this.memtable.find(key, sequence, found);
   }
 
@@ -76,7 +76,7 @@ export class TableRun implements Run {
   readonly largestKey: Uint8Array;
   readonly handle: TableHandle;
   /** Length of the prefix that all its keys share. */
-  readonly #alikeBytes: number;
+  readonly #sharedBytes: number;
   #rangeDeletes: RangeDeletes | undefined;
 
   constructor(record: TableRecord, handle: TableHandle) {
@@ -84,13 +84,13 @@ export class TableRun implements Run {
     this.smallestKey = record.smallestKey;
     this.largestKey = record.largestKey;
     this.handle = handle;
-    this.#alikeBytes = sharedPrefixBytes(this.smallestKey, this.largestKey);
+    this.#sharedBytes = sharedPrefixBytes(this.smallestKey, this.largestKey);
     if (!record.hasRangeDeletes) this.#rangeDeletes = RangeDeletes.EMPTY;
   }
 
   /** `key` must be within the table's key range. */
-  find(key: Uint8Array, sequence: number, found: Found): boolean {
-    return this.handle.find(key, sequence, found, this.#alikeBytes);
+  find(key: Uint8Array, sequence: number, found: LookupResult): boolean {
+    return this.handle.find(key, sequence, found, this.#sharedBytes);
   }
 
   get rangeDeletes(): RangeDeletes {
@@ -156,14 +156,14 @@ export class RunSet {
   }
 
   /** Visits each run that may hold `key`, newest first, until `visit` returns true. */
-  walk(key: Uint8Array, ask: (run: Run) => boolean): void {
-    if (!ask(this.memtable)) this.walkBelow(key, ask);
+  walk(key: Uint8Array, visit: (run: Run) => boolean): void {
+    if (!visit(this.memtable)) this.walkBelow(key, visit);
   }
 
   /** Like `walk`, but skips the memtable. */
-  walkBelow(key: Uint8Array, ask: (run: Run) => boolean): void {
-    if (this.frozen !== undefined && ask(this.frozen)) return;
-    for (const run of this.#sorted) if (run.ask(key, ask)) return;
+  walkBelow(key: Uint8Array, visit: (run: Run) => boolean): void {
+    if (this.frozen !== undefined && visit(this.frozen)) return;
+    for (const run of this.#sorted) if (run.visitCovering(key, visit)) return;
   }
 }
 

@@ -16,7 +16,7 @@ import { isFerrisError } from '../base/errors.ts';
 import { viewOf } from '../base/layout.ts';
 import type { File, Files } from '../env/files.ts';
 import { HEADER_BYTES } from '../env/header.ts';
-import { Found } from './entry.ts';
+import { LookupResult } from './entry.ts';
 import { tableName } from './file-names.ts';
 import { Memtable } from './memtable/memtable.ts';
 import { Block } from './table/block.ts';
@@ -43,7 +43,7 @@ export function salvageTable(files: Files, number: number): SalvagedTable {
   try {
     table = Table.open(files, tableName(number), number);
   } catch (error) {
-    if (!isDamage(error)) throw error;
+    if (!isCorruption(error)) throw error;
     salvageFromFront(files, number, entries);
     return { entries, lostBlocks: undefined };
   }
@@ -66,7 +66,7 @@ export function insertOnce(
   into.insert(sequence, kind, key, value);
 }
 
-const found = new Found();
+const found = new LookupResult();
 
 function salvageByIndex(table: Table, into: Memtable): number {
   let lost = 0;
@@ -108,7 +108,7 @@ function blockSizeAt(file: File, number: number, at: number): number | undefined
   const bytes = new Uint8Array(Math.min(BLOCK_BYTES_MAX, file.size - at));
   const read = file.read(at, bytes);
   const view = viewOf(bytes);
-  let crc = placeCrc(number, at);
+  let crc = positionCrc(number, at);
   for (let i = 0; i + 5 <= read; i++) {
     crc = crc32(bytes, i, i + 1, crc); // covers the contents and the codec byte
     if (view.getUint32(i + 1, true) === crc) return i + 5;
@@ -116,11 +116,11 @@ function blockSizeAt(file: File, number: number, at: number): number | undefined
   return undefined;
 }
 
-function placeCrc(number: number, offset: number): number {
-  const place = new Uint8Array(8);
-  viewOf(place).setUint32(0, number >>> 0, true);
-  viewOf(place).setUint32(4, offset >>> 0, true);
-  return crc32(place);
+function positionCrc(number: number, offset: number): number {
+  const position = new Uint8Array(8);
+  viewOf(position).setUint32(0, number >>> 0, true);
+  viewOf(position).setUint32(4, offset >>> 0, true);
+  return crc32(position);
 }
 
 /**
@@ -149,12 +149,12 @@ function tryDamaged(run: () => void): boolean {
     run();
     return true;
   } catch (error) {
-    if (isDamage(error)) return false;
+    if (isCorruption(error)) return false;
     throw error;
   }
 }
 
 /** Returns true for errors caused by a file's contents, as opposed to I/O errors and bugs. */
-export function isDamage(error: unknown): boolean {
+export function isCorruption(error: unknown): boolean {
   return isFerrisError(error, 'FERRIS_CORRUPTION') || isFerrisError(error, 'FERRIS_UNSUPPORTED');
 }

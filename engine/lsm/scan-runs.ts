@@ -9,7 +9,7 @@ import type { Cursor } from './cursor.ts';
 import { LevelCursor } from './level-cursor.ts';
 import { firstAtOrAfter } from './levels.ts';
 import { MergeCursor } from './merge.ts';
-import { DeletedStretches, type ScannedRun } from './range-delete-skipper.ts';
+import { RangeDeleteSkipper, type ScannedRun } from './range-delete-skipper.ts';
 import { type RangeDelete, RangeDeletes } from './range-deletes.ts';
 import type { MemtableRun, RunSet, TableRun } from './runs.ts';
 import type { ScanView } from './scan.ts';
@@ -17,12 +17,12 @@ import type { ScanView } from './scan.ts';
 /**
  * Builds the parts of a `ScanView` that come from the runs. @throws FERRIS_CORRUPTION, FERRIS_IO
  */
-export function scanRuns(set: RunSet): Pick<ScanView, 'entries' | 'rangeDeletes' | 'deleted'> {
+export function scanRuns(set: RunSet): Pick<ScanView, 'entries' | 'rangeDeletes' | 'skipper'> {
   const rangeDeletes = rangeDeletesOf(set);
   const runs: ScannedRun[] | undefined = rangeDeletes === RangeDeletes.EMPTY ? undefined : [];
   const cursors = openRuns(set, runs);
   const entries = cursors.length === 1 ? (cursors[0] as Cursor) : new MergeCursor(cursors);
-  return { entries, rangeDeletes, deleted: runs && new DeletedStretches(runs, entries) };
+  return { entries, rangeDeletes, skipper: runs && new RangeDeleteSkipper(runs, entries) };
 }
 
 /**

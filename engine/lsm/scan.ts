@@ -19,7 +19,7 @@ import { KIND_EXPIRING, KIND_MERGE, KIND_PUT, SEQUENCE_MAX } from './entry.ts';
 import { expiresMsOf, expiringValue, isExpired } from './expiry.ts';
 import { type KeySpan, successor } from './key-span.ts';
 import { fold, type UserMerge } from './operators.ts';
-import { type DeletedStretches, HIDDEN_KEYS_MIN } from './range-delete-skipper.ts';
+import { HIDDEN_KEYS_MIN, type RangeDeleteSkipper } from './range-delete-skipper.ts';
 import type { RangeDeletes } from './range-deletes.ts';
 import { KeyBuffer } from './table/key-buffer.ts';
 
@@ -42,7 +42,7 @@ export interface ScanView {
   readonly entries: Cursor;
   readonly rangeDeletes: Pick<RangeDeletes, 'covering'>;
   /** Skips long deleted ranges. If absent, the scan steps through them. */
-  readonly deleted?: DeletedStretches | undefined;
+  readonly skipper?: RangeDeleteSkipper | undefined;
   /** Entries with higher sequence numbers are not visible. */
   readonly sequence: number;
   /** The time against which expiry is checked. */
@@ -187,20 +187,20 @@ export class Scan {
       this.#atShown = true;
       this.#onShown = true;
       if (this.#resolveForward()) return true;
-      this.#passDeleted();
+      this.#skipDeleted();
       this.#skipShown();
     }
     return false;
   }
 
   /** Seeks to the end of a deleted range once enough consecutive keys have been hidden. */
-  #passDeleted(): void {
-    const { deleted, sequence } = this.#view;
-    if (deleted === undefined || this.#hiddenKeys < HIDDEN_KEYS_MIN) return;
+  #skipDeleted(): void {
+    const { skipper, sequence } = this.#view;
+    if (skipper === undefined || this.#hiddenKeys < HIDDEN_KEYS_MIN) return;
     this.#hiddenKeys = 0;
     if (this.#key !== this.#copy?.bytes) this.#copyKey(this.#key);
     this.#onShown = false;
-    deleted.pass(this.#key, sequence, this.#reverse);
+    skipper.skip(this.#key, sequence, this.#reverse);
   }
 
   #toStart(): void {
@@ -262,7 +262,7 @@ export class Scan {
     while (entries.valid && compareBytes(entries.key, this.#bounds.start) >= 0) {
       this.#copyKey(entries.key);
       if (this.#resolveBackward()) return true;
-      this.#passDeleted();
+      this.#skipDeleted();
     }
     return false;
   }
@@ -350,15 +350,15 @@ export class Scan {
 export function limitOf({ limit }: ScanRange): number {
   if (limit === undefined) return Number.POSITIVE_INFINITY;
   if (Number.isInteger(limit) && limit >= 0) return limit;
-  throw invalid(`limit must be a whole number from 0 up, not ${limit}`);
+  throw invalid(`limit must be a non-negative integer, not ${limit}`);
 }
 
 /** Converts a range's bounds to a half-open span. @throws FERRIS_INVALID_ARGUMENT */
 export function boundsOf({ gte, gt, lte, lt, prefix }: ScanRange): KeySpan {
-  if (gte !== undefined && gt !== undefined) throw invalid('give gte or gt, not both');
-  if (lte !== undefined && lt !== undefined) throw invalid('give lte or lt, not both');
+  if (gte !== undefined && gt !== undefined) throw invalid('specify gte or gt, not both');
+  if (lte !== undefined && lt !== undefined) throw invalid('specify lte or lt, not both');
   if (prefix !== undefined) {
-    if (gte ?? gt ?? lte ?? lt) throw invalid('give a prefix or bounds, not both');
+    if (gte ?? gt ?? lte ?? lt) throw invalid('specify a prefix or bounds, not both');
     return { start: copyOf(prefix), end: prefixEnd(prefix) };
   }
   const after = gt === undefined ? EMPTY_BYTES : successor(gt);

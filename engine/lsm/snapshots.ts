@@ -3,7 +3,7 @@
 // A snapshot is a registered sequence number. Until it is released, flushes and compactions keep
 // every version that it can see (compaction/retention.ts).
 
-import { Strata } from './compaction/snapshot-stripes.ts';
+import { SnapshotStripes } from './compaction/snapshot-stripes.ts';
 import { SEQUENCE_MAX } from './entry.ts';
 import type { KeySpan } from './key-span.ts';
 
@@ -58,8 +58,8 @@ export class Snapshots {
   }
 
   /** Returns the stripes that the live snapshots define. */
-  strata(): Strata {
-    return new Strata(this.sequences(), this.keptAfter);
+  stripes(): SnapshotStripes {
+    return new SnapshotStripes(this.sequences(), this.keptAfter);
   }
 
   /** Returns the distinct sequence numbers of the live snapshots, in ascending order. */

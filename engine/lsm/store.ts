@@ -35,14 +35,14 @@ import { Acknowledgments } from './acknowledgments.ts';
 import { Background, type Pressure } from './background.ts';
 import type { PinnedTables } from './backup.ts';
 import { type Batch, checkBatch, stampBatch } from './batch.ts';
-import { Compactor, type Wanted } from './compaction/compactor.ts';
-import { choiceOfTables, everythingWithin } from './compaction/manual.ts';
+import { type CompactionRequest, Compactor } from './compaction/compactor.ts';
+import { rangeCompaction, tableCompaction } from './compaction/manual.ts';
 import { Flusher } from './flusher.ts';
 import type { IngestParts } from './ingest.ts';
 import { Logs } from './logs.ts';
 import type { Manifest } from './manifest/manifest.ts';
-import { Turnover } from './memtable-rotation.ts';
-import { Garbage } from './obsolete-files.ts';
+import { MemtableRotation } from './memtable-rotation.ts';
+import { ObsoleteFiles } from './obsolete-files.ts';
 import {
   type Settings,
   type StoreOptions,
@@ -77,9 +77,9 @@ export class Store {
   readonly #runs: Runs;
   readonly #reader: Reader;
   readonly #logs: Logs;
-  readonly #garbage: Garbage;
+  readonly #obsoleteFiles: ObsoleteFiles;
   readonly #background: Background;
-  readonly #turnover: Turnover;
+  readonly #rotation: MemtableRotation;
   readonly #acknowledgments: Acknowledgments;
   readonly #snapshots = new Snapshots(() => this.#readable());
   #lastSequence: number;
@@ -100,11 +100,11 @@ export class Store {
     const store = new Store(settings, recoverStore(settings));
     try {
       // After a lossy recovery, retire the corrupt logs before accepting any writes.
-      if (store.report.vouchedLoss) store.#turnover.leaveLogsBehind();
+      if (store.report.vouchedLoss) store.#rotation.retireLogs();
       return store;
     } catch (error) {
       settings.files.onDurable = undefined;
-      store.#letGo();
+      store.#closeFiles();
       throw error;
     }
   }
@@ -126,16 +126,23 @@ export class Store {
     const health = new Health(files);
     this.#health = health;
     const runs = this.#runs;
-    const garbage = new Garbage(settings, manifest, runs, tables);
-    this.#garbage = garbage;
-    this.#reader = new Reader(settings, runs, garbage, health);
-    const strata = () => this.#snapshots.strata();
-    const parts = { settings, manifest, runs, tables, garbage, health, strata };
+    const obsoleteFiles = new ObsoleteFiles(settings, manifest, runs, tables);
+    this.#obsoleteFiles = obsoleteFiles;
+    this.#reader = new Reader(settings, runs, obsoleteFiles, health);
+    const stripes = () => this.#snapshots.stripes();
+    const parts = { settings, manifest, runs, tables, obsoleteFiles, health, stripes };
     const flusher = new Flusher(parts);
     this.#background = new Background(settings, flusher, new Compactor(parts));
     const logs = this.#logs;
     const newest = () => this.#lastSequence;
-    this.#turnover = new Turnover({ settings, health, runs, logs, flusher, lastSequence: newest });
+    this.#rotation = new MemtableRotation({
+      settings,
+      health,
+      runs,
+      logs,
+      flusher,
+      lastSequence: newest,
+    });
     files.onDurable = () => this.#afterDurable();
   }
 
@@ -224,7 +231,7 @@ export class Store {
     return {
       settings: this.#settings,
       runs: this.#runs,
-      garbage: this.#garbage,
+      obsoleteFiles: this.#obsoleteFiles,
       flusher: this.#background.flusher,
       wrote: (sequence) => {
         this.#lastSequence = sequence;
@@ -248,7 +255,7 @@ export class Store {
    */
   flush(upTo = this.#lastSequence): boolean {
     this.assertWritable();
-    return this.#turnover.flush(upTo);
+    return this.#rotation.flush(upTo);
   }
 
   /**
@@ -258,12 +265,12 @@ export class Store {
    */
   compactRange(start?: Uint8Array, end?: Uint8Array): void {
     this.flush();
-    this.requestCompaction(everythingWithin(start, end));
+    this.requestCompaction(rangeCompaction(start, end));
   }
 
   /** Makes `wanted` the next compaction that `work` carries out. */
-  requestCompaction(wanted: Wanted): void {
-    this.#background.compactor.want(wanted);
+  requestCompaction(wanted: CompactionRequest): void {
+    this.#background.compactor.request(wanted);
   }
 
   /**
@@ -274,7 +281,7 @@ export class Store {
    */
   compactTables(numbers: readonly number[], outputLevel: number): void {
     this.assertWritable();
-    this.#background.compactor.carryOut((levels) => choiceOfTables(levels, numbers, outputLevel));
+    this.#background.compactor.runNow((levels) => tableCompaction(levels, numbers, outputLevel));
   }
 
   /**
@@ -325,7 +332,7 @@ export class Store {
    * the next write. On 'stop', run slices until the pressure drops. See the `driven` option.
    */
   get pressure(): Pressure {
-    return this.#turnover.isFull ? 'stop' : this.#background.pressure;
+    return this.#rotation.isFull ? 'stop' : this.#background.pressure;
   }
 
   /** Returns the store's counters and sizes. */
@@ -357,15 +364,15 @@ export class Store {
   close(): void {
     if (this.#closed) return;
     try {
-      this.#turnover.flushLongLog();
+      this.#rotation.flushLongLog();
       if (this.durableSequence < this.#lastSequence) this.#logs.sync();
     } finally {
       this.#settings.trace?.({ type: 'store.close' });
-      this.#letGo();
+      this.#closeFiles();
     }
   }
 
-  #letGo(): void {
+  #closeFiles(): void {
     this.#closed = true;
     this.#reader.close();
     this.#logs.close();
@@ -381,8 +388,8 @@ export class Store {
       if (sync === 'full' && this.durableSequence < this.#lastSequence) this.sync();
       return this.#lastSequence;
     }
-    this.#turnover.makeRoom();
-    this.#background.hold(count);
+    this.#rotation.makeRoom();
+    this.#background.stall(count);
     const firstSequence = this.#lastSequence + 1;
     this.#settings.trace?.({ type: 'store.write.begin', firstSequence, count, sync });
     let sequence = this.#lastSequence;
@@ -409,7 +416,7 @@ export class Store {
     const before = this.durableSequence;
     const durable = this.#logs.advance();
     this.#advanceIngest();
-    if (!this.#closed) this.#garbage.reap();
+    if (!this.#closed) this.#obsoleteFiles.purge();
     this.#acknowledgments.advanced(before, durable);
     this.onDurable?.();
   }
@@ -421,7 +428,7 @@ export class Store {
 
   #assertOpen(): void {
     if (this.#closed)
-      throw new FerrisError('FERRIS_CLOSED', 'this database is closed; open it again to go on');
+      throw new FerrisError('FERRIS_CLOSED', 'this database is closed; reopen it to continue');
   }
 
   /** @throws FERRIS_CLOSED, FERRIS_IO or the backend's fatal error, if the store is not writable */

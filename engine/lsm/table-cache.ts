@@ -21,7 +21,7 @@ import { FerrisError } from '../base/errors.ts';
 import type { Files } from '../env/files.ts';
 import type { Trace } from '../trace/events.ts';
 import type { KeyCursor } from './cursor.ts';
-import type { Found } from './entry.ts';
+import type { LookupResult } from './entry.ts';
 import { tableName } from './file-names.ts';
 import type { RangeDelete } from './range-deletes.ts';
 import type { Block } from './table/block.ts';
@@ -65,7 +65,7 @@ export class TableCache {
   #uses = 0;
 
   constructor({ files, blockCache, maxOpen = OPEN_MAX, trace }: TableCacheOptions) {
-    assert(maxOpen >= 1, 'a table can be awake');
+    assert(maxOpen >= 1, 'maxOpen is at least 1');
     this.files = files;
     this.trace = trace;
     this.#blockCache = blockCache;
@@ -151,8 +151,8 @@ export class TableHandle implements Blocks {
   }
 
   /** See `Table.find`. */
-  find(key: Uint8Array, sequence: number, found: Found, alikeBytes = 0): boolean {
-    return this.#use().find(key, sequence, found, alikeBytes);
+  find(key: Uint8Array, sequence: number, found: LookupResult, sharedBytes = 0): boolean {
+    return this.#use().find(key, sequence, found, sharedBytes);
   }
 
   /** Returns a cursor over all point entries. It holds at most one block in memory. */

@@ -69,7 +69,7 @@ export function* verifyFiles(
 ): Generator<void, VerifyReport, void> {
   const verifier = new FilesVerifier(files);
   const current = version ?? verifier.readManifest(clock);
-  // Check the logs first and without yielding, because an open store can delete them meanwhile.
+  // Check the logs first and without yielding, because an open store may delete them later.
   if (current !== undefined) verifier.checkLogs(current);
   yield;
   for (const table of current?.tables ?? []) {
@@ -100,7 +100,7 @@ class FilesVerifier {
     manifest.close();
     for (const slot of manifest.damagedSlots) {
       const file = superblockName(slot);
-      const message = `${file} can't be used; the other one counts`;
+      const message = `${file} is unusable; the other superblock is in effect`;
       this.#problems.push({ file, code: 'FERRIS_CORRUPTION', message });
     }
     return manifest.version;
@@ -203,16 +203,16 @@ function checkRecord(record: TableRecord, table: Table, file: string): void {
     equalBytes(properties.smallestKey, record.smallestKey) &&
     equalBytes(properties.largestKey, record.largestKey);
   if (agrees) return;
-  const message = `${file} holds something else than the manifest says; restore a backup`;
+  const message = `${file} does not match its manifest record; restore a backup`;
   throw new FerrisError('FERRIS_CORRUPTION', message, { file });
 }
 
 function missing(file: string): FerrisError {
-  const message = `the manifest names ${file}, and there is no such file; restore it from a copy, or repair the database`;
+  const message = `the manifest lists ${file}, which does not exist; restore it from a backup, or repair the database`;
   return new FerrisError('FERRIS_NOT_FOUND', message, { file });
 }
 
 function outOfOrder(sequence: number, before: number): FerrisError {
-  const message = `the logs have sequence number ${sequence} after ${before}; something is missing`;
+  const message = `the logs have sequence number ${sequence} after ${before}; a record is missing or out of order`;
   return new FerrisError('FERRIS_CORRUPTION', message);
 }

@@ -14,7 +14,7 @@ import { EMPTY_BYTES } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { Batch, BatchHeader, walkEntries } from '../lsm/batch.ts';
 import {
-  Found,
+  LookupResult,
   KEY_BYTES_MAX,
   KIND_DELETE,
   KIND_DELETE_RANGE,
@@ -48,7 +48,7 @@ export class OwnWrites {
   /** The indexes of the batch's range deletes that have no upper bound. */
   readonly openEnded: number[] = [];
   readonly #merge: UserMerge | undefined;
-  readonly #found = new Found();
+  readonly #found = new LookupResult();
   readonly #unreadable: KeySpan[] = [];
   #run: MemtableRun | undefined;
   #sortedCount = 0;
@@ -134,7 +134,7 @@ export class OwnWrites {
       sequence: number,
     ): void => {
       if (kind !== KIND_DELETE_RANGE) {
-        const point = kind as Found['kind'];
+        const point = kind as LookupResult['kind'];
         memtable.insertFrom(bytes, point, keyAt, keyEnd, valueAt, valueEnd, sequence);
         return;
       }
@@ -148,7 +148,7 @@ export class OwnWrites {
   }
 }
 
-function visibleValue({ kind, value }: Found): Uint8Array | undefined {
+function visibleValue({ kind, value }: LookupResult): Uint8Array | undefined {
   if (kind === KIND_DELETE) return undefined;
   return kind === KIND_EXPIRING ? expiringValue(value) : value;
 }

@@ -167,7 +167,7 @@ test('the exercise is solved by picking tables', { tag: '@phone' }, async ({ pag
   await compact([8]);
   await next();
   await compact([10]);
-  await expect(task.locator('figcaption')).toContainText('take it along');
+  await expect(task.locator('figcaption')).toContainText('overlaps the inputs');
   await next();
   await compact([12]);
   await next();

@@ -29,7 +29,7 @@ test('a table of a store made here, its bytes, and a changed one', { tag: '@phon
   await expect(inspector.getByRole('heading', { name: /unpacked/ })).toBeVisible();
   await inspector.getByRole('button', { name: /^Flip bit 0/ }).click();
   await expect(inspector.locator('.damage')).toContainText(
-    'their checksum or their codec is wrong',
+    'checksum mismatch or invalid codec',
   );
   await inspector.getByRole('button', { name: 'Put every byte back' }).click();
   await expect(inspector.locator('.damage')).toContainText('Every checksum here is right');

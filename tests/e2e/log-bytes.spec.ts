@@ -28,7 +28,7 @@ test('a bit flipped by pointing changes the verdict at once; every byte can be p
   await press(log.getByRole('button', { name: '2 put eel = 7' }), hasTouch);
   await press(log.getByRole('button', { name: /^Flip bit 7/ }), hasTouch);
   await expect(usual(log)).toContainText('refuses corrupt');
-  await expect(log.locator('.result')).toContainText('holds no record at byte 102');
+  await expect(log.locator('.result')).toContainText('has an invalid record at byte 102');
 
   await press(log.getByRole('button', { name: 'Compare four recovery modes' }), hasTouch);
   await press(log.getByRole('button', { name: 'skip-corrupt' }), hasTouch);

@@ -6,7 +6,7 @@
 
 import { compareBytes } from '../../engine/base/bytes.ts';
 import { Random } from '../../engine/base/random.ts';
-import { compareEntries, Found, KIND_PUT } from '../../engine/lsm/entry.ts';
+import { compareEntries, LookupResult, KIND_PUT } from '../../engine/lsm/entry.ts';
 import { SharedSkipList } from '../../engine/lsm/memtable/shared-skip-list.ts';
 
 /** What a round is about. Each thread gets the same. */
@@ -104,7 +104,7 @@ function find(round: Round, list: SharedSkipList, random: Random): void {
   if (inserted === 0) return;
   const i = random.chance(1, 2) ? inserted - 1 : random.below(inserted);
   const { key, sequence, value } = entryOf(round, t, i);
-  const found = new Found();
+  const found = new LookupResult();
   if (!list.find(key, sequence, found)) throw new Error(`entry ${i} of ${t} is not found`);
   if (found.sequence !== sequence) throw new Error(`entry ${i} of ${t}: another version is found`);
   if (compareBytes(found.value, value) !== 0) throw new Error(`entry ${i} of ${t}: another value`);

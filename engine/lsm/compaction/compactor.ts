@@ -18,7 +18,7 @@ import type { TableRecord } from '../manifest/edit.ts';
 import type { Manifest } from '../manifest/manifest.ts';
 import { levelsOf, type Version } from '../manifest/version.ts';
 import { MergeCursor } from '../merge.ts';
-import type { Garbage } from '../obsolete-files.ts';
+import type { ObsoleteFiles } from '../obsolete-files.ts';
 import { type Settings, writerOptions } from '../options.ts';
 import { type RangeDelete, RangeDeletes } from '../range-deletes.ts';
 import type { Runs } from '../runs.ts';
@@ -27,9 +27,9 @@ import type { TableCache } from '../table-cache.ts';
 import { DeeperTables } from './deeper-levels.ts';
 import { leveled } from './leveled.ts';
 import { type Choice, type CompactionPolicy, type Levels, totalBytes } from './policy.ts';
-import { Keeper } from './retention.ts';
+import { RetentionPolicy } from './retention.ts';
 import { Rewrite } from './rewrite.ts';
-import type { Strata } from './snapshot-stripes.ts';
+import type { SnapshotStripes } from './snapshot-stripes.ts';
 import { tiered } from './tiered.ts';
 
 const EVERYTHING = Number.MAX_SAFE_INTEGER;
@@ -46,7 +46,7 @@ export interface CompactionStats {
 }
 
 /** A requested compaction. It is resolved when it starts, because the tables can change first. */
-export type Wanted = (levels: Levels) => Choice | undefined;
+export type CompactionRequest = (levels: Levels) => Choice | undefined;
 
 interface Job {
   readonly choice: Choice;
@@ -60,17 +60,17 @@ export interface CompactorParts {
   readonly manifest: Manifest;
   readonly runs: Runs;
   readonly tables: TableCache;
-  readonly garbage: Garbage;
+  readonly obsoleteFiles: ObsoleteFiles;
   readonly health: Health;
   /** Returns the current snapshot stripes. */
-  readonly strata: () => Strata;
+  readonly stripes: () => SnapshotStripes;
 }
 
 export class Compactor {
   readonly #parts: CompactorParts;
   #job: Job | undefined;
   /** A requested compaction, which takes priority over the policy's choice. */
-  #wanted: Wanted | undefined;
+  #requested: CompactionRequest | undefined;
   /** The policy's choice, cached for one version and one set of options. */
   #chosen: { version: Version; settings: object; choice: Choice | undefined } | undefined;
   #backlog: { version: Version; settings: object; runs: number; debtBytes: number } | undefined;
@@ -84,12 +84,12 @@ export class Compactor {
 
   /** True when `step` can make progress. */
   get due(): boolean {
-    return !this.#waits && (this.#job !== undefined || this.#next() !== undefined);
+    return !this.#mustWait && (this.#job !== undefined || this.#next() !== undefined);
   }
 
   /** True while a compaction is in progress or requested, even if it is waiting for a sync. */
   get busy(): boolean {
-    return this.#job !== undefined || (this.#wanted !== undefined && this.#next() !== undefined);
+    return this.#job !== undefined || (this.#requested !== undefined && this.#next() !== undefined);
   }
 
   get stats(): CompactionStats {
@@ -115,8 +115,8 @@ export class Compactor {
   }
 
   /** Schedules a compaction to run next, after any that is in progress. */
-  want(wanted: Wanted): void {
-    this.#wanted = wanted;
+  request(requested: CompactionRequest): void {
+    this.#requested = requested;
     this.#failed = undefined;
   }
 
@@ -124,12 +124,12 @@ export class Compactor {
    * Finishes the current compaction, then runs this one until it ends or must wait for a sync.
    * Throws the errors of either.
    */
-  carryOut(wanted: Wanted): void {
+  runNow(requested: CompactionRequest): void {
     while (this.#job !== undefined && this.step(EVERYTHING));
-    wanted(this.#levels); // throws if the request is invalid
-    this.want((levels) => unlessRefused(() => wanted(levels)));
+    requested(this.#levels); // throws if the request is invalid
+    this.request((levels) => ifStillValid(() => requested(levels)));
     do this.step(EVERYTHING);
-    while (this.#job !== undefined && !this.#waits);
+    while (this.#job !== undefined && !this.#mustWait);
   }
 
   /**
@@ -137,13 +137,13 @@ export class Compactor {
    * @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CORRUPTION if an input is corrupt
    */
   step(entriesMax: number): boolean {
-    if (this.#waits) return false;
+    if (this.#mustWait) return false;
     if (this.#job === undefined && !this.#start()) return false;
     const job = this.#job;
     if (job === undefined) return true; // it was a move
     if (job.finished === undefined) this.#write(job, entriesMax);
     if (job.finished === undefined) return true;
-    if (!this.#waits) this.#install(job, job.finished);
+    if (!this.#mustWait) this.#install(job, job.finished);
     return this.due;
   }
 
@@ -165,7 +165,7 @@ export class Compactor {
   }
 
   /** True while the next step depends on something that is not yet durable; see flusher.ts. */
-  get #waits(): boolean {
+  get #mustWait(): boolean {
     const { manifest, settings } = this.#parts;
     if (!manifest.settled) return true;
     return this.#job?.finished !== undefined && !settings.files.directoryDurable;
@@ -175,8 +175,8 @@ export class Compactor {
     const { manifest, settings } = this.#parts;
     const { version } = manifest;
     if (this.#failed?.version === version) return undefined;
-    const wanted = this.#wanted?.(this.#levels);
-    if (wanted !== undefined) return wanted;
+    const requested = this.#requested?.(this.#levels);
+    if (requested !== undefined) return requested;
     if (this.#chosen?.version !== version || this.#chosen.settings !== settings.current) {
       const choice = this.#policy?.choose(this.#levels, settings.current);
       this.#chosen = { version, settings: settings.current, choice };
@@ -187,7 +187,7 @@ export class Compactor {
   /** Starts the next compaction. Returns false if there is none. */
   #start(): boolean {
     const choice = this.#next();
-    this.#wanted = undefined;
+    this.#requested = undefined;
     if (choice === undefined) return false;
     const { inputs, outputLevel, reason, score } = choice;
     this.#parts.settings.trace?.({
@@ -209,7 +209,7 @@ export class Compactor {
     try {
       this.#job = { choice, rewrite: this.#rewrite(choice) };
     } catch (error) {
-      this.#giveUp(error);
+      this.#fail(error);
     }
   }
 
@@ -238,14 +238,14 @@ export class Compactor {
   }
 
   #rewrite({ inputs, outputLevel }: Choice): Rewrite {
-    const { settings, garbage } = this.#parts;
+    const { settings, obsoleteFiles } = this.#parts;
     const { current } = settings;
     const chosen = new Set(inputs.map(({ number }) => number));
     const older = this.#olderThan(chosen, outputLevel);
     const entries = this.#entriesOf(inputs);
     entries.seekToFirst();
-    const keeper = new Keeper(entries, {
-      strata: this.#parts.strata(),
+    const retention = new RetentionPolicy(entries, {
+      stripes: this.#parts.stripes(),
       rangeDeletes: this.#rangeDeletesOf(inputs),
       nowMs: settings.clock.nowMs(),
       merge: settings.merge,
@@ -255,8 +255,8 @@ export class Compactor {
     });
     return new Rewrite({
       files: settings.files,
-      keeper,
-      takeNumber: () => garbage.takeTableNumber(),
+      retention,
+      takeNumber: () => obsoleteFiles.takeTableNumber(),
       writer: writerOptions(settings, outputLevel),
       tableBytes: outputLevel === 0 ? Number.POSITIVE_INFINITY : current.tableBytes,
       grandparents: outputLevel === 0 ? [] : (this.#levels[outputLevel + 1] ?? []),
@@ -300,12 +300,12 @@ export class Compactor {
       const finished = job.rewrite.step(entriesMax);
       if (finished !== undefined) job.finished = finished;
     } catch (error) {
-      this.#giveUp(error);
+      this.#fail(error);
     }
   }
 
   /** Records a failure. No compaction is due until the version changes or one is requested. */
-  #giveUp(error: unknown): never {
+  #fail(error: unknown): never {
     this.#failed = { version: this.#parts.manifest.version, error };
     this.#abandon();
     throw error;
@@ -318,7 +318,7 @@ export class Compactor {
     this.#job = undefined;
     for (const number of numbers) this.#parts.tables.forget(number);
     rewrite?.abandon();
-    this.#parts.garbage.born(numbers);
+    this.#parts.obsoleteFiles.releaseTableNumbers(numbers);
     this.#parts.settings.trace?.({ type: 'compaction.abandon', tables: [...numbers] });
   }
 
@@ -329,11 +329,11 @@ export class Compactor {
     try {
       this.#readBack(finished);
     } catch (error) {
-      this.#giveUp(error);
+      this.#fail(error);
     }
     this.#commit(inputs, outputs);
     this.#job = undefined;
-    this.#parts.garbage.born(job.rewrite.numbers);
+    this.#parts.obsoleteFiles.releaseTableNumbers(job.rewrite.numbers);
     const bytesIn = totalBytes(inputs);
     const bytesOut = totalBytes(outputs);
     this.#stats.compactions++;
@@ -355,16 +355,16 @@ export class Compactor {
   }
 
   #commit(removed: readonly TableRecord[], added: readonly TableRecord[]): void {
-    const { manifest, runs, garbage, health } = this.#parts;
+    const { manifest, runs, obsoleteFiles, health } = this.#parts;
     health.guard(() => manifest.apply({ removed: removed.map(({ number }) => number), added }));
     runs.install(manifest.version.tables, false);
-    garbage.collect();
-    garbage.reap();
+    obsoleteFiles.collect();
+    obsoleteFiles.purge();
   }
 }
 
 /** Drops a request that was valid when it was made, but whose tables have changed since. */
-function unlessRefused(choose: () => Choice | undefined): Choice | undefined {
+function ifStillValid(choose: () => Choice | undefined): Choice | undefined {
   try {
     return choose();
   } catch (error) {

@@ -16,7 +16,7 @@ import type { Choice, Levels } from './policy.ts';
 /**
  * Returns a request to compact all tables that overlap a range. An undefined bound is unlimited.
  */
-export function everythingWithin(
+export function rangeCompaction(
   start: Uint8Array | undefined,
   end: Uint8Array | undefined,
 ): (levels: Levels) => Choice | undefined {
@@ -31,13 +31,13 @@ function choiceOf(
   end: Uint8Array | undefined,
 ): Choice | undefined {
   const deepest = levels.findLastIndex((tables) => tables.length > 0);
-  const inputs = levels.flat().filter((table) => concerns(table, start, end));
+  const inputs = levels.flat().filter((table) => isInRange(table, start, end));
   if (inputs.length === 0) return undefined;
   const chosen = closure(levels.flat(), inputs);
   return { inputs: chosen, outputLevel: Math.max(1, deepest), reason: 'asked for', score: 0 };
 }
 
-function concerns(
+function isInRange(
   table: KeyBounds,
   start: Uint8Array | undefined,
   end: Uint8Array | undefined,
@@ -67,7 +67,7 @@ function closure(all: readonly TableRecord[], chosen: readonly TableRecord[]): T
  * @throws FERRIS_INVALID_ARGUMENT if a table does not exist, or if a table that is left out would
  *   overlap the output or end up on the wrong side of it
  */
-export function choiceOfTables(
+export function tableCompaction(
   levels: Levels,
   numbers: readonly number[],
   outputLevel: number,
@@ -75,15 +75,15 @@ export function choiceOfTables(
   const all = levels.flat();
   const inputs = all.filter(({ number }) => numbers.includes(number));
   if (inputs.length === 0 || inputs.length !== numbers.length)
-    throw invalid('name tables that are part of the database, each once');
+    throw invalid('specify one or more existing tables, without duplicates');
   if (levels[outputLevel] === undefined)
-    throw invalid(`the output goes to a level from 0 to ${levels.length - 1}`);
+    throw invalid(`the output level must be from 0 to ${levels.length - 1}`);
   const bounds = boundsOf(inputs);
   const others = all.filter((table) => !inputs.includes(table) && overlaps(table, bounds));
   const wrong = others.find((other) => !keepsOrder(other, inputs, outputLevel));
   if (wrong === undefined) return { inputs, outputLevel, reason: 'asked for', score: 0 };
   throw invalid(
-    `table ${wrong.number} of level ${wrong.level} shares keys with these; take it along, or choose another level`,
+    `table ${wrong.number} of level ${wrong.level} overlaps the inputs; include it, or choose another output level`,
   );
 }
 
@@ -107,5 +107,5 @@ function isNewer(a: TableRecord, b: TableRecord): boolean {
 }
 
 function invalid(what: string): FerrisError {
-  return new FerrisError('FERRIS_INVALID_ARGUMENT', `this compaction can't be: ${what}`);
+  return new FerrisError('FERRIS_INVALID_ARGUMENT', `invalid compaction: ${what}`);
 }

@@ -13,7 +13,7 @@
 // 2. A compaction must free a fixed share of its input, which bounds the additional writes.
 // 3. The survey reads the tables themselves, so it needs no bookkeeping that a restart could lose.
 
-import { Found, KIND_EXPIRING, KIND_MERGE } from '../entry.ts';
+import { KIND_EXPIRING, KIND_MERGE, LookupResult } from '../entry.ts';
 import { isExpired } from '../expiry.ts';
 import { overlaps } from '../levels.ts';
 import type { TableRecord } from '../manifest/edit.ts';
@@ -44,7 +44,7 @@ interface Credit {
 
 export class Reclaimer {
   readonly #store: Store;
-  readonly #found = new Found();
+  readonly #found = new LookupResult();
   readonly #credits = new Map<number, Credit>();
   #unsurveyed: number[] = [];
   /** The inputs of the latest survey, which is not repeated until one of them changes. */

@@ -27,14 +27,14 @@ import { isExpired } from '../expiry.ts';
 import { combine, fold, type UserMerge } from '../operators.ts';
 import type { RangeDelete, RangeDeletes } from '../range-deletes.ts';
 import { KeyBuffer } from '../table/key-buffer.ts';
-import type { Strata } from './snapshot-stripes.ts';
+import type { SnapshotStripes } from './snapshot-stripes.ts';
 
 /** Decides whether to remove a put that no snapshot can see. It must be deterministic. */
 export type CompactionFilter = (key: Uint8Array, value: Uint8Array) => 'keep' | 'remove';
 
 /** The inputs to retention decisions. */
-export interface KeeperRules {
-  readonly strata: Strata;
+export interface RetentionRules {
+  readonly stripes: SnapshotStripes;
   /** Range deletes of the inputs. */
   readonly rangeDeletes: RangeDeletes;
   readonly nowMs: number;
@@ -53,9 +53,9 @@ interface Kept {
 }
 
 /** Iterates over the retained entries of `input`, which must be positioned at its first entry. */
-export class Keeper {
+export class RetentionPolicy {
   readonly #input: Cursor;
-  readonly #rules: KeeperRules;
+  readonly #rules: RetentionRules;
   readonly #key = new KeyBuffer();
   #keyCount = 0;
   /** True if the input's current entry has the same key as the previous one. */
@@ -71,7 +71,7 @@ export class Keeper {
   #merges: Kept[] = [];
   #taken = 0;
 
-  constructor(input: Cursor, rules: KeeperRules) {
+  constructor(input: Cursor, rules: RetentionRules) {
     this.#input = input;
     this.#rules = rules;
   }
@@ -109,7 +109,7 @@ export class Keeper {
       if (!this.#input.valid) return false;
       this.#keptCount = 0;
       this.#at = 0;
-      this.#takeStratum();
+      this.#takeStripe();
     }
     return true;
   }
@@ -119,11 +119,11 @@ export class Keeper {
     let lastStart: Uint8Array | undefined;
     let lastTop = Number.POSITIVE_INFINITY;
     for (const range of this.#rules.rangeDeletes) {
-      const top = this.#rules.strata.topOf(range.sequence);
+      const top = this.#rules.stripes.topOf(range.sequence);
       const isHidden = range.start === lastStart && top === lastTop;
       lastStart = range.start;
       lastTop = top;
-      if (isHidden || this.#isUseless(range)) continue;
+      if (isHidden || this.#isObsolete(range)) continue;
       yield range;
     }
   }
@@ -133,15 +133,15 @@ export class Keeper {
   }
 
   /** Consumes all entries of one key in one stripe, and fills `#kept`. */
-  #takeStratum(): void {
+  #takeStripe(): void {
     const input = this.#input;
     if (!this.#isSameKey) {
       this.#key.take(input.key);
       this.#keyCount++;
     }
-    const { strata, rangeDeletes } = this.#rules;
-    const bottom = strata.bottomOf(input.sequence);
-    const covered = rangeDeletes.covering(this.key, strata.topOf(input.sequence));
+    const { stripes, rangeDeletes } = this.#rules;
+    const bottom = stripes.bottomOf(input.sequence);
+    const covered = rangeDeletes.covering(this.key, stripes.topOf(input.sequence));
     let settled = false;
     do {
       if (!settled) settled = this.#take(bottom, covered);
@@ -168,7 +168,7 @@ export class Keeper {
       this.#merges.push({ sequence, kind, value });
       return false;
     }
-    if (this.#isGone(kind, value)) this.#takeDelete(sequence, bottom);
+    if (this.#actsAsDelete(kind, value)) this.#takeDelete(sequence, bottom);
     else this.#takeValue({ sequence, kind, value });
     return true;
   }
@@ -176,8 +176,8 @@ export class Keeper {
   #takeDelete(sequence: number, bottom: number): void {
     if (this.#foldMerges(undefined)) return;
     this.#keepMerges();
-    const useless = bottom === 0 && this.#keptCount === 0 && !this.#rules.isDeeper(this.key);
-    if (!useless) this.#keep({ sequence, kind: KIND_DELETE, value: EMPTY_BYTES });
+    const isObsolete = bottom === 0 && this.#keptCount === 0 && !this.#rules.isDeeper(this.key);
+    if (!isObsolete) this.#keep({ sequence, kind: KIND_DELETE, value: EMPTY_BYTES });
   }
 
   #takeValue(entry: Kept): void {
@@ -220,15 +220,15 @@ export class Keeper {
   }
 
   /** Returns true for a delete, an expired put, or a put that the filter removes. */
-  #isGone(kind: PointKind, value: Uint8Array): boolean {
+  #actsAsDelete(kind: PointKind, value: Uint8Array): boolean {
     if (kind === KIND_DELETE) return true;
-    const { nowMs, filter, strata } = this.#rules;
+    const { nowMs, filter, stripes } = this.#rules;
     if (kind === KIND_EXPIRING) return isExpired(value, nowMs);
     if (filter === undefined || this.#merges.length > 0) return false;
-    return !strata.isSeen(this.#input.sequence) && filter(this.key, value) === 'remove';
+    return !stripes.isSeen(this.#input.sequence) && filter(this.key, value) === 'remove';
   }
 
-  #isUseless({ start, end, sequence }: RangeDelete): boolean {
-    return this.#rules.strata.bottomOf(sequence) === 0 && !this.#rules.isRangeDeeper(start, end);
+  #isObsolete({ start, end, sequence }: RangeDelete): boolean {
+    return this.#rules.stripes.bottomOf(sequence) === 0 && !this.#rules.isRangeDeeper(start, end);
   }
 }

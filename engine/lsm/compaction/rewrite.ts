@@ -21,11 +21,11 @@ import { tableName } from '../file-names.ts';
 import type { TableRecord } from '../manifest/edit.ts';
 import { clip, type RangeDelete } from '../range-deletes.ts';
 import { type TableInfo, TableWriter, type TableWriterOptions } from '../table/writer.ts';
-import type { Keeper } from './retention.ts';
+import type { RetentionPolicy } from './retention.ts';
 
 export interface RewriteOptions {
   readonly files: Files;
-  readonly keeper: Keeper;
+  readonly retention: RetentionPolicy;
   /** Allocates the file number of the next table. */
   readonly takeNumber: () => number;
   readonly writer: TableWriterOptions;
@@ -54,12 +54,12 @@ export class Rewrite {
 
   constructor(options: RewriteOptions) {
     this.#options = options;
-    this.#rangeDeletes = [...options.keeper.rangeDeletes()];
+    this.#rangeDeletes = [...options.retention.rangeDeletes()];
   }
 
   /** Number of entries read and written so far. */
   get progress(): { entriesIn: number; entriesOut: number } {
-    return { entriesIn: this.#options.keeper.taken, entriesOut: this.#entriesOut };
+    return { entriesIn: this.#options.retention.taken, entriesOut: this.#entriesOut };
   }
 
   /**
@@ -67,11 +67,11 @@ export class Rewrite {
    * @throws FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CORRUPTION; then call `abandon`
    */
   step(entriesMax: number): readonly TableInfo[] | undefined {
-    const { keeper } = this.#options;
-    const end = keeper.taken + entriesMax;
-    while (keeper.taken < end) {
-      if (!keeper.next()) return this.#finish();
-      this.#add(keeper);
+    const { retention } = this.#options;
+    const end = retention.taken + entriesMax;
+    while (retention.taken < end) {
+      if (!retention.next()) return this.#finish();
+      this.#add(retention);
     }
     return undefined;
   }
@@ -88,12 +88,12 @@ export class Rewrite {
     for (const number of this.numbers) discard(this.#options.files, tableName(number));
   }
 
-  #add(keeper: Keeper): void {
-    const { key, keyCount } = keeper;
+  #add(retention: RetentionPolicy): void {
+    const { key, keyCount } = retention;
     if (keyCount !== this.#keyCount && this.#isCutDue(key)) this.#cut(key);
     this.#keyCount = keyCount;
     this.#writer ??= this.#begin();
-    this.#writer.add(key, keeper.sequence, keeper.kind, keeper.value);
+    this.#writer.add(key, retention.sequence, retention.kind, retention.value);
     this.#entriesOut++;
   }
 

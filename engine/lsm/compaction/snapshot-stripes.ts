@@ -4,12 +4,12 @@
 //     snapshots         |S=4            |S=9
 //     stripes     1..4        5..9          10...
 //
-// Each sequence number above `keptAfter` is a stripe of its own, so a reader can use any of them
+// Each sequence number above `keptAfter` is a separate stripe, so a reader can use any of them
 // without holding a snapshot for each.
 
 import { SEQUENCE_MAX } from '../entry.ts';
 
-export class Strata {
+export class SnapshotStripes {
   readonly #snapshots: readonly number[];
   readonly #keptAfter: number;
 

@@ -42,9 +42,9 @@ export const tiered: CompactionPolicy = {
       return choice(levels, runs, runs, 'newer runs outweigh the oldest', score);
     if (runs.length <= level0Tables) return undefined;
     for (let from = 0; from < runs.length; from++) {
-      const alike = runs.slice(from, from + countAlike(runs, from));
-      if (alike.length < 2) continue;
-      return choice(levels, runs, alike, `${alike.length} runs are of like size`, score);
+      const similar = runs.slice(from, from + countSimilar(runs, from));
+      if (similar.length < 2) continue;
+      return choice(levels, runs, similar, `${similar.length} runs are of like size`, score);
     }
     const newest = runs.slice(0, Math.max(2, runs.length - level0Tables + 1));
     return choice(levels, runs, newest, `there are ${runs.length} runs`, score);
@@ -74,7 +74,7 @@ function isBloated(runs: readonly TierRun[]): boolean {
 }
 
 /** Counts the runs, starting at `from`, that are similar enough in size to merge. */
-function countAlike(runs: readonly TierRun[], from: number): number {
+function countSimilar(runs: readonly TierRun[], from: number): number {
   let bytes = 0;
   let count = 0;
   for (const run of runs.slice(from)) {

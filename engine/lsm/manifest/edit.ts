@@ -8,7 +8,7 @@
 //
 //    table:  place u8 | number u64 | size u64 | entries u64 | smallest sequence u64
 //            | largest sequence u64 | smallest key | largest key
-//     place:  the level, plus 128 if the table holds range deletes
+//    place:  the level, plus 128 if the table holds range deletes
 //    key:    length varint | bytes
 //
 // The manifest is a log of these edits (LevelDB's VersionEdit). It uses the same checksummed
@@ -26,22 +26,22 @@ export const EditHeader = layout('version edit', {
   logNumber: u64('logs with a lower number are no longer needed', 'sequence'),
   nextFileNumber: u64('lowest file number not in use', 'sequence'),
   lastSequence: u64('highest sequence number in any table', 'sequence'),
-  removedCount: u32('how many tables are removed', 'length'),
-  addedCount: u32('how many tables are added', 'length'),
+  removedCount: u32('number of tables removed', 'length'),
+  addedCount: u32('number of tables added', 'length'),
 });
 
 /** A table added by an edit. Its smallest and largest keys follow. */
 export const EditTable = layout('table', {
-  place: u8('level of the tree; 128 more when the table holds range deletes', 'type'),
+  place: u8('level, plus 128 if the table holds range deletes', 'type'),
   number: u64('file number of the table', 'sequence'),
   sizeBytes: u64('size of its file', 'length'),
-  entries: u64('how many entries it holds', 'length'),
-  smallestSequence: u64('lowest sequence number in it', 'sequence'),
-  largestSequence: u64('highest sequence number in it', 'sequence'),
+  entries: u64('number of entries in the table', 'length'),
+  smallestSequence: u64('lowest sequence number in the table', 'sequence'),
+  largestSequence: u64('highest sequence number in the table', 'sequence'),
 });
 
 const RemovedTable = layout('removed table', {
-  number: u64('file number of the table that is no longer part of the database', 'sequence'),
+  number: u64('file number of the removed table', 'sequence'),
 });
 
 /** Added to the level of a table that holds range deletes. */
@@ -116,7 +116,7 @@ export function decodeEdit(bytes: Uint8Array): VersionEdit {
       largestKey: largestKey.key,
     });
   }
-  if (at !== bytes.length) throw corrupt('goes on after its last table', at);
+  if (at !== bytes.length) throw corrupt('has trailing bytes after its last table', at);
   return { ...numbers, removed, added };
 }
 
@@ -205,7 +205,7 @@ function readKey(bytes: Uint8Array, at: number): { key: Uint8Array; end: number 
 }
 
 function need(bytes: Uint8Array, at: number, size: number): void {
-  if (at + size > bytes.length) throw corrupt('is cut short', at);
+  if (at + size > bytes.length) throw corrupt('is truncated', at);
 }
 
 function corrupt(what: string, offsetBytes: number): FerrisError {

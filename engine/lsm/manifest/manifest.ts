@@ -17,7 +17,7 @@ import { FerrisError } from '../../base/errors.ts';
 import type { Clock } from '../../env/clock.ts';
 import type { File, Files } from '../../env/files.ts';
 import type { FileFormat } from '../../env/header.ts';
-import { isRefusal } from '../../env/health.ts';
+import { isCleanFailure } from '../../env/health.ts';
 import { discard, syncFile, syncNames } from '../../env/sync.ts';
 import type { Trace } from '../../trace/events.ts';
 import { manifestName, superblockName } from '../file-names.ts';
@@ -56,7 +56,7 @@ export class Manifest {
   #damagedSlots: readonly number[];
   #writer: LogWriter | undefined;
   /** The current superblock and its manifest, kept open while they may not be durable. */
-  #relied: readonly File[];
+  #pendingFiles: readonly File[];
   #isSettled = false;
   /** The next file number to allocate. Never lower than the version's. */
   #nextFileNumber: number;
@@ -68,18 +68,18 @@ export class Manifest {
    */
   static open(options: ManifestOptions, needed: boolean): Manifest {
     const { valid, damagedSlots } = readSuperblocks(options.files, options.trace);
-    const passedOver: number[] = [...damagedSlots];
+    const unusableSlots: number[] = [...damagedSlots];
     for (const superblock of valid) {
       const version = load(options, superblock);
       if (version !== undefined) {
         const generation = Math.max(...valid.map((other) => other.generation));
-        const files = secure(options.files, superblock);
-        return new Manifest(options, version, { ...superblock, generation }, passedOver, files);
+        const files = syncRecovered(options.files, superblock);
+        return new Manifest(options, version, { ...superblock, generation }, unusableSlots, files);
       }
-      passedOver.push(superblock.slot);
+      unusableSlots.push(superblock.slot);
     }
     if (needed) throw noManifest(valid[0]);
-    return new Manifest(options, EMPTY_VERSION, undefined, passedOver);
+    return new Manifest(options, EMPTY_VERSION, undefined, unusableSlots);
   }
 
   private constructor(
@@ -87,13 +87,13 @@ export class Manifest {
     version: Version,
     superblock: Superblock | undefined,
     damagedSlots: readonly number[],
-    relied: readonly File[] = [],
+    pendingFiles: readonly File[] = [],
   ) {
     this.#options = options;
     this.#version = version;
     this.#superblock = superblock;
     this.#damagedSlots = damagedSlots;
-    this.#relied = relied;
+    this.#pendingFiles = pendingFiles;
     this.#nextFileNumber = version.nextFileNumber;
   }
 
@@ -157,13 +157,13 @@ export class Manifest {
 
   close(): void {
     this.#writer?.close();
-    for (const file of this.#relied) file.close();
+    for (const file of this.#pendingFiles) file.close();
   }
 
   #isDurable(): boolean {
     const writer = this.#writer;
     if (writer !== undefined && writer.durableBytes < writer.size) return false;
-    return this.#relied.every(isDurable) && this.#options.files.directoryDurable;
+    return this.#pendingFiles.every(isDurable) && this.#options.files.directoryDurable;
   }
 
   #complete(change: Change): VersionEdit {
@@ -200,22 +200,22 @@ export class Manifest {
       this.#switchTo(writer, superblock, file);
     } catch (error) {
       writer.close();
-      if (isRefusal(error)) discard(files, writer.fileName);
+      if (isCleanFailure(error)) discard(files, writer.fileName);
       throw error;
     }
   }
 
   #switchTo(writer: LogWriter, superblock: Superblock, file: File): void {
-    for (const old of this.#relied) old.close();
+    for (const old of this.#pendingFiles) old.close();
     this.#writer = writer;
     this.#superblock = superblock;
-    this.#relied = [file];
+    this.#pendingFiles = [file];
     this.#damagedSlots = [];
   }
 }
 
 /** Syncs the recovered superblock and manifest. Returns those that are not yet durable, open. */
-function secure(files: Files, { slot, manifestNumber }: Superblock): File[] {
+function syncRecovered(files: Files, { slot, manifestNumber }: Superblock): File[] {
   const open: File[] = [];
   try {
     for (const name of [manifestName(manifestNumber), superblockName(slot)]) {
@@ -265,11 +265,11 @@ function noManifest(newest: Superblock | undefined): FerrisError {
     newest === undefined
       ? 'no superblock can be read'
       : `superblock ${newest.slot} names ${manifestName(newest.manifestNumber)}, which can't be read`;
-  const message = `${lost}, but there are tables of a database; restore a backup of it`;
+  const message = `${lost}, but table files exist; restore a backup or repair the database`;
   return new FerrisError('FERRIS_CORRUPTION', message);
 }
 
 function damaged(file: string, offsetBytes: number): FerrisError {
-  const message = `${file} is damaged at byte ${offsetBytes}, in front of edits that are whole; restore a backup`;
+  const message = `${file} is corrupt at byte ${offsetBytes}, in data that had been durable; restore a backup`;
   return new FerrisError('FERRIS_CORRUPTION', message, { file, offsetBytes });
 }

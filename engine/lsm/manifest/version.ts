@@ -78,7 +78,7 @@ function checkDisjoint(tables: readonly TableRecord[]): void {
   for (const table of tables) {
     if (before !== undefined && table.level > 0 && before.level === table.level) {
       if (compareBytes(before.largestKey, table.smallestKey) > 0)
-        throw corrupt(`puts tables ${before.number} and ${table.number} over each other`);
+        throw corrupt(`makes tables ${before.number} and ${table.number} overlap`);
     }
     before = table;
   }

@@ -21,7 +21,7 @@ const LEAF_WORDS = 64;
 const BRANCH_WORDS = 128;
 
 /** The bits of a slot's address that give its index in the block. */
-export const PLACE_MASK = LEAF_WORDS - 1;
+export const SLOT_MASK = LEAF_WORDS - 1;
 
 /** Offsets of a block's header words. */
 export const NEXT = 0;
@@ -29,12 +29,12 @@ export const COUNT = 1;
 
 /** Offsets of a slot's words, relative to its address. */
 export const CODE = 2;
-const BLOCK_PLACES = (LEAF_WORDS - CODE - 1) >>> 1;
-export const ENTRY = CODE + BLOCK_PLACES + 1;
-export const BELOW = ENTRY + BLOCK_PLACES;
+const BLOCK_SLOTS = (LEAF_WORDS - CODE - 1) >>> 1;
+export const ENTRY = CODE + BLOCK_SLOTS + 1;
+export const BELOW = ENTRY + BLOCK_SLOTS;
 
 // This checks only constants, so bundlers can safely drop it.
-/* @__PURE__ */ assert(BELOW + BLOCK_PLACES <= BRANCH_WORDS, 'a branch holds its places');
+/* @__PURE__ */ assert(BELOW + BLOCK_SLOTS <= BRANCH_WORDS, 'a branch block fits its slots');
 
 /** An upper bound on all codes. */
 const CODE_MAX = 0x7fffffff;
@@ -49,20 +49,20 @@ export class Blocks {
   }
 
   /** Returns the next slot on the same level, or NONE. */
-  after(place: number): number {
+  after(slot: number): number {
     const { words } = this;
-    const block = place & ~PLACE_MASK;
-    const next = place + 1;
+    const block = slot & ~SLOT_MASK;
+    const next = slot + 1;
     return next < block + (words[block + COUNT] as number) ? next : (words[block + NEXT] as number);
   }
 
-  entryAt(place: number): number {
-    return this.words[place + ENTRY] as number;
+  entryAt(slot: number): number {
+    return this.words[slot + ENTRY] as number;
   }
 
   /** Returns the same entry's slot one level down, which is the first slot of a block. */
-  below(place: number): number {
-    return this.words[place + BELOW] as number;
+  below(slot: number): number {
+    return this.words[slot + BELOW] as number;
   }
 
   /** Allocates the first block of a new level. Its only slot is the list head. */
@@ -79,34 +79,34 @@ export class Blocks {
   fill(
     level: number,
     before: number,
-    place: number,
+    slot: number,
     code: number,
     entry: number,
     below: number,
   ): void {
     const { words } = this;
-    if ((place & PLACE_MASK) === 0) words[before + 1 + CODE] = code;
-    words[place + CODE] = code;
-    words[place + ENTRY] = entry;
-    if (level > 0) words[place + BELOW] = below;
+    if ((slot & SLOT_MASK) === 0) words[before + 1 + CODE] = code;
+    words[slot + CODE] = code;
+    words[slot + ENTRY] = entry;
+    if (level > 0) words[slot + BELOW] = below;
   }
 
   /**
    * Splits a block after `slot`. Returns the new block's first slot, which the caller must fill.
    */
-  cut(level: number, place: number): number {
-    return this.#split(level, place & ~PLACE_MASK, (place & PLACE_MASK) + 1, 1);
+  cut(level: number, slot: number): number {
+    return this.#split(level, slot & ~SLOT_MASK, (slot & SLOT_MASK) + 1, 1);
   }
 
   /** Creates an empty slot after `slot` and returns it. The caller must fill it. */
-  open(level: number, place: number): number {
-    let block = place & ~PLACE_MASK;
-    let at = (place & PLACE_MASK) + 1;
-    if (this.words[block + COUNT] === BLOCK_PLACES) {
+  open(level: number, slot: number): number {
+    let block = slot & ~SLOT_MASK;
+    let at = (slot & SLOT_MASK) + 1;
+    if (this.words[block + COUNT] === BLOCK_SLOTS) {
       // When appending, keep the old block full, so that ascending inserts waste no space.
-      const kept = at === BLOCK_PLACES ? BLOCK_PLACES : BLOCK_PLACES >>> 1;
+      const kept = at === BLOCK_SLOTS ? BLOCK_SLOTS : BLOCK_SLOTS >>> 1;
       const split = this.#split(level, block, kept, 0);
-      if (at > kept || kept === BLOCK_PLACES) {
+      if (at > kept || kept === BLOCK_SLOTS) {
         block = split;
         at -= kept;
       }
@@ -122,16 +122,16 @@ export class Blocks {
 
   /** Moves a block's slots from index `from` up into a new successor block, starting at `to`. */
   #split(level: number, block: number, from: number, to: number): number {
-    const made = this.#allocate(level);
+    const newBlock = this.#allocate(level);
     const { words } = this;
     const count = words[block + COUNT] as number;
-    for (let i = from; i < count; i++) this.#copy(level, block + i, made + to + i - from);
-    words[made + to + count - from + CODE] = words[block + count + CODE] as number;
-    words[made + COUNT] = to + count - from;
-    words[made + NEXT] = words[block + NEXT] as number;
+    for (let i = from; i < count; i++) this.#copy(level, block + i, newBlock + to + i - from);
+    words[newBlock + to + count - from + CODE] = words[block + count + CODE] as number;
+    words[newBlock + COUNT] = to + count - from;
+    words[newBlock + NEXT] = words[block + NEXT] as number;
     words[block + COUNT] = from;
-    words[block + NEXT] = made;
-    return made;
+    words[block + NEXT] = newBlock;
+    return newBlock;
   }
 
   /** Allocates a zeroed block, doubling the memory if it is full. */

@@ -12,7 +12,7 @@
 // whole words, so keys can be compared a word at a time.
 //
 // Each chunk is twice as large as the previous one, up to the limit of the word offset. An entry
-// above that limit gets a chunk of its own. Chunks are never reallocated, so views of keys and
+// above that limit gets a dedicated chunk. Chunks are never reallocated, so views of keys and
 // values stay valid, and a million entries are only a few objects for the garbage collector.
 //
 //    chunk 0        chunk 1               chunk 2
@@ -70,13 +70,14 @@ export class Entries {
   }
 
   /** Sets the probe to the key `from[at, end)` and `sequence`. */
-  aim(from: Uint8Array, at: number, end: number, sequence: number): void {
+  setProbe(from: Uint8Array, at: number, end: number, sequence: number): void {
     const keyBytes = end - at;
     if (keyBytes > this.#bytes.length) {
       this.#words = new Int32Array((keyBytes + 3) >>> 2);
       this.#bytes = new Uint8Array(this.#words.buffer);
     }
-    this.#words[(keyBytes - 1) >>> 2] = 0; // zeroes the padding; out of range, so ignored, if the key is empty
+    // Zero the padding. For an empty key, the index is out of range and the store is ignored.
+    this.#words[(keyBytes - 1) >>> 2] = 0;
     copyBytes(from, at, end, this.#bytes, 0);
     this.#keyBytes = keyBytes;
     this.#sequence = sequence;

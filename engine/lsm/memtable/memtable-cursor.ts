@@ -10,7 +10,7 @@ export class MemtableCursor implements Cursor {
   readonly #list: SortedList;
   readonly #entries: EntryReader;
   #entry = NONE;
-  #place = NONE;
+  #slot = NONE;
   /** A cached view of the key, because a merge reads it for every comparison. */
   #key: Uint8Array | undefined;
   /** The list's entry count when `#slot` was last valid. */
@@ -26,39 +26,39 @@ export class MemtableCursor implements Cursor {
   }
 
   seekToFirst(): void {
-    this.#stand(this.#list.first());
+    this.#moveTo(this.#list.first());
   }
 
   seekToLast(): void {
-    this.#stand(this.#list.last());
+    this.#moveTo(this.#list.last());
   }
 
   seek(key: Uint8Array, sequence: number): void {
-    this.#stand(this.#list.seek(key, sequence));
+    this.#moveTo(this.#list.seek(key, sequence));
   }
 
   seekBefore(key: Uint8Array, sequence: number): void {
-    this.#stand(this.#list.seekBefore(key, sequence));
+    this.#moveTo(this.#list.seekBefore(key, sequence));
   }
 
   next(): void {
     this.#find();
-    this.#stand(this.#list.after(this.#place));
+    this.#moveTo(this.#list.after(this.#slot));
   }
 
   prev(): void {
     this.#find();
-    this.#stand(this.#list.before(this.#place));
+    this.#moveTo(this.#list.before(this.#slot));
   }
 
   passOlder(sequence: number, goal: Uint8Array, reverse: boolean): void {
     this.#find();
     const list = this.#list;
     const end = reverse ? list.seekBefore(goal, SEQUENCE_MAX) : list.seek(goal, SEQUENCE_MAX);
-    let place = this.#place;
-    while (place !== end && this.#entries.sequence(list.entryAt(place)) < sequence)
-      place = reverse ? list.before(place) : list.after(place);
-    this.#stand(place);
+    let slot = this.#slot;
+    while (slot !== end && this.#entries.sequence(list.entryAt(slot)) < sequence)
+      slot = reverse ? list.before(slot) : list.after(slot);
+    this.#moveTo(slot);
   }
 
   get key(): Uint8Array {
@@ -78,15 +78,15 @@ export class MemtableCursor implements Cursor {
     return this.#entries.value(this.#entry);
   }
 
-  #stand(place: number): void {
+  #moveTo(slot: number): void {
     this.#key = undefined;
-    this.#place = place;
-    this.#entry = place === NONE ? NONE : this.#list.entryAt(place);
+    this.#slot = slot;
+    this.#entry = slot === NONE ? NONE : this.#list.entryAt(slot);
     this.#count = this.#list.count;
   }
 
   /** Finds the entry's slot again if an insert may have moved it. */
   #find(): void {
-    if (this.#count !== this.#list.count) this.#stand(this.#list.seek(this.key, this.sequence));
+    if (this.#count !== this.#list.count) this.#moveTo(this.#list.seek(this.key, this.sequence));
   }
 }

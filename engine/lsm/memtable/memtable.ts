@@ -12,7 +12,7 @@ import { copyOf } from '../../base/bytes.ts';
 import { Xoshiro } from '../../base/xoshiro.ts';
 import type { Trace } from '../../trace/events.ts';
 import type { Cursor } from '../cursor.ts';
-import { type Found, KIND_NAMES, type PointKind } from '../entry.ts';
+import { KIND_NAMES, type LookupResult, type PointKind } from '../entry.ts';
 import type { RangeDelete } from '../range-deletes.ts';
 import { MemtableCursor } from './memtable-cursor.ts';
 import { coins, SkipList } from './skip-list.ts';
@@ -134,12 +134,12 @@ export class Memtable {
    * Finds the newest version of `key` at or below `sequence`, ignoring range deletes, and stores it
    * in `found`. Returns false if there is none. The value is a view of immutable memory.
    */
-  find(key: Uint8Array, sequence: number, found: Found): boolean {
+  find(key: Uint8Array, sequence: number, found: LookupResult): boolean {
     const { entries, count } = this.list;
     if (count === 0) return false;
-    const place = this.list.seek(key, sequence);
-    if (place === NONE) return false;
-    const entry = this.list.entryAt(place);
+    const slot = this.list.seek(key, sequence);
+    if (slot === NONE) return false;
+    const entry = this.list.entryAt(slot);
     if (!entries.holds(entry, key)) return false;
     found.sequence = entries.sequence(entry);
     found.kind = entries.kind(entry);

@@ -4,7 +4,7 @@
 import { compareEntries, type PointKind } from '../entry.ts';
 import type { Memtable } from './memtable.ts';
 import { SkipList } from './skip-list.ts';
-import { type LevelPath, NONE, type ShownList, type SortedList } from './sorted-list.ts';
+import { type InspectableList, type LevelPath, NONE, type SortedList } from './sorted-list.ts';
 
 /**
  * One step of a search: forward to the next node, or down a level. Node 0 is the head or the end.
@@ -83,33 +83,33 @@ export function stepsOf({ list }: Memtable, key: Uint8Array, sequence: number): 
 
 /** The entries of each level in order, from level 0 up. */
 function levelsOf(list: SortedList): number[][] {
-  if (!(list instanceof SkipList)) return (list as ShownList).levels();
+  if (!(list instanceof SkipList)) return (list as InspectableList).levels();
   return list.heads.map((head) => {
     const entries = [];
-    for (let place = list.after(head); place !== NONE; place = list.after(place))
-      entries.push(list.entryAt(place));
+    for (let slot = list.after(head); slot !== NONE; slot = list.after(slot))
+      entries.push(list.entryAt(slot));
     return entries;
   });
 }
 
 /** Returns the path of a search, from the highest level down. */
 function searchOf(list: SortedList, key: Uint8Array, sequence: number): LevelPath[] {
-  if (!(list instanceof SkipList)) return (list as ShownList).pathTo(key, sequence);
+  if (!(list instanceof SkipList)) return (list as InspectableList).pathTo(key, sequence);
   const path: LevelPath[] = [];
   const { heads } = list;
-  let place = heads.at(-1) as number;
+  let slot = heads.at(-1) as number;
   for (let level = heads.length - 1; ; level--) {
     const entries: number[] = [];
     for (;;) {
-      const next = list.after(place);
+      const next = list.after(slot);
       const entry = next === NONE ? NONE : list.entryAt(next);
       entries.push(entry);
       if (entry === NONE || !isBefore(list, entry, key, sequence)) break;
-      place = next;
+      slot = next;
     }
     path.push({ level, entries });
     if (level === 0) return path;
-    place = list.below(place);
+    slot = list.below(slot);
   }
 }
 

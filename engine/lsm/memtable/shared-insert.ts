@@ -7,12 +7,12 @@
 //        v         |                link      link before
 //       full       +------------- failed ------+
 //
-//     allocate   allocates and fills the node, which other threads cannot reach yet.
-//     load       reads the next link in the search. On each level, the search ends between
-//                `before`, the new node's predecessor, and `after`, its successor.
-//     store      points the new node's link on this level to `after`.
-//     cas        compare-and-swap: points the link of `before` to the new node, if it still points
-//                to `after`. Otherwise another insert won, and the search resumes from `before`.
+//    allocate   allocates and fills the node, which other threads cannot reach yet.
+//    load       reads the next link in the search. On each level, the search ends between
+//               `before`, the new node's predecessor, and `after`, its successor.
+//    store      points the new node's link on this level to `after`.
+//    cas        compare-and-swap: points the link of `before` to the new node, if it still points
+//               to `after`. Otherwise another insert won, and the search resumes from `before`.
 //
 // A failed compare-and-swap need not restart from the head. Nodes are never removed, so `before` is
 // still in this level's list and still precedes the new node.
@@ -47,7 +47,10 @@ export class SharedInsert {
   #node = NO_NODE;
 
   constructor(nodes: SharedNodes, entry: NewEntry) {
-    assert(entry.height >= 1 && entry.height <= nodes.levels, 'a height is 1 to the levels');
+    assert(
+      entry.height >= 1 && entry.height <= nodes.levels,
+      'the height is between 1 and the number of levels',
+    );
     this.#nodes = nodes;
     this.#entry = entry;
     this.#level = nodes.levels - 1;
@@ -101,7 +104,7 @@ export class SharedInsert {
   /** Like `step`, but returns the operation, for figures. The insert must not have ended. */
   stepAndTell(): InsertAction {
     const op = this.#phase;
-    assert(op !== 'done' && op !== 'full', 'the insert is over');
+    assert(op !== 'done' && op !== 'full', 'the insert has not ended');
     const level = this.#level;
     const from = this.before(level);
     this.step();

@@ -30,10 +30,10 @@
 import { assert } from '../../base/assert.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
-import type { Found, PointKind } from '../entry.ts';
+import type { LookupResult, PointKind } from '../entry.ts';
 import { SharedInsert } from './shared-insert.ts';
 import { NO_NODE, SHARED_LEVELS_MAX, SharedNodes } from './shared-nodes.ts';
-import type { LevelPath, ShownList } from './sorted-list.ts';
+import type { InspectableList, LevelPath } from './sorted-list.ts';
 
 export interface SharedSkipListOptions {
   /** Seed for the heights of the nodes that this thread inserts. */
@@ -47,7 +47,7 @@ export interface SharedSkipListOptions {
 }
 
 /** One thread's handle on a shared list. */
-export class SharedSkipList implements ShownList {
+export class SharedSkipList implements InspectableList {
   readonly entries: SharedNodes;
   readonly #random: Random;
   readonly #heights: ((nth: number) => number) | undefined;
@@ -120,7 +120,7 @@ export class SharedSkipList implements ShownList {
   }
 
   /** See `Memtable.find`. */
-  find(key: Uint8Array, sequence: number, found: Found): boolean {
+  find(key: Uint8Array, sequence: number, found: LookupResult): boolean {
     const { entries } = this;
     const node = this.seek(key, sequence);
     if (node === NO_NODE || !entries.holds(node, key)) return false;
@@ -228,7 +228,7 @@ function sharedBuffer(bytes: number): SharedArrayBuffer {
   if (typeof SharedArrayBuffer === 'undefined')
     throw new FerrisError(
       'FERRIS_UNSUPPORTED',
-      'shared memory needs a cross-origin isolated page; ask for it with `shared: false`',
+      'shared memory requires a cross-origin isolated page; pass `shared: false` to use unshared memory',
     );
   return new SharedArrayBuffer(bytes);
 }

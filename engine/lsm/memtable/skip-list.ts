@@ -32,7 +32,7 @@
 import { assert } from '../../base/assert.ts';
 import type { Xoshiro } from '../../base/xoshiro.ts';
 import type { PointKind } from '../entry.ts';
-import { BELOW, Blocks, CODE, COUNT, ENTRY, NEXT, PLACE_MASK } from './blocks.ts';
+import { BELOW, Blocks, CODE, COUNT, ENTRY, NEXT, SLOT_MASK } from './blocks.ts';
 import { Entries } from './entries.ts';
 import { lowestAgreeing, offsetBetween, offsetOf } from './offset-value.ts';
 import { NONE, type SortedList } from './sorted-list.ts';
@@ -66,12 +66,12 @@ export class SkipList implements SortedList {
   readonly #heights: (nth: number) => number;
   readonly #heads = new Int32Array(HEIGHT_MAX);
   /** The last slot before the probe on each level. `#codes` holds the probe's code after each. */
-  readonly #places = new Int32Array(HEIGHT_MAX);
+  readonly #slots = new Int32Array(HEIGHT_MAX);
   readonly #codes = new Int32Array(HEIGHT_MAX);
   /**
    * True if `#slots` is from the last insert, and that insert directly followed the previous one.
    */
-  #isRun = false;
+  #isSequential = false;
   #height = 0;
   #count = 0;
 
@@ -79,7 +79,7 @@ export class SkipList implements SortedList {
     this.entries = new Entries(capacityBytes);
     this.#blocks = new Blocks(capacityBytes / 8);
     this.#heights = heights;
-    this.#rise();
+    this.#addLevel();
   }
 
   get count(): number {
@@ -99,24 +99,24 @@ export class SkipList implements SortedList {
     valueEnd: number,
     sequence: number,
   ): number {
-    this.entries.aim(bytes, keyAt, keyEnd, sequence);
+    this.entries.setProbe(bytes, keyAt, keyEnd, sequence);
     const height = this.#heights(this.#count);
-    if (height > 1 || !this.#isRun || !this.#stillAt()) {
-      const last = this.#places[0];
+    if (height > 1 || !this.#isSequential || !this.#followsLastInsert()) {
+      const last = this.#slots[0];
       this.#search();
-      this.#isRun = this.#places[0] === last;
+      this.#isSequential = this.#slots[0] === last;
     }
     const entry = this.entries.add(height, kind, bytes, valueAt, valueEnd);
-    while (this.#height < height) this.#rise();
+    while (this.#height < height) this.#addLevel();
     let below = NONE;
     for (let level = 0; level < height; level++) {
-      const place = this.#places[level] as number;
+      const slot = this.#slots[level] as number;
       const code = this.#codes[level] as number;
-      this.#recode(place, code);
+      this.#recode(slot, code);
       const blocks = this.#blocks;
-      const free = level < height - 1 ? blocks.cut(level, place) : blocks.open(level, place);
-      blocks.fill(level, place, free, code, entry, below);
-      this.#places[level] = free;
+      const free = level < height - 1 ? blocks.cut(level, slot) : blocks.open(level, slot);
+      blocks.fill(level, slot, free, code, entry, below);
+      this.#slots[level] = free;
       below = free;
     }
     this.#count++;
@@ -124,15 +124,15 @@ export class SkipList implements SortedList {
   }
 
   seek(key: Uint8Array, sequence: number): number {
-    this.entries.aim(key, 0, key.length, sequence);
+    this.entries.setProbe(key, 0, key.length, sequence);
     this.#search();
-    return this.after(this.#places[0] as number);
+    return this.after(this.#slots[0] as number);
   }
 
   seekBefore(key: Uint8Array, sequence: number): number {
-    this.entries.aim(key, 0, key.length, sequence);
+    this.entries.setProbe(key, 0, key.length, sequence);
     this.#search();
-    return this.#unlessHead(this.#places[0] as number);
+    return this.#unlessHead(this.#slots[0] as number);
   }
 
   first(): number {
@@ -140,36 +140,36 @@ export class SkipList implements SortedList {
   }
 
   last(): number {
-    let place = this.#heads[this.#height - 1] as number;
+    let slot = this.#heads[this.#height - 1] as number;
     for (let level = this.#height - 1; ; level--) {
-      for (let next = this.after(place); next !== NONE; next = this.after(place)) place = next;
-      if (level === 0) return this.#unlessHead(place);
-      place = this.#blocks.below(place);
+      for (let next = this.after(slot); next !== NONE; next = this.after(slot)) slot = next;
+      if (level === 0) return this.#unlessHead(slot);
+      slot = this.#blocks.below(slot);
     }
   }
 
   /** Returns the next slot on the same level, or NONE. */
-  after(place: number): number {
-    return this.#blocks.after(place);
+  after(slot: number): number {
+    return this.#blocks.after(slot);
   }
 
   /**
    * Returns the previous slot on level 0, or NONE. At the start of a block, this needs a search.
    */
-  before(place: number): number {
-    if ((place & PLACE_MASK) > 0) return this.#unlessHead(place - 1);
-    const entry = this.entryAt(place);
+  before(slot: number): number {
+    if ((slot & SLOT_MASK) > 0) return this.#unlessHead(slot - 1);
+    const entry = this.entryAt(slot);
     return this.seekBefore(this.entries.key(entry), this.entries.sequence(entry));
   }
 
   /** Returns the entry in a slot, or NONE for the head. */
-  entryAt(place: number): number {
-    return this.#blocks.entryAt(place);
+  entryAt(slot: number): number {
+    return this.#blocks.entryAt(slot);
   }
 
   /** Returns the same entry's slot one level down. */
-  below(place: number): number {
-    return this.#blocks.below(place);
+  below(slot: number): number {
+    return this.#blocks.below(slot);
   }
 
   /** The head's slot on each level, from level 0 up. */
@@ -177,26 +177,26 @@ export class SkipList implements SortedList {
     return [...this.#heads.subarray(0, this.#height)];
   }
 
-  #unlessHead(place: number): number {
-    return this.entryAt(place) === NONE ? NONE : place;
+  #unlessHead(slot: number): number {
+    return this.entryAt(slot) === NONE ? NONE : slot;
   }
 
   /** Finds the last slot before the probe on each level, and the probe's code relative to it. */
   #search(): void {
     const { words } = this.#blocks;
     const { entries } = this;
-    this.#isRun = false;
+    this.#isSequential = false;
     let code = entries.firstCode();
-    let place = this.#heads[this.#height - 1] as number;
+    let slot = this.#heads[this.#height - 1] as number;
     for (let level = this.#height - 1; ; level--) {
-      let block = place & ~PLACE_MASK;
-      let next = place + 1;
+      let block = slot & ~SLOT_MASK;
+      let next = slot + 1;
       let end = block + (words[block + COUNT] as number);
       for (;;) {
         const low = lowestAgreeing(code);
         while (next < end && (words[next + CODE] as number) < low) next++;
         const link = words[next + CODE] as number;
-        place = next - 1;
+        slot = next - 1;
         if (link > code) break;
         if (next === end) {
           next = words[block + NEXT] as number;
@@ -210,60 +210,60 @@ export class SkipList implements SortedList {
         } else if (link >= low) {
           code = this.#codePast(next, link, code);
         }
-        place = next++;
+        slot = next++;
       }
-      this.#places[level] = place;
+      this.#slots[level] = slot;
       this.#codes[level] = code;
       if (level === 0) return;
-      place = words[place + BELOW] as number;
+      slot = words[slot + BELOW] as number;
     }
   }
 
   /**
    * Returns the probe's code relative to the smaller entry in `slot`, whose code agrees with it.
    */
-  #codePast(place: number, link: number, code: number): number {
+  #codePast(slot: number, link: number, code: number): number {
     const { entries } = this;
     const offset = offsetBetween(link, code);
     if (offset >= 0) return entries.probeCode(offset);
-    entries.compare(this.entryAt(place), offsetOf(code));
+    entries.compare(this.entryAt(slot), offsetOf(code));
     return entries.probeCode(entries.offset);
   }
 
   /** Returns true if the probe belongs directly after `#slots[0]`, and if so sets `#codes[0]`. */
-  #stillAt(): boolean {
+  #followsLastInsert(): boolean {
     const { entries } = this;
-    const place = this.#places[0] as number;
-    if (entries.compare(this.entryAt(place), 0) >= 0) return false;
+    const slot = this.#slots[0] as number;
+    if (entries.compare(this.entryAt(slot), 0) >= 0) return false;
     const code = entries.probeCode(entries.offset);
     this.#codes[0] = code;
-    const link = this.#blocks.words[place + 1 + CODE] as number;
+    const link = this.#blocks.words[slot + 1 + CODE] as number;
     if (link !== code) return link > code;
-    const next = this.after(place);
+    const next = this.after(slot);
     return next === NONE || entries.compare(this.entryAt(next), offsetOf(code)) >= 0;
   }
 
   /** Updates the code of the slot after `slot`, whose new predecessor will be the probe. */
-  #recode(place: number, code: number): void {
+  #recode(slot: number, code: number): void {
     const { words } = this.#blocks;
-    const link = words[place + 1 + CODE] as number;
+    const link = words[slot + 1 + CODE] as number;
     if (lowestAgreeing(link) !== lowestAgreeing(code)) return;
-    const next = this.after(place);
+    const next = this.after(slot);
     if (next === NONE) return;
     const entry = this.entryAt(next);
     assert(this.entries.compare(entry, offsetOf(code)) !== 0, 'an entry is inserted once');
     const changed = this.entries.code(entry, this.entries.offset);
     words[next + CODE] = changed;
-    words[place + 1 + CODE] = changed; // the same word, or this block's copy of the next block's code
+    words[slot + 1 + CODE] = changed; // the same word, or its copy in the previous block
   }
 
   /** Adds a level that contains only the head. */
-  #rise(): void {
+  #addLevel(): void {
     const level = this.#height++;
     const below = level > 0 ? (this.#heads[level - 1] as number) : NONE;
     const block = this.#blocks.begin(level, below);
     this.#heads[level] = block;
-    this.#places[level] = block;
+    this.#slots[level] = block;
     this.#codes[level] = this.entries.firstCode();
   }
 }

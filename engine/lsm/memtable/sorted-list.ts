@@ -54,13 +54,13 @@ export interface SortedList {
   seekBefore(key: Uint8Array, sequence: number): number;
   first(): number;
   last(): number;
-  after(place: number): number;
-  before(place: number): number;
-  entryAt(place: number): number;
+  after(slot: number): number;
+  before(slot: number): number;
+  entryAt(slot: number): number;
 }
 
 /** A list that exposes its structure to figures and tests. */
-export interface ShownList extends SortedList {
+export interface InspectableList extends SortedList {
   /** The entries of each level in order, from level 0 up. */
   levels(): number[][];
   /** Returns the path of a search for (key, sequence), from the highest level down. */

@@ -28,11 +28,11 @@
 // hash lookup, and dropping a table visits only its own slots.
 
 import { assert } from '../../base/assert.ts';
-import { Pieces } from '../../base/pieces.ts';
+import { SlabAllocator } from '../../base/pieces.ts';
 import type { Trace } from '../../trace/events.ts';
 import type { Block } from './block.ts';
 import { Fifo, Queued } from './fifo.ts';
-import { OUTLINE_BYTES, Outlines, type Section } from './sub-block-index.ts';
+import { type Section, SUB_BLOCK_RECORD_BYTES, SubBlockIndex } from './sub-block-index.ts';
 import type { TableIndex } from './table-index.ts';
 
 /** The small queue gets 1/10 of the capacity, as in the paper. */
@@ -43,16 +43,16 @@ const HITS_MAX = 3;
 const OVERHEAD_BYTES = 256;
 
 /** Sub-block indexes get up to 1/4 of the capacity, enough for data nine times the capacity. */
-const OUTLINES_SHARE = 4;
+const SUB_BLOCK_INDEX_SHARE = 4;
 /** A smaller cache fits in the CPU cache, where admitting a block is cheap anyway. */
-const OUTLINES_FROM_BYTES = 1 << 20;
+const SUB_BLOCK_INDEX_FROM_BYTES = 1 << 20;
 
 /** Buffers of this size or more are rounded up, so that the next block is likely to fit too. */
 const ROUNDED_FROM_BYTES = 2048;
 const ROUNDED_TO_BYTES = 128;
 
 /** Size of the slabs for copied values. Values up to a quarter of this size can be copied. */
-const VALUES_PIECE_BYTES = 4096;
+const VALUES_SLAB_BYTES = 4096;
 
 /** Block cache counters and current usage. */
 export interface BlockCacheStats {
@@ -86,16 +86,16 @@ export class BlockCache {
   /** Updated by each table's `CachedBlocks`. */
   hits = 0;
   misses = 0;
-  outlinesBytes = 0;
+  subBlockIndexBytes = 0;
   #evictions = 0;
   /** The buffer of the last evicted block, available for reuse. */
   #spare: ArrayBufferLike | undefined;
   /** Holds copies of values whose source buffer will be reused. */
-  readonly values = new Pieces(VALUES_PIECE_BYTES);
+  readonly values = new SlabAllocator(VALUES_SLAB_BYTES);
 
   /** @param capacityBytes the memory limit; 0 disables the cache */
   constructor(capacityBytes: number, trace?: Trace) {
-    assert(capacityBytes >= 0, 'a bound is not negative');
+    assert(capacityBytes >= 0, 'the capacity is not negative');
     this.capacityBytes = capacityBytes;
     this.trace = trace;
   }
@@ -112,7 +112,7 @@ export class BlockCache {
   }
 
   /** Returns a buffer of `size` bytes into which to read a block for the cache. */
-  room(size: number): Uint8Array {
+  allocate(size: number): Uint8Array {
     const spare = this.#spare;
     if (spare !== undefined && spare.byteLength >= size && spare.byteLength < size + size / 4) {
       this.#spare = undefined;
@@ -128,7 +128,7 @@ export class BlockCache {
    * stays a view. After that, small values are copied so that the block's buffer can be reused.
    */
   handOut(value: Uint8Array, block: Block): Uint8Array {
-    if (this.#evictions > 0 && value.length <= VALUES_PIECE_BYTES / 4)
+    if (this.#evictions > 0 && value.length <= VALUES_SLAB_BYTES / 4)
       return this.values.copy(value);
     block.isLent = true;
     return value;
@@ -140,14 +140,14 @@ export class BlockCache {
   }
 
   /** Allocates a table's sub-block index, evicting blocks. Returns undefined if over budget. */
-  newOutlines(blockCount: number): Outlines | undefined {
+  newSubBlockIndex(blockCount: number): SubBlockIndex | undefined {
     const { capacityBytes } = this;
-    const bytes = this.outlinesBytes + blockCount * OUTLINE_BYTES;
-    if (capacityBytes < OUTLINES_FROM_BYTES || bytes * OUTLINES_SHARE > capacityBytes)
+    const bytes = this.subBlockIndexBytes + blockCount * SUB_BLOCK_RECORD_BYTES;
+    if (capacityBytes < SUB_BLOCK_INDEX_FROM_BYTES || bytes * SUB_BLOCK_INDEX_SHARE > capacityBytes)
       return undefined;
-    this.outlinesBytes = bytes;
+    this.subBlockIndexBytes = bytes;
     while (this.#bytes > capacityBytes) this.#evict();
-    return new Outlines(blockCount);
+    return new SubBlockIndex(blockCount);
   }
 
   /** Admits a newly read block, evicting others to make room. */
@@ -155,13 +155,13 @@ export class BlockCache {
     const wasGhost = slot.queue !== undefined;
     slot.queue?.remove(slot);
     slot.bytes = block.memoryBytes + OVERHEAD_BYTES;
-    if (slot.bytes > this.capacityBytes - this.outlinesBytes) {
+    if (slot.bytes > this.capacityBytes - this.subBlockIndexBytes) {
       slot.owner.drop(slot);
       return;
     }
     while (this.#bytes + slot.bytes > this.capacityBytes) this.#evict();
     slot.block = block;
-    slot.owner.show(slot);
+    slot.owner.update(slot);
     block.hits = 0;
     (wasGhost ? this.#main : this.#small).push(slot);
     this.trace?.({
@@ -174,7 +174,7 @@ export class BlockCache {
   }
 
   get #bytes(): number {
-    return this.#small.bytes + this.#main.bytes + this.outlinesBytes;
+    return this.#small.bytes + this.#main.bytes + this.subBlockIndexBytes;
   }
 
   /** Runs one eviction step, which either requeues a block or evicts one. */
@@ -225,7 +225,7 @@ export class BlockCache {
     const block = slot.block as Block;
     if (!block.isLent) this.#spare = block.memory;
     slot.block = undefined;
-    slot.owner.show(slot);
+    slot.owner.update(slot);
     this.#evictions++;
     this.trace?.({ type: 'cache.evict', table: slot.owner.table, block: slot.index });
   }
@@ -238,7 +238,7 @@ export class CachedBlocks {
   readonly #slots: (Slot | undefined)[] = [];
   /** The slots' blocks, duplicated here so that a hit need not touch the slot. */
   readonly #blocks: (Block | undefined)[] = [];
-  #outlines: Outlines | undefined;
+  #subBlockIndex: SubBlockIndex | undefined;
 
   /** See `BlockCache.part`. */
   constructor(cache: BlockCache, table: number) {
@@ -265,9 +265,9 @@ export class CachedBlocks {
     return this.#blocks[index];
   }
 
-  /** See `BlockCache.room`. */
-  room(size: number): Uint8Array {
-    return this.#cache.room(size);
+  /** See `BlockCache.allocate`. */
+  allocate(size: number): Uint8Array {
+    return this.#cache.allocate(size);
   }
 
   /** See `BlockCache.handOut`. */
@@ -282,27 +282,27 @@ export class CachedBlocks {
 
   /** After a miss on a block of `size` bytes, returns the section to read instead, if any. */
   section(index: number, size: number, key: Uint8Array): Section | undefined {
-    return this.#cache.isFullFor(size) ? this.#outlines?.take(index, key) : undefined;
+    return this.#cache.isFullFor(size) ? this.#subBlockIndex?.take(index, key) : undefined;
   }
 
   /** Adds an uncompressed block that a lookup read in full to the sub-block index. */
-  outline(index: number, block: Block, table: TableIndex): void {
+  indexSections(index: number, block: Block, table: TableIndex): void {
     if (!this.#cache.isFullFor(block.bytes.length)) return;
-    this.#outlines ??= this.#cache.newOutlines(table.count);
-    this.#outlines?.note(index, block, table);
+    this.#subBlockIndex ??= this.#cache.newSubBlockIndex(table.count);
+    this.#subBlockIndex?.note(index, block, table);
   }
 
   /** Adds a block after a miss. The block must not share its buffer. */
   put(index: number, block: Block): void {
-    assert(this.peek(index) === undefined, 'a block is put in once');
-    this.#reach(index);
+    assert(this.peek(index) === undefined, 'a block is cached only once');
+    this.#extendTo(index);
     const slot = this.#slots[index] ?? new Slot(this, index);
     this.#slots[index] = slot;
     this.#cache.admit(slot, block);
   }
 
   /** Extends the arrays without holes, because V8 turns a sparse array into a hash table. */
-  #reach(index: number): void {
+  #extendTo(index: number): void {
     while (this.#blocks.length <= index) {
       this.#blocks.push(undefined);
       this.#slots.push(undefined);
@@ -310,7 +310,7 @@ export class CachedBlocks {
   }
 
   /** Updates `#blocks` after a slot gains or loses its block. */
-  show({ index, block }: Slot): void {
+  update({ index, block }: Slot): void {
     this.#blocks[index] = block;
   }
 
@@ -330,7 +330,7 @@ export class CachedBlocks {
     }
     this.#slots.length = 0;
     this.#blocks.length = 0;
-    this.#cache.outlinesBytes -= this.#outlines?.memoryBytes ?? 0;
-    this.#outlines = undefined;
+    this.#cache.subBlockIndexBytes -= this.#subBlockIndex?.memoryBytes ?? 0;
+    this.#subBlockIndex = undefined;
   }
 }

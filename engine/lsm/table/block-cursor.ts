@@ -12,11 +12,11 @@ import { compareBytes, EMPTY_BYTES } from '../../base/bytes.ts';
 import type { Cursor } from '../cursor.ts';
 import type { PointKind } from '../entry.ts';
 import type { Block } from './block.ts';
-import { restartAmongAlike } from './block-find.ts';
-import { NOT_AN_ENTRY } from './block-places.ts';
+import { restartAmongSamePrefix } from './block-find.ts';
+import { MALFORMED_ENTRY } from './block-places.ts';
 import { EntryReader } from './entry-reader.ts';
 import { KeyBuffer } from './key-buffer.ts';
-import { headAt } from './key-prefixes.ts';
+import { keyPrefixAt } from './key-prefixes.ts';
 import { prefetchArray, prefetchBytes } from './prefetch.ts';
 
 const NOWHERE = -1;
@@ -81,17 +81,17 @@ export class BlockCursor implements Cursor {
 
   seek(key: Uint8Array, sequence: number): void {
     const block = this.#block as Block;
-    const { places } = block;
+    const { entryIndex } = block;
     this.#at = NOWHERE;
-    const order = places.comparePrefix(key);
+    const order = entryIndex.compareCommonPrefix(key);
     if (order > 0) this.seekToFirst();
     if (order !== 0) return;
-    const first = places.search(headAt(key, places.prefixBytes, key.length));
-    if (first === places.count) return;
-    prefetchBytes(block.bytes, places.offset(first));
-    const restart = restartAmongAlike(block, first, key, sequence);
+    const first = entryIndex.search(keyPrefixAt(key, entryIndex.commonPrefixBytes, key.length));
+    if (first === entryIndex.count) return;
+    prefetchBytes(block.bytes, entryIndex.offset(first));
+    const restart = restartAmongSamePrefix(block, first, key, sequence);
     if (restart >= 0) this.#read(restart, 0);
-    else this.#readPlace(first);
+    else this.#readEntry(first);
     while (this.valid && this.#compare(key, sequence) < 0) this.next();
   }
 
@@ -121,7 +121,7 @@ export class BlockCursor implements Cursor {
     else this.#walkTo(this.#restartAbove(here) - 1, here);
   }
 
-  /** The first restart point at or after `offset`; the number of restart points if there is none. */
+  /** Returns the first restart point at or after `offset`, or their count if there is none. */
   #restartAbove(offset: number): number {
     const { restarts } = this.#block as Block;
     let low = 1; // no entry precedes the first restart point
@@ -147,19 +147,19 @@ export class BlockCursor implements Cursor {
   }
 
   /** Moves to entry number `index`. */
-  #readPlace(index: number): void {
-    const { places, bytes, entriesEnd } = this.#block as Block;
+  #readEntry(index: number): void {
+    const { entryIndex, bytes, entriesEnd } = this.#block as Block;
     const entry = this.#entry;
-    const at = places.offset(index);
+    const at = entryIndex.offset(index);
     entry.read(bytes, at, entriesEnd);
     const { shared, unshared, keyAt } = entry;
-    if (shared > places.knownBytes) {
+    if (shared > entryIndex.knownBytes) {
       this.#walkTo(this.#restartAbove(at) - 1, entry.after);
       return;
     }
     this.#key.resize(shared + unshared);
     const key = this.#key.bytes;
-    places.writeKnown(index, shared, key);
+    entryIndex.writeKnown(index, shared, key);
     for (let i = 0; i < unshared; i++) key[shared + i] = bytes[keyAt + i] as number;
     this.#at = at;
   }
@@ -174,7 +174,7 @@ export class BlockCursor implements Cursor {
     const entry = this.#entry;
     this.#at = NOWHERE;
     if (!entry.read(this.#bytes, at, this.#end) || entry.shared > knownBytes) {
-      throw (this.#block as Block).corrupt(at, NOT_AN_ENTRY);
+      throw (this.#block as Block).corrupt(at, MALFORMED_ENTRY);
     }
     const { shared, unshared, keyAt } = entry;
     this.#isOtherKey = this.#key.extend(shared, this.#bytes, keyAt, unshared);

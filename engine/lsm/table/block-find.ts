@@ -20,11 +20,11 @@
 // section 3.5).
 
 import { EMPTY_BYTES } from '../../base/bytes.ts';
-import { type Found, KIND_DELETE } from '../entry.ts';
+import { KIND_DELETE, type LookupResult } from '../entry.ts';
 import type { Block } from './block.ts';
-import { type BlockPlaces, NOT_AN_ENTRY } from './block-places.ts';
+import { type BlockEntryIndex, MALFORMED_ENTRY } from './block-places.ts';
 import { EntryReader } from './entry-reader.ts';
-import { headAt, matchedBytes, sharedHeadBytes } from './key-prefixes.ts';
+import { keyPrefixAt, matchedBytes, sharedKeyPrefixBytes } from './key-prefixes.ts';
 import { prefetchArray, prefetchBytes } from './prefetch.ts';
 
 /** Shared by all lookups, which is safe because a lookup is synchronous. */
@@ -37,7 +37,7 @@ const LONGER_THAN_KEYS = 1 << 29;
 export type Entries = Pick<Block, 'bytes' | 'entriesEnd' | 'view' | 'corrupt'>;
 
 /** If more entries than this share a key prefix (many versions, say), use the restart points. */
-const ALIKE_MAX = 16;
+const SAME_PREFIX_MAX = 16;
 
 /**
  * Fills `found` with the newest entry for `key` at or below `sequence` in this block. Returns false
@@ -48,31 +48,35 @@ export function findInBlock(
   block: Block,
   key: Uint8Array,
   sequence: number,
-  found: Found,
-  alikeBytes = 0,
+  found: LookupResult,
+  sharedBytes = 0,
 ): boolean {
   // Many blocks are searched only once, which is faster without building the entry index.
   if (block.count === 0 && block.hits === 0) {
     const restart = block.restarts[restartBefore(block, key, sequence)] as number;
-    if (block.bytes[restart] !== 0) throw block.corrupt(restart, NOT_AN_ENTRY); // must share 0 bytes
+    // The entry at a restart point must share no bytes with the previous key.
+    if (block.bytes[restart] !== 0) throw block.corrupt(restart, MALFORMED_ENTRY);
     return walk(block, restart, 0, key, sequence, found);
   }
   prefetchArray(block.bytes, block.memory);
-  const { places } = block;
-  if (places.comparePrefix(key, alikeBytes) !== 0) return false;
-  const head = headAt(key, places.prefixBytes, key.length);
-  const first = places.search(head);
-  if (first === places.count || places.head(first) !== head) return false;
-  const at = places.offset(first);
+  const { entryIndex } = block;
+  if (entryIndex.compareCommonPrefix(key, sharedBytes) !== 0) return false;
+  const keyPrefix = keyPrefixAt(key, entryIndex.commonPrefixBytes, key.length);
+  const first = entryIndex.search(keyPrefix);
+  if (first === entryIndex.count || entryIndex.keyPrefix(first) !== keyPrefix) return false;
+  const at = entryIndex.offset(first);
   prefetchBytes(block.bytes, at);
-  const restart = restartAmongAlike(block, first, key, sequence);
+  const restart = restartAmongSamePrefix(block, first, key, sequence);
   if (restart >= 0) return walk(block, restart, 0, key, sequence, found);
-  return walk(block, at, matchedBefore(places, first, head), key, sequence, found);
+  return walk(block, at, matchedBefore(entryIndex, first, keyPrefix), key, sequence, found);
 }
 
 /** Returns how many leading bytes the entry before `index` shares with the target key. */
-function matchedBefore(places: BlockPlaces, index: number, head: number): number {
-  return index === 0 ? 0 : places.prefixBytes + sharedHeadBytes(places.head(index - 1), head);
+function matchedBefore(entryIndex: BlockEntryIndex, index: number, keyPrefix: number): number {
+  return index === 0
+    ? 0
+    : entryIndex.commonPrefixBytes +
+        sharedKeyPrefixBytes(entryIndex.keyPrefix(index - 1), keyPrefix);
 }
 
 /** Scans from offset `from`. The previous entry shares `matched` leading bytes with `key`. */
@@ -82,19 +86,19 @@ export function walk(
   matched: number,
   key: Uint8Array,
   sequence: number,
-  found: Found,
+  found: LookupResult,
 ): boolean {
   const { bytes, entriesEnd } = block;
   let keyBytes = LONGER_THAN_KEYS; // length of the previous key, once one has been read
   for (let at = from; at < entriesEnd; at = entry.after) {
     if (!entry.read(bytes, at, entriesEnd) || entry.shared > keyBytes)
-      throw block.corrupt(at, NOT_AN_ENTRY);
+      throw block.corrupt(at, MALFORMED_ENTRY);
     const { shared, unshared } = entry;
     keyBytes = shared + unshared;
     if (shared > matched) continue;
     matched = shared + matchedBytes(bytes, entry.keyAt, unshared, key, shared);
     if (matched === key.length) {
-      if (matched !== shared + unshared) return false; // this key extends the target, so it sorts later
+      if (matched !== shared + unshared) return false; // longer than the target, so after it
       if (entry.sequence <= sequence) return take(block, found);
     } else if (matched < shared + unshared && isHigher(bytes, key, shared, matched)) return false;
   }
@@ -105,17 +109,18 @@ export function walk(
  * If many entries from `first` up share a key prefix, returns the offset of the last restart point
  * before (key, sequence), provided that it is after `first`. Otherwise returns -1.
  */
-export function restartAmongAlike(
+export function restartAmongSamePrefix(
   block: Block,
   first: number,
   key: Uint8Array,
   sequence: number,
 ): number {
-  const { places, restarts } = block;
-  const far = first + ALIKE_MAX;
-  if (far >= places.count || places.head(far) !== places.head(first)) return -1;
+  const { entryIndex, restarts } = block;
+  const far = first + SAME_PREFIX_MAX;
+  if (far >= entryIndex.count || entryIndex.keyPrefix(far) !== entryIndex.keyPrefix(first))
+    return -1;
   const restart = restarts[restartBefore(block, key, sequence)] as number;
-  return restart > places.offset(first) ? restart : -1;
+  return restart > entryIndex.offset(first) ? restart : -1;
 }
 
 /** Returns the last restart point before (key, sequence), or the first if there is none. */
@@ -127,7 +132,7 @@ function restartBefore(block: Block, key: Uint8Array, sequence: number): number 
     const middle = (low + high + 1) >>> 1;
     const at = block.restarts[middle] as number;
     if (!entry.read(bytes, at, entriesEnd) || entry.shared !== 0) {
-      throw block.corrupt(at, NOT_AN_ENTRY);
+      throw block.corrupt(at, MALFORMED_ENTRY);
     }
     if (isBefore(bytes, key, sequence)) low = middle;
     else high = middle - 1;
@@ -148,7 +153,7 @@ function isHigher(bytes: Uint8Array, key: Uint8Array, shared: number, matched: n
   return (bytes[entry.keyAt + matched - shared] as number) > (key[matched] as number);
 }
 
-function take(block: Entries, found: Found): true {
+function take(block: Entries, found: LookupResult): true {
   found.sequence = entry.sequence;
   found.kind = entry.kind;
   found.value = entry.kind === KIND_DELETE ? EMPTY_BYTES : block.view(entry.valueAt, entry.after);

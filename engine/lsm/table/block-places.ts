@@ -18,12 +18,12 @@
 
 import type { Block } from './block.ts';
 import { EntryReader } from './entry-reader.ts';
-import { HEAD_BYTES, headAt, matchedBytes } from './key-prefixes.ts';
+import { KEY_PREFIX_BYTES, keyPrefixAt, matchedBytes } from './key-prefixes.ts';
 
 /** Approximate size of the index for the entries of one restart interval. */
-export const PLACES_BYTES_PER_RESTART = 16 * 8;
+export const INDEX_BYTES_PER_RESTART = 16 * 8;
 
-export const NOT_AN_ENTRY = 'has an entry that is no entry';
+export const MALFORMED_ENTRY = 'has a malformed entry';
 
 const entry = new EntryReader();
 
@@ -31,7 +31,7 @@ const entry = new EntryReader();
 let scratch = new Uint32Array(256);
 
 /** Limit on the stored common prefix, which could otherwise be as long as a key (1 MiB). */
-const PREFIX_BYTES_MAX = 64;
+const COMMON_PREFIX_BYTES_MAX = 64;
 
 /** Number of index entries in one CPU cache line. */
 const STRIDE = 8;
@@ -39,89 +39,94 @@ const STRIDE = 8;
 const NO_WORDS = new Uint32Array(0);
 
 /** A block's entry index. `Block` extends this class, so a search touches one less object. */
-export abstract class BlockPlaces {
+export abstract class BlockEntryIndex {
   /** Number of entries, or 0 until the index is built. */
   count = 0;
   /** Length of a prefix that all keys in the block share. */
-  prefixBytes = 0;
+  commonPrefixBytes = 0;
   /** The common prefix, four bytes per word, followed by pairs of key prefix and offset. */
   #words = NO_WORDS;
-  #headsAt = 0;
+  #entriesAt = 0;
 
   /** Builds the index. @throws FERRIS_CORRUPTION if the block contains an invalid entry */
-  protected collect(block: Block): void {
+  protected buildIndex(block: Block): void {
     const { bytes, entriesEnd } = block;
-    if (!entry.read(bytes, 0, entriesEnd)) throw block.corrupt(0, NOT_AN_ENTRY);
+    if (!entry.read(bytes, 0, entriesEnd)) throw block.corrupt(0, MALFORMED_ENTRY);
     const { keyAt } = entry;
-    this.prefixBytes = prefixOf(block, keyAt, Math.min(entry.unshared, PREFIX_BYTES_MAX));
-    const places = placesIn(block, this.prefixBytes);
-    const headsAt = Math.ceil(this.prefixBytes / HEAD_BYTES);
-    const words = new Uint32Array(headsAt + places.length);
-    for (let i = 0; i < headsAt; i++)
-      words[i] = headAt(bytes, keyAt + i * HEAD_BYTES, keyAt + this.prefixBytes);
-    words.set(places, headsAt);
-    this.count = places.length >>> 1;
-    this.#headsAt = headsAt;
+    this.commonPrefixBytes = commonPrefixOf(
+      block,
+      keyAt,
+      Math.min(entry.unshared, COMMON_PREFIX_BYTES_MAX),
+    );
+    const pairs = indexEntries(block, this.commonPrefixBytes);
+    const entriesAt = Math.ceil(this.commonPrefixBytes / KEY_PREFIX_BYTES);
+    const words = new Uint32Array(entriesAt + pairs.length);
+    for (let i = 0; i < entriesAt; i++)
+      words[i] = keyPrefixAt(bytes, keyAt + i * KEY_PREFIX_BYTES, keyAt + this.commonPrefixBytes);
+    words.set(pairs, entriesAt);
+    this.count = pairs.length >>> 1;
+    this.#entriesAt = entriesAt;
     this.#words = words;
   }
 
-  head(index: number): number {
-    return this.#words[this.#headsAt + 2 * index] as number;
+  keyPrefix(index: number): number {
+    return this.#words[this.#entriesAt + 2 * index] as number;
   }
 
   /** Returns the offset of entry `index` in the block. */
   offset(index: number): number {
-    return this.#words[this.#headsAt + 2 * index + 1] as number;
+    return this.#words[this.#entriesAt + 2 * index + 1] as number;
   }
 
   /** Number of leading key bytes that the index alone provides. */
   get knownBytes(): number {
-    return this.prefixBytes + HEAD_BYTES;
+    return this.commonPrefixBytes + KEY_PREFIX_BYTES;
   }
 
   /** Writes the first `count` bytes (at most `knownBytes`) of the key of entry `index`. */
   writeKnown(index: number, count: number, into: Uint8Array): void {
     const words = this.#words;
-    const inPrefix = Math.min(count, this.prefixBytes);
+    const inPrefix = Math.min(count, this.commonPrefixBytes);
     for (let i = 0; i < inPrefix; i++) into[i] = (words[i >>> 2] as number) >>> (24 - 8 * (i & 3));
-    const head = this.head(index);
-    for (let i = inPrefix; i < count; i++) into[i] = head >>> (24 - 8 * (i - inPrefix));
+    const keyPrefix = this.keyPrefix(index);
+    for (let i = inPrefix; i < count; i++) into[i] = keyPrefix >>> (24 - 8 * (i - inPrefix));
   }
 
   /** Returns 0 if `key` has the common prefix, positive if it is before all keys, else negative. */
-  comparePrefix(key: Uint8Array, alikeBytes = 0): number {
+  compareCommonPrefix(key: Uint8Array, sharedBytes = 0): number {
     const words = this.#words;
-    const end = Math.min(key.length, this.prefixBytes);
-    for (let i = alikeBytes >>> 2; i < this.#headsAt; i++) {
-      const difference = (words[i] as number) - headAt(key, i * HEAD_BYTES, end);
+    const end = Math.min(key.length, this.commonPrefixBytes);
+    for (let i = sharedBytes >>> 2; i < this.#entriesAt; i++) {
+      const difference = (words[i] as number) - keyPrefixAt(key, i * KEY_PREFIX_BYTES, end);
       if (difference !== 0) return difference;
     }
-    return this.prefixBytes - end;
+    return this.commonPrefixBytes - end;
   }
 
   /** Returns the first entry whose key prefix is at least the given one, or `count` if none is. */
-  search(head: number): number {
+  search(keyPrefix: number): number {
     let low = 0;
     let high = this.count;
     while (high - low > STRIDE * STRIDE) {
       const middle = (low + high) >>> 1;
-      if (this.head(middle) < head) low = middle + 1;
+      if (this.keyPrefix(middle) < keyPrefix) low = middle + 1;
       else high = middle;
     }
     // Binary search waits for one cache line at a time, while counting loads them in parallel.
-    for (let i = low + STRIDE - 1; i < high; i += STRIDE) low += STRIDE * +(this.head(i) < head);
-    while (low < high && this.head(low) < head) low++;
+    for (let i = low + STRIDE - 1; i < high; i += STRIDE)
+      low += STRIDE * +(this.keyPrefix(i) < keyPrefix);
+    while (low < high && this.keyPrefix(low) < keyPrefix) low++;
     return low;
   }
 }
 
 /** Returns the length of the prefix shared by the first and last keys, and so by all keys. */
-function prefixOf(block: Block, firstAt: number, firstBytes: number): number {
+function commonPrefixOf(block: Block, firstAt: number, firstBytes: number): number {
   const { bytes, entriesEnd, restarts } = block;
   let at = restarts[restarts.length - 1] as number;
   let shared = firstBytes;
   for (let isWhole = true; at < entriesEnd; at = entry.after, isWhole = false) {
-    if (!entry.read(bytes, at, entriesEnd)) throw block.corrupt(at, NOT_AN_ENTRY);
+    if (!entry.read(bytes, at, entriesEnd)) throw block.corrupt(at, MALFORMED_ENTRY);
     if (isWhole)
       shared = matchedBytes(bytes, firstAt, Math.min(shared, entry.unshared), bytes, entry.keyAt);
     else if (entry.shared < shared) shared = entry.shared;
@@ -130,18 +135,18 @@ function prefixOf(block: Block, firstAt: number, firstBytes: number): number {
 }
 
 /** Returns each entry's key prefix and offset, interleaved. Valid until the next call. */
-export function placesIn(block: Block, prefixBytes: number): Uint32Array {
+export function indexEntries(block: Block, commonPrefixBytes: number): Uint32Array {
   const { bytes, entriesEnd } = block;
   let count = 0;
   let lengthBefore = 0;
-  let head = 0;
+  let keyPrefix = 0;
   for (let at = 0; at < entriesEnd; at = entry.after) {
     if (!entry.read(bytes, at, entriesEnd) || entry.shared > lengthBefore)
-      throw block.corrupt(at, NOT_AN_ENTRY);
+      throw block.corrupt(at, MALFORMED_ENTRY);
     lengthBefore = entry.shared + entry.unshared;
-    head = headAfter(head, bytes, prefixBytes);
+    keyPrefix = nextKeyPrefix(keyPrefix, bytes, commonPrefixBytes);
     if (2 * count === scratch.length) grow();
-    scratch[2 * count] = head;
+    scratch[2 * count] = keyPrefix;
     scratch[2 * count + 1] = at;
     count++;
   }
@@ -149,13 +154,13 @@ export function placesIn(block: Block, prefixBytes: number): Uint32Array {
 }
 
 /** Computes the key prefix of `entry` from that of the previous entry, `before`. */
-function headAfter(before: number, bytes: Uint8Array, prefixBytes: number): number {
+function nextKeyPrefix(before: number, bytes: Uint8Array, commonPrefixBytes: number): number {
   const { shared, unshared, keyAt } = entry;
-  const kept = shared - prefixBytes;
-  if (kept >= HEAD_BYTES) return before;
+  const kept = shared - commonPrefixBytes;
+  if (kept >= KEY_PREFIX_BYTES) return before;
   const end = keyAt + unshared;
-  if (kept <= 0) return headAt(bytes, keyAt - kept, end);
-  const tail = headAt(bytes, keyAt, end) >>> (8 * kept);
+  if (kept <= 0) return keyPrefixAt(bytes, keyAt - kept, end);
+  const tail = keyPrefixAt(bytes, keyAt, end) >>> (8 * kept);
   return ((before & (-1 << (32 - 8 * kept))) | tail) >>> 0;
 }
 

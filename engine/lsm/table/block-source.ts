@@ -11,7 +11,7 @@ import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { crc32 } from '../../base/crc32.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { u32At } from '../../base/little-endian.ts';
-import { Pieces } from '../../base/pieces.ts';
+import { SlabAllocator } from '../../base/pieces.ts';
 import type { File } from '../../env/files.ts';
 import type { Trace } from '../../trace/events.ts';
 import type { Entries } from './block-find.ts';
@@ -26,9 +26,9 @@ export interface BlockSource {
    * @param buffer `size` bytes to read into; without it, the block shares a slab with other blocks
    * @throws FERRIS_CORRUPTION, FERRIS_UNSUPPORTED for a codec from a newer release, FERRIS_IO
    */
-  read(offset: number, size: number, room?: Uint8Array): Uint8Array;
+  read(offset: number, size: number, buffer?: Uint8Array): Uint8Array;
   /** Like `read`, but reads ahead for a sequential reader, no further than offset `end`. */
-  readOn(offset: number, size: number, end: number): Uint8Array;
+  readSequential(offset: number, size: number, end: number): Uint8Array;
   /**
    * Reads a section of the block at `offset`. The result is valid until the next section is read.
    * Returns undefined if the section is too large or fails its checksum.
@@ -38,7 +38,7 @@ export interface BlockSource {
 }
 
 /** Slab size. Blocks up to a quarter of this size share a slab. */
-const PIECE_BYTES_MAX = 1 << 16;
+const SLAB_BYTES_MAX = 1 << 16;
 
 /** The read-ahead size. */
 const AHEAD_BYTES = 1 << 16;
@@ -52,7 +52,7 @@ export class FileBlocks implements BlockSource {
   readonly #file: File;
   readonly #fileNumber: number;
   readonly #trace: Trace | undefined;
-  readonly #pieces = new Pieces(PIECE_BYTES_MAX);
+  readonly #slabs = new SlabAllocator(SLAB_BYTES_MAX);
   /** The read-ahead buffer. `#aheadAt` is its offset in the file. */
   #ahead: Uint8Array = EMPTY_BYTES;
   #aheadAt = 0;
@@ -63,13 +63,13 @@ export class FileBlocks implements BlockSource {
     this.#trace = trace;
   }
 
-  read(offset: number, size: number, room?: Uint8Array): Uint8Array {
-    const bytes = room ?? this.#pieces.room(size);
+  read(offset: number, size: number, buffer?: Uint8Array): Uint8Array {
+    const bytes = buffer ?? this.#slabs.allocate(size);
     fillFrom(this.#file, offset, bytes);
     return this.#open(bytes, offset);
   }
 
-  readOn(offset: number, size: number, end: number): Uint8Array {
+  readSequential(offset: number, size: number, end: number): Uint8Array {
     const at = offset - this.#aheadAt;
     if (at < 0 || at + size > this.#ahead.length) {
       if (!this.#readAhead(offset, Math.min(Math.max(size, AHEAD_BYTES), end - offset)))
@@ -91,7 +91,7 @@ export class FileBlocks implements BlockSource {
     const bytes = sectionView(0, size);
     fillFrom(this.#file, offset, bytes);
     if (crc32(bytes) !== crc) return undefined;
-    this.#tellRead(offset, size);
+    this.#traceRead(offset, size);
     const corrupt = (at: number, what: string) => corruptTable(this.#file.name, offset + at, what);
     return { bytes, entriesEnd: size, view: sectionView, corrupt };
   }
@@ -115,11 +115,11 @@ export class FileBlocks implements BlockSource {
 
   #open(bytes: Uint8Array, offset: number): Uint8Array {
     const contents = openBlock(bytes, this.#fileNumber, this.#file.name, offset);
-    this.#tellRead(offset, bytes.length);
+    this.#traceRead(offset, bytes.length);
     return contents;
   }
 
-  #tellRead(offset: number, size: number): void {
+  #traceRead(offset: number, size: number): void {
     this.#trace?.({ type: 'table.block.read', table: this.#fileNumber, offset, size });
   }
 }
@@ -133,7 +133,7 @@ export function readExactly(file: File, offset: number, size: number): Uint8Arra
 
 function fillFrom(file: File, offset: number, bytes: Uint8Array): void {
   if (file.read(offset, bytes) === bytes.length) return;
-  throw corruptTable(file.name, offset, 'ends in a block');
+  throw corruptTable(file.name, offset, 'is truncated inside a block');
 }
 
 /**
@@ -149,12 +149,12 @@ export function openBlock(
   const { stored, codec } = checkBlock(bytes, fileNumber, file, offset);
   if (codec === CODEC_NONE) return stored;
   if (CODECS[codec] === undefined) {
-    const message = `${file} has a block in codec ${codec}, of a later version; open it with that`;
+    const message = `${file} has a block with unsupported codec ${codec}; open the database with a later version of FerrisDB`;
     throw new FerrisError('FERRIS_UNSUPPORTED', message, { file, offsetBytes: offset });
   }
   const contents = inflateContents(stored);
   if (contents !== undefined) return contents;
-  throw corruptTable(file, offset, 'has a compressed block that can not be unpacked');
+  throw corruptTable(file, offset, 'has a block that cannot be decompressed');
 }
 
 /** Verifies a block and returns a view of its still-encoded contents. @throws FERRIS_CORRUPTION */
@@ -170,7 +170,7 @@ function checkBlock(
   const codec = bytes[size] as number;
   const crc = u32At(bytes, size + BlockTrailer.at.crc);
   if (crc !== blockCrc(stored, codec, fileNumber, offset)) {
-    throw corruptTable(file, offset, 'has a damaged block: its checksum is wrong');
+    throw corruptTable(file, offset, 'has a corrupt block: checksum mismatch');
   }
   return { stored, codec };
 }

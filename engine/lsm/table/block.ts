@@ -3,11 +3,11 @@
 
 import type { FerrisError } from '../../base/errors.ts';
 import { u32At } from '../../base/little-endian.ts';
-import { BlockPlaces, PLACES_BYTES_PER_RESTART } from './block-places.ts';
+import { BlockEntryIndex, INDEX_BYTES_PER_RESTART } from './block-places.ts';
 import { corruptTable } from './format.ts';
 
 /** The verified contents of a data block. The bytes are not modified while the block is in use. */
-export class Block extends BlockPlaces {
+export class Block extends BlockEntryIndex {
   readonly bytes: Uint8Array;
   /** The underlying buffer, cached because it is the cheapest way to create views. */
   readonly memory: ArrayBufferLike;
@@ -49,8 +49,8 @@ export class Block extends BlockPlaces {
   }
 
   /** The block's entry index, built on first access. @throws FERRIS_CORRUPTION */
-  get places(): BlockPlaces {
-    if (this.count === 0) this.collect(this);
+  get entryIndex(): BlockEntryIndex {
+    if (this.count === 0) this.buildIndex(this);
     return this;
   }
 
@@ -61,7 +61,7 @@ export class Block extends BlockPlaces {
 
   /** Memory used by the block, including an estimate for its entry index. */
   get memoryBytes(): number {
-    return this.memory.byteLength + this.restarts.length * PLACES_BYTES_PER_RESTART;
+    return this.memory.byteLength + this.restarts.length * INDEX_BYTES_PER_RESTART;
   }
 
   /** Builds the error for corruption at offset `at` in this block. */

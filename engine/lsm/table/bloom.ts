@@ -40,8 +40,8 @@ export class Bloom {
     const step = hasher.b;
     let hash = hasher.a;
     for (let i = 0; i < this.probes; i++) {
-      const place = hash % count;
-      if (((bits[place >>> 3] as number) & (1 << (place & 7))) === 0) return false;
+      const position = hash % count;
+      if (((bits[position >>> 3] as number) & (1 << (position & 7))) === 0) return false;
       hash = (hash + step) >>> 0;
     }
     return true;
@@ -81,8 +81,8 @@ export class BloomBuilder {
       let hash = this.#hashes[i * 2] as number;
       const step = this.#hashes[i * 2 + 1] as number;
       for (let probe = 0; probe < probes; probe++) {
-        const place = hash % bitCount;
-        contents[place >>> 3] = (contents[place >>> 3] as number) | (1 << (place & 7));
+        const position = hash % bitCount;
+        contents[position >>> 3] = (contents[position >>> 3] as number) | (1 << (position & 7));
         hash = (hash + step) >>> 0;
       }
     }

@@ -36,19 +36,19 @@ const EXPANSION_MAX = 1032;
 export interface Deflate {
   deflate(bytes: Uint8Array): Uint8Array;
   /** Decompresses into `buffer`, up to its length. May throw if the input is corrupt. */
-  inflate(deflated: Uint8Array, room: Uint8Array): Uint8Array;
+  inflate(deflated: Uint8Array, buffer: Uint8Array): Uint8Array;
 }
 
-let lent: Deflate | undefined;
+let registered: Deflate | undefined;
 
 /** Registers the implementation of codec 1. */
-export function lendDeflate(deflate: Deflate): void {
-  lent = deflate;
+export function registerDeflate(deflate: Deflate): void {
+  registered = deflate;
 }
 
 /** @throws FERRIS_UNSUPPORTED if no implementation is registered */
-export function needDeflate(): Deflate {
-  if (lent !== undefined) return lent;
+export function requireDeflate(): Deflate {
+  if (registered !== undefined) return registered;
   const message = "codec 'deflate' is not loaded; call useDeflate() before you open the store";
   throw new FerrisError('FERRIS_UNSUPPORTED', message);
 }
@@ -62,7 +62,7 @@ export interface Encoded {
 /** Compresses with `codec`, unless that saves too little. */
 export function encodeContents(contents: Uint8Array, codec: Codec): Encoded {
   if (codec === 'deflate') {
-    const deflated = needDeflate().deflate(contents);
+    const deflated = requireDeflate().deflate(contents);
     const size = UNPACKED_SIZE_BYTES + deflated.length;
     if (size <= contents.length - contents.length / 8) {
       const stored = new Uint8Array(size);
@@ -83,10 +83,10 @@ export function inflateContents(stored: Uint8Array): Uint8Array | undefined {
   if (deflatedBytes < 1) return undefined;
   const size = unpackedBytes(stored);
   if (size > deflatedBytes * EXPANSION_MAX) return undefined;
-  const { inflate } = needDeflate();
+  const { inflate } = requireDeflate();
   try {
-    const room = new Uint8Array(size + 1); // the extra byte detects oversized output
-    const contents = inflate(stored.subarray(UNPACKED_SIZE_BYTES), room);
+    const buffer = new Uint8Array(size + 1); // the extra byte detects oversized output
+    const contents = inflate(stored.subarray(UNPACKED_SIZE_BYTES), buffer);
     return contents.length === size ? contents : undefined;
   } catch {
     return undefined;

@@ -3,15 +3,15 @@
 // create a `Store` directly and want compression.
 
 import { deflateSync, inflateSync } from 'fflate';
-import { lendDeflate } from './codec.ts';
+import { registerDeflate } from './codec.ts';
 
 /** The fastest level and a 4096-entry hash table find most of the matches in a 4 KiB block. */
 const OPTIONS = { level: 1, mem: 0 } as const;
 
 /** Makes the 'deflate' codec available to all stores. */
 export function useDeflate(): void {
-  lendDeflate({
+  registerDeflate({
     deflate: (bytes) => deflateSync(bytes, OPTIONS),
-    inflate: (deflated, room) => inflateSync(deflated, { out: room }),
+    inflate: (deflated, buffer) => inflateSync(deflated, { out: buffer }),
   });
 }

@@ -15,8 +15,8 @@ import {
 import { KeyBuffer } from './key-buffer.ts';
 import { PropertiesHeader } from './properties.ts';
 import {
-  placeRangeDelete,
-  type RangeDeletePlace,
+  parseRangeDelete,
+  type RangeDeleteOffsets,
   rangeDeleteCount,
   rangeDeletesEnd,
 } from './range-delete-block.ts';
@@ -25,10 +25,10 @@ import { readTag, TAG_BYTES_MAX } from './tag.ts';
 
 /** The name of each entry kind, and a description of its value. */
 const KINDS: Readonly<Record<PointKind, { readonly verb: string; readonly doc: string }>> = {
-  [KIND_DELETE]: { verb: 'delete', doc: 'a delete has none' },
+  [KIND_DELETE]: { verb: 'delete', doc: 'a delete has no value' },
   [KIND_PUT]: { verb: 'put', doc: 'the value itself' },
-  [KIND_MERGE]: { verb: 'merge', doc: 'number of the operator, then its operand' },
-  [KIND_EXPIRING]: { verb: 'expiring put', doc: 'when it expires (u64, ms), then the value' },
+  [KIND_MERGE]: { verb: 'merge', doc: 'operator ID, then the operand' },
+  [KIND_EXPIRING]: { verb: 'expiring put', doc: 'expiry time (u64, ms), then the value' },
 };
 
 /** Builds a list of contiguous, non-empty spans. */
@@ -62,21 +62,21 @@ export function describeData(contents: Uint8Array, offset: number): Span[] {
   const restarts = contents.length < 4 ? 0 : countAtEnd(contents);
   const entriesEnd = contents.length - 4 - 4 * restarts;
   if (entriesEnd < 0)
-    return allCorrupt(list, contents.length, 'its restart points do not fit in it');
+    return allCorrupt(list, contents.length, 'the restart points do not fit in the block');
   const key = new KeyBuffer();
   while (list.at - offset < entriesEnd) {
     const at = list.at - offset;
     const entry = describeEntry(contents, at, entriesEnd, list.at, key);
     if (entry === undefined)
-      list.add('no entry', 'corrupt', entriesEnd - at, 'lengths that lead nowhere');
+      list.add('no entry', 'corrupt', entriesEnd - at, 'invalid lengths or tag');
     else list.group('entry', 'header', `one version of ${show(key.bytes)}`, entry);
   }
   const view = viewOf(contents);
   for (let i = 0; i < restarts; i++) {
     const restart = view.getUint32(list.at - offset, true);
-    list.add('restart', 'offset', 4, 'an entry whose key is stored whole', restart);
+    list.add('restart', 'offset', 4, 'offset of an entry whose key is stored in full', restart);
   }
-  list.add('restart count', 'length', 4, 'how many restart points there are', restarts);
+  list.add('restart count', 'length', 4, 'number of restart points', restarts);
   return list.spans;
 }
 
@@ -92,9 +92,9 @@ function describeEntry(
   const lengths = readLengths(bytes, at);
   if (lengths === undefined) return undefined;
   const [shared, unshared, valueBytes] = lengths;
-  list.add('shared', 'length', varintSize(shared), 'bytes shared with the key before', shared);
+  list.add('shared', 'length', varintSize(shared), 'bytes shared with the previous key', shared);
   list.add('unshared', 'length', varintSize(unshared), 'bytes of the key stored here', unshared);
-  list.add('value bytes', 'length', varintSize(valueBytes), 'bytes of the value', valueBytes);
+  list.add('value bytes', 'length', varintSize(valueBytes), 'value size in bytes', valueBytes);
   const { sequence, kind, size } = readTag(bytes, at + list.at - offset);
   const keyAt = at + list.at - offset + size;
   const valueAt = keyAt + unshared;
@@ -103,7 +103,7 @@ function describeEntry(
   key.extend(shared, bytes, keyAt, unshared);
   const { verb, doc } = KINDS[kind as PointKind];
   list.add('tag', 'sequence', size, 'sequence number * 8 + kind', `${sequence}, ${verb}`);
-  const whole = shared === 0 ? 'the key, whole' : `the rest of key ${show(key.bytes)}`;
+  const whole = shared === 0 ? 'the full key' : `the rest of key ${show(key.bytes)}`;
   list.add('key tail', 'key', unshared, whole, show(bytes.subarray(keyAt, valueAt)));
   const value = bytes.subarray(valueAt, valueAt + valueBytes);
   list.add('value', 'value', valueBytes, doc, show(value));
@@ -139,20 +139,25 @@ export function describeIndex(contents: Uint8Array, offset: number): Span[] {
   const list = new SpanList(offset);
   const count = contents.length < 4 ? 0 : countAtEnd(contents);
   const keysEnd = contents.length - 4 - count * IndexRecord.size;
-  if (keysEnd < 0) return allCorrupt(list, contents.length, 'its records do not fit in it');
+  if (keysEnd < 0) return allCorrupt(list, contents.length, 'the records do not fit in the block');
   const view = viewOf(contents);
   for (let i = 0; i < count; i++) {
     const start = list.at - offset;
     const end = view.getUint32(keysEnd + i * IndexRecord.size, true);
     if (end < start || end > keysEnd) break;
     const key = show(contents.subarray(start, end));
-    list.add('separator', 'key', end - start, `not after the first key of block ${i}`, key);
+    list.add('separator', 'key', end - start, `lower bound of block ${i}`, key);
   }
-  list.add('no separators', 'corrupt', keysEnd - (list.at - offset), 'keys that no record ends at');
+  list.add(
+    'no separators',
+    'corrupt',
+    keysEnd - (list.at - offset),
+    'bytes that no index record refers to',
+  );
   for (let i = 0; i < count; i++) {
-    list.group('record', 'header', `where block ${i} is`, recordSpans(view, list.at, offset));
+    list.group('record', 'header', `location of block ${i}`, recordSpans(view, list.at, offset));
   }
-  list.add('count', 'length', 4, 'how many data blocks there are', count);
+  list.add('count', 'length', 4, 'number of data blocks', count);
   return list.spans;
 }
 
@@ -168,18 +173,18 @@ function recordSpans(view: DataView, at: number, offset: number): Span[] {
 export function describeProperties(contents: Uint8Array, offset: number): Span[] {
   const list = new SpanList(offset);
   if (contents.length < PropertiesHeader.size) {
-    return allCorrupt(list, contents.length, 'too short for its numbers');
+    return allCorrupt(list, contents.length, 'too short for the fixed-size fields');
   }
   for (const span of PropertiesHeader.spans(viewOf(contents), 0)) {
     list.add(span.name, span.kind, span.size, span.doc, span.value);
   }
   const start = PropertiesHeader.size;
-  const said = viewOf(contents).getUint32(PropertiesHeader.at.smallestKeyBytes, true);
-  const middle = Math.min(start + said, contents.length);
+  const declared = viewOf(contents).getUint32(PropertiesHeader.at.smallestKeyBytes, true);
+  const middle = Math.min(start + declared, contents.length);
   const smallest = contents.subarray(start, middle);
   const largest = contents.subarray(middle);
-  list.add('smallest key', 'key', smallest.length, 'nothing lies before it', show(smallest));
-  list.add('largest key', 'key', largest.length, 'nothing lies after it', show(largest));
+  list.add('smallest key', 'key', smallest.length, 'lower bound of the key range', show(smallest));
+  list.add('largest key', 'key', largest.length, 'upper bound of the key range', show(largest));
   return list.spans;
 }
 
@@ -189,15 +194,20 @@ export function describeRangeDeletes(contents: Uint8Array, offset: number): Span
   const end = rangeDeletesEnd(contents);
   if (end < 0) return allCorrupt(list, contents.length, 'too short for a count');
   while (list.at - offset < end) {
-    const place = placeRangeDelete(contents, list.at - offset, end);
-    if (place === undefined) {
-      list.add('no range delete', 'corrupt', offset + end - list.at, 'lengths that lead nowhere');
+    const offsets = parseRangeDelete(contents, list.at - offset, end);
+    if (offsets === undefined) {
+      list.add('no range delete', 'corrupt', offset + end - list.at, 'invalid lengths or tag');
     } else {
-      const spans = describeRangeDelete(contents, list.at, place);
-      list.group('range delete', 'header', 'all keys from start up to end, not included', spans);
+      const spans = describeRangeDelete(contents, list.at, offsets);
+      list.group(
+        'range delete',
+        'header',
+        'all keys from start (inclusive) to end (exclusive)',
+        spans,
+      );
     }
   }
-  list.add('count', 'length', 4, 'how many range deletes there are', rangeDeleteCount(contents));
+  list.add('count', 'length', 4, 'number of range deletes', rangeDeleteCount(contents));
   return list.spans;
 }
 
@@ -205,20 +215,20 @@ export function describeRangeDeletes(contents: Uint8Array, offset: number): Span
 function describeRangeDelete(
   contents: Uint8Array,
   offset: number,
-  place: RangeDeletePlace,
+  offsets: RangeDeleteOffsets,
 ): Span[] {
-  const { tagAt, startAt, endAt, after, sequence } = place;
+  const { tagAt, startAt, endAt, after, sequence } = offsets;
   const startBytes = endAt - startAt;
   const endBytes = after - endAt;
   const list = new SpanList(offset);
-  list.add('start bytes', 'length', varintSize(startBytes), 'bytes of the first key', startBytes);
-  list.add('end bytes', 'length', varintSize(endBytes), 'bytes of the end key', endBytes);
+  list.add('start bytes', 'length', varintSize(startBytes), 'size of the start key', startBytes);
+  list.add('end bytes', 'length', varintSize(endBytes), 'size of the end key', endBytes);
   const tag = `${sequence}, range delete`;
   list.add('tag', 'sequence', startAt - tagAt, 'sequence number * 8 + kind', tag);
   const start = show(contents.subarray(startAt, endAt));
-  list.add('start', 'key', startBytes, 'the first key that is deleted', start);
+  list.add('start', 'key', startBytes, 'start of the range (inclusive)', start);
   const end = show(contents.subarray(endAt, after));
-  list.add('end', 'key', endBytes, 'the first key that is not', end);
+  list.add('end', 'key', endBytes, 'end of the range (exclusive)', end);
   return list.spans;
 }
 

@@ -28,7 +28,7 @@ type DescribeContents = (contents: Uint8Array, offset: number) => Span[];
 interface Part {
   readonly name: string;
   readonly doc: string;
-  readonly nameContents: DescribeContents;
+  readonly describeContents: DescribeContents;
 }
 
 /**
@@ -47,7 +47,7 @@ export function describeTable(
       'too short',
       'corrupt',
       length,
-      `a table has ${HEADER_BYTES + FOOTER_BYTES} bytes at least`,
+      `a table has at least ${HEADER_BYTES + FOOTER_BYTES} bytes`,
     );
   } else {
     const header = describeHeader(TABLE_FORMAT, bytes);
@@ -92,34 +92,38 @@ function describeBody(list: PartList, bytes: Uint8Array): void {
   );
   const view = viewOf(bytes);
   if (footer === undefined) {
-    const why = 'the footer, which says what lies here, is damaged';
+    const why = 'unreadable because the footer is corrupt';
     list.part(footerAt, () => list.add('blocks', 'corrupt', footerAt - HEADER_BYTES, why));
   } else {
     describeBlocks(list, bytes, footer);
   }
   const kind = footer === undefined ? 'corrupt' : 'header';
-  const doc = footer === undefined ? 'damaged, or not a footer' : 'where reading begins';
+  const doc = footer === undefined ? 'damaged, or not a footer' : 'locates the metadata blocks';
   list.part(bytes.length, () => list.group('footer', kind, doc, Footer.spans(view, footerAt)));
 }
 
 function describeBlocks(list: PartList, bytes: Uint8Array, footer: FooterValues): void {
   const { fileNumber, filterOffset, indexOffset, propertiesOffset } = footer;
-  const add = (name: string, doc: string, end: number, nameContents: DescribeContents) =>
+  const add = (name: string, doc: string, end: number, describeContents: DescribeContents) =>
     list.part(end, () =>
-      describeBlock(list, bytes.subarray(list.at, end), fileNumber, { name, doc, nameContents }),
+      describeBlock(list, bytes.subarray(list.at, end), fileNumber, {
+        name,
+        doc,
+        describeContents,
+      }),
     );
   const index = readIndex(bytes, footer);
   for (const [i, end] of blockEnds(index, filterOffset).entries())
     add(`block ${i}`, 'entries in order', end, describeData);
-  const why = 'the index, which says where they begin, is damaged';
+  const why = 'unreadable because the index is corrupt';
   list.part(filterOffset, () => list.add('data blocks', 'corrupt', filterOffset - list.at, why));
-  add('filter', 'says of a key: not here, or maybe here', indexOffset, describeFilter);
+  add('filter', 'Bloom filter over the keys', indexOffset, describeFilter);
   add('index', 'where each data block begins', propertiesOffset, describeIndex);
   const propertiesEnd = propertiesOffset + footer.propertiesBytes;
-  add('properties', 'what the table holds, in numbers', propertiesEnd, describeProperties);
+  add('properties', 'statistics and key range', propertiesEnd, describeProperties);
   if (footer.rangeDeletesBytes > 0) {
     const end = bytes.length - FOOTER_BYTES;
-    add('range deletes', 'what is gone from one key up to another', end, describeRangeDeletes);
+    add('range deletes', 'deleted key ranges', end, describeRangeDeletes);
   }
 }
 
@@ -128,9 +132,9 @@ function blockEnds(index: TableIndex | undefined, dataEnd: number): number[] {
   const ends: number[] = [];
   let at = HEADER_BYTES;
   for (let i = 0; i < (index?.count ?? 0) && at < dataEnd; i++) {
-    const place = attempt(() => index?.block(i));
-    if (place?.offset !== at) break;
-    at += place.size;
+    const handle = attempt(() => index?.block(i));
+    if (handle?.offset !== at) break;
+    at += handle.size;
     ends.push(at);
   }
   return ends;
@@ -141,7 +145,7 @@ function describeBlock(
   list: SpanList,
   bytes: Uint8Array,
   fileNumber: number,
-  { name, doc, nameContents }: Part,
+  { name, doc, describeContents }: Part,
 ): void {
   const offset = list.at;
   const contents = attempt(() => openBlock(bytes, fileNumber, TABLE_FORMAT.noun, offset));
@@ -150,13 +154,13 @@ function describeBlock(
     list.add(name, 'corrupt', bytes.length, 'too short for a block');
   } else if (contents === undefined) {
     const damaged = new SpanList(offset);
-    damaged.add('contents', 'corrupt', size, 'their checksum or their codec is wrong');
+    damaged.add('contents', 'corrupt', size, 'checksum mismatch or invalid codec');
     list.group(name, 'corrupt', 'a damaged block', [...damaged.spans, ...trailer(bytes, offset)]);
   } else if (bytes[size] !== CODEC_NONE) {
     const spans = describeDeflated(bytes.subarray(0, size), offset);
     list.group(name, 'header', `${doc}, compressed`, [...spans, ...trailer(bytes, offset)]);
   } else {
-    const spans = [...nameContents(contents, offset), ...trailer(bytes, offset)];
+    const spans = [...describeContents(contents, offset), ...trailer(bytes, offset)];
     list.group(name, 'header', doc, spans);
   }
 }
@@ -167,7 +171,7 @@ function describeDeflated(stored: Uint8Array, offset: number): Span[] {
   const unpacked = unpackedBytes(stored);
   list.add('size unpacked', 'length', UNPACKED_SIZE_BYTES, 'size of the contents', unpacked);
   const size = stored.length - UNPACKED_SIZE_BYTES;
-  list.add('deflated', 'value', size, `raw DEFLATE: unpacked it is ${unpacked} bytes`);
+  list.add('deflated', 'value', size, `raw DEFLATE; ${unpacked} bytes when decompressed`);
   return list.spans;
 }
 

@@ -41,7 +41,7 @@ export function readDirectory(file: File, number: number): Directory {
     openBlock(bytes.subarray(offset - start, offset - start + blockBytes), number, name, offset);
   const readBloom = () => {
     const filter = contentsOf(start, footer.filterBytes);
-    if (filter.length < 2) throw corruptTable(name, start, 'has a filter without bits');
+    if (filter.length < 2) throw corruptTable(name, start, 'has an empty filter');
     return new Bloom(filter);
   };
   const index = contentsOf(indexOffset, footer.indexBytes);
@@ -66,6 +66,6 @@ function checkHeader(file: File, number: number): void {
   const bytes = readExactly(file, 0, HEADER_BYTES);
   const header = decodeHeader(TABLE_FORMAT, bytes, file.name);
   if (header.fileNumber !== number) {
-    throw corruptTable(file.name, 0, `holds table ${header.fileNumber} in place of ${number}`);
+    throw corruptTable(file.name, 0, `holds table ${header.fileNumber} instead of table ${number}`);
   }
 }

@@ -23,27 +23,27 @@ export class Fifo<T extends Queued> {
   }
 
   /** Appends a member that is not in any queue. */
-  push(one: T): void {
-    one.queue = this as unknown as Fifo<Queued>;
-    one.older = this.#newest;
-    one.newer = undefined;
-    if (this.#newest === undefined) this.#oldest = one;
-    else this.#newest.newer = one;
-    this.#newest = one;
-    this.bytes += one.bytes;
+  push(member: T): void {
+    member.queue = this as unknown as Fifo<Queued>;
+    member.older = this.#newest;
+    member.newer = undefined;
+    if (this.#newest === undefined) this.#oldest = member;
+    else this.#newest.newer = member;
+    this.#newest = member;
+    this.bytes += member.bytes;
     this.count++;
   }
 
   /** Removes a member from any position. */
-  remove(one: T): void {
-    if (one.older === undefined) this.#oldest = one.newer as T | undefined;
-    else one.older.newer = one.newer;
-    if (one.newer === undefined) this.#newest = one.older as T | undefined;
-    else one.newer.older = one.older;
-    one.queue = undefined;
-    one.older = undefined;
-    one.newer = undefined;
-    this.bytes -= one.bytes;
+  remove(member: T): void {
+    if (member.older === undefined) this.#oldest = member.newer as T | undefined;
+    else member.older.newer = member.newer;
+    if (member.newer === undefined) this.#newest = member.older as T | undefined;
+    else member.newer.older = member.older;
+    member.queue = undefined;
+    member.older = undefined;
+    member.newer = undefined;
+    this.bytes -= member.bytes;
     this.count--;
   }
 }

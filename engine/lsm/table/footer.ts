@@ -26,10 +26,10 @@ export function decodeFooter(bytes: Uint8Array, sizeBytes: number, file: string)
   const at = sizeBytes - FOOTER_BYTES;
   const view = viewOf(bytes);
   if (Footer.fields.magic.get(view, Footer.at.magic) !== TABLE_FORMAT.magic) {
-    throw corruptTable(file, at, 'does not end as a sorted table ends: it was cut short or grew');
+    throw corruptTable(file, at, 'does not end with a table footer: it was truncated or extended');
   }
   if (view.getUint32(Footer.at.crc, true) !== crc32(bytes, 0, Footer.at.crc)) {
-    throw corruptTable(file, at, 'has a damaged footer: its checksum is wrong');
+    throw corruptTable(file, at, 'has a corrupt footer: checksum mismatch');
   }
   const footer = readFields(() => Footer.read(view, 0), file, at);
   if (!fills(footer, sizeBytes)) {

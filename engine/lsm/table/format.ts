@@ -50,23 +50,23 @@ export const FILTER_BITS_PER_KEY = 10;
 
 /** Follows the contents of every block. */
 export const BlockTrailer = layout('block trailer', {
-  codec: u8('how the contents are encoded: 0 is as they are', 'type'),
+  codec: u8('compression codec: 0 none, 1 deflate', 'type'),
   crc: u32('CRC32 of contents and codec, seeded with file number and block offset', 'checksum'),
 });
 
 /** Layout of the footer, at the end of the file. */
 export const Footer = layout('footer', {
-  filterOffset: u64('where the filter begins and the data blocks end', 'offset'),
-  indexOffset: u64('where the index begins', 'offset'),
-  propertiesOffset: u64('where the properties begin', 'offset'),
-  fileNumber: u64('number of the file, as in its header', 'sequence'),
+  filterOffset: u64('offset of the filter, where the data blocks end', 'offset'),
+  indexOffset: u64('offset of the index', 'offset'),
+  propertiesOffset: u64('offset of the properties', 'offset'),
+  fileNumber: u64('file number, as in the header', 'sequence'),
   filterBytes: u32('size of the filter with its trailer', 'length'),
   indexBytes: u32('size of the index with its trailer', 'length'),
   propertiesBytes: u32('size of the properties with their trailer', 'length'),
   rangeDeletesBytes: u32('size of the range deletes with their trailer; 0: none', 'length'),
   reserved0: reserved(4),
-  crc: u32('CRC32 of the 52 bytes before', 'checksum'),
-  magic: magic('FDB_SST\0', 'the file ends as it began'),
+  crc: u32('CRC32 of the preceding 52 bytes', 'checksum'),
+  magic: magic('FDB_SST\0', 'same magic number as the header'),
 });
 
 export const FOOTER_BYTES = 64;
@@ -91,8 +91,8 @@ export interface TableInfo {
   readonly largestSequence: number;
 }
 
-const place = new Uint8Array(8);
-const placeView = viewOf(place);
+const position = new Uint8Array(8);
+const positionView = viewOf(position);
 
 /** CRC32 of contents and codec, for the block at `offset` of file `fileNumber`. */
 export function blockCrc(
@@ -101,11 +101,11 @@ export function blockCrc(
   fileNumber: number,
   offset: number,
 ): number {
-  placeView.setUint32(0, fileNumber >>> 0, true);
-  placeView.setUint32(4, offset >>> 0, true);
-  const crc = crc32(contents, 0, contents.length, crc32(place));
-  place[0] = codec;
-  return crc32(place, 0, 1, crc);
+  positionView.setUint32(0, fileNumber >>> 0, true);
+  positionView.setUint32(4, offset >>> 0, true);
+  const crc = crc32(contents, 0, contents.length, crc32(position));
+  position[0] = codec;
+  return crc32(position, 0, 1, crc);
 }
 
 /** Calls `read` to decode a layout, and reports an out-of-range field as corruption. */

@@ -10,15 +10,15 @@
 // Full keys are compared only when their key prefixes are equal. Graefe calls these "poor man's
 // normalized keys" ("Modern B-Tree Techniques", 2011, section 3.6).
 
-export const HEAD_BYTES = 4;
+export const KEY_PREFIX_BYTES = 4;
 
 /** Packs the first four bytes of `bytes[at, end)` into a big-endian number, padded with zeros. */
-export function headAt(bytes: Uint8Array, at: number, end: number): number {
+export function keyPrefixAt(bytes: Uint8Array, at: number, end: number): number {
   return ((threeAt(bytes, at, end) << 8) | (at + 3 < end ? (bytes[at + 3] as number) : 0)) >>> 0;
 }
 
 /** A six-byte key prefix, for keys that are further apart. A double holds it exactly. */
-export function longHeadAt(bytes: Uint8Array, at: number, end: number): number {
+export function longKeyPrefixAt(bytes: Uint8Array, at: number, end: number): number {
   return threeAt(bytes, at, end) * 0x1000000 + threeAt(bytes, at + 3, end);
 }
 
@@ -29,19 +29,19 @@ function threeAt(bytes: Uint8Array, at: number, end: number): number {
 }
 
 /** Counts the elements of a sorted array that are less than the given key prefix. */
-export function countBelow(heads: Float64Array, head: number): number {
+export function countBelow(keyPrefixes: Float64Array, keyPrefix: number): number {
   let count = 0;
   // A branchless binary search, because the CPU would mispredict half of the branches.
-  for (let left = heads.length + 1; left > 1; ) {
+  for (let left = keyPrefixes.length + 1; left > 1; ) {
     const half = left >>> 1;
-    count += half * +((heads[count + half - 1] as number) < head);
+    count += half * +((keyPrefixes[count + half - 1] as number) < keyPrefix);
     left -= half;
   }
   return count;
 }
 
 /** Returns the number of leading bytes that two key prefixes share. */
-export function sharedHeadBytes(a: number, b: number): number {
+export function sharedKeyPrefixBytes(a: number, b: number): number {
   return Math.clz32(a ^ b) >>> 3;
 }
 

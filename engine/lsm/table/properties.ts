@@ -9,16 +9,16 @@ import { layout, u32, u64, viewOf } from '../../base/layout.ts';
 import { corruptTable, readFields } from './format.ts';
 
 export const PropertiesHeader = layout('properties', {
-  entries: u64('how many entries there are, every version of a key counted', 'length'),
-  tombstones: u64('how many of them are deletes', 'length'),
-  keys: u64('how many different keys there are', 'length'),
-  blocks: u64('how many data blocks there are', 'length'),
-  keyBytes: u64('bytes of all keys, before prefixes are shared', 'length'),
-  valueBytes: u64('bytes of all values', 'length'),
+  entries: u64('number of entries, counting every version', 'length'),
+  tombstones: u64('number of entries that are deletes', 'length'),
+  keys: u64('number of distinct keys', 'length'),
+  blocks: u64('number of data blocks', 'length'),
+  keyBytes: u64('total size of the keys, before prefix compression', 'length'),
+  valueBytes: u64('total size of the values', 'length'),
   smallestSequence: u64('lowest sequence number', 'sequence'),
   largestSequence: u64('highest sequence number', 'sequence'),
-  smallestKeyBytes: u32('bytes of the smallest key', 'length'),
-  largestKeyBytes: u32('bytes of the largest key', 'length'),
+  smallestKeyBytes: u32('size of the smallest key', 'length'),
+  largestKeyBytes: u32('size of the largest key', 'length'),
 });
 
 export interface Properties {
@@ -50,7 +50,8 @@ export function encodeProperties(properties: Properties): Uint8Array {
 
 /** Decodes the block, copying the keys. @throws FERRIS_CORRUPTION if the sizes are inconsistent */
 export function decodeProperties(contents: Uint8Array, file: string, offset: number): Properties {
-  const corrupt = () => corruptTable(file, offset, 'has properties whose sizes do not add up');
+  const corrupt = () =>
+    corruptTable(file, offset, 'has a properties block with inconsistent sizes');
   const fixed = PropertiesHeader.size;
   if (contents.length < fixed) throw corrupt();
   const fields = readFields(() => PropertiesHeader.read(viewOf(contents), 0), file, offset);

@@ -27,7 +27,7 @@ import { readTag, tagSize, writeTag } from './tag.ts';
 const COUNT_BYTES = 4;
 
 /** The offsets of one range delete's fields within its block. */
-export interface RangeDeletePlace {
+export interface RangeDeleteOffsets {
   readonly tagAt: number;
   readonly startAt: number;
   readonly endAt: number;
@@ -43,7 +43,7 @@ export function compareRangeDeletes(a: RangeDelete, b: RangeDelete): number {
 
 /** Returns the contents of the block. The range deletes must be sorted. */
 export function encodeRangeDeletes(sorted: readonly RangeDelete[]): Uint8Array {
-  const contents = new Uint8Array(sorted.reduce((sum, one) => sum + sizeOf(one), COUNT_BYTES));
+  const contents = new Uint8Array(sorted.reduce((sum, range) => sum + sizeOf(range), COUNT_BYTES));
   let at = 0;
   for (const { start, end, sequence } of sorted) {
     at = writeVarint(contents, at, start.length);
@@ -64,23 +64,22 @@ export function decodeRangeDeletes(
   offset: number,
 ): RangeDelete[] {
   const decoded: RangeDelete[] = [];
-  const corrupt = (at: number) =>
-    corruptTable(file, offset + at, 'has a range delete that is none');
+  const corrupt = (at: number) => corruptTable(file, offset + at, 'has a malformed range delete');
   const end = rangeDeletesEnd(contents);
   let at = 0;
   while (at < end) {
-    const place = placeRangeDelete(contents, at, end);
-    if (place === undefined) throw corrupt(at);
-    const one = {
-      start: copyOf(contents.subarray(place.startAt, place.endAt)),
-      end: copyOf(contents.subarray(place.endAt, place.after)),
-      sequence: place.sequence,
+    const offsets = parseRangeDelete(contents, at, end);
+    if (offsets === undefined) throw corrupt(at);
+    const range = {
+      start: copyOf(contents.subarray(offsets.startAt, offsets.endAt)),
+      end: copyOf(contents.subarray(offsets.endAt, offsets.after)),
+      sequence: offsets.sequence,
     };
     const before = decoded.at(-1);
-    const isInOrder = before === undefined || compareRangeDeletes(before, one) <= 0;
-    if (!isInOrder || compareBytes(one.start, one.end) >= 0) throw corrupt(at);
-    decoded.push(one);
-    at = place.after;
+    const isInOrder = before === undefined || compareRangeDeletes(before, range) <= 0;
+    if (!isInOrder || compareBytes(range.start, range.end) >= 0) throw corrupt(at);
+    decoded.push(range);
+    at = offsets.after;
   }
   if (end < 0 || decoded.length !== rangeDeleteCount(contents)) throw corrupt(Math.max(0, end));
   return decoded;
@@ -98,11 +97,11 @@ export function rangeDeleteCount(contents: Uint8Array): number {
 }
 
 /** Parses the range delete at `at`. Returns undefined if it is malformed or extends past `end`. */
-export function placeRangeDelete(
+export function parseRangeDelete(
   contents: Uint8Array,
   at: number,
   end: number,
-): RangeDeletePlace | undefined {
+): RangeDeleteOffsets | undefined {
   try {
     const startBytes = readVarint(contents, at);
     const endBytes = readVarint(contents, at + varintSize(startBytes));

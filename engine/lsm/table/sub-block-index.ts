@@ -22,8 +22,8 @@
 
 import { crc32 } from '../../base/crc32.ts';
 import type { Block } from './block.ts';
-import { placesIn } from './block-places.ts';
-import { headAt, sharedHeadBytes } from './key-prefixes.ts';
+import { indexEntries } from './block-places.ts';
+import { keyPrefixAt, sharedKeyPrefixBytes } from './key-prefixes.ts';
 import type { TableIndex } from './table-index.ts';
 
 const SECTIONS = 8;
@@ -33,15 +33,15 @@ const SECTION_READS_MAX = 24;
 
 // Word offsets within one block's record.
 const READS_LEFT = 0;
-const PREFIX_BYTES = 1;
+const COMMON_PREFIX_BYTES = 1;
 const COUNT = 2;
-const HEADS = 3;
-const OFFSETS = HEADS + SECTIONS;
+const KEY_PREFIXES = 3;
+const OFFSETS = KEY_PREFIXES + SECTIONS;
 const CHECKSUMS = OFFSETS + SECTIONS + 1;
 const WORDS = CHECKSUMS + SECTIONS;
 
 /** Size of one block's record. */
-export const OUTLINE_BYTES = WORDS * 4;
+export const SUB_BLOCK_RECORD_BYTES = WORDS * 4;
 
 /** A byte range of a block that holds complete entries. */
 export interface Section {
@@ -53,9 +53,9 @@ export interface Section {
 }
 
 /** The sections of all blocks in one table. */
-export class Outlines {
+export class SubBlockIndex {
   readonly #words: Uint32Array;
-  #lastAsked = -1;
+  #lastBlock = -1;
 
   constructor(blockCount: number) {
     this.#words = new Uint32Array(blockCount * WORDS);
@@ -67,28 +67,29 @@ export class Outlines {
 
   /** Records that block `index` was read in full. @throws FERRIS_CORRUPTION */
   note(index: number, block: Block, table: TableIndex): void {
-    const outline = this.#words.subarray(index * WORDS, (index + 1) * WORDS);
-    if (outline[COUNT] === 0) draw(outline, block, table.prefixBytes(index));
-    if (outline[COUNT] !== 1) outline[READS_LEFT] = SECTION_READS_MAX;
+    const record = this.#words.subarray(index * WORDS, (index + 1) * WORDS);
+    if (record[COUNT] === 0) divide(record, block, table.commonPrefixBytes(index));
+    if (record[COUNT] !== 1) record[READS_LEFT] = SECTION_READS_MAX;
   }
 
   /** Returns the section of block `index` that would hold `key`, or undefined to read it all. */
   take(index: number, key: Uint8Array): Section | undefined {
     const words = this.#words;
-    const outline = index * WORDS;
-    const readsLeft = words[outline + READS_LEFT] as number;
-    if (readsLeft === 0 || index === this.#lastAsked) return undefined;
-    words[outline + READS_LEFT] = readsLeft - 1;
-    this.#lastAsked = index;
-    const prefixBytes = words[outline + PREFIX_BYTES] as number;
-    const head = headAt(key, prefixBytes, key.length);
-    let at = outline + (words[outline + COUNT] as number) - 1;
-    while (at > outline && (words[at + HEADS] as number) > head) at--;
+    const record = index * WORDS;
+    const readsLeft = words[record + READS_LEFT] as number;
+    if (readsLeft === 0 || index === this.#lastBlock) return undefined;
+    words[record + READS_LEFT] = readsLeft - 1;
+    this.#lastBlock = index;
+    const commonPrefixBytes = words[record + COMMON_PREFIX_BYTES] as number;
+    const keyPrefix = keyPrefixAt(key, commonPrefixBytes, key.length);
+    let at = record + (words[record + COUNT] as number) - 1;
+    while (at > record && (words[at + KEY_PREFIXES] as number) > keyPrefix) at--;
     return {
       start: words[at + OFFSETS] as number,
       end: words[at + OFFSETS + 1] as number,
       crc: words[at + CHECKSUMS] as number,
-      matched: prefixBytes + sharedHeadBytes(words[at + HEADS] as number, head),
+      matched:
+        commonPrefixBytes + sharedKeyPrefixBytes(words[at + KEY_PREFIXES] as number, keyPrefix),
     };
   }
 }
@@ -97,21 +98,21 @@ export class Outlines {
  * Divides a block into sections of similar size. Its keys, and all keys that are looked up in it,
  * must share a prefix of the given length.
  */
-function draw(outline: Uint32Array, block: Block, prefixBytes: number): void {
+function divide(record: Uint32Array, block: Block, commonPrefixBytes: number): void {
   const { bytes, entriesEnd } = block;
-  const places = placesIn(block, prefixBytes);
+  const pairs = indexEntries(block, commonPrefixBytes);
   let count = 1;
-  for (let i = 2; i < places.length; i += 2) {
-    const head = places[i] as number;
-    const offset = places[i + 1] as number;
-    if (head === places[i - 2] || offset * SECTIONS < entriesEnd * count) continue;
-    outline[HEADS + count] = head;
-    outline[OFFSETS + count] = offset;
+  for (let i = 2; i < pairs.length; i += 2) {
+    const keyPrefix = pairs[i] as number;
+    const offset = pairs[i + 1] as number;
+    if (keyPrefix === pairs[i - 2] || offset * SECTIONS < entriesEnd * count) continue;
+    record[KEY_PREFIXES + count] = keyPrefix;
+    record[OFFSETS + count] = offset;
     count++;
   }
-  outline[OFFSETS + count] = entriesEnd;
+  record[OFFSETS + count] = entriesEnd;
   for (let i = 0; i < count; i++)
-    outline[CHECKSUMS + i] = crc32(bytes, outline[OFFSETS + i], outline[OFFSETS + i + 1]);
-  outline[PREFIX_BYTES] = prefixBytes;
-  outline[COUNT] = count;
+    record[CHECKSUMS + i] = crc32(bytes, record[OFFSETS + i], record[OFFSETS + i + 1]);
+  record[COMMON_PREFIX_BYTES] = commonPrefixBytes;
+  record[COUNT] = count;
 }

@@ -2,7 +2,7 @@
 //
 //    +---------------------------+--------------------------+-------+
 //    | separator keys,           | records, 20 bytes each:  | count |
-//    | one after the other       | key end, offset, sequence| u32   |
+//    | concatenated              | key end, offset, sequence| u32   |
 //    +---------------------------+--------------------------+-------+
 //
 // Each block has a separator: a (key, sequence) pair that sorts after the previous block's last
@@ -26,11 +26,11 @@ import { layout, u32, u64, viewOf } from '../../base/layout.ts';
 import { HEADER_BYTES } from '../../env/header.ts';
 import { SEQUENCE_MAX } from '../entry.ts';
 import { corruptTable } from './format.ts';
-import { countBelow, longHeadAt } from './key-prefixes.ts';
+import { countBelow, longKeyPrefixAt } from './key-prefixes.ts';
 
 export const IndexRecord = layout('index record', {
-  keyEnd: u32('where the separator key ends; it begins where the one before ends', 'offset'),
-  blockOffset: u64('where the block begins in the file; it ends where the next begins', 'offset'),
+  keyEnd: u32('end offset of the separator key, which follows the previous one', 'offset'),
+  blockOffset: u64('file offset of the block, which extends to the next block', 'offset'),
   sequence: u64('sequence number of the separator', 'sequence'),
 });
 
@@ -73,7 +73,7 @@ export class IndexBuilder {
 }
 
 /** The offset and size of a block, including its trailer (LevelDB's BlockHandle). */
-export interface BlockPlace {
+export interface BlockHandle {
   readonly offset: number;
   readonly size: number;
 }
@@ -89,9 +89,9 @@ export class TableIndex {
   readonly #offsets: Float64Array;
   readonly #sequences: Float64Array;
   /** The common prefix of all separators except the first, which is empty. */
-  readonly #prefix: Uint8Array;
+  readonly #commonPrefix: Uint8Array;
   /** The key prefixes of those separators. */
-  readonly #heads: Float64Array;
+  readonly #keyPrefixes: Float64Array;
 
   /**
    * @param dataEnd the end offset of the last data block
@@ -101,7 +101,7 @@ export class TableIndex {
    */
   constructor(contents: Uint8Array, dataEnd: number, file: string, offset: number) {
     const corrupt = () =>
-      corruptTable(file, offset, 'has an index that puts a block or a key nowhere');
+      corruptTable(file, offset, 'has an index with an invalid block or key offset');
     const view = viewOf(contents);
     const count = contents.length < 4 ? 0 : view.getUint32(contents.length - 4, true);
     const keysEnd = contents.length - 4 - count * IndexRecord.size;
@@ -114,25 +114,28 @@ export class TableIndex {
     for (let i = 0; i < count; i++) this.#decode(view, keysEnd + i * IndexRecord.size, i);
     this.#offsets[count] = dataEnd;
     if (!this.#isInOrder(keysEnd)) throw corrupt();
-    this.#prefix = count < 2 ? EMPTY_BYTES : this.#sharedPrefix();
-    this.#heads = new Float64Array(Math.max(0, count - 1));
+    this.#commonPrefix = count < 2 ? EMPTY_BYTES : this.#sharedPrefix();
+    this.#keyPrefixes = new Float64Array(Math.max(0, count - 1));
     for (let i = 1; i < count; i++) {
-      const at = this.#keyStart(i) + this.#prefix.length;
-      this.#heads[i - 1] = longHeadAt(contents, at, this.#keyEnd(i));
+      const at = this.#keyStart(i) + this.#commonPrefix.length;
+      this.#keyPrefixes[i - 1] = longKeyPrefixAt(contents, at, this.#keyEnd(i));
     }
   }
 
   /** Returns the block with the first entry at or after (key, sequence), or the block before it. */
-  find(key: Uint8Array, sequence: number, alikeBytes = 0): number {
-    const heads = this.#heads;
-    const prefix = this.#prefix;
-    const shared = alikeBytes >= prefix.length ? prefix.length : sharedPrefixBytes(prefix, key);
-    if (shared < prefix.length)
-      return (key[shared] ?? -1) < (prefix[shared] as number) ? 0 : this.count - 1;
-    const head = longHeadAt(key, shared, key.length);
-    let low = countBelow(heads, head);
-    if (low === heads.length || heads[low] !== head) return low;
-    let high = countBelow(heads, head + 1);
+  find(key: Uint8Array, sequence: number, sharedBytes = 0): number {
+    const keyPrefixes = this.#keyPrefixes;
+    const commonPrefix = this.#commonPrefix;
+    const shared =
+      sharedBytes >= commonPrefix.length
+        ? commonPrefix.length
+        : sharedPrefixBytes(commonPrefix, key);
+    if (shared < commonPrefix.length)
+      return (key[shared] ?? -1) < (commonPrefix[shared] as number) ? 0 : this.count - 1;
+    const keyPrefix = longKeyPrefixAt(key, shared, key.length);
+    let low = countBelow(keyPrefixes, keyPrefix);
+    if (low === keyPrefixes.length || keyPrefixes[low] !== keyPrefix) return low;
+    let high = countBelow(keyPrefixes, keyPrefix + 1);
     while (low < high) {
       const middle = (low + high + 1) >>> 1;
       if (this.#compare(middle, key, sequence) <= 0) low = middle;
@@ -146,13 +149,13 @@ export class TableIndex {
     return this.#offsets[this.count] as number;
   }
 
-  block(index: number): BlockPlace {
+  block(index: number): BlockHandle {
     const offset = this.#offsets[index] as number;
     return { offset, size: (this.#offsets[index + 1] as number) - offset };
   }
 
   /** Returns the length of the prefix shared by all keys that `find` maps to this block. */
-  prefixBytes(index: number): number {
+  commonPrefixBytes(index: number): number {
     if (index === this.count - 1) return 0;
     return sharedPrefixBytes(this.separatorKey(index), this.separatorKey(index + 1));
   }
@@ -171,7 +174,7 @@ export class TableIndex {
     const start = this.#keyStart(index);
     const length = this.#keyEnd(index) - start;
     const common = length < key.length ? length : key.length;
-    for (let i = this.#prefix.length; i < common; i++) {
+    for (let i = this.#commonPrefix.length; i < common; i++) {
       const difference = (bytes[start + i] as number) - (key[i] as number);
       if (difference !== 0) return difference;
     }
@@ -187,8 +190,8 @@ export class TableIndex {
 
   #decode(view: DataView, at: number, index: number): void {
     const { keyEnd, blockOffset, sequence } = IndexRecord.at;
-    const u64At = (place: number) =>
-      view.getUint32(place + 4, true) * 0x100000000 + view.getUint32(place, true);
+    const u64At = (offset: number) =>
+      view.getUint32(offset + 4, true) * 0x100000000 + view.getUint32(offset, true);
     this.#keyEnds[index + 1] = view.getUint32(at + keyEnd, true);
     this.#offsets[index] = u64At(at + blockOffset);
     this.#sequences[index] = u64At(at + sequence);

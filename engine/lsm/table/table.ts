@@ -25,7 +25,7 @@ import { copyOf } from '../../base/bytes.ts';
 import type { File, Files } from '../../env/files.ts';
 import type { Trace } from '../../trace/events.ts';
 import type { KeyCursor } from '../cursor.ts';
-import type { Found } from '../entry.ts';
+import type { LookupResult } from '../entry.ts';
 import type { RangeDelete } from '../range-deletes.ts';
 import { Block } from './block.ts';
 import type { CachedBlocks } from './block-cache.ts';
@@ -39,7 +39,7 @@ import { type Blocks, type CursorOptions, TableCursor } from './table-cursor.ts'
 import type { TableIndex } from './table-index.ts';
 
 /** After this many consecutive hits, one wasted read costs less than the filter checks did. */
-const FOUND_IN_A_ROW_MAX = 128;
+const HIT_STREAK_MAX = 128;
 
 /** Below this block size, reading a section is no faster than reading the whole block. */
 const SECTIONS_FROM_BYTES = 1024;
@@ -62,7 +62,7 @@ export class Table implements Blocks {
   readonly #rangeDeletesBlock: Directory['rangeDeletes'];
   #rangeDeletes: readonly RangeDelete[] | undefined;
   /** Number of consecutive lookups that found their key. Always 0 when tracing. */
-  #foundInARow = 0;
+  #hitStreak = 0;
 
   /**
    * Opens a table. Corruption in data blocks or the filter is detected only when they are read.
@@ -114,26 +114,26 @@ export class Table implements Blocks {
    *   the table
    * @throws FERRIS_CORRUPTION, FERRIS_UNSUPPORTED, FERRIS_IO, FERRIS_CLOSED
    */
-  find(key: Uint8Array, sequence: number, found: Found, alikeBytes = 0): boolean {
-    const inARow = this.#foundInARow;
-    if (inARow === 0 && (!this.#mayContain(key) || this.index.count === 0)) return false;
-    const at = this.index.find(key, sequence, alikeBytes);
-    const isInDoubt = inARow > 0 && inARow < FOUND_IN_A_ROW_MAX;
+  find(key: Uint8Array, sequence: number, found: LookupResult, sharedBytes = 0): boolean {
+    const streak = this.#hitStreak;
+    if (streak === 0 && (!this.#mayContain(key) || this.index.count === 0)) return false;
+    const at = this.index.find(key, sequence, sharedBytes);
+    const isInDoubt = streak > 0 && streak < HIT_STREAK_MAX;
     if (isInDoubt && this.#cached?.peek(at) === undefined && !this.#mayContain(key)) {
-      this.#foundInARow = 1; // ends the streak, but cached blocks still skip the filter
+      this.#hitStreak = 1; // ends the streak, but cached blocks still skip the filter
       return false;
     }
     const block = this.#cached?.get(at);
     const isFound =
       block === undefined
         ? this.#findInFile(at, key, sequence, found)
-        : findInBlock(block, key, sequence, found, alikeBytes) && this.#handOut(found, block);
+        : findInBlock(block, key, sequence, found, sharedBytes) && this.#handOut(found, block);
     const counts = isFound && this.#trace === undefined;
-    this.#foundInARow = counts ? Math.min(inARow + 1, FOUND_IN_A_ROW_MAX) : 0;
+    this.#hitStreak = counts ? Math.min(streak + 1, HIT_STREAK_MAX) : 0;
     return isFound;
   }
 
-  #findInFile(index: number, key: Uint8Array, sequence: number, found: Found): boolean {
+  #findInFile(index: number, key: Uint8Array, sequence: number, found: LookupResult): boolean {
     const cached = this.#cached;
     const { offset, size } = this.index.block(index);
     const section = cached?.section(index, size, key);
@@ -144,12 +144,12 @@ export class Table implements Blocks {
       return true;
     }
     const block = this.#read(index, true);
-    if (this.#hasSections(block, size)) cached?.outline(index, block, this.index);
+    if (this.#hasSections(block, size)) cached?.indexSections(index, block, this.index);
     cached?.put(index, block);
     return findInBlock(block, key, sequence, found) && this.#handOut(found, block);
   }
 
-  #handOut(found: Found, block: Block): true {
+  #handOut(found: LookupResult, block: Block): true {
     if (!block.isLent && this.#cached) found.value = this.#cached.handOut(found.value, block);
     return true;
   }
@@ -211,8 +211,8 @@ export class Table implements Blocks {
     assert(index >= 0, 'a block is in the table');
     const { offset, size } = this.index.block(index);
     const contents = keep
-      ? this.#blocks.read(offset, size, this.#cached?.room(size))
-      : this.#blocks.readOn(offset, size, this.index.dataEnd);
+      ? this.#blocks.read(offset, size, this.#cached?.allocate(size))
+      : this.#blocks.readSequential(offset, size, this.index.dataEnd);
     return new Block(contents, this.#file.name, offset);
   }
 

@@ -65,7 +65,7 @@ class Verifier {
     const cursor = this.#cursor;
     cursor.seekToFirst();
     for (let entries = 1; cursor.valid; entries++) {
-      this.#checkPlace();
+      this.#checkOrder();
       this.#count();
       this.#lastKey.take(cursor.key);
       this.#lastSequence = cursor.sequence;
@@ -76,14 +76,14 @@ class Verifier {
   }
 
   /** Checks the entry's order and, at the start of a block, the block's separator. */
-  #checkPlace(): void {
+  #checkOrder(): void {
     const { key, sequence, blockIndex } = this.#cursor;
     this.#expect(this.#isAfterLast(key, sequence), 'has entries out of order');
     if (blockIndex === this.#lastBlock) return;
     const { index } = this.#table;
     const separator = index.separatorKey(blockIndex);
     const from = index.separatorSequence(blockIndex);
-    this.#expect(this.#isAfterLast(separator, from), 'has a separator inside the block before');
+    this.#expect(this.#isAfterLast(separator, from), 'has a separator inside the previous block');
     const before = compareEntries(separator, from, key, sequence) <= 0;
     this.#expect(before, 'has a separator after the first entry of its block');
     this.#lastBlock = blockIndex;
@@ -99,7 +99,10 @@ class Verifier {
     const { key, sequence, kind, value } = this.#cursor;
     const sameKey = this.#firstKey !== undefined && equalBytes(this.#lastKey.bytes, key);
     if (!sameKey) {
-      this.#expect(this.#table.bloom.mayContain(key), 'has a filter that denies one of its keys');
+      this.#expect(
+        this.#table.bloom.mayContain(key),
+        'has a filter that is missing one of its keys',
+      );
     }
     this.#firstKey ??= key.slice();
     this.#tally.count(key, sequence, kind, value, sameKey);
@@ -113,13 +116,16 @@ class Verifier {
     this.#expectKey(smallestKey, properties.smallestKey);
     this.#expectKey(largestKey, properties.largestKey);
     for (const [name, number] of Object.entries({ ...this.#tally, blocks: this.#blocks })) {
-      const said = properties[name as keyof typeof properties];
-      this.#expect(said === number, `has ${number} for ${name} where its properties say ${said}`);
+      const declared = properties[name as keyof typeof properties];
+      this.#expect(
+        declared === number,
+        `has ${number} for ${name} but its properties declare ${declared}`,
+      );
     }
   }
 
-  #expectKey(key: Uint8Array, said: Uint8Array): void {
-    this.#expect(equalBytes(key, said), 'begins or ends with another key than its properties say');
+  #expectKey(key: Uint8Array, declared: Uint8Array): void {
+    this.#expect(equalBytes(key, declared), 'has a key range that does not match its properties');
   }
 
   #expect(fact: boolean, what: string): void {

@@ -118,7 +118,7 @@ export class TableWriter {
 
   /** Adds a range delete from `start` to `end` (exclusive), in any order. The keys are copied. */
   addRangeDelete(start: Uint8Array, end: Uint8Array, sequence: number): void {
-    assert(compareBytes(start, end) < 0, 'a range delete has a key in it');
+    assert(compareBytes(start, end) < 0, 'a range delete is not empty');
     this.#rangeDeletes.push({ start: copyOf(start), end: copyOf(end), sequence });
     this.#tally.countSequence(sequence);
   }

@@ -33,7 +33,7 @@ export interface ChainLog extends LogFile {
   /** The error if the file is missing or its header is invalid. */
   readonly damage: FerrisError | undefined;
   /** The end offset that a later log declares for this one, if any. */
-  readonly decreedEndBytes: number | undefined;
+  readonly declaredEndBytes: number | undefined;
 }
 
 interface OpenLog extends LogFile {
@@ -64,7 +64,7 @@ export function chainLogs(files: Files, logs: readonly LogFile[], fromLog: numbe
     const { header, ...rest } = log;
     const follows = link === undefined || link.previousLog === log.fileNumber;
     const damage = isFerrisError(header) ? header : undefined;
-    chain.push({ ...rest, damage, decreedEndBytes: follows ? link?.endBytes : 0 });
+    chain.push({ ...rest, damage, declaredEndBytes: follows ? link?.endBytes : 0 });
     if (follows) link = linkOf(header);
   }
   if (link !== undefined && link.previousLog >= Math.max(fromLog, 1)) chain.push(missingLog(link));
@@ -109,7 +109,7 @@ function headerOf(reader: LogReader, log: LogFile): HeaderValues | FerrisError {
   const isFirst = previousLog === 0 && endBytes === 0;
   const isNext = previousLog > 0 && previousLog < log.fileNumber && endBytes >= RECORDS_AT;
   if (isFirst || isNext) return header;
-  const message = `${log.fileName} says that log ${previousLog} ended at ${endBytes} before it, which can't be`;
+  const message = `${log.fileName} has an invalid link to the previous log (log ${previousLog}, ending at byte ${endBytes})`;
   return new FerrisError('FERRIS_CORRUPTION', message, { file: log.fileName, offsetBytes: 0 });
 }
 
@@ -120,8 +120,8 @@ function linkOf(header: HeaderValues | FerrisError): Link | undefined {
 
 function missingLog({ previousLog, endBytes }: Link): ChainLog {
   const fileName = walName(previousLog);
-  const message = `${fileName} is missing: a later log says that it was there`;
+  const message = `${fileName} is missing, but a later log refers to it`;
   const damage = new FerrisError('FERRIS_CORRUPTION', message, { file: fileName, offsetBytes: 0 });
   const place = { fileNumber: previousLog, fileName, reader: undefined, file: undefined };
-  return { ...place, damage, decreedEndBytes: endBytes };
+  return { ...place, damage, declaredEndBytes: endBytes };
 }

@@ -10,17 +10,17 @@ import { type ByteWindow, type Span, viewOf } from '../../base/layout.ts';
 import { describeHeader, type FileFormat, FileHeader, HEADER_BYTES } from '../../env/header.ts';
 import type { BadRecordReason } from '../../trace/events.ts';
 import { FRAME_BYTES, RecordFrame } from './format.ts';
-import { type BadPlace, type ByteSource, LogReader, type LogRecord } from './reader.ts';
+import { type BadRecord, type ByteSource, LogReader, type LogRecord } from './reader.ts';
 
 /** Describes a payload that starts at file offset `offset`. May throw a `FerrisError`. */
 export type DescribePayload = (payload: Uint8Array, offset: number) => Span[];
 
-const WHY: Record<BadRecordReason, string> = {
-  'header cut short': 'too short to be a record: the file ends here',
-  'header checksum': 'no record: the checksum of its frame is wrong',
+const REASON_DOCS: Record<BadRecordReason, string> = {
+  'header cut short': 'truncated record: the file ends inside the frame',
+  'header checksum': 'invalid record: frame checksum mismatch',
   'payload cut short': 'the file ends inside this payload',
-  'payload checksum': 'the checksum of this payload is wrong',
-  'payload refused': 'its checksum is right, but it makes no sense',
+  'payload checksum': 'payload checksum mismatch',
+  'payload refused': 'the checksum is valid, but the payload is malformed',
   'file header': 'the file ends inside its header',
   'file missing': 'there is no such file',
 };
@@ -82,7 +82,7 @@ function describeAt(
   describePayload: DescribePayload,
   reach: number,
 ): Span {
-  const found = reader.at(offset) as LogRecord | BadPlace;
+  const found = reader.at(offset) as LogRecord | BadRecord;
   if (found.sound) {
     const payload = describeSafely(found.payload, offset + FRAME_BYTES, describePayload);
     return record(bytes, offset, payload);
@@ -101,7 +101,7 @@ function describeAt(
 function record(bytes: Uint8Array, offset: number, payload: readonly Span[]): Span {
   const frame = RecordFrame.spans(viewOf(bytes), offset);
   const children = [...frame, ...payload.filter((span) => span.size > 0)];
-  const doc = 'one payload, and a frame that says where it belongs';
+  const doc = 'a frame followed by its payload';
   const size = endOf(children) - offset;
   return { name: 'record', kind: 'header', offset, size, doc, children };
 }
@@ -112,7 +112,7 @@ function damageEnd({ zerosAt, sizeBytes }: LogReader, reach: number): number {
 }
 
 function reserve(offset: number, size: number): Span {
-  const doc = 'zeros that the file system kept ready for the next records';
+  const doc = 'zeros preallocated for future records';
   return { name: 'reserve', kind: 'padding', offset, size, doc };
 }
 
@@ -132,12 +132,12 @@ function describeSafely(
 }
 
 function describeOpaque(payload: Uint8Array, offset: number): Span[] {
-  const doc = 'what the owner of the log wrote';
+  const doc = 'the data stored in this record';
   return [{ name: 'payload', kind: 'value', offset, size: payload.length, doc }];
 }
 
 function corrupt(name: string, offset: number, size: number, reason: BadRecordReason): Span {
-  return { name, kind: 'corrupt', offset, size, value: reason, doc: WHY[reason] };
+  return { name, kind: 'corrupt', offset, size, value: reason, doc: REASON_DOCS[reason] };
 }
 
 function endOf(spans: readonly Span[]): number {

@@ -27,10 +27,10 @@ import { type FileFormat, HEADER_BYTES } from '../../env/header.ts';
 
 /** The 16 bytes that precede each payload. */
 export const RecordFrame = layout('record frame', {
-  headerCrc: u32('CRC32 of the next 12 bytes, seeded with the place', 'checksum'),
-  length: u32('bytes of the payload', 'length'),
-  payloadCrc: u32('CRC32 of the payload, seeded with the place', 'checksum'),
-  durableBytes: u32('how much of this log was durable when this was written', 'offset'),
+  headerCrc: u32('CRC32 of the next 12 bytes, seeded with the position', 'checksum'),
+  length: u32('payload size in bytes', 'length'),
+  payloadCrc: u32('CRC32 of the payload, seeded with the position', 'checksum'),
+  durableBytes: u32('durable length of the log when this record was written', 'offset'),
 });
 
 /** `RecordFrame.size`, as a constant for hot loops. */
@@ -45,22 +45,22 @@ export const WAL_FORMAT: FileFormat = {
   version: 1,
   noun: 'a write-ahead log',
   links: [
-    'number of the log before this one; 0 for the first',
-    'offset at which the log before this one ended; 0 for the first',
+    'file number of the previous log; 0 for the first log',
+    'end offset of the previous log; 0 for the first log',
   ],
 };
 
 /** Offset of the first record. */
 export const RECORDS_AT = HEADER_BYTES;
 
-const place = new Uint8Array(8);
-const placeView = new DataView(place.buffer);
+const position = new Uint8Array(8);
+const positionView = new DataView(position.buffer);
 
 /** Returns the seed for both checksums of a record, derived from its position. */
 export function recordSeed(fileNumber: number, offset: number): number {
-  placeView.setUint32(0, fileNumber, true);
-  placeView.setUint32(4, offset, true);
-  return crc32(place, 0, 8);
+  positionView.setUint32(0, fileNumber, true);
+  positionView.setUint32(4, offset, true);
+  return crc32(position, 0, 8);
 }
 
 /** Computes the checksum of the frame at `at`. `seed` comes from `recordSeed`. */

@@ -50,7 +50,7 @@ export interface LogRecord extends Frame {
 }
 
 /** An offset that does not hold a valid record. */
-export interface BadPlace {
+export interface BadRecord {
   readonly sound: false;
   readonly offset: number;
   readonly reason: BadRecordReason;
@@ -98,7 +98,7 @@ export class LogReader {
     try {
       const header = decodeHeader(format, bytes, fileName);
       if (header.fileNumber === this.fileNumber) return header;
-      const message = `${fileName} has the header of number ${header.fileNumber}: it is another file's`;
+      const message = `${fileName} has the header of another file (number ${header.fileNumber})`;
       return new FerrisError('FERRIS_CORRUPTION', message, { file: fileName, offsetBytes: 0 });
     } catch (error) {
       if (isFerrisError(error, 'FERRIS_CORRUPTION')) return error;
@@ -123,7 +123,7 @@ export class LogReader {
   }
 
   /** Reads the record at `offset`, or reports why it is invalid. Returns undefined at `limit`. */
-  at(offset: number, limit = this.sizeBytes): LogRecord | BadPlace | undefined {
+  at(offset: number, limit = this.sizeBytes): LogRecord | BadRecord | undefined {
     if (offset === limit) return undefined;
     if (offset + FRAME_BYTES > limit) return bad(offset, 'header cut short', offset + 1);
     const seed = recordSeed(this.fileNumber, offset);
@@ -207,6 +207,6 @@ export function bad(
   reason: BadRecordReason,
   resumeOffset: number,
   cause?: FerrisError,
-): BadPlace {
+): BadRecord {
   return { sound: false, offset, reason, resumeOffset, ...(cause === undefined ? {} : { cause }) };
 }

@@ -20,12 +20,12 @@ import type { Files } from '../../env/files.ts';
 import type { LogVerdict, Trace } from '../../trace/events.ts';
 import { type ChainLog, chainLogs, closeLogs, type LogFile } from './chain.ts';
 import { RECORDS_AT } from './format.ts';
-import { type BadPlace, bad, type Survey } from './reader.ts';
+import { type BadRecord, bad, type Survey } from './reader.ts';
 import {
   type LogReport,
   type RecoveryMode,
   type RecoveryReport,
-  recoveryRefused,
+  recoveryError,
 } from './recovery-report.ts';
 import { isVouched, type RecordVisitor, replayRecords } from './replay.ts';
 
@@ -59,7 +59,7 @@ interface Progress {
   records: number;
   replayedBytes: number;
   droppedRecords: number;
-  bad?: BadPlace & { readonly vouched: boolean };
+  bad?: BadRecord & { readonly vouched: boolean };
 }
 
 class Recovery {
@@ -75,9 +75,9 @@ class Recovery {
     this.#options = options;
     this.#trace = options.trace;
     this.#chain = chain;
-    this.#visit = (payload, place) => {
-      this.#trace?.({ type: 'wal.replay.record', ...place });
-      visit(payload, place);
+    this.#visit = (payload, position) => {
+      this.#trace?.({ type: 'wal.replay.record', ...position });
+      visit(payload, position);
     };
   }
 
@@ -94,7 +94,7 @@ class Recovery {
 
   #replay(log: ChainLog, index: number): void {
     const progress: Progress = { endBytes: 0, records: 0, replayedBytes: 0, droppedRecords: 0 };
-    if (log.decreedEndBytes === 0) {
+    if (log.declaredEndBytes === 0) {
       this.#end(log, progress, 'ended by decree');
     } else if (this.#ended) {
       this.#drop(log, index, progress);
@@ -109,10 +109,10 @@ class Recovery {
    * breaks the link that would otherwise have shown the previous log to be durable.
    */
   #drop(log: ChainLog, index: number, progress: Progress): void {
-    const place = damagedHeader(log);
-    const rest = surveyAfter(log, place);
+    const badRecord = damagedHeader(log);
+    const rest = surveyAfter(log, badRecord);
     if (log.damage !== undefined) {
-      this.#meet(log, place, this.#promisedBytes(log, index, rest), progress);
+      this.#handleBadRecord(log, badRecord, this.#promisedBytes(log, index, rest), progress);
     }
     progress.droppedRecords = rest.records;
     this.#end(log, progress, 'dropped');
@@ -120,33 +120,33 @@ class Recovery {
 
   /** Replays a log up to its first invalid record or, in 'skip-corrupt' mode, past each one. */
   #readLog(log: ChainLog, index: number, progress: Progress): void {
-    let place = this.#replayFrom(log, headerBytes(log), progress);
-    if (place === undefined) return;
-    const rest = surveyAfter(log, place);
+    let badRecord = this.#replayFrom(log, headerBytes(log), progress);
+    if (badRecord === undefined) return;
+    const rest = surveyAfter(log, badRecord);
     const promisedBytes = this.#promisedBytes(log, index, rest);
-    this.#meet(log, place, promisedBytes, progress);
+    this.#handleBadRecord(log, badRecord, promisedBytes, progress);
     if (this.#options.mode !== 'skip-corrupt') {
       progress.droppedRecords = rest.records;
       this.#ended = true;
       return;
     }
-    while (place !== undefined) {
-      const frame = log.reader?.findFrame(place.resumeOffset);
+    while (badRecord !== undefined) {
+      const frame = log.reader?.findFrame(badRecord.resumeOffset);
       if (frame === undefined || frame.offset >= limitOf(log)) return;
-      place = this.#replayFrom(log, frame.offset, progress);
-      if (place !== undefined) this.#meet(log, place, promisedBytes, progress);
+      badRecord = this.#replayFrom(log, frame.offset, progress);
+      if (badRecord !== undefined) this.#handleBadRecord(log, badRecord, promisedBytes, progress);
     }
   }
 
   /** Replays valid records from `offset`. Returns the invalid record that stopped it, if any. */
-  #replayFrom(log: ChainLog, offset: number, progress: Progress): BadPlace | undefined {
-    const { reader, decreedEndBytes } = log;
+  #replayFrom(log: ChainLog, offset: number, progress: Progress): BadRecord | undefined {
+    const { reader, declaredEndBytes } = log;
     if (offset === 0 || reader === undefined) return damagedHeader(log);
     const replayed = replayRecords(reader, offset, limitOf(log), this.#visit);
     if (replayed.records > 0 || offset === RECORDS_AT) progress.endBytes = replayed.endBytes;
     progress.records += replayed.records;
     progress.replayedBytes += replayed.endBytes - offset;
-    if (replayed.bad === undefined && replayed.endBytes < (decreedEndBytes ?? 0)) {
+    if (replayed.bad === undefined && replayed.endBytes < (declaredEndBytes ?? 0)) {
       return bad(replayed.endBytes, 'header cut short', replayed.endBytes + 1);
     }
     return replayed.bad;
@@ -154,23 +154,28 @@ class Recovery {
 
   /** Returns the length of the log that later records or logs prove to have been durable. */
   #promisedBytes(log: ChainLog, index: number, rest: Survey): number {
-    const decreed = log.decreedEndBytes ?? 0;
-    if (decreed <= rest.promisedBytes) return rest.promisedBytes;
+    const declared = log.declaredEndBytes ?? 0;
+    if (declared <= rest.promisedBytes) return rest.promisedBytes;
     const isProven = this.#chain.slice(index + 1).some(provesItsHeader);
-    return isProven ? decreed : rest.promisedBytes;
+    return isProven ? declared : rest.promisedBytes;
   }
 
   /** Handles an invalid record. @throws FERRIS_CORRUPTION if the mode does not tolerate it */
-  #meet(log: ChainLog, place: BadPlace, promisedBytes: number, progress: Progress): void {
+  #handleBadRecord(
+    log: ChainLog,
+    badRecord: BadRecord,
+    promisedBytes: number,
+    progress: Progress,
+  ): void {
     const { mode } = this.#options;
-    const { offset, reason } = place;
-    const vouched = isVouched(place, promisedBytes);
-    progress.bad ??= { ...place, vouched };
+    const { offset, reason } = badRecord;
+    const vouched = isVouched(badRecord, promisedBytes);
+    progress.bad ??= { ...badRecord, vouched };
     this.#trace?.({ type: 'wal.replay.bad', log: log.fileNumber, offset, reason });
     if (mode === 'point-in-time' || mode === 'skip-corrupt') return;
     if (mode === 'tolerate-torn-tail' && !vouched) return;
     this.#end(log, progress, vouched ? 'corrupt' : 'torn tail');
-    throw recoveryRefused(log.fileName, place, vouched);
+    throw recoveryError(log.fileName, badRecord, vouched);
   }
 
   #end(log: ChainLog, progress: Progress, verdict: LogVerdict): void {
@@ -220,12 +225,12 @@ function verdictOf(log: ChainLog, progress: Progress): LogVerdict {
   // If 'skip-corrupt' replayed records after the invalid one, it was a gap and not a tail.
   if (first !== undefined)
     return first.vouched || endBytes > first.offset ? 'corrupt' : 'torn tail';
-  const isWhole = log.decreedEndBytes === undefined || log.reader?.sizeBytes === endBytes;
+  const isWhole = log.declaredEndBytes === undefined || log.reader?.sizeBytes === endBytes;
   return isWhole ? 'whole' : 'ended by decree';
 }
 
 /** Represents a missing file or an invalid header as an invalid record at offset 0. */
-function damagedHeader(log: ChainLog): BadPlace {
+function damagedHeader(log: ChainLog): BadRecord {
   const reason = log.reader === undefined ? 'file missing' : 'file header';
   return bad(0, reason, RECORDS_AT, log.damage);
 }
@@ -233,7 +238,7 @@ function damagedHeader(log: ChainLog): BadPlace {
 /** Returns the offset at which the records of an intact log end. */
 function limitOf(log: ChainLog): number {
   const sizeBytes = log.reader?.sizeBytes ?? 0;
-  return Math.min(sizeBytes, log.decreedEndBytes ?? sizeBytes);
+  return Math.min(sizeBytes, log.declaredEndBytes ?? sizeBytes);
 }
 
 /** Returns the end of the log's contents, excluding preallocated zeros. */
@@ -248,9 +253,9 @@ function headerBytes(log: ChainLog): number {
 }
 
 /** Surveys the part of the log after an invalid record. */
-function surveyAfter(log: ChainLog, place: BadPlace): Survey {
+function surveyAfter(log: ChainLog, badRecord: BadRecord): Survey {
   const nothing = { promisedBytes: 0, records: 0 };
-  return log.reader?.survey(place.resumeOffset, limitOf(log)) ?? nothing;
+  return log.reader?.survey(badRecord.resumeOffset, limitOf(log)) ?? nothing;
 }
 
 /** Returns true if a record in this log shows that the log's header was durable. */

@@ -2,14 +2,14 @@
 
 import { FerrisError } from '../../base/errors.ts';
 import type { LogVerdict } from '../../trace/events.ts';
-import type { BadPlace } from './reader.ts';
+import type { BadRecord } from './reader.ts';
 
 /** Policies for handling invalid log records, with their descriptions. */
 export const RECOVERY_MODES = {
   'tolerate-torn-tail': 'A torn tail ends the log; damage to durable bytes is an error.',
-  absolute: 'Any bytes that are no record are an error.',
-  'point-in-time': 'Everything from the first bad place on is dropped, later logs too.',
-  'skip-corrupt': 'Damaged records are left out, and all others replayed.',
+  absolute: 'Any invalid record is an error.',
+  'point-in-time': 'Replay stops at the first invalid record; later logs are dropped.',
+  'skip-corrupt': 'Invalid records are skipped, and all others are replayed.',
 } as const;
 
 export type RecoveryMode = keyof typeof RECOVERY_MODES;
@@ -33,7 +33,7 @@ export interface LogReport {
   readonly records: number;
   readonly verdict: LogVerdict;
   /** The first invalid record. `vouched` means that it had been durable or has valid checksums. */
-  readonly bad?: Pick<BadPlace, 'offset' | 'reason'> & { readonly vouched: boolean };
+  readonly bad?: Pick<BadRecord, 'offset' | 'reason'> & { readonly vouched: boolean };
   /** Number of valid records that were not replayed because of an earlier invalid one. */
   readonly droppedRecords: number;
   /** Number of bytes not replayed, readable or not. Excludes bytes after the declared end. */
@@ -55,20 +55,24 @@ export interface RecoveryReport {
   readonly lastEndBytes: number;
 }
 
-const SALVAGE = `Restore a copy, or open with recovery mode 'point-in-time' to keep what is before it, or 'skip-corrupt' to keep all that can be read`;
+const SALVAGE = `Restore a backup, or open with recovery mode 'point-in-time' to keep the earlier records, or 'skip-corrupt' to keep every readable record`;
 
 /** Builds the error for an invalid record that the recovery mode does not tolerate. */
-export function recoveryRefused(fileName: string, place: BadPlace, vouched: boolean): FerrisError {
-  const { offset: offsetBytes, reason, cause } = place;
-  const what = `${fileName} holds no record at byte ${offsetBytes} (${reason})`;
-  const message = `${what}, ${adviceOn(place, vouched)}`;
+export function recoveryError(
+  fileName: string,
+  badRecord: BadRecord,
+  vouched: boolean,
+): FerrisError {
+  const { offset: offsetBytes, reason, cause } = badRecord;
+  const what = `${fileName} has an invalid record at byte ${offsetBytes} (${reason})`;
+  const message = `${what}, ${adviceOn(badRecord, vouched)}`;
   return new FerrisError('FERRIS_CORRUPTION', message, { file: fileName, offsetBytes }, cause);
 }
 
-function adviceOn({ reason }: BadPlace, vouched: boolean): string {
+function adviceOn({ reason }: BadRecord, vouched: boolean): string {
   if (reason === 'payload refused') {
-    return `though its checksums are right: these are the bytes that were written. ${SALVAGE}`;
+    return `although its checksums are valid, so it was written this way. ${SALVAGE}`;
   }
-  if (vouched) return `and what was there had been durable. ${SALVAGE}`;
-  return `and nothing says that what was there had ever been durable. Open with recovery mode 'tolerate-torn-tail' to do without it`;
+  if (vouched) return `in data that had been durable. ${SALVAGE}`;
+  return `in data that is not known to have been durable. Open with recovery mode 'tolerate-torn-tail' to discard it`;
 }

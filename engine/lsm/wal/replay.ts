@@ -24,10 +24,10 @@ import { type FerrisError, isFerrisError } from '../../base/errors.ts';
 import type { Files } from '../../env/files.ts';
 import type { FileFormat, HeaderValues } from '../../env/header.ts';
 import { RECORDS_AT } from './format.ts';
-import { type BadPlace, bad, LogReader, type LogRecord } from './reader.ts';
+import { type BadRecord, bad, LogReader, type LogRecord } from './reader.ts';
 
 /** The position of a record. */
-export interface RecordPlace {
+export interface RecordPosition {
   readonly log: number;
   readonly offset: number;
   /** Combined size of the frame and the payload. */
@@ -38,14 +38,14 @@ export interface RecordPlace {
  * Receives each payload in order, as a view that is valid during the call. It can reject a payload
  * by throwing FERRIS_CORRUPTION, provided that it has applied none of it.
  */
-export type RecordVisitor = (payload: Uint8Array, place: RecordPlace) => void;
+export type RecordVisitor = (payload: Uint8Array, position: RecordPosition) => void;
 
 /** The result of replaying records. */
 export interface Replayed {
   /** Offset after the last record. */
   readonly endBytes: number;
   readonly records: number;
-  readonly bad?: BadPlace;
+  readonly bad?: BadRecord;
 }
 
 /** Visits records from `offset` up to `limit` or the first invalid record. */
@@ -90,7 +90,7 @@ export interface SingleLog {
   readonly endBytes: number;
   readonly records: number;
   /** `vouched` means that the bytes had been durable, so this is corruption, not a torn tail. */
-  readonly bad?: BadPlace & { readonly vouched: boolean };
+  readonly bad?: BadRecord & { readonly vouched: boolean };
 }
 
 /**
@@ -108,22 +108,25 @@ export function readLog(
     const { sizeBytes } = reader;
     const header = reader.header(log.format, log.fileName);
     if (isFerrisError(header)) {
-      const place = judged(reader, bad(0, 'file header', RECORDS_AT, header));
-      return { header: undefined, sizeBytes, endBytes: 0, records: 0, bad: place };
+      const badRecord = classify(reader, bad(0, 'file header', RECORDS_AT, header));
+      return { header: undefined, sizeBytes, endBytes: 0, records: 0, bad: badRecord };
     }
-    const { bad: place, ...replayed } = replayRecords(reader, RECORDS_AT, sizeBytes, visit);
-    if (place === undefined) return { header, sizeBytes, ...replayed };
-    return { header, sizeBytes, ...replayed, bad: judged(reader, place) };
+    const { bad: badRecord, ...replayed } = replayRecords(reader, RECORDS_AT, sizeBytes, visit);
+    if (badRecord === undefined) return { header, sizeBytes, ...replayed };
+    return { header, sizeBytes, ...replayed, bad: classify(reader, badRecord) };
   } finally {
     file.close();
   }
 }
 
-function judged(reader: LogReader, place: BadPlace): BadPlace & { vouched: boolean } {
-  return { ...place, vouched: isVouched(place, reader.survey(place.resumeOffset).promisedBytes) };
+function classify(reader: LogReader, badRecord: BadRecord): BadRecord & { vouched: boolean } {
+  return {
+    ...badRecord,
+    vouched: isVouched(badRecord, reader.survey(badRecord.resumeOffset).promisedBytes),
+  };
 }
 
 /** Returns true if a power failure cannot explain the invalid record, so it is corruption. */
-export function isVouched(place: BadPlace, promisedBytes: number): boolean {
-  return place.reason === 'payload refused' || promisedBytes > place.offset;
+export function isVouched(badRecord: BadRecord, promisedBytes: number): boolean {
+  return badRecord.reason === 'payload refused' || promisedBytes > badRecord.offset;
 }

@@ -128,12 +128,12 @@ export class LogWriter {
    * @throws FERRIS_IO, after which the log is unusable (3)
    */
   sync(): void {
-    this.#refuseIfBroken();
+    this.#throwIfBroken();
     if (this.#syncRequestedBytes === this.#size) return;
     try {
       syncFile(this.#file, true);
     } catch (error) {
-      this.#break('could not be synced, so nobody knows which of its bytes are on the disk', error);
+      this.#break('could not be synced, so its contents on disk are unknown', error);
       throw error;
     }
     this.#syncRequestedBytes = this.#size;
@@ -146,7 +146,7 @@ export class LogWriter {
   }
 
   #begin(bytes: number): void {
-    this.#refuseIfBroken();
+    this.#throwIfBroken();
     if (this.#size + bytes > LOG_BYTES_MAX) {
       const message = `${this.fileName} can't grow beyond ${LOG_BYTES_MAX} bytes; begin a new log`;
       throw new FerrisError('FERRIS_TOO_LARGE', message, { file: this.fileName });
@@ -173,12 +173,12 @@ export class LogWriter {
     try {
       this.#file.append(this.#scratch.subarray(0, this.#filledBytes), lazily);
     } catch (error) {
-      if (this.#file.size !== this.#size) this.#break('kept part of a write that failed', error);
+      if (this.#file.size !== this.#size) this.#break('ends with part of a failed write', error);
       throw error;
     }
     const offset = this.#size;
     this.#size += this.#filledBytes;
-    if (this.#trace !== undefined) this.#tell(this.#trace, offset);
+    if (this.#trace !== undefined) this.#traceRecords(this.#trace, offset);
     if (this.#scratch.length > SCRATCH_KEPT_BYTES_MAX) {
       this.#scratch = new Uint8Array(SCRATCH_BYTES);
       this.#view = viewOf(this.#scratch);
@@ -187,7 +187,7 @@ export class LogWriter {
   }
 
   /** Emits one event per record, using the frames that are still in the scratch buffer. */
-  #tell(trace: Trace, offset: number): void {
+  #traceRecords(trace: Trace, offset: number): void {
     const log = this.fileNumber;
     for (let at = 0; at < this.#filledBytes; ) {
       const size = FRAME_BYTES + this.#view.getUint32(at + RecordFrame.at.length, true);
@@ -197,7 +197,7 @@ export class LogWriter {
     }
   }
 
-  #refuseIfBroken(): void {
+  #throwIfBroken(): void {
     if (this.#broken !== undefined) throw this.#broken;
   }
 

@@ -147,7 +147,7 @@ describe('the command', () => {
     expect(whole.status).toBe(0);
     expect(whole.stdout.split('\n').slice(0, -1)).toEqual([...dumpLines(tableFile, tableBytes)]);
     const blocks = run('--blocks', path);
-    expect(blocks.stdout).toContain('  footer               64 bytes: where reading begins');
+    expect(blocks.stdout).toContain('  footer               64 bytes: locates the metadata blocks');
     expect(run(join(folder, 'rotten')).stdout).toMatch(/1 damaged place: /);
   });
 

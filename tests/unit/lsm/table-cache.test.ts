@@ -3,7 +3,7 @@ import { text, utf8 } from '../../../engine/base/bytes.ts';
 import { FerrisError } from '../../../engine/base/errors.ts';
 import { Random } from '../../../engine/base/random.ts';
 import { MemoryFiles } from '../../../engine/env/files-memory.ts';
-import { Found, KIND_PUT, SEQUENCE_MAX } from '../../../engine/lsm/entry.ts';
+import { LookupResult, KIND_PUT, SEQUENCE_MAX } from '../../../engine/lsm/entry.ts';
 import { tableName } from '../../../engine/lsm/file-names.ts';
 import { BlockCache } from '../../../engine/lsm/table/block-cache.ts';
 import { Table } from '../../../engine/lsm/table/table.ts';
@@ -33,7 +33,7 @@ function keyOf(i: number): Uint8Array {
 
 /** The value of `key` in a table. */
 function valueIn(handle: TableHandle, key: Uint8Array): string | undefined {
-  const found = new Found();
+  const found = new LookupResult();
   return handle.find(key, SEQUENCE_MAX, found) ? text(found.value) : undefined;
 }
 
@@ -174,7 +174,7 @@ describe('a walk through a whole table', () => {
     for (let i = 0; i < index.count; i++) {
       const read = () => handle.block(i, false);
       if (i === bad) expect(read).toThrow(/a bad sector/);
-      else expect(read().places.count).toBeGreaterThan(0);
+      else expect(read().entryIndex.count).toBeGreaterThan(0);
     }
   });
 });

@@ -2,7 +2,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { compareBytes, EMPTY_BYTES, text, utf8 } from '../../../engine/base/bytes.ts';
 import { Random } from '../../../engine/base/random.ts';
 import {
-  Found,
+  LookupResult,
   KIND_DELETE,
   KIND_EXPIRING,
   KIND_MERGE,
@@ -48,7 +48,7 @@ function memtableOf(entries: readonly Entry[], seed = 1): Memtable {
 
 /** What `find` has found, copied; undefined when it has found nothing. */
 function find(memtable: Memtable, key: Uint8Array, sequence: number): Entry | undefined {
-  const found = new Found();
+  const found = new LookupResult();
   if (!memtable.find(key, sequence, found)) return undefined;
   return { key, sequence: found.sequence, kind: found.kind, value: found.value.slice() };
 }
@@ -187,7 +187,7 @@ describe.each(Object.keys(LISTS))('%s', (name) => {
     const memtable = memtableOf([
       { key: utf8('k'), sequence: 1, kind: KIND_PUT, value: utf8('held') },
     ]);
-    const found = new Found();
+    const found = new LookupResult();
     memtable.find(utf8('k'), 1, found);
     const held = found.value;
     for (let i = 2; i < 5000; i++) memtable.insert(i, KIND_PUT, utf8(`key ${i}`), utf8('filler'));
@@ -232,7 +232,7 @@ describe.each(Object.keys(LISTS))('%s', (name) => {
     const memtable = memtableOf([
       { key: utf8('k'), sequence: 3, kind: KIND_PUT, value: utf8('v') },
     ]);
-    const found = new Found();
+    const found = new LookupResult();
     expect(memtable.find(utf8('k'), 9, found)).toBe(true);
     expect(memtable.find(utf8('k'), 2, found)).toBe(false);
     expect(memtable.find(utf8('j'), 9, found)).toBe(false);

@@ -2,7 +2,7 @@
 
 import { expect, test, vi } from 'vitest';
 import { EMPTY_BYTES, text, utf8 } from '../../../engine/base/bytes.ts';
-import { Found, KIND_PUT, SEQUENCE_MAX } from '../../../engine/lsm/entry.ts';
+import { LookupResult, KIND_PUT, SEQUENCE_MAX } from '../../../engine/lsm/entry.ts';
 import type { SharedInsert } from '../../../engine/lsm/memtable/shared-insert.ts';
 import { SharedSkipList } from '../../../engine/lsm/memtable/shared-skip-list.ts';
 
@@ -36,7 +36,7 @@ function checkMeanwhile(list: SharedSkipList, inserts: readonly SharedInsert[], 
   }
   for (const [i, insert] of inserts.entries()) {
     const isIn = insert.phase === 'done' || (insert.level > 0 && insert.phase === 'store');
-    if (isIn && !list.find(utf8(keys[i] as string), SEQUENCE_MAX, new Found()))
+    if (isIn && !list.find(utf8(keys[i] as string), SEQUENCE_MAX, new LookupResult()))
       throw new Error(`${keys[i]} is inserted and not found`);
   }
 }

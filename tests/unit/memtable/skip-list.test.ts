@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EMPTY_BYTES, utf8 } from '../../../engine/base/bytes.ts';
 import { Random } from '../../../engine/base/random.ts';
-import { compareEntries, Found, KIND_PUT, SEQUENCE_MAX } from '../../../engine/lsm/entry.ts';
+import { compareEntries, LookupResult, KIND_PUT, SEQUENCE_MAX } from '../../../engine/lsm/entry.ts';
 import { Memtable } from '../../../engine/lsm/memtable/memtable.ts';
 import { headOf, nodesOf, stepsOf } from '../../../engine/lsm/memtable/picture.ts';
 import { HEIGHT_MAX } from '../../../engine/lsm/memtable/skip-list.ts';
@@ -82,7 +82,7 @@ test('keys that codes cannot tell apart come out sorted, and are found', () => {
       const model = sorted(keys);
       const nodes = [...nodesOf(memtable)].map(({ key, sequence }) => ({ key, sequence }));
       expect(nodes).toEqual(model);
-      const found = new Found();
+      const found = new LookupResult();
       for (const probe of [...probes, ...keys]) {
         const first = model.find(({ key }) => compareEntries(key, 0, probe, 0) === 0);
         expect(memtable.find(probe, SEQUENCE_MAX, found)).toBe(first !== undefined);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { compareBytes } from '../../../engine/base/bytes.ts';
 import { Random } from '../../../engine/base/random.ts';
-import { compareEntries, Found, KIND_PUT } from '../../../engine/lsm/entry.ts';
+import { compareEntries, LookupResult, KIND_PUT } from '../../../engine/lsm/entry.ts';
 import { Block } from '../../../engine/lsm/table/block.ts';
 import { BlockBuilder } from '../../../engine/lsm/table/block-builder.ts';
 import { BlockCursor } from '../../../engine/lsm/table/block-cursor.ts';
@@ -56,7 +56,7 @@ test.each([0, 3, 14, 63, 64, 90])(
           cursor.seek(key, sequence);
           expect(cursor.valid).toBe(next !== undefined);
           if (next) expect([...cursor.key, cursor.sequence]).toEqual([...next.key, next.sequence]);
-          const found = new Found();
+          const found = new LookupResult();
           const isHere = next !== undefined && compareBytes(next.key, key) === 0;
           expect(findInBlock(block, key, sequence, found)).toBe(isHere);
           if (isHere) expect(found.sequence).toBe(next.sequence);

@@ -222,9 +222,9 @@ describe('damage that its checksum vouches for', () => {
     return (describeTable(whole).children ?? []).findIndex((span) => span.name === name);
   }
 
-  test('verify finds a filter that denies a key', () => {
+  test('verify finds a filter that is missing a key', () => {
     const table = openBytes(forged(part('filter'), (contents) => contents.fill(0, 0, 20)));
-    expect(() => verifyTable(table)).toThrow(/FERRIS_CORRUPTION.*filter that denies/);
+    expect(() => verifyTable(table)).toThrow(/FERRIS_CORRUPTION.*filter that is missing/);
   });
 
   test('the first look-ups do without the filter, and a damaged one is met later', () => {
@@ -246,7 +246,7 @@ describe('damage that its checksum vouches for', () => {
         contents[field * 8] = (contents[field * 8] as number) ^ 1;
       };
       const table = openBytes(forged(properties, add));
-      expect(() => verifyTable(table)).toThrow(/FERRIS_CORRUPTION.*properties say/);
+      expect(() => verifyTable(table)).toThrow(/FERRIS_CORRUPTION.*properties declare/);
     }
     for (const at of [PropertiesHeader.size, -1]) {
       const change = (contents: Uint8Array) => {
@@ -254,7 +254,7 @@ describe('damage that its checksum vouches for', () => {
         contents[place] = (contents[place] as number) ^ 1;
       };
       const table = openBytes(forged(properties, change));
-      expect(() => verifyTable(table)).toThrow(/FERRIS_CORRUPTION.*another key/);
+      expect(() => verifyTable(table)).toThrow(/FERRIS_CORRUPTION.*key range/);
     }
   });
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { compareBytes, concatBytes, hex, utf8 } from '../../../engine/base/bytes.ts';
 import { Random } from '../../../engine/base/random.ts';
 import { MemoryFiles } from '../../../engine/env/files-memory.ts';
-import { Found, KIND_PUT, SEQUENCE_MAX } from '../../../engine/lsm/entry.ts';
+import { LookupResult, KIND_PUT, SEQUENCE_MAX } from '../../../engine/lsm/entry.ts';
 import { BlockCache } from '../../../engine/lsm/table/block-cache.ts';
 import { useDeflate } from '../../../engine/lsm/table/deflate.ts';
 import { Table } from '../../../engine/lsm/table/table.ts';
@@ -40,7 +40,7 @@ function tableOf(sorted: Uint8Array[], options = {}, versionsOf = (_key: Uint8Ar
   const part = cache.part(1);
   const table = Table.open(files, 'table', 1, undefined, part);
   const get = (key: Uint8Array, sequence = SEQUENCE_MAX) => {
-    const found = new Found();
+    const found = new LookupResult();
     return table.find(key, sequence, found) ? found.value : undefined;
   };
   return { get, disk, cache, part };
@@ -125,16 +125,16 @@ test('damage in a section is never an answer', () => {
 
 test('outlines count in the bound, and go with their table', () => {
   const { cache, part } = outlined();
-  expect(cache.outlinesBytes).toBeGreaterThan(0);
-  expect(cache.stats.blocks * 4096 + cache.outlinesBytes).toBeLessThan(cache.stats.bytes);
-  expect(cache.newOutlines(2000)).toBeUndefined();
+  expect(cache.subBlockIndexBytes).toBeGreaterThan(0);
+  expect(cache.stats.blocks * 4096 + cache.subBlockIndexBytes).toBeLessThan(cache.stats.bytes);
+  expect(cache.newSubBlockIndex(2000)).toBeUndefined();
   part.clear();
   expect(cache.stats.bytes).toBe(0);
 });
 
 test('compressed blocks have no outlines', () => {
   useDeflate();
-  expect(outlined({ codec: 'deflate', blockBytes: 1 << 16 }).cache.outlinesBytes).toBe(0);
+  expect(outlined({ codec: 'deflate', blockBytes: 1 << 16 }).cache.subBlockIndexBytes).toBe(0);
 });
 
 test('blocks whose sections are large are read whole', () => {

@@ -96,8 +96,8 @@ test('a table without any has no block for them', () => {
 
 test('a range without a key, or a table without anything, is a bug in the caller', () => {
   const writer = new TableWriter(new MemoryFiles(), NAME, NUMBER);
-  expect(() => writer.addRangeDelete(utf8('b'), utf8('b'), 1)).toThrow(/has a key in it/);
-  expect(() => writer.addRangeDelete(utf8('b'), utf8('a'), 1)).toThrow(/has a key in it/);
+  expect(() => writer.addRangeDelete(utf8('b'), utf8('b'), 1)).toThrow(/is not empty/);
+  expect(() => writer.addRangeDelete(utf8('b'), utf8('a'), 1)).toThrow(/is not empty/);
   expect(() => writer.finish()).toThrow(/or a range delete/);
 });
 

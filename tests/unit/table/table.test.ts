@@ -254,7 +254,7 @@ test('a table of another number, or a file of another kind, is not opened', () =
   const { files } = writeTable([
     { key: utf8('a'), sequence: 1, kind: KIND_PUT, value: EMPTY_BYTES },
   ]);
-  expect(() => Table.open(files, NAME, NUMBER + 1)).toThrow(/FERRIS_CORRUPTION.*in place of 8/);
+  expect(() => Table.open(files, NAME, NUMBER + 1)).toThrow(/FERRIS_CORRUPTION.*instead of table 8/);
   expect(() => Table.open(files, 'nowhere', NUMBER)).toThrow(/FERRIS_NOT_FOUND/);
   expect(() => openBytes(new Uint8Array(0))).toThrow(/FERRIS_CORRUPTION.*too short/);
   expect(() => openBytes(new Uint8Array(500))).toThrow(/FERRIS_CORRUPTION/);

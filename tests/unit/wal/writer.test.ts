@@ -119,7 +119,7 @@ test('after an append that failed and left debris nothing is accepted', () => {
   file.isBroken = true;
   expect(() => log.append(payload('one'))).toThrow('the disk went away');
   file.isBroken = false;
-  expect(() => log.append(payload('two'))).toThrow(/FERRIS_IO.*part of a write that failed/);
+  expect(() => log.append(payload('two'))).toThrow(/FERRIS_IO.*part of a failed write/);
   expect(() => log.sync()).toThrow('FERRIS_IO');
 });
 

@@ -277,7 +277,7 @@ describe('beat the picker', () => {
       NEXT,
       { do: 'compact', tables: [newestHot], level: 1 },
     ]);
-    expect(made.state.refusal).toContain('take it along');
+    expect(made.state.refusal).toContain('overlaps the inputs');
     expect(made.state.tree.levels).toEqual(tree.levels);
     expect(withOverlapping(tree, [newestHot])).toHaveLength(2);
   });

@@ -4,7 +4,7 @@
 import {
   type EngineEvent,
   type EventOf,
-  Found,
+  LookupResult,
   KIND_PUT,
   MemoryFiles,
   Random,
@@ -72,7 +72,7 @@ class Tables {
 
   get(key: string): void {
     this.#context.trace({ type: 'client.get', key });
-    for (const table of this.#open) table.find(utf8(key), SEQUENCE_MAX, new Found());
+    for (const table of this.#open) table.find(utf8(key), SEQUENCE_MAX, new LookupResult());
   }
 
   /** Forwards the events that the figure displays. */

@@ -7,7 +7,7 @@
 // always succeeds and leaves memory as a plain store would.
 
 import {
-  Found,
+  LookupResult,
   type InsertPhase,
   KIND_PUT,
   NO_NODE,
@@ -162,7 +162,7 @@ export class ThreadsWorld {
     this.#isOver = true;
     const lost = [...this.#known.values()]
       .map(({ name }) => name)
-      .filter((name) => !this.#list.find(utf8(name), SEQUENCE_MAX, new Found()));
+      .filter((name) => !this.#list.find(utf8(name), SEQUENCE_MAX, new LookupResult()));
     this.#trace({ type: 'threads.end', lost });
   }
 

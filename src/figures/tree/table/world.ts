@@ -6,7 +6,7 @@
 import {
   type EngineEvent,
   type Files,
-  Found,
+  LookupResult,
   KIND_PUT,
   MemoryFiles,
   SEQUENCE_MAX,
@@ -134,7 +134,7 @@ export class TableWorld {
     if (table === undefined) return;
     this.#trace({ type: 'lookup.begin', key });
     this.#heard = [];
-    const found = new Found();
+    const found = new LookupResult();
     const value = table.find(utf8(key), SEQUENCE_MAX, found) ? text(found.value) : undefined;
     let block: number | undefined;
     for (const event of this.#heard) {
