@@ -24,10 +24,10 @@ import { type AbstractDatabaseOptions, AbstractLevel, type AbstractSnapshot } fr
 import type { Backend } from './api/backend.ts';
 import { LocalBackend } from './api/local/local-backend.ts';
 import { type OpenedBackend, type OpenOptions, openBackend } from './api/open.ts';
-import { afterOthers } from './api/scheduling.ts';
+import { returnAfterYield } from './api/scheduling.ts';
 import { runsInWorker } from './api/worker-only-storage.ts';
 import type { FilesKind } from './env/files.ts';
-import { LevelError, toLevelError, underLevelCodes } from './level/errors.ts';
+import { LevelError, toLevelError, withLevelErrors } from './level/errors.ts';
 import { type Format, type Formatted, fromBytes, ownKey, toKey } from './level/formats.ts';
 import {
   FerrisIterator,
@@ -35,7 +35,7 @@ import {
   FerrisValueIterator,
   type IteratorOptions,
 } from './level/iterators.ts';
-import { FerrisSnapshot, momentOf, releaseMoment, takeMoment } from './level/moment.ts';
+import { FerrisSnapshot, releaseSnapshot, snapshotOf, takeSnapshot } from './level/moment.ts';
 import type { RangeOptions } from './level/pages.ts';
 import { checkLocation, filesAt, filesKind, type LevelLocation } from './level/place.ts';
 import {
@@ -96,12 +96,12 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
 
   /** Writes the memtable as a sorted table. @throws LEVEL_DATABASE_NOT_OPEN, LEVEL_IO_ERROR */
   flush(): Promise<void> {
-    return underLevelCodes(() => this.#backend.flush());
+    return withLevelErrors(() => this.#backend.flush());
   }
 
   /** Returns the store's counters since it was opened. @throws LEVEL_DATABASE_NOT_OPEN */
   stats(): Promise<StoreStats> {
-    return underLevelCodes(() => this.#backend.stats());
+    return withLevelErrors(() => this.#backend.stats());
   }
 
   get #backend(): Backend {
@@ -112,7 +112,7 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
   // The methods that abstract-level calls. Keys and values are already encoded.
 
   async _open(options: FerrisLevelOptions<KDefault, VDefault>): Promise<void> {
-    await underLevelCodes(async () => {
+    await withLevelErrors(async () => {
       const sync = syncOf(options);
       const files = await filesAt(this.#location);
       this.#opened = await openBackend({ ...options, sync, files });
@@ -122,7 +122,7 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
   async _close(): Promise<void> {
     const backend = this.#backend;
     this.#opened = undefined; // the backend is unusable even if closing fails
-    await underLevelCodes(() => backend.close());
+    await withLevelErrors(() => backend.close());
   }
 
   _put(key: Formatted, value: Formatted, options: SyncOption): Promise<void> {
@@ -145,12 +145,12 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
     try {
       const backend = this.#backend;
       const bytes = options.snapshot ? ownKey(key) : toKey(key);
-      const moment = options.snapshot && (await momentOf(backend, options.snapshot));
+      const snapshotId = options.snapshot && (await snapshotOf(backend, options.snapshot));
       if (backend instanceof LocalBackend) {
-        const value = getNow(backend, bytes, moment, options);
-        return backend.isTurnDue ? afterOthers(value) : value;
+        const value = getNow(backend, bytes, snapshotId, options);
+        return backend.isYieldCheckDue ? returnAfterYield(value) : value;
       }
-      const value = await backend.get(bytes, moment);
+      const value = await backend.get(bytes, snapshotId);
       return value && fromBytes(value, options.valueEncoding);
     } catch (error) {
       throw toLevelError(error);
@@ -159,11 +159,11 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
 
   _getSync(key: Formatted, options: ReadOptions): Formatted | undefined {
     const backend = this.#backend;
-    const moment = momentOf(backend, options.snapshot);
-    if (!(backend instanceof LocalBackend) || typeof moment === 'object')
+    const snapshotId = snapshotOf(backend, options.snapshot);
+    if (!(backend instanceof LocalBackend) || typeof snapshotId === 'object')
       throw new LevelError('LEVEL_NOT_SUPPORTED', 'the store is in a worker; await get() instead');
     try {
-      return getNow(backend, key, moment, options);
+      return getNow(backend, key, snapshotId, options);
     } catch (error) {
       throw toLevelError(error);
     }
@@ -179,9 +179,9 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
   }
 
   _has(key: Formatted, options: ReadOptions): Promise<boolean> {
-    return underLevelCodes(async () => {
+    return withLevelErrors(async () => {
       const backend = this.#backend;
-      return backend.has(ownKey(key), await momentOf(backend, options.snapshot));
+      return backend.has(ownKey(key), await snapshotOf(backend, options.snapshot));
     });
   }
 
@@ -194,21 +194,21 @@ export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractL
     keys: readonly Formatted[],
     { snapshot }: ReadOptions,
   ): Promise<(Uint8Array | undefined)[]> {
-    return underLevelCodes(async () => {
+    return withLevelErrors(async () => {
       const backend = this.#backend;
-      return backend.getMany(keys.map(ownKey), await momentOf(backend, snapshot));
+      return backend.getMany(keys.map(ownKey), await snapshotOf(backend, snapshot));
     });
   }
 
   async _clear(options: RangeOptions & ReadOptions & SyncOption): Promise<void> {
     const backend = this.#backend;
-    const given = momentOf(backend, options.snapshot);
+    const given = snapshotOf(backend, options.snapshot);
     if (given === undefined && options.limit < 0) return deleteRange(backend, options);
-    const moment = given ?? takeMoment(backend);
+    const snapshotId = given ?? takeSnapshot(backend);
     try {
-      await deleteKeys({ backend, moment }, options, options);
+      await deleteKeys({ backend, snapshotId }, options, options);
     } finally {
-      if (given === undefined) await releaseMoment(backend, moment);
+      if (given === undefined) await releaseSnapshot(backend, snapshotId);
     }
   }
 
@@ -247,10 +247,10 @@ function manifestOf(kind: FilesKind): Manifest {
 function getNow(
   backend: LocalBackend,
   key: Formatted,
-  moment: number | undefined,
+  snapshotId: number | undefined,
   { valueEncoding }: ReadOptions,
 ): Formatted | undefined {
-  const value = backend.getNow(toKey(key), moment);
+  const value = backend.getNow(toKey(key), snapshotId);
   if (value === undefined || valueEncoding === 'utf8') return value && fromBytes(value, 'utf8');
   return value.slice();
 }

@@ -48,7 +48,7 @@ export interface CommitRequest extends Commit {
 }
 
 /** The outcome of a commit. */
-export interface CommitAnswer {
+export interface CommitResult {
   /** A key that was written after the transaction read it, or undefined if it committed. */
   readonly conflict: Uint8Array | undefined;
   /** The position in commit order. Undefined if the transaction wrote nothing or aborted. */
@@ -113,7 +113,7 @@ export interface Backend {
     request: CommitRequest,
     sync: SyncMode | undefined,
     validate?: () => void,
-  ): Promise<CommitAnswer>;
+  ): Promise<CommitResult>;
   /** Resolves when the value of `key` differs from `seen`, where undefined means absent. */
   watch(id: WatchId, key: Uint8Array, seen: Uint8Array | undefined): Promise<void>;
   /** Cancels a watch. Its promise may never settle. */

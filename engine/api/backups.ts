@@ -7,9 +7,9 @@ import type { Clock } from '../env/clock.ts';
 import type { FilesSource, Volume } from '../env/files.ts';
 import { BackupWriter, type RestoreReport, Restorer } from '../lsm/backup-stream.ts';
 import type { Backend, OpenBackup } from './backend.ts';
-import { turnOfOthers } from './scheduling.ts';
-import { type ByteStream, piecesOf } from './streams.ts';
-import { WorkerLink } from './worker/worker-client.ts';
+import { yieldIfDue } from './scheduling.ts';
+import { type ByteStream, chunksOf } from './streams.ts';
+import { WorkerClient } from './worker/worker-client.ts';
 import { runsInWorker } from './worker-only-storage.ts';
 
 /** The maximum number of file bytes in one chunk. */
@@ -60,7 +60,7 @@ export async function restore(stream: ByteStream, target: FilesSource): Promise<
   if (runsInWorker(target.kind)) return restoreInWorker(stream, target.name);
   const restoration = await Restoration.begin(target);
   try {
-    for await (const piece of piecesOf(stream)) await restoration.push(piece);
+    for await (const chunk of chunksOf(stream)) await restoration.push(chunk);
   } catch (error) {
     await restoration.undo();
     throw error;
@@ -69,17 +69,17 @@ export async function restore(stream: ByteStream, target: FilesSource): Promise<
 }
 
 async function restoreInWorker(stream: ByteStream, name: string): Promise<RestoreReport> {
-  const link = new WorkerLink();
+  const client = new WorkerClient();
   try {
-    await link.call('restoreBegin', { name });
-    for await (const piece of piecesOf(stream)) await link.call('restorePart', piece.slice());
-    return await link.call('restoreEnd', undefined);
+    await client.call('restoreBegin', { name });
+    for await (const chunk of chunksOf(stream)) await client.call('restorePart', chunk.slice());
+    return await client.call('restoreEnd', undefined);
   } catch (error) {
     // Ending a truncated restore makes the worker roll it back.
-    await link.call('restoreEnd', undefined).catch(() => {});
+    await client.call('restoreEnd', undefined).catch(() => {});
     throw error;
   } finally {
-    link.end();
+    client.end();
   }
 }
 
@@ -105,10 +105,10 @@ export class Restoration {
   }
 
   /** Writes the next part of the stream. If this throws, the caller must call `undo`. */
-  async push(piece: Uint8Array): Promise<void> {
-    await turnOfOthers();
+  async push(chunk: Uint8Array): Promise<void> {
+    await yieldIfDue();
     if (this.#volume.upkeepDue) await this.#volume.upkeep();
-    this.#restorer.push(piece);
+    this.#restorer.push(chunk);
   }
 
   /** Completes the restore, or rolls it back and throws. */

@@ -265,9 +265,14 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
     run: (tx: Transaction<D>) => T | PromiseLike<T>,
     options: TransactOptions = {},
   ): Promise<T> {
-    const home = { backend: this.#backend, encoding: this.#encoding, clock: this.#clock };
+    const home = {
+      backend: this.#backend,
+      encoding: this.#encoding,
+      clock: this.#clock,
+      merge: this.#merge,
+    };
     const given = optionsOf('transact', options, TRANSACT_OPTIONS);
-    return transact({ ...home, merge: this.#merge }, run, given);
+    return transact(home, run, given);
   }
 
   /**

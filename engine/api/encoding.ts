@@ -26,7 +26,7 @@ export function toBytes(what: 'key' | 'value' | 'bound' | 'operand', given: Byte
   if (isBytes(given)) return plain(given);
   throw new FerrisError(
     'FERRIS_INVALID_ARGUMENT',
-    `${what === 'operand' ? 'an' : 'a'} ${what} must be a Uint8Array or a string, not ${whatIs(given)}`,
+    `${what === 'operand' ? 'an' : 'a'} ${what} must be a Uint8Array or a string, not ${describeType(given)}`,
   );
 }
 
@@ -36,7 +36,7 @@ export function isThenable(value: unknown): value is PromiseLike<unknown> {
 }
 
 /** Describes the type of an invalid argument for an error message. */
-export function whatIs(given: unknown): string {
+export function describeType(given: unknown): string {
   if (given === null || typeof given !== 'object') return given === null ? 'null' : typeof given;
   if (isThenable(given)) return 'a promise: await it first';
   const name = given.constructor?.name ?? 'Object';

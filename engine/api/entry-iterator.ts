@@ -28,16 +28,16 @@ type Step<E extends Encoding> = IteratorResult<ScanEntry<E>, void>;
 const END = { done: true, value: undefined } as const;
 
 /** Each entry has four offsets into its page: the start and end of its key and of its value. */
-const PLACES = 4;
+const OFFSETS_PER_ENTRY = 4;
 
 export class EntryIterator<E extends Encoding> implements AsyncGenerator<ScanEntry<E>, void, void> {
   readonly #source: PageSource;
   readonly #encoding: E;
   readonly #signal: AbortSignal | undefined;
   #page: ScanPage | undefined;
-  #places: number[] = [];
+  #offsets: number[] = [];
   #at = 0;
-  #isOver = false;
+  #isDone = false;
   /** Settles when all queued calls have finished. Undefined if none is pending. */
   #busy: Promise<void> | undefined;
 
@@ -52,17 +52,17 @@ export class EntryIterator<E extends Encoding> implements AsyncGenerator<ScanEnt
   }
 
   next(): Promise<Step<E>> {
-    const isAtHand = this.#busy === undefined && this.#at < this.#places.length;
-    if (isAtHand && this.#signal?.aborted !== true) return Promise.resolve(this.#take());
-    return this.#inTurn(() => this.#advance());
+    const isBuffered = this.#busy === undefined && this.#at < this.#offsets.length;
+    if (isBuffered && this.#signal?.aborted !== true) return Promise.resolve(this.#take());
+    return this.#enqueue(() => this.#advance());
   }
 
   return(): Promise<Step<E>> {
-    return this.#inTurn(() => this.#end());
+    return this.#enqueue(() => this.#end());
   }
 
   throw(error: unknown): Promise<Step<E>> {
-    return this.#inTurn(async () => {
+    return this.#enqueue(async () => {
       await this.#end();
       throw error;
     });
@@ -72,7 +72,7 @@ export class EntryIterator<E extends Encoding> implements AsyncGenerator<ScanEnt
     await this.return();
   }
 
-  #inTurn<T>(work: () => Promise<T>): Promise<T> {
+  #enqueue<T>(work: () => Promise<T>): Promise<T> {
     const done = this.#busy === undefined ? work() : this.#busy.then(work);
     const settled = () => {
       if (this.#busy === busy) this.#busy = undefined;
@@ -83,12 +83,12 @@ export class EntryIterator<E extends Encoding> implements AsyncGenerator<ScanEnt
   }
 
   async #advance(): Promise<Step<E>> {
-    if (this.#isOver) return END;
+    if (this.#isDone) return END;
     try {
       this.#signal?.throwIfAborted();
-      while (this.#at >= this.#places.length) {
+      while (this.#at >= this.#offsets.length) {
         if (this.#page !== undefined && this.#page.scan === undefined) return await this.#end();
-        await this.#turn();
+        await this.#fetchPage();
         this.#signal?.throwIfAborted();
       }
       return this.#take();
@@ -98,38 +98,38 @@ export class EntryIterator<E extends Encoding> implements AsyncGenerator<ScanEnt
     }
   }
 
-  async #turn(): Promise<void> {
+  async #fetchPage(): Promise<void> {
     const scan = this.#page?.scan;
     const page = await (scan === undefined ? this.#source.open() : this.#source.next(scan));
     this.#page = page;
     this.#at = 0;
-    this.#places = [];
+    this.#offsets = [];
     walkBatch(page.entries, (_kind, keyAt, keyEnd, valueAt, valueEnd) => {
-      this.#places.push(keyAt, keyEnd, valueAt, valueEnd);
+      this.#offsets.push(keyAt, keyEnd, valueAt, valueEnd);
     });
   }
 
   #take(): Step<E> {
     const at = this.#at;
-    this.#at = at + PLACES;
-    const value: ScanEntry<E> = [this.#own(at), this.#own(at + 2)];
+    this.#at = at + OFFSETS_PER_ENTRY;
+    const value: ScanEntry<E> = [this.#decode(at), this.#decode(at + 2)];
     return { done: false, value };
   }
 
   /** Copies or decodes the bytes between the offsets at index `at` and `at + 1`. */
-  #own(at: number): Encoded<E> {
+  #decode(at: number): Encoded<E> {
     const { entries } = this.#page as ScanPage;
-    const from = this.#places[at];
-    const to = this.#places[at + 1];
+    const from = this.#offsets[at];
+    const to = this.#offsets[at + 1];
     const isText = this.#encoding === 'utf8';
     return encode(isText ? entries.subarray(from, to) : entries.slice(from, to), this.#encoding);
   }
 
   async #end(): Promise<Step<E>> {
     const scan = this.#page?.scan;
-    this.#isOver = true;
+    this.#isDone = true;
     this.#page = undefined;
-    this.#places = [];
+    this.#offsets = [];
     this.#at = 0;
     if (scan !== undefined) await this.#source.close(scan);
     return END;

@@ -6,7 +6,7 @@ import { ExportReader, ExportWriter } from '../lsm/export-stream.ts';
 import type { ScanRange } from '../lsm/scan.ts';
 import type { Backend } from './backend.ts';
 import { boundsOf, type KeyRange } from './operations.ts';
-import { type ByteStream, piecesOf } from './streams.ts';
+import { type ByteStream, chunksOf } from './streams.ts';
 
 /** Returns the half-open range that an export scans. @throws FERRIS_INVALID_ARGUMENT */
 export function scanRangeOf(range: KeyRange): ScanRange {
@@ -39,8 +39,8 @@ export async function importChunks(backend: Backend, stream: ByteStream): Promis
   const reader = new ExportReader();
   const id = await backend.beginImport();
   try {
-    for await (const piece of piecesOf(stream))
-      for (const batch of reader.push(piece)) await backend.addToImport(id, batch);
+    for await (const chunk of chunksOf(stream))
+      for (const batch of reader.push(chunk)) await backend.addToImport(id, batch);
     const entries = reader.finish();
     await backend.endImport(id);
     return entries;

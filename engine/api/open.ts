@@ -12,7 +12,7 @@ import { FerrisError, isFerrisError } from '../base/errors.ts';
 import type { FilesSource } from '../env/files.ts';
 import { memoryFiles } from '../env/files-memory.ts';
 import { idbFiles } from '../env/idb/files-idb.ts';
-import { isKeptInOpfs } from '../env/opfs/files-opfs.ts';
+import { existsInOpfs } from '../env/opfs/files-opfs.ts';
 import type { StoreOptions } from '../lsm/options.ts';
 import type { Backend } from './backend.ts';
 import { Database, TUNING_OPTIONS } from './database.ts';
@@ -21,7 +21,7 @@ import { type KnownOptions, optionsOf } from './known-options.ts';
 import { openLocal } from './local/open-local.ts';
 import { warnOnce } from './warnings.ts';
 import { RemoteBackend } from './worker/remote-backend.ts';
-import { cannotCross, runsInWorker } from './worker-only-storage.ts';
+import { functionOptionError, runsInWorker } from './worker-only-storage.ts';
 
 export interface OpenOptions<D extends Encoding = 'bytes'> extends Omit<StoreOptions, 'files'> {
   /**
@@ -86,22 +86,22 @@ export interface OpenedBackend {
 export async function openBackend(options: Omit<OpenOptions, 'encoding'>): Promise<OpenedBackend> {
   const { files, fallback = true, ...store } = options;
   checkSource(files);
-  const refusals: string[] = [];
+  const failures: string[] = [];
   for (const source of fallback ? [files, ...fallbacks(files)] : [files]) {
     try {
       const backend = await openOn(source, store);
-      return { backend, notice: noticeOf(refusals, source) };
+      return { backend, notice: noticeOf(failures, source) };
     } catch (error) {
-      if (!isUnsupportedPlace(error) || !fallback || source.kind === 'memory') throw error;
+      if (!isUnsupportedStorage(error) || !fallback || source.kind === 'memory') throw error;
       // Falling back to an empty database would make the existing data appear lost.
-      if (source.kind === 'opfs' && (await isKeptInOpfs(source.name))) throw error;
+      if (source.kind === 'opfs' && (await existsInOpfs(source.name))) throw error;
       const { code, message } = error as FerrisError;
-      refusals.push(message.slice(code.length + 2));
+      failures.push(message.slice(code.length + 2));
     }
   }
   throw new FerrisError(
     'FERRIS_UNSUPPORTED',
-    `no storage backend is available: ${refusals.join('; ')}`,
+    `no storage backend is available: ${failures.join('; ')}`,
   );
 }
 
@@ -109,8 +109,8 @@ function openOn(source: FilesSource, options: Omit<StoreOptions, 'files'>): Prom
   if (!runsInWorker(source.kind)) return openLocal(source, options);
   if (typeof navigator.storage?.getDirectory !== 'function') throw noOpfs();
   const { clock: _clock, trace, merge, compactionFilter, ...remote } = options;
-  if (merge !== undefined) throw cannotCross('merge');
-  if (compactionFilter !== undefined) throw cannotCross('compactionFilter');
+  if (merge !== undefined) throw functionOptionError('merge');
+  if (compactionFilter !== undefined) throw functionOptionError('compactionFilter');
   return RemoteBackend.open(source.name, remote, trace);
 }
 
@@ -120,17 +120,17 @@ function fallbacks({ kind, name }: FilesSource): FilesSource[] {
 }
 
 /** An unsupported format version, whose error names a file, must not cause a fallback. */
-function isUnsupportedPlace(error: unknown): boolean {
+function isUnsupportedStorage(error: unknown): boolean {
   return isFerrisError(error, 'FERRIS_UNSUPPORTED') && error.place.file === undefined;
 }
 
-function noticeOf(refusals: readonly string[], source: FilesSource): string | undefined {
-  if (refusals.length === 0) return undefined;
-  const lasting =
+function noticeOf(failures: readonly string[], source: FilesSource): string | undefined {
+  if (failures.length === 0) return undefined;
+  const location =
     source.kind === 'memory'
       ? 'in memory and is lost when the page or process ends'
       : 'in IndexedDB';
-  return `The database is stored ${lasting}. (${refusals.join('; ')})`;
+  return `The database is stored ${location}. (${failures.join('; ')})`;
 }
 
 function checkSource(files: FilesSource | undefined): void {

@@ -21,7 +21,7 @@ import {
 import { expiresMsOf, expiringValue } from '../lsm/expiry.ts';
 import { successor } from '../lsm/key-span.ts';
 import { type OperatorName, operatorNameOf, type UserMerge } from '../lsm/operators.ts';
-import { type BytesLike, toBytes, whatIs } from './encoding.ts';
+import { type BytesLike, describeType, toBytes } from './encoding.ts';
 import { type KnownOptions, optionsOf } from './known-options.ts';
 
 /** A merge operand: bytes, or an integer that is encoded as 8 little-endian bytes. */
@@ -133,7 +133,7 @@ export function encodeOperations(
 ): EncodedBatch {
   if (typeof operations === 'string' || typeof operations?.[Symbol.iterator] !== 'function')
     throw invalid(
-      `a batch must be an array like [{ type: 'delete', key }], not ${whatIs(operations)}`,
+      `a batch must be an array like [{ type: 'delete', key }], not ${describeType(operations)}`,
     );
   const batch = new Batch();
   const openEnded: number[] = [];
@@ -264,7 +264,7 @@ function keyAfter(key: Uint8Array): Uint8Array | undefined {
 function badOperation(operation: unknown): FerrisError {
   if (typeof operation !== 'object' || operation === null || Array.isArray(operation))
     return invalid(
-      `a batch operation must be an object like { type: 'delete', key }, not ${whatIs(operation)}`,
+      `a batch operation must be an object like { type: 'delete', key }, not ${describeType(operation)}`,
     );
   const { type } = operation as { type?: unknown };
   const types = "'put', 'delete', 'merge' or 'deleteRange'";

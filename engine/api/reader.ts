@@ -82,9 +82,11 @@ export class BackendReader<D extends Encoding> implements Reader<D> {
     options?: ReadOptions<E>,
   ): Promise<(Encoded<E> | undefined)[]> {
     const encoding = this.#encodingOr(optionsOf('getMany', options, READ_OPTIONS).encoding);
-    const asked = Array.from(checkIterable(keys), (key) => toBytes('key', key));
-    const values = await this.#backend.getMany(asked, this.#snapshot);
-    return values.map((value, i) => value && this.#encode(asked[i] as Uint8Array, value, encoding));
+    const keyBytes = Array.from(checkIterable(keys), (key) => toBytes('key', key));
+    const values = await this.#backend.getMany(keyBytes, this.#snapshot);
+    return values.map(
+      (value, i) => value && this.#encode(keyBytes[i] as Uint8Array, value, encoding),
+    );
   }
 
   async getNumber(key: BytesLike): Promise<bigint | undefined> {

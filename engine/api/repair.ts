@@ -4,8 +4,8 @@ import type { FilesSource } from '../env/files.ts';
 import type { UserMerge } from '../lsm/operators.ts';
 import { type RepairReport, repair as repairFiles } from '../lsm/repair.ts';
 import { type Clock, SYSTEM_CLOCK } from './clock.ts';
-import { WorkerLink } from './worker/worker-client.ts';
-import { cannotCross, runsInWorker } from './worker-only-storage.ts';
+import { WorkerClient } from './worker/worker-client.ts';
+import { functionOptionError, runsInWorker } from './worker-only-storage.ts';
 
 export interface RepairSourceOptions {
   readonly clock?: Clock | undefined;
@@ -27,7 +27,7 @@ export async function repair(
   { clock = SYSTEM_CLOCK, merge }: RepairSourceOptions = {},
 ): Promise<RepairReport> {
   if (runsInWorker(files.kind)) {
-    if (merge !== undefined) throw cannotCross('merge');
+    if (merge !== undefined) throw functionOptionError('merge');
     return repairInWorker(files.name);
   }
   const volume = await files.mount();
@@ -39,10 +39,10 @@ export async function repair(
 }
 
 async function repairInWorker(name: string): Promise<RepairReport> {
-  const link = new WorkerLink();
+  const client = new WorkerClient();
   try {
-    return await link.call('repair', { name });
+    return await client.call('repair', { name });
   } finally {
-    link.end();
+    client.end();
   }
 }

@@ -44,9 +44,9 @@ function once(task: () => void): () => void {
 }
 
 /** The time that a caller may hold the thread before yielding. A browser frame lasts 16 ms. */
-const TURN_MS = 4;
+const TASK_MS_MAX = 4;
 /** The time of the current task's first call. Reset once the event loop has run. */
-let turnBeganMs: number | undefined;
+let taskStartMs: number | undefined;
 
 /**
  * Returns a promise to await if the current task has used up its time, or else undefined. Each call
@@ -55,21 +55,21 @@ let turnBeganMs: number | undefined;
  * Calls that can complete immediately use this because awaiting a resolved promise does not yield
  * to the event loop, so a loop of such calls would starve timers, I/O and abort signals.
  */
-export function turnOfOthers(): Promise<void> | undefined {
+export function yieldIfDue(): Promise<void> | undefined {
   const nowMs = performance.now();
-  if (turnBeganMs === undefined) {
-    turnBeganMs = nowMs;
+  if (taskStartMs === undefined) {
+    taskStartMs = nowMs;
     later(() => {
-      turnBeganMs = undefined;
+      taskStartMs = undefined;
     });
     return undefined;
   }
-  return nowMs - turnBeganMs < TURN_MS ? undefined : new Promise<void>(later);
+  return nowMs - taskStartMs < TASK_MS_MAX ? undefined : new Promise<void>(later);
 }
 
-/** Returns `answer`, after yielding to the event loop if that is due. */
-export function afterOthers<T>(answer: T): T | Promise<T> {
-  return turnOfOthers()?.then(() => answer) ?? answer;
+/** Returns `result`, after yielding to the event loop if that is due. */
+export function returnAfterYield<T>(result: T): T | Promise<T> {
+  return yieldIfDue()?.then(() => result) ?? result;
 }
 
 function newChannel(): MessageChannel {

@@ -30,12 +30,12 @@ export function toStream(
 }
 
 /** Iterates over a stream's chunks. @throws FERRIS_INVALID_ARGUMENT if it is not a byte stream */
-export async function* piecesOf(stream: ByteStream): AsyncGenerator<Uint8Array, void, void> {
-  const pieces = isReadable(stream) ? readAll(stream) : stream;
-  if (typeof pieces !== 'object' || pieces === null || !isIterable(pieces)) throw notAStream();
-  for await (const piece of pieces) {
-    if (!isBytes(piece)) throw notAStream();
-    yield plain(piece);
+export async function* chunksOf(stream: ByteStream): AsyncGenerator<Uint8Array, void, void> {
+  const chunks = isReadable(stream) ? readAll(stream) : stream;
+  if (typeof chunks !== 'object' || chunks === null || !isIterable(chunks)) throw notAStream();
+  for await (const chunk of chunks) {
+    if (!isBytes(chunk)) throw notAStream();
+    yield plain(chunk);
   }
 }
 
@@ -43,8 +43,8 @@ function isReadable(stream: ByteStream): stream is ReadableStream<Uint8Array> {
   return typeof (stream as { getReader?: unknown } | null)?.getReader === 'function';
 }
 
-function isIterable(pieces: object): boolean {
-  return Symbol.asyncIterator in pieces || Symbol.iterator in pieces;
+function isIterable(chunks: object): boolean {
+  return Symbol.asyncIterator in chunks || Symbol.iterator in chunks;
 }
 
 /** Uses a reader, because not every browser supports async iteration of a stream. */

@@ -15,7 +15,7 @@ import type { UserMerge } from '../lsm/operators.ts';
 import type { SyncMode } from '../lsm/options.ts';
 import type { KeyAndValue } from '../txn/own-scan.ts';
 import { type Isolation, overLimit, TransactionState } from '../txn/transaction-state.ts';
-import type { Backend, CommitAnswer, ScanPage, SnapshotId } from './backend.ts';
+import type { Backend, CommitResult, ScanPage, SnapshotId } from './backend.ts';
 import { later } from './scheduling.ts';
 import { Nesting } from './transaction-nesting.ts';
 import { warnOnce } from './warnings.ts';
@@ -150,7 +150,7 @@ export class Attempt {
   }
 
   /** Requests the commit. Call `end` first. */
-  async commit(sync: SyncMode | undefined): Promise<CommitAnswer> {
+  async commit(sync: SyncMode | undefined): Promise<CommitResult> {
     if (this.#strayRead !== undefined && !this.#isAwaitMissing) await this.#settleStrayReads();
     this.#assertAwaited();
     const { writes, commit, isolation } = this.state;

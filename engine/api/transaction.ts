@@ -22,7 +22,7 @@ import type { OperatorName } from '../lsm/operators.ts';
 import type { Isolation } from '../txn/transaction-state.ts';
 import { Stamped } from '../txn/versionstamp.ts';
 import type { Clock } from './clock.ts';
-import { type BytesLike, type Encoding, toBytes, whatIs } from './encoding.ts';
+import { type BytesLike, type Encoding, toBytes, describeType } from './encoding.ts';
 import { optionsOf } from './known-options.ts';
 import {
   addRange,
@@ -191,7 +191,7 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
   onCommit(then: (committed: Committed) => void): void {
     this.attempt.assertOpen();
     if (typeof then !== 'function') {
-      const message = `onCommit needs a function, not ${whatIs(then)}; write tx.onCommit(() => ...)`;
+      const message = `onCommit needs a function, not ${describeType(then)}; write tx.onCommit(() => ...)`;
       throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
     }
     this.#onCommit.push(then);

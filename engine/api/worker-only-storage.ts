@@ -9,7 +9,7 @@ export function runsInWorker(kind: FilesKind): boolean {
 }
 
 /** Returns the error for a function-valued option, which cannot be sent to a worker. */
-export function cannotCross(option: string): FerrisError {
+export function functionOptionError(option: string): FerrisError {
   const message = `cannot send the \`${option}\` function to the worker that runs an OPFS store; call open in your own worker, or use idbFiles`;
   return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

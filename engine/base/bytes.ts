@@ -8,12 +8,12 @@ const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 export const EMPTY_BYTES = new Uint8Array(0);
 
 /** Up to this length, a loop encodes an ASCII string faster than `TextEncoder` does. */
-const ENCODED_HERE_MAX = 64;
+const ASCII_LOOP_LENGTH_MAX = 64;
 
 /** Encodes `text` as UTF-8. */
 export function utf8(text: string): Uint8Array {
   const { length } = text;
-  if (length > ENCODED_HERE_MAX) return encoder.encode(text);
+  if (length > ASCII_LOOP_LENGTH_MAX) return encoder.encode(text);
   const bytes = new Uint8Array(length);
   for (let i = 0; i < length; i++) {
     const code = text.charCodeAt(i);

@@ -27,8 +27,8 @@ for (let i = 256; i < 256 * SLICES; i++) {
 }
 
 /** Input is copied here to be read as 32-bit words, which is cheaper than creating a view. */
-const piece = new Uint8Array(4096);
-const words = new DataView(piece.buffer);
+const scratch = new Uint8Array(4096);
+const words = new DataView(scratch.buffer);
 /** Shorter input is read in place. */
 const COPIED_BYTES_MIN = 96;
 
@@ -41,7 +41,7 @@ const PLATFORM_BYTES_MIN = 1024;
 let platformCrc32: PlatformCrc32 | undefined;
 
 /** Sets the native CRC32 that is used for long inputs. Pass undefined to use none. */
-export function lendCrc32(platform: PlatformCrc32 | undefined): void {
+export function setNativeCrc32(platform: PlatformCrc32 | undefined): void {
   platformCrc32 = platform;
 }
 
@@ -56,16 +56,16 @@ export function crc32(bytes: Uint8Array, start = 0, end = bytes.length, seed = 0
   let crc = ~seed;
   let at = start;
   while (end - at >= COPIED_BYTES_MIN) {
-    const count = Math.min(end - at, piece.length);
-    copyBytes(bytes, at, at + count, piece, 0);
+    const count = Math.min(end - at, scratch.length);
+    copyBytes(bytes, at, at + count, scratch, 0);
     const sliced = count - (count % SLICES);
-    crc = ofPiece(crc, sliced);
+    crc = crcOfScratch(crc, sliced);
     at += sliced;
   }
-  return ~ofFew(crc, bytes, at, end) >>> 0;
+  return ~crcInPlace(crc, bytes, at, end) >>> 0;
 }
 
-function ofFew(before: number, bytes: Uint8Array, start: number, end: number): number {
+function crcInPlace(before: number, bytes: Uint8Array, start: number, end: number): number {
   let crc = before;
   let at = start;
   for (; at + 8 <= end; at += 8)
@@ -75,7 +75,7 @@ function ofFew(before: number, bytes: Uint8Array, start: number, end: number): n
   return crc;
 }
 
-function ofPiece(before: number, count: number): number {
+function crcOfScratch(before: number, count: number): number {
   let crc = before;
   for (let at = 0; at < count; at += SLICES) {
     crc =

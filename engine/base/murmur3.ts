@@ -28,8 +28,8 @@ export class Murmur3 {
           ((key[i + 2] as number) << 16) |
           ((key[i + 3] as number) << 24),
       );
-      a = turn(a ^ mixed);
-      b = turn(b ^ mixed);
+      a = combine(a ^ mixed);
+      b = combine(b ^ mixed);
     }
     if (whole < key.length) {
       const last = mix(
@@ -48,7 +48,7 @@ function mix(word: number): number {
   return Math.imul((product << 15) | (product >>> 17), C2);
 }
 
-function turn(hash: number): number {
+function combine(hash: number): number {
   return (Math.imul((hash << 13) | (hash >>> 19), 5) + 0xe6546b64) | 0;
 }
 

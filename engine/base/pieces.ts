@@ -4,9 +4,9 @@
 import { EMPTY_BYTES } from './bytes.ts';
 
 /** Allocates views into shared slabs. Retaining a view retains its whole slab. */
-export class Pieces {
+export class SlabAllocator {
   readonly #bytesMax: number;
-  #piece: Uint8Array = EMPTY_BYTES;
+  #slab: Uint8Array = EMPTY_BYTES;
   #usedBytes = 0;
 
   /** @param bytesMax the maximum size of a slab; the first slabs are smaller */
@@ -15,19 +15,19 @@ export class Pieces {
   }
 
   /** Allocates `size` zeroed bytes. More than a quarter of a slab gets its own buffer. */
-  room(size: number): Uint8Array {
+  allocate(size: number): Uint8Array {
     if (size > this.#bytesMax / 4) return new Uint8Array(size);
-    if (this.#usedBytes + size > this.#piece.length) {
-      const pieceBytes = Math.min(Math.max(size, this.#piece.length * 2), this.#bytesMax);
-      this.#piece = new Uint8Array(pieceBytes);
+    if (this.#usedBytes + size > this.#slab.length) {
+      const slabBytes = Math.min(Math.max(size, this.#slab.length * 2), this.#bytesMax);
+      this.#slab = new Uint8Array(slabBytes);
       this.#usedBytes = 0;
     }
     this.#usedBytes += size;
-    return this.#piece.subarray(this.#usedBytes - size, this.#usedBytes);
+    return this.#slab.subarray(this.#usedBytes - size, this.#usedBytes);
   }
 
   copy(bytes: Uint8Array): Uint8Array {
-    const copy = this.room(bytes.length);
+    const copy = this.allocate(bytes.length);
     copy.set(bytes);
     return copy;
   }

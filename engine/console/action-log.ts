@@ -4,7 +4,7 @@
 import type { WorldAction } from '../sim/actions.ts';
 import { LINK_ACTIONS_MAX } from './share-link.ts';
 
-export class KeptActions {
+export class ActionLog {
   /** Holds at most one action more than a link can, so that `shareLink` detects the overflow. */
   readonly all: WorldAction[] = [];
 

@@ -13,19 +13,19 @@ const WRITES = ['put', 'delete', 'deleteRange', 'merge', 'batch'];
 export class ConsoleCalls {
   readonly #console = new FerrisConsole() as unknown as Calls;
   /** The sync mode of the current group of writes, or undefined after any other call. */
-  #promise: string | undefined;
+  #groupMode: string | undefined;
   /** Resolves when the current group may start. Never rejects. */
-  #turn: Promise<unknown> = Promise.resolve();
+  #groupStart: Promise<unknown> = Promise.resolve();
   /** Resolves when all calls so far have settled. Never rejects. */
-  #all: Promise<unknown> = this.#turn;
+  #all: Promise<unknown> = this.#groupStart;
 
   call(name: string, given: readonly unknown[]): Promise<unknown> {
     const options = given.at(-1) as { sync?: unknown } | null | undefined;
-    const promise = WRITES.includes(name) ? `sync ${String(options?.sync)}` : undefined;
-    if (promise === undefined || promise !== this.#promise) this.#turn = this.#all;
-    this.#promise = promise;
-    const answer = this.#turn.then(() => this.#console[name]?.(...given));
-    this.#all = Promise.allSettled([this.#all, answer]).then(() => undefined);
-    return answer;
+    const mode = WRITES.includes(name) ? `sync ${String(options?.sync)}` : undefined;
+    if (mode === undefined || mode !== this.#groupMode) this.#groupStart = this.#all;
+    this.#groupMode = mode;
+    const result = this.#groupStart.then(() => this.#console[name]?.(...given));
+    this.#all = Promise.allSettled([this.#all, result]).then(() => undefined);
+    return result;
   }
 }

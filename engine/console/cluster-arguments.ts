@@ -1,6 +1,6 @@
 // Argument validation for the cluster consoles. Each error message shows what to type instead.
 
-import { whatIs } from '../api/encoding.ts';
+import { describeType } from '../api/encoding.ts';
 import { FerrisError } from '../base/errors.ts';
 import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
 import { parseWorldAction, SURVIVALS, type Survival, type WorldAction } from '../sim/actions.ts';
@@ -68,7 +68,7 @@ const EXAMPLES = {
 /** Validates a string, the only type that these servers store. @throws FERRIS_INVALID_ARGUMENT */
 export function checkText(what: keyof typeof EXAMPLES, given: unknown): string {
   if (typeof given === 'string') return given;
-  throw invalid(`a ${what} must be a string, as in ${EXAMPLES[what]}, not ${whatIs(given)}`);
+  throw invalid(`a ${what} must be a string, as in ${EXAMPLES[what]}, not ${describeType(given)}`);
 }
 
 /** Validates that the client is running. @throws FERRIS_INVALID_ARGUMENT */
@@ -121,7 +121,7 @@ export function checkAction(nodes: readonly NodeId[], given: unknown): WorldActi
 /** Formats an argument for a message. Strings are quoted to distinguish "3" from 3. */
 function shown(given: unknown): string {
   if (typeof given === 'string') return JSON.stringify(given.slice(0, 40));
-  return typeof given === 'number' ? String(given) : whatIs(given);
+  return typeof given === 'number' ? String(given) : describeType(given);
 }
 
 function invalid(message: string): FerrisError {

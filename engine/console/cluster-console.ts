@@ -78,26 +78,26 @@ export class ClusterConsole {
   readonly #world: World;
   readonly #servers: readonly number[];
   readonly #seed: number;
-  readonly #actions: Done[] = [];
+  readonly #actions: RecordedAction[] = [];
   readonly #recorder = new Recorder<WorldEvent>();
-  readonly #home: string;
+  readonly #siteUrl: string;
   readonly #isWatched: boolean;
   /** Set when the pending request completes. */
-  #returned: Ended | undefined;
+  #returned: CallResult | undefined;
 
   /**
-   * @param home the site's URL, including its base path
+   * @param siteUrl the site's URL, including its base path
    * @throws FERRIS_INVALID_ARGUMENT
    */
-  constructor({ nodes = 5, seed = 1, watch = false }: ClusterConsoleOptions, home: string) {
+  constructor({ nodes = 5, seed = 1, watch = false }: ClusterConsoleOptions, siteUrl: string) {
     this.#seed = checkSeed(seed);
-    this.#home = home;
+    this.#siteUrl = siteUrl;
     this.#isWatched = watch;
     this.#servers = serversOf({ servers: checkNodes(nodes) });
     this.#world = clusterWorld({
       seed,
       servers: nodes,
-      trace: (event) => this.#hear(event),
+      trace: (event) => this.#onEvent(event),
       stamp: (node, timeTicks) => {
         this.#recorder.node = node;
         this.#recorder.timeTicks = timeTicks;
@@ -115,7 +115,7 @@ export class ClusterConsole {
   /** Advances virtual time by `ms` and returns a summary of the cluster's state. */
   run(ms: number = RUN_MS): string {
     this.#do({ do: 'run', ticks: Math.round(checkMs(ms) * TICKS_PER_MS) });
-    return this.#told();
+    return this.#summary();
   }
 
   /** Runs until the next event and returns it as text. */
@@ -152,19 +152,19 @@ export class ClusterConsole {
    */
   partition(...groups: (readonly number[])[]): string {
     this.#do({ do: 'partition', groups: checkGroups(this.#servers, groups) });
-    return this.#told();
+    return this.#summary();
   }
 
   /** Restores all network links. */
   heal(): string {
     this.#do({ do: 'heal' });
-    return this.#told();
+    return this.#summary();
   }
 
   /** Applies any simulator action, such as `act({ do: 'clock', node: 1, ratePpm: 50000 })`. */
   act(action: WorldAction): string {
     this.#do(action);
-    return this.#told();
+    return this.#summary();
   }
 
   // Reads and writes.
@@ -228,14 +228,14 @@ export class ClusterConsole {
     for (const action of this.#actions) checkLinked(action);
     const history = { version: BEHAVIOR_VERSION, seed: this.#seed, actions: this.#actions };
     const cursor = this.#recorder.entries.length;
-    return `${this.#home}${PAGE}${shareLink(`world-${this.#servers.length}`, { ...history, cursor })}`;
+    return `${this.#siteUrl}${PAGE}${shareLink(`world-${this.#servers.length}`, { ...history, cursor })}`;
   }
 
   toString(): string {
-    return this.#told();
+    return this.#summary();
   }
 
-  #call(action: Done, command: object): Ended {
+  #call(action: RecordedAction, command: object): CallResult {
     const world = this.#world;
     checkClient(world.node(FIRST_CLIENT));
     const fromTicks = world.nowTicks;
@@ -251,7 +251,7 @@ export class ClusterConsole {
   #toNode(node: number, action: WorldAction): string {
     checkServer(this.#servers, node);
     this.#do(action);
-    return this.#told();
+    return this.#summary();
   }
 
   #do(given: WorldAction): void {
@@ -260,7 +260,7 @@ export class ClusterConsole {
     this.#world.act(action);
   }
 
-  #hear(event: WorldEvent): void {
+  #onEvent(event: WorldEvent): void {
     this.#recorder.trace(event);
     if (event.type === 'client.return') this.#returned = event;
     if (this.#isWatched) console.log(lineOf(this.#recorder.entries.at(-1) as Recorded<WorldEvent>));
@@ -281,22 +281,22 @@ export class ClusterConsole {
   }
 
   /** Summarizes the state, as in `1200 ms: 3 leads in term 2; 1 is down`. */
-  #told(): string {
+  #summary(): string {
     const { violation } = this.#world;
     if (violation) return `${violation.invariant} was violated: ${violation.message}`;
     const leader = this.leader();
     const { term } = this.#statuses().find(({ node }) => node === leader) ?? { term: 0 };
-    const away = this.#statuses().filter(({ state }) => state !== 'up');
+    const unavailable = this.#statuses().filter(({ state }) => state !== 'up');
     const leads = leader === 0 ? 'no leader' : `${leader} leads in term ${term}`;
     return [
       `${this.nowMs} ms: ${leads}`,
-      ...away.map(({ node, state }) => `${node} is ${state}`),
+      ...unavailable.map(({ node, state }) => `${node} is ${state}`),
     ].join('; ');
   }
 }
 
 /** An action in the form that a share link's figure replays. */
-interface Done {
+interface RecordedAction {
   readonly do: string;
   readonly client?: number;
   readonly ticks?: number;
@@ -305,7 +305,7 @@ interface Done {
   readonly forTicks?: number;
 }
 
-type Ended = Pick<Extract<WorldEvent, { type: 'client.return' }>, 'outcome' | 'value'>;
+type CallResult = Pick<Extract<WorldEvent, { type: 'client.return' }>, 'outcome' | 'value'>;
 /** Formats an event, as in `  812.4 ms  3  raft.vote ...`. */
 function lineOf({ timeTicks, node, event }: Recorded<WorldEvent>): string {
   return `${(timeTicks / TICKS_PER_MS).toFixed(1).padStart(8)} ms  ${node}  ${printEvent(event)}`;

@@ -85,15 +85,18 @@ export class FerrisConsole {
   async open(options?: ConsoleOpenOptions | string): Promise<TextDatabase> {
     const given = typeof options === 'string' ? { name: options } : options;
     await this.close();
-    const before = { options: this.#options, simulated: this.#simulated };
+    const previousOptions = this.#options;
+    const previousSimulated = this.#simulated;
     try {
       this.#options = optionsOf('open', given, CONSOLE_OPTIONS);
       this.#simulated = this.#simulate();
       return await this.#reopen();
     } catch (error) {
       // Restore the previous options, so that the next call does not fail in the same way.
-      if (isFerrisError(error, 'FERRIS_INVALID_ARGUMENT'))
-        ({ options: this.#options, simulated: this.#simulated } = before);
+      if (isFerrisError(error, 'FERRIS_INVALID_ARGUMENT')) {
+        this.#options = previousOptions;
+        this.#simulated = previousSimulated;
+      }
       throw error;
     }
   }
@@ -101,7 +104,7 @@ export class FerrisConsole {
   /** Sets a key. Resolves when the write is durable, unless `sync` specifies otherwise. */
   async put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<Acknowledgment> {
     await (await this.#database()).put(key, value, options);
-    return this.#promised(options);
+    return this.#acknowledgment(options);
   }
 
   /** Returns the value of a key as a string. */
@@ -124,13 +127,13 @@ export class FerrisConsole {
 
   async delete(key: BytesLike, options?: WriteOptions): Promise<Acknowledgment> {
     await (await this.#database()).delete(key, options);
-    return this.#promised(options);
+    return this.#acknowledgment(options);
   }
 
   /** Deletes a range of keys: `await ferrisdb.deleteRange({ prefix: 'order' })`. */
   async deleteRange(range: KeyRange, options?: WriteOptions): Promise<Acknowledgment> {
     await (await this.#database()).deleteRange(range, options);
-    return this.#promised(options);
+    return this.#acknowledgment(options);
   }
 
   /** Applies add, and, or, xor, min or max to a key: `await ferrisdb.merge('flags', 'or', 4)`. */
@@ -141,15 +144,16 @@ export class FerrisConsole {
     options?: WriteOptions,
   ): Promise<Acknowledgment> {
     const database = await this.#database();
-    if (typeof operand === 'number' || typeof operand === 'bigint') await refuseText(database, key);
+    if (typeof operand === 'number' || typeof operand === 'bigint')
+      await throwIfText(database, key);
     await database.merge(key, operator, operand, options);
-    return this.#promised(options);
+    return this.#acknowledgment(options);
   }
 
   /** Adds to the integer stored at a key and returns the new value. */
   async add(key: BytesLike, amount?: Operand, options?: WriteOptions): Promise<bigint> {
     const database = await this.#database();
-    await refuseText(database, key);
+    await throwIfText(database, key);
     const isDigits = typeof amount === 'string' && /^-?\d+$/.test(amount);
     await database.add(key, isDigits ? BigInt(amount) : amount, options);
     return (await database.getNumber(key)) ?? 0n;
@@ -185,7 +189,7 @@ export class FerrisConsole {
     options?: WriteOptions,
   ): Promise<Acknowledgment> {
     await (await this.#database()).batch(operations, options);
-    return this.#promised(options);
+    return this.#acknowledgment(options);
   }
 
   /** Prints and returns the entries in a range or with a string prefix. Default: all entries. */
@@ -284,7 +288,7 @@ export class FerrisConsole {
     return faultyFiles(name, { random: new Random(seed), trace: this.#trace() });
   }
 
-  #promised(options?: WriteOptions): Acknowledgment {
+  #acknowledgment(options?: WriteOptions): Acknowledgment {
     const sync = options?.sync ?? this.#options.sync ?? 'full';
     return sync === 'full' ? 'durable' : 'not durable yet';
   }
@@ -294,7 +298,7 @@ export class FerrisConsole {
   }
 
   #reopen(tries = 1): Promise<TextDatabase> {
-    const opening = this.#openPatiently(tries);
+    const opening = this.#openWithRetries(tries);
     this.#opening = opening;
     opening.catch(() => {
       if (this.#opening === opening) this.#opening = undefined;
@@ -302,7 +306,7 @@ export class FerrisConsole {
     return opening;
   }
 
-  async #openPatiently(tries: number): Promise<TextDatabase> {
+  async #openWithRetries(tries: number): Promise<TextDatabase> {
     const { name = 'console', files, sync } = this.#options;
     const source = this.#simulated ?? files ?? opfsFiles(name);
     for (let attempt = 1; ; attempt++) {
@@ -327,7 +331,7 @@ export class FerrisConsole {
   }
 }
 
-const PLACES: Record<FilesKind, string> = {
+const STORAGE_NAMES: Record<FilesKind, string> = {
   opfs: 'OPFS',
   idb: 'IndexedDB',
   memory: 'memory',
@@ -347,12 +351,12 @@ function greet(database: TextDatabase): void {
     records === 0
       ? 'there was nothing to recover from a log'
       : `${count(records, 'record')} recovered from ${count(logs.length, 'log')}`;
-  console.info(`FerrisDB "${name}" is open on ${PLACES[kind]}, in ${runsIn}; ${found}.`);
+  console.info(`FerrisDB "${name}" is open on ${STORAGE_NAMES[kind]}, in ${runsIn}; ${found}.`);
   if (notice !== undefined) console.info(notice);
 }
 
 /** Rejects arithmetic on a text value, because the result would be neither text nor a counter. */
-async function refuseText(database: TextDatabase, key: BytesLike): Promise<void> {
+async function throwIfText(database: TextDatabase, key: BytesLike): Promise<void> {
   const value = await database.get(key);
   if (!value || /[\p{C}\uFFFD]/u.test(value)) return;
   const message = `this key holds the text ${JSON.stringify(value.slice(0, 40))}, not a number; delete it first or use another key`;

@@ -29,7 +29,7 @@ import { FIRST_CLIENT } from '../sim/cluster-world.ts';
 import { databaseMetrics, databaseNodes } from '../sim/database/database-world.ts';
 import type { ProgramCall } from '../sim/workload/programs.ts';
 import type { WorldEvent } from '../trace/events.ts';
-import { KeptActions } from './action-log.ts';
+import { ActionLog } from './action-log.ts';
 import {
   checkAction,
   checkGroups,
@@ -86,8 +86,8 @@ const START_MS = 500;
 const RUN_MS = 1000;
 const CALL_MS_MAX = 20_000;
 
-type Asked = { readonly ask?: string };
-type Told = Extract<WorldEvent, { type: 'transaction.end' | 'database.change' }>;
+type ExternalCommand = { readonly ask?: string };
+type CompletionEvent = Extract<WorldEvent, { type: 'transaction.end' | 'database.change' }>;
 
 /** The object that `ferrisdb.distributed()` returns. */
 export class DatabaseConsole {
@@ -98,22 +98,22 @@ export class DatabaseConsole {
   readonly #coordinators: readonly NodeId[];
   readonly #seed: number;
   readonly #storage: number;
-  readonly #home: string;
-  readonly #actions = new KeptActions();
+  readonly #siteUrl: string;
+  readonly #actions = new ActionLog();
   #hasOwnCode = false;
   /** The event that completed the last call. */
-  #lastTold: Told | undefined;
+  #completion: CompletionEvent | undefined;
 
   /**
-   * @param home the site's URL, including its base path
+   * @param siteUrl the site's URL, including its base path
    * @throws FERRIS_INVALID_ARGUMENT
    */
-  constructor({ storage = 5, seed = 1 }: DatabaseConsoleOptions, home: string) {
+  constructor({ storage = 5, seed = 1 }: DatabaseConsoleOptions, siteUrl: string) {
     if (!Number.isInteger(storage) || storage < STORAGE_MIN || storage > STORAGE_MAX)
       throw invalid(`storage must be an integer from ${STORAGE_MIN} to ${STORAGE_MAX}`);
     this.#seed = checkSeed(seed);
     this.#storage = storage;
-    this.#home = home;
+    this.#siteUrl = siteUrl;
     const nodes = databaseNodes({ storage });
     this.#coordinators = nodes.coordinators;
     this.#servers = [...nodes.coordinators, ...nodes.storage];
@@ -122,7 +122,7 @@ export class DatabaseConsole {
       seed,
       storage,
       trace: (event) => {
-        if (isEnd(event)) this.#lastTold = event;
+        if (isEnd(event)) this.#completion = event;
       },
       onAct: (action) => {
         this.#hasOwnCode ||= isOwnCode(action);
@@ -255,22 +255,23 @@ export class DatabaseConsole {
     const history = { version: DATABASE_BEHAVIOR_VERSION, seed: this.#seed, actions };
     // Point past the end, because the figure emits additional events of its own.
     const cursor = Math.max(this.#cluster.world.events, LINK_EVENTS_MAX);
-    return `${this.#home}${PAGE}${shareLink(`database-${this.#storage}`, { ...history, cursor })}`;
+    return `${this.#siteUrl}${PAGE}${shareLink(`database-${this.#storage}`, { ...history, cursor })}`;
   }
 
   toString(): string {
-    return this.#told();
+    return this.#summary();
   }
 
   /** Sends a command to the client and advances time until it completes. */
   #call(command: ProgramCall | AdminCall): string {
-    this.#lastTold = undefined;
+    this.#completion = undefined;
     this.#cluster.act({ do: 'command', node: FIRST_CLIENT, command });
     for (let ms = 0; ms < CALL_MS_MAX; ms++) {
       this.#cluster.act({ do: 'run', ticks: TICKS_PER_MS });
-      const told = this.#lastTold as Told | undefined;
-      if (told?.type === 'database.change') return told.outcome;
-      if (told !== undefined) return told.outcome === 'committed' ? told.value : told.outcome;
+      const completion = this.#completion as CompletionEvent | undefined;
+      if (completion?.type === 'database.change') return completion.outcome;
+      if (completion !== undefined)
+        return completion.outcome === 'committed' ? completion.value : completion.outcome;
     }
     return 'no response yet';
   }
@@ -282,7 +283,7 @@ export class DatabaseConsole {
 
   #act(action: WorldAction): string {
     this.#cluster.act(action);
-    return this.#told();
+    return this.#summary();
   }
 
   /** The state of the most up-to-date coordinator. */
@@ -318,23 +319,23 @@ export class DatabaseConsole {
   }
 
   /** Summarizes the state, as in `1200 ms: version 14, 1 range; 11 is down`. */
-  #told(): string {
+  #summary(): string {
     const { world } = this.#cluster;
     const { violation } = world;
     if (violation) return `${violation.invariant} was violated: ${violation.message}`;
     const { version = 0, map } = this.#state ?? {};
     const ranges = map?.ranges ?? [];
-    const away = this.#servers.filter((node) => world.node(node).state !== 'up');
+    const unavailable = this.#servers.filter((node) => world.node(node).state !== 'up');
     const noun = ranges.length === 1 ? 'range' : 'ranges';
     return [
       `${world.nowMs} ms: version ${version}, ${ranges.length} ${noun}`,
-      ...away.map((node) => `${node} is ${world.node(node).state}`),
+      ...unavailable.map((node) => `${node} is ${world.node(node).state}`),
     ].join('; ');
   }
 }
 
 /** Reports whether an event completes a call. A conflict does not, because the client retries. */
-function isEnd(event: WorldEvent): event is Told {
+function isEnd(event: WorldEvent): event is CompletionEvent {
   return (
     event.type === 'database.change' ||
     (event.type === 'transaction.end' && event.outcome !== 'conflict')
@@ -343,7 +344,10 @@ function isEnd(event: WorldEvent): event is Told {
 
 /** Reports whether an action came from the user's own code, which a figure cannot replay. */
 function isOwnCode(action: WorldAction): boolean {
-  return action.do === 'command' && !['inspect', undefined].includes((action.command as Asked).ask);
+  return (
+    action.do === 'command' &&
+    !['inspect', undefined].includes((action.command as ExternalCommand).ask)
+  );
 }
 
 function invalid(message: string): FerrisError {

@@ -16,7 +16,7 @@ import { checkFileName } from './file-name.ts';
 import type { File, Files } from './files.ts';
 
 /** A backend's implementation of one file. Arguments have already been validated. */
-export interface Stored {
+export interface StoredFile {
   readonly name: string;
   readonly size: number;
   readonly durableBytes: number;
@@ -28,14 +28,14 @@ export interface Stored {
 }
 
 /** The names and handles of one mounted file system. Storage backends extend this class. */
-export abstract class Directory<F extends Stored> implements Files {
+export abstract class Directory<F extends StoredFile> implements Files {
   onDurable: (() => void) | undefined;
   /** Set by backends that sync asynchronously. The others throw from the call that fails. */
   failure: FerrisError | undefined;
   /** The files that currently exist. */
   protected readonly stored = new Map<string, F>();
   readonly #handles = new Map<F, Set<Handle>>();
-  readonly #failedSyncs = new WeakSet<Stored>();
+  readonly #failedSyncs = new WeakSet<StoredFile>();
   #closed = false;
 
   /** Creates an empty file. The name is valid and unused. */
@@ -103,8 +103,8 @@ export abstract class Directory<F extends Stored> implements Files {
    * Syncs a file and records a failure, because a later sync could succeed despite lost data.
    * @throws FERRIS_IO if an earlier sync of this file failed, or the backend's error
    */
-  syncStored(file: Stored, growing?: boolean): void {
-    this.#refuseAfterFailure(file);
+  syncStored(file: StoredFile, growing?: boolean): void {
+    this.#throwIfSyncFailed(file);
     try {
       file.sync(growing);
     } catch (error) {
@@ -113,7 +113,7 @@ export abstract class Directory<F extends Stored> implements Files {
     }
   }
 
-  #refuseAfterFailure(file: Stored): void {
+  #throwIfSyncFailed(file: StoredFile): void {
     if (!this.#failedSyncs.has(file)) return;
     const message = `an earlier sync of "${file.name}" failed, so its bytes can't be made durable; write them to a new file`;
     throw new FerrisError('FERRIS_IO', message, { file: file.name });
@@ -144,17 +144,17 @@ export abstract class Directory<F extends Stored> implements Files {
 /** The part of a directory that its handles use. */
 interface Owner {
   usable(): void;
-  syncStored(file: Stored, growing?: boolean): void;
+  syncStored(file: StoredFile, growing?: boolean): void;
 }
 
 /** An open file on any backend. */
 class Handle implements File {
   readonly name: string;
   readonly #directory: Owner;
-  readonly #file: Stored;
+  readonly #file: StoredFile;
   #onClose: (() => void) | undefined;
 
-  constructor(directory: Owner, file: Stored, onClose: () => void) {
+  constructor(directory: Owner, file: StoredFile, onClose: () => void) {
     this.name = file.name;
     this.#directory = directory;
     this.#file = file;

@@ -4,7 +4,7 @@
 // between mounts for as long as the source object exists.
 
 import { FerrisError } from '../base/errors.ts';
-import { Directory, type Stored } from './directory.ts';
+import { Directory, type StoredFile } from './directory.ts';
 import type { FilesSource, Volume } from './files.ts';
 import { GrowingBytes } from './growing-bytes.ts';
 
@@ -54,7 +54,7 @@ export class MemoryFiles extends Directory<MemoryFile> {
   }
 }
 
-class MemoryFile implements Stored {
+class MemoryFile implements StoredFile {
   readonly name: string;
   durableBytes = 0;
   readonly #bytes: GrowingBytes;
@@ -102,7 +102,7 @@ class MemoryFile implements Stored {
 export function memoryFiles(name = 'memory', options: MemoryOptions = {}): FilesSource {
   const disk = new MemoryDisk(options);
   let mounted: MemoryFiles | undefined;
-  const refuseMounted = () => {
+  const throwIfMounted = () => {
     if (mounted === undefined) return;
     const message = `the memory database "${name}" is already open; close it first or use another memoryFiles()`;
     throw new FerrisError('FERRIS_LOCKED', message);
@@ -111,7 +111,7 @@ export function memoryFiles(name = 'memory', options: MemoryOptions = {}): Files
     kind: 'memory',
     name,
     async mount(): Promise<Volume> {
-      refuseMounted();
+      throwIfMounted();
       const files = new MemoryFiles(disk);
       mounted = files;
       return {
@@ -127,7 +127,7 @@ export function memoryFiles(name = 'memory', options: MemoryOptions = {}): Files
       };
     },
     async destroy() {
-      refuseMounted();
+      throwIfMounted();
       disk.contents.clear();
       disk.usedBytes = 0;
     },

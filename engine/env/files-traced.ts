@@ -26,7 +26,7 @@ export function tracedFiles(inner: Files, trace: Trace): Files {
 /** The last watermark reported for a file, and a handle from which to read the current one. */
 interface Watched {
   readonly handle: File;
-  toldBytes: number;
+  reportedBytes: number;
 }
 
 class TracedFiles implements Files {
@@ -34,13 +34,13 @@ class TracedFiles implements Files {
   readonly #inner: Files;
   readonly #trace: Trace;
   readonly #watched = new Map<string, Watched>();
-  #directoryToldDurable = true;
+  #directoryReportedDurable = true;
 
   constructor(inner: Files, trace: Trace) {
     this.#inner = inner;
     this.#trace = trace;
     inner.onDurable = () => {
-      this.tellDurable();
+      this.reportDurable();
       this.onDurable?.();
     };
   }
@@ -70,10 +70,10 @@ class TracedFiles implements Files {
   }
 
   syncDirectory(): void {
-    this.#directoryToldDurable = false;
+    this.#directoryReportedDurable = false;
     this.#trace({ type: 'directory.sync' });
     this.#inner.syncDirectory();
-    this.tellDurable();
+    this.reportDurable();
   }
 
   get directoryDurable(): boolean {
@@ -85,23 +85,23 @@ class TracedFiles implements Files {
   }
 
   /** Reports every watermark that has advanced since it was last reported. */
-  tellDurable(): void {
+  reportDurable(): void {
     for (const [file, watched] of this.#watched) {
       const { durableBytes } = watched.handle;
-      if (durableBytes === watched.toldBytes) continue;
-      watched.toldBytes = durableBytes;
+      if (durableBytes === watched.reportedBytes) continue;
+      watched.reportedBytes = durableBytes;
       this.#trace({ type: 'file.durable', file, durableBytes });
     }
-    if (this.#directoryToldDurable || !this.#inner.directoryDurable) return;
-    this.#directoryToldDurable = true;
+    if (this.#directoryReportedDurable || !this.#inner.directoryDurable) return;
+    this.#directoryReportedDurable = true;
     this.#trace({ type: 'directory.durable' });
   }
 
   #watch(handle: File): File {
     const { name, durableBytes } = handle;
-    const toldBytes = this.#watched.get(name)?.toldBytes ?? durableBytes;
+    const reportedBytes = this.#watched.get(name)?.reportedBytes ?? durableBytes;
     // A closed handle still reports `durableBytes`, so keeping the newest one is enough.
-    this.#watched.set(name, { handle, toldBytes });
+    this.#watched.set(name, { handle, reportedBytes });
     return new TracedFile(handle, this, this.#trace);
   }
 }
@@ -144,7 +144,7 @@ class TracedFile implements File {
   sync(growing?: boolean): void {
     this.#trace({ type: 'file.sync', file: this.name, size: this.size });
     this.#inner.sync(growing);
-    this.#files.tellDurable();
+    this.#files.reportDurable();
   }
 
   close(): void {

@@ -97,12 +97,12 @@ export function describeHeader(format: FileFormat, bytes: Uint8Array): Span {
     if (span.name === 'linkB') return { ...span, doc: format.links[1] };
     return span;
   });
-  const right =
+  const isValid =
     viewOf(bytes).getUint32(FileHeader.at.crc, true) === crc32(bytes, 0, FileHeader.at.crc);
-  const doc = right ? `opens ${format.noun}` : 'its checksum is wrong: these bytes are damaged';
+  const doc = isValid ? `opens ${format.noun}` : 'its checksum is wrong: these bytes are damaged';
   return {
     name: 'header',
-    kind: right ? 'header' : 'corrupt',
+    kind: isValid ? 'header' : 'corrupt',
     offset: 0,
     size: HEADER_BYTES,
     doc,

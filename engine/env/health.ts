@@ -36,14 +36,14 @@ export class Health {
     try {
       return change();
     } catch (error) {
-      if (!isRefusal(error)) this.#failure ??= asFailure(error);
+      if (!isCleanFailure(error)) this.#failure ??= asFailure(error);
       throw error;
     }
   }
 }
 
 /** Reports whether `error` guarantees that the failed operation changed nothing. */
-export function isRefusal(error: unknown): boolean {
+export function isCleanFailure(error: unknown): boolean {
   if (!isFerrisError(error)) return false;
   const { code, place } = error;
   return code === 'FERRIS_NO_SPACE' || code === 'FERRIS_TOO_LARGE' || place.unopened === true;

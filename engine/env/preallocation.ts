@@ -31,7 +31,7 @@ const RESERVE_BYTES_MIN = 1 << 16;
 const RESERVE_BYTES_MAX = 1 << 20;
 
 /** Tracks one file's preallocated space. The backend writes and truncates the zeros. */
-export class Reserve {
+export class Preallocation {
   #growths = 0;
   #endBytes = 0;
 

@@ -8,12 +8,12 @@ import type { File, Files } from './files.ts';
 
 /** Requests a sync of a file; see `File.sync`. @throws FERRIS_IO, FERRIS_CLOSED */
 export function syncFile(file: File, growing?: boolean): void {
-  strictly(file.name, () => file.sync(growing));
+  syncOrFail(file.name, () => file.sync(growing));
 }
 
 /** Requests that creations and deletions become durable. @throws FERRIS_IO, FERRIS_CLOSED */
 export function syncNames(files: Files): void {
-  strictly('the directory', () => files.syncDirectory());
+  syncOrFail('the directory', () => files.syncDirectory());
 }
 
 /**
@@ -28,7 +28,7 @@ export function discard(files: Files, name: string): void {
   }
 }
 
-function strictly(what: string, sync: () => void): void {
+function syncOrFail(what: string, sync: () => void): void {
   try {
     sync();
   } catch (error) {

@@ -10,7 +10,7 @@ import { FerrisError } from '../base/errors.ts';
  * The time to wait for a lock or handle that is about to be released. A closed tab or a terminated
  * worker releases its resources after a short delay.
  */
-export const LETTING_GO_MS = 1000;
+export const RELEASE_WAIT_MS = 1000;
 
 /** Releases the lock and resolves when another opener can acquire it. */
 export type Release = () => Promise<void>;
@@ -35,20 +35,20 @@ export function lockedElsewhere(name: string): FerrisError {
 
 function take(locks: LockManager, key: string): Promise<Release | undefined> {
   return new Promise((resolve, reject) => {
-    const patience = new AbortController();
-    const timer = setTimeout(() => patience.abort(), LETTING_GO_MS);
-    const request = locks.request(key, { signal: patience.signal }, () => {
+    const timeout = new AbortController();
+    const timer = setTimeout(() => timeout.abort(), RELEASE_WAIT_MS);
+    const request = locks.request(key, { signal: timeout.signal }, () => {
       clearTimeout(timer);
-      return new Promise<void>((letGo) => {
+      return new Promise<void>((unlock) => {
         resolve(async () => {
-          letGo();
+          unlock();
           await request;
         });
       });
     });
     request.catch((error: Error) => {
       clearTimeout(timer);
-      if (patience.signal.aborted) resolve(undefined);
+      if (timeout.signal.aborted) resolve(undefined);
       else reject(refused(error));
     });
   });

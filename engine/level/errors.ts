@@ -33,7 +33,7 @@ export function toLevelError(error: unknown): unknown {
 }
 
 /** Runs `call` and converts any error with `toLevelError`. */
-export async function underLevelCodes<T>(call: () => T | Promise<T>): Promise<T> {
+export async function withLevelErrors<T>(call: () => T | Promise<T>): Promise<T> {
   try {
     return await call();
   } catch (error) {

@@ -13,9 +13,9 @@ import {
   AbstractValueIterator,
 } from 'abstract-level';
 import type { Backend } from '../api/backend.ts';
-import { underLevelCodes } from './errors.ts';
+import { withLevelErrors } from './errors.ts';
 import { type Format, type Formatted, fromBytes, toKey } from './formats.ts';
-import { type Moment, momentOf, releaseMoment, takeMoment } from './moment.ts';
+import { type PendingSnapshot, releaseSnapshot, snapshotOf, takeSnapshot } from './moment.ts';
 import { Pages, type RangeOptions } from './pages.ts';
 
 /** Iterator options as abstract-level passes them to an implementation. */
@@ -35,28 +35,28 @@ type Pick<T> = (key: Uint8Array, value: Uint8Array) => T;
 const ALL_ITEMS = 1000;
 
 /** The implementation that the three iterators share. */
-class Reading<T> {
+class RangeReader<T> {
   readonly #backend: Backend;
   readonly #pages: Pages<T>;
   /** The implicit snapshot, held until `close`. Undefined if the caller passed a snapshot. */
-  readonly #ownMoment: Moment | undefined;
+  readonly #ownSnapshot: PendingSnapshot | undefined;
 
   constructor(backend: Backend, options: IteratorOptions, keysOnly: boolean, pick: Pick<T>) {
-    const given = momentOf(backend, options.snapshot);
-    this.#ownMoment = given === undefined ? takeMoment(backend) : undefined;
-    const moment = (given ?? this.#ownMoment) as Moment;
+    const given = snapshotOf(backend, options.snapshot);
+    this.#ownSnapshot = given === undefined ? takeSnapshot(backend) : undefined;
+    const snapshotId = (given ?? this.#ownSnapshot) as PendingSnapshot;
     const { signal } = options;
     this.#backend = backend;
-    this.#pages = new Pages({ backend, moment, keysOnly, signal, pick }, options);
+    this.#pages = new Pages({ backend, snapshotId, keysOnly, signal, pick }, options);
   }
 
   async next(): Promise<T | undefined> {
     const pages = this.#pages;
-    return pages.ready ? pages.shift() : underLevelCodes(() => pages.next());
+    return pages.ready ? pages.shift() : withLevelErrors(() => pages.next());
   }
 
   take(count: number): Promise<T[]> {
-    return underLevelCodes(() => this.#pages.take(count));
+    return withLevelErrors(() => this.#pages.take(count));
   }
 
   async all(): Promise<T[]> {
@@ -74,106 +74,106 @@ class Reading<T> {
 
   async close(): Promise<void> {
     await this.#pages.close();
-    if (this.#ownMoment !== undefined) await releaseMoment(this.#backend, this.#ownMoment);
+    if (this.#ownSnapshot !== undefined) await releaseSnapshot(this.#backend, this.#ownSnapshot);
   }
 }
 
 /** The iterator that `db.iterator()` returns. */
 export class FerrisIterator<TDatabase, K, V> extends AbstractIterator<TDatabase, K, V> {
-  readonly #reading: Reading<[Item, Item]>;
+  readonly #reader: RangeReader<[Item, Item]>;
 
   constructor(db: TDatabase, backend: Backend, options: IteratorOptions) {
     const { keys = true, values = true, keyEncoding, valueEncoding } = options;
-    const reading = new Reading<[Item, Item]>(backend, options, !values, (key, value) => [
+    const reader = new RangeReader<[Item, Item]>(backend, options, !values, (key, value) => [
       keys ? fromBytes(key, keyEncoding) : undefined,
       values ? fromBytes(value, valueEncoding) : undefined,
     ]);
     super(db, options as AbstractIteratorOptions<K, V>);
-    this.#reading = reading;
+    this.#reader = reader;
   }
 
   _next(): Promise<[Item, Item] | undefined> {
-    return this.#reading.next();
+    return this.#reader.next();
   }
 
   _nextv(size: number): Promise<[Item, Item][]> {
-    return this.#reading.take(size);
+    return this.#reader.take(size);
   }
 
   _all(): Promise<[Item, Item][]> {
-    return this.#reading.all();
+    return this.#reader.all();
   }
 
   _seek(target: Formatted): void {
-    this.#reading.seek(target);
+    this.#reader.seek(target);
   }
 
   _close(): Promise<void> {
-    return this.#reading.close();
+    return this.#reader.close();
   }
 }
 
 /** The iterator that `db.keys()` returns. */
 export class FerrisKeyIterator<TDatabase, K> extends AbstractKeyIterator<TDatabase, K> {
-  readonly #reading: Reading<Formatted>;
+  readonly #reader: RangeReader<Formatted>;
 
   constructor(db: TDatabase, backend: Backend, options: IteratorOptions) {
     const { keyEncoding } = options;
-    const reading = new Reading(backend, options, true, (key) => fromBytes(key, keyEncoding));
+    const reader = new RangeReader(backend, options, true, (key) => fromBytes(key, keyEncoding));
     super(db, options as AbstractIteratorOptions<K, unknown>);
-    this.#reading = reading;
+    this.#reader = reader;
   }
 
   _next(): Promise<Item> {
-    return this.#reading.next();
+    return this.#reader.next();
   }
 
   _nextv(size: number): Promise<Formatted[]> {
-    return this.#reading.take(size);
+    return this.#reader.take(size);
   }
 
   _all(): Promise<Formatted[]> {
-    return this.#reading.all();
+    return this.#reader.all();
   }
 
   _seek(target: Formatted): void {
-    this.#reading.seek(target);
+    this.#reader.seek(target);
   }
 
   _close(): Promise<void> {
-    return this.#reading.close();
+    return this.#reader.close();
   }
 }
 
 /** The iterator that `db.values()` returns. */
 export class FerrisValueIterator<TDatabase, K, V> extends AbstractValueIterator<TDatabase, K, V> {
-  readonly #reading: Reading<Formatted>;
+  readonly #reader: RangeReader<Formatted>;
 
   constructor(db: TDatabase, backend: Backend, options: IteratorOptions) {
     const { valueEncoding } = options;
     const pick = (_key: Uint8Array, value: Uint8Array) => fromBytes(value, valueEncoding);
-    const reading = new Reading(backend, options, false, pick);
+    const reader = new RangeReader(backend, options, false, pick);
     super(db, options as AbstractIteratorOptions<K, V>);
-    this.#reading = reading;
+    this.#reader = reader;
   }
 
   _next(): Promise<Item> {
-    return this.#reading.next();
+    return this.#reader.next();
   }
 
   _nextv(size: number): Promise<Formatted[]> {
-    return this.#reading.take(size);
+    return this.#reader.take(size);
   }
 
   _all(): Promise<Formatted[]> {
-    return this.#reading.all();
+    return this.#reader.all();
   }
 
   _seek(target: Formatted): void {
-    this.#reading.seek(target);
+    this.#reader.seek(target);
   }
 
   _close(): Promise<void> {
-    return this.#reading.close();
+    return this.#reader.close();
   }
 }

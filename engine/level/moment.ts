@@ -10,19 +10,19 @@ import type { Backend, SnapshotId } from '../api/backend.ts';
 import { LocalBackend } from '../api/local/local-backend.ts';
 import { FerrisError } from '../base/errors.ts';
 
-export type Moment = SnapshotId | Promise<SnapshotId>;
+export type PendingSnapshot = SnapshotId | Promise<SnapshotId>;
 
 /** Takes a snapshot that precedes every later request. @throws FERRIS_CLOSED */
-export function takeMoment(backend: Backend): Moment {
+export function takeSnapshot(backend: Backend): PendingSnapshot {
   if (backend instanceof LocalBackend) return backend.snapshotNow();
-  const moment = backend.snapshot();
-  moment.catch(() => {}); // the reads that use it, if any, report the error
-  return moment;
+  const pending = backend.snapshot();
+  pending.catch(() => {}); // the reads that use it, if any, report the error
+  return pending;
 }
 
 /** Releases a snapshot. Does nothing if taking it failed, as when the worker has died. */
-export async function releaseMoment(backend: Backend, moment: Moment): Promise<void> {
-  const id = await Promise.resolve(moment).catch(() => undefined);
+export async function releaseSnapshot(backend: Backend, pending: PendingSnapshot): Promise<void> {
+  const id = await Promise.resolve(pending).catch(() => undefined);
   if (id !== undefined) await backend.releaseSnapshot(id);
 }
 
@@ -32,35 +32,35 @@ const Snapshot = AbstractSnapshot as unknown as new (options: object) => Abstrac
 /** The snapshot that `db.snapshot()` returns. Reads can use it until it is closed. */
 export class FerrisSnapshot extends Snapshot {
   readonly #backend: Backend;
-  readonly #moment: Moment;
+  readonly #pending: PendingSnapshot;
 
   constructor(backend: Backend, options: object) {
-    const moment = takeMoment(backend);
+    const pending = takeSnapshot(backend);
     super(options);
     this.#backend = backend;
-    this.#moment = moment;
+    this.#pending = pending;
   }
 
   /** Returns the snapshot's ID. @throws FERRIS_INVALID_ARGUMENT if it belongs to another backend */
-  momentIn(backend: Backend): Moment {
-    if (backend === this.#backend) return this.#moment;
+  idFor(backend: Backend): PendingSnapshot {
+    if (backend === this.#backend) return this.#pending;
     const message =
       'this snapshot belongs to another database; use a snapshot of the database being read';
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
 
   async _close(): Promise<void> {
-    await releaseMoment(this.#backend, this.#moment);
+    await releaseSnapshot(this.#backend, this.#pending);
   }
 }
 
 /** Resolves a read's `snapshot` option. Undefined means that the read sees the latest data. */
-export function momentOf(
+export function snapshotOf(
   backend: Backend,
   snapshot: AbstractSnapshot | undefined,
-): Moment | undefined {
+): PendingSnapshot | undefined {
   if (snapshot === undefined || snapshot === null) return undefined;
-  if (snapshot instanceof FerrisSnapshot) return snapshot.momentIn(backend);
+  if (snapshot instanceof FerrisSnapshot) return snapshot.idFor(backend);
   const message = 'snapshot must be an object returned by db.snapshot()';
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

@@ -18,7 +18,7 @@ import { readBatch } from '../lsm/batch.ts';
 import type { ScanRange } from '../lsm/scan.ts';
 import { throwIfAborted } from './errors.ts';
 import { type Formatted, ownKey } from './formats.ts';
-import type { Moment } from './moment.ts';
+import type { PendingSnapshot } from './moment.ts';
 
 /** Range options as abstract-level passes them, with encoded bounds and -1 for no limit. */
 export interface RangeOptions {
@@ -33,7 +33,7 @@ export interface RangeOptions {
 /** The source of the pages and the conversion of their entries. */
 export interface PageReading<T> {
   readonly backend: Backend;
-  readonly moment: Moment;
+  readonly snapshotId: PendingSnapshot;
   readonly keysOnly: boolean;
   readonly signal?: AbortSignal | undefined;
   /** Converts an entry to an item, which may retain the bytes. */
@@ -116,8 +116,10 @@ export class Pages<T> {
     const taken = all ? this.#items : this.#items.slice(this.#at, this.#at + count);
     this.#at += taken.length;
     this.#left -= taken.length;
-    if (all) this.#items = [];
-    if (all) this.#at = 0;
+    if (all) {
+      this.#items = [];
+      this.#at = 0;
+    }
     return taken;
   }
 
@@ -133,20 +135,20 @@ export class Pages<T> {
     throwIfAborted(this.#reading.signal);
     const { items, last } = this.#decode(page);
     const more = page.more || items.length === entriesMax;
-    this.#rest = more && last !== undefined ? behind(range, last) : undefined;
+    this.#rest = more && last !== undefined ? rangeAfter(range, last) : undefined;
     this.#items = items;
     this.#first = false;
   }
 
   async #read(range: ScanRange, limit: number | undefined): Promise<ScanPage> {
-    const { backend, moment, keysOnly } = this.#reading;
+    const { backend, snapshotId, keysOnly } = this.#reading;
     const scan = this.#scan;
     this.#scan = undefined;
     if (scan !== undefined) return backend.nextPage(scan);
     const whole = { ...range, limit, keysOnly };
     return this.#first
-      ? backend.scanPage(whole, await moment)
-      : backend.openScan(whole, await moment);
+      ? backend.scanPage(whole, await snapshotId)
+      : backend.openScan(whole, await snapshotId);
   }
 
   #decode(page: ScanPage): { items: T[]; last: Uint8Array | undefined } {
@@ -162,7 +164,7 @@ export class Pages<T> {
 }
 
 /** Returns the part of a range that follows `key` in scan order. */
-function behind({ gte, gt, lte, lt, reverse }: ScanRange, key: Uint8Array): ScanRange {
+function rangeAfter({ gte, gt, lte, lt, reverse }: ScanRange, key: Uint8Array): ScanRange {
   const from = copyOf(key); // sending a view to a worker would clone the whole page
   return reverse ? { gte, gt, lt: from, reverse } : { gt: from, lte, lt, reverse };
 }

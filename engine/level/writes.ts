@@ -6,7 +6,7 @@ import { encodeOperations } from '../api/operations.ts';
 import { FerrisError } from '../base/errors.ts';
 import { Batch } from '../lsm/batch.ts';
 import { SYNC_MODES, type SyncMode } from '../lsm/options.ts';
-import { underLevelCodes } from './errors.ts';
+import { withLevelErrors } from './errors.ts';
 import { type Formatted, toBytes, toKey } from './formats.ts';
 import { type PageReading, Pages, type RangeOptions } from './pages.ts';
 
@@ -34,7 +34,7 @@ export function writeAll(
   operations: readonly Operation[],
   options: SyncOption,
 ): Promise<void> {
-  return underLevelCodes(() => {
+  return withLevelErrors(() => {
     const batch = new Batch();
     for (const operation of operations) {
       const key = toKey(operation.key);
@@ -47,7 +47,7 @@ export function writeAll(
 
 /** Deletes a range with a single range tombstone. Throws the same errors as `writeAll`. */
 export function deleteRange(backend: Backend, options: RangeOptions & SyncOption): Promise<void> {
-  return underLevelCodes(() => {
+  return withLevelErrors(() => {
     const { gte, lte } = options;
     const gt = gte === undefined ? options.gt : undefined; // in Level, inclusive bounds win
     const lt = lte === undefined ? options.lt : undefined;
@@ -73,7 +73,7 @@ export async function deleteKeys(
   const pages = new Pages({ ...reading, keysOnly: true, pick: (key) => key }, range);
   try {
     for (;;) {
-      const keys = await underLevelCodes(() => pages.take(CLEAR_KEYS));
+      const keys = await withLevelErrors(() => pages.take(CLEAR_KEYS));
       if (keys.length === 0) return;
       const operations = keys.map((key) => ({ type: 'del', key }) as const);
       await writeAll(reading.backend, operations, options);
@@ -108,6 +108,6 @@ export class FerrisChainedBatch<TDatabase, K, V> extends AbstractChainedBatch<TD
   }
 
   _write(options: SyncOption): Promise<void> {
-    return underLevelCodes(() => this.#backend.write(this.#batch.bytes, syncOf(options)));
+    return withLevelErrors(() => this.#backend.write(this.#batch.bytes, syncOf(options)));
   }
 }

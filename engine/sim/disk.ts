@@ -17,7 +17,7 @@ import type { Random } from '../base/random.ts';
 import type { Files } from '../env/files.ts';
 import { tracedFiles } from '../env/files-traced.ts';
 import type { NodeId } from '../env/program.ts';
-import { Platter } from '../env/simulated/disk-image.ts';
+import { DiskImage } from '../env/simulated/disk-image.ts';
 import { FaultyFiles, type RestartOptions } from '../env/simulated/files-faulty.ts';
 import type { DiskFault, Survival } from './actions.ts';
 import { EVENT_DISK, type Kernel } from './kernel.ts';
@@ -34,7 +34,7 @@ export interface DiskOptions {
   /** True for a file system that keeps zeros ready behind files that grow. */
   readonly reserves?: boolean;
   /** Supplies the same node's disk from another cluster, for the `foreign` fault. */
-  readonly foreign?: (node: NodeId) => Platter;
+  readonly foreign?: (node: NodeId) => DiskImage;
 }
 
 const NOT_SCHEDULED = -1;
@@ -56,7 +56,7 @@ export class NodeDisk {
   #isStuck = false;
   #lies = false;
   /** What was durable when a copy was made. */
-  #copy: Platter | undefined;
+  #copy: DiskImage | undefined;
 
   constructor(kernel: Kernel, index: number, id: NodeId, isTraced: boolean, options: DiskOptions) {
     this.#kernel = kernel;
@@ -148,7 +148,7 @@ export class NodeDisk {
     else if (fault.fault === 'lie') this.#lie();
     else if (fault.fault === 'decay') this.#decay(fault.place, fault.spares);
     else if (fault.fault === 'copy') this.#copy = this.#files.durableCopy();
-    else if (fault.fault === 'empty') this.#replace(new Platter());
+    else if (fault.fault === 'empty') this.#replace(new DiskImage());
     else if (fault.fault === 'older') this.#replace(this.#copy);
     else if (fault.fault === 'foreign') this.#replace(this.#options.foreign?.(this.#id));
     else this.#rot(fault.file, fault.offset, fault.bit);
@@ -177,7 +177,7 @@ export class NodeDisk {
     else this.poll();
   }
 
-  #replace(by: Platter | undefined): void {
+  #replace(by: DiskImage | undefined): void {
     if (by === undefined) return;
     this.#copy = undefined;
     this.#kernel.trace?.({ type: 'node.disk.replace', files: by.names.size });

@@ -23,7 +23,7 @@ import type {
   Backend,
   BackendFacts,
   BackupId,
-  CommitAnswer,
+  CommitResult,
   CommitRequest,
   ImportId,
   OpenBackup,
@@ -182,12 +182,12 @@ export class ClusterBackend {
     this.#scans.delete(scan);
   }
 
-  commit(request: CommitRequest): Promise<CommitAnswer> {
+  commit(request: CommitRequest): Promise<CommitResult> {
     const isReadOnly = request.writes.length === BatchHeader.size;
     return isReadOnly ? this.#commit(request) : this.#track(() => this.#commit(request));
   }
 
-  async #commit(request: CommitRequest): Promise<CommitAnswer> {
+  async #commit(request: CommitRequest): Promise<CommitResult> {
     const { snapshot, writes, touched = EMPTY_BYTES, stamps = [], openEnded = [] } = request;
     let readVersion = 0;
     let reads: Uint8Array = EMPTY_BYTES; // without a read version there is nothing to conflict with

@@ -13,7 +13,7 @@ import { BackupTables } from '../../lsm/backup-tables.ts';
 import { useDeflate } from '../../lsm/table/deflate.ts';
 import type { BackupId } from '../backend.ts';
 import { SYSTEM_CLOCK } from '../clock.ts';
-import { turnOfOthers } from '../scheduling.ts';
+import { yieldIfDue } from '../scheduling.ts';
 
 interface OpenClusterBackup {
   readonly tables: BackupTables;
@@ -45,7 +45,7 @@ export class ClusterBackups {
       open.isComplete = done === true;
       const files = value === undefined ? open.tables.finish() : open.tables.add(value);
       if (files.length > 0) return files;
-      await turnOfOthers();
+      await yieldIfDue();
     }
     return [];
   }

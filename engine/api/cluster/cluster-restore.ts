@@ -24,7 +24,7 @@ import type { Backend, SnapshotId } from '../backend.ts';
 import { restore } from '../backups.ts';
 import { SYSTEM_CLOCK } from '../clock.ts';
 import { optionsOf } from '../known-options.ts';
-import { turnOfOthers } from '../scheduling.ts';
+import { yieldIfDue } from '../scheduling.ts';
 import type { ByteStream } from '../streams.ts';
 import type { ClusterClient } from './cluster-client.ts';
 
@@ -138,7 +138,7 @@ async function verifyEntries(
   let skipped = 0;
   let count = 0;
   for (const { key, unsupported: reason } of backup.from(EMPTY_BYTES)) {
-    if (count++ % COMMIT_ENTRIES === 0) await turnOfOthers();
+    if (count++ % COMMIT_ENTRIES === 0) await yieldIfDue();
     signal?.throwIfAborted();
     if (reason === undefined) continue;
     if (!skipUnsupported) throw unsupportedEntry({ key, reason });

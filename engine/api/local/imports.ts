@@ -16,7 +16,7 @@ import type { ImportId } from '../backend.ts';
  * Yields to other tasks, or waits until more data is durable.
  * @throws FERRIS_CLOSED if the store has been closed
  */
-export type Rest = (pause: Pause) => Promise<void>;
+export type PauseHandler = (pause: Pause) => Promise<void>;
 
 /** The imports in progress on one store. */
 export class Imports {
@@ -34,10 +34,10 @@ export class Imports {
   }
 
   /** @param ahead the sequence numbers to leave for concurrent writes; see `Ingest` */
-  async begin(store: Store, rest: Rest, ahead?: number): Promise<ImportId> {
-    await relievePressure(store, rest);
+  async begin(store: Store, onPause: PauseHandler, ahead?: number): Promise<ImportId> {
+    await relievePressure(store, onPause);
     const ingest = new Ingest(store, ahead);
-    while (!ingest.ready) await rest('until durable');
+    while (!ingest.ready) await onPause('until durable');
     const id = this.#nextId++;
     this.#open.set(id, ingest);
     return id;
@@ -52,10 +52,10 @@ export class Imports {
   }
 
   /** Resolves when the whole import is visible and durable. @throws as `Ingest.install` */
-  async end(id: ImportId, rest: Rest): Promise<void> {
+  async end(id: ImportId, onPause: PauseHandler): Promise<void> {
     this.#ending++;
     try {
-      for (const pause of this.#open.get(id)?.install() ?? []) await rest(pause);
+      for (const pause of this.#open.get(id)?.install() ?? []) await onPause(pause);
       this.#open.delete(id);
     } finally {
       this.#ending--;
@@ -78,7 +78,7 @@ export class Imports {
  * Applies the back-pressure that an ingest would otherwise bypass. Without it, a program that only
  * opens, imports and closes would add tables to level 0 without ever compacting them.
  */
-async function relievePressure(store: Store, rest: Rest): Promise<void> {
+async function relievePressure(store: Store, onPause: PauseHandler): Promise<void> {
   // Concurrent writes drive compaction themselves, and could sustain the pressure indefinitely.
   const { lastSequence } = store;
   while (store.workDue && store.pressure !== 'none' && store.lastSequence === lastSequence) {
@@ -88,6 +88,6 @@ async function relievePressure(store: Store, rest: Rest): Promise<void> {
       if (isFerrisError(error)) return; // a failed compaction does not block writers
       throw error;
     }
-    await rest('slice');
+    await onPause('slice');
   }
 }

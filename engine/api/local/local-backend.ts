@@ -19,8 +19,8 @@ import type {
   Backend,
   BackendFacts,
   BackupId,
-  CommitAnswer,
   CommitRequest,
+  CommitResult,
   ImportId,
   OpenBackup,
   PageRange,
@@ -30,25 +30,25 @@ import type {
   WatchId,
 } from '../backend.ts';
 import { type Clock, SYSTEM_CLOCK } from '../clock.ts';
-import { afterOthers, turnOfOthers } from '../scheduling.ts';
+import { returnAfterYield, yieldIfDue } from '../scheduling.ts';
 import { Imports } from './imports.ts';
 import { Latencies, type LatencyReport } from './latencies.ts';
-import { HeldReads } from './open-readers.ts';
+import { OpenReaders } from './open-readers.ts';
 import { closed, StoreDriver } from './store-driver.ts';
-import { Copies } from './table-jobs.ts';
+import { TableJobs } from './table-jobs.ts';
 import { Watches } from './watches.ts';
 
-const NOTHING_WRITTEN: CommitAnswer = { conflict: undefined, versionstamp: undefined };
+const NOTHING_WRITTEN: CommitResult = { conflict: undefined, versionstamp: undefined };
 
 /** A lookup takes only 1 to 2 microseconds, so the clock is not read after each one. */
-const LOOKUPS_PER_TURN = 64;
+const LOOKUPS_PER_YIELD_CHECK = 64;
 
 export class LocalBackend implements Backend {
   readonly facts: BackendFacts;
   readonly #volume: Volume;
   readonly #store: Store;
-  readonly #held: HeldReads;
-  readonly #copies: Copies;
+  readonly #readers: OpenReaders;
+  readonly #jobs: TableJobs;
   readonly #imports = new Imports();
   readonly #latencies = new Latencies();
   readonly #committer: Committer;
@@ -60,8 +60,8 @@ export class LocalBackend implements Backend {
   constructor(volume: Volume, store: Store, clock: Clock = SYSTEM_CLOCK, trace?: Trace) {
     this.#volume = volume;
     this.#store = store;
-    this.#held = new HeldReads(store);
-    this.#copies = new Copies(volume.files, clock);
+    this.#readers = new OpenReaders(store);
+    this.#jobs = new TableJobs(volume.files, clock);
     this.#committer = new Committer(store, trace);
     const watches = new Watches(store, clock);
     this.#watches = watches;
@@ -88,8 +88,8 @@ export class LocalBackend implements Backend {
     { snapshot, openEnded, ...commit }: CommitRequest,
     sync: SyncMode = this.#store.options.sync,
     validate?: () => void,
-  ): Promise<CommitAnswer> {
-    const held = this.#held.snapshot(snapshot);
+  ): Promise<CommitResult> {
+    const held = this.#readers.snapshot(snapshot);
     try {
       const isEmpty = commit.writes.length === BatchHeader.size;
       const seen = held?.sequence ?? 0;
@@ -109,7 +109,7 @@ export class LocalBackend implements Backend {
         versionstamp: conflict === undefined ? versionstampOf(version) : undefined,
       };
     } finally {
-      if (snapshot !== undefined) this.#held.releaseSnapshot(snapshot);
+      if (snapshot !== undefined) this.#readers.releaseSnapshot(snapshot);
     }
   }
 
@@ -124,62 +124,62 @@ export class LocalBackend implements Backend {
 
   async get(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<Uint8Array | undefined> {
     const value = this.getNow(key, snapshot)?.slice();
-    return this.isTurnDue ? afterOthers(value) : value;
+    return this.isYieldCheckDue ? returnAfterYield(value) : value;
   }
 
   /** Counts a lookup, and periodically returns true so that the caller considers yielding. */
-  get isTurnDue(): boolean {
-    return ++this.#lookups % LOOKUPS_PER_TURN === 0;
+  get isYieldCheckDue(): boolean {
+    return ++this.#lookups % LOOKUPS_PER_YIELD_CHECK === 0;
   }
 
   /** Returns a view into the store's memory, which is valid until the next write. */
   getNow(key: Uint8Array, snapshot: SnapshotId | undefined): Uint8Array | undefined {
     const store = this.#driver.store;
-    const moment = this.#held.snapshot(snapshot);
-    return this.#latencies.isGetDue() ? this.#measuredGet(key, moment) : store.get(key, moment);
+    const view = this.#readers.snapshot(snapshot);
+    return this.#latencies.isGetDue() ? this.#measuredGet(key, view) : store.get(key, view);
   }
 
   /** Separate from `getNow` so that its common path does not allocate a closure. */
-  #measuredGet(key: Uint8Array, moment: Snapshot | undefined): Uint8Array | undefined {
-    return this.#latencies.measure('get', () => this.#store.get(key, moment));
+  #measuredGet(key: Uint8Array, view: Snapshot | undefined): Uint8Array | undefined {
+    return this.#latencies.measure('get', () => this.#store.get(key, view));
   }
 
   async getMany(
     keys: readonly Uint8Array[],
     snapshot: SnapshotId | undefined,
   ): Promise<(Uint8Array | undefined)[]> {
-    return afterOthers(keys.map((key) => this.getNow(key, snapshot)?.slice()));
+    return returnAfterYield(keys.map((key) => this.getNow(key, snapshot)?.slice()));
   }
 
   async has(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<boolean> {
     const isThere = this.getNow(key, snapshot) !== undefined;
-    return this.isTurnDue ? afterOthers(isThere) : isThere;
+    return this.isYieldCheckDue ? returnAfterYield(isThere) : isThere;
   }
 
   scanPage(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
-    return this.#page(() => this.#held.firstPage(range, snapshot, false));
+    return this.#page(() => this.#readers.firstPage(range, snapshot, false));
   }
 
   openScan(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
-    return this.#page(() => this.#held.firstPage(range, snapshot, true));
+    return this.#page(() => this.#readers.firstPage(range, snapshot, true));
   }
 
   nextPage(scan: ScanId): Promise<ScanPage> {
-    return this.#page(() => this.#held.nextPage(scan));
+    return this.#page(() => this.#readers.nextPage(scan));
   }
 
   async #page(read: () => ScanPage): Promise<ScanPage> {
     this.#usable();
-    return afterOthers(this.#latencies.measure('scanPage', read));
+    return returnAfterYield(this.#latencies.measure('scanPage', read));
   }
 
   async closeScan(scan: ScanId): Promise<void> {
-    this.#held.closeScan(scan);
+    this.#readers.closeScan(scan);
   }
 
   /** The number of open snapshots, scans, backups, imports and watches. */
   get heldCount(): number {
-    return this.#held.count + this.#copies.count + this.#imports.count + this.#watches.count;
+    return this.#readers.count + this.#jobs.count + this.#imports.count + this.#watches.count;
   }
 
   async snapshot(): Promise<SnapshotId> {
@@ -189,11 +189,11 @@ export class LocalBackend implements Backend {
   /** @param id an ID chosen by a remote caller that cannot wait for a response */
   snapshotNow(id?: SnapshotId): SnapshotId {
     this.#usable();
-    return this.#held.takeSnapshot(id);
+    return this.#readers.takeSnapshot(id);
   }
 
   async releaseSnapshot(id: SnapshotId): Promise<void> {
-    this.#held.releaseSnapshot(id);
+    this.#readers.releaseSnapshot(id);
   }
 
   flush(): Promise<void> {
@@ -210,21 +210,21 @@ export class LocalBackend implements Backend {
   }
 
   async beginImport(ahead?: number): Promise<ImportId> {
-    return this.#imports.begin(this.#usable(), this.#driver.rest, ahead);
+    return this.#imports.begin(this.#usable(), this.#driver.onPause, ahead);
   }
 
   async addToImport(id: ImportId, batch: Uint8Array): Promise<void> {
-    await turnOfOthers();
-    await this.#driver.keepUp();
+    await yieldIfDue();
+    await this.#driver.maintainVolume();
     this.#usable();
     this.#imports.add(id, batch);
   }
 
   async endImport(id: ImportId): Promise<void> {
-    await this.#driver.keepUp();
+    await this.#driver.maintainVolume();
     this.#usable();
-    await this.#imports.end(id, this.#driver.rest).finally(() => this.#driver.resume());
-    this.#watches.lookAll();
+    await this.#imports.end(id, this.#driver.onPause).finally(() => this.#driver.resume());
+    this.#watches.checkAll();
   }
 
   async cancelImport(id: ImportId): Promise<void> {
@@ -233,7 +233,7 @@ export class LocalBackend implements Backend {
 
   async openBackup(): Promise<OpenBackup> {
     await this.flush();
-    return this.#copies.open(this.#usable().pinTables());
+    return this.#jobs.open(this.#usable().pinTables());
   }
 
   async readBackup(
@@ -242,23 +242,23 @@ export class LocalBackend implements Backend {
     offset: number,
     length: number,
   ): Promise<Uint8Array<ArrayBuffer>> {
-    await turnOfOthers();
+    await yieldIfDue();
     this.#usable();
-    return this.#copies.read(id, name, offset, length);
+    return this.#jobs.read(id, name, offset, length);
   }
 
   async closeBackup(id: BackupId): Promise<void> {
-    this.#copies.close(id);
+    this.#jobs.close(id);
   }
 
   async checkpoint(target: FilesSource): Promise<CheckpointReport> {
     await this.flush();
-    return this.#copies.checkpoint(this.#usable().pinTables(), target, () => this.#usable());
+    return this.#jobs.checkpoint(this.#usable().pinTables(), target, () => this.#usable());
   }
 
   async verify(): Promise<VerifyReport> {
     await this.#driver.applied();
-    return this.#copies.verify(this.#usable().pinTables(), () => this.#usable());
+    return this.#jobs.verify(this.#usable().pinTables(), () => this.#usable());
   }
 
   async stats(): Promise<StoreStats> {
@@ -285,8 +285,8 @@ export class LocalBackend implements Backend {
   async #close(): Promise<void> {
     await this.#driver.end();
     this.#watches.rejectAll(closed());
-    this.#held.close();
-    this.#copies.closeAll();
+    this.#readers.close();
+    this.#jobs.closeAll();
     this.#imports.cancelAll();
     await this.#driver.close();
   }

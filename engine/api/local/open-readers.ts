@@ -33,7 +33,7 @@ interface OpenScan {
 }
 
 /** The open snapshots and scans of one store, by ID. */
-export class HeldReads {
+export class OpenReaders {
   readonly #store: Store;
   readonly #snapshots = new Map<SnapshotId, Snapshot>();
   readonly #scans = new Map<ScanId, OpenScan>();
@@ -114,11 +114,11 @@ export class HeldReads {
   }
 
   /** Fills the page from the scan's position, if it has one. Returns true if entries remain. */
-  #fill({ scan, range }: OpenScan, stands: boolean): boolean {
+  #fill({ scan, range }: OpenScan, hasEntry: boolean): boolean {
     if (this.#page.size > PAGE_KEPT_BYTES_MAX) this.#page = newPage();
     const page = this.#page;
     page.clear();
-    let more = stands;
+    let more = hasEntry;
     while (more) {
       const { expiresMs } = scan;
       if (expiresMs !== undefined && range.expiries)

@@ -23,13 +23,13 @@ import type { SyncMode } from '../../lsm/options.ts';
 import type { Store } from '../../lsm/store.ts';
 import { closeRanges } from '../operations.ts';
 import { later } from '../scheduling.ts';
-import type { Imports, Rest } from './imports.ts';
+import type { Imports, PauseHandler } from './imports.ts';
 import type { Latencies } from './latencies.ts';
-import { Slices } from './work-slices.ts';
+import { WorkSlices } from './work-slices.ts';
 import { partsOf, type QueuedWrite, strongestSync, WriteQueue } from './write-queue.ts';
 
 /** With sync 'normal', the log is synced once it has been idle for this long. */
-const QUIET_SYNC_MS = 100;
+const IDLE_SYNC_MS = 100;
 /**
  * The delay before resuming background work left over from the last close. Its code is still cold
  * at that point, so a slice would noticeably delay the first reads.
@@ -40,17 +40,17 @@ export class StoreDriver {
   readonly #volume: Volume;
   readonly #store: Store;
   readonly #imports: Imports;
-  readonly #slices: Slices;
+  readonly #slices: WorkSlices;
   readonly #writes: WriteQueue;
   readonly #onWrote: (payloads: readonly Uint8Array[]) => void;
   /** Callbacks to run when more data becomes durable or the file system fails. */
-  #sleepers: (() => void)[] = [];
+  #durabilityWaiters: (() => void)[] = [];
   #pumping = false;
   #ended = false;
   #hasCrashed = false;
   /** The error from the last slice of background work, if it failed. */
   #workFailure: unknown;
-  #quietTimer: ReturnType<typeof setTimeout> | undefined;
+  #idleTimer: ReturnType<typeof setTimeout> | undefined;
   readonly #firstTimer: ReturnType<typeof setTimeout> | undefined;
 
   /** @param onWrote called with the batches that were just applied */
@@ -65,10 +65,10 @@ export class StoreDriver {
     this.#volume = volume;
     this.#store = store;
     this.#imports = imports;
-    this.#slices = new Slices(store, latencies);
+    this.#slices = new WorkSlices(store, latencies);
     this.#writes = new WriteQueue(latencies);
-    store.onDurable = () => this.#answerDurable();
-    if (this.#workWaits()) this.#firstTimer = setTimeout(() => this.#pump(), FIRST_WORK_MS);
+    store.onDurable = () => this.#onDurable();
+    if (this.#hasWork()) this.#firstTimer = setTimeout(() => this.#pump(), FIRST_WORK_MS);
   }
 
   /** The store. @throws FERRIS_CLOSED if it was closed or has crashed */
@@ -77,7 +77,7 @@ export class StoreDriver {
     return this.#store;
   }
 
-  /** Implements `Backend.write`. @param decide see `AskedWrite` */
+  /** Implements `Backend.write`. @param decide see `WriteRequest` */
   write(
     payload: Uint8Array,
     sync: SyncMode = this.#store.options.sync,
@@ -100,7 +100,7 @@ export class StoreDriver {
   async flush(): Promise<void> {
     await this.applied();
     const upTo = this.store.lastSequence;
-    await this.keepUp();
+    await this.maintainVolume();
     while (!this.store.flush(upTo)) await this.#untilDurable();
   }
 
@@ -112,17 +112,17 @@ export class StoreDriver {
     while (this.store.compaction.busy) {
       const failure = store.compaction.failure ?? this.#workFailure;
       if (failure !== undefined) throw failure;
-      if (!this.#workWaits()) await this.#untilDurable();
-      else await this.#afterTurn();
+      if (!this.#hasWork()) await this.#untilDurable();
+      else await this.#afterStep();
     }
   }
 
   /** Pauses an import between two steps. */
-  readonly rest: Rest = async (pause) => {
+  readonly onPause: PauseHandler = async (pause) => {
     this.#assertImportable();
     if (pause === 'slice') await new Promise<void>(later);
-    else await new Promise<void>((wake) => this.#sleepers.push(wake));
-    await this.keepUp();
+    else await new Promise<void>((wake) => this.#durabilityWaiters.push(wake));
+    await this.maintainVolume();
     this.#assertImportable();
   };
 
@@ -133,7 +133,7 @@ export class StoreDriver {
   }
 
   /** Runs volume maintenance if due. An error is left for the call that needs it to report. */
-  async keepUp(): Promise<void> {
+  async maintainVolume(): Promise<void> {
     if (this.#volume.upkeepDue) await this.#volume.upkeep().catch(() => {});
   }
 
@@ -146,7 +146,7 @@ export class StoreDriver {
   async end(): Promise<void> {
     this.#ended = true;
     while (this.#pumping || this.#imports.holdsWrites) await new Promise<void>(later);
-    clearTimeout(this.#quietTimer);
+    clearTimeout(this.#idleTimer);
     clearTimeout(this.#firstTimer);
   }
 
@@ -163,7 +163,7 @@ export class StoreDriver {
   crash(): void {
     this.#hasCrashed = true;
     this.#ended = true;
-    clearTimeout(this.#quietTimer);
+    clearTimeout(this.#idleTimer);
     clearTimeout(this.#firstTimer);
     // A crashed store must not be notified of syncs that complete while the volume closes.
     this.#volume.files.onDurable = undefined;
@@ -184,11 +184,11 @@ export class StoreDriver {
   /** Resolves when more data is durable. @throws the file system's error if it has failed */
   async #untilDurable(): Promise<void> {
     this.store.assertWritable();
-    await new Promise<void>((wake) => this.#sleepers.push(wake));
+    await new Promise<void>((wake) => this.#durabilityWaiters.push(wake));
   }
 
   /** Resolves after the next slice of background work. */
-  async #afterTurn(): Promise<void> {
+  async #afterStep(): Promise<void> {
     this.#pump();
     await new Promise<void>(later);
   }
@@ -196,17 +196,17 @@ export class StoreDriver {
   #pump(): void {
     if (this.#pumping) return;
     this.#pumping = true;
-    later(() => void this.#turn());
+    later(() => void this.#step());
   }
 
   /** Commits one group and runs one slice of work, then reschedules itself if more remains. */
-  async #turn(): Promise<void> {
-    await this.keepUp();
+  async #step(): Promise<void> {
+    await this.maintainVolume();
     const { holdsWrites } = this.#imports;
-    if (!holdsWrites && (!this.#workWaits() || !this.#slices.isWriteHeld)) this.#commitQueued();
+    if (!holdsWrites && (!this.#hasWork() || !this.#slices.isWriteHeld)) this.#commitQueued();
     this.#workSlice();
-    if ((this.#writes.length > 0 && !holdsWrites) || this.#workWaits())
-      later(() => void this.#turn());
+    if ((this.#writes.length > 0 && !holdsWrites) || this.#hasWork())
+      later(() => void this.#step());
     else this.#pumping = false;
   }
 
@@ -221,7 +221,7 @@ export class StoreDriver {
       for (const part of parts) this.#apply(part, 'none');
       this.#syncApplied(sync);
     }
-    if (sync === 'normal') this.#syncWhenQuiet();
+    if (sync === 'normal') this.#syncWhenIdle();
   }
 
   #apply(part: readonly QueuedWrite[], sync: SyncMode): void {
@@ -242,7 +242,7 @@ export class StoreDriver {
     if (sync === 'none' || this.#store.durableSequence >= this.#store.lastSequence) return;
     try {
       this.#store.sync();
-      this.#answerDurable();
+      this.#onDurable();
     } catch (error) {
       this.#writes.durable(this.#store.durableSequence, error);
     }
@@ -251,7 +251,7 @@ export class StoreDriver {
   /** Returns false if the write is rejected, which must not affect the rest of its group. */
   #addPayload({ payload, openEnded, reject }: QueuedWrite, payloads: Uint8Array[]): boolean {
     try {
-      payloads.push(openEnded === undefined ? payload : this.#close(payload, openEnded));
+      payloads.push(openEnded === undefined ? payload : this.#closeRanges(payload, openEnded));
       return true;
     } catch (error) {
       reject(error);
@@ -259,7 +259,7 @@ export class StoreDriver {
     }
   }
 
-  #close(payload: Uint8Array, openEnded: readonly number[]): Uint8Array {
+  #closeRanges(payload: Uint8Array, openEnded: readonly number[]): Uint8Array {
     const last = this.#store.scan({ reverse: true, limit: 1 });
     try {
       return closeRanges(payload, openEnded, last.next() ? last.key : undefined);
@@ -268,10 +268,10 @@ export class StoreDriver {
     }
   }
 
-  #answerDurable(): void {
+  #onDurable(): void {
     this.#writes.durable(this.#store.durableSequence, this.#volume.files.failure);
-    for (const wake of this.#sleepers.splice(0)) wake();
-    if (this.#workWaits()) this.#pump();
+    for (const wake of this.#durabilityWaiters.splice(0)) wake();
+    if (this.#hasWork()) this.#pump();
   }
 
   /** If a flush fails here, the next write that needs space retries it and gets the error. */
@@ -285,25 +285,25 @@ export class StoreDriver {
     }
   }
 
-  #workWaits(): boolean {
+  #hasWork(): boolean {
     return !this.#ended && this.#store.workDue && this.#workFailure === undefined;
   }
 
-  #syncWhenQuiet(): void {
-    clearTimeout(this.#quietTimer);
-    this.#quietTimer = setTimeout(() => {
+  #syncWhenIdle(): void {
+    clearTimeout(this.#idleTimer);
+    this.#idleTimer = setTimeout(() => {
       if (this.#ended) return;
       try {
         this.#store.sync();
       } catch {
         // The store records the failed sync and rejects the next write with it.
       }
-    }, QUIET_SYNC_MS);
+    }, IDLE_SYNC_MS);
   }
 
   #rejectAll(error: unknown): void {
     this.#writes.rejectAll(error);
-    for (const wake of this.#sleepers.splice(0)) wake();
+    for (const wake of this.#durabilityWaiters.splice(0)) wake();
   }
 }
 

@@ -12,10 +12,10 @@ import {
 } from '../../lsm/backup.ts';
 import { type VerifyReport, verifyFiles } from '../../lsm/verify.ts';
 import type { BackupId, OpenBackup } from '../backend.ts';
-import { turnOfOthers } from '../scheduling.ts';
+import { yieldIfDue } from '../scheduling.ts';
 
 /** Tracks a store's open backups, and runs its checkpoints and verifications. */
-export class Copies {
+export class TableJobs {
   readonly #files: Files;
   readonly #clock: Clock;
   readonly #open = new Map<BackupId, BackupFiles>();
@@ -55,17 +55,17 @@ export class Copies {
     for (const id of this.#open.keys()) this.close(id);
   }
 
-  /** @param alive throws if the store has been closed */
+  /** @param assertOpen throws if the store has been closed */
   async checkpoint(
     pinned: PinnedTables,
     target: FilesSource,
-    alive: () => void,
+    assertOpen: () => void,
   ): Promise<CheckpointReport> {
     try {
       const volume = await target.mount();
       try {
         const upkeep = async () => {
-          alive();
+          assertOpen();
           if (volume.upkeepDue) await volume.upkeep();
         };
         return await inSlices(checkpoint(pinned, volume.files, this.#clock), upkeep);
@@ -77,11 +77,11 @@ export class Copies {
     }
   }
 
-  /** @param alive throws if the store has been closed */
-  async verify(pinned: PinnedTables, alive: () => void): Promise<VerifyReport> {
+  /** @param assertOpen throws if the store has been closed */
+  async verify(pinned: PinnedTables, assertOpen: () => void): Promise<VerifyReport> {
     try {
       const slices = verifyFiles(this.#files, pinned.version, this.#clock);
-      return await inSlices(slices, async () => alive());
+      return await inSlices(slices, async () => assertOpen());
     } finally {
       pinned.release();
     }
@@ -97,7 +97,7 @@ async function inSlices<T>(
     for (;;) {
       const { done, value } = slices.next();
       if (done) return value;
-      await turnOfOthers();
+      await yieldIfDue();
       await between();
     }
   } finally {

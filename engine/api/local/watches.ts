@@ -48,14 +48,14 @@ export class Watches {
       const watch: Watch = { key: copyOf(key), seen: seen && copyOf(seen), resolve, reject };
       this.#byId.set(id, watch);
       this.#sorted.splice(this.#firstFrom(watch.key), 0, watch);
-      this.#look(watch);
+      this.#check(watch);
     });
   }
 
   /** Removes a watch without settling its promise. */
   cancel(id: WatchId): void {
     const watch = this.#byId.get(id);
-    if (watch !== undefined) this.#end(watch);
+    if (watch !== undefined) this.#remove(watch);
   }
 
   /** Checks the watches on the keys that these applied batches modified. */
@@ -72,40 +72,42 @@ export class Watches {
           touched.add(watch);
         }
       });
-    for (const watch of touched) this.#look(watch);
+    for (const watch of touched) this.#check(watch);
   }
 
   /** Checks every watch, for when any key may have changed. */
-  lookAll(): void {
-    for (const watch of [...this.#sorted]) this.#look(watch);
+  checkAll(): void {
+    for (const watch of [...this.#sorted]) this.#check(watch);
   }
 
   /** Rejects every watch, for when the database closes. */
   rejectAll(error: unknown): void {
     for (const watch of [...this.#sorted]) {
-      this.#end(watch);
+      this.#remove(watch);
       watch.reject(error);
     }
   }
 
-  #look(watch: Watch): void {
+  #check(watch: Watch): void {
     clearTimeout(watch.timer);
     try {
-      const { value, expiresMs } = this.#now(watch.key);
+      const { value, expiresMs } = this.#read(watch.key);
       const { seen } = watch;
       const isSame =
         seen === undefined || value === undefined ? seen === value : equalBytes(seen, value);
-      if (isSame && expiresMs !== undefined) this.#lookLater(watch, expiresMs);
-      if (isSame) return;
-      this.#end(watch);
+      if (isSame) {
+        if (expiresMs !== undefined) this.#checkAtExpiry(watch, expiresMs);
+        return;
+      }
+      this.#remove(watch);
       watch.resolve();
     } catch (error) {
-      this.#end(watch);
+      this.#remove(watch);
       watch.reject(error);
     }
   }
 
-  #now(key: Uint8Array): { value?: Uint8Array; expiresMs?: number | undefined } {
+  #read(key: Uint8Array): { value?: Uint8Array; expiresMs?: number | undefined } {
     const scan = this.#store.scan({ gte: key, lte: key, limit: 1 });
     // The base value beneath merge operands can expire too.
     const expiresMs = () => scan.expiresMs ?? scan.parts?.expiresMs;
@@ -114,12 +116,12 @@ export class Watches {
     return found;
   }
 
-  #lookLater(watch: Watch, expiresMs: number): void {
+  #checkAtExpiry(watch: Watch, expiresMs: number): void {
     const waitMs = Math.min(Math.max(expiresMs - this.#clock.nowMs(), 0) + 1, TIMER_MS_MAX);
-    watch.timer = setTimeout(() => this.#look(watch), waitMs);
+    watch.timer = setTimeout(() => this.#check(watch), waitMs);
   }
 
-  #end(watch: Watch): void {
+  #remove(watch: Watch): void {
     clearTimeout(watch.timer);
     this.#sorted = this.#sorted.filter((other) => other !== watch);
     for (const [id, other] of this.#byId) if (other === watch) this.#byId.delete(id);

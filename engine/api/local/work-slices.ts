@@ -13,7 +13,7 @@ const ENTRIES_MAX = 1 << 14;
 /** The number of slices to run before each group of writes while compaction is behind. */
 const SLOWDOWN_SLICES = 4;
 
-export class Slices {
+export class WorkSlices {
   readonly #store: Store;
   readonly #latencies: Latencies;
   /** The start time of the flush in progress. */

@@ -10,7 +10,7 @@ import type { SyncMode } from '../../lsm/options.ts';
 import type { Latencies } from './latencies.ts';
 
 /** A submitted write and the callbacks that settle it. */
-export interface AskedWrite {
+export interface WriteRequest {
   readonly payload: Uint8Array;
   /** See operations.ts. */
   readonly openEnded: readonly number[] | undefined;
@@ -22,7 +22,7 @@ export interface AskedWrite {
 }
 
 /** A write in the queue. `queuedMs` is when the first write of its group was enqueued. */
-export type QueuedWrite = AskedWrite & { readonly queuedMs: number };
+export type QueuedWrite = WriteRequest & { readonly queuedMs: number };
 
 /** An applied write that is waiting for the durability watermark. */
 interface WaitingWrite {
@@ -54,7 +54,7 @@ export class WriteQueue {
     return this.#queued.includes(write);
   }
 
-  push(write: AskedWrite): void {
+  push(write: WriteRequest): void {
     const queuedMs = this.#queued[0]?.queuedMs ?? performance.now();
     const { payload, openEnded, sync, decide, resolve, reject } = write;
     this.#queued.push({ payload, openEnded, sync, decide, resolve, reject, queuedMs });

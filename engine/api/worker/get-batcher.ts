@@ -11,64 +11,64 @@
 import { copyOf } from '../../base/bytes.ts';
 import type { SnapshotId } from '../backend.ts';
 import { joinGroup, splitValues } from './protocol.ts';
-import type { WorkerLink } from './worker-client.ts';
+import type { WorkerClient } from './worker-client.ts';
 
 type Value = Uint8Array | undefined;
 
-interface Turn {
+interface PendingGets {
   readonly snapshot: SnapshotId | undefined;
   readonly keys: Uint8Array[];
-  readonly answers: ((value: Value | Promise<Value>) => void)[];
+  readonly resolvers: ((value: Value | Promise<Value>) => void)[];
 }
 
-export class JoinedGets {
-  readonly #link: WorkerLink;
-  #turn: Turn | undefined;
+export class GetBatcher {
+  readonly #client: WorkerClient;
+  #pending: PendingGets | undefined;
 
-  constructor(link: WorkerLink) {
-    this.#link = link;
+  constructor(client: WorkerClient) {
+    this.#client = client;
   }
 
   /** Queues a get, which is sent at the end of the tick or before the next other request. */
   add(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<Value> {
-    if (this.#turn?.snapshot !== snapshot) this.send();
-    const turn = (this.#turn ??= this.#newTurn(snapshot));
-    turn.keys.push(copyOf(key));
-    return new Promise((resolve) => turn.answers.push(resolve));
+    if (this.#pending?.snapshot !== snapshot) this.send();
+    const pending = (this.#pending ??= this.#startBatch(snapshot));
+    pending.keys.push(copyOf(key));
+    return new Promise((resolve) => pending.resolvers.push(resolve));
   }
 
   /** Sends the queued gets now, so that they precede the next request. */
   send(): void {
-    const turn = this.#turn;
-    if (turn === undefined) return;
-    this.#turn = undefined;
-    if (turn.keys.length === 1) this.#sendEach(turn);
-    else void this.#sendJoined(turn);
+    const pending = this.#pending;
+    if (pending === undefined) return;
+    this.#pending = undefined;
+    if (pending.keys.length === 1) this.#sendEach(pending);
+    else void this.#sendJoined(pending);
   }
 
-  #newTurn(snapshot: SnapshotId | undefined): Turn {
-    const turn: Turn = { snapshot, keys: [], answers: [] };
+  #startBatch(snapshot: SnapshotId | undefined): PendingGets {
+    const pending: PendingGets = { snapshot, keys: [], resolvers: [] };
     queueMicrotask(() => {
-      if (this.#turn === turn) this.send();
+      if (this.#pending === pending) this.send();
     });
-    return turn;
+    return pending;
   }
 
-  async #sendJoined(turn: Turn): Promise<void> {
-    const { snapshot, answers } = turn;
-    const keys = joinGroup(turn.keys);
+  async #sendJoined(pending: PendingGets): Promise<void> {
+    const { snapshot, resolvers } = pending;
+    const keys = joinGroup(pending.keys);
     try {
-      const found = await this.#link.call('getJoined', { keys, snapshot }, [keys.buffer]);
+      const found = await this.#client.call('getJoined', { keys, snapshot }, [keys.buffer]);
       const values = Array.isArray(found) ? found : splitValues(found);
-      for (const [i, answer] of answers.entries()) answer(values[i]);
+      for (const [i, settle] of resolvers.entries()) settle(values[i]);
     } catch (error) {
-      if (!this.#link.ended) this.#sendEach(turn);
-      else for (const answer of answers) answer(Promise.reject(error));
+      if (!this.#client.ended) this.#sendEach(pending);
+      else for (const settle of resolvers) settle(Promise.reject(error));
     }
   }
 
-  #sendEach({ keys, snapshot, answers }: Turn): void {
-    for (const [i, answer] of answers.entries())
-      answer(this.#link.call('get', { key: keys[i] as Uint8Array, snapshot }));
+  #sendEach({ keys, snapshot, resolvers }: PendingGets): void {
+    for (const [i, settle] of resolvers.entries())
+      settle(this.#client.call('get', { key: keys[i] as Uint8Array, snapshot }));
   }
 }

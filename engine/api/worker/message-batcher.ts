@@ -4,16 +4,16 @@
 type Post<M> = (messages: readonly M[], transfer: Transferable[]) => void;
 
 /** Collects messages and posts them together in a microtask. */
-export class TurnPost<M> {
+export class MessageBatcher<M> {
   readonly #post: Post<M>;
-  readonly #refused: (message: M, error: unknown) => void;
+  readonly #onError: (message: M, error: unknown) => void;
   #messages: M[] = [];
   #transfer: Transferable[] = [];
 
-  /** @param refused called for a message that cannot be cloned; the others are still sent */
-  constructor(post: Post<M>, refused: (message: M, error: unknown) => void) {
+  /** @param onError called for a message that cannot be cloned; the others are still sent */
+  constructor(post: Post<M>, onError: (message: M, error: unknown) => void) {
     this.#post = post;
-    this.#refused = refused;
+    this.#onError = onError;
   }
 
   /** Queues a message. The caller must not modify its contents afterward. */
@@ -40,7 +40,7 @@ export class TurnPost<M> {
     try {
       this.#post([message], []);
     } catch (error) {
-      this.#refused(message, error);
+      this.#onError(message, error);
     }
   }
 }

@@ -22,8 +22,8 @@ import type { EngineEvent } from '../../trace/events.ts';
 import type {
   BackendFacts,
   BackupId,
-  CommitAnswer,
   CommitRequest,
+  CommitResult,
   ImportId,
   OpenBackup,
   PageRange,
@@ -44,7 +44,7 @@ export type RemoteOptions = Omit<
 export interface Calls {
   open: {
     request: { name: string; options: RemoteOptions; traced: boolean };
-    answer: BackendFacts;
+    response: BackendFacts;
   };
   write: {
     request: {
@@ -53,61 +53,64 @@ export interface Calls {
       /** Set only if the group consists of one batch; see operations.ts. */
       openEnded: readonly number[] | undefined;
     };
-    answer: undefined;
+    response: undefined;
   };
   get: {
     request: { key: Uint8Array; snapshot: SnapshotId | undefined };
-    answer: Uint8Array | undefined;
+    response: Uint8Array | undefined;
   };
   /** The gets of one tick. Keys are joined into one buffer, as are the values if they are small. */
   getJoined: {
     request: { keys: Uint8Array<ArrayBuffer>; snapshot: SnapshotId | undefined };
-    answer: Uint8Array | (Uint8Array | undefined)[];
+    response: Uint8Array | (Uint8Array | undefined)[];
   };
   getMany: {
     request: { keys: Uint8Array[]; snapshot: SnapshotId | undefined };
-    answer: (Uint8Array | undefined)[];
+    response: (Uint8Array | undefined)[];
   };
-  has: { request: { key: Uint8Array; snapshot: SnapshotId | undefined }; answer: boolean };
-  scanPage: { request: { range: PageRange; snapshot: SnapshotId | undefined }; answer: ScanPage };
-  openScan: { request: { range: PageRange; snapshot: SnapshotId | undefined }; answer: ScanPage };
-  nextPage: { request: ScanId; answer: ScanPage };
-  closeScan: { request: ScanId; answer: undefined };
-  commit: { request: { commit: CommitRequest; sync: SyncMode | undefined }; answer: CommitAnswer };
+  has: { request: { key: Uint8Array; snapshot: SnapshotId | undefined }; response: boolean };
+  scanPage: { request: { range: PageRange; snapshot: SnapshotId | undefined }; response: ScanPage };
+  openScan: { request: { range: PageRange; snapshot: SnapshotId | undefined }; response: ScanPage };
+  nextPage: { request: ScanId; response: ScanPage };
+  closeScan: { request: ScanId; response: undefined };
+  commit: {
+    request: { commit: CommitRequest; sync: SyncMode | undefined };
+    response: CommitResult;
+  };
   watch: {
     request: { id: WatchId; key: Uint8Array; seen: Uint8Array | undefined };
-    answer: undefined;
+    response: undefined;
   };
-  cancelWatch: { request: WatchId; answer: undefined };
-  snapshot: { request: undefined; answer: SnapshotId };
+  cancelWatch: { request: WatchId; response: undefined };
+  snapshot: { request: undefined; response: SnapshotId };
   /** Takes a snapshot under an ID that the page chose, so that the page need not wait. */
-  snapshotNow: { request: SnapshotId; answer: undefined };
-  releaseSnapshot: { request: SnapshotId; answer: undefined };
-  flush: { request: undefined; answer: undefined };
+  snapshotNow: { request: SnapshotId; response: undefined };
+  releaseSnapshot: { request: SnapshotId; response: undefined };
+  flush: { request: undefined; response: undefined };
   compact: {
     request: { start: Uint8Array | undefined; end: Uint8Array | undefined };
-    answer: undefined;
+    response: undefined;
   };
-  setOptions: { request: TuningOptions; answer: Tuning };
-  stats: { request: undefined; answer: StoreStats };
-  latencies: { request: undefined; answer: LatencyReport };
-  beginImport: { request: undefined; answer: ImportId };
-  addToImport: { request: { id: ImportId; batch: Uint8Array }; answer: undefined };
-  endImport: { request: ImportId; answer: undefined };
-  cancelImport: { request: ImportId; answer: undefined };
-  openBackup: { request: undefined; answer: OpenBackup };
+  setOptions: { request: TuningOptions; response: Tuning };
+  stats: { request: undefined; response: StoreStats };
+  latencies: { request: undefined; response: LatencyReport };
+  beginImport: { request: undefined; response: ImportId };
+  addToImport: { request: { id: ImportId; batch: Uint8Array }; response: undefined };
+  endImport: { request: ImportId; response: undefined };
+  cancelImport: { request: ImportId; response: undefined };
+  openBackup: { request: undefined; response: OpenBackup };
   readBackup: {
     request: { id: BackupId; name: string; offset: number; length: number };
-    answer: Uint8Array<ArrayBuffer>;
+    response: Uint8Array<ArrayBuffer>;
   };
-  closeBackup: { request: BackupId; answer: undefined };
-  verify: { request: undefined; answer: VerifyReport };
-  close: { request: undefined; answer: undefined };
+  closeBackup: { request: BackupId; response: undefined };
+  verify: { request: undefined; response: VerifyReport };
+  close: { request: undefined; response: undefined };
   /** Starts a restore, which needs no open database. `restorePart` and `restoreEnd` follow. */
-  restoreBegin: { request: { name: string }; answer: undefined };
-  restorePart: { request: Uint8Array; answer: undefined };
-  restoreEnd: { request: undefined; answer: RestoreReport };
-  repair: { request: { name: string }; answer: RepairReport };
+  restoreBegin: { request: { name: string }; response: undefined };
+  restorePart: { request: Uint8Array; response: undefined };
+  restoreEnd: { request: undefined; response: RestoreReport };
+  repair: { request: { name: string }; response: RepairReport };
 }
 
 export type CallName = keyof Calls;
@@ -118,7 +121,7 @@ export type Request = {
 }[CallName];
 
 /** A message from the worker to the page. */
-export type Answer =
+export type WorkerResponse =
   | { readonly id: number; readonly ok: true; readonly body: unknown }
   | { readonly id: number; readonly ok: false; readonly error: WireError }
   | { readonly events: readonly EngineEvent[] };

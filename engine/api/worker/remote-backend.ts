@@ -17,8 +17,8 @@ import type {
   Backend,
   BackendFacts,
   BackupId,
-  CommitAnswer,
   CommitRequest,
+  CommitResult,
   ImportId,
   OpenBackup,
   PageRange,
@@ -28,24 +28,24 @@ import type {
   WatchId,
 } from '../backend.ts';
 import type { LatencyReport } from '../local/latencies.ts';
-import { JoinedGets } from './get-batcher.ts';
+import { GetBatcher } from './get-batcher.ts';
 import { type CallName, type Calls, joinGroup, type RemoteOptions } from './protocol.ts';
-import { WorkerLink } from './worker-client.ts';
+import { WorkerClient } from './worker-client.ts';
 
 /** Writes that will be sent together at the end of the tick. */
-interface Turn {
+interface PendingWrites {
   readonly sync: SyncMode | undefined;
   readonly payloads: Uint8Array[];
   readonly openEnded: readonly number[] | undefined;
   readonly done: Promise<void>;
-  readonly settle: (answer: Promise<void>) => void;
+  readonly settle: (result: Promise<void>) => void;
 }
 
 export class RemoteBackend implements Backend {
-  readonly #link: WorkerLink;
-  readonly #gets: JoinedGets;
+  readonly #client: WorkerClient;
+  readonly #gets: GetBatcher;
   #facts: BackendFacts | undefined;
-  #turn: Turn | undefined;
+  #pending: PendingWrites | undefined;
   #lastOwnSnapshot = 0;
   #closing: Promise<void> | undefined;
 
@@ -55,19 +55,19 @@ export class RemoteBackend implements Backend {
     options: RemoteOptions,
     trace: ((event: EngineEvent) => void) | undefined,
   ): Promise<RemoteBackend> {
-    const backend = new RemoteBackend(new WorkerLink(trace));
+    const backend = new RemoteBackend(new WorkerClient(trace));
     try {
       backend.#facts = await backend.#call('open', { name, options, traced: trace !== undefined });
       return backend;
     } catch (error) {
-      backend.#link.end();
+      backend.#client.end();
       throw error;
     }
   }
 
-  private constructor(link: WorkerLink) {
-    this.#link = link;
-    this.#gets = new JoinedGets(link);
+  private constructor(client: WorkerClient) {
+    this.#client = client;
+    this.#gets = new GetBatcher(client);
   }
 
   get facts(): BackendFacts {
@@ -80,15 +80,15 @@ export class RemoteBackend implements Backend {
     openEnded?: readonly number[],
   ): Promise<void> {
     this.#gets.send();
-    if (this.#turn?.sync !== sync || openEnded !== undefined) this.#sendTurn();
-    const turn = (this.#turn ??= this.#newTurn(sync, openEnded));
-    turn.payloads.push(payload);
-    if (openEnded !== undefined) this.#sendTurn();
-    return turn.done;
+    if (this.#pending?.sync !== sync || openEnded !== undefined) this.#sendWrites();
+    const pending = (this.#pending ??= this.#startGroup(sync, openEnded));
+    pending.payloads.push(payload);
+    if (openEnded !== undefined) this.#sendWrites();
+    return pending.done;
   }
 
   get(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<Uint8Array | undefined> {
-    this.#sendTurn();
+    this.#sendWrites();
     return this.#gets.add(key, snapshot);
   }
 
@@ -116,10 +116,10 @@ export class RemoteBackend implements Backend {
   }
 
   async closeScan(scan: ScanId): Promise<void> {
-    if (!this.#link.ended) await this.#call('closeScan', scan);
+    if (!this.#client.ended) await this.#call('closeScan', scan);
   }
 
-  commit(request: CommitRequest, sync: SyncMode | undefined): Promise<CommitAnswer> {
+  commit(request: CommitRequest, sync: SyncMode | undefined): Promise<CommitResult> {
     const { writes, reads, touched } = request;
     const bytes = {
       writes: copyOf(writes),
@@ -134,7 +134,7 @@ export class RemoteBackend implements Backend {
   }
 
   cancelWatch(id: WatchId): void {
-    if (!this.#link.ended) this.#call('cancelWatch', id).catch(() => {});
+    if (!this.#client.ended) this.#call('cancelWatch', id).catch(() => {});
   }
 
   /** Uses negative IDs, because the IDs that the worker assigns are positive. */
@@ -150,7 +150,7 @@ export class RemoteBackend implements Backend {
   }
 
   async releaseSnapshot(id: SnapshotId): Promise<void> {
-    if (!this.#link.ended) await this.#call('releaseSnapshot', id);
+    if (!this.#client.ended) await this.#call('releaseSnapshot', id);
   }
 
   flush(): Promise<void> {
@@ -186,7 +186,7 @@ export class RemoteBackend implements Backend {
   }
 
   async cancelImport(id: ImportId): Promise<void> {
-    if (!this.#link.ended) await this.#call('cancelImport', id);
+    if (!this.#client.ended) await this.#call('cancelImport', id);
   }
 
   openBackup(): Promise<OpenBackup> {
@@ -203,7 +203,7 @@ export class RemoteBackend implements Backend {
   }
 
   async closeBackup(id: BackupId): Promise<void> {
-    if (!this.#link.ended) await this.#call('closeBackup', id);
+    if (!this.#client.ended) await this.#call('closeBackup', id);
   }
 
   async checkpoint(): Promise<CheckpointReport> {
@@ -222,38 +222,38 @@ export class RemoteBackend implements Backend {
   }
 
   async crash(): Promise<void> {
-    this.#link.end();
+    this.#client.end();
   }
 
   async #close(): Promise<void> {
-    if (this.#link.ended) return;
+    if (this.#client.ended) return;
     try {
       await this.#call('close', undefined);
     } finally {
-      this.#link.end();
+      this.#client.end();
     }
   }
 
-  #newTurn(sync: SyncMode | undefined, openEnded: readonly number[] | undefined): Turn {
-    let settle: Turn['settle'] = () => {};
+  #startGroup(sync: SyncMode | undefined, openEnded: readonly number[] | undefined): PendingWrites {
+    let settle: PendingWrites['settle'] = () => {};
     const done = new Promise<void>((resolve) => {
       settle = resolve;
     });
-    const turn = { sync, payloads: [], openEnded, done, settle };
+    const pending = { sync, payloads: [], openEnded, done, settle };
     queueMicrotask(() => {
-      if (this.#turn === turn) this.#sendTurn();
+      if (this.#pending === pending) this.#sendWrites();
     });
-    return turn;
+    return pending;
   }
 
-  #sendTurn(): void {
-    const turn = this.#turn;
-    if (turn === undefined) return;
-    this.#turn = undefined;
-    turn.settle(this.#sendGroup(turn));
+  #sendWrites(): void {
+    const pending = this.#pending;
+    if (pending === undefined) return;
+    this.#pending = undefined;
+    pending.settle(this.#sendGroup(pending));
   }
 
-  async #sendGroup({ payloads, sync, openEnded }: Turn): Promise<void> {
+  async #sendGroup({ payloads, sync, openEnded }: PendingWrites): Promise<void> {
     const group = joinGroup(payloads);
     await this.#call('write', { group, sync, openEnded }, [group.buffer]);
   }
@@ -262,9 +262,9 @@ export class RemoteBackend implements Backend {
     call: N,
     body: Calls[N]['request'],
     transfer: Transferable[] = [],
-  ): Promise<Calls[N]['answer']> {
-    this.#sendTurn();
+  ): Promise<Calls[N]['response']> {
+    this.#sendWrites();
     this.#gets.send();
-    return this.#link.call(call, body, transfer);
+    return this.#client.call(call, body, transfer);
   }
 }

@@ -10,7 +10,7 @@
 import { FerrisError } from '../../base/errors.ts';
 
 /** A stand-in for `Worker` that captures the URL after the bundler has rewritten it. */
-class Asked {
+class UrlProbe {
   readonly address: string;
 
   constructor(address: URL, _options: WorkerOptions) {
@@ -19,7 +19,7 @@ class Asked {
 }
 
 /** Returns the URL of the worker's script. */
-function workerAddress(Worker: typeof Asked = Asked): string {
+function workerAddress(Worker: typeof UrlProbe = UrlProbe): string {
   return new Worker(new URL('../worker.ts', import.meta.url), { type: 'module' }).address;
 }
 
@@ -30,7 +30,7 @@ function workerAddress(Worker: typeof Asked = Asked): string {
 export function startWorker(): Worker {
   const address = workerAddress();
   try {
-    if (new URL(address).origin !== globalThis.origin) return startFromElsewhere(address);
+    if (new URL(address).origin !== globalThis.origin) return startCrossOrigin(address);
     return new Worker(new URL('../worker.ts', import.meta.url), {
       type: 'module',
       name: 'ferrisdb',
@@ -46,10 +46,10 @@ export function notStarted(reason: string, cause?: unknown): FerrisError {
 }
 
 /** The blob URL of the same-origin loader, which all of a page's workers share. */
-let importing: string | undefined;
+let loaderUrl: string | undefined;
 
-function startFromElsewhere(address: string): Worker {
+function startCrossOrigin(address: string): Worker {
   const code = `import ${JSON.stringify(address)};`;
-  importing ??= URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
-  return new Worker(importing, { type: 'module', name: 'ferrisdb' });
+  loaderUrl ??= URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
+  return new Worker(loaderUrl, { type: 'module', name: 'ferrisdb' });
 }

@@ -5,8 +5,14 @@
 
 import { FerrisError } from '../../base/errors.ts';
 import type { EngineEvent } from '../../trace/events.ts';
-import { TurnPost } from './message-batcher.ts';
-import { type Answer, type CallName, type Calls, fromWire, type Request } from './protocol.ts';
+import { MessageBatcher } from './message-batcher.ts';
+import {
+  type CallName,
+  type Calls,
+  fromWire,
+  type Request,
+  type WorkerResponse,
+} from './protocol.ts';
 import { notStarted, startWorker } from './start-worker.ts';
 
 interface Pending {
@@ -14,24 +20,24 @@ interface Pending {
   readonly reject: (error: unknown) => void;
 }
 
-export class WorkerLink {
+export class WorkerClient {
   readonly #worker: Worker;
   readonly #trace: ((event: EngineEvent) => void) | undefined;
   readonly #pending = new Map<number, Pending>();
-  readonly #post = new TurnPost<Request>(
+  readonly #batcher = new MessageBatcher<Request>(
     (requests, transfer) => this.#worker.postMessage(requests, transfer),
-    ({ id }, error) => this.#refuse(id, error as Error),
+    ({ id }, error) => this.#rejectUnsendable(id, error as Error),
   );
   #nextId = 1;
-  #hasAnswered = false;
+  #hasResponded = false;
   #ended = false;
 
   /** Starts a worker. @throws FERRIS_UNSUPPORTED if the page is not allowed to */
   constructor(trace?: ((event: EngineEvent) => void) | undefined) {
     this.#worker = startWorker();
     this.#trace = trace;
-    this.#worker.onmessage = ({ data }: MessageEvent<readonly Answer[]>) => {
-      for (const answer of data) this.#receive(answer);
+    this.#worker.onmessage = ({ data }: MessageEvent<readonly WorkerResponse[]>) => {
+      for (const response of data) this.#receive(response);
     };
     this.#worker.onerror = ({ message }) => this.#fail(message);
     this.#worker.onmessageerror = () => this.#fail('a response could not be deserialized');
@@ -51,12 +57,12 @@ export class WorkerLink {
     call: N,
     body: Calls[N]['request'],
     transfer: Transferable[] = [],
-  ): Promise<Calls[N]['answer']> {
+  ): Promise<Calls[N]['response']> {
     if (this.#ended) return Promise.reject(closed());
     const id = this.#nextId++;
     return new Promise((resolve, reject) => {
       this.#pending.set(id, { resolve, reject });
-      this.#post.add({ id, call, body } as Request, transfer);
+      this.#batcher.add({ id, call, body } as Request, transfer);
     });
   }
 
@@ -67,30 +73,30 @@ export class WorkerLink {
     this.#rejectAll(closed());
   }
 
-  #refuse(id: number, error: Error): void {
+  #rejectUnsendable(id: number, error: Error): void {
     const pending = this.#pending.get(id);
     this.#pending.delete(id);
-    const what = `cannot send the arguments to the worker (${error.message}); pass plain values`;
-    pending?.reject(new FerrisError('FERRIS_INVALID_ARGUMENT', what, {}, error));
+    const message = `cannot send the arguments to the worker (${error.message}); pass plain values`;
+    pending?.reject(new FerrisError('FERRIS_INVALID_ARGUMENT', message, {}, error));
   }
 
-  #receive(answer: Answer): void {
-    this.#hasAnswered = true;
-    if ('events' in answer) {
-      for (const event of answer.events) this.#trace?.(event);
+  #receive(response: WorkerResponse): void {
+    this.#hasResponded = true;
+    if ('events' in response) {
+      for (const event of response.events) this.#trace?.(event);
       return;
     }
-    const pending = this.#pending.get(answer.id);
-    this.#pending.delete(answer.id);
-    if (answer.ok) pending?.resolve(answer.body as never);
-    else pending?.reject(fromWire(answer.error));
+    const pending = this.#pending.get(response.id);
+    this.#pending.delete(response.id);
+    if (response.ok) pending?.resolve(response.body as never);
+    else pending?.reject(fromWire(response.error));
   }
 
   #fail(message: string | undefined): void {
     // If the script fails to load, the error event has no message.
     const reason = message || 'it could not be loaded';
     const stopped = `the database's worker stopped (${reason}); open it again`;
-    const error = this.#hasAnswered
+    const error = this.#hasResponded
       ? new FerrisError('FERRIS_CLOSED', stopped)
       : notStarted(reason);
     this.#rejectAll(error);

@@ -7,36 +7,36 @@ import { Restoration } from '../backups.ts';
 import type { LocalBackend } from '../local/local-backend.ts';
 import { openLocal } from '../local/open-local.ts';
 import { repair } from '../repair.ts';
-import { afterOthers } from '../scheduling.ts';
-import { TurnPost } from './message-batcher.ts';
+import { returnAfterYield } from '../scheduling.ts';
+import { MessageBatcher } from './message-batcher.ts';
 import {
-  type Answer,
   type CallName,
   type Calls,
   joinValues,
   type Request,
   splitGroup,
   toWire,
+  type WorkerResponse,
 } from './protocol.ts';
 
 /** The part of a worker's global scope that the server uses. */
 export interface Port {
-  postMessage(answers: readonly Answer[], transfer: Transferable[]): void;
+  postMessage(responses: readonly WorkerResponse[], transfer: Transferable[]): void;
 }
 
-type Handlers = { [N in CallName]: (body: Calls[N]['request']) => Promise<Calls[N]['answer']> };
+type Handlers = { [N in CallName]: (body: Calls[N]['request']) => Promise<Calls[N]['response']> };
 
 /** Serves one database over one port. */
 export class WorkerServer {
-  readonly #post: TurnPost<Answer>;
+  readonly #batcher: MessageBatcher<WorkerResponse>;
   #backend: LocalBackend | undefined;
   #restoration: Restoration | undefined;
 
   constructor(port: Port) {
-    this.#post = new TurnPost(
-      (answers, transfer) => port.postMessage(answers, transfer),
-      (answer, error) => {
-        if ('id' in answer) this.#fail(answer.id, error);
+    this.#batcher = new MessageBatcher(
+      (responses, transfer) => port.postMessage(responses, transfer),
+      (response, error) => {
+        if ('id' in response) this.#fail(response.id, error);
       },
     );
   }
@@ -47,20 +47,20 @@ export class WorkerServer {
     try {
       const handler = this.#handlers[request.call] as (body: unknown) => Promise<unknown>;
       const body = await handler(request.body);
-      this.#post.add({ id, ok: true, body }, transferables(body));
+      this.#batcher.add({ id, ok: true, body }, transferables(body));
     } catch (error) {
       this.#fail(id, error);
     }
   }
 
   #fail(id: number, error: unknown): void {
-    this.#post.add({ id, ok: false, error: toWire(error) }, []);
+    this.#batcher.add({ id, ok: false, error: toWire(error) }, []);
   }
 
   readonly #handlers: Handlers = {
     open: async ({ name, options, traced }) => {
       const trace = traced
-        ? (event: EngineEvent) => this.#post.add({ events: [event] }, [])
+        ? (event: EngineEvent) => this.#batcher.add({ events: [event] }, [])
         : undefined;
       this.#backend = await openLocal(opfsFiles(name), { ...options, trace });
       return { ...this.#backend.facts, runsIn: 'a worker' };
@@ -74,7 +74,9 @@ export class WorkerServer {
     get: ({ key, snapshot }) => this.#open().get(key, snapshot),
     getJoined: async ({ keys, snapshot }) => {
       const backend = this.#open();
-      return afterOthers(answerOf(splitGroup(keys).map((key) => backend.getNow(key, snapshot))));
+      return returnAfterYield(
+        joinedResponse(splitGroup(keys).map((key) => backend.getNow(key, snapshot))),
+      );
     },
     getMany: ({ keys, snapshot }) => this.#open().getMany(keys, snapshot),
     scanPage: ({ range, snapshot }) => this.#open().scanPage(range, snapshot),
@@ -165,7 +167,9 @@ export class WorkerServer {
 const JOINED_BYTES_MAX = 1024;
 
 /** Copies values out of the store's memory for a `getJoined` response. */
-function answerOf(values: readonly (Uint8Array | undefined)[]): Calls['getJoined']['answer'] {
+function joinedResponse(
+  values: readonly (Uint8Array | undefined)[],
+): Calls['getJoined']['response'] {
   const bytes = values.reduce((sum, value) => sum + (value?.length ?? 0), 0);
   if (bytes <= values.length * JOINED_BYTES_MAX) return joinValues(values);
   return values.map((value) => value?.slice());

@@ -2,7 +2,7 @@
 // new files and deletions stay in memory. Recovery can therefore open a store and write to it with
 // the ordinary code without changing what may be the last copy of the data.
 
-import { Directory, type Stored } from '../../env/directory.ts';
+import { Directory, type StoredFile } from '../../env/directory.ts';
 import type { File, Files } from '../../env/files.ts';
 import { GrowingBytes } from '../../env/growing-bytes.ts';
 
@@ -23,7 +23,7 @@ export class OverlayFiles extends Directory<OverlayFile> {
   protected discard(): void {}
 }
 
-class OverlayFile implements Stored {
+class OverlayFile implements StoredFile {
   readonly name: string;
   durableBytes = 0;
   readonly #base: Files | undefined;

@@ -10,30 +10,30 @@
 // Transactions are atomic, so a reader finds either the small chunks or the coalesced one.
 
 /** Chromium stores values of 64 KiB or more in separate files, which is slow. */
-export const PIECE_BYTES_MAX = 48 * 1024;
+export const CHUNK_BYTES_MAX = 48 * 1024;
 /** A tail is coalesced when it reaches this many chunks, which limits how often it is rewritten. */
-const TAIL_PIECES_MAX = 64;
+const TAIL_CHUNKS_MAX = 64;
 
 /** A byte range that is stored as one record. */
-export interface Piece {
+export interface Chunk {
   readonly from: number;
   readonly to: number;
 }
 
 /** The changes that one write-behind makes to a file's records. */
-export interface PiecePlan {
+export interface ChunkPlan {
   /** The records with offsets in `[from, to)`, which are deleted first. */
-  readonly remove: Piece | undefined;
-  readonly put: readonly Piece[];
+  readonly remove: Chunk | undefined;
+  readonly put: readonly Chunk[];
 }
 
 /** Tracks how one file is divided into records. */
-export class Pieces {
+export class ChunkPlanner {
   /** The number of bytes covered by the plans so far. */
   end: number;
   /** The offset at which the tail of small chunks starts. */
   #base: number;
-  #tailPieces = 0;
+  #tailChunks = 0;
 
   constructor(end: number) {
     this.end = end;
@@ -41,33 +41,33 @@ export class Pieces {
   }
 
   /** Plans how to store the bytes up to `to`. The caller must execute the plans in order. */
-  extend(to: number): PiecePlan {
-    const gather =
-      this.#tailPieces > 0 &&
-      (this.#tailPieces >= TAIL_PIECES_MAX || to - this.#base >= PIECE_BYTES_MAX);
-    const remove = gather ? { from: this.#base, to: this.end } : undefined;
-    const put = cut(gather ? this.#base : this.end, to);
-    this.#account(put, gather, to);
+  extend(to: number): ChunkPlan {
+    const coalesce =
+      this.#tailChunks > 0 &&
+      (this.#tailChunks >= TAIL_CHUNKS_MAX || to - this.#base >= CHUNK_BYTES_MAX);
+    const remove = coalesce ? { from: this.#base, to: this.end } : undefined;
+    const put = split(coalesce ? this.#base : this.end, to);
+    this.#account(put, coalesce, to);
     return { remove, put };
   }
 
   /** Advances the base past full chunks, which are never coalesced again. */
-  #account(put: readonly Piece[], gathered: boolean, to: number): void {
+  #account(put: readonly Chunk[], coalesced: boolean, to: number): void {
     const last = put.at(-1);
     if (last !== undefined) {
-      const isFull = last.to - last.from === PIECE_BYTES_MAX;
+      const isFull = last.to - last.from === CHUNK_BYTES_MAX;
       if (put.length > 1 || isFull) this.#base = isFull ? to : last.from;
-      const isNew = gathered || put.length > 1;
-      this.#tailPieces = isFull ? 0 : isNew ? 1 : this.#tailPieces + 1;
+      const isNew = coalesced || put.length > 1;
+      this.#tailChunks = isFull ? 0 : isNew ? 1 : this.#tailChunks + 1;
     }
     this.end = to;
   }
 }
 
-function cut(from: number, to: number): Piece[] {
-  const pieces: Piece[] = [];
-  for (let at = from; at < to; at += PIECE_BYTES_MAX) {
-    pieces.push({ from: at, to: Math.min(at + PIECE_BYTES_MAX, to) });
+function split(from: number, to: number): Chunk[] {
+  const chunks: Chunk[] = [];
+  for (let at = from; at < to; at += CHUNK_BYTES_MAX) {
+    chunks.push({ from: at, to: Math.min(at + CHUNK_BYTES_MAX, to) });
   }
-  return pieces;
+  return chunks;
 }

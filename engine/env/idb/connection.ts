@@ -16,7 +16,7 @@
 
 import { type DBSchema, deleteDB, type IDBPDatabase, openDB } from 'idb';
 import { FerrisError } from '../../base/errors.ts';
-import { LETTING_GO_MS, lockedElsewhere } from '../web-lock.ts';
+import { lockedElsewhere, RELEASE_WAIT_MS } from '../web-lock.ts';
 
 interface Schema extends DBSchema {
   names: { key: number; value: { id: number; name: string } };
@@ -26,24 +26,28 @@ interface Schema extends DBSchema {
 export type Database = IDBPDatabase<Schema>;
 
 /** A request that gets no event for this long is assumed to be queued behind a blocked one. */
-const SILENCE_MS = 3000;
+const QUEUED_TIMEOUT_MS = 3000;
 /** The timeout while holding a Web Lock, when a delay can only mean that the browser is slow. */
-const SLOWNESS_MS = 30_000;
+const OPEN_TIMEOUT_MS = 30_000;
 
 /** Called with the reason if the connection is closed by anything other than its owner. */
-type Ended = (why: Error) => void;
+type OnTerminated = (reason: Error) => void;
 
 /**
  * Connects to a database, creating it if necessary.
- * @param isAlone true if a Web Lock already excludes other connections
+ * @param hasLock true if a Web Lock already excludes other connections
  * @throws FERRIS_LOCKED if it is open elsewhere, FERRIS_UNSUPPORTED, or the browser's error
  */
-export async function connect(name: string, isAlone: boolean, ended: Ended): Promise<Database> {
+export async function connect(
+  name: string,
+  hasLock: boolean,
+  onTerminated: OnTerminated,
+): Promise<Database> {
   let version: number | undefined;
   for (;;) {
-    const attempt = new Attempt(name, ended);
-    const database = await attempt.open(version, isAlone ? SLOWNESS_MS : SILENCE_MS);
-    if (isAlone || (version !== undefined && attempt.hasUpgraded)) return database;
+    const attempt = new OpenAttempt(name, onTerminated);
+    const database = await attempt.open(version, hasLock ? OPEN_TIMEOUT_MS : QUEUED_TIMEOUT_MS);
+    if (hasLock || (version !== undefined && attempt.hasUpgraded)) return database;
     // Not exclusive yet: this attempt only read the version, or another opener upgraded first.
     version = database.version + 1;
     database.close();
@@ -51,9 +55,9 @@ export async function connect(name: string, isAlone: boolean, ended: Ended): Pro
 }
 
 /** Deletes a database if it exists. @throws as `connect` does */
-export async function remove(name: string, isAlone: boolean): Promise<void> {
-  const own = isAlone ? undefined : await connect(name, false, () => {});
-  const deletion = patiently(
+export async function remove(name: string, hasLock: boolean): Promise<void> {
+  const own = hasLock ? undefined : await connect(name, false, () => {});
+  const deletion = withTimeout(
     (blocked) => deleteDB(databaseName(name), { blocked }),
     () => stillOpen(name),
   );
@@ -67,27 +71,27 @@ function databaseName(name: string): string {
 }
 
 /** One request to open a database, which is abandoned if it is blocked for too long. */
-class Attempt {
+class OpenAttempt {
   /** True if the request upgraded the database, which proves that it had no other connection. */
   hasUpgraded = false;
   readonly #name: string;
-  readonly #ended: Ended;
+  readonly #onTerminated: OnTerminated;
   #isAbandoned = false;
 
-  constructor(name: string, ended: Ended) {
+  constructor(name: string, onTerminated: OnTerminated) {
     this.#name = name;
-    this.#ended = ended;
+    this.#onTerminated = onTerminated;
   }
 
   /** Opens the database at `version`, or at its current version if that is undefined. */
-  async open(version: number | undefined, silenceMs: number): Promise<Database> {
+  async open(version: number | undefined, timeoutMs: number): Promise<Database> {
     let opening: Promise<Database> | undefined;
     const request = (blocked: () => void) => {
       opening = this.#request(version, blocked);
       return opening;
     };
     try {
-      return await patiently(request, () => lockedElsewhere(this.#name), silenceMs);
+      return await withTimeout(request, () => lockedElsewhere(this.#name), timeoutMs);
     } catch (error) {
       this.#isAbandoned = true;
       opening?.then((database) => database.close()).catch(() => {});
@@ -113,12 +117,12 @@ class Attempt {
         // An upgrade is another opener trying to take the lock, so it has to wait.
         if (wanted !== null) return;
         (event.target as IDBDatabase).close();
-        this.#ended(
+        this.#onTerminated(
           new Error('the database was deleted by another tab or the browser’s developer tools'),
         );
       },
       terminated: () =>
-        this.#ended(
+        this.#onTerminated(
           new Error('the browser closed the database, as it does when site data is cleared'),
         ),
     });
@@ -133,18 +137,18 @@ class Attempt {
   }
 }
 
-/** Awaits a request. Rejects if it stays blocked, or gets no event within `silenceMs`. */
-function patiently<T>(
+/** Awaits a request. Rejects if it stays blocked, or gets no event within `timeoutMs`. */
+function withTimeout<T>(
   request: (blocked: () => void) => Promise<T>,
-  refusal: () => FerrisError,
-  silenceMs?: number,
+  timeoutError: () => FerrisError,
+  timeoutMs?: number,
 ): Promise<T> {
   return new Promise((resolve, reject) => {
-    const refuse = () => reject(refusal());
-    let timer = silenceMs === undefined ? undefined : setTimeout(refuse, silenceMs);
+    const timeOut = () => reject(timeoutError());
+    let timer = timeoutMs === undefined ? undefined : setTimeout(timeOut, timeoutMs);
     const blocked = () => {
       clearTimeout(timer);
-      timer = setTimeout(refuse, LETTING_GO_MS);
+      timer = setTimeout(timeOut, RELEASE_WAIT_MS);
     };
     request(blocked)
       .then(resolve, reject)

@@ -16,14 +16,14 @@
 //    full.
 
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
-import { Directory, type Stored } from '../directory.ts';
+import { Directory, type StoredFile } from '../directory.ts';
 import { checkFileName } from '../file-name.ts';
 import type { FilesSource, Volume } from '../files.ts';
 import { GrowingBytes } from '../growing-bytes.ts';
 import { type Release, takeWebLock } from '../web-lock.ts';
-import { type PiecePlan, Pieces } from './chunks.ts';
+import { type ChunkPlan, ChunkPlanner } from './chunks.ts';
 import { connect, type Database, remove } from './connection.ts';
-import { type Loaded, load, Writer } from './records.ts';
+import { type LoadedFile, load, Writer } from './records.ts';
 import { type QueuedFile, WriteBehind } from './write-behind.ts';
 
 /**
@@ -39,7 +39,7 @@ export function idbFiles(name: string): FilesSource {
     name,
     async mount(): Promise<Volume> {
       checkFileName(name, "a database's name");
-      refuseMissing();
+      requireIndexedDb();
       const release = await takeWebLock('idb', name);
       try {
         return await mount(name, release);
@@ -49,7 +49,7 @@ export function idbFiles(name: string): FilesSource {
       }
     },
     async destroy() {
-      refuseMissing();
+      requireIndexedDb();
       const release = await takeWebLock('idb', name);
       try {
         await remove(name, release !== undefined);
@@ -62,7 +62,7 @@ export function idbFiles(name: string): FilesSource {
   };
 }
 
-function refuseMissing(): void {
+function requireIndexedDb(): void {
   if (globalThis.indexedDB !== undefined) return;
   throw new FerrisError(
     'FERRIS_UNSUPPORTED',
@@ -72,7 +72,9 @@ function refuseMissing(): void {
 
 async function mount(name: string, release: Release | undefined): Promise<Volume> {
   let files: IdbFiles | undefined;
-  const database = await connect(name, release !== undefined, (why) => files?.queue.fail(why));
+  const database = await connect(name, release !== undefined, (reason) =>
+    files?.queue.fail(reason),
+  );
   try {
     files = new IdbFiles(await Writer.begin(database), await load(database));
     return volumeOf(name, database, files, release);
@@ -88,19 +90,19 @@ function volumeOf(
   files: IdbFiles,
   release: Release | undefined,
 ): Volume {
-  const stay = whenLeaving(() => files.queue.hurry());
+  const unsubscribe = whenLeaving(() => files.queue.hurry());
   return {
     kind: 'idb',
     name,
     files,
     get upkeepDue() {
-      return files.queue.isLong;
+      return files.queue.isBacklogged;
     },
     upkeep: () => files.queue.drain(),
     async close() {
       files.shut();
       await files.queue.drain();
-      stay();
+      unsubscribe();
       database.close();
       await release?.();
       if (files.failure !== undefined) throw files.failure;
@@ -114,20 +116,20 @@ function volumeOf(
  */
 function whenLeaving(write: () => void): () => void {
   if (typeof document === 'undefined') return () => {};
-  const ends = new AbortController();
-  const { signal } = ends;
+  const subscription = new AbortController();
+  const { signal } = subscription;
   // Listen in the capture phase, so that the page's own listeners cannot stop the event.
   addEventListener('pagehide', write, { signal, capture: true });
   for (const type of ['visibilitychange', 'freeze'])
     document.addEventListener(type, write, { signal, capture: true });
-  return () => ends.abort();
+  return () => subscription.abort();
 }
 
 class IdbFiles extends Directory<IdbFile> {
   readonly queue: WriteBehind;
   #lastId = 0;
 
-  constructor(writer: Writer, files: readonly Loaded[]) {
+  constructor(writer: Writer, files: readonly LoadedFile[]) {
     super();
     this.queue = new WriteBehind(
       (job) => writer.write(job),
@@ -145,7 +147,7 @@ class IdbFiles extends Directory<IdbFile> {
 
   syncDirectory(): void {
     this.usable();
-    this.refuseAfterLoss();
+    this.throwIfFailed();
     this.queue.syncDirectory();
   }
 
@@ -154,37 +156,37 @@ class IdbFiles extends Directory<IdbFile> {
   }
 
   /** @throws the error that stopped the queue, if any */
-  refuseAfterLoss(): void {
+  throwIfFailed(): void {
     if (this.failure !== undefined) throw this.failure;
   }
 
   protected make(name: string): IdbFile {
-    this.refuseAfterLoss();
+    this.throwIfFailed();
     const file = new IdbFile({ id: ++this.#lastId, name, bytes: new GrowingBytes() }, this);
     this.queue.create(file);
     return file;
   }
 
   protected discard(file: IdbFile): void {
-    this.refuseAfterLoss();
+    this.throwIfFailed();
     this.queue.delete(file);
   }
 }
 
-class IdbFile implements Stored, QueuedFile {
+class IdbFile implements StoredFile, QueuedFile {
   readonly id: number;
   readonly name: string;
   durableBytes = 0;
   readonly #files: IdbFiles;
   readonly #bytes: GrowingBytes;
-  readonly #pieces: Pieces;
+  readonly #chunks: ChunkPlanner;
 
-  constructor({ id, name, bytes }: Loaded, files: IdbFiles) {
+  constructor({ id, name, bytes }: LoadedFile, files: IdbFiles) {
     this.#files = files;
     this.id = id;
     this.name = name;
     this.#bytes = bytes;
-    this.#pieces = new Pieces(bytes.size);
+    this.#chunks = new ChunkPlanner(bytes.size);
   }
 
   get size(): number {
@@ -192,11 +194,11 @@ class IdbFile implements Stored, QueuedFile {
   }
 
   get unwrittenBytes(): number {
-    return this.size - this.#pieces.end;
+    return this.size - this.#chunks.end;
   }
 
   append(bytes: Uint8Array): void {
-    this.#files.refuseAfterLoss();
+    this.#files.throwIfFailed();
     this.#bytes.append(bytes);
     this.#files.queue.append(this);
   }
@@ -206,12 +208,12 @@ class IdbFile implements Stored, QueuedFile {
   }
 
   sync(): void {
-    this.#files.refuseAfterLoss();
+    this.#files.throwIfFailed();
     if (this.durableBytes < this.size) this.#files.queue.sync(this);
   }
 
-  plan(): PiecePlan {
-    return this.#pieces.extend(this.size);
+  plan(): ChunkPlan {
+    return this.#chunks.extend(this.size);
   }
 
   copy(from: number, to: number): Uint8Array {

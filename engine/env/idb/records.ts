@@ -13,15 +13,15 @@ import type { Database } from './connection.ts';
 import type { Job } from './write-behind.ts';
 
 /** A file loaded from IndexedDB. */
-export interface Loaded {
+export interface LoadedFile {
   readonly id: number;
   readonly name: string;
   readonly bytes: GrowingBytes;
 }
 
 /** Reads every file into memory, oldest first. */
-export async function load(database: Database): Promise<Loaded[]> {
-  const files: Loaded[] = [];
+export async function load(database: Database): Promise<LoadedFile[]> {
+  const files: LoadedFile[] = [];
   for (const { id, name } of await database.getAll('names')) {
     if (id === 0) continue;
     const whole = range(id, 0, Number.MAX_SAFE_INTEGER);
@@ -54,16 +54,16 @@ export async function load(database: Database): Promise<Loaded[]> {
  */
 export class Writer {
   readonly #database: Database;
-  #mark: number;
+  #marker: number;
 
   static async begin(database: Database): Promise<Writer> {
-    const [mark] = await database.getAllKeys('pieces', range(0, 0, 2));
-    return new Writer(database, mark?.[1] ?? 0);
+    const [marker] = await database.getAllKeys('pieces', range(0, 0, 2));
+    return new Writer(database, marker?.[1] ?? 0);
   }
 
-  private constructor(database: Database, mark: number) {
+  private constructor(database: Database, marker: number) {
     this.#database = database;
-    this.#mark = mark;
+    this.#marker = marker;
   }
 
   /** Issues all requests and the commit synchronously, so the page can end without aborting it. */
@@ -74,9 +74,9 @@ export class Writer {
     const names = transaction.objectStore('names');
     const pieces = transaction.objectStore('pieces');
     // The markers also give a sync something to write if all data is written but not yet durable.
-    const requests: Promise<unknown>[] = [pieces.delete([0, this.#mark])];
-    this.#mark = 1 - this.#mark;
-    requests.push(pieces.add(EMPTY_BYTES, [0, this.#mark]));
+    const requests: Promise<unknown>[] = [pieces.delete([0, this.#marker])];
+    this.#marker = 1 - this.#marker;
+    requests.push(pieces.add(EMPTY_BYTES, [0, this.#marker]));
     for (const { id, name } of job.created) requests.push(names.put({ id, name }));
     for (const file of job.written) {
       const { remove, put } = file.plan();

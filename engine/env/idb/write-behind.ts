@@ -12,7 +12,7 @@
 //    changes may depend on the lost ones.
 
 import type { FerrisError } from '../../base/errors.ts';
-import type { PiecePlan } from './chunks.ts';
+import type { ChunkPlan } from './chunks.ts';
 
 /** Appends are delayed this long so that they can be batched. A sync is not delayed. */
 const WRITE_BEHIND_MS = 10;
@@ -28,7 +28,7 @@ export interface QueuedFile {
   readonly unwrittenBytes: number;
   durableBytes: number;
   /** Plans the records that store the unwritten bytes. */
-  plan(): PiecePlan;
+  plan(): ChunkPlan;
   /** Returns a copy of the bytes in `[from, to)`. */
   copy(from: number, to: number): Uint8Array;
 }
@@ -62,7 +62,7 @@ export class WriteBehind {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #running: Promise<void> | undefined;
   /** The overlapping transactions that `hurry` started. */
-  #beside: Promise<unknown> | undefined;
+  #overlapping: Promise<unknown> | undefined;
 
   constructor(write: (job: Job) => Promise<void>, toError: (error: unknown) => FerrisError) {
     this.#write = write;
@@ -100,7 +100,7 @@ export class WriteBehind {
     return this.#directoryRequests === 0;
   }
 
-  get isLong(): boolean {
+  get isBacklogged(): boolean {
     let bytes = 0;
     for (const file of this.#dirty) bytes += file.unwrittenBytes;
     return bytes > BACKLOG_BYTES_MAX;
@@ -111,7 +111,7 @@ export class WriteBehind {
     while (this.failure === undefined && (this.#running !== undefined || this.#hasWork)) {
       await this.#run();
     }
-    await this.#beside;
+    await this.#overlapping;
   }
 
   /**
@@ -121,7 +121,7 @@ export class WriteBehind {
   hurry(): void {
     if (this.failure !== undefined || !this.#hasWork) return;
     if (this.#running === undefined) void this.#run();
-    else this.#beside = Promise.all([this.#beside, this.#transact()]);
+    else this.#overlapping = Promise.all([this.#overlapping, this.#transact()]);
   }
 
   /** Stops the queue permanently, for example because the database was deleted. */

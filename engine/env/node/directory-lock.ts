@@ -21,7 +21,7 @@ import { join } from 'node:path';
 import { FerrisError } from '../../base/errors.ts';
 import { KernelLock } from './kernel-lock.ts';
 import {
-  isPresent,
+  isAlive,
   type LockOwner,
   lockContent,
   lockName,
@@ -45,7 +45,7 @@ export class DirectoryLock {
     // Windows cannot open a directory as a file descriptor.
     this.#descriptor = process.platform === 'win32' ? undefined : openSync(directory, 'r');
     try {
-      this.#refuseOthers(this.#make());
+      this.#checkOtherLocks(this.#make());
     } catch (error) {
       this.release();
       throw error;
@@ -55,7 +55,7 @@ export class DirectoryLock {
   release(): void {
     this.#kernelLock?.release();
     if (this.#descriptor !== undefined) closeSync(this.#descriptor);
-    if (this.#name !== '') removeIfThere(join(this.#directory, this.#name));
+    if (this.#name !== '') removeIfExists(join(this.#directory, this.#name));
   }
 
   #make(): LockOwner {
@@ -75,7 +75,7 @@ export class DirectoryLock {
     const path = join(this.#directory, this.#name);
     this.#kernelLock = KernelLock.take(path);
     if (this.#kernelLock === undefined) {
-      removeIfThere(path);
+      removeIfExists(path);
       return;
     }
     const name = lockName({ ...owner, hasKernelLock: true });
@@ -89,23 +89,23 @@ export class DirectoryLock {
     this.#name = name;
   }
 
-  #refuseOthers(self: LockOwner): void {
+  #checkOtherLocks(self: LockOwner): void {
     const directory = this.#directory;
     for (const [name, owner] of locksIn(directory)) {
       if (name === this.#name) continue;
-      if (isPresent(owner, self, directory, name)) throw locked(directory, name, owner, self);
-      removeIfThere(join(directory, name));
+      if (isAlive(owner, self, directory, name)) throw locked(directory, name, owner, self);
+      removeIfExists(join(directory, name));
     }
     for (const name of readdirSync(directory))
-      if (name.startsWith(OPENING)) removeIfThere(join(directory, name));
+      if (name.startsWith(OPENING)) removeIfExists(join(directory, name));
   }
 }
 
 /** Checks the lock without writing anything. @throws FERRIS_LOCKED as `DirectoryLock` does */
-export function refuseLocked(directory: string): void {
+export function throwIfLocked(directory: string): void {
   const self = thisOwner(undefined);
   for (const [name, owner] of locksIn(directory))
-    if (isPresent(owner, self, directory, name)) throw locked(directory, name, owner, self);
+    if (isAlive(owner, self, directory, name)) throw locked(directory, name, owner, self);
 }
 
 function* locksIn(directory: string): Generator<[name: string, owner: LockOwner]> {
@@ -128,7 +128,7 @@ function nameOf({ pid, namespace }: LockOwner, self: LockOwner): string {
   return pid === self.pid ? 'this process' : `process ${pid}`;
 }
 
-function removeIfThere(path: string): void {
+function removeIfExists(path: string): void {
   try {
     unlinkSync(path);
   } catch (error) {

@@ -28,7 +28,7 @@ export function failureOf(what: string, place: ErrorPlace, error: Error): Ferris
   return new FerrisError('FERRIS_IO', `could not ${what}: ${message}`, found, error);
 }
 
-export function openForReading(path: string): FerrisError {
+export function readOnlyError(path: string): FerrisError {
   const message = `${path} was opened for reading only; open it without readOnly to change it`;
   return new FerrisError('FERRIS_READ_ONLY', message);
 }

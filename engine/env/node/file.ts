@@ -12,18 +12,18 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
-import type { Stored } from '../directory.ts';
+import type { StoredFile } from '../directory.ts';
 import { escapeName } from '../name-escape.ts';
-import { Reserve } from '../preallocation.ts';
-import { attempt, failureOf, openForReading } from './errors.ts';
+import { Preallocation } from '../preallocation.ts';
+import { attempt, failureOf, readOnlyError } from './errors.ts';
 import type { Syncable, SyncQueue } from './sync-queue.ts';
 
-export class NodeFile implements Stored, Syncable {
+export class NodeFile implements StoredFile, Syncable {
   readonly name: string;
   readonly path: string;
   size: number;
   durableBytes = 0;
-  readonly #reserve = new Reserve();
+  readonly #preallocation = new Preallocation();
   readonly #syncs: SyncQueue | undefined;
   readonly #readOnly: boolean;
   #descriptor: number | undefined;
@@ -52,13 +52,13 @@ export class NodeFile implements Stored, Syncable {
   }
 
   append(bytes: Uint8Array): void {
-    if (this.#readOnly) throw openForReading(this.path);
+    if (this.#readOnly) throw readOnlyError(this.path);
     if (this.#syncs?.failure !== undefined) throw this.#syncs.failure;
     this.#attempt('append to', () => {
       try {
-        writeWhole(this.#open(), bytes, this.size);
+        writeAll(this.#open(), bytes, this.size);
       } catch (error) {
-        this.#cutOff();
+        this.#truncate();
         throw error;
       }
     });
@@ -72,7 +72,7 @@ export class NodeFile implements Stored, Syncable {
     try {
       while (done < want) {
         const count = readSync(this.#open(), into, done, want - done, offset + done);
-        if (count === 0) throw shorter(this.name, offset + done, this.size);
+        if (count === 0) throw truncatedError(this.name, offset + done, this.size);
         done += count;
       }
     } catch (error) {
@@ -88,7 +88,7 @@ export class NodeFile implements Stored, Syncable {
 
   sync(growing?: boolean): void {
     if (this.#readOnly) return;
-    if (growing) this.#keepReserve();
+    if (growing) this.#preallocate();
     if (this.#syncs !== undefined) {
       this.#attempt('open', () => this.#open());
       this.#syncs.request(this);
@@ -114,7 +114,7 @@ export class NodeFile implements Stored, Syncable {
   release(): void {
     this.#isReleased = true;
     if (this.#descriptor === undefined || this.#syncs?.isBusyWith(this) === true) return;
-    if (fstatSync(this.#descriptor).size > this.size) this.#cutOff();
+    if (fstatSync(this.#descriptor).size > this.size) this.#truncate();
     closeSync(this.#descriptor);
     this.#descriptor = undefined;
   }
@@ -126,16 +126,16 @@ export class NodeFile implements Stored, Syncable {
     return this.#descriptor;
   }
 
-  #keepReserve(): void {
+  #preallocate(): void {
     try {
-      writeWhole(this.#open(), this.#reserve.extend(this), this.size);
+      writeAll(this.#open(), this.#preallocation.extend(this), this.size);
     } catch {
-      this.#cutOff(); // preallocation is only an optimization
+      this.#truncate(); // preallocation is only an optimization
     }
   }
 
   /** Truncates preallocated zeros or a failed write, which the next mount would otherwise see. */
-  #cutOff(): void {
+  #truncate(): void {
     try {
       ftruncateSync(this.#open(), this.size);
     } catch {
@@ -149,12 +149,12 @@ export class NodeFile implements Stored, Syncable {
 }
 
 /** Reports a file that was truncated externally. A short read would hide the data loss. */
-function shorter(file: string, offsetBytes: number, size: number): FerrisError {
+function truncatedError(file: string, offsetBytes: number, size: number): FerrisError {
   const message = `"${file}" ends at ${offsetBytes} although ${size} bytes were written; another program may have truncated it`;
   return new FerrisError('FERRIS_IO', message, { file, offsetBytes });
 }
 
-function writeWhole(descriptor: number, bytes: Uint8Array, at: number): void {
+function writeAll(descriptor: number, bytes: Uint8Array, at: number): void {
   let done = 0;
   while (done < bytes.length) {
     done += writeSync(descriptor, bytes, done, bytes.length - done, at + done);

@@ -28,13 +28,13 @@ import {
 } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { crc32 as zlibCrc32 } from 'node:zlib';
-import { lendCrc32 } from '../../base/crc32.ts';
+import { setNativeCrc32 } from '../../base/crc32.ts';
 import { FerrisError } from '../../base/errors.ts';
 import { Directory } from '../directory.ts';
 import type { FilesSource, Volume } from '../files.ts';
 import { escapeName, unescapeName } from '../name-escape.ts';
-import { DirectoryLock, refuseLocked } from './directory-lock.ts';
-import { attempt, failureOf, openForReading } from './errors.ts';
+import { DirectoryLock, throwIfLocked } from './directory-lock.ts';
+import { attempt, failureOf, readOnlyError } from './errors.ts';
 import { NodeFile } from './file.ts';
 import { type Syncable, SyncQueue } from './sync-queue.ts';
 
@@ -60,7 +60,7 @@ export interface NodeFilesOptions {
  */
 export function nodeFiles(directory: string, options: NodeFilesOptions = {}): FilesSource {
   const path = resolve(directory);
-  lendCrc32(zlibCrc32);
+  setNativeCrc32(zlibCrc32);
   return {
     kind: 'node',
     name: directory,
@@ -86,7 +86,7 @@ function mountReadOnly(name: string, path: string): Volume {
     const message = `there is no directory ${path}; specify the directory that contains the database`;
     throw new FerrisError('FERRIS_NOT_FOUND', message);
   }
-  attempt(`look for locks in ${path}`, {}, () => refuseLocked(path));
+  attempt(`look for locks in ${path}`, {}, () => throwIfLocked(path));
   return volumeOf(name, new NodeFiles(path, { readOnly: true }));
 }
 
@@ -128,7 +128,7 @@ class NodeFiles extends Directory<NodeFile> {
   constructor(path: string, { readOnly = false, syncs = 'now' }: NodeFilesOptions) {
     super();
     this.#path = path;
-    if (readOnly) this.failure = openForReading(path);
+    if (readOnly) this.failure = readOnlyError(path);
     if (syncs === 'later') this.syncs = new SyncQueue(() => this.#hasSynced());
     attempt(`list the directory ${path}`, {}, () => {
       for (const name of namesIn(path)) {

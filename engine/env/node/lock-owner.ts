@@ -46,7 +46,7 @@ export function thisOwner(descriptor: number | undefined): LockOwner {
     startTicks: ticks,
     token,
     descriptor,
-    namespace: namespaceHere(),
+    namespace: currentNamespace(),
     hasKernelLock: false,
   };
 }
@@ -77,7 +77,7 @@ export function lockOwner(name: string): LockOwner | undefined {
 }
 
 /** Reports whether `owner`, whose lock file in `directory` is `name`, still holds the lock. */
-export function isPresent(
+export function isAlive(
   owner: LockOwner,
   self: LockOwner,
   directory: string,
@@ -92,9 +92,9 @@ export function isPresent(
   if (owner.startTicks === 0 && isPidReused(pid, join(directory, name))) return false;
   if (descriptor === undefined) return true;
   if (pid === self.pid)
-    return descriptor !== self.descriptor && isOf(directory, () => fstatSync(descriptor, BIG));
+    return descriptor !== self.descriptor && refersTo(directory, () => fstatSync(descriptor, BIG));
   if (stateOf(pid) === undefined) return true;
-  return isOf(directory, () => statSync(`/proc/${pid}/fd/${descriptor}`, BIG));
+  return refersTo(directory, () => statSync(`/proc/${pid}/fd/${descriptor}`, BIG));
 }
 
 /** Allows for the different resolutions of Node's clock and the operating system's. */
@@ -124,7 +124,7 @@ function recordedStartMs(lockPath: string): number | undefined {
 const BIG = { bigint: true } as const;
 
 /** Reports whether the descriptor that `stat` examines refers, or may refer, to the directory. */
-function isOf(directory: string, stat: () => BigIntStats): boolean {
+function refersTo(directory: string, stat: () => BigIntStats): boolean {
   try {
     const open = stat();
     const { dev, ino } = statSync(directory, BIG);
@@ -163,7 +163,7 @@ function stateOf(pid: number): { startTicks: number; hasEnded: boolean } | undef
 }
 
 /** Returns the ID of this process's PID namespace. */
-function namespaceHere(): string | undefined {
+function currentNamespace(): string | undefined {
   try {
     return /\d+/.exec(readlinkSync('/proc/self/ns/pid'))?.[0];
   } catch {

@@ -17,31 +17,31 @@
 // docs/decisions/0014-a-task-is-written-at-once.md describes the consequences for writes.
 
 import { FerrisError } from '../../base/errors.ts';
-import type { Stored } from '../directory.ts';
-import { Reserve } from '../preallocation.ts';
+import type { StoredFile } from '../directory.ts';
+import { Preallocation } from '../preallocation.ts';
 import { attempt } from './errors.ts';
 import { POOL_HEADER_BYTES } from './header.ts';
-import { contentBytes, type PoolFile, writeWhole } from './pool.ts';
+import { contentBytes, type PoolFile, writeAll } from './pool.ts';
 
 /** About 450 benchmark records, enough to make the call overhead a small part of a write. */
-const WAITING_BYTES_MAX = 1 << 16;
+const BUFFER_BYTES_MAX = 1 << 16;
 
 /** One file in the pool. */
-export class OpfsFile implements Stored {
+export class OpfsFile implements StoredFile {
   readonly name: string;
   readonly pool: PoolFile;
   durableBytes = 0;
   /** False from the file's creation until its first flush. */
   isNameDurable = true;
-  readonly #reserve = new Reserve();
+  readonly #preallocation = new Preallocation();
   #writtenBytes: number;
   /**
    * The bytes that follow `#writtenBytes`. Allocated on the first lazy append, so only for logs.
    */
-  #waiting: Uint8Array | undefined;
-  #waitingBytes = 0;
+  #buffer: Uint8Array | undefined;
+  #bufferedBytes = 0;
   /** True if writing the buffer at the end of a task failed. */
-  #refused = false;
+  #hasFailedWrite = false;
 
   constructor(name: string, pool: PoolFile) {
     this.name = name;
@@ -50,14 +50,14 @@ export class OpfsFile implements Stored {
   }
 
   get size(): number {
-    return this.#writtenBytes + this.#waitingBytes;
+    return this.#writtenBytes + this.#bufferedBytes;
   }
 
   append(bytes: Uint8Array, lazily?: boolean): void {
     this.#attempt('append to', () => {
-      const fits = this.#waitingBytes + bytes.length <= WAITING_BYTES_MAX;
-      if (!lazily || !fits || this.#refused) this.#writeWaiting();
-      if (lazily && bytes.length < WAITING_BYTES_MAX) this.#wait(bytes);
+      const fits = this.#bufferedBytes + bytes.length <= BUFFER_BYTES_MAX;
+      if (!lazily || !fits || this.#hasFailedWrite) this.#writeBuffer();
+      if (lazily && bytes.length < BUFFER_BYTES_MAX) this.#addToBuffer(bytes);
       else this.#write(bytes);
     });
   }
@@ -70,15 +70,15 @@ export class OpfsFile implements Stored {
       this.#readWritten(offset, written < into.length ? into.subarray(0, written) : into);
     if (written < want) {
       const from = offset + written - this.#writtenBytes;
-      into.set((this.#waiting as Uint8Array).subarray(from, from + want - written), written);
+      into.set((this.#buffer as Uint8Array).subarray(from, from + want - written), written);
     }
     return want;
   }
 
   sync(growing?: boolean): void {
     this.#attempt('sync', () => {
-      this.#writeWaiting();
-      if (growing) this.#keepReserve();
+      this.#writeBuffer();
+      if (growing) this.#preallocate();
       this.pool.handle.flush();
     });
     this.durableBytes = this.size;
@@ -88,63 +88,63 @@ export class OpfsFile implements Stored {
   /** Writes the buffered bytes, and returns the error instead of throwing if that fails. */
   settle(): FerrisError | undefined {
     try {
-      this.#attempt('append to', () => this.#writeWaiting());
+      this.#attempt('append to', () => this.#writeBuffer());
       return undefined;
     } catch (error) {
-      this.#refused = true;
+      this.#hasFailedWrite = true;
       return error as FerrisError;
     }
   }
 
   /** Discards the buffered bytes of a deleted file. */
   drop(): void {
-    this.#waitingBytes = 0;
+    this.#bufferedBytes = 0;
   }
 
   /** Truncates the preallocated zeros. A deleted file has already been truncated. */
   release(): void {
-    if (contentBytes(this.pool) > this.size) this.#cutOff();
+    if (contentBytes(this.pool) > this.size) this.#truncate();
   }
 
-  #wait(bytes: Uint8Array): void {
-    if (this.#waitingBytes === 0) queueMicrotask(() => this.settle());
-    this.#waiting ??= new Uint8Array(WAITING_BYTES_MAX);
-    this.#waiting.set(bytes, this.#waitingBytes);
-    this.#waitingBytes += bytes.length;
+  #addToBuffer(bytes: Uint8Array): void {
+    if (this.#bufferedBytes === 0) queueMicrotask(() => this.settle());
+    this.#buffer ??= new Uint8Array(BUFFER_BYTES_MAX);
+    this.#buffer.set(bytes, this.#bufferedBytes);
+    this.#bufferedBytes += bytes.length;
   }
 
-  #writeWaiting(): void {
-    if (this.#waitingBytes === 0) return;
-    const waiting = (this.#waiting as Uint8Array).subarray(0, this.#waitingBytes);
-    this.#write(waiting);
-    this.#waitingBytes = 0;
-    this.#refused = false;
+  #writeBuffer(): void {
+    if (this.#bufferedBytes === 0) return;
+    const buffered = (this.#buffer as Uint8Array).subarray(0, this.#bufferedBytes);
+    this.#write(buffered);
+    this.#bufferedBytes = 0;
+    this.#hasFailedWrite = false;
   }
 
   #write(bytes: Uint8Array): void {
-    this.#writeBehind(bytes);
+    this.#writeAtEnd(bytes);
     this.#writtenBytes += bytes.length;
   }
 
-  #keepReserve(): void {
+  #preallocate(): void {
     try {
-      this.#writeBehind(this.#reserve.extend(this));
+      this.#writeAtEnd(this.#preallocation.extend(this));
     } catch {
       // Preallocation is only an optimization.
     }
   }
 
-  #writeBehind(bytes: Uint8Array): void {
+  #writeAtEnd(bytes: Uint8Array): void {
     try {
-      writeWhole(this.pool.handle, bytes, POOL_HEADER_BYTES + this.#writtenBytes);
+      writeAll(this.pool.handle, bytes, POOL_HEADER_BYTES + this.#writtenBytes);
     } catch (error) {
-      this.#cutOff();
+      this.#truncate();
       throw error;
     }
   }
 
   /** Truncates preallocated zeros or a failed write, which the next mount would otherwise see. */
-  #cutOff(): void {
+  #truncate(): void {
     try {
       this.pool.handle.truncate(POOL_HEADER_BYTES + this.#writtenBytes);
     } catch {

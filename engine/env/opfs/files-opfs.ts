@@ -21,7 +21,7 @@ import { type Release, takeWebLock } from '../web-lock.ts';
 import { attempt, opfsError } from './errors.ts';
 import { OpfsFile } from './file.ts';
 import { decodePoolHeader, POOL_HEADER_BYTES } from './header.ts';
-import { OpfsPool, onceLetGo, type PoolFile } from './pool.ts';
+import { OpfsPool, type PoolFile, retryWhileLocked } from './pool.ts';
 
 /** A read-only view of a database file in OPFS. */
 export interface KeptFile {
@@ -50,7 +50,7 @@ export function opfsFiles(name: string): FilesSource {
     kind: 'opfs',
     name,
     async mount(): Promise<Volume> {
-      refuseOutsideWorkers();
+      requireWorker();
       const { root, release } = await begin(name);
       try {
         return await mountPool(name, root, release);
@@ -62,7 +62,7 @@ export function opfsFiles(name: string): FilesSource {
     async destroy() {
       const { root, release } = await begin(name);
       try {
-        await onceLetGo(() => root.removeEntry(escapeName(name), { recursive: true }));
+        await retryWhileLocked(() => root.removeEntry(escapeName(name), { recursive: true }));
       } catch (error) {
         const absent = (error as Error).name === 'NotFoundError';
         if (!absent) throw opfsError(`delete the database "${name}"`, {}, error);
@@ -130,7 +130,7 @@ export async function browseOpfs(): Promise<KeptFile[]> {
 }
 
 /** Reports whether a non-empty database with this name exists in OPFS. Also works on a page. */
-export async function isKeptInOpfs(name: string): Promise<boolean> {
+export async function existsInOpfs(name: string): Promise<boolean> {
   try {
     const origin = await navigator.storage.getDirectory();
     const root = await origin.getDirectoryHandle(ROOT);
@@ -183,7 +183,7 @@ function hasChanged(error: unknown): boolean {
 }
 
 /** Checks for sync access handles. `destroy` does not need them, so it also works on a page. */
-function refuseOutsideWorkers(): void {
+function requireWorker(): void {
   if (globalThis.FileSystemFileHandle === undefined) return; // `openRoot` reports missing OPFS
   if ('createSyncAccessHandle' in FileSystemFileHandle.prototype) return;
   throw unsupported(

@@ -70,7 +70,7 @@ export function encodePoolHeader({ name, sequence }: PoolName): Uint8Array<Array
 /** Determines a file's state from its header, which may be truncated, and its content size. */
 export function decodePoolHeader(bytes: Uint8Array, contentBytes: number): PoolState {
   if (bytes[POOL_MARK_AT] === 1) return 'deleted';
-  if (isSound(bytes)) {
+  if (isValid(bytes)) {
     const { nameBytes, sequence } = PoolHeader.read(viewOf(bytes), 0);
     return { name: text(bytes.subarray(PoolHeader.size, PoolHeader.size + nameBytes)), sequence };
   }
@@ -80,8 +80,8 @@ export function decodePoolHeader(bytes: Uint8Array, contentBytes: number): PoolS
 /** Annotates a header. `bytes` must hold all 4096 bytes, but their contents may be corrupt. */
 export function describePoolHeader(bytes: Uint8Array): Span {
   const view = viewOf(bytes);
-  const sound = isSound(bytes);
-  const nameBytes = sound ? view.getUint16(PoolHeader.at.nameBytes, true) : 0;
+  const valid = isValid(bytes);
+  const nameBytes = valid ? view.getUint16(PoolHeader.at.nameBytes, true) : 0;
   const nameEnd = PoolHeader.size + nameBytes;
   const children: Span[] = [
     ...PoolHeader.spans(view, 0),
@@ -99,8 +99,8 @@ export function describePoolHeader(bytes: Uint8Array): Span {
       'zero, so that the content is page-aligned',
     ),
   ];
-  const doc = sound ? 'names a pool file' : 'is not a valid header: the file is blank, or damaged';
-  const kind = sound ? 'header' : 'padding';
+  const doc = valid ? 'names a pool file' : 'is not a valid header: the file is blank, or damaged';
+  const kind = valid ? 'header' : 'padding';
   return {
     name: 'header',
     kind,
@@ -115,7 +115,7 @@ function span(name: string, offset: number, end: number, doc: string): Span {
   return { name, kind: 'padding', offset, size: end - offset, doc };
 }
 
-function isSound(bytes: Uint8Array): boolean {
+function isValid(bytes: Uint8Array): boolean {
   if (bytes.length < POOL_HEADER_BYTES) return false;
   const view = viewOf(bytes);
   if (PoolHeader.fields.magic.get(view, PoolHeader.at.magic) !== MAGIC) return false;

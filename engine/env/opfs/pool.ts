@@ -16,7 +16,7 @@
 // pool.
 
 import { FerrisError } from '../../base/errors.ts';
-import { LETTING_GO_MS } from '../web-lock.ts';
+import { RELEASE_WAIT_MS } from '../web-lock.ts';
 import { isFull } from './errors.ts';
 import {
   decodePoolHeader,
@@ -40,9 +40,9 @@ const FREE_FILES_TARGET = 16;
 /** Maintenance removes free files above this number, because each costs memory and mount time. */
 const FREE_FILES_MAX = 64;
 /** The number of free files reserved for the next mount if the pool cannot grow. */
-const FREE_FILES_KEPT = 6;
+const FREE_FILES_RESERVED = 6;
 /** The delay before retrying a refill that the browser refused. */
-const REFUSAL_MS = 1000;
+const REFILL_RETRY_MS = 1000;
 const HANDLE_RETRY_MS = 20;
 
 /** The subset of `FileSystemSyncAccessHandle` in use. Only the worker type library declares it. */
@@ -80,7 +80,7 @@ export class OpfsPool {
   /** The reason and time of the last refill's failure, if it failed. */
   #refusal: { readonly reason: Error; readonly atMs: number } | undefined;
   /** The number of free files reserved for the next mount. */
-  #kept = 0;
+  #reserved = 0;
 
   constructor(directory: FileSystemDirectoryHandle) {
     this.#directory = directory;
@@ -103,7 +103,7 @@ export class OpfsPool {
 
   get upkeepDue(): boolean {
     if (this.#free.length > FREE_FILES_MAX) return true;
-    return this.#available < FREE_FILES_MIN && !this.#isRefusedLately;
+    return this.#available < FREE_FILES_MIN && !this.#wasRecentlyRefused;
   }
 
   /** Refills the pool or removes surplus files. */
@@ -123,25 +123,25 @@ export class OpfsPool {
     if (file === undefined) throw this.#exhausted(name);
     if (!file.isBlank) blank(file);
     file.isBlank = false;
-    writeWhole(file.handle, encodePoolHeader({ name, sequence: ++this.#sequence }), 0);
+    writeAll(file.handle, encodePoolHeader({ name, sequence: ++this.#sequence }), 0);
     this.#free.pop();
     this.#other.add(file);
     // Ignore a failure here. It is reported when maintenance becomes due and is awaited.
-    if (this.#available < FREE_FILES_LOW && !this.#isRefusedLately)
+    if (this.#available < FREE_FILES_LOW && !this.#wasRecentlyRefused)
       void this.upkeep().catch(() => {});
     return file;
   }
 
   /** Durably deletes a file and returns it to the free list. */
   delete(file: PoolFile): void {
-    writeWhole(file.handle, Uint8Array.of(1), POOL_MARK_AT);
+    writeAll(file.handle, Uint8Array.of(1), POOL_MARK_AT);
     file.handle.flush();
     this.#setFree(file);
   }
 
   async close(): Promise<void> {
     await this.#upkeep?.catch(() => {});
-    await this.#giveBack(FREE_FILES_READY).catch(() => {}); // surplus files are harmless
+    await this.#shrink(FREE_FILES_READY).catch(() => {}); // surplus files are harmless
     for (const { handle } of [...this.#free, ...this.#other]) handle.close();
     this.#free.length = 0;
     this.#other.clear();
@@ -171,15 +171,15 @@ export class OpfsPool {
   }
 
   async #balance(): Promise<void> {
-    if (this.#free.length > FREE_FILES_MAX) await this.#giveBack(FREE_FILES_MAX);
+    if (this.#free.length > FREE_FILES_MAX) await this.#shrink(FREE_FILES_MAX);
     if (this.#available >= FREE_FILES_LOW) return;
-    await this.#makeFree(this.#kept + FREE_FILES_TARGET);
-    this.#kept = this.#refusal === undefined ? 0 : FREE_FILES_KEPT;
+    await this.#makeFree(this.#reserved + FREE_FILES_TARGET);
+    this.#reserved = this.#refusal === undefined ? 0 : FREE_FILES_RESERVED;
     if (this.#refusal !== undefined && this.#available <= 0) throw this.#refusal.reason;
   }
 
   /** Removes free files until `count` are left. */
-  async #giveBack(count: number): Promise<void> {
+  async #shrink(count: number): Promise<void> {
     while (this.#free.length > count) await this.#remove(this.#free.pop() as PoolFile);
   }
 
@@ -209,11 +209,11 @@ export class OpfsPool {
 
   /** The number of free files that are not reserved. */
   get #available(): number {
-    return this.#free.length - this.#kept;
+    return this.#free.length - this.#reserved;
   }
 
-  get #isRefusedLately(): boolean {
-    return this.#refusal !== undefined && Date.now() - this.#refusal.atMs < REFUSAL_MS;
+  get #wasRecentlyRefused(): boolean {
+    return this.#refusal !== undefined && Date.now() - this.#refusal.atMs < REFILL_RETRY_MS;
   }
 
   #exhausted(name: string): Error {
@@ -239,11 +239,11 @@ export class OpfsPool {
    */
   async #openAll(entries: readonly SyncFileHandle[]): Promise<SyncFileHandle[]> {
     const opened = await Promise.allSettled(entries.map((entry) => this.#openEntry(entry)));
-    for (const one of opened) if (one.status === 'fulfilled') this.#other.add(one.value);
+    for (const result of opened) if (result.status === 'fulfilled') this.#other.add(result.value);
     return entries.filter((_, i) => {
-      const one = opened[i] as PromiseSettledResult<PoolFile>;
-      if (one.status === 'rejected' && isTaken(one.reason)) throw one.reason;
-      return one.status === 'rejected';
+      const result = opened[i] as PromiseSettledResult<PoolFile>;
+      if (result.status === 'rejected' && isLockedError(result.reason)) throw result.reason;
+      return result.status === 'rejected';
     });
   }
 
@@ -264,7 +264,7 @@ export class OpfsPool {
   async #openEntry(entry: SyncFileHandle): Promise<PoolFile> {
     const { name } = entry;
     this.#entriesMade = Math.max(this.#entriesMade, Number(name.slice('pool-'.length)) || 0);
-    const handle = await onceLetGo(() => entry.createSyncAccessHandle());
+    const handle = await retryWhileLocked(() => entry.createSyncAccessHandle());
     try {
       return { entry: name, handle, isBlank: handle.getSize() === 0, found: stateOf(handle) };
     } catch (error) {
@@ -275,19 +275,19 @@ export class OpfsPool {
 }
 
 /** Runs `action`, retrying briefly while a file is locked, as by a just-terminated worker. */
-export async function onceLetGo<T>(action: () => Promise<T>): Promise<T> {
-  const endMs = Date.now() + LETTING_GO_MS;
+export async function retryWhileLocked<T>(action: () => Promise<T>): Promise<T> {
+  const endMs = Date.now() + RELEASE_WAIT_MS;
   for (;;) {
     try {
       return await action();
     } catch (error) {
-      if (!isTaken(error) || Date.now() > endMs) throw error;
+      if (!isLockedError(error) || Date.now() > endMs) throw error;
     }
     await new Promise((resolve) => setTimeout(resolve, HANDLE_RETRY_MS));
   }
 }
 
-function isTaken(error: unknown): boolean {
+function isLockedError(error: unknown): boolean {
   return (error as Error).name === 'NoModificationAllowedError';
 }
 
@@ -312,7 +312,7 @@ export function contentBytes({ handle }: Pick<PoolFile, 'handle'>): number {
  * would reappear empty.
  */
 function blank(file: PoolFile): void {
-  writeWhole(file.handle, new Uint8Array(POOL_MARK_AT), 0);
+  writeAll(file.handle, new Uint8Array(POOL_MARK_AT), 0);
   file.handle.flush();
   file.isBlank = true;
 }
@@ -323,7 +323,7 @@ const CHROMIUM_NO_SPACE = 2 ** 32 - 8;
 const CHROMIUM_NOT_FOUND = 2 ** 32 - 4;
 
 /** Writes all of `bytes`. A single `write` can be partial if the disk is full. */
-export function writeWhole(handle: SyncHandle, bytes: Uint8Array, at: number): void {
+export function writeAll(handle: SyncHandle, bytes: Uint8Array, at: number): void {
   let done = 0;
   while (done < bytes.length) {
     const left = bytes.length - done;

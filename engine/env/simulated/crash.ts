@@ -25,7 +25,7 @@ import type { Random } from '../../base/random.ts';
 import type { EventOf, SectorFate } from '../../trace/events.ts';
 import { SECTOR_BYTES } from '../files.ts';
 import { GrowingBytes } from '../growing-bytes.ts';
-import { Body, Platter } from './disk-image.ts';
+import { Body, DiskImage } from './disk-image.ts';
 
 export type Fate = SectorFate['fate'];
 
@@ -65,8 +65,8 @@ export const loseAll: CrashPolicy = {
   sector: () => 'lost',
 };
 
-/** Returns a policy that picks any allowed outcome at random. `platter` supplies stale data. */
-export function randomPolicy(random: Random, platter: Platter): CrashPolicy {
+/** Returns a policy that picks any allowed outcome at random. `image` supplies stale data. */
+export function randomPolicy(random: Random, image: DiskImage): CrashPolicy {
   // The chance of keeping a sector varies by file. Otherwise a long tail would never be intact.
   let keptOf4 = 0;
   return {
@@ -86,7 +86,7 @@ export function randomPolicy(random: Random, platter: Platter): CrashPolicy {
     fill(file, offset, into) {
       const kind = random.below(4);
       if (kind === 2) into.set(random.bytes(into.length));
-      if (kind === 3) fillStale(random, platter, file, offset, into);
+      if (kind === 3) fillStale(random, image, file, offset, into);
     },
     reserveBytes: () => random.pick([0, random.between(1, 20), SECTOR_BYTES, 20 * SECTOR_BYTES]),
   };
@@ -95,14 +95,14 @@ export function randomPolicy(random: Random, platter: Platter): CrashPolicy {
 /** Fills in another file's bytes at the same offset, as if the sector had been reallocated. */
 function fillStale(
   random: Random,
-  platter: Platter,
+  image: DiskImage,
   file: string,
   offset: number,
   into: Uint8Array,
 ): void {
-  const others = platter.namesPossible.filter((name) => name !== file);
+  const others = image.namesPossible.filter((name) => name !== file);
   if (others.length === 0) return;
-  platter.states(random.pick(others))[0]?.bytes.read(offset, into);
+  image.states(random.pick(others))[0]?.bytes.read(offset, into);
 }
 
 /** The outcome for one file, which is also the payload of the `power.file` event. */
@@ -110,19 +110,19 @@ export type FileOutcome = Omit<EventOf<'power.file'>, 'type'>;
 
 export interface CrashOutcome {
   /** The disk after the restart, on which everything is durable. */
-  readonly platter: Platter;
+  readonly image: DiskImage;
   /** The files that differ, or could have differed, from what programs last saw. */
   readonly files: readonly FileOutcome[];
 }
 
-/** Simulates a power cut. `platter` is not modified, so a cut can be tried with many policies. */
-export function crash(platter: Platter, policy: CrashPolicy): CrashOutcome {
-  const survived = new Platter();
+/** Simulates a power cut. `image` is not modified, so a cut can be tried with many policies. */
+export function crash(image: DiskImage, policy: CrashPolicy): CrashOutcome {
+  const survived = new DiskImage();
   const files: FileOutcome[] = [];
-  for (const name of platter.namesPossible) {
-    const states = platter.states(name);
+  for (const name of image.namesPossible) {
+    const states = image.states(name);
     const body = states[policy.entry(name, states.length)];
-    const current = platter.names.get(name);
+    const current = image.names.get(name);
     if (body !== undefined) {
       const { outcome, bytes } = crashBody(name, body, policy);
       survived.link(name, new Body(bytes, bytes.size));
@@ -139,7 +139,7 @@ export function crash(platter: Platter, policy: CrashPolicy): CrashOutcome {
     }
   }
   survived.settle(survived.operationCount);
-  return { platter: survived, files };
+  return { image: survived, files };
 }
 
 /** Reports a deleted file that reappeared, with all its bytes, which listeners may have dropped. */

@@ -35,7 +35,7 @@ interface Operation {
 }
 
 /** The contents of a simulated disk. */
-export class Platter {
+export class DiskImage {
   readonly names = new Map<string, Body>();
   readonly durableNames = new Map<string, Body>();
   #operations: Operation[] = [];

@@ -19,7 +19,7 @@ export interface FaultySource extends FilesSource {
 export function faultyFiles(name = 'faulty', options: FaultyOptions = {}): FaultySource {
   let disk = new FaultyFiles(options);
   let mounted: FaultyFiles | undefined;
-  const refuseMounted = () => {
+  const throwIfMounted = () => {
     if (mounted !== disk || disk.isDead) return;
     throw new FerrisError(
       'FERRIS_LOCKED',
@@ -37,7 +37,7 @@ export function faultyFiles(name = 'faulty', options: FaultyOptions = {}): Fault
       return disk;
     },
     async mount() {
-      refuseMounted();
+      throwIfMounted();
       disk = disk.reopen();
       const files = disk;
       mounted = files;
@@ -46,7 +46,7 @@ export function faultyFiles(name = 'faulty', options: FaultyOptions = {}): Fault
       });
     },
     async destroy() {
-      refuseMounted();
+      throwIfMounted();
       disk = new FaultyFiles(options);
     },
   };

@@ -17,10 +17,10 @@ import { assert } from '../../base/assert.ts';
 import { type ErrorCode, FerrisError } from '../../base/errors.ts';
 import { Random } from '../../base/random.ts';
 import type { Trace } from '../../trace/events.ts';
-import { Directory, type Stored } from '../directory.ts';
+import { Directory, type StoredFile } from '../directory.ts';
 import { SECTOR_BYTES } from '../files.ts';
 import { type CrashPolicy, crash, keepAll, loseAll, randomPolicy } from './crash.ts';
-import { Body, Platter } from './disk-image.ts';
+import { Body, DiskImage } from './disk-image.ts';
 import { type DiskCall, Faults } from './faults.ts';
 
 /** The behavior of a simulated disk. */
@@ -55,7 +55,7 @@ interface SyncRequest {
 
 /** A file system on a simulated disk. */
 export class FaultyFiles extends Directory<FaultyFile> {
-  readonly #platter: Platter;
+  readonly #image: DiskImage;
   readonly #random: Random;
   readonly #options: FaultyOptions;
   readonly #requests: SyncRequest[] = [];
@@ -64,16 +64,15 @@ export class FaultyFiles extends Directory<FaultyFile> {
   #capacityBytes: number | undefined;
   #dead = false;
 
-  /** @param platter the disk's existing contents, which `restart` and `reopen` pass in */
-  constructor(options: FaultyOptions = {}, platter = new Platter()) {
+  /** @param image the disk's existing contents, which `restart` and `reopen` pass in */
+  constructor(options: FaultyOptions = {}, image = new DiskImage()) {
     super();
     this.#options = options;
     this.#lies = options.syncLies === true;
     this.#capacityBytes = options.capacityBytes;
     this.#random = options.random ?? new Random(0);
-    this.#platter = platter;
-    for (const [name, body] of platter.names)
-      this.stored.set(name, new FaultyFile(name, body, this));
+    this.#image = image;
+    for (const [name, body] of image.names) this.stored.set(name, new FaultyFile(name, body, this));
   }
 
   // Faults.
@@ -111,7 +110,7 @@ export class FaultyFiles extends Directory<FaultyFile> {
 
   /** The total size of the files that currently exist. */
   get usedBytes(): number {
-    return this.#platter.usedBytes;
+    return this.#image.usedBytes;
   }
 
   /**
@@ -139,11 +138,11 @@ export class FaultyFiles extends Directory<FaultyFile> {
   restart(options: RestartOptions = {}): FaultyFiles {
     assert(this.#dead, 'restart is called only after a power cut');
     const random = options.random ?? this.#random.fork('restart');
-    const outcome = crash(this.#platter, policyOf(options, random, this.#platter));
+    const outcome = crash(this.#image, policyOf(options, random, this.#image));
     const { trace } = this.#options;
     for (const file of outcome.files) trace?.({ type: 'power.file', ...file });
     trace?.({ type: 'power.restored' });
-    return this.#successor(random.fork('disk'), outcome.platter);
+    return this.#successor(random.fork('disk'), outcome.image);
   }
 
   /**
@@ -155,28 +154,28 @@ export class FaultyFiles extends Directory<FaultyFile> {
   reopen(): FaultyFiles {
     if (this.#dead) throw powerCutError();
     this.shut();
-    for (const body of this.#platter.names.values()) {
+    for (const body of this.#image.names.values()) {
       if (body.hasReserve) body.bytes.append(new Uint8Array(SECTOR_BYTES));
       body.hasReserve = false;
     }
-    return this.#successor(this.#random.fork('reopen'), this.#platter);
+    return this.#successor(this.#random.fork('reopen'), this.#image);
   }
 
   /** Returns a disk image that contains only the data that is currently durable. */
-  durableCopy(): Platter {
-    return crash(this.#platter, loseAll).platter;
+  durableCopy(): DiskImage {
+    return crash(this.#image, loseAll).image;
   }
 
   /** Closes this object and returns a replacement disk with the given contents. */
-  replaced(platter: Platter): FaultyFiles {
+  replaced(image: DiskImage): FaultyFiles {
     this.shut();
-    return this.#successor(this.#random.fork('replaced'), platter);
+    return this.#successor(this.#random.fork('replaced'), image);
   }
 
   /** Creates a disk with the same settings. */
-  #successor(random: Random, platter: Platter): FaultyFiles {
-    const habits = { ...this.#options, syncLies: this.#lies, random };
-    const successor = new FaultyFiles(habits, platter);
+  #successor(random: Random, image: DiskImage): FaultyFiles {
+    const settings = { ...this.#options, syncLies: this.#lies, random };
+    const successor = new FaultyFiles(settings, image);
     successor.limit(this.#capacityBytes);
     return successor;
   }
@@ -198,9 +197,9 @@ export class FaultyFiles extends Directory<FaultyFile> {
 
   syncDirectory(): void {
     this.usable();
-    const request = { file: undefined, upTo: this.#platter.operationCount };
-    this.begin('syncDirectory', '', () => this.#completeByChance(request));
-    this.#ask(request);
+    const request = { file: undefined, upTo: this.#image.operationCount };
+    this.begin('syncDirectory', '', () => this.#maybeComplete(request));
+    this.#requestSync(request);
   }
 
   get directoryDurable(): boolean {
@@ -221,12 +220,12 @@ export class FaultyFiles extends Directory<FaultyFile> {
 
   /** The sorted names of the files that programs see. */
   get namesNow(): string[] {
-    return [...this.#platter.names.keys()].sort();
+    return [...this.#image.names.keys()].sort();
   }
 
   /** The sorted names in the durable state of the directory. */
   get durableNames(): string[] {
-    return [...this.#platter.durableNames.keys()].sort();
+    return [...this.#image.durableNames.keys()].sort();
   }
 
   /** The number of calls of each kind, including failed ones. */
@@ -244,17 +243,17 @@ export class FaultyFiles extends Directory<FaultyFile> {
   protected make(name: string): FaultyFile {
     const body = new Body();
     this.begin('create', name, () => {
-      if (this.#random.chance(1, 2)) this.#platter.link(name, body);
+      if (this.#random.chance(1, 2)) this.#image.link(name, body);
     });
-    this.#platter.link(name, body);
+    this.#image.link(name, body);
     return new FaultyFile(name, body, this);
   }
 
   protected discard(file: FaultyFile): void {
     this.begin('delete', file.name, () => {
-      if (this.#random.chance(1, 2)) this.#platter.link(file.name, undefined);
+      if (this.#random.chance(1, 2)) this.#image.link(file.name, undefined);
     });
-    this.#platter.link(file.name, undefined);
+    this.#image.link(file.name, undefined);
   }
 
   /**
@@ -280,18 +279,18 @@ export class FaultyFiles extends Directory<FaultyFile> {
     this.begin('append', name, () => {
       body.bytes.append(bytes.subarray(0, this.#random.between(0, bytes.length)));
     });
-    this.#refuseWhenFull(name, bytes.length);
+    this.#throwIfFull(name, bytes.length);
     body.bytes.append(bytes);
   }
 
   syncFile(file: FaultyFile, growing: boolean): void {
     if (growing && this.#options.reserves) file.body.hasReserve = true;
     const request = { file, upTo: file.size };
-    this.begin('sync', file.name, () => this.#completeByChance(request));
-    this.#ask(request);
+    this.begin('sync', file.name, () => this.#maybeComplete(request));
+    this.#requestSync(request);
   }
 
-  #refuseWhenFull(name: string, moreBytes: number): void {
+  #throwIfFull(name: string, moreBytes: number): void {
     const capacityBytes = this.#capacityBytes;
     if (capacityBytes === undefined) return;
     const { usedBytes } = this;
@@ -300,19 +299,19 @@ export class FaultyFiles extends Directory<FaultyFile> {
     this.fail('append', name, 'FERRIS_NO_SPACE', message);
   }
 
-  #ask(request: SyncRequest): void {
+  #requestSync(request: SyncRequest): void {
     if (this.#options.durability === 'manual') this.#requests.push(request);
     else this.#complete(request);
   }
 
-  #completeByChance(request: SyncRequest): void {
+  #maybeComplete(request: SyncRequest): void {
     // A sync must not overtake an earlier one that is still pending.
     if (this.#requests.length === 0 && this.#random.chance(1, 2)) this.#complete(request);
   }
 
   #complete({ file, upTo }: SyncRequest): void {
     if (file === undefined) {
-      if (!this.#lies) this.#platter.settle(upTo);
+      if (!this.#lies) this.#image.settle(upTo);
       return;
     }
     if (!this.#lies) file.body.durableBytes = Math.max(file.body.durableBytes, upTo);
@@ -320,7 +319,7 @@ export class FaultyFiles extends Directory<FaultyFile> {
   }
 
   #body(name: string): Body {
-    const body = this.#platter.names.get(name);
+    const body = this.#image.names.get(name);
     if (body !== undefined) return body;
     throw new FerrisError('FERRIS_NOT_FOUND', `there is no file "${name}" on the disk`, {
       file: name,
@@ -331,7 +330,7 @@ export class FaultyFiles extends Directory<FaultyFile> {
 /**
  * A file within one mount. `durableBytes` is the reported watermark, and `body` has the real one.
  */
-class FaultyFile implements Stored {
+class FaultyFile implements StoredFile {
   readonly name: string;
   readonly body: Body;
   durableBytes = 0;
@@ -361,9 +360,9 @@ class FaultyFile implements Stored {
   }
 }
 
-function policyOf(options: RestartOptions, random: Random, platter: Platter): CrashPolicy {
+function policyOf(options: RestartOptions, random: Random, image: DiskImage): CrashPolicy {
   const policy = options.policy ?? 'random';
-  if (policy === 'random') return randomPolicy(random, platter);
+  if (policy === 'random') return randomPolicy(random, image);
   if (policy === 'lose-all') return loseAll;
   return policy === 'keep-all' ? keepAll : { ...keepAll, ...policy };
 }

@@ -12,7 +12,7 @@
 
 import { Random } from '../../base/random.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
-import type { Platter } from '../../env/simulated/disk-image.ts';
+import type { DiskImage } from '../../env/simulated/disk-image.ts';
 import type { WorldAction } from '../actions.ts';
 import type { TimedAction } from '../nemesis.ts';
 import type { SwarmVerdict } from '../run-swarm.ts';
@@ -167,7 +167,7 @@ function disks(random: Random): Scenario {
 }
 
 /** A node's disk from another cluster with the same node IDs. */
-function foreignDisk(seed: number, node: NodeId): Platter {
+function foreignDisk(seed: number, node: NodeId): DiskImage {
   const other = new Deployment({ seed });
   other.request({ run: 'put', key: 'k0', value: 'foreign' });
   other.wait(200);

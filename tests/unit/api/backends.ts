@@ -1,7 +1,7 @@
 // Opens an empty database on each backend, for tests that must hold on all three.
 
 import { onTestFinished, vi } from 'vitest';
-import type { Answer, Request } from '../../../engine/api/worker/protocol.ts';
+import type { WorkerResponse, Request } from '../../../engine/api/worker/protocol.ts';
 import { WorkerServer } from '../../../engine/api/worker/worker-server.ts';
 import {
   type Database,
@@ -19,7 +19,7 @@ export type BackendName = (typeof BACKENDS)[number];
 
 /** Runs the real worker server in this thread. Messages are cloned and arrive in a later tick. */
 class InProcessWorker {
-  onmessage: ((event: { data: readonly Answer[] }) => void) | undefined;
+  onmessage: ((event: { data: readonly WorkerResponse[] }) => void) | undefined;
   readonly #server = new WorkerServer({
     postMessage: (responses, transfer) => {
       const data = structuredClone(responses, { transfer });

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest';
-import { JoinedGets } from '../../../engine/api/worker/get-batcher.ts';
+import { GetBatcher } from '../../../engine/api/worker/get-batcher.ts';
 import { joinValues, splitGroup, splitValues } from '../../../engine/api/worker/protocol.ts';
-import type { WorkerLink } from '../../../engine/api/worker/worker-client.ts';
+import type { WorkerClient } from '../../../engine/api/worker/worker-client.ts';
 import { text, utf8 } from '../../../engine/base/bytes.ts';
 
 /** Answers each key with itself, but for "none", and fails at "damaged". */
-function echo(calls: string[], ended = false): WorkerLink {
+function echo(calls: string[], ended = false): WorkerClient {
   const answerTo = (key: Uint8Array) => {
     if (text(key) === 'damaged') throw new Error('damaged');
     return text(key) === 'none' ? undefined : key;
@@ -17,10 +17,10 @@ function echo(calls: string[], ended = false): WorkerLink {
       return call === 'get' ? answerTo(key) : joinValues(splitGroup(keys).map(answerTo));
     },
   };
-  return link as unknown as WorkerLink;
+  return link as unknown as WorkerClient;
 }
 
-const ask = (gets: JoinedGets, keys: readonly string[], snapshot?: number) =>
+const ask = (gets: GetBatcher, keys: readonly string[], snapshot?: number) =>
   Promise.allSettled(keys.map((key) => gets.add(utf8(key), snapshot))).then((all) =>
     all.map((each) =>
       each.status === 'rejected' ? (each.reason as Error) : each.value && text(each.value),
@@ -29,7 +29,7 @@ const ask = (gets: JoinedGets, keys: readonly string[], snapshot?: number) =>
 
 test('gets of one turn are one call, and each has its answer', async () => {
   const calls: string[] = [];
-  const gets = new JoinedGets(echo(calls));
+  const gets = new GetBatcher(echo(calls));
   expect(await ask(gets, ['a', 'none', '', 'a'])).toEqual(['a', undefined, '', 'a']);
   expect(calls).toEqual(['getJoined']);
   expect(await ask(gets, ['alone'])).toEqual(['alone']);
@@ -38,25 +38,25 @@ test('gets of one turn are one call, and each has its answer', async () => {
 
 test('another moment is another call', async () => {
   const calls: string[] = [];
-  const gets = new JoinedGets(echo(calls));
+  const gets = new GetBatcher(echo(calls));
   await Promise.all([ask(gets, ['a', 'b'], 1), ask(gets, ['a', 'b'], 2), ask(gets, ['a', 'b'])]);
   expect(calls).toEqual(['getJoined', 'getJoined', 'getJoined']);
 });
 
 test('a get that fails is no matter of the others', async () => {
-  const gets = new JoinedGets(echo([]));
+  const gets = new GetBatcher(echo([]));
   expect(await ask(gets, ['a', 'damaged', 'none'])).toEqual(['a', new Error('damaged'), undefined]);
 });
 
 test('when the worker is gone, nobody asks it again', async () => {
   const calls: string[] = [];
-  const gets = new JoinedGets(echo(calls, true));
+  const gets = new GetBatcher(echo(calls, true));
   expect(await ask(gets, ['a', 'damaged'])).toEqual([new Error('damaged'), new Error('damaged')]);
   expect(calls).toEqual(['getJoined']);
 });
 
 test('a key is copied when it is given', async () => {
-  const gets = new JoinedGets(echo([]));
+  const gets = new GetBatcher(echo([]));
   const key = utf8('abc');
   const asked = [gets.add(key, undefined), gets.add(key.subarray(1), undefined)];
   key.fill(0);

@@ -2,7 +2,7 @@ import { crc32 as zlibCrc32 } from 'node:zlib';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
-import { crc32, lendCrc32 } from '../../../engine/base/crc32.ts';
+import { crc32, setNativeCrc32 } from '../../../engine/base/crc32.ts';
 
 test('known values', () => {
   expect(crc32(utf8('123456789'))).toBe(0xcbf43926); // the check value of CRC-32/ISO-HDLC
@@ -56,7 +56,7 @@ test('lent out to the platform it is the same, for short and long ranges', () =>
   const own = ranges.map(([start, end]) => crc32(bytes, start, end, 99));
   const signed = crc32(bytes, 0, undefined, ~99);
   let calls = 0;
-  lendCrc32((lent, seed) => {
+  setNativeCrc32((lent, seed) => {
     calls++;
     return zlibCrc32(lent, seed);
   });
@@ -66,6 +66,6 @@ test('lent out to the platform it is the same, for short and long ranges', () =>
     // A seed that was mixed with ^ may be negative, which Node's own refuses.
     expect(crc32(bytes, 0, undefined, ~99)).toBe(signed);
   } finally {
-    lendCrc32(undefined);
+    setNativeCrc32(undefined);
   }
 });

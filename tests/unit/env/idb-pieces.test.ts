@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { PIECE_BYTES_MAX, Pieces } from '../../../engine/env/idb/chunks.ts';
+import { CHUNK_BYTES_MAX, ChunkPlanner } from '../../../engine/env/idb/chunks.ts';
 
 /** Carries out plans on a map of records, as the database does. */
 function store(start: number, ends: readonly number[]) {
   const records = new Map<number, number>();
   if (start > 0) records.set(0, start);
-  const pieces = new Pieces(start);
+  const pieces = new ChunkPlanner(start);
   let writtenBytes = 0;
   for (const end of ends) {
     const { remove, put } = pieces.extend(end);
@@ -42,7 +42,7 @@ test('records tile the file after every write, whatever the sizes', () => {
         list.map((size) => (end += size)),
       );
       for (const [from, to] of records)
-        expect(from === 0 && start > 0 ? 0 : to - from).toBeLessThanOrEqual(PIECE_BYTES_MAX);
+        expect(from === 0 && start > 0 ? 0 : to - from).toBeLessThanOrEqual(CHUNK_BYTES_MAX);
     }),
   );
 });
@@ -56,7 +56,7 @@ test('four thousand small syncs leave few records, and write each byte a few tim
 });
 
 test('a full piece is never written again', () => {
-  const full = Array.from({ length: 3 }, (_, i) => (i + 1) * PIECE_BYTES_MAX);
-  const small = Array.from({ length: 200 }, (_, i) => 3 * PIECE_BYTES_MAX + i + 1);
-  expect(store(0, [...full, ...small]).writtenBytes).toBeLessThan(3.1 * PIECE_BYTES_MAX);
+  const full = Array.from({ length: 3 }, (_, i) => (i + 1) * CHUNK_BYTES_MAX);
+  const small = Array.from({ length: 200 }, (_, i) => 3 * CHUNK_BYTES_MAX + i + 1);
+  expect(store(0, [...full, ...small]).writtenBytes).toBeLessThan(3.1 * CHUNK_BYTES_MAX);
 });

@@ -7,7 +7,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSy
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
-import { DirectoryLock, refuseLocked } from '../../../engine/env/node/directory-lock.ts';
+import { DirectoryLock, throwIfLocked } from '../../../engine/env/node/directory-lock.ts';
 
 vi.mock('node:fs', async (original) => {
   const fs = await original<typeof import('node:fs')>();
@@ -48,7 +48,7 @@ test.each([
   ['this process', process.pid],
 ])('a stale lock is removed when %s has reused its process ID', (_name, pid) => {
   writeLock(pid, `${LAST_YEAR_MS}\n`);
-  refuseLocked(directory);
+  throwIfLocked(directory);
   new DirectoryLock(directory).release();
   expect(readdirSync(directory)).toEqual([]);
 });

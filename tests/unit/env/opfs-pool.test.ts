@@ -10,7 +10,7 @@ import {
   OpfsPool,
   type PoolFile,
   type SyncHandle,
-  writeWhole,
+  writeAll,
 } from '../../../engine/env/opfs/pool.ts';
 import { type Bytes, Disk, PowerCut } from './opfs-disk.ts';
 
@@ -35,7 +35,7 @@ function churn(
       durable.set(`!${name}`, content);
       const made = pool.name(name);
       named.set(name, made);
-      writeWhole(made.handle, Uint8Array.from(content), POOL_HEADER_BYTES);
+      writeAll(made.handle, Uint8Array.from(content), POOL_HEADER_BYTES);
       made.handle.flush();
       durable.set(name, content);
       durable.delete(`!${name}`);
@@ -123,7 +123,7 @@ test('a damaged file with content is kept aside: not listed, not used, not delet
   const pool = new OpfsPool(disk.directory);
   await pool.open();
   const file = pool.name('a');
-  writeWhole(file.handle, Uint8Array.of(1, 2, 3), POOL_HEADER_BYTES);
+  writeAll(file.handle, Uint8Array.of(1, 2, 3), POOL_HEADER_BYTES);
   const bytes = disk.files.get(file.entry) as Bytes;
   bytes.now[13] = 99;
   const again = new OpfsPool(disk.directory);
@@ -138,29 +138,29 @@ test('of two files with one name the later one counts', async () => {
   const pool = new OpfsPool(disk.directory);
   await pool.open();
   const old = pool.name('a');
-  writeWhole(old.handle, Uint8Array.of(1), POOL_HEADER_BYTES);
+  writeAll(old.handle, Uint8Array.of(1), POOL_HEADER_BYTES);
   const later = pool.name('a');
-  writeWhole(later.handle, Uint8Array.of(2), POOL_HEADER_BYTES);
+  writeAll(later.handle, Uint8Array.of(2), POOL_HEADER_BYTES);
   for (let round = 2; round < 5; round++) {
     const again = new OpfsPool(disk.directory);
     const found = await again.open();
     expect(contentOf(found.get('a') as PoolFile)).toEqual([round]);
-    writeWhole(again.name('a').handle, Uint8Array.of(round + 1), POOL_HEADER_BYTES);
+    writeAll(again.name('a').handle, Uint8Array.of(round + 1), POOL_HEADER_BYTES);
   }
 });
 
 test('a count of written bytes is believed only when it can be true', () => {
   const handle = (count: number) => ({ write: () => count }) as unknown as SyncHandle;
-  expect(() => writeWhole(handle(2 ** 32 - 8), new Uint8Array(10), 0)).toThrow(
+  expect(() => writeAll(handle(2 ** 32 - 8), new Uint8Array(10), 0)).toThrow(
     expect.objectContaining({ name: 'QuotaExceededError' }),
   );
-  expect(() => writeWhole(handle(0), new Uint8Array(10), 0)).toThrow(
+  expect(() => writeAll(handle(0), new Uint8Array(10), 0)).toThrow(
     expect.objectContaining({ name: 'QuotaExceededError' }),
   );
-  expect(() => writeWhole(handle(2 ** 32 - 2), new Uint8Array(10), 0)).toThrow(
+  expect(() => writeAll(handle(2 ** 32 - 2), new Uint8Array(10), 0)).toThrow(
     '4294967294 of 10 bytes',
   );
-  writeWhole(handle(3), new Uint8Array(9), 0);
+  writeAll(handle(3), new Uint8Array(9), 0);
 });
 
 test('a name is flushed with the first sync of its file, or else of the directory, once', async () => {
@@ -214,7 +214,7 @@ test('a directory with more files than the browser opens is opened, if those wit
   await pool.open();
   for (let i = 0; i < 30; i++) {
     if (pool.upkeepDue) await pool.upkeep();
-    writeWhole(pool.name(`f${i}`).handle, Uint8Array.of(i), POOL_HEADER_BYTES);
+    writeAll(pool.name(`f${i}`).handle, Uint8Array.of(i), POOL_HEADER_BYTES);
   }
   await pool.close();
   // As the first release left them, when it was refused.
