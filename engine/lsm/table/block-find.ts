@@ -22,7 +22,7 @@
 import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { KIND_DELETE, type LookupResult } from '../entry.ts';
 import type { Block } from './block.ts';
-import { type BlockEntryIndex, MALFORMED_ENTRY } from './block-places.ts';
+import { type BlockEntryIndex, MALFORMED_ENTRY } from './block-entry-index.ts';
 import { EntryReader } from './entry-reader.ts';
 import { keyPrefixAt, matchedBytes, sharedKeyPrefixBytes } from './key-prefixes.ts';
 import { prefetchArray, prefetchBytes } from './prefetch.ts';

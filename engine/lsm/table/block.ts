@@ -3,7 +3,7 @@
 
 import type { FerrisError } from '../../base/errors.ts';
 import { u32At } from '../../base/little-endian.ts';
-import { BlockEntryIndex, INDEX_BYTES_PER_RESTART } from './block-places.ts';
+import { BlockEntryIndex, INDEX_BYTES_PER_RESTART } from './block-entry-index.ts';
 import { corruptTable } from './format.ts';
 
 /** The verified contents of a data block. The bytes are not modified while the block is in use. */

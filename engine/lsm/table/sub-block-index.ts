@@ -22,7 +22,7 @@
 
 import { crc32 } from '../../base/crc32.ts';
 import type { Block } from './block.ts';
-import { indexEntries } from './block-places.ts';
+import { indexEntries } from './block-entry-index.ts';
 import { keyPrefixAt, sharedKeyPrefixBytes } from './key-prefixes.ts';
 import type { TableIndex } from './table-index.ts';
 
