@@ -30,6 +30,7 @@ export {
   drawHistory,
   type HistoryPicture,
 } from './check/draw.ts';
+export type { PartialOrder } from './check/explain.ts';
 export {
   type Call,
   HistoryBuilder,
@@ -42,7 +43,6 @@ export {
   type CheckOptions,
   type Contradiction,
   checkLinearizable,
-  type PartialOrder,
   type Verdict,
   type Witness,
 } from './check/linearizable.ts';

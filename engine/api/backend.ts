@@ -75,7 +75,7 @@ export interface BackendFacts {
   /** The thread that runs the store. */
   readonly runsIn: 'this thread' | 'a worker';
   readonly report: RecoveryReport;
-  /** How long a transaction's read version stays readable. Absent if there is no limit. */
+  /** The time for which a read version stays readable. Absent if there is no limit. */
   readonly versionWindowMs?: number;
 }
 

@@ -65,7 +65,7 @@ export function encodeCopy<E extends Encoding>(bytes: Uint8Array, encoding: E): 
   return encode(encoding === 'utf8' ? bytes : copyOf(bytes), encoding);
 }
 
-/** Reports whether `value` is a string with U+FFFD, which the decoder substitutes for invalid bytes. */
+/** Reports whether `value` is a string with U+FFFD, the decoder's substitute for invalid bytes. */
 export function mayBeLossy(value: unknown): value is string {
   return typeof value === 'string' && value.includes('\ufffd');
 }

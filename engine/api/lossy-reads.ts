@@ -25,7 +25,7 @@ export function recordLossyRead(backend: Backend, key: Uint8Array, value: Uint8A
   if (values.size > KEYS_MAX) values.delete(values.keys().next().value as string);
 }
 
-/** Returns the recorded or current value of `key` if it decodes to `seen`, or else `seen` as UTF-8. */
+/** Returns the recorded or current value of `key` if it decodes to `seen`, else `seen` as UTF-8. */
 export async function originalBytes(
   backend: Backend,
   key: Uint8Array,

@@ -1,32 +1,40 @@
-// Why no order explains a history, in a sentence.
+// Explains in one sentence why a history is not linearizable.
 //
-// What is left of a contradiction (shrink.ts) is a few operations. Most are of a
-// kind that has been seen often, and are told as such; each sentence states only what is
-// true of the history. For the rest there is the plain account: how far an order gets, and
-// which answer is wrong then. All begin with an operation that could not be placed.
+// Shrinking (shrink.ts) reduces a violation to a few operations. Most violations match a common
+// pattern that has its own sentence, which states only facts of the history. The fallback describes
+// the longest valid order and the result that contradicts it. Every explanation starts with an
+// operation that could not be placed.
 
 import { isRefused, type Operation, seenBy, type Value, writtenBy } from './history.ts';
-import type { PartialOrder } from './linearizable.ts';
+
+/** A valid order of some operations that cannot be extended. */
+export interface PartialOrder {
+  readonly order: readonly Operation[];
+  /** The key's value after them. */
+  readonly value: Value;
+  /** The operations that could come next, whose results all contradict `value`. */
+  readonly stuck: readonly Operation[];
+}
 
 interface Reasons {
   readonly key: string;
-  /** The few operations that are wrong together. */
+  /** The few operations that together form the violation. */
   readonly core: readonly Operation[];
-  /** All of this key that count. */
+  /** All operations on this key that the checker considered. */
   readonly operations: readonly Operation[];
-  /** Those of this key that failed. */
+  /** The operations on this key that failed. */
   readonly failed: readonly Operation[];
-  /** As far as an order of the core gets. */
+  /** The longest valid order of the core. */
   readonly longest: PartialOrder | undefined;
 }
 
-/** The reason in words, and the operations outside the core that it names. */
+/** The explanation, and the operations outside the core that it mentions. */
 interface Reason {
   readonly reason: string;
   readonly alsoNamed: readonly Operation[];
 }
 
-/** Why the core is wrong. */
+/** Explains why the core is not linearizable. */
 export function explain(reasons: Reasons): Reason {
   const { core, longest } = reasons;
   const suspects = [...(longest?.stuck ?? []), ...core.toReversed()];
@@ -34,16 +42,16 @@ export function explain(reasons: Reasons): Reason {
     const found = neverWritten(suspect, reasons);
     if (found !== undefined) return found;
   }
-  for (const tell of [setTwice, wentBack]) {
+  for (const match of [setTwice, staleRead]) {
     for (const suspect of suspects) {
-      const reason = tell(suspect, reasons);
+      const reason = match(suspect, reasons);
       if (reason !== undefined) return { reason: `${reason}.`, alsoNamed: [] };
     }
   }
-  return { reason: `${plainAccount(reasons)}.`, alsoNamed: [] };
+  return { reason: `${describeLongestOrder(reasons)}.`, alsoNamed: [] };
 }
 
-/** A value that nobody can have written by then. */
+/** Matches a read of a value that no operation could have written by then. */
 function neverWritten(suspect: Operation, { operations, failed }: Reasons): Reason | undefined {
   const value = seenBy(suspect);
   if (value === undefined || value === null) return undefined;
@@ -61,7 +69,7 @@ function neverWritten(suspect: Operation, { operations, failed }: Reasons): Reas
   return { reason, alsoNamed: [late] };
 }
 
-/** Two compareAndSets that both found what only one of them can have found. */
+/** Matches two compareAndSets that both succeeded on a value that only one could have seen. */
 function setTwice(suspect: Operation, { core, key }: Reasons): string | undefined {
   const expected = seenBy(suspect);
   if (suspect.call.kind !== 'compareAndSet' || expected === undefined) return undefined;
@@ -79,12 +87,12 @@ function setTwice(suspect: Operation, { core, key }: Reasons): string | undefine
   );
 }
 
-/** A value that another had taken the place of, as somebody knew before. */
-function wentBack(suspect: Operation, { core }: Reasons): string | undefined {
+/** Matches a stale read: an earlier operation showed that the value had been replaced. */
+function staleRead(suspect: Operation, { core }: Reasons): string | undefined {
   const seen = seenBy(suspect);
   if (seen === undefined) return undefined;
   const earlier = core
-    .filter((other) => isBefore(other, suspect) && isNews(other, seen))
+    .filter((other) => isBefore(other, suspect) && showsOtherValue(other, seen))
     .sort((a, b) => (b.returnedOrder as number) - (a.returnedOrder as number));
   for (const other of earlier) {
     const since = sinceWhen(other, seen, core);
@@ -93,13 +101,13 @@ function wentBack(suspect: Operation, { core }: Reasons): string | undefined {
   return undefined;
 }
 
-/** Does the operation prove that there was another value? */
-function isNews(operation: Operation, than: Value): boolean {
+/** Reports whether the operation proves that the key held a value other than `than`. */
+function showsOtherValue(operation: Operation, than: Value): boolean {
   const shown = shownBy(operation);
   return shown !== undefined && shown !== than;
 }
 
-/** Why `seen` can't come back after `other` showed another value; undefined if it could. */
+/** Explains why `seen` cannot reappear after `other`, or returns undefined if it can. */
 function sinceWhen(other: Operation, seen: Value, core: readonly Operation[]): string | undefined {
   const value = shownBy(other) as Value;
   const olds = core.filter((each) => writes(each, seen));
@@ -108,18 +116,18 @@ function sinceWhen(other: Operation, seen: Value, core: readonly Operation[]): s
   const isReplaced =
     news.length > 0 && news.every((young) => olds.every((old) => isBefore(old, young)));
   if (isOver || isReplaced)
-    return olds.length === 0 ? '' : `, and ${had(lastAnswered(olds))} before that`;
+    return olds.length === 0 ? '' : `, and ${had(lastReturned(olds))} before that`;
   const witness = core.find((each) => isBefore(each, other) && seenBy(each) === seen);
   if (witness === undefined || olds.length > (seen === null ? 0 : 1)) return undefined;
   return `, and ${had(witness)} before that: nobody set it back`;
 }
 
-function lastAnswered(operations: readonly Operation[]): Operation {
+function lastReturned(operations: readonly Operation[]): Operation {
   return operations.reduce((a, b) => ((a.returnedOrder ?? 0) > (b.returnedOrder ?? 0) ? a : b));
 }
 
-/** What holds for every contradiction: the longest order, and what doesn't fit after it. */
-function plainAccount({ core, key, longest }: Reasons): string {
+/** The fallback: describes the longest valid order and the operations that cannot follow it. */
+function describeLongestOrder({ core, key, longest }: Reasons): string {
   const stuck = longest?.stuck ?? [];
   if (longest === undefined || stuck.length === 0)
     return `no order of these ${core.length} operations gives the answers that were given`;
@@ -133,7 +141,7 @@ function plainAccount({ core, key, longest }: Reasons): string {
   );
 }
 
-/** May it have written this value? */
+/** Reports whether the operation may have written `value`. */
 function writes(operation: Operation, value: Value): boolean {
   return !isRefused(operation) && writtenBy(operation.call) === value;
 }
@@ -142,21 +150,21 @@ function written(operation: Operation | undefined): Value {
   return (operation && writtenBy(operation.call)) ?? null;
 }
 
-/** The value that was there when the operation was answered, for one that proves it. */
+/** Returns the value that the operation proves the key held just after it took effect, if any. */
 function shownBy(operation: Operation): Value | undefined {
   const { call, outcome } = operation;
   if (outcome !== 'ok' || isRefused(operation)) return undefined;
   return call.kind === 'get' ? seenBy(operation) : writtenBy(call);
 }
 
-/** Was one answered before the other was called? */
+/** Reports whether `a` returned before `b` was called. */
 function isBefore(a: Operation, b: Operation): boolean {
   return a.returnedOrder !== undefined && a.returnedOrder < b.invokedOrder;
 }
 
-// ------------------------------------------------------------------------------------ words
+// Formatting.
 
-/** An operation in a few words: `put x=1`, `get x`, `compareAndSet x 1->2`. */
+/** Formats a call: `put x=1`, `get x`, `compareAndSet x 1->2`. */
 export function name({ call }: Operation): string {
   if (call.kind === 'put') return `put ${call.key}=${show(call.value)}`;
   if (call.kind !== 'compareAndSet') return `${call.kind} ${call.key}`;
@@ -165,7 +173,7 @@ export function name({ call }: Operation): string {
 
 const VALUE_LENGTH_MAX = 16;
 
-/** A value as it stands in a label: a long one by its beginning. */
+/** Formats a value for a label, truncating it if it is long. */
 export function show(value: Value): string {
   if (value === null) return 'nothing';
   if (value === '') return '""';

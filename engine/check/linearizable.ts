@@ -1,74 +1,65 @@
-// Is a history linearizable? (Herlihy and Wing, 1990)
+// Checks whether a history is linearizable (Herlihy and Wing, 1990).
 //
 //     a  [put x=1]
 //     b        [put x=2      ]
 //     c             [get x -> 1]   [get x -> 2]
-//            ^       ^  ^               ^           yes: it is as if each operation had taken
-//            1       2  3               4           place at one moment between call and answer
+//            ^       ^  ^               ^           linearizable: each operation appears to take
+//            1       2  3               4           effect at one point between call and return
 //
-// The verdict is one of three, and never a guess:
+// The checker never guesses. It returns one of three verdicts:
 //
-//     linearizable        with the moments, for each key
-//     not linearizable    with the key, how far an order gets, the few operations that are
-//                         enough to see it, and the reason in a sentence
-//     unknown             the budget was spent before an answer was found
+//     linearizable        with the linearization points of each key
+//     not linearizable    with the key, the longest valid orders, a few operations that show the
+//                         violation, and a one-sentence explanation
+//     unknown             the step budget ran out
 //
-// 1. Keys are judged one by one: a history is linearizable if and only if each of its objects
-//    is (Herlihy and Wing's locality; Horn and Kroening, 2015, made checkers fast with it).
-// 2. An operation that failed is left out: if its effect shows, no order explains that.
-// 3. One of unknown outcome may be used at any time after its call, or not at all. A read of
-//    unknown outcome says nothing, and is left out.
-// 4. The budget is of steps, not of seconds, so the same history has the same verdict
-//    everywhere. It is for one key: a hard key doesn't take from the next.
-// 5. Finding the few operations that show a fault may take as much again.
-// 6. One key that is wrong makes the history wrong, even if another key is unknown.
+// 1. Keys are checked separately, because a history is linearizable if and only if each of its
+//    objects is (Herlihy and Wing's locality, which Horn and Kroening, 2015, used for speed).
+// 2. Failed operations are omitted, so a visible effect of one is a violation.
+// 3. An operation of unknown outcome may be placed at any point after its call, or not at all.
+//    Reads of unknown outcome carry no information and are omitted.
+// 4. The budget counts steps rather than time, so the verdict is deterministic. Each key has its
+//    own budget.
+// 5. Shrinking a violation may use the same budget again.
+// 6. A violation on one key decides the verdict, even if another key is unknown.
 
 import { FerrisError } from '../base/errors.ts';
-import { explain } from './explain.ts';
+import { explain, type PartialOrder } from './explain.ts';
 import { type Operation, type Value, writtenBy } from './history.ts';
 import { REGISTER } from './model.ts';
 import { type Prefix, type SearchLimits, type SearchResult, search } from './search.ts';
 import { shrink } from './shrink.ts';
 import { type Point, pointsOf } from './witness.ts';
 
-/** How much work a verdict may take. */
+/** Limits on the checker's work. */
 export interface CheckOptions {
-  /** Attempts to place an operation, for each key. Default 1,000,000: about a second. */
+  /** The maximum placement attempts per key. Default 1,000,000, which takes about a second. */
   readonly stepsMax?: number;
-  /** Asked every now and then; true ends the work. A caller with a clock limits time by it. */
+  /** Polled periodically; returning true stops the check. Use it to impose a time limit. */
   readonly shouldStop?: () => boolean;
 }
 
-/** Why one key isn't linearizable. */
+/** The evidence that one key is not linearizable. */
 export interface Contradiction {
   readonly key: string;
-  /** The longest orders that work: a few, if there are several that end differently. */
+  /** The longest valid orders. There are several if they stop at different operations. */
   readonly longest: readonly PartialOrder[];
   /**
-   * A few operations of this key that no order explains, in the order of their calls. A
-   * compareAndSet that was answered only after all of the others is given as unknown.
+   * A few operations on this key that have no valid order, sorted by call. A compareAndSet that
+   * returned only after all the others is reported with an unknown outcome.
    */
   readonly core: readonly Operation[];
   /** The longest orders of the core alone. */
   readonly coreLongest: readonly PartialOrder[];
-  /** True when no operation of the core can be spared; false when the budget ended before. */
+  /** True if no operation can be removed from the core; false if the budget ran out first. */
   readonly isMinimal: boolean;
-  /** What is wrong, for people. */
+  /** A human-readable explanation. */
   readonly reason: string;
-  /** Operations that the reason names besides: a write that failed, or one that came too late. */
+  /** Other operations that `reason` mentions: a write that failed or that started too late. */
   readonly alsoNamed: readonly Operation[];
 }
 
-/** An order that explains some operations, but not those that would have to come next. */
-export interface PartialOrder {
-  readonly order: readonly Operation[];
-  /** The key's value after them. */
-  readonly value: Value;
-  /** Each of these was answered as it can't have been with this value. */
-  readonly stuck: readonly Operation[];
-}
-
-/** The moments at which the operations of one key can have taken place, in their order. */
+/** The linearization points of one key's operations, in order. */
 export interface Witness {
   readonly key: string;
   readonly points: readonly Point[];
@@ -87,7 +78,7 @@ export type Verdict =
     }
   | {
       readonly verdict: 'unknown';
-      /** The keys that there was no budget for. */
+      /** The keys whose budget ran out. */
       readonly keys: readonly string[];
       readonly steps: number;
     };
@@ -95,17 +86,17 @@ export type Verdict =
 const STEPS_MAX = 1_000_000;
 
 /**
- * Judges a history of gets, puts, deletes and compareAndSets, all keys empty to begin with.
- * Wing and Gong's search (1993) with Lowe's memory (2017), key by key.
- * @param history as `HistoryBuilder` gives it.
- * @throws FERRIS_INVALID_ARGUMENT when `stepsMax` isn't a whole number above 0.
+ * Checks a history of gets, puts, deletes and compareAndSets on keys that are initially absent.
+ * Each key is checked with Wing and Gong's search (1993) and Lowe's memoization (2017).
+ * @param history the output of `HistoryBuilder`
+ * @throws FERRIS_INVALID_ARGUMENT if `stepsMax` is not a positive integer
  */
 export function checkLinearizable(
   history: readonly Operation[],
   { stepsMax = STEPS_MAX, shouldStop }: CheckOptions = {},
 ): Verdict {
   if (!Number.isSafeInteger(stepsMax) || stepsMax < 1)
-    throw new FerrisError('FERRIS_INVALID_ARGUMENT', `${stepsMax} steps: give at least one`);
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', `stepsMax must be a positive integer, not ${stepsMax}`);
   const limits = { stepsMax, shouldStop };
   const witnesses: Witness[] = [];
   const unknown: string[] = [];
@@ -164,7 +155,7 @@ function partialOrders(
   }));
 }
 
-/** Looks for an order of the operations of one key, by their index. */
+/** Searches for a valid order of one key's operations. The result holds their indexes. */
 function searchRegister(
   operations: readonly Operation[],
   limits: SearchLimits,
@@ -178,7 +169,7 @@ function searchRegister(
   return search(REGISTER, intervals, limits);
 }
 
-/** What counts of each key: neither failures nor reads that nobody knows the answer of. */
+/** Groups operations by key, omitting failed operations and reads of unknown outcome. */
 function byKey(history: readonly Operation[]): Map<string, Operation[]> {
   const keys = new Map<string, Operation[]>();
   for (const operation of history) {

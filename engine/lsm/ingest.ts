@@ -28,13 +28,10 @@ import { readBatch } from './batch.ts';
 import { recordOf } from './compaction/compactor.ts';
 import { KIND_DELETE_RANGE, type PointKind } from './entry.ts';
 import { tableName } from './file-names.ts';
-import type { Flusher } from './flusher.ts';
 import type { TableRecord } from './manifest/edit.ts';
 import { LEVELS } from './manifest/version.ts';
-import type { ObsoleteFiles } from './obsolete-files.ts';
-import { type Settings, writerOptions } from './options.ts';
-import type { Runs } from './runs.ts';
-import type { Store } from './store.ts';
+import { writerOptions } from './options.ts';
+import type { IngestParts, Store } from './store.ts';
 import { type TableInfo, TableWriter } from './table/writer.ts';
 import { TableCache } from './table-cache.ts';
 
@@ -49,16 +46,6 @@ const SLICE_ENTRIES = 4096;
 
 /** The reason that `install` yields: to let other work run, or to wait for a sync. */
 export type Pause = 'slice' | 'until durable';
-
-/** The parts of a store that an ingest uses. */
-export interface IngestParts {
-  readonly settings: Settings;
-  readonly runs: Runs;
-  readonly obsoleteFiles: ObsoleteFiles;
-  readonly flusher: Flusher;
-  /** Sets the store's last sequence number. */
-  readonly wrote: (sequence: number) => void;
-}
 
 export class Ingest {
   readonly #store: Store;

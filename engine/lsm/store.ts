@@ -38,7 +38,6 @@ import { type Batch, checkBatch, stampBatch } from './batch.ts';
 import { type CompactionRequest, Compactor } from './compaction/compactor.ts';
 import { rangeCompaction, tableCompaction } from './compaction/manual.ts';
 import { Flusher } from './flusher.ts';
-import type { IngestParts } from './ingest.ts';
 import { Logs } from './logs.ts';
 import type { Manifest } from './manifest/manifest.ts';
 import { MemtableRotation } from './memtable-rotation.ts';
@@ -61,6 +60,16 @@ import { contentStats, type StoreStats } from './store-stats.ts';
 import { BlockCache } from './table/block-cache.ts';
 import { TableCache } from './table-cache.ts';
 import type { RecoveryReport } from './wal/recovery-report.ts';
+
+/** The parts of a store that an ingest uses. */
+export interface IngestParts {
+  readonly settings: Settings;
+  readonly runs: Runs;
+  readonly obsoleteFiles: ObsoleteFiles;
+  readonly flusher: Flusher;
+  /** Sets the store's last sequence number. */
+  readonly wrote: (sequence: number) => void;
+}
 
 /** An open store. A directory can be used by only one store at a time. */
 export class Store {

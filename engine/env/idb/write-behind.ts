@@ -150,7 +150,7 @@ export class WriteBehind {
     this.#timer = undefined;
     this.#running ??= this.#work().finally(() => {
       this.#running = undefined;
-      // A change that arrived after the loop's last check did not schedule a run of its own.
+      // A change that arrived after the loop's last check did not schedule another run.
       if (this.#hasWork && this.failure === undefined) this.#soon();
     });
     return this.#running;

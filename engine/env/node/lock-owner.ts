@@ -108,7 +108,7 @@ function isPidReused(pid: number, lockPath: string): boolean {
   return startMs !== undefined && startMs > ownerStartMs + START_TOLERANCE_MS;
 }
 
-/** Undefined if the lock file is unreadable, partly written, or from a release that left it empty. */
+/** Undefined if the lock file is unreadable, incomplete, or from a release that left it empty. */
 function recordedStartMs(lockPath: string): number | undefined {
   try {
     // Closing a file releases this process's kernel lock on it, and such files are always empty.

@@ -16,7 +16,7 @@
 //    within the common prefix and its key prefix.
 // 2. Building the index validates every entry, so later searches need not.
 
-import type { Block } from './block.ts';
+import type { FerrisError } from '../../base/errors.ts';
 import { EntryReader } from './entry-reader.ts';
 import { KEY_PREFIX_BYTES, keyPrefixAt, matchedBytes } from './key-prefixes.ts';
 
@@ -24,6 +24,14 @@ import { KEY_PREFIX_BYTES, keyPrefixAt, matchedBytes } from './key-prefixes.ts';
 export const INDEX_BYTES_PER_RESTART = 16 * 8;
 
 export const MALFORMED_ENTRY = 'has a malformed entry';
+
+/** The parts of a `Block` from which its index is built. */
+export interface EncodedBlock {
+  readonly bytes: Uint8Array;
+  readonly entriesEnd: number;
+  readonly restarts: Uint32Array;
+  corrupt(at: number, what: string): FerrisError;
+}
 
 const entry = new EntryReader();
 
@@ -49,7 +57,7 @@ export abstract class BlockEntryIndex {
   #entriesAt = 0;
 
   /** Builds the index. @throws FERRIS_CORRUPTION if the block contains an invalid entry */
-  protected buildIndex(block: Block): void {
+  protected buildIndex(block: EncodedBlock): void {
     const { bytes, entriesEnd } = block;
     if (!entry.read(bytes, 0, entriesEnd)) throw block.corrupt(0, MALFORMED_ENTRY);
     const { keyAt } = entry;
@@ -121,7 +129,7 @@ export abstract class BlockEntryIndex {
 }
 
 /** Returns the length of the prefix shared by the first and last keys, and so by all keys. */
-function commonPrefixOf(block: Block, firstAt: number, firstBytes: number): number {
+function commonPrefixOf(block: EncodedBlock, firstAt: number, firstBytes: number): number {
   const { bytes, entriesEnd, restarts } = block;
   let at = restarts[restarts.length - 1] as number;
   let shared = firstBytes;
@@ -135,7 +143,7 @@ function commonPrefixOf(block: Block, firstAt: number, firstBytes: number): numb
 }
 
 /** Returns each entry's key prefix and offset, interleaved. Valid until the next call. */
-export function indexEntries(block: Block, commonPrefixBytes: number): Uint32Array {
+export function indexEntries(block: EncodedBlock, commonPrefixBytes: number): Uint32Array {
   const { bytes, entriesEnd } = block;
   let count = 0;
   let lengthBefore = 0;

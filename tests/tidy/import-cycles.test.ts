@@ -1,0 +1,20 @@
+// The engine's modules form an acyclic graph, so they can be read from the bottom up.
+
+import { expect, test } from 'vitest';
+import { expectNone } from './expect-none.ts';
+import { findCycles, importGraph } from './import-cycles.ts';
+import { sources } from './sources.ts';
+
+test('the engine has no import cycles, even through type-only imports', () => {
+  const cycles = findCycles(importGraph(sources('engine/**/*.ts')));
+  expectNone(
+    cycles.map((cycle) => cycle.join(' -> ')),
+    'Move the shared declaration into a module that both files can import.',
+  );
+});
+
+test('the search reports a cycle but not a shared dependency', () => {
+  const diamond = { a: ['b', 'c'], b: ['d'], c: ['d'], d: [] };
+  expect(findCycles(new Map(Object.entries(diamond)))).toEqual([]);
+  expect(findCycles(new Map(Object.entries({ ...diamond, d: ['b'] })))).toEqual([['b', 'd', 'b']]);
+});
