@@ -35,9 +35,9 @@ import {
   FerrisValueIterator,
   type IteratorOptions,
 } from './level/iterators.ts';
-import { FerrisSnapshot, releaseSnapshot, snapshotOf, takeSnapshot } from './level/moment.ts';
+import { checkLocation, filesAt, filesKind, type LevelLocation } from './level/location.ts';
 import type { RangeOptions } from './level/pages.ts';
-import { checkLocation, filesAt, filesKind, type LevelLocation } from './level/place.ts';
+import { FerrisSnapshot, releaseSnapshot, snapshotOf, takeSnapshot } from './level/snapshots.ts';
 import {
   deleteKeys,
   deleteRange,
@@ -49,7 +49,7 @@ import {
 } from './level/writes.ts';
 import type { StoreStats } from './lsm/store-stats.ts';
 
-export type { LevelLocation } from './level/place.ts';
+export type { LevelLocation } from './level/location.ts';
 
 /** Level's encoding options combined with FerrisDB's store options. */
 export interface FerrisLevelOptions<K, V>

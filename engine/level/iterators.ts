@@ -15,8 +15,8 @@ import {
 import type { Backend } from '../api/backend.ts';
 import { withLevelErrors } from './errors.ts';
 import { type Format, type Formatted, fromBytes, toKey } from './formats.ts';
-import { type PendingSnapshot, releaseSnapshot, snapshotOf, takeSnapshot } from './moment.ts';
 import { Pages, type RangeOptions } from './pages.ts';
+import { type PendingSnapshot, releaseSnapshot, snapshotOf, takeSnapshot } from './snapshots.ts';
 
 /** Iterator options as abstract-level passes them to an implementation. */
 export interface IteratorOptions extends RangeOptions {

@@ -18,7 +18,7 @@ import { readBatch } from '../lsm/batch.ts';
 import type { ScanRange } from '../lsm/scan.ts';
 import { throwIfAborted } from './errors.ts';
 import { type Formatted, ownKey } from './formats.ts';
-import type { PendingSnapshot } from './moment.ts';
+import type { PendingSnapshot } from './snapshots.ts';
 
 /** Range options as abstract-level passes them, with encoded bounds and -1 for no limit. */
 export interface RangeOptions {

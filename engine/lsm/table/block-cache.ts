@@ -28,7 +28,7 @@
 // hash lookup, and dropping a table visits only its own slots.
 
 import { assert } from '../../base/assert.ts';
-import { SlabAllocator } from '../../base/pieces.ts';
+import { SlabAllocator } from '../../base/slab-allocator.ts';
 import type { Trace } from '../../trace/events.ts';
 import type { Block } from './block.ts';
 import { Fifo, Queued } from './fifo.ts';

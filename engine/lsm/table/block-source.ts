@@ -11,7 +11,7 @@ import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { crc32 } from '../../base/crc32.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
 import { u32At } from '../../base/little-endian.ts';
-import { SlabAllocator } from '../../base/pieces.ts';
+import { SlabAllocator } from '../../base/slab-allocator.ts';
 import type { File } from '../../env/files.ts';
 import type { Trace } from '../../trace/events.ts';
 import type { Entries } from './block-find.ts';
