@@ -7,7 +7,7 @@
 import { statSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
-import { addressOf, spell } from '../engine/drivers/tcp/address.ts';
+import { addressOf, formatAddress } from '../engine/drivers/tcp/address.ts';
 import { readServerFile } from '../engine/drivers/tcp/server-file.ts';
 import { FerrisError } from '../package/node.ts';
 import { Session } from './session.ts';
@@ -40,7 +40,7 @@ export async function planCluster(
     NAMES.map((name, i) => ({
       name,
       directory: join(directory, name),
-      address: saved[i] ?? spell(addressOf(`${firstPort + i}`)),
+      address: saved[i] ?? formatAddress(addressOf(`${firstPort + i}`)),
       isNew: saved[i] === undefined,
     }));
 

@@ -220,7 +220,7 @@ export {
   serversOf,
 } from './sim/cluster-world.ts';
 export { DatabaseHistory } from './sim/database/database-history.ts';
-export { DatabaseTruth } from './sim/database/database-oracle.ts';
+export { DatabaseOracle } from './sim/database/database-oracle.ts';
 export { type DatabasePlan, drawDatabase } from './sim/database/database-plan.ts';
 export {
   type DatabaseSetup,

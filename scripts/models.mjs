@@ -54,7 +54,7 @@ function verdictOf(output, config) {
   if (broken) return `breaks ${broken} in ${output.match(/^State \d+:/gm).length} states`;
   // TLC doesn't always say which. Nor is its way there the shortest, so it has no length to compare.
   if (/Temporal propert.* violated/.test(output))
-    return `breaks ${/PROPERTY (\w+)/.exec(config)[1]} for ever`;
+    return `breaks ${/PROPERTY (\w+)/.exec(config)[1]} forever`;
   const [, states] =
     /^\d+ states generated, (\d+) distinct states found, 0 states left/m.exec(output) ?? [];
   return states ? `holds in ${states} states, all there are` : `didn't end: ${output.slice(-300)}`;
@@ -78,7 +78,7 @@ function checkModels() {
 }
 
 /** A row of the table: configuration, what `Bug` takes away, rule, what breaks, states in the trace. */
-const ROW = /^\| (\w+\.cfg) \| (.+?) \| .+? \| (\w+) \| (\d+|for ever) \|$/gm;
+const ROW = /^\| (\w+\.cfg) \| (.+?) \| .+? \| (\w+) \| (\d+|forever) \|$/gm;
 
 function checkRules() {
   for (const [, file, bug, broken, states] of readFileSync(
@@ -86,7 +86,7 @@ function checkRules() {
     'utf8',
   ).matchAll(ROW)) {
     const config = readFileSync(join(SPEC, file), 'utf8').replace('"none"', `"${bug}"`);
-    const when = states === 'for ever' ? states : `in ${states} states`;
+    const when = states === 'forever' ? states : `in ${states} states`;
     report(`${file}, ${bug}`, SPEC, config, `breaks ${broken} ${when}`);
   }
 }

@@ -1,21 +1,21 @@
-// What may come next: the operations not placed yet, as linked lists in the order of time.
+// The operations that the linearizability search has not placed yet, as linked lists in time order.
 //
-//     entries     call a   call b   answer a   call c   call u   answer c   answer b
-//     answered    a  <->  b  <->  c                calls of operations that were answered
+//     entries     call a   call b   return a   call c   call u   return c   return b
+//     completed   a  <->  b  <->  c                calls of operations that returned
 //     optional    u                                calls whose outcome is unknown
-//     answers     a  <->  c  <->  b
+//     returns     a  <->  c  <->  b
 //
-// 1. A call may come next while its entry is before the first answer left: nothing that was
-//    answered before it was called is still to be placed.
-// 2. Placing takes an operation out of its lists, in a few assignments; taking back, always
-//    in the opposite order, puts it where it was, for it still knows its neighbors (Wing and
-//    Gong, 1993; Knuth's dancing links are the same trick).
-// 3. Calls at the very time of an answer come before it: those two overlap.
+// 1. A call is a candidate if it precedes the first remaining return, because every operation that
+//    returned before the call has then been placed.
+// 2. Placing an operation unlinks it in constant time. The operation keeps its own links, so
+//    backtracking, always in reverse order, can relink it (Wing and Gong, 1993; Knuth's dancing
+//    links use the same technique).
+// 3. A call with the same time as a return is ordered first, so the two operations overlap.
 
 import { assert } from '../base/assert.ts';
 import { type BitSet, EMPTY } from './dead-ends.ts';
 
-/** There is no candidate. */
+/** The index that stands for "no candidate". */
 export const NONE = -1;
 
 interface Times {
@@ -23,7 +23,7 @@ interface Times {
   readonly returned: number | undefined;
 }
 
-/** A doubly linked list of whole numbers below `size`. */
+/** A doubly linked list of integers below `size`. */
 class Links {
   readonly #next: Int32Array;
   readonly #previous: Int32Array;
@@ -62,81 +62,81 @@ class Links {
   }
 }
 
-/** The operations left to be placed, known by their index in `intervals`. */
+/** The unplaced operations, identified by their index in `intervals`. */
 export class Candidates {
-  readonly #answered: Links;
+  readonly #completed: Links;
   readonly #optional: Links;
-  readonly #answers: Links;
-  /** Index -> place of its call and of its answer among all entries. */
+  readonly #returns: Links;
+  /** The position of each operation's call and return among all entries. */
   readonly #callAt: Int32Array;
-  readonly #answerAt: Int32Array;
-  /** Index -> its place among the answered, or among the optional ones, in order of calls. */
+  readonly #returnAt: Int32Array;
+  /** Each operation's position among the completed or the optional operations, in call order. */
   readonly #rank: Int32Array;
-  /** Index of an answered one -> how many answered ones were called before its answer. */
+  /** For each completed operation, how many completed operations were called before it returned. */
   readonly #calledBefore: Int32Array;
   readonly #isOptional: boolean[];
-  /** A bit for each answered one, by rank: is it placed? */
+  /** One bit per completed operation, by rank; set if the operation is placed. */
   readonly #placed: Uint32Array;
-  readonly answeredCount: number;
+  readonly completedCount: number;
 
   constructor(intervals: readonly Times[]) {
     const size = intervals.length;
     this.#callAt = new Int32Array(size);
-    this.#answerAt = new Int32Array(size);
+    this.#returnAt = new Int32Array(size);
     this.#rank = new Int32Array(size);
     this.#calledBefore = new Int32Array(size);
     this.#isOptional = intervals.map(({ returned }) => returned === undefined);
-    const answered: number[] = [];
+    const completed: number[] = [];
     const optional: number[] = [];
-    const answers: number[] = [];
+    const returns: number[] = [];
     entriesOf(intervals).forEach(({ index, isCall }, place) => {
       if (isCall) {
-        const list = this.#isOptional[index] ? optional : answered;
+        const list = this.#isOptional[index] ? optional : completed;
         this.#callAt[index] = place;
         this.#rank[index] = list.length;
         list.push(index);
       } else {
-        this.#answerAt[index] = place;
-        this.#calledBefore[index] = answered.length;
-        answers.push(index);
+        this.#returnAt[index] = place;
+        this.#calledBefore[index] = completed.length;
+        returns.push(index);
       }
     });
-    this.#answered = new Links(size, answered);
+    this.#completed = new Links(size, completed);
     this.#optional = new Links(size, optional);
-    this.#answers = new Links(size, answers);
-    this.#placed = new Uint32Array((answered.length + 31) >>> 5);
-    this.answeredCount = answered.length;
+    this.#returns = new Links(size, returns);
+    this.#placed = new Uint32Array((completed.length + 31) >>> 5);
+    this.completedCount = completed.length;
   }
 
   isOptional(index: number): boolean {
     return this.#isOptional[index] as boolean;
   }
 
-  /** The set that holds an optional operation alone; the empty one for others. */
+  /** Returns the set containing just this operation if it is optional, or else the empty set. */
   optionalBit(index: number): BitSet {
     return this.isOptional(index) ? 1n << BigInt(this.#rank[index] as number) : EMPTY;
   }
 
-  /** The first that may come next: an answered one, as the first of them always may. */
+  /** Returns the first candidate. The earliest unplaced completed operation is always one. */
   first(): number {
-    return this.#answered.first;
+    return this.#completed.first;
   }
 
   /**
-   * The one after `index`: answered ones by time, then optional ones by time. `index` may have
-   * been placed and taken back meanwhile.
+   * Returns the candidate after `index`: completed operations first, then optional ones, each in
+   * time order. `index` may have been placed and unplaced in the meantime.
    */
   after(index: number): number {
     if (this.isOptional(index)) return this.#ifOpen(this.#optional.after(index));
-    const next = this.#ifOpen(this.#answered.after(index));
+    const next = this.#ifOpen(this.#completed.after(index));
     return next === NONE ? this.#ifOpen(this.#optional.first) : next;
   }
 
-  /** Those that may come next and were answered. */
-  answered(): number[] {
+  /** Returns the candidates that are completed operations. */
+  completed(): number[] {
     const found: number[] = [];
-    let index = this.#ifOpen(this.#answered.first);
-    for (; index !== NONE; index = this.#ifOpen(this.#answered.after(index))) found.push(index);
+    let index = this.#ifOpen(this.#completed.first);
+    for (; index !== NONE; index = this.#ifOpen(this.#completed.after(index))) found.push(index);
     return found;
   }
 
@@ -145,41 +145,41 @@ export class Candidates {
       this.#optional.unlink(index);
       return;
     }
-    this.#answered.unlink(index);
-    this.#answers.unlink(index);
+    this.#completed.unlink(index);
+    this.#returns.unlink(index);
     this.#flip(index);
   }
 
-  /** Undoes the last `place` that was not undone yet, which must have been of `index`. */
-  takeBack(index: number): void {
+  /** Undoes the most recent `place`, which must have been called with `index`. */
+  unplace(index: number): void {
     if (this.isOptional(index)) {
       this.#optional.relink(index);
       return;
     }
-    this.#answers.relink(index);
-    this.#answered.relink(index);
+    this.#returns.relink(index);
+    this.#completed.relink(index);
     this.#flip(index);
   }
 
   /**
-   * Names the set of answered operations that are placed: equal sets have equal names. All
-   * before the first one left are placed, and none called after the first answer left, so
-   * the bits between the two tell the rest.
+   * Returns a key that identifies the set of placed completed operations. Everything before the
+   * first unplaced operation is placed, and nothing called after the first remaining return is, so
+   * only the bits in between are included.
    */
-  placedName(): string {
-    const first = this.#answered.first;
+  placedKey(): string {
+    const first = this.#completed.first;
     if (first === NONE) return 'all';
     const low = this.#rank[first] as number;
-    const high = this.#calledBefore[this.#answers.first] as number;
+    const high = this.#calledBefore[this.#returns.first] as number;
     let name = `${low}`;
     for (let word = low >>> 5; word <= (high - 1) >>> 5; word++) name += `.${this.#placed[word]}`;
     return name;
   }
 
   #ifOpen(index: number): number {
-    if (index === NONE || this.#answers.first === NONE) return NONE;
+    if (index === NONE || this.#returns.first === NONE) return NONE;
     const isOpen =
-      (this.#callAt[index] as number) < (this.#answerAt[this.#answers.first] as number);
+      (this.#callAt[index] as number) < (this.#returnAt[this.#returns.first] as number);
     return isOpen ? index : NONE;
   }
 
@@ -200,7 +200,7 @@ function entriesOf(intervals: readonly Times[]): Entry[] {
   intervals.forEach(({ invoked, returned }, index) => {
     entries.push({ index, isCall: true, time: invoked });
     if (returned === undefined) return;
-    assert(returned >= invoked, 'nothing is answered before it is called');
+    assert(returned >= invoked, 'an operation cannot return before it is called');
     entries.push({ index, isCall: false, time: returned });
   });
   return entries.sort((a, b) => a.time - b.time || Number(b.isCall) - Number(a.isCall));

@@ -1,11 +1,11 @@
-// The shortest circle of dependencies, of the worst kind that there is.
+// Finds the shortest dependency cycle of the most severe kind.
 //
-// A circle is sought in ever more of the arrows. What kinds it takes to close one is how bad it is:
+// The search adds edge kinds step by step. The kinds needed to close a cycle classify the anomaly:
 //
-//     ww alone                G0        writes of two transactions are mixed
-//     ww and wr               G1c       each saw something of the other
-//     and one rw              G-single  one saw a moment that never was
-//     and several rw          G2        each overlooked what the other did
+//     ww only                 G0        the writes of two transactions are interleaved
+//     ww and wr               G1c       each transaction observed the other
+//     with one rw             G-single  a transaction saw a state that never existed
+//     with several rw         G2        each transaction missed a write of another
 
 import type { Dependency, DependencyKind } from './dependencies.ts';
 import type { TransactionRecord } from './transaction-history.ts';
@@ -14,15 +14,15 @@ export type CycleKind = 'G0' | 'G1c' | 'G-single' | 'G2';
 
 export interface Cycle {
   readonly kind: CycleKind;
-  /** Each begins where the one before it ends, and the first where the last one does. */
+  /** Each edge starts where the previous one ends, and the last ends where the first starts. */
   readonly edges: readonly Dependency[];
 }
 
 type Graph = ReadonlyMap<TransactionRecord, readonly Dependency[]>;
 
-/** The worst circle, and the shortest of its kind; undefined when there is none. */
+/** Returns the shortest cycle of the most severe kind, or undefined if the graph is acyclic. */
 export function worstCycle(all: readonly Dependency[]): Cycle | undefined {
-  const dependencies = circular(all);
+  const dependencies = withoutAcyclic(all);
   if (dependencies.length === 0) return undefined;
   const of = (...kinds: DependencyKind[]) =>
     dependencies.filter(({ kind }) => kinds.includes(kind));
@@ -36,8 +36,8 @@ export function worstCycle(all: readonly Dependency[]): Cycle | undefined {
   return several && { kind: 'G2', edges: several };
 }
 
-/** What is left when all that nothing comes before, or nothing after, is taken away again and again. */
-function circular(dependencies: readonly Dependency[]): readonly Dependency[] {
+/** Repeatedly removes transactions with no incoming or no outgoing edges, which are on no cycle. */
+function withoutAcyclic(dependencies: readonly Dependency[]): readonly Dependency[] {
   let left = dependencies;
   for (;;) {
     const froms = new Set(left.map(({ from }) => from));
@@ -48,7 +48,7 @@ function circular(dependencies: readonly Dependency[]): readonly Dependency[] {
   }
 }
 
-/** The shortest circle that begins with one of `first`, and goes on along `edges`. */
+/** Returns the shortest cycle that starts with an edge of `first` and continues along `edges`. */
 function shortest(
   edges: readonly Dependency[],
   first: readonly Dependency[],
@@ -73,33 +73,34 @@ function graphOf(edges: readonly Dependency[]): Graph {
   return graph;
 }
 
-/** The shortest way from one transaction to another, of `lengthMax` steps at most. */
+/** Finds the shortest path of at most `lengthMax` edges by breadth-first search. */
 function path(
   graph: Graph,
   from: TransactionRecord,
   to: TransactionRecord,
   lengthMax = Number.POSITIVE_INFINITY,
 ): Dependency[] | undefined {
-  const cameBy = new Map<TransactionRecord, Dependency | undefined>([[from, undefined]]);
-  let ring = [from];
-  for (let length = 1; length <= lengthMax && ring.length > 0; length++) {
+  const reachedBy = new Map<TransactionRecord, Dependency | undefined>([[from, undefined]]);
+  let frontier = [from];
+  for (let length = 1; length <= lengthMax && frontier.length > 0; length++) {
     const next: TransactionRecord[] = [];
-    for (const edge of ring.flatMap((at) => graph.get(at) ?? [])) {
-      if (cameBy.has(edge.to)) continue;
-      cameBy.set(edge.to, edge);
-      if (edge.to === to) return wayTo(cameBy, to);
+    for (const edge of frontier.flatMap((at) => graph.get(at) ?? [])) {
+      if (reachedBy.has(edge.to)) continue;
+      reachedBy.set(edge.to, edge);
+      if (edge.to === to) return pathTo(reachedBy, to);
       next.push(edge.to);
     }
-    ring = next;
+    frontier = next;
   }
   return undefined;
 }
 
-function wayTo(
-  cameBy: ReadonlyMap<TransactionRecord, Dependency | undefined>,
+function pathTo(
+  reachedBy: ReadonlyMap<TransactionRecord, Dependency | undefined>,
   to: TransactionRecord,
 ): Dependency[] {
-  const way: Dependency[] = [];
-  for (let edge = cameBy.get(to); edge !== undefined; edge = cameBy.get(edge.from)) way.push(edge);
-  return way.reverse();
+  const edges: Dependency[] = [];
+  for (let edge = reachedBy.get(to); edge !== undefined; edge = reachedBy.get(edge.from))
+    edges.push(edge);
+  return edges.reverse();
 }

@@ -1,31 +1,31 @@
-// The configurations that a search has been at, so that it goes to none of them twice.
+// The configurations that the linearizability search has visited, so that it visits none twice.
 //
-// A configuration is which operations have been placed and which state that left. Orders
-// that lead to the same one have the same future, so only the first is followed: this is
-// what Lowe (2017) added to the search of Wing and Gong (1993). A mere set would do. Here a
-// configuration is in two parts:
+// A configuration is the set of placed operations and the resulting state. Orders that reach the
+// same configuration have the same continuations, so only the first is explored. This memoization
+// is what Lowe (2017) added to the search of Wing and Gong (1993). To prune more than a plain set
+// would, a configuration has two parts:
 //
-//     place     the answered operations placed, and the state: must be equal
-//     spent     the unknown operations used up to get there: a set
+//     key       the placed completed operations and the state; compared for equality
+//     spent     the placed operations of unknown outcome; compared as sets
 //
-// Unknown operations need not be placed at all. Whoever has spent fewer can still do all
-// that one who has spent more can, so a configuration that spent {a, c} is not worth a visit
-// once one at the same place had spent {a} and failed.
+// Operations of unknown outcome need not be placed, so spending fewer of them only leaves more
+// choices. If a configuration that spent {a} has failed, one with the same key that spent {a, c}
+// will fail too.
 
-/** A set of small whole numbers, as the bits of a number without an end. */
+/** A set of small integers, stored as the bits of a bigint. */
 export type BitSet = bigint;
 
 export const EMPTY: BitSet = 0n;
 
-/** Where a search has been. */
+/** The visited configurations of one search. */
 export class DeadEnds {
   readonly #spentAt = new Map<string, BitSet[]>();
 
-  /** Notes a visit; false when there has been one already that could do as much or more. */
-  visit(place: string, spent: BitSet): boolean {
-    const visits = this.#spentAt.get(place);
+  /** Records a visit. Returns false if an earlier visit with this key spent a subset of `spent`. */
+  visit(key: string, spent: BitSet): boolean {
+    const visits = this.#spentAt.get(key);
     if (visits === undefined) {
-      this.#spentAt.set(place, [spent]);
+      this.#spentAt.set(key, [spent]);
       return true;
     }
     if (visits.some((other) => (other & spent) === other)) return false;

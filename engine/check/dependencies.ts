@@ -1,32 +1,32 @@
-// Who must come before whom, and why: Adya's dependencies between transactions.
+// Adya's dependencies between transactions. Each one requires a to be ordered before b.
 //
-//     ww   b wrote over what a had written
-//     wr   b read what a had written
-//     rw   b wrote over what a had read: a must come first, since it didn't see it
-//     rt   a had ended before b began (counts for strict serializability alone)
+//     ww   b overwrote a version that a wrote
+//     wr   b read a version that a wrote
+//     rw   b overwrote a version that a read, so a did not see b's write
+//     rt   a ended before b began (real-time order; only for strict serializability)
 //
-// If these arrows run in a circle, no order of the transactions explains what they saw
-// (Adya, 1999; the names are those of his thesis).
+// If the dependencies form a cycle, no serial order explains what the transactions read (Adya,
+// 1999; the names are from his thesis).
 
 import type { TransactionRecord } from './transaction-history.ts';
 import type { KeyVersion, Reading } from './versions.ts';
 
 export type DependencyKind = 'ww' | 'wr' | 'rw' | 'rt';
 
-/** `from` comes before `to`. */
+/** An edge that orders `from` before `to`. */
 export interface Dependency {
   readonly kind: DependencyKind;
   readonly from: TransactionRecord;
   readonly to: TransactionRecord;
-  /** What it is about; of `rt`: nothing. */
+  /** The version that was written or read. Absent for `rt`. */
   readonly version?: KeyVersion | undefined;
-  /** What was written over it, for `ww` and `rw`. */
+  /** The version that overwrote it, for `ww` and `rw`. */
   readonly next?: KeyVersion | undefined;
-  /** `from` had looked for it as part of a range. */
+  /** True if the version was read by a range scan. */
   readonly isRange: boolean;
 }
 
-/** All dependencies of a reading of the history, but for those of time. */
+/** Returns all dependencies of one interpretation of the history, except for real-time order. */
 export function dependenciesOf({ orders, reads }: Reading): Dependency[] {
   const next = new Map<KeyVersion, KeyVersion>();
   const found: Dependency[] = [];
@@ -55,8 +55,8 @@ export function dependenciesOf({ orders, reads }: Reading): Dependency[] {
 }
 
 /**
- * Who had ended before whom began, without arrows that others already imply: of those that had ended,
- * only the ones that nobody else has come after.
+ * Returns the real-time edges, omitting those that follow by transitivity. A transaction gets an
+ * edge only from the finished transactions that no other finished transaction follows.
  */
 export function orderOfTime(records: Iterable<TransactionRecord>): Dependency[] {
   const all = [...records];

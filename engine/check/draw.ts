@@ -1,23 +1,22 @@
-// A picture of a history: a lane for each client, a bar for each operation.
+// Lays out a history as a picture, with a lane for each client and a bar for each operation.
 //
 //     a  [put x=1]............................
 //     b  ...........[put x=2]................
 //     c  ......................[get x -> 1]!..        ! could not be placed in any order
 //
-// `drawHistory` gives plain data: what a figure needs to draw bars on a line of time, and
-// knows nothing of pixels. `printPicture` draws the same with characters, for tests and
-// terminals. There the columns follow the events, not the ticks: each bar is as wide as its
-// label needs, and what comes first stands further left.
+// `drawHistory` returns plain data in ticks rather than pixels, for figures. `printPicture` renders
+// that data as text, for tests and terminals. Its columns follow the order of events rather than
+// their times, so that each bar is wide enough for its label.
 //
-// 1. Lanes come in the order of the clients' first calls, bars in the order of calls.
-// 2. When the history is wrong, only what the reason is about is drawn unless all is asked for: a few bars
-//    tell it, ten thousand hide it.
+// 1. Lanes are ordered by each client's first call, and bars by their calls.
+// 2. If the history is not linearizable, only the operations involved in the violation are drawn by
+//    default, because a long history would hide them.
 
 import { name, show } from './explain.ts';
 import type { Operation, Outcome, Value } from './history.ts';
 import type { Contradiction, Verdict } from './linearizable.ts';
 
-/** A bar: an operation from its call to its answer. */
+/** One operation, from its call to its return. */
 export interface Bar {
   readonly id: number;
   /** Index of the lane. */
@@ -25,25 +24,25 @@ export interface Bar {
   readonly label: string;
   readonly outcome: Outcome;
   readonly fromTicks: number;
-  /** Undefined: no answer came, the bar has no end. */
+  /** Undefined if the operation never returned, in which case the bar is open-ended. */
   readonly toTicks: number | undefined;
   readonly fromOrder: number;
   readonly toOrder: number | undefined;
-  /** The moment at which it can have taken effect, when the verdict knows one. */
+  /** The linearization point, if the verdict provides one. */
   readonly point: BarPoint | undefined;
-  /** `core`: one of those that no order explains. `stuck`: the order ended before it. */
+  /** `core`: part of the minimal violation. `stuck`: could not extend the longest valid order. */
   readonly mark: 'none' | 'core' | 'stuck';
 }
 
 /** A linearization point. */
 export interface BarPoint {
-  /** Its number in the order of its key, from 1. */
+  /** The position in the key's linearization, starting at 1. */
   readonly number: number;
   readonly ticks: number;
   readonly order: number;
 }
 
-/** Everything there is to draw. Plain data. */
+/** The layout of a history, as plain data. */
 export interface HistoryPicture {
   /** The clients, from top to bottom. */
   readonly lanes: readonly string[];
@@ -55,18 +54,18 @@ export interface HistoryPicture {
 }
 
 export interface DrawOptions {
-  /** Draw the whole history even if a few operations of it tell the fault. Default false. */
+  /** Draw the whole history even if a few operations show the violation. Default false. */
   readonly all?: boolean;
 }
 
-/** The picture of a history and of what was found out about it. */
+/** Lays out a history together with its verdict. */
 export function drawHistory(
   history: readonly Operation[],
   verdict: Verdict,
   { all = false }: DrawOptions = {},
 ): HistoryPicture {
   const contradiction = verdict.verdict === 'not linearizable' ? verdict.contradiction : undefined;
-  const shown = contradiction && !all ? toldBy(contradiction) : history;
+  const shown = contradiction && !all ? operationsOf(contradiction) : history;
   const lanes = [...new Set(shown.map(({ client }) => client))];
   const core = new Set(contradiction?.core.map(({ id }) => id));
   const stuck = new Set(
@@ -99,12 +98,12 @@ export function drawHistory(
   };
 }
 
-/** The operations that the reason is about. */
-function toldBy({ core, alsoNamed }: Contradiction): Operation[] {
+/** Returns the operations that the explanation refers to. */
+function operationsOf({ core, alsoNamed }: Contradiction): Operation[] {
   return [...core, ...alsoNamed].sort((a, b) => a.id - b.id);
 }
 
-/** `get x -> 1`: what was asked, and what was answered. */
+/** Formats the call and its result, as in `get x -> 1`. */
 function labelOf(operation: Operation): string {
   const { call, outcome, result } = operation;
   if (outcome === 'failed') return `${name(operation)} failed`;
@@ -132,7 +131,7 @@ function barPoints(history: readonly Operation[], verdict: Verdict): Map<number,
   return points;
 }
 
-/** From places among the events to ticks; between two events, between their ticks. */
+/** Returns a function from event positions to ticks that interpolates between events. */
 function clockOf(history: readonly Operation[]): (order: number) => number {
   const ticks: number[] = [];
   for (const operation of history) {

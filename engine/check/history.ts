@@ -1,30 +1,30 @@
-// A client history: what each client asked, what it was told, and when.
+// A client history: each client's calls, their results, and their times.
 //
 //     client a   [put x=1]           [get x -> 2]
 //     client b         [put x=2]
-//     client c               [put x=3 ...                    no answer ever came
+//     client c               [put x=3 ...                    no response
 //     order       0    1 2   3    4  5          6
 //
-// It is all that a checker knows of a store: no log, no leader, no disk. Herlihy and Wing
-// (1990) define correctness on histories alone, so the same checker serves any store.
+// The history is the checker's only input. Herlihy and Wing (1990) define correctness on histories
+// alone, so the same checker works for any store.
 //
-// 1. A client does one thing at a time: its operations never overlap.
-// 2. An operation ends in one of three ways. `ok`: it was answered. `failed`: it certainly
-//    had no effect. `unknown`: no answer came, so it may take effect at any time after it
-//    was called, long after the client gave up too, or never.
-// 3. A client whose operation is unknown is never heard of again: it may still be at work.
-//    The program behind it goes on under a new name.
-// 4. Events are in one order, the one in which they were reported. Ticks never go back in
-//    it, but several events may share a tick; then the order tells which was first.
+// 1. The operations of one client never overlap.
+// 2. An operation has one of three outcomes. `ok`: it returned a result. `failed`: it definitely
+//    had no effect. `unknown`: there was no response, so it may take effect at any time after the
+//    call, even after the client has timed out, or never.
+// 3. A client makes no more calls after an unknown outcome, because that operation may still be
+//    running. The program continues under a new client name.
+// 4. Events are totally ordered as they were reported. Ticks never decrease, and the order breaks
+//    ties between events in the same tick.
 //
-// The notions of ok, fail and info, and the rule of new names, are Jepsen's (Kingsbury).
+// The outcomes (ok, fail and info) and the renaming rule come from Jepsen (Kingsbury).
 
 import { FerrisError } from '../base/errors.ts';
 
-/** The value of a key; null when there is none. */
+/** The value of a key, or null if the key is absent. */
 export type Value = string | null;
 
-/** What a client may ask of one key. */
+/** A request on a single key. */
 export type Call =
   | { readonly kind: 'get'; readonly key: string }
   | { readonly kind: 'put'; readonly key: string; readonly value: string }
@@ -36,51 +36,52 @@ export type Call =
       readonly value: Value;
     };
 
-/** What it is told: a get its value, a compareAndSet whether it set, the others nothing. */
+/** The value for a get, whether it succeeded for a compareAndSet, and otherwise undefined. */
 export type Result = Value | boolean | undefined;
 
 export type Outcome = 'ok' | 'failed' | 'unknown';
 
-/** One call of one client, and what became of it. Plain data. */
+/** One call by one client and its outcome, as plain data. */
 export interface Operation {
-  /** Its place among the calls of the history, from 0. */
+  /** The position among the calls of the history, starting at 0. */
   readonly id: number;
   readonly client: string;
   readonly call: Call;
   readonly outcome: Outcome;
-  /** The answer of an `ok` operation; undefined for all others. */
+  /** Undefined unless the outcome is `ok`. */
   readonly result: Result;
   readonly invokedTicks: number;
   /** Undefined when the outcome is unknown. */
   readonly returnedTicks: number | undefined;
-  /** The place of the call among all events of the history, from 0. */
+  /** The position of the call among all events of the history, starting at 0. */
   readonly invokedOrder: number;
-  /** The place of the answer; undefined when the outcome is unknown. */
+  /** The position of the return. Undefined when the outcome is unknown. */
   readonly returnedOrder: number | undefined;
 }
 
 type Writable<T> = { -readonly [K in keyof T]: T[K] };
 
-/** Collects a history, event by event, and refuses one that no client could have had. */
+/** Builds a history event by event, and rejects events that would make it ill-formed. */
 export class HistoryBuilder {
   readonly #operations: Writable<Operation>[] = [];
-  /** Client -> its operation under way, or 'gone' when its last one is unknown. */
+  /** Each client's pending operation, or 'gone' after an unknown outcome. */
   readonly #clients = new Map<string, number | 'gone'>();
-  /** Operations that have had neither answer nor end. */
+  /** The IDs of pending operations. */
   readonly #open = new Set<number>();
   #events = 0;
   #ticks = 0;
 
   /**
-   * A client calls. Returns the operation's id, which its end is reported with.
-   * @throws FERRIS_INVALID_ARGUMENT when the client is busy or gone, or time goes back.
+   * Records a call, and returns the operation ID with which to report its outcome.
+   * @throws FERRIS_INVALID_ARGUMENT if the client has a pending or unknown operation, or if `ticks`
+   *   is earlier than the previous event
    */
   invoke(client: string, call: Call, ticks: number): number {
     const busyWith = this.#clients.get(client);
     if (busyWith === 'gone')
-      throw invalid(`client ${client} ended with an unknown outcome: give the next one a new name`);
+      throw invalid(`client ${client} has an operation of unknown outcome; use a new name`);
     if (busyWith !== undefined)
-      throw invalid(`client ${client} calls while its operation ${busyWith} is under way: end it`);
+      throw invalid(`client ${client} already has operation ${busyWith} in flight; end it first`);
     const invokedOrder = this.#tick(ticks);
     const id = this.#operations.length;
     this.#operations.push({
@@ -100,28 +101,28 @@ export class HistoryBuilder {
   }
 
   /**
-   * The operation was answered.
-   * @throws FERRIS_INVALID_ARGUMENT when it isn't under way, or can't have such an answer.
+   * Records that the operation returned `result`.
+   * @throws FERRIS_INVALID_ARGUMENT if the operation is not pending or cannot have such a result
    */
   ok(id: number, result: Result, ticks: number): void {
     const operation = this.#openOperation(id);
     if (!fits(operation.call, result))
-      throw invalid(`operation ${id} is a ${operation.call.kind}: it can't answer ${result}`);
+      throw invalid(`operation ${id} is a ${operation.call.kind} and cannot return ${result}`);
     this.#end(operation, 'ok', ticks);
     operation.result = result;
   }
 
   /**
-   * The operation has had no effect and never will: it must not be visible.
-   * @throws FERRIS_INVALID_ARGUMENT when it isn't under way.
+   * Records that the operation had no effect and never will.
+   * @throws FERRIS_INVALID_ARGUMENT if the operation is not pending
    */
   fail(id: number, ticks: number): void {
     this.#end(this.#openOperation(id), 'failed', ticks);
   }
 
   /**
-   * The client gave up waiting. It may not call again.
-   * @throws FERRIS_INVALID_ARGUMENT when the operation isn't under way.
+   * Records that the client timed out. The client may not make another call.
+   * @throws FERRIS_INVALID_ARGUMENT if the operation is not pending
    */
   unknown(id: number): void {
     const operation = this.#openOperation(id);
@@ -129,7 +130,7 @@ export class HistoryBuilder {
     this.#clients.set(operation.client, 'gone');
   }
 
-  /** The history so far, in the order of the calls. What is under way counts as unknown. */
+  /** Returns the history so far, in call order. Pending operations are reported as unknown. */
   operations(): readonly Operation[] {
     return this.#operations.map((operation) => ({ ...operation }));
   }
@@ -137,7 +138,7 @@ export class HistoryBuilder {
   #openOperation(id: number): Writable<Operation> {
     const operation = this.#operations[id];
     if (operation === undefined) throw invalid(`there is no operation ${id}: invoke it first`);
-    if (!this.#open.has(id)) throw invalid(`operation ${id} has ended already: end it once`);
+    if (!this.#open.has(id)) throw invalid(`operation ${id} has already ended`);
     return operation;
   }
 
@@ -151,7 +152,7 @@ export class HistoryBuilder {
 
   #tick(ticks: number): number {
     if (!Number.isSafeInteger(ticks) || ticks < this.#ticks)
-      throw invalid(`an event at tick ${ticks} after one at ${this.#ticks}: report them in order`);
+      throw invalid(`invalid tick ${ticks} after tick ${this.#ticks}; report events in order`);
     this.#ticks = ticks;
     return this.#events++;
   }
@@ -163,14 +164,14 @@ export function writtenBy(call: Call): Value | undefined {
   return call.kind === 'delete' ? null : call.value;
 }
 
-/** The value that an operation proves to have been there; undefined when it proves none. */
+/** Returns the value that the operation provably observed, or undefined if there is none. */
 export function seenBy({ call, outcome, result }: Operation): Value | undefined {
   if (outcome !== 'ok') return undefined;
   if (call.kind === 'get') return result as Value;
   return call.kind === 'compareAndSet' && result === true ? call.expected : undefined;
 }
 
-/** True for an answered compareAndSet that found another value than it expected. */
+/** True for a compareAndSet that returned false because the value did not match. */
 export function isRefused({ call, result }: Operation): boolean {
   return call.kind === 'compareAndSet' && result === false;
 }

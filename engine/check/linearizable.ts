@@ -96,7 +96,10 @@ export function checkLinearizable(
   { stepsMax = STEPS_MAX, shouldStop }: CheckOptions = {},
 ): Verdict {
   if (!Number.isSafeInteger(stepsMax) || stepsMax < 1)
-    throw new FerrisError('FERRIS_INVALID_ARGUMENT', `stepsMax must be a positive integer, not ${stepsMax}`);
+    throw new FerrisError(
+      'FERRIS_INVALID_ARGUMENT',
+      `stepsMax must be a positive integer, not ${stepsMax}`,
+    );
   const limits = { stepsMax, shouldStop };
   const witnesses: Witness[] = [];
   const unknown: string[] = [];

@@ -1,28 +1,27 @@
-// A sequential model: what an object does when one client alone uses it.
+// A sequential model: the behavior of an object when operations run one at a time.
 //
-// Linearizability asks whether many clients at once were answered as if they had taken
-// turns. The model says what taking turns would answer. It is pure: nothing changes a state,
-// a step makes another.
+// A history is linearizable if its concurrent operations return what the model would return in some
+// sequential order. Models are pure: each step returns a new state.
 
 import type { Call, Result, Value } from './history.ts';
 
-/** An object as one client sees it. `State` is plain data that nobody changes. */
+/** The sequential specification of an object. `State` is immutable plain data. */
 export interface Model<State, Call, Result> {
   readonly initial: State;
   /** The state after a call. */
   apply(state: State, call: Call): State;
-  /** What the call answers in this state. */
+  /** Returns the result of the call in this state. */
   answer(state: State, call: Call): Result;
-  /** Is this the answer that was given? */
+  /** Reports whether the model's result matches the observed one. */
   agree(expected: Result, given: Result): boolean;
-  /** True when a call with this answer has changed nothing, whatever the state was. */
+  /** True if a call with this result leaves every state unchanged. */
   isRead(call: Call, given: Result): boolean;
   equal(a: State, b: State): boolean;
-  /** A name for the state: equal states have equal names, others have not. */
+  /** Returns a string that is equal for two states if and only if the states are equal. */
   nameOf(state: State): string;
 }
 
-/** One key of a key-value store: a register with compareAndSet, empty to begin with. */
+/** One key of a key-value store: an initially empty register with compareAndSet. */
 export const REGISTER: Model<Value, Call, Result> = {
   initial: null,
   apply(value, call) {

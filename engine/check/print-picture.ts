@@ -1,20 +1,20 @@
-// A history drawn with characters.
+// Renders a history as text.
 //
 //     a  [put x=1]
-//     b             [put x=2 ...              no answer came
+//     b             [put x=2 ...              no response
 //     c                          [get x -> 1]!
 //     tick 3     9  12           20          31
 //
-// 1. Every event has a column, in the order of events: no bar is narrower than its label.
-// 2. `1^` under a bar is the moment of the first operation of its key's order.
-// 3. `!` follows a bar that no order could take in; `...` ends one without an answer.
-// 4. What is wider than the page is cut into strips, one below the other.
+// 1. Each event has its own column, in event order, and every bar is wide enough for its label.
+// 2. `1^` under a bar marks the first linearization point of that key.
+// 3. `!` follows an operation that could not be placed, and `...` one that never returned.
+// 4. A picture wider than the page is wrapped into several strips.
 
 import type { Bar, HistoryPicture } from './draw.ts';
 
 const COLUMNS_MAX = 100;
 
-/** Draws a picture of a history for a page of `columnsMax` characters. */
+/** Renders a picture in lines of at most `columnsMax` characters. */
 export function printPicture(picture: HistoryPicture, columnsMax = COLUMNS_MAX): string {
   const columnAt = columnsOf(picture.bars);
   const nameWidth = Math.max(4, ...picture.lanes.map(({ length }) => length)) + 2;
@@ -38,7 +38,7 @@ export function printPicture(picture: HistoryPicture, columnsMax = COLUMNS_MAX):
   return `${[...strips, picture.caption].join('\n\n')}\n`;
 }
 
-/** The columns of events: far enough apart that each bar holds its label. */
+/** Assigns columns to events, far enough apart that each bar holds its label. */
 function columnsOf(bars: readonly Bar[]): (order: number) => number {
   const ends = new Map<number, Bar>();
   const orders: number[] = [];
@@ -50,7 +50,7 @@ function columnsOf(bars: readonly Bar[]): (order: number) => number {
   }
   orders.sort((a, b) => a - b);
   const columns = new Map<number, number>();
-  /** Lane -> the first column that is free. */
+  /** The first free column of each lane. */
   const free: number[] = [];
   let column = 0;
   for (const order of orders) {
@@ -121,7 +121,7 @@ function ticksRow(bars: readonly Bar[], columnAt: (order: number) => number): st
   let row = '';
   for (const { order, ticks } of events) {
     const column = columnAt(order);
-    if (row !== '' && row.length >= column) continue; // no room: the next one that has some
+    if (row !== '' && row.length >= column) continue; // skip a label that would overlap
     row = row.padEnd(column) + ticks;
   }
   return row;

@@ -1,9 +1,8 @@
-// Majorities, and whether two configurations can decide without each other.
+// Quorum checks for Raft configurations.
 //
-// A decision under (voters, outgoing) needs a majority of the one and, outside of a plain
-// configuration, a majority of the other too (paper, 6). Two configurations that follow
-// each other are safe if no two disjoint sets of servers can both decide. Groups are
-// small, so every set is tried: 2^n of them, on a configuration change only.
+// A quorum is a majority of `voters` and, during joint consensus, also a majority of `outgoing`
+// (Raft paper, section 6). Two consecutive configurations are safe if they have no disjoint
+// quorums. Groups are small and configuration changes are rare, so all 2^n subsets are tried.
 
 import type { ConfigurationView } from '../trace/events-raft.ts';
 
@@ -15,13 +14,13 @@ function isMajority(voters: readonly number[], includes: Includes): boolean {
   return count * 2 > voters.length;
 }
 
-/** Can those that `includes` names decide under this configuration? */
+/** Reports whether the nodes that `includes` selects form a quorum. */
 export function isQuorum(configuration: ConfigurationView, includes: Includes): boolean {
   const { voters, outgoing } = configuration;
   return isMajority(voters, includes) && (outgoing.length === 0 || isMajority(outgoing, includes));
 }
 
-/** A quorum of `a` whose complement is a quorum of `b`; undefined when they always overlap. */
+/** Returns a quorum of `a` whose complement is a quorum of `b`, or undefined if there is none. */
 export function disjointQuorum(
   a: ConfigurationView,
   b: ConfigurationView,

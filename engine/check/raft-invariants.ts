@@ -1,27 +1,26 @@
-// The invariants of Raft, checked with every event as it happens.
+// Checks Raft's invariants after every trace event.
 //
 //     const invariants = new RaftInvariants({ factOf });
 //     world.trace = (entry) => { if (invariants.see(entry)) stop(); };
 //
-// A fold over stamped events: it sees what servers say of themselves, keeps what an
-// onlooker can know (raft-view.ts), and holds every new event against it.
+// The checker builds a global view of the group from the events that servers emit (raft-view.ts),
+// and checks each new event against that view.
 //
-//   rules-election.ts   election safety, one vote a term, leader completeness, quorums overlap,
-//                       terms never go back
-//   rules-log.ts        leader append-only, log matching, what was persisted stays
-//   rules-commit.ts     commit by a quorum, of the own term, monotone; one entry at an index
-//   rules-apply.ts      state-machine safety, equal state at equal index, applied once
-//   here                persisted before sent
+//   rules-election.ts   election safety, one vote per term, leader completeness, quorum overlap,
+//                       monotonic terms
+//   rules-log.ts        leader append-only, log matching, durability of persisted state
+//   rules-commit.ts     commits need a quorum and the current term, never regress, and agree
+//   rules-apply.ts      state-machine safety, equal state at equal index, exactly-once commands
+//   this file           state is persisted before it is acknowledged
 //
-// 1. The first violation is the result: what is seen after it changes nothing.
-// 2. An event costs constant time, but for a start (the log that it tells) and a change
-//    of the configuration (2^servers). A long swarm run is millions of events.
-// 3. What servers say is not believed where others can contradict it: a leader's commit is
-//    counted again on what the others have persisted, and what was persisted is looked for
-//    after the next start.
+// 1. Only the first violation is reported; later events are ignored.
+// 2. An event takes constant time, except for a start (linear in the log) and a configuration
+//    change (2^servers). A long swarm run has millions of events.
+// 3. Claims are cross-checked where possible. A leader's commit is recounted from what its peers
+//    have persisted, and persisted state must be present after the next restart.
 //
-// Ongaro and Ousterhout (2014), figure 3, names five of them; the others are those of
-// Ongaro's thesis and of TLA+ specifications of Raft (Ongaro; etcd).
+// Five of the invariants are from figure 3 of Ongaro and Ousterhout (2014). The others are from
+// Ongaro's thesis and from the TLA+ specifications of Raft (Ongaro; etcd).
 
 import type { WorldEvent } from '../trace/events.ts';
 import type { ConfigurationView, RaftEvent, ReplicaEvent } from '../trace/events-raft.ts';
@@ -37,22 +36,22 @@ import { type EventIndex, type Violation, violation } from './violation.ts';
 
 type Send = Extract<SimEvent, { type: 'net.send' }>;
 
-/** What a message promises, if it promises anything. */
+/** The durable state that a message acknowledges. */
 export type SentFact =
   | { readonly kind: 'vote'; readonly term: number }
   | { readonly kind: 'append'; readonly term: number; readonly index: number };
 
 export interface InvariantsOptions {
-  /** Reads what a message promises; whoever knows the codec gives it. */
+  /** Decodes the durable state that a message acknowledges. The caller supplies the codec. */
   readonly factOf?: (send: Send) => SentFact | undefined;
   /**
-   * True: that a server comes back without what it had persisted is no violation yet, and what
-   * comes of it is looked for. Default false.
+   * If true, a restart that loses persisted state is not itself a violation, so that the run can
+   * show the consequences. Default false.
    */
   readonly forgives?: boolean;
 }
 
-/** Watches one Raft group. */
+/** The invariant checker for one Raft group. */
 export class RaftInvariants {
   readonly #factOf: InvariantsOptions['factOf'];
   readonly #forgives: boolean;
@@ -65,12 +64,12 @@ export class RaftInvariants {
     this.#forgives = forgives;
   }
 
-  /** The first one, once there is one. */
+  /** The first violation, if any. */
   get violation(): Violation | undefined {
     return this.#violation;
   }
 
-  /** Takes the next event; returns the violation when there is one now, or was before. */
+  /** Checks the next event. Returns the first violation so far, if any. */
   see(entry: Recorded<WorldEvent>): Violation | undefined {
     this.#violation ??= this.#check(entry.node, entry.event, entry.index);
     return this.#violation;
@@ -117,7 +116,7 @@ export class RaftInvariants {
     }
   }
 
-  /** What a server starts with is not news: it was checked when it was appended. */
+  /** Adopts a server's initial configuration, which was already checked when it was appended. */
   #startConfiguration(
     node: number,
     { configuration, firstIndex, lastIndex }: Extract<RaftEvent, { type: 'raft.start' }>,
@@ -142,7 +141,9 @@ export class RaftInvariants {
     return undefined;
   }
 
-  /** A promise leaves only when what it rests on is durable. Paper, figure 2; thesis, 10.2.1. */
+  /**
+   * A vote or an acknowledgment must be durable before it is sent. Paper, figure 2; thesis, 10.2.1.
+   */
   #checkSend(send: Send, index: EventIndex): Violation | undefined {
     const fact = this.#factOf?.(send);
     if (fact === undefined) return undefined;

@@ -1,13 +1,13 @@
-// What an onlooker who hears every event knows of a Raft group.
+// The global state of a Raft group, reconstructed from trace events for the invariant checks.
 //
-// No server knows all this; it is for the rules. The committed prefix is the longest that
-// any server has called committed, and once an entry is in it, it must stay.
+// The committed prefix is the longest prefix that any server has reported as committed. Its entries
+// must never change.
 
 import type { ConfigurationView } from '../trace/events-raft.ts';
 import { type LogView, ServerView } from './server-view.ts';
 import type { EventIndex } from './violation.ts';
 
-/** A server that won an election, and how far its log went at that moment. */
+/** An election winner, and its last log index at the time. */
 interface Leadership {
   readonly term: number;
   readonly node: number;
@@ -19,10 +19,10 @@ export class RaftView {
   readonly #servers = new Map<number, ServerView>();
   /** By term. */
   readonly leaderships = new Map<number, Leadership>();
-  /** Entry at `index` -> its term, and the commit that told it. */
+  /** The term of each committed entry, and the event that first reported the commit. */
   readonly #committedTerms: number[] = [0];
   readonly #committedEvents: EventIndex[] = [-1];
-  /** Entry (index, term) -> the term of the entry before it, and the append that told it. */
+  /** By index and term: the term of the preceding entry, and the append that first showed it. */
   readonly #entries = new Map<number, Map<number, { previousTerm: number; event: EventIndex }>>();
   /** The last configuration that is committed. */
   configuration: ConfigurationView = { voters: [], outgoing: [], learners: [] };
@@ -51,7 +51,7 @@ export class RaftView {
     return this.#committedEvents[index] ?? -1;
   }
 
-  /** This server's configuration is committed. */
+  /** Records that this server's configuration is committed. */
   settle(server: ServerView): void {
     if (server.configurationIndex <= this.configurationIndex) return;
     if (server.configuration.voters.length === 0) return;
@@ -60,13 +60,15 @@ export class RaftView {
     this.configurationEvent = server.configurationEvent;
   }
 
-  /** The next committed entry. A term below 0 stands for one that nobody told. */
+  /** Extends the committed prefix by one entry. A negative term means that the term is unknown. */
   commitNext(term: number, event: EventIndex): void {
     this.#committedTerms.push(term);
     this.#committedEvents.push(event);
   }
 
-  /** True unless this log has another entry where one is committed. By log matching, one look is enough. */
+  /**
+   * False if the log conflicts with the committed prefix. By log matching, one comparison suffices.
+   */
   agreesWithCommitted(log: LogView): boolean {
     const index = Math.min(this.committedIndex, log.lastIndex);
     const committed = this.#committedTerms[index]!;
@@ -74,7 +76,9 @@ export class RaftView {
     return own === undefined || committed < 0 || own === committed;
   }
 
-  /** What stood before this entry when it was first seen; it becomes known with this call. */
+  /**
+   * Returns the predecessor's term from when this entry was first seen, recording it if it is new.
+   */
   knownEntry(index: number, term: number, previousTerm: number, event: EventIndex) {
     let terms = this.#entries.get(index);
     if (terms === undefined) this.#entries.set(index, (terms = new Map()));

@@ -1,4 +1,4 @@
-// Rules of state machines: every server applies the same commands, each once, to the same effect.
+// State machine invariants: all servers apply the same commands, once each, with the same result.
 
 import type { ReplicaEvent } from '../trace/events-raft.ts';
 import type { RaftView } from './raft-view.ts';
@@ -7,7 +7,7 @@ import { type EventIndex, type Violation, violation } from './violation.ts';
 
 type Apply = Extract<ReplicaEvent, { type: 'replica.apply' }>;
 
-/** A command at its index, as the first server that applied it told. */
+/** A command as reported by the first server that applied it. */
 interface Applied {
   readonly apply: Apply;
   readonly event: EventIndex;
@@ -16,7 +16,7 @@ interface Applied {
 /** All commands that any server has applied. */
 export class AppliedCommands {
   readonly #byIndex: (Applied | undefined)[] = [];
-  /** Client -> its newest request that had its effect. */
+  /** Each client's newest request that took effect. */
   readonly #newest = new Map<number, Applied>();
 
   see(view: RaftView, server: ServerView, apply: Apply, event: EventIndex): Violation | undefined {
@@ -28,7 +28,7 @@ export class AppliedCommands {
     return this.#once(apply, event);
   }
 
-  /** A snapshot took the place of what was applied up to `index`. */
+  /** Checks a snapshot that replaced the server's state up to `index`. */
   seeRestore(
     server: ServerView,
     index: number,
@@ -48,7 +48,7 @@ export class AppliedCommands {
     );
   }
 
-  /** In the order of the log, and committed. */
+  /** Entries must be applied in log order, and only after they are committed. */
   #order(
     view: RaftView,
     server: ServerView,
@@ -93,8 +93,8 @@ export class AppliedCommands {
   }
 
   /**
-   * The first time has an effect, the others are duplicates; and so is what comes after a
-   * later request of the same client, which has given it up. Thesis, 6.3.
+   * A request takes effect the first time only. It is also a duplicate if it follows a later
+   * request from the same client, which has abandoned it. Thesis, 6.3.
    */
   #once({ client, request, duplicate, index }: Apply, event: EventIndex): Violation | undefined {
     const newest = this.#newest.get(client);

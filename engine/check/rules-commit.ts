@@ -1,11 +1,11 @@
-// Rules of commitment: what may be called committed, and what that is worth.
+// Commit invariants: when an entry may be committed, and what a commit guarantees.
 
 import { isQuorum } from './quorums.ts';
 import type { RaftView } from './raft-view.ts';
 import type { ServerView } from './server-view.ts';
 import { type EventIndex, type Violation, violation } from './violation.ts';
 
-/** A server says that its log is committed up to `index`. */
+/** Checks a server's report that its log is committed up to `index`. */
 export function seeCommit(
   view: RaftView,
   server: ServerView,
@@ -36,7 +36,7 @@ function monotone(server: ServerView, index: number, event: EventIndex): Violati
   );
 }
 
-/** A leader commits by counting only what is of its own term, and durable on a quorum. Paper, 5.4.2. */
+/** A leader may commit only an entry of its own term that is durable on a quorum. Paper, 5.4.2. */
 function decided(
   view: RaftView,
   { node, log, term, configuration }: ServerView,
@@ -44,7 +44,7 @@ function decided(
   event: EventIndex,
 ): Violation | undefined {
   const entryTerm = log.termAt(index);
-  if (entryTerm === undefined) return undefined; // `sameEntry` says what is wrong
+  if (entryTerm === undefined) return undefined; // `sameEntry` reports this case
   if (entryTerm !== term)
     return violation(
       'commit of the own term',
@@ -64,7 +64,7 @@ function decided(
   );
 }
 
-/** Leaders of later terms have what is committed, those that were elected before it was, too. */
+/** Leaders of later terms must have the entry, even if they were elected before it committed. */
 function checkLaterLeaders(
   view: RaftView,
   server: ServerView,
@@ -86,7 +86,7 @@ function checkLaterLeaders(
   return undefined;
 }
 
-/** All servers call the same entry committed at an index. Paper, figure 3. */
+/** All servers must commit the same entry at each index. Paper, figure 3. */
 function sameEntry(
   view: RaftView,
   { node, log }: ServerView,

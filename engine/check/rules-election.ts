@@ -1,4 +1,4 @@
-// Rules of elections: terms, votes, leaders, configurations.
+// Election invariants: terms, votes, leaders and configurations.
 
 import type { ConfigurationView, RaftRole } from '../trace/events-raft.ts';
 import { disjointQuorum } from './quorums.ts';
@@ -6,7 +6,7 @@ import type { RaftView } from './raft-view.ts';
 import type { ServerView } from './server-view.ts';
 import { type EventIndex, type Violation, violation } from './violation.ts';
 
-/** A server's term only rises while it runs. Paper, 5.1. */
+/** A running server's term never decreases. Paper, 5.1. */
 export function seeTerm(
   server: ServerView,
   term: number,
@@ -26,7 +26,10 @@ export function seeTerm(
   return undefined;
 }
 
-/** A server gives one vote a term (paper, 5.2). What a crash made it forget was never sent: see rules-log.ts. */
+/**
+ * A server votes once per term (paper, 5.2). A vote that is lost in a crash must never have been
+ * sent; see rules-log.ts.
+ */
 export function seeVote(
   server: ServerView,
   term: number,
@@ -45,7 +48,7 @@ export function seeVote(
   return undefined;
 }
 
-/** At most one leader a term, and it has every committed entry. Paper, 5.2 and 5.4. */
+/** Each term has at most one leader, which has every committed entry. Paper, 5.2 and 5.4. */
 export function seeRole(
   view: RaftView,
   server: ServerView,
@@ -87,7 +90,7 @@ function checkComplete(
   event: EventIndex,
 ): Violation | undefined {
   const index = view.committedIndex;
-  // Who wins an old term late leads nobody, and needn't have what a later one has committed.
+  // A late winner of an old term has no followers, and may lack entries committed in later terms.
   for (const other of view.leaderships.keys()) if (other > server.term) return undefined;
   if (server.log.lastIndex >= index && view.agreesWithCommitted(server.log)) return undefined;
   return violation(
@@ -98,7 +101,7 @@ function checkComplete(
   );
 }
 
-/** Whoever may still count under a configuration must overlap with all others that may. Paper, 6. */
+/** The quorums of all configurations that can still take effect must overlap. Paper, 6. */
 export function seeConfiguration(
   view: RaftView,
   server: ServerView,
@@ -125,8 +128,8 @@ export function seeConfiguration(
 }
 
 /**
- * May an election still be won under this server's configuration? It isn't committed yet,
- * and the log before it isn't cut off by what is.
+ * Reports whether this server's configuration is uncommitted but could still win an election,
+ * because the server's log does not conflict with the committed prefix.
  */
 function isLive(view: RaftView, server: ServerView): boolean {
   const { configurationIndex, configuration, log } = server;

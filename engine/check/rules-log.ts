@@ -1,4 +1,4 @@
-// Rules of logs: what is appended, cut off, persisted, and found again after a crash.
+// Log invariants: appends, truncation, persistence and crash recovery.
 
 import type { RaftEvent } from '../trace/events-raft.ts';
 import type { RaftView } from './raft-view.ts';
@@ -7,7 +7,7 @@ import { type EventIndex, type Violation, violation } from './violation.ts';
 
 type Of<T extends RaftEvent['type']> = Extract<RaftEvent, { type: T }>;
 
-/** Entries go to the end, and whoever has an entry has the same ones before it. Paper, 5.3. */
+/** Appends are contiguous, and logs that share an entry share all earlier entries. Paper, 5.3. */
 export function seeAppend(
   view: RaftView,
   server: ServerView,
@@ -39,7 +39,7 @@ export function seeAppend(
   return undefined;
 }
 
-/** A leader never cuts its log; nobody cuts off what is committed. Paper, 5.3 and 5.4. */
+/** A leader never truncates its log, and no server removes a committed entry. Paper, 5.3, 5.4. */
 export function seeTruncate(
   view: RaftView,
   server: ServerView,
@@ -70,7 +70,7 @@ export function seeTruncate(
   return undefined;
 }
 
-/** What is durable now. A vote that is durable is for good. */
+/** Records the server's durable state. A persisted vote cannot change within its term. */
 export function seePersisted(
   server: ServerView,
   { term, vote, lastIndex }: Of<'raft.persisted'>,
@@ -96,7 +96,7 @@ export function seePersisted(
   return undefined;
 }
 
-/** The leader's snapshot stands for the log up to `index`; what follows it stays if it follows that entry. */
+/** Installs a leader's snapshot. The log is kept only if it has the snapshot's last entry. */
 export function seeSnapshot(
   server: ServerView,
   index: number,
@@ -111,8 +111,8 @@ export function seeSnapshot(
 }
 
 /**
- * A crash may lose what wasn't durable, and nothing else. Paper, figure 2, persistent state.
- * @param forgives what else it lost is not told, and from here on the server never had it
+ * A crash may lose only state that was not durable. Paper, figure 2, persistent state.
+ * @param forgives accept the loss of durable state, as if the server had never had it
  */
 export function seeStart(
   server: ServerView,

@@ -1,58 +1,57 @@
-// The search for an order: can these operations have taken place one at a time?
+// A backtracking search for a linearization of concurrent operations.
 //
 //     a  [put 1]                    placed so far: put 1            state 1
-//     b     [put 2        ]         may come next: put 2, get 2     (called before the first
-//     c         [get -> 2]                                           answer among those left)
-//     d                       [get -> 2]   not yet: others were answered before it was called
+//     b     [put 2        ]         candidates: put 2, get 2        (called before the first
+//     c         [get -> 2]                                           remaining return)
+//     d                       [get -> 2]   not yet: unplaced operations returned before its call
 //
-// Place an operation that may come next, if the model then answers as the store did. When
-// none can be placed, take the last one back and try another. All answered ones placed: the
-// order found is a witness. No choice left: there is none, and the history is wrong. It is
-// the algorithm of Wing and Gong (1993) with the memory of Lowe (2017), see dead-ends.ts.
-// Deciding this is NP-complete (Gibbons and Korach, 1997), so a budget ends it.
+// The search places a candidate if the model gives the result that the store gave, and backtracks
+// when no candidate fits. It succeeds once every completed operation is placed, and fails when no
+// choices remain. This is the algorithm of Wing and Gong (1993) with the memoization of Lowe
+// (2017); see dead-ends.ts. The problem is NP-complete (Gibbons and Korach, 1997), so the search
+// has a step budget.
 //
-// 1. What may come next is a call before the first answer of those not placed. Calls and
-//    answers are linked lists, so placing and taking back unlink and relink one entry.
-// 2. A read that fits is placed at once, and nothing else is tried: an order that has it
-//    later works as well with it now. (Not so a write that happens to change nothing now: a
-//    delete of what isn't there yet may be needed later.)
-// 3. An operation of unknown outcome is `optional`: it has no answer to agree with, and the
-//    search is done without it. It is tried last.
-// 4. An optional operation must matter to the very next one. If that one would go as well
-//    without it (a put over a put), the order without it is as good, and is tried anyway.
+// 1. A candidate is an operation that was called before the first return among the unplaced
+//    operations. Calls and returns are linked lists, so placing and backtracking are cheap.
+// 2. A read that fits is placed immediately, without trying alternatives, because any order that
+//    places it later also works with it placed now. That does not hold for a write that happens to
+//    change nothing: a delete of an absent key may be needed later.
+// 3. An operation of unknown outcome is optional. It has no result to check, need not be placed,
+//    and is tried last.
+// 4. An optional operation must affect the operation placed right after it. Otherwise (a put
+//    followed by a put, say), the order without it is equivalent and is tried anyway.
 //
-// Rules 2 to 4 only leave out orders that can't be the only ones; the tests compare with a
-// search through all orders. 2 and 4 are what keeps unknown writes from doubling the work
-// each.
+// Rules 2 to 4 prune only redundant orders; the tests compare against an exhaustive search. Without
+// rules 2 and 4, each write of unknown outcome would double the work.
 
 import { Candidates, NONE } from './candidates.ts';
 import { type BitSet, DeadEnds, EMPTY } from './dead-ends.ts';
 import type { Model } from './model.ts';
 
-/** A call, and the time within which it took effect: `invoked` and `returned` included. */
+/** A call that took effect between `invoked` and `returned`, inclusive. */
 export interface Interval<Call, Result> {
   readonly call: Call;
   readonly invoked: number;
-  /** Undefined: it may take effect at any time after it was called, or never. */
+  /** Undefined if the call may take effect at any later time, or never. */
   readonly returned: number | undefined;
-  /** What it answered; not looked at when it didn't return. */
+  /** Ignored if the call did not return. */
   readonly result: Result;
 }
 
-/** When to give up. */
+/** Limits on the work of one search. */
 export interface SearchLimits {
-  /** Attempts to place an operation. */
+  /** The maximum number of attempts to place an operation. */
   readonly stepsMax: number;
-  /** Asked now and then; true ends the search, as if the budget were gone. */
+  /** Polled periodically. Returning true ends the search as if the budget had run out. */
   readonly shouldStop?: (() => boolean) | undefined;
 }
 
-/** As far as an order gets: indexes of intervals. */
+/** A valid order that cannot be extended, as indexes of intervals. */
 export interface Prefix<State> {
   readonly order: readonly number[];
   /** The state after them. */
   readonly state: State;
-  /** What would have to come next and can't: each was answered otherwise. */
+  /** The completed operations that could come next, whose results all contradict `state`. */
   readonly stuck: readonly number[];
 }
 
@@ -61,12 +60,12 @@ export type SearchResult<State> =
   | { readonly found: 'none'; readonly longest: readonly Prefix<State>[]; readonly steps: number }
   | { readonly found: 'unknown'; readonly steps: number };
 
-/** Prefixes of the same, greatest length that are kept. */
+/** The maximum number of longest prefixes to report. */
 const PREFIXES_MAX = 4;
-/** Steps between two questions whether to stop: asking may cost a look at a clock. */
-const STEPS_PER_QUESTION = 1024;
+/** The number of steps between calls to `shouldStop`, which may read a clock. */
+const STEPS_PER_POLL = 1024;
 
-/** Looks for an order of `intervals` in which `model` answers as they were answered. */
+/** Searches for an order of `intervals` in which `model` returns the observed results. */
 export function search<State, Call, Result>(
   model: Model<State, Call, Result>,
   intervals: readonly Interval<Call, Result>[],
@@ -75,11 +74,11 @@ export function search<State, Call, Result>(
   return new Search(model, intervals).run(limits);
 }
 
-/** A placed operation, and what it takes to take it back. */
+/** A placed operation, with the information needed to undo it. */
 interface Placed<State> {
   readonly index: number;
   readonly stateBefore: State;
-  /** Nothing else need be tried in its stead. */
+  /** True if no alternative needs to be tried (rule 2). */
   readonly isForced: boolean;
 }
 
@@ -91,9 +90,9 @@ class Search<State, Call, Result> {
   readonly #placed: Placed<State>[] = [];
   #state: State;
   #spent: BitSet = EMPTY;
-  #answeredLeft: number;
+  #completedLeft: number;
   #longest: Prefix<State>[] = [];
-  #longestAnswered = -1;
+  #longestCompleted = -1;
   #steps = 0;
 
   constructor(model: Model<State, Call, Result>, intervals: readonly Interval<Call, Result>[]) {
@@ -101,19 +100,19 @@ class Search<State, Call, Result> {
     this.#intervals = intervals;
     this.#state = model.initial;
     this.#left = new Candidates(intervals);
-    this.#answeredLeft = this.#left.answeredCount;
+    this.#completedLeft = this.#left.completedCount;
   }
 
   run({ stepsMax, shouldStop }: SearchLimits): SearchResult<State> {
     let candidate = this.#firstCandidate();
-    while (this.#answeredLeft > 0) {
+    while (this.#completedLeft > 0) {
       if (this.#steps >= stepsMax) return { found: 'unknown', steps: this.#steps };
-      if (this.#steps % STEPS_PER_QUESTION === 0 && shouldStop?.() === true)
+      if (this.#steps % STEPS_PER_POLL === 0 && shouldStop?.() === true)
         return { found: 'unknown', steps: this.#steps };
       this.#steps++;
       if (candidate === NONE) {
-        this.#noteDeadEnd();
-        const next = this.#takeBack();
+        this.#recordDeadEnd();
+        const next = this.#backtrack();
         if (next === undefined)
           return { found: 'none', longest: this.#longest, steps: this.#steps };
         candidate = next;
@@ -127,36 +126,36 @@ class Search<State, Call, Result> {
     return this.#placed.map(({ index }) => index);
   }
 
-  /** Rule 2 has the first word. */
+  /** Prefers a read that fits (rule 2). */
   #firstCandidate(): number {
-    for (const index of this.#left.answered())
+    for (const index of this.#left.completed())
       if (this.#isRead(index) && this.#fits(this.#state, index)) return index;
     return this.#left.first();
   }
 
-  /** Only asked of answered operations. */
+  /** The operation must be completed. */
   #isRead(index: number): boolean {
     const { call, result } = this.#interval(index);
     return this.#model.isRead(call, result);
   }
 
-  /** Does an answered operation's answer fit this state? */
+  /** Reports whether a completed operation's result is correct in this state. */
   #fits(state: State, index: number): boolean {
     const { call, result } = this.#interval(index);
     return this.#model.agree(this.#model.answer(state, call), result);
   }
 
-  /** Places an operation, unless that can't lead anywhere. */
+  /** Places an operation. Returns false if it does not fit or the resulting order is pruned. */
   #place(index: number): boolean {
     const isOptional = this.#left.isOptional(index);
     if (!isOptional && !this.#fits(this.#state, index)) return false;
     const after = this.#model.apply(this.#state, this.#interval(index).call);
     if (isOptional && this.#model.equal(after, this.#state)) return false;
-    if (this.#lastIsUseless(index, after)) return false;
+    if (this.#isLastRedundant(index, after)) return false;
     this.#left.place(index);
     const spent = this.#spent | this.#left.optionalBit(index);
-    if (!this.#deadEnds.visit(`${this.#left.placedName()} ${this.#model.nameOf(after)}`, spent)) {
-      this.#left.takeBack(index);
+    if (!this.#deadEnds.visit(`${this.#left.placedKey()} ${this.#model.nameOf(after)}`, spent)) {
+      this.#left.unplace(index);
       return false;
     }
     this.#placed.push({
@@ -166,12 +165,12 @@ class Search<State, Call, Result> {
     });
     this.#state = after;
     this.#spent = spent;
-    if (!isOptional) this.#answeredLeft--;
+    if (!isOptional) this.#completedLeft--;
     return true;
   }
 
-  /** Rule 4: would `index` go as well without the optional operation just before it? */
-  #lastIsUseless(index: number, after: State): boolean {
+  /** Rule 4: true if `index` behaves the same without the optional operation just before it. */
+  #isLastRedundant(index: number, after: State): boolean {
     const last = this.#placed.at(-1);
     if (last === undefined || !this.#left.isOptional(last.index)) return false;
     const without = this.#model.apply(last.stateBefore, this.#interval(index).call);
@@ -179,26 +178,28 @@ class Search<State, Call, Result> {
     return this.#left.isOptional(index) || this.#fits(last.stateBefore, index);
   }
 
-  /** Takes the last choice back; what to try instead, or undefined when all has been tried. */
-  #takeBack(): number | undefined {
+  /**
+   * Undoes the last choice. Returns the next candidate, or undefined if the search is exhausted.
+   */
+  #backtrack(): number | undefined {
     for (let last = this.#placed.pop(); last !== undefined; last = this.#placed.pop()) {
-      this.#left.takeBack(last.index);
+      this.#left.unplace(last.index);
       this.#state = last.stateBefore;
       this.#spent &= ~this.#left.optionalBit(last.index);
-      if (!this.#left.isOptional(last.index)) this.#answeredLeft++;
+      if (!this.#left.isOptional(last.index)) this.#completedLeft++;
       if (!last.isForced) return this.#left.after(last.index);
     }
     return undefined;
   }
 
-  #noteDeadEnd(): void {
-    const answered = this.#left.answeredCount - this.#answeredLeft;
-    if (answered < this.#longestAnswered) return;
-    if (answered > this.#longestAnswered) this.#longest = [];
-    this.#longestAnswered = answered;
+  #recordDeadEnd(): void {
+    const completed = this.#left.completedCount - this.#completedLeft;
+    if (completed < this.#longestCompleted) return;
+    if (completed > this.#longestCompleted) this.#longest = [];
+    this.#longestCompleted = completed;
     if (this.#longest.length === PREFIXES_MAX) return;
-    const stuck = this.#left.answered();
-    // Many orders come to the same end: one of them is enough.
+    const stuck = this.#left.completed();
+    // Many orders stop at the same operations, so only the first is kept.
     if (this.#longest.some((other) => `${other.stuck}` === `${stuck}`)) return;
     this.#longest.push({ order: this.#order(), state: this.#state, stuck });
   }

@@ -1,15 +1,15 @@
-// Is a history of transactions serializable? As if they had run one after another?
+// Checks whether a history of transactions is serializable.
 //
 //     ann   reads ann=on bob=on            writes ann=off
 //     bob      reads ann=on bob=on    writes bob=off
 //
 //     ann --rw--> bob --rw--> ann        not serializable: write skew
 //
-// 1. Strictly serializable: and the order is one in which nobody comes before who had ended
-//    earlier. Serializable: by some order, whatever the clock says.
-// 2. Not serializable comes with the proof: the shortest circle of who must come before whom, its
-//    name in the literature (Adya, 1999; Berenson and others, 1995), and a sentence for each arrow.
-// 3. Unknown: the order of versions isn't known, and there are too many to try.
+// 1. Serializable: the history is equivalent to some serial order. Strictly serializable: that
+//    order also respects real time, so a transaction follows all that ended before it began.
+// 2. A violation comes with a proof: the shortest dependency cycle, the anomaly's name (Adya, 1999;
+//    Berenson and others, 1995), and a sentence for each edge.
+// 3. The verdict is unknown if the version order is not known and there are too many to try.
 
 import { type Cycle, worstCycle } from './cycles.ts';
 import { type Dependency, dependenciesOf, orderOfTime } from './dependencies.ts';
@@ -17,7 +17,7 @@ import type { Value } from './history.ts';
 import type { Step, TransactionRecord } from './transaction-history.ts';
 import { type ImpossibleRead, type Reading, Versions } from './versions.ts';
 
-/** What is wrong, by the names that papers and manuals give it. */
+/** The standard names of isolation anomalies. */
 export type AnomalyName =
   | 'dirty write'
   | 'aborted read'
@@ -33,26 +33,27 @@ export type AnomalyName =
 
 export interface Anomaly {
   readonly name: AnomalyName;
-  /** Adya's name, where he has one. */
+  /** Adya's name for the anomaly, if it has one. */
   readonly code: 'G0' | 'G1a' | 'G1b' | 'G1c' | 'G-single' | 'G2-item' | 'G2' | undefined;
-  /** The circle, if there is one. */
+  /** The dependency cycle, which is empty for an invalid read. */
   readonly cycle: readonly Dependency[];
-  /** What happened, a sentence for each arrow. */
+  /** The explanation, with one sentence per edge. */
   readonly reasons: readonly string[];
 }
 
 export interface SerializableVerdict {
   readonly verdict: 'strictly serializable' | 'serializable' | 'not serializable' | 'unknown';
-  /** Why it is no better; undefined when it is strictly serializable. */
+  /** The anomaly that rules out a stronger verdict. Undefined if strictly serializable. */
   readonly anomaly: Anomaly | undefined;
 }
 
-/** Ways to understand a history that are tried. */
+/** The default limit on the interpretations of a history to try. */
 const READINGS_MAX = 5_000;
 
 /**
- * @param readingsMax how many guesses may be made where the order of versions isn't known
- * @throws FERRIS_INVALID_ARGUMENT when a value was written to a key twice
+ * Classifies a history, and reports an anomaly unless it is strictly serializable.
+ * @param readingsMax the number of interpretations to try if the version order is unknown
+ * @throws FERRIS_INVALID_ARGUMENT if the same value was written to a key twice
  */
 export function checkSerializable(
   records: readonly TransactionRecord[],
@@ -66,7 +67,7 @@ export function checkSerializable(
   let best: SerializableVerdict | undefined;
   let tried = 0;
   for (const reading of versions.readings()) {
-    const verdict = judge(reading, time);
+    const verdict = checkReading(reading, time);
     if (verdict.anomaly === undefined) return verdict;
     if (best === undefined || best.verdict === 'not serializable')
       if (best === undefined || verdict.verdict === 'serializable') best = verdict;
@@ -77,7 +78,7 @@ export function checkSerializable(
   return { verdict: isCertain || verdict === 'serializable' ? verdict : 'unknown', anomaly };
 }
 
-function judge(reading: Reading, time: readonly Dependency[]): SerializableVerdict {
+function checkReading(reading: Reading, time: readonly Dependency[]): SerializableVerdict {
   const dependencies = dependenciesOf(reading);
   const cycle = worstCycle(dependencies);
   if (cycle !== undefined) return { verdict: 'not serializable', anomaly: anomalyOf(cycle) };
@@ -88,7 +89,7 @@ function judge(reading: Reading, time: readonly Dependency[]): SerializableVerdi
 }
 
 function anomalyOf({ kind, edges }: Cycle): Anomaly {
-  const found = { cycle: edges, reasons: edges.map(tell) };
+  const found = { cycle: edges, reasons: edges.map(describeEdge) };
   if (kind === 'G0') return { name: 'dirty write', code: kind, ...found };
   if (kind === 'G1c') return { name: 'circular information flow', code: kind, ...found };
   if (kind === 'G-single') {
@@ -103,7 +104,7 @@ function anomalyOf({ kind, edges }: Cycle): Anomaly {
   return { name, code: 'G2-item', ...found };
 }
 
-/** Two rw arrows in a row, of which the first leaves a transaction that has only read. */
+/** True for two consecutive rw edges, the first of which leaves a read-only transaction. */
 function beginsAtReader({ kind, from }: Dependency, i: number, cycle: readonly Dependency[]) {
   const next = cycle[(i + 1) % cycle.length];
   return kind === 'rw' && next?.kind === 'rw' && !from.steps.some(isWrite);
@@ -111,8 +112,8 @@ function beginsAtReader({ kind, from }: Dependency, i: number, cycle: readonly D
 
 const isWrite = ({ do: what }: Step): boolean => what === 'write' || what === 'append';
 
-/** One arrow in words. */
-function tell({ kind, from, to, version, next, isRange }: Dependency): string {
+/** Describes one edge in a sentence. */
+function describeEdge({ kind, from, to, version, next, isRange }: Dependency): string {
   const what = version && `${version.key} = ${show(version.value)}`;
   if (kind === 'rt') return `${from.client} had ended before ${to.client} began`;
   if (kind === 'wr') return `${to.client} read ${what}, which ${from.client} had written`;
@@ -144,7 +145,7 @@ function impossibleRead({ reader, key, value, writer }: ImpossibleRead): Anomaly
   return { ...anomaly, name: 'intermediate read', code: 'G1b', reasons };
 }
 
-/** Who reads what it wrote itself must see that. */
+/** Finds a transaction that did not see its own write. */
 function ownReadMissed(records: Iterable<TransactionRecord>): ImpossibleRead | undefined {
   for (const reader of records) {
     const own = new Map<string, Value>();
@@ -157,7 +158,7 @@ function ownReadMissed(records: Iterable<TransactionRecord>): ImpossibleRead | u
   return undefined;
 }
 
-/** What a read says of the keys that its transaction has written. */
+/** Returns the values that a read step observed. A scan is limited to the keys in `own`. */
 function valuesIn(step: Step, own: ReadonlyMap<string, Value>): [key: string, value: Value][] {
   if (step.do === 'read') return [[step.key, step.value]];
   if (step.do === 'read list') return [[step.key, step.values.at(-1) ?? null]];

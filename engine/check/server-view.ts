@@ -1,21 +1,20 @@
-// One Raft server as its events tell it: term, log, and what of it is durable.
+// The state of one Raft server, reconstructed from its events: term, log and durable prefix.
 //
 //     base        1 . . . . 4 | 5  6  7  8  9            terms of entries after the base
 //     (snapshot, its term)     | 2  2  3  3  3
 //                                      ^persisted        durable up to here
 //
-// It is knowledge of an onlooker: it outlives crashes, and keeps the terms of entries
-// that the server has compacted away. Entries are known by their terms alone, which is
-// enough: a leader makes one entry at an index, so (index, term) names it.
+// The view survives crashes, and keeps the terms of entries that the server has compacted. Only
+// terms are stored: a leader creates one entry per index, so (index, term) identifies an entry.
 
 import type { ConfigurationView, RaftRole } from '../trace/events-raft.ts';
 import type { EventIndex } from './violation.ts';
 
-/** The terms of a log, and the events that told them. Indexes count from 1. */
+/** The terms of a log's entries, and the events that appended them. Indexes start at 1. */
 export class LogView {
-  /** Everything up to here is in a snapshot, or was never seen. */
+  /** Entries up to this index are in a snapshot or were never observed. */
   baseIndex = 0;
-  /** Of the entry at `baseIndex`; undefined when nobody told. 0 before the first entry. */
+  /** The term at `baseIndex`: 0 before the first entry, and undefined if unknown. */
   baseTerm: number | undefined = 0;
   readonly #terms: number[] = [];
   readonly #events: EventIndex[] = [];
@@ -24,7 +23,7 @@ export class LogView {
     return this.baseIndex + this.#terms.length;
   }
 
-  /** Undefined for what is before the base or after the end. */
+  /** Returns undefined for an index before the base or after the end. */
   termAt(index: number): number | undefined {
     if (index === this.baseIndex) return this.baseTerm;
     return this.#terms[index - this.baseIndex - 1];
@@ -34,7 +33,7 @@ export class LogView {
     return this.termAt(this.lastIndex) ?? 0;
   }
 
-  /** Where the entry was told; -1 for none. */
+  /** Returns the event that appended the entry, or -1 if there is none. */
   eventAt(index: number): EventIndex {
     return this.#events[index - this.baseIndex - 1] ?? -1;
   }
@@ -50,7 +49,7 @@ export class LogView {
     this.#events.length = this.#terms.length;
   }
 
-  /** Begins anew after `baseIndex`. */
+  /** Empties the log, so that it restarts after `baseIndex`. */
   reset(baseIndex: number, baseTerm: number | undefined): void {
     this.baseIndex = baseIndex;
     this.baseTerm = baseTerm;
@@ -59,12 +58,12 @@ export class LogView {
   }
 }
 
-/** A fact, and the event that told it. */
-interface Told {
+/** A fact together with the event that reported it. */
+interface Observed {
   readonly event: EventIndex;
 }
 
-/** One server. The rules read it; `raft-invariants.ts` keeps it up to date. */
+/** The observed state of one server, which the rules check and update. */
 export class ServerView {
   readonly node: number;
   role: RaftRole = 'follower';
@@ -78,23 +77,23 @@ export class ServerView {
   configuration: ConfigurationView = { voters: [], outgoing: [], learners: [] };
   configurationIndex = 0;
   configurationEvent: EventIndex = -1;
-  /** Durable, by its own word. */
-  persisted: Told & { readonly term: number; readonly vote: number } = {
+  /** The term and vote that the server has reported as durable. */
+  persisted: Observed & { readonly term: number; readonly vote: number } = {
     event: -1,
     term: 0,
     vote: 0,
   };
   persistedIndex = 0;
-  /** The highest index that it has told a leader to have, of a log that wasn't cut since. */
-  promised: Told & { readonly index: number } = { event: -1, index: 0 };
-  /** Votes of this boot: term -> whom. */
-  readonly votes = new Map<number, Told & { readonly candidate: number }>();
+  /** The highest index acknowledged to a leader, lowered when the log is truncated. */
+  promised: Observed & { readonly index: number } = { event: -1, index: 0 };
+  /** The votes cast since the last boot, by term. */
+  readonly votes = new Map<number, Observed & { readonly candidate: number }>();
 
   constructor(node: number) {
     this.node = node;
   }
 
-  /** Does it hold this very entry durably, or a snapshot in its place? */
+  /** Reports whether the server has persisted this entry, or a snapshot that covers it. */
   holdsDurably(index: number, term: number): boolean {
     if (index < this.log.baseIndex) return true;
     return index <= this.persistedIndex && this.log.termAt(index) === term;

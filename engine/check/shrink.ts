@@ -1,40 +1,40 @@
-// From a history that no order explains to the few operations of it that show why.
+// Shrinks a non-linearizable history to the few operations that show the violation.
 //
-//     a thousand operations of one key
-//       ->  up to the first answer that can't be right              bisection
-//       ->  without all that the contradiction can do without       delta debugging
+//     a thousand operations on one key
+//       ->  the prefix up to the first impossible result            bisection
+//       ->  without the operations that the violation doesn't need  delta debugging
 //       ->  put x=1, put x=2, get x -> 1
 //
-// Operations can't be left out at will. Without the put, any get of its value would be a
-// contradiction, and a sound history would look wrong. So a removal must be faithful: if
-// what there was before can be explained, so can what is left.
+// Operations cannot be removed arbitrarily. Without a put, any get of its value would look like a
+// violation. Every removal must therefore be sound: if the history was linearizable before the
+// removal, it must still be afterward.
 //
-// 1. A beginning of a history is faithful: what no order explains at the end of it no later
-//    event explains. What has no answer by then is unknown.
-// 2. A writer may be left out only with all who may have seen what it wrote: gets of that
-//    value, compareAndSets that changed it or may have, and those that were refused because
-//    of it. Unless another write came after it, and before they were called: then it wasn't
-//    that one which they saw.
-// 3. Whoever saw a value stays only with at least one writer of it, if there was any: the
-//    contradiction is to be seen in the result, not only to follow from it.
-// 4. The result is minimal: leaving out any one more, with those that go with it, leaves an
-//    order. It need not be the smallest there is.
+// 1. Taking a prefix is sound, because later events cannot repair a violation. Operations that are
+//    pending at the end of the prefix become unknown.
+// 2. A write is removed only together with every operation that may have observed it: gets of its
+//    value, compareAndSets that replaced or may have replaced it, and compareAndSets that failed
+//    because of it. An operation cannot have observed the write if another write came entirely
+//    between the two.
+// 3. An operation that observed a value is kept only with at least one write of that value, if
+//    there was any, so that the result is self-explanatory.
+// 4. The result is locally minimal: removing any further operation, with its dependents, makes it
+//    linearizable. A smaller violation may still exist.
 //
-// Delta debugging is Zeller and Hildebrandt's (2002): large pieces first, then smaller ones.
+// Delta debugging (Zeller and Hildebrandt, 2002) removes large chunks first, then smaller ones.
 
 import { isRefused, type Operation, seenBy, type Value, writtenBy } from './history.ts';
 
-/** Operations of one key, as few as were found to be wrong. */
+/** The smallest non-linearizable subset that was found for one key. */
 export interface Shrunk {
   readonly core: readonly Operation[];
-  /** False when one more could perhaps be spared, had there been a budget to see. */
+  /** False if the budget ran out before every removal had been tried. */
   readonly isMinimal: boolean;
 }
 
-/** Is there an order? 'unknown' when the budget ended. */
+/** Reports whether a valid order exists, or 'unknown' if the budget ran out. */
 export type Judge = (operations: readonly Operation[]) => 'order' | 'none' | 'unknown';
 
-/** Shrinks operations of one key that have no order, by asking `judge` about parts of them. */
+/** Shrinks the non-linearizable operations of one key by calling `judge` on subsets of them. */
 export function shrink(operations: readonly Operation[], judge: Judge): Shrunk {
   let isMinimal = true;
   const isWrong = (some: readonly Operation[]) => {
@@ -46,16 +46,16 @@ export function shrink(operations: readonly Operation[], judge: Judge): Shrunk {
   let sizeMax = core.length;
   while (sizeMax > 1) {
     sizeMax = (sizeMax + 1) >>> 1;
-    core = withoutPieces(core, sizeMax, isWrong);
+    core = withoutChunks(core, sizeMax, isWrong);
   }
   for (let length = Number.POSITIVE_INFINITY; core.length < length; ) {
     length = core.length;
-    core = withoutPieces(core, 1, isWrong);
+    core = withoutChunks(core, 1, isWrong);
   }
   return { core, isMinimal };
 }
 
-/** `operations` without those of `removed`, and without those that must go with them. */
+/** Returns `operations` without `removed` and without the operations that depend on them. */
 export function without(
   operations: readonly Operation[],
   removed: ReadonlySet<Operation>,
@@ -68,10 +68,10 @@ export function without(
     const since = overwrites(left);
     left = left.filter((operation) => {
       const seen = mayHaveSeen(operation, writers);
-      const canSpare = (writer: Operation) =>
-        kept.has(writer) || isAnsweredBefore(writer, since.get(operation) as number);
+      const isSatisfied = (writer: Operation) =>
+        kept.has(writer) || returnedBefore(writer, since.get(operation) as number);
       const needsOne = seenBy(operation) !== undefined && seen.length > 0;
-      return seen.every(canSpare) && (!needsOne || seen.some((writer) => kept.has(writer)));
+      return seen.every(isSatisfied) && (!needsOne || seen.some((writer) => kept.has(writer)));
     });
   }
   return left;
@@ -89,7 +89,7 @@ function writersByValue(operations: readonly Operation[]): Map<Value, Operation[
   return writers;
 }
 
-/** The writers whose value `operation` may have met, if its answer tells anything of it. */
+/** Returns the writes that `operation` may have observed, judging by its call and result. */
 function mayHaveSeen(
   operation: Operation,
   writers: ReadonlyMap<Value, readonly Operation[]>,
@@ -102,11 +102,11 @@ function mayHaveSeen(
     ? [...writers].flatMap(([other, some]) => (other === value ? [] : some))
     : (writers.get(value) ?? []);
   return candidates.filter(
-    (writer) => writer !== operation && isAnsweredAfter(operation, writer.invokedOrder),
+    (writer) => writer !== operation && returnedAfter(operation, writer.invokedOrder),
   );
 }
 
-/** For each operation, the call of the latest write that was answered before it was called. */
+/** Maps each operation to the latest call among the writes that returned before it was called. */
 function overwrites(operations: readonly Operation[]): Map<Operation, number> {
   const writes = operations
     .filter(
@@ -120,22 +120,22 @@ function overwrites(operations: readonly Operation[]): Map<Operation, number> {
   let latest = -1;
   let next = 0;
   for (const operation of operations) {
-    for (; isAnsweredBefore(writes[next], operation.invokedOrder); next++)
+    for (; returnedBefore(writes[next], operation.invokedOrder); next++)
       latest = Math.max(latest, writes[next]?.invokedOrder as number);
     since.set(operation, latest);
   }
   return since;
 }
 
-function isAnsweredBefore(operation: Operation | undefined, order: number): boolean {
+function returnedBefore(operation: Operation | undefined, order: number): boolean {
   return operation?.returnedOrder !== undefined && operation.returnedOrder < order;
 }
 
-function isAnsweredAfter({ returnedOrder }: Operation, order: number): boolean {
+function returnedAfter({ returnedOrder }: Operation, order: number): boolean {
   return returnedOrder === undefined || returnedOrder > order;
 }
 
-/** The operations called before the first answer that leaves no order. */
+/** Returns the shortest prefix that ends with a return and is not linearizable. */
 function firstWrong(
   operations: readonly Operation[],
   isWrong: (some: readonly Operation[]) => boolean,
@@ -152,14 +152,14 @@ function firstWrong(
     else low = middle + 1;
   }
   return upTo(operations, answers[high] as number).map((operation) => {
-    // A write whose answer came later was answered all the same. What a compareAndSet answered
-    // may be due to operations that were called later: it stays unknown.
+    // A write that returned after the prefix gets its real outcome back. A compareAndSet stays
+    // unknown, because its result may depend on operations that were called later.
     const isSet = operation.call.kind === 'compareAndSet';
     return isSet ? operation : (known.get(operation.id) as Operation);
   });
 }
 
-/** What was known of them when the event `order` had happened. */
+/** Returns the history as it was known just after the event at position `order`. */
 function upTo(operations: readonly Operation[], order: number): Operation[] {
   return operations.flatMap((operation) => {
     const { call, invokedOrder, returnedOrder } = operation;
@@ -178,17 +178,17 @@ function upTo(operations: readonly Operation[], order: number): Operation[] {
   });
 }
 
-/** Leaves out pieces of `size` operations, the oldest first, where that is still wrong. */
-function withoutPieces(
+/** Removes chunks of `size` operations, oldest first, whenever the violation remains. */
+function withoutChunks(
   operations: readonly Operation[],
   size: number,
   isWrong: (some: readonly Operation[]) => boolean,
 ): readonly Operation[] {
   let core = operations;
   for (let start = 0; start < operations.length; start += size) {
-    const piece = operations.slice(start, start + size);
+    const chunk = operations.slice(start, start + size);
     const present = new Set(core);
-    const removed = new Set(piece.filter((operation) => present.has(operation)));
+    const removed = new Set(chunk.filter((operation) => present.has(operation)));
     if (removed.size === 0) continue;
     const fewer = without(core, removed);
     if (isWrong(fewer)) core = fewer;

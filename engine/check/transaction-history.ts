@@ -1,28 +1,28 @@
-// What transactions read and wrote, and how they ended: all that a checker knows of a database.
+// A transaction history: the reads, writes and outcomes that the serializability checker examines.
 //
 //     ann   [read x=0   write x=1 ]ok
-//     bob       [read x=0     write x=2 ]ok          who read what, and who wrote over it?
+//     bob       [read x=0     write x=2 ]ok
 //
-// 1. Each value is written once for a key, so a read tells which write it saw.
-// 2. `ok` committed, `failed` certainly did not, `unknown` may have.
-// 3. Steps stand in the order in which they were made. A scan says what it found; of all other
-//    keys between its bounds it says that they were not there.
-// 4. Lists grow at their end. A read of one tells the order of all appends that it shows, so
-//    nobody has to know versions (Kingsbury and Alvaro's Elle, 2020).
+// 1. A value is written to a key at most once, so each read identifies the write that it saw.
+// 2. An `ok` transaction committed, a `failed` one did not, and an `unknown` one may have.
+// 3. Steps are listed in execution order. A scan lists the entries that it found, and implies that
+//    all other keys in its range were absent.
+// 4. Lists are append-only. Reading a list reveals the order of its appends, so the checker needs
+//    no version numbers (Kingsbury and Alvaro's Elle, 2020).
 //
-// As text a history is JSON Lines: a line for each transaction, these fields, nothing else.
+// The text format is JSON Lines, with one transaction per line and exactly these fields.
 
 import { FerrisError } from '../base/errors.ts';
 import type { Outcome, Value } from './history.ts';
 
-/** One thing that a transaction did. */
+/** One operation of a transaction. */
 export type Step =
   | { readonly do: 'read'; readonly key: string; readonly value: Value }
-  /** null: it deleted the key. */
+  /** A null value is a delete. */
   | { readonly do: 'write'; readonly key: string; readonly value: Value }
   | { readonly do: 'read list'; readonly key: string; readonly values: readonly string[] }
   | { readonly do: 'append'; readonly key: string; readonly value: string }
-  /** Keys from `from` up to `to`, not included; null: no end. */
+  /** Covers the keys from `from` up to but excluding `to`, which is null if unbounded. */
   | {
       readonly do: 'scan';
       readonly from: string;
@@ -30,28 +30,28 @@ export type Step =
       readonly found: readonly (readonly [key: string, value: string])[];
     };
 
-/** One transaction, and what became of it. Plain data. */
+/** One transaction and its outcome, as plain data. */
 export interface TransactionRecord {
   readonly id: number;
   readonly client: string;
   readonly outcome: Outcome;
   readonly steps: readonly Step[];
-  /** Its begin among all begins and ends of the history. */
+  /** The position of its begin among all begins and ends in the history. */
   readonly beganOrder: number;
-  /** Undefined when nobody knows whether it has ended. */
+  /** Undefined if the transaction is not known to have ended. */
   readonly endedOrder: number | undefined;
-  /** Where it stands in the order of commits, if the database tells. */
+  /** The commit version, if the database reports one. */
   readonly version?: number | undefined;
-  /** The version that it read as of, if the database tells. */
+  /** The read version, if the database reports one. */
   readonly readVersion?: number | undefined;
 }
 
-/** The history as JSON Lines. Operations of `history.ts` are written just so. */
+/** Formats a history as JSON Lines. It also accepts the operations of history.ts. */
 export function toJsonLines(records: readonly object[]): string {
   return records.map((record) => `${JSON.stringify(record)}\n`).join('');
 }
 
-/** @throws FERRIS_INVALID_ARGUMENT with the line that can't be read */
+/** Parses a history. @throws FERRIS_INVALID_ARGUMENT with the number of the invalid line */
 export function fromJsonLines(text: string): TransactionRecord[] {
   const lines = text.split('\n').filter((line) => line.trim() !== '');
   return lines.map((line, i) => {
@@ -59,9 +59,9 @@ export function fromJsonLines(text: string): TransactionRecord[] {
       const record = JSON.parse(line) as TransactionRecord;
       if (Array.isArray(record.steps) && typeof record.beganOrder === 'number') return record;
     } catch {
-      // The message below says as much as the parser's.
+      // Reported below.
     }
-    const message = `line ${i + 1} of the history is no transaction; it needs steps and beganOrder`;
+    const message = `line ${i + 1} is not a transaction; expected JSON with steps and beganOrder`;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   });
 }

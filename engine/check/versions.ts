@@ -1,24 +1,24 @@
-// The versions of each key, who wrote them, and who read which.
+// The versions of each key in a transaction history, with their writers and readers.
 //
-//     x    nothing    ann's 1    bob's 2
+//     x    absent     ann's 1    bob's 2
 //             ^          ^
 //          bob read   cyd read
 //
-// A key begins as nothing. The order of its versions is known where the database tells the order of
-// commits, or where somebody has read the whole list. Otherwise it is a guess, and so is which
-// "nothing" a read has seen when the key was deleted. A history is serializable if it is so by any
-// of the guesses, so `readings` makes them, the likeliest first.
+// Every key is initially absent. The order of its versions is known if the database reports commit
+// versions, or if a transaction has read the whole list. Otherwise the order must be guessed. So
+// must the version that a read saw if it found a deleted key absent. A history is serializable if
+// any of these interpretations is, and `readings` enumerates them, most likely first.
 
 import { FerrisError } from '../base/errors.ts';
 import type { Value } from './history.ts';
 import type { Step, TransactionRecord } from './transaction-history.ts';
 
-/** A value that a key had for a while. */
+/** One version of a key. */
 export interface KeyVersion {
   readonly key: string;
-  /** A list counts by its last element. */
+  /** A list is represented by its last element. */
   readonly value: Value;
-  /** Undefined for the nothing that a key begins as. */
+  /** Undefined for the initial, absent version. */
   readonly writer: TransactionRecord | undefined;
 }
 
@@ -26,47 +26,47 @@ export interface KeyVersion {
 export interface SeenVersion {
   readonly reader: TransactionRecord;
   readonly version: KeyVersion;
-  /** It was looked for as part of a range. */
+  /** True if the version was read by a range scan. */
   readonly isRange: boolean;
 }
 
-/** One way to understand a history. */
+/** One interpretation of a history. */
 export interface Reading {
   /** The versions of each key in order. */
   readonly orders: readonly (readonly KeyVersion[])[];
   readonly reads: readonly SeenVersion[];
 }
 
-/** A read that no version explains: it needs no cycle to be wrong. */
+/** A read that matches no committed version. It is an anomaly even without a cycle. */
 export interface ImpossibleRead {
   readonly reader: TransactionRecord;
   readonly key: string;
   readonly value: Value;
-  /** Who wrote it, and did not commit it: it failed, or wrote over it itself. */
+  /** The transaction that wrote the value but aborted or overwrote it itself, if any. */
   readonly writer: TransactionRecord | undefined;
 }
 
-/** A read of which several versions may be meant. */
+/** A read together with the versions that it may have seen. */
 interface OpenRead {
   readonly reader: TransactionRecord;
   readonly isRange: boolean;
   readonly candidates: readonly KeyVersion[];
 }
 
-/** More versions of a key than this and not all orders are tried. */
+/** If a key has more versions than this, only their most likely order is tried. */
 const PERMUTED_MAX = 6;
 
 export class Versions {
-  /** Transactions that committed, and those of unknown outcome whose writes somebody has read. */
+  /** Committed transactions, including those of unknown outcome whose writes were read. */
   readonly counting: ReadonlySet<TransactionRecord>;
   readonly impossible: readonly ImpossibleRead[];
-  /** False when there are more guesses than `readings` makes. */
+  /** False if `readings` omits some interpretations. */
   readonly isExhaustive: boolean;
   readonly #orders: readonly (readonly KeyVersion[])[];
   readonly #guessed: readonly boolean[];
   readonly #reads: readonly OpenRead[];
 
-  /** @throws FERRIS_INVALID_ARGUMENT when a value was written to a key twice */
+  /** @throws FERRIS_INVALID_ARGUMENT if the same value was written to a key twice */
   constructor(records: readonly TransactionRecord[]) {
     const written = new Map<string, Write[]>();
     for (const record of records) for (const write of writesOf(record)) add(written, write);
@@ -102,14 +102,14 @@ export class Versions {
     const isOrdered = this.#orders.every(
       (order, i) => !guessed[i] || order.length <= PERMUTED_MAX + 1,
     );
-    // A delete leaves no value that could be read, so whether one took place may stay open.
+    // A delete leaves no value to read, so it can be impossible to tell whether it committed.
     const hasLeftOut = records.some(
       (record) => record.outcome === 'unknown' && !this.counting.has(record) && deletes(record),
     );
     this.isExhaustive = isOrdered && !hasLeftOut;
   }
 
-  /** Ways to understand the history, the likeliest first. */
+  /** Yields the interpretations of the history, most likely first. */
   *readings(): Generator<Reading, void, void> {
     const choices = this.#orders.map((order, i) =>
       this.#guessed[i] ? permutations(order) : [order],
@@ -136,7 +136,7 @@ interface Write {
   readonly key: string;
   readonly value: Value;
   readonly writer: TransactionRecord;
-  /** False when its writer wrote over it itself. */
+  /** False if the same transaction overwrote it. */
   readonly isLast: boolean;
 }
 
@@ -154,7 +154,7 @@ interface Read {
   readonly isRange: boolean;
 }
 
-/** What a transaction read that others had written; what it wrote itself is its own affair. */
+/** Returns a transaction's reads, except for reads of its own writes. */
 function readsOf({ steps }: TransactionRecord, keys: Iterable<string>): Read[] {
   const known = [...keys];
   const own = new Set<string>();
@@ -191,7 +191,7 @@ function add(written: Map<string, Write[]>, write: Write): void {
   written.set(write.key, known);
   if (write.value !== null && known.some(({ value }) => value === write.value)) {
     const what = `${write.key} = ${write.value} is written twice`;
-    const message = `${what}; write each value once, so that a read tells which write it saw`;
+    const message = `${what}; use unique values so that each read identifies its write`;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
   known.push(write);
@@ -243,13 +243,13 @@ function orderOf(
   const hasVersions = writes.every(({ writer }) => writer.version !== undefined);
   const unlisted = writes.filter((write) => !isListed(write)).length;
   const isKnown = writes.length < 2 || hasVersions || unlisted <= 1;
-  // To delete what isn't there makes no new version.
+  // Deleting an absent key creates no new version.
   const isNew = ({ value }: Write, i: number) =>
     value !== null || (order[i - 1]?.value ?? null) !== null;
   return { order: isKnown ? order.filter(isNew) : order, isKnown };
 }
 
-/** Which versions a read may have seen: only of nothing can there be several. */
+/** Returns the versions that a read may have seen. Only an absent key can match several. */
 function candidatesOf(
   versions: readonly KeyVersion[],
   value: Value,
@@ -264,7 +264,9 @@ function candidatesOf(
   ];
 }
 
-/** All orders of what follows the first, as it stands first; only that one when there are too many. */
+/**
+ * Permutes all but the initial version, starting with the given order, unless there are too many.
+ */
 function permutations(order: readonly KeyVersion[]): (readonly KeyVersion[])[] {
   const [first, ...rest] = order as [KeyVersion, ...KeyVersion[]];
   if (rest.length > PERMUTED_MAX) return [order];

@@ -1,6 +1,6 @@
-// A broken invariant: which one, and the events that show it.
+// Invariant violations, with the trace events that demonstrate them.
 
-/** What must hold in every run, whatever fails. The paper's names where it has them (figure 3). */
+/** Raft's invariants, which must hold under any faults. Names follow the paper's figure 3. */
 export type Invariant =
   | 'election safety'
   | 'one vote a term'
@@ -18,21 +18,21 @@ export type Invariant =
   | 'terms never go back'
   | 'commit index never goes back';
 
-/** The same for the distributed database: a replay of its log says what is right. */
+/** The invariant of the distributed database: results must match a replay of its log. */
 export type DatabaseInvariant = 'answers are right';
 
 export interface Violation {
   readonly invariant: Invariant | DatabaseInvariant;
-  /** One sentence with the numbers. */
+  /** A one-sentence description with the offending values. */
   readonly message: string;
-  /** Indexes of the events that show it, in order; the last one is where the run stops. */
+  /** The indexes of the relevant events, in order. The run stops at the last one. */
   readonly entries: readonly number[];
 }
 
-/** An event is known by its place in the run; -1 stands for one that nobody heard. */
+/** The position of an event in the run, or -1 if the event was not observed. */
 export type EventIndex = number;
 
-/** Sorts the evidence and drops what nobody heard. */
+/** Creates a violation, sorting its events and dropping those that were not observed. */
 export function violation(
   invariant: Invariant,
   message: string,

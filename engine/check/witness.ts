@@ -1,19 +1,19 @@
-// The moments of an order: where on the line of time each operation can have taken place.
+// Chooses a linearization point for each operation of a valid order.
 //
 //     a     [-------1--]
-//     b       [---2--------]          the order a, b, c was found; a moment for each, inside
-//     c               [--3---]        its bar, none before the one before it
+//     b       [---2--------]          for the order a, b, c: each point lies inside its
+//     c               [--3---]        operation, and none precedes the previous point
 //
-// The earliest moment of an operation is its call, or the earliest of the one before if that
-// is later. The latest is its answer, or the latest of the one after. Halfway between the two
-// is a moment for each, still in order, as both only grow along the order.
+// An operation's earliest point is the later of its call and its predecessor's earliest point. Its
+// latest point is the earlier of its return and its successor's latest point. Both bounds are
+// nondecreasing along the order, so their midpoints are too.
 
 import type { Operation } from './history.ts';
 
 /** The moment at which an operation can have taken effect: its linearization point. */
 export interface Point {
   readonly id: number;
-  /** Among the events of the history; 3.5 is between event 3 and event 4. */
+  /** A position among the events of the history: 3.5 lies between events 3 and 4. */
   readonly order: number;
 }
 
@@ -29,7 +29,7 @@ export function pointsOf(operations: readonly Operation[], order: readonly numbe
 }
 
 function latestOf(placed: readonly Operation[]): number[] {
-  // Those without an answer that come last take place soon after all that is known.
+  // Trailing operations that never returned are bounded by a point just after the last event.
   const events = placed.map((at) => at.returnedOrder ?? at.invokedOrder);
   let latest = events.reduce((a, b) => Math.max(a, b), 0) + 1;
   return placed

@@ -1,4 +1,4 @@
-// The messages of messages.ts as bytes: for each a table of its fixed part, and what follows it.
+// The wire format of the messages in messages.ts: a fixed layout and a variable part for each.
 
 import { text, utf8 } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
@@ -29,16 +29,16 @@ import type {
 } from './messages.ts';
 import { describeRecord } from './records.ts';
 
-const request = u64('counts the requests of this sender', 'sequence');
-const version = u64('the version to read as of', 'sequence');
-const timeMs = u64('the log’s time there', 'sequence');
+const request = u64('request ID, counted per sender', 'sequence');
+const version = u64('the read version', 'sequence');
+const timeMs = u64('cluster time at that version', 'sequence');
 
 const REFUSALS: readonly Refusal[] = ['not leader', 'busy', 'starting', 'unreadable'];
 const PAGES: readonly MessageOf<'page'>['outcome'][] = ['ok', 'too old', 'moved'];
 const FORMS: readonly EntryForm[] = ['value', 'stored', 'expiring'];
 const CHANGES: readonly MessageOf<'changed'>['outcome'][] = ['changed', 'moved'];
 
-/** In place of a number of loads: there is nothing new to say of them. */
+/** Replaces the count of load reports when the previous reports still apply. */
 const AS_BEFORE = 0xffffffff;
 
 const BODIES: Bodies<DatabaseMessage> = {
@@ -60,7 +60,7 @@ const BODIES: Bodies<DatabaseMessage> = {
   },
   locate: {
     kind: 66,
-    fixed: layout('locate', { request, before: u8('1: what lies right before the key', 'type') }),
+    fixed: layout('locate', { request, before: u8('1: locate the keys just before it', 'type') }),
     write(w, m) {
       w.u64(m.request);
       w.u8(m.before ? 1 : 0);
@@ -71,7 +71,7 @@ const BODIES: Bodies<DatabaseMessage> = {
       const before = r.u8() === 1;
       return { type: 'locate', request, before, key: readEnd(r) };
     },
-    describeRest: rest('key', 'key', 'whose range is wanted'),
+    describeRest: rest('key', 'key', 'the key to locate'),
   },
   located: {
     kind: 67,
@@ -96,7 +96,7 @@ const BODIES: Bodies<DatabaseMessage> = {
       const places = readMany(r, r.u16(), readPlace);
       return { type: 'located', request, start, end, changed, places };
     },
-    describeRest: rest('range', 'value', 'its bounds, and who has a copy'),
+    describeRest: rest('range', 'value', 'its bounds and replicas'),
   },
   read: {
     kind: 68,
@@ -104,8 +104,8 @@ const BODIES: Bodies<DatabaseMessage> = {
       request,
       version,
       timeMs,
-      limit: u32('entries at most', 'length'),
-      flags: u8('1: downwards; 2: as stored; 4: with times of expiry', 'type'),
+      limit: u32('maximum number of entries', 'length'),
+      flags: u8('1: reverse; 2: as stored; 4: with expiry times', 'type'),
     }),
     write(w, m) {
       w.u64(m.request);
@@ -128,14 +128,14 @@ const BODIES: Bodies<DatabaseMessage> = {
       const end = readEnd(r);
       return { type: 'read', request, version, timeMs, limit, reverse, form, start, end };
     },
-    describeRest: rest('range', 'key', 'the keys wanted'),
+    describeRest: rest('range', 'key', 'the keys to read'),
   },
   page: {
     kind: 69,
     fixed: layout('page', {
       request,
       outcome: u8('1 ok, 2 too old, 3 moved', 'type'),
-      more: u8('1: there is more', 'type'),
+      more: u8('1: more entries remain', 'type'),
     }),
     write(w, m) {
       w.u64(m.request);
@@ -166,7 +166,7 @@ const BODIES: Bodies<DatabaseMessage> = {
       const timeMs = r.u64();
       return { type: 'watch', request, version, timeMs, key: readBytes(r), seen: readEnd(r) };
     },
-    describeRest: rest('key', 'key', 'what is watched, and what was seen there'),
+    describeRest: rest('key', 'key', 'the watched key and its last seen value'),
   },
   changed: {
     kind: 71,
@@ -195,15 +195,15 @@ const BODIES: Bodies<DatabaseMessage> = {
       writeDecision(w, m.decision);
     },
     read: (r) => ({ type: 'decided', request: r.u64(), decision: readDecision(r) }),
-    describeRest: rest('decision', 'value', 'what became of it'),
+    describeRest: rest('decision', 'value', 'the outcome of the proposal'),
   },
   pull: {
     kind: 74,
     fixed: layout('pull', {
       request,
-      server: u64('who asks', 'sequence'),
-      after: u64('the newest version that it has', 'sequence'),
-      durable: u64('the newest on its disk', 'sequence'),
+      server: u64('ID of the storage server', 'sequence'),
+      after: u64('its newest applied version', 'sequence'),
+      durable: u64('its newest durable version', 'sequence'),
     }),
     write(w, m) {
       w.u64(m.request);
@@ -222,16 +222,16 @@ const BODIES: Bodies<DatabaseMessage> = {
       const loads = count === AS_BEFORE ? undefined : readMany(r, count, readLoad);
       return { type: 'pull', request, server, after, durable, loads };
     },
-    describeRest: rest('loads', 'value', 'how busy each of its copies is'),
+    describeRest: rest('loads', 'value', 'the load of each of its replicas'),
   },
   versions: {
     kind: 75,
     fixed: layout('versions', {
       request,
-      after: u64('they follow this one', 'sequence'),
-      upTo: u64('there is nothing else up to here', 'sequence'),
+      after: u64('the entries follow this version', 'sequence'),
+      upTo: u64('the entries are complete up to this version', 'sequence'),
       timeMs,
-      count: u32('how many follow', 'length'),
+      count: u32('number of entries', 'length'),
     }),
     write(w, m) {
       w.u64(m.request);
@@ -249,14 +249,14 @@ const BODIES: Bodies<DatabaseMessage> = {
       const entries = readMany(r, r.u32(), readTailEntry);
       return { type: 'versions', request, after, upTo, timeMs, entries };
     },
-    describeRest: rest('versions', 'value', 'what was written at each'),
+    describeRest: rest('versions', 'value', 'the writes of each version'),
   },
   trimmed: {
     kind: 76,
     fixed: layout('trimmed', {
       request,
-      version: u64('the log begins after it', 'sequence'),
-      isMissed: u8('1: the map counts on a copy that it should have', 'type'),
+      version: u64('the retained log starts after this version', 'sequence'),
+      isMissed: u8('1: the range map still lists a replica on the server', 'type'),
     }),
     write(w, m) {
       w.u64(m.request);
@@ -275,7 +275,7 @@ const BODIES: Bodies<DatabaseMessage> = {
     fixed: layout('refused', {
       request,
       reason: u8('1 not leader, 2 busy, 3 starting, 4 unreadable', 'type'),
-      leader: u16('who leads, as far as the sender knows; 0: nobody'),
+      leader: u16('the leader known to the sender; 0: none'),
     }),
     write(w, m) {
       w.u64(m.request);
@@ -330,7 +330,7 @@ const BODIES: Bodies<DatabaseMessage> = {
   ...HOLD_BODIES,
 };
 
-/** Everything that nodes of the distributed database say to each other. */
+/** The codec for all messages between the nodes of the distributed database. */
 export const DATABASE_CODEC = new MessageCodec<Message | DatabaseMessage>({
   ...RAFT_BODIES,
   append: {
@@ -340,15 +340,15 @@ export const DATABASE_CODEC = new MessageCodec<Message | DatabaseMessage>({
   ...BODIES,
 });
 
-/** What each byte of a message means. */
+/** Labels the bytes of a message. */
 export const describeDatabaseMessage = (bytes: Uint8Array): Span => DATABASE_CODEC.describe(bytes);
 
-/** True for bytes that begin as a message of Raft's does: their kinds come first. */
+/** Reports whether the bytes are a Raft message. Raft's message kinds have the lowest numbers. */
 export function isOfRaft(bytes: Uint8Array): boolean {
   return (bytes[EnvelopeHeader.at.kind] as number) < BODIES.begin.kind;
 }
 
-/** True for a message that is none of Raft's. */
+/** Reports whether a decoded message belongs to the database rather than to Raft. */
 export function isDatabaseMessage(message: Message | DatabaseMessage): message is DatabaseMessage {
   return Object.hasOwn(BODIES, message.type);
 }
@@ -374,7 +374,7 @@ function readLoad(reader: ByteReader): RangeLoad {
 
 function known<T>(value: T | undefined): T {
   if (value !== undefined) return value;
-  throw new FerrisError('FERRIS_CORRUPTION', 'a message says something that is not known here');
+  throw new FerrisError('FERRIS_CORRUPTION', 'a message field has an unknown value');
 }
 
 function rest(name: string, kind: Span['kind'], doc: string) {

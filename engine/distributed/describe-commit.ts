@@ -1,6 +1,6 @@
-// What a commit's record holds behind its fixed part, named:
+// Labels the variable part of a commit record:
 //
-//    | ranges read | ranges that count as written | places | the batch of what is written |
+//    | read ranges | write conflict ranges | offsets and indexes | batch of writes |
 
 import { show } from '../base/bytes.ts';
 import { isFerrisError } from '../base/errors.ts';
@@ -9,18 +9,18 @@ import { checkBatch } from '../lsm/batch.ts';
 import { describeBatch } from '../lsm/describe-batch.ts';
 import { someRead } from '../txn/read-set.ts';
 
-/** What the fixed part says of it. */
+/** The sizes from the record's fixed part. */
 export interface CommitSizes {
   readonly readsBytes: number;
   readonly touchedBytes: number;
-  /** Places for versionstamps, and range deletes without an upper end. */
+  /** The numbers of versionstamp offsets and of range deletes without an upper bound. */
   readonly stamps: number;
   readonly openEnded: number;
 }
 
 const PLACE_BYTES = 4;
 
-/** Spans that tile `bytes`, damaged or not; offsets begin at `offset`. */
+/** Returns spans that cover `bytes`, even if they are damaged. Offsets start at `offset`. */
 export function describeCommit(bytes: Uint8Array, offset: number, sizes: CommitSizes): Span[] {
   const { readsBytes, touchedBytes, stamps, openEnded } = sizes;
   const placesBytes = (stamps + openEnded) * PLACE_BYTES;
@@ -39,7 +39,7 @@ export function describeCommit(bytes: Uint8Array, offset: number, sizes: CommitS
   return [
     named('reads', 0, readsBytes, 'ranges that must not have been written since'),
     named('touched', readsBytes, touchedBytes, 'ranges that count as written'),
-    { ...places, kind: 'header' as const, doc: 'of versionstamps, then of deletes without an end' },
+    { ...places, kind: 'header' as const, doc: 'of versionstamps, then of unbounded deletes' },
     describeWrites(bytes.subarray(writesAt), offset + writesAt),
   ].filter(({ size }) => size > 0);
 }
@@ -48,7 +48,7 @@ function describeWrites(bytes: Uint8Array, offset: number): Span {
   try {
     checkBatch(bytes);
     const children = describeBatch(bytes, offset);
-    const doc = 'a batch: what the transaction writes';
+    const doc = 'a batch of the transaction’s writes';
     return { name: 'writes', kind: 'value', offset, size: bytes.length, doc, children };
   } catch (error) {
     if (!isFerrisError(error, 'FERRIS_CORRUPTION')) throw error;
@@ -56,7 +56,7 @@ function describeWrites(bytes: Uint8Array, offset: number): Span {
   }
 }
 
-/** `c, a to f, m to the end` */
+/** Formats a read set, as in `c, a to f, m to the end`. */
 function showRanges(reads: Uint8Array): string {
   const shown: string[] = [];
   try {
@@ -73,5 +73,5 @@ function showRanges(reads: Uint8Array): string {
 }
 
 function damaged(offset: number, size: number): Span {
-  return { name: 'rest', kind: 'corrupt', offset, size, doc: 'it makes no sense, or is cut short' };
+  return { name: 'rest', kind: 'corrupt', offset, size, doc: 'invalid or truncated' };
 }

@@ -1,4 +1,4 @@
-// Messages about versions that are held, as bytes: see codec.ts, which has all others.
+// The wire format of the messages that hold a version. All other messages are in codec.ts.
 
 import { layout, u8, u32, u64 } from '../base/layout.ts';
 import { readMany } from '../wire/byte-cursor.ts';
@@ -6,7 +6,7 @@ import type { Bodies } from '../wire/message-codec.ts';
 import { readBytes, readEnd, writeBytes, writeEnd } from './coordinator/snapshot.ts';
 import type { DatabaseMessage } from './messages.ts';
 
-const request = u64('counts the requests of this sender', 'sequence');
+const request = u64('request ID, counted per sender', 'sequence');
 
 export const HOLD_BODIES: Pick<Bodies<DatabaseMessage>, 'hold' | 'held'> = {
   hold: {
@@ -14,9 +14,9 @@ export const HOLD_BODIES: Pick<Bodies<DatabaseMessage>, 'hold' | 'held'> = {
     fixed: layout('hold', {
       request,
       version: u64('the version to hold', 'sequence'),
-      timeMs: u64('the log’s time there', 'sequence'),
-      hold: u32('the sender’s number for it'),
-      isWanted: u8('0: it may be forgotten', 'type'),
+      timeMs: u64('cluster time at that version', 'sequence'),
+      hold: u32('hold ID, chosen by the sender'),
+      isWanted: u8('0: release the hold', 'type'),
     }),
     write(w, m) {
       w.u64(m.request);
@@ -36,8 +36,8 @@ export const HOLD_BODIES: Pick<Bodies<DatabaseMessage>, 'hold' | 'held'> = {
     kind: 83,
     fixed: layout('held', {
       request,
-      lapseMs: u32('without another question it is forgotten after so long'),
-      count: u32('how many ranges follow', 'length'),
+      lapseMs: u32('the hold expires after this long unless renewed'),
+      count: u32('number of ranges', 'length'),
     }),
     write(w, m) {
       w.u64(m.request);
@@ -56,7 +56,7 @@ export const HOLD_BODIES: Pick<Bodies<DatabaseMessage>, 'hold' | 'held'> = {
       return { type: 'held', request, lapseMs, parts };
     },
     describeRest: ({ length }, offset) => [
-      { name: 'ranges', kind: 'key', offset, size: length - offset, doc: 'what this server has' },
+      { name: 'ranges', kind: 'key', offset, size: length - offset, doc: 'held by this server' },
     ],
   },
 };

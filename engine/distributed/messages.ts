@@ -1,18 +1,19 @@
-// What coordinators, storage servers and clients say to each other, Raft's own messages aside.
+// The messages between coordinators, storage servers and clients, other than Raft's own.
 //
-//     client   begin    -> begun          coordinator     a version to read as of
-//              locate   -> located        coordinator     who has a copy of a key
-//              read     -> page           storage server  entries of a range, as of a version
-//              watch    -> changed        storage server  held until a value is another one
-//              hold     -> held           storage server  a version stays readable: client/hold.ts
-//              propose  -> decided        coordinator     a record for the log: a commit, say
-//     operator coordinate -> decided      coordinator     who shall coordinate from now on
-//     storage  pull     -> versions       coordinator     held until there is something new
-//     anybody  inspect  -> view           coordinator     how it is: map, members, health
-//              measure  -> view           any server      its metrics
+//     client   begin    -> begun          coordinator     gets a read version
+//              locate   -> located        coordinator     finds the replicas of a key
+//              read     -> page           storage server  reads a range at a version
+//              watch    -> changed        storage server  waits until a value changes
+//              hold     -> held           storage server  keeps a version readable (client/hold.ts)
+//              propose  -> decided        coordinator     appends a record, such as a commit
+//     operator coordinate -> decided      coordinator     changes the set of coordinators
+//     storage  pull     -> versions       coordinator     waits for new versions
+//     any node inspect  -> view           coordinator     gets the range map, members and health
+//              measure  -> view           any server      gets the server's metrics
 //
-// Every request has a number of its sender's; its answer has the same. `refused` says nothing about
-// the outcome: the same bytes are sent again, to the leader that it names or after a while.
+// The sender numbers its requests, and a response repeats the number. `refused` implies nothing
+// about the outcome: the sender retries the same bytes, either at the named leader or after a
+// pause.
 
 import type { NodeId } from '../env/program.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
@@ -20,28 +21,28 @@ import type { Decision } from './coordinator/state.ts';
 import type { TailEntry } from './coordinator/tail.ts';
 import type { ServerId, Version } from './records.ts';
 
-/** A moment to read as of. */
+/** A point in the database's history at which to read. */
 export interface Moment {
   readonly version: Version;
-  /** The log's time there: it decides what has expired. */
+  /** The cluster time at that version, which determines which values have expired. */
   readonly timeMs: number;
 }
 
-/** A server that has, or had, a copy. */
+/** The location of a current or former replica. */
 export interface Place {
   readonly server: ServerId;
   readonly node: NodeId;
-  /** False: it is making its copy, or has left it. It may answer for some versions. */
+  /** False if the replica is incomplete or has left. It may still serve some versions. */
   readonly serves: boolean;
 }
 
 export type Refusal =
   | 'not leader'
-  /** There is too much under way; come back later. */
+  /** Too many requests are in flight; retry later. */
   | 'busy'
   /** Too few storage servers have enlisted so far. */
   | 'starting'
-  /** It can't be read: no sender of ours makes such a thing. */
+  /** The request is invalid. A correct client never sends one. */
   | 'unreadable';
 
 interface Numbered {
@@ -51,7 +52,9 @@ interface Numbered {
 export type DatabaseMessage =
   | ({ readonly type: 'begin' } & Numbered)
   | ({ readonly type: 'begun' } & Numbered & Moment)
-  /** `before`: the range that holds the keys right before it; before undefined there are all. */
+  /**
+   * With `before`, locates the range just before `key`, or the last range if `key` is undefined.
+   */
   | ({
       readonly type: 'locate';
       readonly key: Uint8Array | undefined;
@@ -61,7 +64,7 @@ export type DatabaseMessage =
       readonly type: 'located';
       readonly start: Uint8Array;
       readonly end: Uint8Array | undefined;
-      /** The version that changed the range last. */
+      /** The version at which the range last changed. */
       readonly changed: Version;
       readonly places: readonly Place[];
     } & Numbered)
@@ -69,7 +72,7 @@ export type DatabaseMessage =
   | ({
       readonly type: 'page';
       readonly outcome: 'ok' | 'too old' | 'moved';
-      /** There is more of the range. */
+      /** True if the rest of the range needs another request. */
       readonly more: boolean;
       /** A batch of puts, in the order of the read. */
       readonly entries: Uint8Array;
@@ -77,25 +80,25 @@ export type DatabaseMessage =
   | ({
       readonly type: 'watch';
       readonly key: Uint8Array;
-      /** What was seen, as of `version`; undefined: nothing. */
+      /** The value that the client saw at `version`; undefined if the key was absent. */
       readonly seen: Uint8Array | undefined;
     } & Numbered &
       Moment)
   | ({ readonly type: 'changed'; readonly outcome: 'changed' | 'moved' } & Numbered)
-  /** Asked again and again, for as long as the version is to be readable. */
+  /** The client renews a hold periodically for as long as it needs the version. */
   | ({
       readonly type: 'hold';
-      /** The sender's own number for it. */
+      /** The hold's ID, chosen by the sender. */
       readonly hold: number;
-      /** False: it may be forgotten. */
+      /** False releases the hold. */
       readonly isWanted: boolean;
     } & Numbered &
       Moment)
   | ({
       readonly type: 'held';
-      /** Without another question it is forgotten after so long. */
+      /** The hold expires after this long unless it is renewed. */
       readonly lapseMs: number;
-      /** What this server answers for as of the version. None: it can't, or no longer. */
+      /** The ranges that this server can serve at the version. Empty if it has no hold. */
       readonly parts: readonly KeySpan[];
     } & Numbered)
   | ({ readonly type: 'propose'; readonly record: Uint8Array } & Numbered)
@@ -103,27 +106,27 @@ export type DatabaseMessage =
   | ({
       readonly type: 'pull';
       readonly server: ServerId;
-      /** The newest version that it has applied. */
+      /** The newest version that the server has applied. */
       readonly after: Version;
-      /** The newest that is on its disk. */
+      /** The newest version that the server has persisted. */
       readonly durable: Version;
-      /** Of each range that it has a copy of, what the controller wants to know; undefined: as before. */
+      /** The load of each replica, for the controller. Undefined if there is no new report. */
       readonly loads: readonly RangeLoad[] | undefined;
     } & Numbered)
   | ({
       readonly type: 'versions';
       readonly after: Version;
-      /** Up to here there is nothing else for it. */
+      /** `entries` contains everything for this server up to this version. */
       readonly upTo: Version;
-      /** The log's time at `upTo`. */
+      /** The cluster time at `upTo`. */
       readonly timeMs: number;
       readonly entries: readonly TailEntry[];
     } & Numbered)
-  /** What comes next for it is gone: it begins again with nothing. */
+  /** The log no longer has the server's next version, so the server must restart empty. */
   | ({
       readonly type: 'trimmed';
       readonly version: Version;
-      /** The map counts on a copy that it should have: its disk has forgotten. */
+      /** True if the range map still lists a replica on the server, whose disk has lost writes. */
       readonly isMissed: boolean;
     } & Numbered)
   | ({ readonly type: 'refused'; readonly reason: Refusal; readonly leader: NodeId } & Numbered)
@@ -133,32 +136,32 @@ export type DatabaseMessage =
   /** JSON. */
   | ({ readonly type: 'view'; readonly text: string } & Numbered);
 
-/** Which entries to read. */
+/** A range read at one version. */
 export interface ReadRequest extends Moment {
   readonly start: Uint8Array;
   readonly end: Uint8Array | undefined;
   readonly reverse: boolean;
-  /** Entries at most. */
+  /** The maximum number of entries. */
   readonly limit: number;
   readonly form: EntryForm;
 }
 
 /**
- * What a page holds of an entry: the value; with the time at which it expires, for an export; or all
- * that is stored, merges apart from what they apply to, for another copy.
+ * The form of a page's entries. `value` has only the values. `expiring` adds expiry times, for an
+ * export. `stored` also keeps merges separate from their base values, for copying a replica.
  */
 export type EntryForm = 'value' | 'expiring' | 'stored';
 
-/** How busy a copy is. */
+/** The size and traffic of one replica. */
 export interface RangeLoad {
   readonly start: Uint8Array;
-  /** About how much it holds. */
+  /** The approximate size. */
   readonly bytes: number;
-  /** A key with half of that before it; undefined: it can't be cut. */
+  /** A split key that halves the size, or undefined if there is none. */
   readonly middle: Uint8Array | undefined;
-  /** Reads and writes a second. */
+  /** Reads and writes per second. */
   readonly perSecond: number;
-  /** A key with half of those before it; undefined: it can't be cut. */
+  /** A split key that halves the traffic, or undefined if there is none. */
   readonly busyMiddle: Uint8Array | undefined;
 }
 

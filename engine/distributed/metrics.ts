@@ -1,41 +1,41 @@
-// What each part of the database says of itself in numbers.
+// The metrics that each component of the distributed database reports.
 //
-//     /system/metrics/storage/11/readsAnswered     4,211        a counter: since its program began
-//     /system/metrics/storage/11/readsQueued           3        a gauge: now
+//     /system/metrics/storage/11/readsAnswered     4,211        a counter, since the node started
+//     /system/metrics/storage/11/readsQueued           3        a gauge
 //
-// A node has one part or several: the coordinator that leads is also the controller, and a storage
-// server is a client too, when it follows the log and copies ranges. A transaction is counted by the
-// coordinator that answers it, so the sum over all of them is what the database has done.
+// A node can have several components. The leading coordinator is also the controller, and a storage
+// server acts as a client when it follows the log and copies ranges. A transaction is counted only
+// by the coordinator that responds to it, so the sum over all coordinators is the cluster's total.
 
 import type { NodeId } from '../env/program.ts';
 import type { Version } from './records.ts';
 
 export interface CoordinatorMetrics {
   readonly electionsWon: number;
-  /** Versions to read as of that it gave to clients. */
+  /** Read versions issued to clients. */
   readonly readVersionsGiven: number;
   readonly transactionsCommitted: number;
-  /** Something that they had read was written since. */
+  /** Transactions that aborted because a key that they read had been written since. */
   readonly transactionsConflicted: number;
   readonly transactionsTooOld: number;
-  /** Of the log’s records that hold the committed ones. */
+  /** The total size of the log records of committed transactions. */
   readonly committedBytes: number;
-  /** Turned away, because the tail is long or too much is under way. */
+  /** Requests rejected because the tail was too long or too much was in flight. */
   readonly requestsRejected: number;
 
   readonly role: string;
   readonly term: number;
   readonly version: Version;
-  /** Who waits for a version, or for what becomes of a record. */
+  /** Requests that are waiting for a read version or for the decision on a record. */
   readonly requestsQueued: number;
-  /** Of the log, kept for storage servers. */
+  /** The size of the log that is retained for storage servers. */
   readonly tailBytes: number;
   readonly sessions: number;
 }
 
-/** Of the coordinator that leads. */
+/** Reported only by the leader. */
 export interface ControllerMetrics {
-  /** Of the map; the log may have refused some. */
+  /** Proposed range map changes, including those that had no effect. */
   readonly changesProposed: number;
 
   readonly ranges: number;
@@ -43,14 +43,14 @@ export interface ControllerMetrics {
   readonly rangesShortOfCopies: number;
   readonly copiesUnderWay: number;
   readonly serversSilent: number;
-  /** Of the server that is furthest behind, among those that answer. */
+  /** The lag of the slowest storage server that is responding. */
   readonly versionsBehindMax: number;
 }
 
 export interface StorageMetrics {
   readonly readsAnswered: number;
   readonly readBytes: number;
-  /** Another server had to answer. */
+  /** Reads that were left to another replica. */
   readonly readsTurnedAway: number;
   readonly versionsApplied: number;
   readonly writtenBytes: number;
@@ -59,18 +59,18 @@ export interface StorageMetrics {
 
   /** The newest version that it has applied. */
   readonly version: Version;
-  /** Versions that it has applied, and that aren’t on its disk. */
+  /** Versions that are applied but not yet persisted. */
   readonly versionsNotDurable: number;
-  /** They wait for a version that isn’t here yet. */
+  /** Reads that are waiting for their version to be applied. */
   readonly readsQueued: number;
   readonly watches: number;
-  /** Clients read as of them for longer than five seconds: what is overwritten meanwhile stays on the disk. */
+  /** Versions held past the five-second window. Data overwritten since then stays on disk. */
   readonly versionsHeld: number;
-  /** Since when the oldest of them is. */
+  /** The age of the oldest hold. */
   readonly versionHeldSeconds: number;
   readonly copies: number;
   readonly copiesUnderWay: number;
-  /** About how much it holds in tables; what is still in memory doesn’t count. */
+  /** The approximate size of the data in tables, excluding memtables. */
   readonly storedBytes: number;
   /** 1 from the detection of damage until the store has been rebuilt from peers; otherwise 0. */
   readonly damaged: number;
@@ -80,10 +80,10 @@ export interface ClientMetrics {
   readonly transactionsCommitted: number;
   readonly transactionsConflicted: number;
   readonly transactionsTooOld: number;
-  /** They may have been committed. */
+  /** Transactions that may or may not have committed. */
   readonly transactionsUnknown: number;
   readonly requestsSent: number;
-  /** There was no answer in time, or a refusal. */
+  /** Requests retried after a timeout or a refusal. */
   readonly requestsRepeated: number;
 
   readonly requestsUnderWay: number;
@@ -97,10 +97,10 @@ interface Parts {
   readonly client: ClientMetrics;
 }
 
-/** Of one node. */
+/** The metrics of one node. */
 export type NodeMetrics = Partial<Parts>;
 
-/** Of all nodes that have answered, by what they are. */
+/** The metrics of all nodes that responded, grouped by component. */
 export type DatabaseMetrics = {
   readonly [P in keyof Parts]: Readonly<Record<NodeId, Parts[P]>>;
 };
@@ -110,7 +110,7 @@ export function metricsByPart(
 ): DatabaseMetrics {
   const all = { coordinator: {}, controller: {}, storage: {}, client: {} };
   for (const [node, metrics = {}] of nodes)
-    for (const [part, told] of Object.entries(metrics))
-      (all[part as keyof Parts] as Record<NodeId, unknown>)[node] = told;
+    for (const [part, values] of Object.entries(metrics))
+      (all[part as keyof Parts] as Record<NodeId, unknown>)[node] = values;
   return all;
 }

@@ -1,17 +1,17 @@
-// What stands in the coordinator's log: every transaction whole, and every change of the map.
+// The records of the coordinators' log: whole transactions, and changes to the range map.
 //
 //    0       4         5      6     8          16
 //    +-------+---------+------+-----+----------+------
-//    | magic | version | kind | (0) | time, ms | what the kind says
+//    | magic | version | kind | (0) | time, ms | body, by kind
 //    +-------+---------+------+-----+----------+------
 //
-// Whoever wants a record in the log makes these bytes once. They are the body of the request and
-// the data of the entry; the leader only puts in the time. A version of the database is the index
-// of an entry, so a record has no number of its own.
+// The proposer encodes a record once. The same bytes are the body of the request and the data of
+// the Raft entry, and the leader only fills in the time. A database version is the index of an
+// entry, so a record carries no version of its own.
 //
-// 1. Times in `writes` that say when something expires count from the commit: nobody else's clock
-//    matters. Places for versionstamps are filled in when the entry is applied.
-// 2. Bytes of a decoded record are views.
+// 1. Expiry times in `writes` are relative to the commit, so the client's clock does not matter.
+//    Versionstamps are filled in when the entry is applied.
+// 2. The byte arrays of a decoded record are views of the input.
 
 import { copyOf, show } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
@@ -21,56 +21,56 @@ import type { NodeId } from '../env/program.ts';
 import { ByteReader, ByteWriter, readMany } from '../wire/byte-cursor.ts';
 import { describeCommit } from './describe-commit.ts';
 
-/** A place in the coordinator's log, and with it a moment of the whole database. */
+/** An index in the coordinators' log, which identifies a state of the whole database. */
 export type Version = number;
 
-/** A storage server: the version of the entry that enlisted it. Its disk has one for ever. */
+/** A storage server's ID: the version of its `enlist` record. A store keeps its ID for life. */
 export type ServerId = number;
 
-/** A client's session: the version of the entry that opened it. */
+/** A client session's ID: the version of its `open` record. */
 export type SessionId = number;
 
-/** How long a session lives that isn't used; coordinators and clients agree on it. */
+/** The idle timeout of a session. Coordinators and clients must agree on it. */
 export const SESSION_MS = 600_000;
 
-/** A transaction that asks to be committed. */
+/** A request to commit a transaction. */
 export interface CommitRecord {
   readonly type: 'commit';
   readonly session: SessionId;
-  /** Counts the commits of its session. */
+  /** The commit's sequence number within its session. */
   readonly request: number;
-  /** What it read as of; 0: it read nothing. */
+  /** 0 if the transaction read nothing. */
   readonly readVersion: Version;
-  /** What must not have been written since: a read set (txn/read-set.ts). */
+  /** The ranges that must be unchanged since `readVersion`, as a read set (txn/read-set.ts). */
   readonly reads: Uint8Array;
-  /** Ranges that others are to find written, though nothing in them was: a read set. */
+  /** Extra write conflict ranges, which count as written but are not. Encoded as a read set. */
   readonly touched: Uint8Array;
-  /** Where in `writes` versionstamps belong. */
+  /** The offsets of the versionstamps in `writes`. */
   readonly stamps: readonly number[];
-  /** Which entries of `writes` are range deletes without an upper end. */
+  /** The indexes of the entries in `writes` that are range deletes without an upper bound. */
   readonly openEnded: readonly number[];
   /** A batch (lsm/batch.ts). */
   readonly writes: Uint8Array;
 }
 
 export type LogRecord =
-  /** A client begins a session. */
+  /** Opens a client session. */
   | { readonly type: 'open' }
   | CommitRecord
   /**
-   * What was written up to `version` is forgotten: transactions that read before it are too old. So
-   * are sessions that were not used for `idleMs`.
+   * Discards conflict information up to `version`, so transactions with an earlier read version
+   * become too old. Also expires the sessions that have been idle for `idleMs`.
    */
   | { readonly type: 'floor'; readonly version: Version; readonly idleMs: number }
-  /** Every server has the versions up to here on its disk. */
+  /** Trims the tail, because every listed storage server has persisted `version`. */
   | { readonly type: 'trim'; readonly version: Version }
-  /** Nobody writes, and something is about to expire: it only brings the time that it is stamped with. */
+  /** Advances cluster time, so that values expire even when no client writes. */
   | { readonly type: 'time' }
-  /** A storage server with an empty disk; `nonce` tells its requests from those of others. */
+  /** Registers a storage server with an empty disk. `nonce` deduplicates its retries. */
   | { readonly type: 'enlist'; readonly node: NodeId; readonly nonce: number }
-  /** The first map: one range, empty, on these servers. */
+  /** Creates the first range map, which has one empty range on these servers. */
   | { readonly type: 'found'; readonly servers: readonly ServerId[] }
-  /** A server begins to copy the range, perhaps to take another one's place; 0: nobody's. */
+  /** Starts a new replica of the range. `replaces` is the server that it supersedes, or 0. */
   | {
       readonly type: 'join';
       readonly start: Uint8Array;
@@ -78,14 +78,14 @@ export type LogRecord =
       readonly server: ServerId;
       readonly replaces: ServerId;
     }
-  /** It has a whole copy on its disk. `joined`: the version at which it began. */
+  /** Reports that the replica started at version `joined` is complete and durable. */
   | {
       readonly type: 'serve';
       readonly start: Uint8Array;
       readonly server: ServerId;
       readonly joined: Version;
     }
-  /** A server gives up its copy. */
+  /** Drops a server's replica. */
   | {
       readonly type: 'leave';
       readonly start: Uint8Array;
@@ -93,14 +93,14 @@ export type LogRecord =
       readonly server: ServerId;
     }
   | { readonly type: 'split'; readonly at: Uint8Array; readonly basedOn: Version }
-  /** The range that begins at `at` becomes part of the one before it. */
+  /** Merges the range that starts at `at` into the preceding range. */
   | {
       readonly type: 'merge';
       readonly at: Uint8Array;
       readonly leftBasedOn: Version;
       readonly rightBasedOn: Version;
     }
-  /** An operator wants it empty, or no longer does. */
+  /** Starts or cancels an operator's request to move all replicas off a server. */
   | { readonly type: 'drain'; readonly server: ServerId; readonly isWanted: boolean };
 
 /** The node ID in a removal marker. No real node has this ID. */
@@ -118,18 +118,18 @@ export type RecordType = LogRecord['type'];
 type OfType<T extends RecordType> = Extract<LogRecord, { type: T }>;
 
 /**
- * What a commit reads and writes. A value of the largest size fits, with its key; and two such
- * commits fit into what the coordinators allow to be under way.
+ * The limit on a commit's reads and writes. It fits a value of the maximum size with its key, and
+ * two such commits fit within the coordinators' in-flight limit.
  */
 export const COMMIT_BYTES_MAX = 16 << 20;
 
-/** What stands before every record. */
+/** The header of every record. */
 const RecordHead = layout('log record', {
   magic: magic('FDBR', 'a record of the coordinator'),
   version: u8('version of the format', 'version'),
-  kind: u8('what it is about', 'type'),
+  kind: u8('record type', 'type'),
   reserved: reserved(2),
-  timeMs: u64('the leader’s clock when it took it', 'sequence'),
+  timeMs: u64('cluster time when the leader accepted it', 'sequence'),
 });
 
 const MAGIC = 0x52424446;
@@ -148,13 +148,13 @@ const basedOn = u64('does nothing if the range has changed since', 'sequence');
 const version = u64('a version', 'sequence');
 
 const CommitBody = layout('commit', {
-  session: u64('whose commit this is', 'sequence'),
-  request: u64('counts the commits of the session', 'sequence'),
-  readVersion: u64('what it read as of; 0: it read nothing', 'sequence'),
+  session: u64('the client’s session', 'sequence'),
+  request: u64('sequence number within the session', 'sequence'),
+  readVersion: u64('the read version; 0: it read nothing', 'sequence'),
   readsBytes: u32('bytes of the ranges that it read', 'length'),
   touchedBytes: u32('bytes of the ranges that count as written', 'length'),
-  stamps: u32('how many places for versionstamps follow', 'length'),
-  openEnded: u32('how many range deletes have no upper end', 'length'),
+  stamps: u32('number of versionstamp offsets', 'length'),
+  openEnded: u32('number of unbounded range deletes', 'length'),
 });
 
 const RECORDS: { readonly [T in RecordType]: RecordBody<OfType<T>> } = {
@@ -197,7 +197,7 @@ const RECORDS: { readonly [T in RecordType]: RecordBody<OfType<T>> } = {
   },
   floor: {
     kind: 3,
-    fixed: layout('floor', { version, idleMs: u64('sessions unused for so long end') }),
+    fixed: layout('floor', { version, idleMs: u64('sessions idle for this long expire') }),
     write(w, r) {
       w.u64(r.version);
       w.u64(r.idleMs);
@@ -212,7 +212,7 @@ const RECORDS: { readonly [T in RecordType]: RecordBody<OfType<T>> } = {
   },
   enlist: {
     kind: 5,
-    fixed: layout('enlist', { node: u16('where it answers'), nonce: u64('drawn by it') }),
+    fixed: layout('enlist', { node: u16('the server’s node ID'), nonce: u64('a random number') }),
     write(w, r) {
       w.u16(r.node);
       w.u64(r.nonce);
@@ -229,7 +229,7 @@ const RECORDS: { readonly [T in RecordType]: RecordBody<OfType<T>> } = {
   },
   join: {
     kind: 7,
-    fixed: layout('join', { basedOn, server, replaces: u64('whose place it takes; 0: nobody’s') }),
+    fixed: layout('join', { basedOn, server, replaces: u64('the server it replaces; 0: none') }),
     write(w, r) {
       w.u64(r.basedOn);
       w.u64(r.server);
@@ -245,7 +245,7 @@ const RECORDS: { readonly [T in RecordType]: RecordBody<OfType<T>> } = {
   },
   serve: {
     kind: 8,
-    fixed: layout('serve', { server, joined: u64('when it began to copy', 'sequence') }),
+    fixed: layout('serve', { server, joined: u64('the version of its join', 'sequence') }),
     write(w, r) {
       w.u64(r.server);
       w.u64(r.joined);
@@ -284,7 +284,7 @@ const RECORDS: { readonly [T in RecordType]: RecordBody<OfType<T>> } = {
   },
   drain: {
     kind: 12,
-    fixed: layout('drain', { server, isWanted: u8('1: move all away; 0: use it again', 'type') }),
+    fixed: layout('drain', { server, isWanted: u8('1: drain; 0: cancel the drain', 'type') }),
     write(w, r) {
       w.u64(r.server);
       w.u8(r.isWanted ? 1 : 0);
@@ -303,7 +303,7 @@ for (const [type, body] of Object.entries(RECORDS)) {
 
 const scratch = new ByteWriter(1 << 10);
 
-/** The bytes of a record, without a time. */
+/** Encodes a record, leaving its time at zero. */
 export function encodeRecord(record: LogRecord): Uint8Array<ArrayBuffer> {
   const body = RECORDS[record.type] as RecordBody<LogRecord>;
   scratch.clear();
@@ -314,14 +314,14 @@ export function encodeRecord(record: LogRecord): Uint8Array<ArrayBuffer> {
   return scratch.take();
 }
 
-/** A copy that says when the leader took it. */
+/** Returns a copy of the record with the leader's timestamp. */
 export function stampRecord(bytes: Uint8Array, timeMs: number): Uint8Array<ArrayBuffer> {
   const stamped = copyOf(bytes);
   putU64(stamped, RecordHead.at.timeMs, timeMs);
   return stamped;
 }
 
-/** A record and its time. @throws FERRIS_CORRUPTION when the bytes are none of this version */
+/** Decodes a record. @throws FERRIS_CORRUPTION if it is invalid or in another format version */
 export function decodeRecord(bytes: Uint8Array): { record: LogRecord; timeMs: number } {
   const reader = new ByteReader(bytes);
   const isOurs = reader.u32() === MAGIC && reader.u8() === VERSION;
@@ -329,7 +329,7 @@ export function decodeRecord(bytes: Uint8Array): { record: LogRecord; timeMs: nu
   if (!isOurs || body === undefined)
     throw new FerrisError(
       'FERRIS_CORRUPTION',
-      'the coordinator’s log has a record of no known kind',
+      'the coordinator’s log has a record of an unknown kind',
     );
   reader.u16();
   const timeMs = reader.u64();
@@ -338,7 +338,7 @@ export function decodeRecord(bytes: Uint8Array): { record: LogRecord; timeMs: nu
   return { record, timeMs };
 }
 
-/** True for what begins like a record of the coordinators' log. */
+/** Reports whether the bytes start with a record header. */
 export function isRecord(bytes: Uint8Array): boolean {
   return bytes.length >= RecordHead.size && u32At(bytes, 0) === MAGIC;
 }
@@ -348,7 +348,7 @@ export function isCommit(bytes: Uint8Array): boolean {
   return bytes[RecordHead.at.kind] === RECORDS.commit.kind;
 }
 
-/** The bytes of a record, named; offsets begin at `offset`. */
+/** Labels the bytes of a record. Offsets start at `offset`. */
 export function describeRecord(bytes: Uint8Array, offset: number): Span[] {
   const view = viewOf(bytes);
   const kind = bytes[RecordHead.at.kind] as number;
@@ -362,26 +362,26 @@ export function describeRecord(bytes: Uint8Array, offset: number): Span[] {
     return [...named, ...describeRest(kind, bytes, restAt, offset)];
   if (body !== undefined && restAt === bytes.length) return named;
   const size = bytes.length - RecordHead.size;
-  const doc = 'of no known kind, or cut short';
+  const doc = 'unknown kind, or truncated';
   const rest: Span = { name: 'rest', kind: 'corrupt', offset: offset + RecordHead.size, size, doc };
   return size > 0 ? [...named, rest] : named;
 }
 
-/** What follows the fixed part, which ends at `at`. */
+/** Labels the variable part, which starts at `at`. */
 function describeRest(kind: number, bytes: Uint8Array, at: number, offset: number): Span[] {
   const rest = bytes.subarray(at);
   const place = { offset: offset + at, size: rest.length };
   if (NAMES[kind] === 'commit')
     return describeCommit(rest, place.offset, CommitBody.read(viewOf(bytes), RecordHead.size));
   if (NAMES[kind] === 'found')
-    return [{ ...place, name: 'servers', kind: 'value', doc: 'who gets a copy, 8 bytes each' }];
-  const doc = 'where the range begins';
+    return [{ ...place, name: 'servers', kind: 'value', doc: 'the first replicas, 8 bytes each' }];
+  const doc = 'the start of the range';
   return [{ ...place, name: 'key', kind: 'key', value: show(rest), doc }];
 }
 
 const readU32 = (reader: ByteReader): number => reader.u32();
 
 function readPlaces(reader: ByteReader, count: number): readonly number[] {
-  if (count * 4 > reader.left) throw new FerrisError('FERRIS_CORRUPTION', 'a commit is cut short');
+  if (count * 4 > reader.left) throw new FerrisError('FERRIS_CORRUPTION', 'a commit is truncated');
   return readMany(reader, count, readU32);
 }

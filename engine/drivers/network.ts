@@ -19,7 +19,7 @@ export interface Network {
    * Called once, before the first `send`; messages that arrived earlier are delivered too. A network
    * that detects closed or refused connections reports them to `onUnreachable`, asynchronously.
    */
-  listen(hear: Hear, onUnreachable?: (node: NodeId) => void): void;
+  listen(onMessage: Hear, onUnreachable?: (node: NodeId) => void): void;
   /** Stops sending and receiving. */
   close(): void;
 }

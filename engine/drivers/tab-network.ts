@@ -1,48 +1,48 @@
-// Messages between the tabs of one browser, over BroadcastChannel.
+// A network between the tabs of one browser, over BroadcastChannel.
 //
 //     tab A                                                       tab B
-//     node 1  ──── channel "ferrisdb:bank:2", open for a moment ────> node 2 listens there
-//     node 11 <─── handed over within the tab ──── node 1
+//     node 1  ──── channel "ferrisdb:bank:2", opened briefly ───────> node 2 listens on it
+//     node 11 <─── delivered directly within the tab ──── node 1
 //
-// 1. A node listens on a channel of its own name. Every object that has a channel open gets a copy
-//    of what goes through it, so who writes to a node has its channel open only while it does.
-// 2. What is sent to a closed tab is gone. A frozen tab is worse: its browser keeps everything for it,
-//    without a limit. So a sender asks from time to time how much the other node has taken. A node
-//    that has left too much without an answer gets nothing but that question, once a second.
-// 3. Anything else that comes through a channel is ignored: other pages of the site could open it.
+// 1. Each node listens on its own channel. Every open BroadcastChannel object receives a copy of
+//    each message, so a sender keeps the receiver's channel open only while it sends.
+// 2. Messages to a closed tab are lost, but the browser buffers messages to a frozen tab without
+//    limit. A sender therefore requests acknowledgments periodically. A node with too much
+//    unacknowledged data gets only those requests, once per second.
+// 3. Malformed messages are ignored, because other pages of the site can open the same channels.
 
 import { copyOf, isBytes } from '../base/bytes.ts';
 import type { NodeId } from '../env/program.ts';
 import type { Hear, Network } from './network.ts';
 
-/** What goes through a channel. */
-interface Parcel {
+/** The object that is posted to a channel. */
+interface Packet {
   readonly from: NodeId;
   readonly bytes?: Uint8Array;
-  /** Please say that you have come to this. */
+  /** Requests an acknowledgment of this byte count. */
   readonly asks?: number;
-  /** I have come to this. */
+  /** Acknowledges the byte count of an earlier `asks`. */
   readonly took?: number;
 }
 
-/** How much a node was sent, in bytes since this one began. */
+/** Flow control for one peer, in bytes sent since this node started. */
 interface Peer {
   sentBytes: number;
-  /** What it says that it has taken. */
-  tookBytes: number;
-  /** Up to where it was asked, and when. */
-  askedBytes: number;
-  askedMs: number;
+  /** The byte count that the peer has acknowledged. */
+  ackedBytes: number;
+  /** The byte count and the time of the last acknowledgment request. */
+  ackRequestBytes: number;
+  ackRequestMs: number;
 }
 
-/** More than a node may be sent and not have taken. One message may be larger, if it is the first. */
-const WAITING_BYTES_MAX = 8 << 20;
-const ASK_BYTES = WAITING_BYTES_MAX / 4;
-const ASK_AGAIN_MS = 1_000;
+/** The limit on unacknowledged data. The message that crosses the limit is still sent. */
+const UNACKED_BYTES_MAX = 8 << 20;
+const ACK_INTERVAL_BYTES = UNACKED_BYTES_MAX / 4;
+const ACK_RETRY_MS = 1_000;
 
 /**
- * The networks of the nodes that live in this thread: one for each, by its number.
- * @param cluster nodes of another cluster hear nothing
+ * Returns a function that creates the network of each node in this thread.
+ * @param cluster a name that isolates these nodes from those of other clusters
  * @example
  * const networkOf = tabNetworks('bank');
  * drive(coordinator(options), { id: 1, network: networkOf(1), volume });
@@ -55,10 +55,10 @@ export function tabNetworks(cluster: string): (id: NodeId) => Network {
 class TabNetwork implements Network {
   readonly #prefix: string;
   readonly #id: NodeId;
-  /** Who listens in this thread, this node included. */
+  /** The nodes that listen in this thread, including this one. */
   readonly #neighbors: Map<NodeId, Hear>;
   readonly #peers = new Map<NodeId, Peer>();
-  /** Those that this step has written to. */
+  /** The channels that the current step has written to. */
   readonly #open = new Map<NodeId, BroadcastChannel>();
   #own: BroadcastChannel | undefined;
 
@@ -76,30 +76,30 @@ class TabNetwork implements Network {
       return;
     }
     const peer = this.#peerOf(to);
-    const isFull = peer.sentBytes - peer.tookBytes >= WAITING_BYTES_MAX;
-    if (isFull && performance.now() - peer.askedMs < ASK_AGAIN_MS) return;
+    const isFull = peer.sentBytes - peer.ackedBytes >= UNACKED_BYTES_MAX;
+    if (isFull && performance.now() - peer.ackRequestMs < ACK_RETRY_MS) return;
     if (!isFull) peer.sentBytes += bytes.length;
-    const isDue = isFull || peer.sentBytes - peer.askedBytes >= ASK_BYTES;
+    const isDue = isFull || peer.sentBytes - peer.ackRequestBytes >= ACK_INTERVAL_BYTES;
     this.#post(to, {
       from: this.#id,
-      // A copy, because a view would take along all that lies around it.
+      // Posting a view would clone its whole underlying buffer.
       ...(isFull ? {} : { bytes: copyOf(bytes) }),
       ...(isDue ? { asks: peer.sentBytes } : {}),
     });
     if (!isDue) return;
-    peer.askedBytes = peer.sentBytes;
-    peer.askedMs = performance.now();
+    peer.ackRequestBytes = peer.sentBytes;
+    peer.ackRequestMs = performance.now();
   }
 
-  listen(hear: Hear): void {
-    this.#neighbors.set(this.#id, hear);
+  listen(onMessage: Hear): void {
+    this.#neighbors.set(this.#id, onMessage);
     this.#own = new BroadcastChannel(this.#prefix + this.#id);
     this.#own.onmessage = ({ data }: MessageEvent) => {
-      if (!isParcel(data)) return;
+      if (!isPacket(data)) return;
       const { from, bytes, asks, took } = data;
       if (asks !== undefined) this.#post(from, { from: this.#id, took: asks });
-      if (took !== undefined) this.#taken(from, took);
-      if (bytes !== undefined) hear(from, bytes);
+      if (took !== undefined) this.#receiveAck(from, took);
+      if (bytes !== undefined) onMessage(from, bytes);
     };
   }
 
@@ -109,40 +109,42 @@ class TabNetwork implements Network {
     this.#own = undefined;
   }
 
-  /** An answer to what this node's last life has sent may be more than this one sent at all. */
-  #taken(from: NodeId, took: number): void {
+  /** An acknowledgment meant for a previous run of this node may exceed what this run has sent. */
+  #receiveAck(from: NodeId, took: number): void {
     const peer = this.#peerOf(from);
-    if (took <= peer.sentBytes) peer.tookBytes = Math.max(peer.tookBytes, took);
+    if (took <= peer.sentBytes) peer.ackedBytes = Math.max(peer.ackedBytes, took);
   }
 
   #peerOf(id: NodeId): Peer {
     const known = this.#peers.get(id);
     if (known !== undefined) return known;
-    const peer = { sentBytes: 0, tookBytes: 0, askedBytes: 0, askedMs: 0 };
+    const peer = { sentBytes: 0, ackedBytes: 0, ackRequestBytes: 0, ackRequestMs: 0 };
     this.#peers.set(id, peer);
     return peer;
   }
 
-  /** Opening a channel costs more than what goes through it, so a step's messages share one. */
-  #post(to: NodeId, parcel: Parcel): void {
+  /**
+   * Opening a channel costs more than posting to it, so the messages of one step share a channel.
+   */
+  #post(to: NodeId, packet: Packet): void {
     let channel = this.#open.get(to);
     if (channel === undefined) {
       channel = new BroadcastChannel(this.#prefix + to);
-      if (this.#open.size === 0) queueMicrotask(() => this.#shut());
+      if (this.#open.size === 0) queueMicrotask(() => this.#closeChannels());
       this.#open.set(to, channel);
     }
-    channel.postMessage(parcel);
+    channel.postMessage(packet);
   }
 
-  #shut(): void {
+  #closeChannels(): void {
     for (const channel of this.#open.values()) channel.close();
     this.#open.clear();
   }
 }
 
-function isParcel(data: unknown): data is Parcel {
+function isPacket(data: unknown): data is Packet {
   if (typeof data !== 'object' || data === null) return false;
-  const { from, bytes, asks, took } = data as Partial<Parcel>;
+  const { from, bytes, asks, took } = data as Partial<Packet>;
   return (
     Number.isInteger(from) &&
     (bytes === undefined || isBytes(bytes)) &&

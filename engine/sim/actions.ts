@@ -1,8 +1,9 @@
-// What may be done to a world, as plain JSON: a history is (scenario, seed, actions).
+// The actions that can be applied to a simulation, as plain JSON. A scenario, a seed and a list of
+// actions define a run.
 //
-// 1. An action that makes no sense now (a crash of a node that is down, a message that
-//    has arrived) does nothing, so random and shrunk lists of them need no care.
-// 2. `parseWorldAction` trusts nothing: its input may come from a link that anyone wrote.
+// 1. An action that does not apply (crashing a node that is down, dropping a message that has
+//    arrived) is a no-op, so any random or shrunk list of actions is valid.
+// 2. `parseWorldAction` validates everything, because its input may come from an untrusted link.
 
 import type { NodeId } from '../env/program.ts';
 import { RATE_PPM_MAX } from './clock.ts';
@@ -10,41 +11,41 @@ import type { NetworkOptions } from './link.ts';
 import {
   isCount,
   isGroups,
+  isInteger,
   isName,
   isNetworkOptions,
   isNode,
   isObject,
   isOneOf,
   isPositive,
-  isWhole,
   optional,
 } from './validators.ts';
 
-/** What a disk keeps of what isn't durable: `torn` is the first half of what each file gained. */
+/** The unsynced data that survives a crash. `torn` keeps the first half of it in each file. */
 export type Survival = 'chance' | 'nothing' | 'everything' | 'torn';
 export const SURVIVALS: readonly Survival[] = ['chance', 'nothing', 'everything', 'torn'];
 
 export type DiskFault =
-  /** Each flush takes this long; 0: as long as its table says. */
+  /** Each flush takes `syncTicks`; 0 restores the latency table. */
   | { readonly fault: 'slow'; readonly syncTicks: number }
-  /** No flush ends until it is well. */
+  /** No flush completes until the fault `well`. */
   | { readonly fault: 'stuck' }
-  /** Neither slow nor stuck, full or lying. */
+  /** Clears the faults `slow`, `stuck`, `full` and `lie`. */
   | { readonly fault: 'well' }
-  /** It holds what it holds, and not a byte more. */
+  /** Limits the capacity to the space currently in use. */
   | { readonly fault: 'full' }
   /** The next sync fails. */
   | { readonly fault: 'fail' }
-  /** It says "durable" and writes nothing. */
+  /** Syncs report success without persisting anything. */
   | { readonly fault: 'lie' }
   /**
-   * One bit rots of what is durable, but in files whose name starts or ends with `spares`: all those bytes in
-   * a row, by the names of their files, and then bit `place`, counted around. Nothing on a node that is down.
+   * Flips bit `place`, modulo the total size, of the durable bytes of all files in name order.
+   * Files whose names start or end with `spares` are skipped. Ignored while the node is down.
    */
   | { readonly fault: 'decay'; readonly place: number; readonly spares: string }
-  /** What is durable now is kept aside, for `older`. Nothing on a node that is down. */
+  /** Saves a copy of the durable state for `older`. Ignored while the node is down. */
   | { readonly fault: 'copy' }
-  /** In its place comes an empty disk, or the copy that was kept of it. Only while its node is down. */
+  /** Replaces the disk with an empty one, or with the saved copy. Only while its node is down. */
   | { readonly fault: 'empty' }
   | { readonly fault: 'older' }
   /** Replaces the disk with `DiskOptions.foreign`. Only while its node is down. */
@@ -57,10 +58,10 @@ export type DiskFault =
     };
 
 export type WorldAction =
-  /** Time goes on; stops after the step that makes this many `events`. */
+  /** Advances time, stopping early once the action has emitted `events` trace events. */
   | { readonly do: 'run'; readonly ticks: number; readonly events?: number }
   | { readonly do: 'command'; readonly node: NodeId; readonly command: unknown }
-  /** The power of a node goes, `atCall`: inside this one of the next changing calls on its disk. */
+  /** Cuts a node's power, either now or during mutating disk call number `atCall` from now. */
   | {
       readonly do: 'crash';
       readonly node: NodeId;
@@ -81,7 +82,7 @@ export type WorldAction =
       /** Steps the wall clock only; timers are not affected. */
       readonly wallStepTicks?: number;
     }
-  /** Replaces the partition before it. `flapTicks`: it comes and goes this often. */
+  /** Replaces the previous partition. With `flapTicks`, it toggles at that interval instead. */
   | {
       readonly do: 'partition';
       readonly groups: readonly (readonly NodeId[])[];
@@ -94,9 +95,9 @@ export type WorldAction =
       readonly flapTicks?: number;
     }
   | { readonly do: 'mend'; readonly from: NodeId; readonly to: NodeId }
-  /** All links work, and as they did at first. */
+  /** Reconnects all links and restores the initial network options. */
   | { readonly do: 'heal' }
-  /** How all links behave from now on; what isn't named stays as it is. */
+  /** Changes the options of all links. Omitted options keep their values. */
   | { readonly do: 'network'; readonly options: NetworkOptions }
   | { readonly do: 'drop'; readonly message: number }
   | { readonly do: 'duplicate'; readonly message: number }
@@ -114,7 +115,7 @@ const message = { message: isPositive };
 const flapTicks = optional(isPositive);
 const survive = optional((value) => isOneOf(value, SURVIVALS));
 
-/** The fields of each verb; other fields are left out of what is parsed. */
+/** The fields of each action. Parsing drops any other fields. */
 const FIELDS: { readonly [V in Verb]: Checks } = {
   run: { ticks: isCount, events: optional(isPositive) },
   command: { ...node, command: () => true },
@@ -127,8 +128,8 @@ const FIELDS: { readonly [V in Verb]: Checks } = {
   clock: {
     ...node,
     ratePpm: optional(isRate),
-    jumpTicks: optional(isWhole),
-    wallStepTicks: optional(isWhole),
+    jumpTicks: optional(isInteger),
+    wallStepTicks: optional(isInteger),
   },
   partition: { groups: isGroups, flapTicks },
   sever: { ...link, flapTicks },
@@ -142,7 +143,7 @@ const FIELDS: { readonly [V in Verb]: Checks } = {
   disk: { ...node, fault: (value) => isOneOf(value, Object.keys(FAULTS)) },
 };
 
-/** The further fields of each fault of a disk. */
+/** The additional fields of each disk fault. */
 const FAULTS: { readonly [F in DiskFault['fault']]: Checks } = {
   slow: { syncTicks: isCount },
   stuck: {},
@@ -162,7 +163,7 @@ const FAULTS: { readonly [F in DiskFault['fault']]: Checks } = {
   },
 };
 
-/** The action that `value` is, or undefined. */
+/** Returns `value` as an action, or undefined if it is invalid. */
 export function parseWorldAction(value: unknown): WorldAction | undefined {
   if (!isObject(value) || typeof value['do'] !== 'string') return undefined;
   if (!Object.hasOwn(FIELDS, value['do'])) return undefined;
@@ -173,17 +174,17 @@ export function parseWorldAction(value: unknown): WorldAction | undefined {
   return more && ({ do: verb, ...fields, ...more } as WorldAction);
 }
 
-/** The fields that `checks` names, if all of them are sound. */
+/** Returns the fields named in `checks`, or undefined if any of them is invalid. */
 function pick(value: Fields, checks: Checks): Fields | undefined {
   const picked: Record<string, unknown> = {};
-  for (const [name, isSound] of Object.entries(checks)) {
+  for (const [name, isValid] of Object.entries(checks)) {
     const field = Object.hasOwn(value, name) ? value[name] : undefined;
-    if (!isSound(field)) return undefined;
+    if (!isValid(field)) return undefined;
     if (field !== undefined) picked[name] = field;
   }
   return picked;
 }
 
 function isRate(value: unknown): boolean {
-  return isWhole(value) && Math.abs(value as number) <= RATE_PPM_MAX;
+  return isInteger(value) && Math.abs(value as number) <= RATE_PPM_MAX;
 }

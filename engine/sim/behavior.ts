@@ -1,5 +1,5 @@
-// A share link holds only the actions of a run, and the servers recompute the rest. A link
-// therefore depends on the servers' behavior, and carries its version.
+// Behavior versions for share links. A link holds only the actions of a run, and the servers
+// recompute the rest, so each link records the version of the behavior that it depends on.
 //
 //     1   Release 0.1.0.
 //     2   A leader whose disk hangs steps down. A membership change without a majority is

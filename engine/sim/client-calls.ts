@@ -1,8 +1,8 @@
-// What the clients of a swarm run ask for: drawn before it starts, as actions with times,
-// so that shrinking can take calls out one by one.
+// Generates the client workload of a Raft swarm run. The calls are drawn in advance as timed
+// actions, so that shrinking can remove them one by one.
 //
-// Every value is written once in a run, so a value that is read tells which write it is
-// from; and keys are few, so that clients meet on them.
+// Each value is written only once per run, so a read identifies the write that it saw. There are
+// few keys, so that clients contend for them.
 
 import type { Random } from '../base/random.ts';
 import { TICKS_PER_MS } from '../env/program.ts';
@@ -10,7 +10,7 @@ import type { ClientCall } from '../teaching/raft-kv/calls.ts';
 import type { Targets, TimedAction } from './nemesis.ts';
 import type { SwarmScenario } from './scenarios.ts';
 
-/** The calls of all clients until `endTicks`. */
+/** Draws the calls of all clients up to `endTicks`. */
 export function drawCalls(
   random: Random,
   scenario: SwarmScenario,
@@ -48,7 +48,7 @@ export function drawCalls(
   return actions;
 }
 
-/** @param reads so many of ten */
+/** @param reads the share of reads, in tenths */
 function drawCall(
   random: Random,
   { keys }: SwarmScenario,
@@ -61,7 +61,7 @@ function drawCall(
   const drawn = random.below(10);
   if (drawn < 1) return { call: 'delete', key };
   if (drawn < 8) return { call: 'put', key, value };
-  // Only a recent value has a chance to be there still.
+  // Only a recent value is likely to match.
   const expected = random.chance(1, 4) ? null : `${Math.max(1, values.last - random.below(4) - 1)}`;
   return { call: 'cas', key, expected, value };
 }
@@ -82,14 +82,14 @@ function drawAdmin(
   }
 }
 
-/** Their numbers follow those of the servers. */
+/** Adds the IDs of servers that never run, numbered after the real ones. */
 function withStrangers(targets: Targets, { strangers }: SwarmScenario): Targets {
   const { servers } = targets;
   const more = Array.from({ length: strangers }, (_, i) => servers.length + 1 + i);
   return { ...targets, servers: [...servers, ...more] };
 }
 
-/** Any voters, at least one; some of the others learn. */
+/** Draws at least one voter, and makes some of the other servers learners. */
 function drawMembers(random: Random, servers: readonly number[]): ClientCall {
   const voters = servers.filter(() => random.chance(3, 5));
   if (voters.length === 0) voters.push(random.pick(servers));

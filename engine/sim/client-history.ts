@@ -1,4 +1,4 @@
-// From what clients say of themselves to a history that can be checked.
+// Converts the trace events of simulated clients to a history for the linearizability checker.
 
 import { type Call, HistoryBuilder, type Operation, type Result } from '../check/history.ts';
 import { toJsonLines } from '../check/transaction-history.ts';
@@ -10,17 +10,17 @@ import type { Recorded } from '../trace/recorder.ts';
 type Invoke = Extract<ReplicaEvent, { type: 'client.invoke' }>;
 type Return = Extract<ReplicaEvent, { type: 'client.return' }>;
 
-interface UnderWay {
+interface PendingCall {
   readonly id: number;
   readonly call: Call;
 }
 
-/** Collects calls of the key-value store; other calls and other events are passed over. */
+/** Collects calls to the key-value store, and ignores all other calls and events. */
 export class ClientHistory {
   readonly #builder = new HistoryBuilder();
-  readonly #underWay = new Map<NodeId, UnderWay>();
-  /** After a call of unknown outcome a client goes on under another name. */
-  readonly #lives = new Map<NodeId, number>();
+  readonly #pending = new Map<NodeId, PendingCall>();
+  /** A client continues under a new name after each unknown outcome (check/history.ts). */
+  readonly #incarnations = new Map<NodeId, number>();
   count = 0;
 
   see({ node, timeTicks, event }: Recorded<WorldEvent>): void {
@@ -32,7 +32,7 @@ export class ClientHistory {
     return this.#builder.operations();
   }
 
-  /** The same as text, an operation a line: for other checkers. */
+  /** Formats the history with one operation per line, for external checkers. */
   toJsonLines(): string {
     return toJsonLines(this.operations());
   }
@@ -41,21 +41,21 @@ export class ClientHistory {
     const call = callOf(event);
     if (call === undefined) return;
     this.count++;
-    const life = this.#lives.get(node) ?? 1;
-    const name = life === 1 ? `${node}` : `${node}/${life}`;
-    this.#underWay.set(node, { id: this.#builder.invoke(name, call, timeTicks), call });
+    const incarnation = this.#incarnations.get(node) ?? 1;
+    const name = incarnation === 1 ? `${node}` : `${node}/${incarnation}`;
+    this.#pending.set(node, { id: this.#builder.invoke(name, call, timeTicks), call });
   }
 
   #return(node: NodeId, timeTicks: number, { outcome, value }: Return): void {
-    const underWay = this.#underWay.get(node);
-    if (underWay === undefined) return;
-    this.#underWay.delete(node);
-    const { id, call } = underWay;
+    const pending = this.#pending.get(node);
+    if (pending === undefined) return;
+    this.#pending.delete(node);
+    const { id, call } = pending;
     if (outcome === 'unknown') {
       this.#builder.unknown(id);
-      this.#lives.set(node, (this.#lives.get(node) ?? 1) + 1);
+      this.#incarnations.set(node, (this.#incarnations.get(node) ?? 1) + 1);
     } else if (outcome === 'ok') this.#builder.ok(id, resultOf(call, value), timeTicks);
-    // A compare that failed has looked: that is an answer.
+    // A failed comparison still observed the value, so it counts as a result.
     else if (call.kind === 'compareAndSet') this.#builder.ok(id, false, timeTicks);
     else this.#builder.fail(id, timeTicks);
   }

@@ -1,44 +1,44 @@
-// The clock of one node: it may run fast or slow, and be moved, and never goes back.
+// A simulated node's clock, which can drift and jump but is monotonic while the node runs.
 //
 //     node's ticks
-//       |            ____/        jumped back: it stands until time has caught up
+//       |            ____/        jumped back: it holds still until time catches up
 //       |        ___/
 //       |      /                  jumped ahead
 //       |    /
 //       |  /  runs fast
 //       +--------------- world's ticks
 //
-// 1. While a node runs its clock never goes back; after a boot it may be behind what the
-//    one before has seen, like the clock of a machine whose battery is empty.
-// 2. Both directions are exact: a wake for `t` comes at the first tick of the world at
-//    which the node's clock says `t` or later.
-// 3. Whole numbers only: products are split so that none is over 2^53.
+// 1. After a reboot the clock may be behind its earlier readings, like that of a machine with a
+//    dead battery.
+// 2. Conversion is exact in both directions: a timer for `t` fires at the first world tick at which
+//    the node's clock reads `t` or later.
+// 3. Only integer arithmetic is used. Products are split so that none exceeds 2^53.
 // 4. The wall clock is this monotonic clock plus an offset, which can be stepped in either
 //    direction. At boot the monotonic clock restarts from the wall clock, as in the real driver.
 
 const MILLION = 1_000_000;
 
-/** A clock that runs ten times too slow, or not quite twice too fast, is bad enough. */
+/** The maximum drift, which allows rates from 0.1 to 1.9 times the true rate. */
 export const RATE_PPM_MAX = 900_000;
 
-/** How a clock is set when the world begins. */
+/** The initial settings of a clock. */
 export interface ClockOptions {
-  /** Parts in a million that it runs fast; negative: slow. */
+  /** The drift in parts per million. A negative value makes the clock slow. */
   readonly ratePpm?: number;
-  /** What it says when the world begins. */
+  /** The reading at the start of the simulation. */
   readonly offsetTicks?: number;
 }
 
-/** From the world's ticks to a node's, and back. */
+/** Converts between world ticks and a node's ticks. */
 export class NodeClock {
-  /** How far the wall clock is ahead of the monotonic clock. */
+  /** The wall clock minus the monotonic clock. */
   wallOffsetTicks = 0;
   #ratePpm: number;
-  /** At this tick of the world ... */
+  /** The world tick of the last adjustment. */
   #worldBase = 0;
-  /** ... it says this, and goes on from there. */
+  /** The node's ticks at `#worldBase`. */
   #nodeBase: number;
-  /** It says no less than this as long as the node runs. */
+  /** The minimum reading until the next boot. */
   #floor = Number.NEGATIVE_INFINITY;
 
   constructor(options: ClockOptions = {}) {
@@ -50,7 +50,7 @@ export class NodeClock {
     return this.#ratePpm;
   }
 
-  /** What the node's clock says. */
+  /** Returns the node's monotonic time, in ticks. */
   read(worldTicks: number): number {
     const ticks = this.#unbounded(worldTicks);
     return ticks < this.#floor ? this.#floor : ticks;
@@ -61,7 +61,7 @@ export class NodeClock {
     return this.read(worldTicks) + this.wallOffsetTicks;
   }
 
-  /** The first tick of the world at which the node's clock says `nodeTicks` or later. */
+  /** Returns the first world tick at which the node's clock reads `nodeTicks` or later. */
   worldTicksAt(nodeTicks: number): number {
     const ahead = nodeTicks - this.#nodeBase;
     if (this.#ratePpm === 0) return this.#worldBase + ahead;
@@ -71,7 +71,7 @@ export class NodeClock {
     return this.#worldBase + millions * MILLION + Math.ceil((rest * MILLION) / perMillion);
   }
 
-  /** From now on it runs at this rate, and is `jumpTicks` ahead of where it was. */
+  /** Changes the rate, and moves the clock by `jumpTicks`. */
   set(worldTicks: number, ratePpm: number, jumpTicks: number): void {
     this.#floor = this.read(worldTicks);
     this.#nodeBase = this.#unbounded(worldTicks) + jumpTicks;
@@ -79,7 +79,7 @@ export class NodeClock {
     this.#ratePpm = ratePpm;
   }
 
-  /** The node boots: nobody remembers what its clock has said. */
+  /** Restarts the monotonic clock from the wall clock, regardless of earlier readings. */
   boot(): void {
     this.#nodeBase += this.wallOffsetTicks;
     this.wallOffsetTicks = 0;

@@ -1,13 +1,13 @@
-// A cluster in a box: servers of the replicated store and their clients, set up as pages,
-// the console and examples have them.
+// A simulated Raft cluster: servers of the replicated key-value store and their clients, configured
+// for the site, the console and the examples.
 //
 //     const world = clusterWorld({ seed: 7, servers: 5 });
 //     world.act({ do: 'command', node: FIRST_CLIENT, command: { call: 'put', key: 'a', value: '1' } });
 //     world.run(1000 * TICKS_PER_MS);
 //
-// Latencies are stretched, so that something can be seen: a message takes 6 to 14 ms, a sync 2
-// to 5 ms, an election timeout 150 to 300 ms. Ratios are what matters (Raft paper, 5.6:
-// broadcast time << election timeout), and those are as they should be.
+// Latencies are stretched to make them visible: a message takes 6 to 14 ms, a sync 2 to 5 ms, and
+// an election timeout 150 to 300 ms. The ratios still meet Raft's timing requirement, broadcast
+// time << election timeout (paper, 5.6).
 
 import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
 import { client } from '../teaching/raft-kv/client.ts';
@@ -17,16 +17,16 @@ import type { NetworkOptions } from './link.ts';
 import type { NodeOptions } from './machine.ts';
 import { World, type WorldOptions } from './world.ts';
 
-/** How many servers and clients there are, and what differs from the defaults. */
+/** The numbers of servers and clients, and overrides of the default options. */
 export interface ClusterSetup {
-  /** Numbered from 1; they found the cluster together. Default 5. */
+  /** The founding servers, numbered from 1. Default 5. */
   readonly servers?: number;
-  /** Servers that exist and take no part until they are added; numbered after the others. Default 0. */
+  /** Idle servers that can be added later, numbered after the founders. Default 0. */
   readonly spares?: number;
   /** Numbered from `FIRST_CLIENT`. Default 1. */
   readonly clients?: number;
   readonly raft?: Partial<ReplicaOptions['raft']>;
-  /** Whom a server takes for the founders, where they don't agree; to show what comes of that. */
+  /** Gives each server its own founding configuration, to demonstrate a misconfigured cluster. */
   readonly foundersOf?: (server: NodeId) => Founders;
   readonly replica?: Partial<Omit<ReplicaOptions, 'raft'>>;
   readonly network?: NetworkOptions;
@@ -37,13 +37,13 @@ export interface ClusterSetup {
   readonly clientGiveUpTicks?: number;
 }
 
-/** A founding configuration; joint while `outgoing` isn't empty. */
+/** A founding configuration, which is joint if `outgoing` is not empty. */
 export interface Founders {
   readonly voters: readonly NodeId[];
   readonly outgoing?: readonly NodeId[];
 }
 
-/** Servers have the numbers below it. */
+/** The node ID of the first client. Servers have lower IDs. */
 export const FIRST_CLIENT: NodeId = 100;
 
 export const STRETCHED_NETWORK: NetworkOptions = {
@@ -56,7 +56,7 @@ const RAFT = {
   heartbeatTicks: 50 * TICKS_PER_MS,
 };
 
-/** The numbers of the servers, spares among them. */
+/** Returns the node IDs of the servers, including spares. */
 export function serversOf({ servers = 5, spares = 0 }: ClusterSetup): NodeId[] {
   return Array.from({ length: servers + spares }, (_, i) => i + 1);
 }
@@ -65,17 +65,15 @@ export function clientsOf({ clients = 1 }: ClusterSetup): NodeId[] {
   return Array.from({ length: clients }, (_, i) => FIRST_CLIENT + i);
 }
 
-/** Makes the world. @throws FERRIS_INVALID_ARGUMENT */
+/** Creates the simulation. @throws FERRIS_INVALID_ARGUMENT */
 export function clusterWorld(
   setup: ClusterSetup & Omit<WorldOptions, 'nodes' | 'describe' | 'network' | 'disk'>,
 ): World {
-  const { network, disk, servers: _s, spares: _p, clients: _c, raft: _r, ...more } = setup;
-  const { foundersOf: _f, ...rest } = more;
   return new World({
-    ...rest,
+    ...setup,
     nodes: nodesOf(setup),
-    network: { ...STRETCHED_NETWORK, ...network },
-    disk: { ...STRETCHED_DISK, ...disk },
+    network: { ...STRETCHED_NETWORK, ...setup.network },
+    disk: { ...STRETCHED_DISK, ...setup.disk },
     describe: nameSent,
   });
 }
@@ -93,13 +91,13 @@ function nodesOf(setup: ClusterSetup): NodeOptions[] {
     if (setup.foundersOf) return server(setup.foundersOf(id));
     return founders.includes(id) ? founder : spare;
   };
-  const asking = client({
+  const clientProgram = client({
     servers: all,
     timeoutTicks: setup.clientTimeoutTicks ?? 250 * TICKS_PER_MS,
     giveUpTicks: setup.clientGiveUpTicks ?? 1500 * TICKS_PER_MS,
   });
   return [
     ...all.map((id) => ({ id, program: programOf(id) })),
-    ...clientsOf(setup).map((id) => ({ id, program: asking })),
+    ...clientsOf(setup).map((id) => ({ id, program: clientProgram })),
   ];
 }

@@ -1,16 +1,15 @@
-// The disk of one node, and who drives it: what is asked to be durable becomes so later.
+// A simulated node's disk, on which syncs complete after a delay.
 //
 //     program   sync a   sync b        sync c
 //     disk      |=== flush (a) ===|=== flush (b, c) ===|
 //                                 └ durable            └ durable
 //
-// 1. A flush makes durable what was asked for before it began; what is asked for while
-//    it runs waits for the next one. So a busy disk serves many at once.
-// 2. How long a flush takes is drawn from the node's own stream.
-// 3. A crash ends everything that is under way; a restart finds what the crash semantics
-//    of `env` have left. A process that ends by itself loses nothing: the disk lives on.
-// 4. Reading and appending take no time here: only durability does, and it is what the
-//    order of events hangs on.
+// 1. A flush completes the syncs that were requested before it started. Later syncs wait for the
+//    next flush, so a busy disk batches them.
+// 2. Flush latency is drawn from the node's own random stream.
+// 3. A crash cancels the flush in progress, and a restart sees what the crash model of engine/env
+//    has left. A process that exits without a power cut loses nothing.
+// 4. Reads and appends take no time. Only syncs do, because they determine the order of events.
 
 import { isFerrisError } from '../base/errors.ts';
 import type { Random } from '../base/random.ts';
@@ -23,15 +22,15 @@ import type { DiskFault, Survival } from './actions.ts';
 import { EVENT_DISK, type Kernel } from './kernel.ts';
 import { LATENCY_SYNC, Latency, type LatencyTable } from './latency.ts';
 
-/** What kind of disk a node has. */
+/** The properties of a node's disk. */
 export interface DiskOptions {
-  /** Of a flush. */
+  /** The latency of a flush. */
   readonly latency?: LatencyTable;
   /** No limit by default. */
   readonly capacityBytes?: number;
-  /** True for a disk that says "durable" and has written nothing. */
+  /** If true, syncs report success without persisting anything. */
   readonly syncLies?: boolean;
-  /** True for a file system that keeps zeros ready behind files that grow. */
+  /** If true, the file system preallocates zeros at the end of growing files. */
   readonly reserves?: boolean;
   /** Supplies the same node's disk from another cluster, for the `foreign` fault. */
   readonly foreign?: (node: NodeId) => DiskImage;
@@ -49,13 +48,13 @@ export class NodeDisk {
   readonly #options: DiskOptions;
   #files: FaultyFiles;
   #restarts = 0;
-  /** The flush under way. */
+  /** The heap slot of the flush in progress. */
   #slot = NOT_SCHEDULED;
   #flushing = 0;
   #syncTicks = 0;
   #isStuck = false;
   #lies = false;
-  /** What was durable when a copy was made. */
+  /** The durable state saved by the `copy` fault. */
   #copy: DiskImage | undefined;
 
   constructor(kernel: Kernel, index: number, id: NodeId, isTraced: boolean, options: DiskOptions) {
@@ -76,70 +75,70 @@ export class NodeDisk {
     });
   }
 
-  /** What is on it now, to look at. */
+  /** The current contents, for inspection. */
   get files(): FaultyFiles {
     return this.#files;
   }
 
-  /** True while no flush ends. */
+  /** True while flushes do not complete. */
   get isStuck(): boolean {
     return this.#isStuck;
   }
 
-  /** How long each flush takes; 0: as long as the table says. */
+  /** The fixed duration of a flush, or 0 if it is drawn from the latency table. */
   get syncTicks(): number {
     return this.#syncTicks;
   }
 
-  /** What a program gets that boots now. */
+  /** Returns the files for a booting program. */
   mount(): Files {
     const { trace } = this.#kernel;
     return this.#isTraced && trace !== undefined ? tracedFiles(this.#files, trace) : this.#files;
   }
 
-  /** Begins a flush if one is asked for and none is under way. */
+  /** Starts a flush if a sync is pending and no flush is in progress. */
   poll(): void {
     if (this.#slot !== NOT_SCHEDULED || this.#isStuck || this.#flushing > 0) return;
     this.#flushing = this.#files.syncsPending;
     if (this.#flushing > 0) this.#schedule();
   }
 
-  /** The time of the flush is over; its node may be too busy to be told now. */
+  /** Notes that the flush's time has elapsed. A busy node calls `complete` later. */
   due(): void {
     this.#slot = NOT_SCHEDULED;
   }
 
-  /** The flush takes effect. @throws what the program's own listener on the files throws */
+  /** Completes the flush. @throws any error from the program's `onDurable` listener */
   complete(): void {
     const count = this.#flushing;
     this.#flushing = 0;
     this.#files.completeSync(count);
   }
 
-  /** The power goes. */
+  /** Cuts the power. */
   crash(): void {
     this.#files.powerCut();
   }
 
-  /** The power is back. */
+  /** Restores the power after a crash. */
   restart(survive: Survival): void {
     const random = this.#random.fork(`restart ${++this.#restarts}`);
     this.#files = this.#files.restart({ random, policy: policyOf(survive) });
   }
 
-  /** The process ended, and another one begins. */
+  /** Reopens the files for a new process, without a power cut. */
   reopen(): void {
     this.#files = this.#files.reopen();
   }
 
-  /** Nobody waits for the flush under way any more: its program has ended. */
+  /** Abandons the flush in progress, because its program has ended. */
   abort(): void {
     this.#cancel();
     this.#flushing = 0;
   }
 
-  /** Hurts it, or makes it well. */
-  suffer(fault: DiskFault): void {
+  /** Injects or clears a fault. */
+  injectFault(fault: DiskFault): void {
     if (fault.fault === 'slow') this.#change(fault.syncTicks, this.#isStuck);
     else if (fault.fault === 'stuck') this.#change(this.#syncTicks, true);
     else if (fault.fault === 'well') this.#recover();
@@ -188,12 +187,12 @@ export class NodeDisk {
     try {
       this.#files.rot(file, offset, bit);
     } catch (error) {
-      // No such file, or no such byte: nothing rots.
+      // The fault is a no-op if the file or the offset does not exist.
       if (!isFerrisError(error)) throw error;
     }
   }
 
-  /** What is durable of the files that aren't spared, as one row of bits. */
+  /** Flips one bit, treating the durable bytes of all files that are not spared as one sequence. */
   #decay(place: number, spares: string): void {
     const files = this.#files;
     const names = files.namesNow.filter(
@@ -223,7 +222,7 @@ export class NodeDisk {
   }
 }
 
-/** `torn`: half of what wasn't durable got there, from its beginning, as when a log's tail is torn. */
+/** `torn` keeps the first half of the unsynced bytes, as in a log with a torn tail. */
 function policyOf(survive: Survival): NonNullable<RestartOptions['policy']> {
   if (survive === 'chance') return 'random';
   if (survive === 'nothing') return 'lose-all';

@@ -1,71 +1,70 @@
-// A bounded search over the orders in which things can happen in a small world.
+// A bounded model checker that explores the possible orders of events in a small simulation.
 //
-//                   start                    breadth first: whatever it finds has the
-//               /     |     \                fewest choices that lead there
+//                   start                    breadth first, so a counterexample is as
+//               /     |     \                short as possible
 //          deliver  deliver  drop 3
 //           /   \      |       |
-//         ...   ...   seen   broken!         a state that was met before is not entered again
+//         ...   ...   seen   violation       a state that was seen before is not explored again
 //
-// A random run tries one order out of very many. In a world of a few messages all orders can
-// be tried, and a bug that needs five messages in the worst order is found for certain.
+// A random run tries one order out of very many. With only a few messages, all orders can be tried,
+// so a bug that needs five messages in one particular order is certain to be found.
 //
-// 1. A world can't be copied, so going back is replaying the choices on a new one: the same
-//    choices give the same world (decision 0012).
-// 2. What can come next is a message, a wake, or one of the caller's faults. The flushes of
-//    disks are no choice unless the caller says so: they are done at once.
-// 3. States are compared without their times: early and late are the same here.
-// 4. Wakes and faults are counted against a budget each; without one, a world of timers
-//    never ends.
-// 5. `work` does a number of choices and returns, so a page or a worker stays alive.
+// 1. A world cannot be copied, so backtracking replays the choices on a new one. The same choices
+//    always produce the same world (decision 0012).
+// 2. A choice is a message, a timer or one of the caller's faults. Disk flushes complete
+//    immediately unless `flushesWait` is set.
+// 3. States are compared without their times.
+// 4. Timers and faults each have a budget, because timers alone would make the search infinite.
+// 5. `work` tries a limited number of choices per call, so a page or a worker stays responsive.
 //
-// Model checkers of implementations do this (Killian et al., "Life, Death, and the Critical
-// Transition", NSDI 2007; Yang et al., "MODIST", NSDI 2009), TLC does it on specifications.
+// Implementation-level model checkers work this way (Killian et al., "Life, Death, and the Critical
+// Transition", NSDI 2007; Yang et al., "MODIST", NSDI 2009), as TLC does on specifications.
 
 import type { WorldAction } from './actions.ts';
 import type { PendingEvent, Violation, World } from './world.ts';
 
-/** One step of a path: an event that was pending, or something done to the world. */
+/** One step of a path: firing a pending event, or applying an action. */
 export type Choice =
   | { readonly fire: number; readonly event: PendingEvent }
   | { readonly act: WorldAction };
 
 export interface ExploreOptions {
-  /** The world to begin with, made with `hashes`; the same one each time. */
+  /** Creates the initial world, which must be the same each time and have `hashes` set. */
   readonly make: () => World;
-  /** What may be done to it besides, in this state. */
+  /** Returns the faults that may be injected in this state. */
   readonly faults?: (world: World) => readonly WorldAction[];
-  /** Choices in a path, at most. */
+  /** The maximum number of choices in a path. */
   readonly depthMax: number;
-  /** Wakes and faults in a path, at most. Default 0 and 0. */
+  /** The maximum numbers of timers and of faults in a path. Both default to 0. */
   readonly wakesMax?: number;
   readonly faultsMax?: number;
-  /** Different states entered, at most. Default 100,000. */
+  /** The maximum number of distinct states. Default 100,000. */
   readonly statesMax?: number;
-  /** True if a flush may come later than others. Default false. */
+  /** If true, a disk flush is a choice like any other event. Default false. */
   readonly flushesWait?: boolean;
 }
 
-/** How far the search is. */
+/** The progress of a search. */
 export interface ExploreProgress {
-  /** Different states entered. */
+  /** The number of distinct states reached. */
   readonly states: number;
-  /** Choices tried, those that led to a known state too. */
+  /** The number of choices tried, including those that led to a known state. */
   readonly tried: number;
-  /** States whose choices are still to be tried. */
+  /** The number of states that remain to be expanded. */
   readonly waiting: number;
-  /** Choices to the state looked at now. */
+  /** The length of the path to the current state. */
   readonly depth: number;
 }
 
 export interface Counterexample {
-  /** From `make` to the violation, as few as there are. */
+  /** A shortest path from the initial world to the violation. */
   readonly path: readonly Choice[];
   readonly violation: Violation;
 }
 
 export type ExploreVerdict = 'under way' | 'found' | 'all tried' | 'out of budget';
 
-/** A state that was entered, and the choice that led there. */
+/** A visited state, represented by its parent and the choice that led to it. */
 interface Entered {
   readonly from: Entered | undefined;
   readonly choice: Choice | undefined;
@@ -76,7 +75,7 @@ interface Entered {
 
 const ROOT: Entered = { from: undefined, choice: undefined, depth: 0, wakes: 0, faults: 0 };
 
-/** A search that goes on as long as someone calls `work`. */
+/** An incremental search, which advances on each call to `work`. */
 export class Explorer {
   verdict: ExploreVerdict = 'under way';
   counterexample: Counterexample | undefined;
@@ -86,7 +85,7 @@ export class Explorer {
   #next = 0;
   #tried = 0;
   #depth = 0;
-  /** The choices of the state looked at that are still to be tried. */
+  /** The untried choices of the current state. */
   #choices: Choice[] = [];
   #at: Entered = ROOT;
 
@@ -104,14 +103,14 @@ export class Explorer {
     };
   }
 
-  /** Tries up to so many choices; false when the search is over. */
+  /** Tries up to `choices` choices. Returns false when the search has ended. */
   work(choices: number): boolean {
     for (let i = 0; i < choices && this.verdict === 'under way'; i++) this.#tryNext();
     return this.verdict === 'under way';
   }
 
   #tryNext(): void {
-    while (this.#choices.length === 0) if (!this.#lookAtNext()) return;
+    while (this.#choices.length === 0) if (!this.#expandNext()) return;
     const choice = this.#choices.pop()!;
     const world = this.#replay(this.#at);
     this.#do(world, choice);
@@ -126,14 +125,14 @@ export class Explorer {
     });
   }
 
-  /** Takes the next state from the queue; false when there is none. */
-  #lookAtNext(): boolean {
+  /** Takes the next state from the queue. Returns false if the queue is empty. */
+  #expandNext(): boolean {
     const at = this.#queue[this.#next];
     if (at === undefined) {
       this.verdict = 'all tried';
       return false;
     }
-    this.#queue[this.#next++] = ROOT; // lets go of it; paths keep what they need
+    this.#queue[this.#next++] = ROOT; // releases the state; its children still refer to it
     this.#at = at;
     this.#depth = at.depth;
     this.#choices = this.#choicesOf(this.#replay(at), at).reverse();
@@ -154,7 +153,7 @@ export class Explorer {
     ];
   }
 
-  /** Notes a state; one that was seen with as much budget left is not entered again. */
+  /** Queues a state, unless it has been seen before with the same remaining budgets. */
   #enter(world: World, entered: Entered): void {
     if (world.violation !== undefined) {
       this.verdict = 'found';
@@ -181,7 +180,7 @@ export class Explorer {
     this.#settle(world);
   }
 
-  /** Flushes that are no choice. */
+  /** Completes all pending flushes, unless they are choices. */
   #settle(world: World): void {
     if (this.#options.flushesWait === true) return;
     for (;;) {

@@ -1,8 +1,10 @@
-// What stopped a program, in words that are the same in every engine where they can be.
+// Describes the error that stopped a program, as consistently as JavaScript engines allow.
 
 import { isFerrisError } from '../base/errors.ts';
 
-/** What `node.fail` says of it: a code of ours, or the name of the error's class. */
+/**
+ * Returns the fields of `node.fail`. The code is a FerrisError's code, or else the error's name.
+ */
 export function failureOf(error: unknown): { readonly message: string; readonly code: string } {
   if (isFerrisError(error)) return { message: error.message, code: error.code };
   if (error instanceof Error) return { message: error.message, code: error.name };

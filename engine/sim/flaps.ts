@@ -1,4 +1,4 @@
-// Links that come and go: cut now, and from then on mended and cut again in turn.
+// Flapping links, which alternate between disconnected and connected at a fixed interval.
 
 import { EVENT_FLAP, type Kernel } from './kernel.ts';
 import type { Link } from './link.ts';
@@ -21,7 +21,7 @@ export class Flaps {
     this.#network = network;
   }
 
-  /** Cuts the links now, and changes that every `periodTicks`. */
+  /** Disconnects the links now, and toggles them every `periodTicks`. */
   add(links: readonly Link[], periodTicks: number): void {
     if (links.length === 0) return;
     const { heap, nowTicks } = this.#kernel;
@@ -30,7 +30,7 @@ export class Flaps {
     this.#network.flap(links, true);
   }
 
-  /** It is time for this one to change. */
+  /** Toggles one flap when its timer fires. */
   turn(index: number): void {
     const flap = this.#flaps[index] as Flap;
     const { heap, nowTicks } = this.#kernel;
@@ -39,7 +39,7 @@ export class Flaps {
     this.#network.flap(flap.links, flap.isCut);
   }
 
-  /** All of them end; what they have cut stays cut until it is mended. */
+  /** Stops all flapping. Links that are disconnected stay so until they are repaired. */
   clear(): void {
     for (const { slot } of this.#flaps) this.#kernel.heap.cancel(slot);
     this.#flaps = [];

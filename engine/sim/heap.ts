@@ -1,22 +1,22 @@
-// What is pending: one binary heap, ordered by time, and by sequence within a time.
+// The simulator's event queue: a binary heap ordered by time, and then by insertion order.
 //
-//     place   0        1        2   ...      ordered: a parent is never after its children
+//     place   0        1        2   ...      heap order: a parent is never after its children
 //     times   120      130      120
 //     slots   4 ─┐     0        7
-//                └──> kind, subject, place   by slot, which doesn't move: the handle to cancel
+//                └──> kind, subject, place   indexed by slot, a stable handle for cancellation
 //
-// 1. Whatever was pushed first comes first among equals, so a run never depends on how
-//    the heap happens to be arranged.
-// 2. Nothing is allocated once the arrays are as large as they need to be.
-// 3. A slot is good from `push` until the event was taken or canceled.
+// 1. Events with equal times are taken in insertion order, so a run never depends on the heap's
+//    internal arrangement.
+// 2. No operation allocates, except to grow the arrays or to list the events.
+// 3. A slot is valid from `push` until its event is taken or canceled.
 //
-// The layout is that of flatqueue: keys in typed arrays, in heap order, and no objects.
+// The layout follows flatqueue: keys in typed arrays in heap order, and no objects.
 
 const CAPACITY_MIN = 64;
 
-/** Something that is going to happen. */
+/** A scheduled event. */
 export interface Pending {
-  /** Unlike a slot it is never used again. */
+  /** The insertion number, which unlike a slot is never reused. */
   readonly sequence: number;
   readonly timeTicks: number;
   readonly kind: number;
@@ -25,37 +25,37 @@ export interface Pending {
 
 /** A priority queue of (time, kind, subject). */
 export class Heap {
-  /** What `take` and `takeSlot` have taken last. */
+  /** The event most recently removed by `take` or `takeSlot`. */
   timeTicks = 0;
   kind = 0;
   subject = 0;
   #size = 0;
   #nextSequence = 1;
-  // By place.
+  // Indexed by position in the heap.
   #times = new Float64Array(CAPACITY_MIN);
   #sequences = new Float64Array(CAPACITY_MIN);
   #slots = new Int32Array(CAPACITY_MIN);
-  // By slot.
+  // Indexed by slot.
   #places = new Int32Array(CAPACITY_MIN);
   #kinds = new Uint8Array(CAPACITY_MIN);
   #subjects = new Int32Array(CAPACITY_MIN);
-  /** Slots that nobody uses are kept behind the used ones. */
+  /** The number of slots ever allocated. The free ones are kept in `#slots` after `#size`. */
   #slotsEver = 0;
 
   get size(): number {
     return this.#size;
   }
 
-  /** When the next event happens; Infinity when there is none. */
+  /** The time of the next event, or Infinity if there is none. */
   get nextTicks(): number {
     return this.#size === 0 ? Number.POSITIVE_INFINITY : (this.#times[0] as number);
   }
 
-  /** @returns its slot */
+  /** Schedules an event, and returns its slot. */
   push(timeTicks: number, kind: number, subject: number): number {
     if (this.#size === this.#times.length) this.#grow();
     const place = this.#size++;
-    // Places behind the end still name the slots that were freed there.
+    // Positions past the end of the heap hold freed slots.
     const slot = place < this.#slotsEver ? (this.#slots[place] as number) : this.#slotsEver++;
     this.#kinds[slot] = kind;
     this.#subjects[slot] = subject;
@@ -63,16 +63,16 @@ export class Heap {
     return slot;
   }
 
-  /** Takes the next event out; false when there is none. */
+  /** Removes the next event. Returns false if there is none. */
   take(): boolean {
     if (this.#size === 0) return false;
     this.takeSlot(this.#slots[0] as number);
     return true;
   }
 
-  /** Takes this event out, out of turn. */
+  /** Removes a specific event, regardless of its position. */
   takeSlot(slot: number): void {
-    this.timeTicks = whole(this.timeOf(slot));
+    this.timeTicks = asSmallInteger(this.timeOf(slot));
     this.kind = this.#kinds[slot] as number;
     this.subject = this.#subjects[slot] as number;
     this.cancel(slot);
@@ -88,7 +88,7 @@ export class Heap {
     if (place !== last) this.#put(place, timeTicks, sequence, lastSlot);
   }
 
-  /** The event happens at another time, after all that are pending for it already. */
+  /** Reschedules an event, after all others that are already scheduled for the new time. */
   move(slot: number, timeTicks: number): void {
     this.#put(this.#places[slot] as number, timeTicks, this.#nextSequence++, slot);
   }
@@ -97,7 +97,7 @@ export class Heap {
     return this.#times[this.#places[slot] as number] as number;
   }
 
-  /** All that is pending, in no particular order. */
+  /** Returns all pending events in no particular order. */
   list(): Pending[] {
     return Array.from({ length: this.#size }, (_, place) => {
       const slot = this.#slots[place] as number;
@@ -110,13 +110,13 @@ export class Heap {
     });
   }
 
-  /** The slot of the event with this sequence, or -1. */
+  /** Returns the slot of the event with this sequence number, or -1. */
   find(sequence: number): number {
     const place = this.#sequences.subarray(0, this.#size).indexOf(sequence);
     return place < 0 ? -1 : (this.#slots[place] as number);
   }
 
-  /** Puts an entry where there is a hole, wherever it has to go from there. */
+  /** Fills the hole at `place` with an entry, and sifts it up or down. */
   #put(place: number, timeTicks: number, sequence: number, slot: number): void {
     const parent = (place - 1) >> 1;
     if (place > 0 && this.#isAfter(parent, timeTicks, sequence))
@@ -181,10 +181,10 @@ export class Heap {
 }
 
 /**
- * The same number, as one that V8 keeps where it stands. What is read from a `Float64Array` has a
- * box of its own, and so would all times that are made of it: in every event that is recorded.
+ * Returns the number as a small integer (Smi) if it fits. V8 boxes values that are read from a
+ * `Float64Array`, and the times derived from them would be boxed in every recorded event.
  */
-function whole(ticks: number): number {
+function asSmallInteger(ticks: number): number {
   const small = ticks | 0;
   return small === ticks ? small : ticks;
 }

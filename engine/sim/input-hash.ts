@@ -1,8 +1,7 @@
-// Stands for all inputs that a program had since its boot: one number.
+// A running hash of all inputs that a program has received since it booted.
 //
-// A program is a function of its inputs, so two programs that had the same ones are in
-// the same state. The other way round it doesn't hold: a program that can say more
-// sharply when two of its states are the same has a `stateHash` of its own.
+// A program is a function of its inputs, so equal inputs imply equal states. The converse does not
+// hold, and a program that can identify equal states more precisely provides its own `stateHash`.
 
 import { utf8 } from '../base/bytes.ts';
 import { crc32 } from '../base/crc32.ts';

@@ -1,70 +1,70 @@
-// What all parts of a world share: the time, what is pending, chance, and the voice.
+// The state that all parts of a simulation share: time, the event queue, randomness and tracing.
 //
-// 1. Chance comes from one stream a component, made from the seed and a name alone: when
-//    it is made, and what others have drawn, changes nothing.
-// 2. Before an event, the listener is told whose it is and when (`as`).
-// 3. What the listener throws (a player that cuts the run short) goes up through whoever
-//    spoke, and isn't taken for an error of theirs.
+// 1. Each component has its own random stream, derived only from the seed and a name. A stream does
+//    not depend on when it is created or on what other components have drawn.
+// 2. `as` reports the current node and time to the listener before that node's events.
+// 3. An error thrown by the listener (such as a player that stops the run) propagates through the
+//    program that emitted the event, and is not treated as a failure of that program.
 
 import { Random } from '../base/random.ts';
 import type { NodeId } from '../env/program.ts';
 import type { WorldTrace } from '../trace/events.ts';
 import { Heap } from './heap.ts';
 
-/** What a pending event is; the subject is a flight, or the index of a machine or a flap. */
+/** Kinds of pending events. The subject is the index of a flight, a machine or a flap. */
 export const EVENT_MESSAGE = 0;
 export const EVENT_WAKE = 1;
 export const EVENT_DISK = 2;
 export const EVENT_TURN = 3;
 export const EVENT_FLAP = 4;
 
-/** Who listens, and to what. */
+/** The callbacks that observe a simulation. */
 export interface Listening {
-  /** Hears every event of the world. */
+  /** Receives every trace event. */
   readonly trace?: WorldTrace | undefined;
-  /** Hears before an event which node it belongs to (0: none) and what time it is. */
+  /** Receives the node (0 for none) and the time of the events that follow. */
   readonly stamp?: ((node: NodeId, timeTicks: number) => void) | undefined;
 }
 
 export class Kernel {
   readonly heap = new Heap();
-  /** Ticks since the world began. */
+  /** Ticks since the start of the simulation. */
   nowTicks = 0;
-  /** Events so far; they are counted only if someone listens. */
+  /** The number of trace events so far. Events are counted only while tracing. */
   events = 0;
-  /** Absent when nobody listens. */
+  /** Undefined if tracing is off. */
   readonly trace: WorldTrace | undefined;
   readonly #seed: number;
   readonly #stamp: Listening['stamp'];
-  #speaker = -1;
+  #stampedNode = -1;
   #stampedTicks = -1;
   #thrown: unknown;
 
   constructor(seed: number, { trace, stamp }: Listening) {
     this.#seed = seed;
     this.#stamp = stamp;
-    if (trace !== undefined) this.trace = (event) => this.#tell(trace, event);
+    if (trace !== undefined) this.trace = (event) => this.#emit(trace, event);
   }
 
-  /** The stream of this name: the same one whenever it is made. */
+  /** Returns the random stream with this name, from its beginning. */
   random(name: string): Random {
     return new Random(this.#seed).fork(name);
   }
 
-  /** The events that follow are this node's. */
+  /** Attributes the events that follow to `node`. */
   as(node: NodeId): void {
-    if (this.#speaker === node && this.#stampedTicks === this.nowTicks) return;
-    this.#speaker = node;
+    if (this.#stampedNode === node && this.#stampedTicks === this.nowTicks) return;
+    this.#stampedNode = node;
     this.#stampedTicks = this.nowTicks;
     this.#stamp?.(node, this.nowTicks);
   }
 
-  /** Throws `error` again if it came from the listener. */
+  /** Rethrows `error` if the listener threw it. */
   rethrowListeners(error: unknown): void {
     if (error !== undefined && error === this.#thrown) throw error;
   }
 
-  #tell(trace: WorldTrace, event: Parameters<WorldTrace>[0]): void {
+  #emit(trace: WorldTrace, event: Parameters<WorldTrace>[0]): void {
     this.events++;
     try {
       trace(event);

@@ -1,36 +1,36 @@
-// How long something takes: a table of shares, so that no function of real numbers
-// decides anything, and a reader can see what is drawn.
+// Latency distributions, defined by tables of weighted ranges. A table is easy to read, and keeps
+// floating-point functions out of the simulation.
 //
-//     share   from     to        90 in 100 take 200 to 600 ticks, one in 100 takes
-//        90    200    600        up to 10 ms: the long tail that every network has
+//     share   from     to        90 in 100 take 200 to 600 ticks, and one in 100 takes
+//        90    200    600        up to 10 ms: the long tail of a real network
 //         9    600   2000
 //         1   2000  10000
 
 import { FerrisError } from '../base/errors.ts';
 import type { Random } from '../base/random.ts';
 
-/** Rows of (share, ticks from, ticks to, both included). Shares are whole numbers. */
+/** Rows of an integer weight and an inclusive range of ticks. */
 export type LatencyTable = readonly (readonly [
   share: number,
   fromTicks: number,
   toTicks: number,
 ])[];
 
-/** One building: 0.2 to 0.6 ms as a rule. */
+/** A local network: usually 0.2 to 0.6 ms. */
 export const LATENCY_NETWORK: LatencyTable = [
   [90, 200, 600],
   [9, 600, 2_000],
   [1, 2_000, 10_000],
 ];
 
-/** A flush of a solid-state disk with no battery behind it. */
+/** A flush of an SSD without a battery-backed cache. */
 export const LATENCY_SYNC: LatencyTable = [
   [90, 500, 1_500],
   [9, 1_500, 4_000],
   [1, 4_000, 30_000],
 ];
 
-/** A table that draws from a stream. */
+/** Draws latencies from a table, using one random stream. */
 export class Latency {
   readonly #table: LatencyTable;
   readonly #random: Random;
@@ -46,7 +46,7 @@ export class Latency {
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
 
-  /** How many ticks it takes this time. */
+  /** Returns the next latency, in ticks. */
   draw(): number {
     let share = this.#table.length === 1 ? 0 : this.#random.below(this.#shares);
     for (const row of this.#table) {

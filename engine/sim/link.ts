@@ -1,38 +1,36 @@
-// A link: one way from one node to another. How long its messages take, and which ones
-// don't arrive.
+// A one-way link between two simulated nodes, which models latency, bandwidth and message faults.
 //
 //     now      departs          arrives
 //      |  queue  |== sending ==|-- latency --|
-//                               bandwidth      a table
+//                 bandwidth      from a table
 //
-// 1. It keeps the order of its messages, as a connection does, but for those that are
-//    let loose by chance (`reorderPpm`).
-// 2. Each kind of chance has its own stream, drawn only when that chance isn't zero.
-// 3. What is on its way or waits at the door is bounded: what doesn't fit is dropped.
-// 4. It may be cut for several reasons at once, and works when none is left.
+// 1. Messages arrive in order, as on a connection, except for those chosen by `reorderPpm`.
+// 2. Each kind of fault has its own random stream, which is used only if its probability is not 0.
+// 3. The bytes in flight or waiting at the receiver are bounded, and excess messages are dropped.
+// 4. A link can be cut for several reasons at once, and works only when none remains.
 
 import type { Random } from '../base/random.ts';
 import type { NodeId } from '../env/program.ts';
 import { LATENCY_NETWORK, Latency, type LatencyTable } from './latency.ts';
 
-/** Chances are parts in a million, each message for itself. */
+/** Probabilities are in parts per million, and apply to each message independently. */
 export const MILLION = 1_000_000;
 
-/** Each message costs this much more than its bytes: the headers of IP and TCP. */
+/** The overhead per message, for the IP and TCP headers. */
 const HEADER_BYTES = 40;
 
-/** How a network behaves; the same for all its links. */
+/** The behavior of a network, which applies to all of its links. */
 export interface NetworkOptions {
   readonly latency?: LatencyTable;
   readonly lossPpm?: number;
   readonly duplicatePpm?: number;
-  /** One bit of it is flipped. */
+  /** The probability that one bit of a message is flipped. */
   readonly corruptPpm?: number;
-  /** It takes its own time, and may overtake and be overtaken. */
+  /** The probability that a message is exempt from in-order delivery. */
   readonly reorderPpm?: number;
-  /** Of each link; 0, the default: no limit. */
+  /** The bandwidth of each link. The default, 0, means unlimited. */
   readonly bandwidthBytesPerMs?: number;
-  /** On the way, or waiting at a node that is paused or slow; of each link. Default 4 MiB. */
+  /** The limit per link on bytes in flight or waiting at a paused or slow node. Default 4 MiB. */
   readonly queueBytesMax?: number;
 }
 
@@ -46,8 +44,8 @@ export const NETWORK_DEFAULT: Required<NetworkOptions> = {
   queueBytesMax: 4 << 20,
 };
 
-/** Why a link is cut: bits, since there may be several reasons. */
-export const CUT_BY_HAND = 1;
+/** Bit flags for the reasons that a link is cut. */
+export const CUT_MANUALLY = 1;
 export const CUT_BY_PARTITION = 2;
 export const CUT_BY_FLAP = 4;
 
@@ -56,14 +54,14 @@ export class Link {
   readonly to: NodeId;
   /** Index of the receiving machine. */
   readonly toIndex: number;
-  /** Reasons; 0: it works. */
+  /** A set of `CUT_*` flags; 0 if the link works. */
   cutBy = 0;
   queuedBytes = 0;
   readonly #streamOf: (name: string) => Random;
   readonly #streams = new Map<string, Random>();
   #options: Required<NetworkOptions>;
   #latency: Latency | undefined;
-  /** When what was sent so far has left, and when the last of it arrives. */
+  /** The times at which the last message finishes sending and at which it arrives. */
   #leftTicks = 0;
   #lastArrivalTicks = 0;
 
@@ -94,13 +92,13 @@ export class Link {
     return this.#chance('duplication', this.#options.duplicatePpm);
   }
 
-  /** Which bit of so many bytes is to be flipped, or -1. */
+  /** Returns the bit to flip in a message of this size, or -1 for none. */
   corruptBit(sizeBytes: number): number {
     if (sizeBytes === 0 || !this.#chance('corruption', this.#options.corruptPpm)) return -1;
     return this.#stream('corrupt bit').below(sizeBytes * 8);
   }
 
-  /** True if so many bytes more find no place. */
+  /** Reports whether a message of this size would overflow the queue. */
   isFullFor(sizeBytes: number): boolean {
     return this.queuedBytes + sizeBytes + HEADER_BYTES > this.#options.queueBytesMax;
   }
@@ -113,7 +111,7 @@ export class Link {
     this.queuedBytes -= sizeBytes + HEADER_BYTES;
   }
 
-  /** When a message that is sent now will arrive. */
+  /** Returns the arrival time of a message that is sent now. */
   arrival(nowTicks: number, sizeBytes: number): number {
     this.#latency ??= new Latency(this.#options.latency, this.#stream('latency'));
     const arrives = this.#left(nowTicks, sizeBytes) + this.#latency.draw();
@@ -121,7 +119,7 @@ export class Link {
     return (this.#lastArrivalTicks = Math.max(arrives, this.#lastArrivalTicks));
   }
 
-  /** When its last byte is on the wire. */
+  /** Returns the time at which the message's last byte is on the wire. */
   #left(nowTicks: number, sizeBytes: number): number {
     const { bandwidthBytesPerMs } = this.#options;
     if (bandwidthBytesPerMs === 0) return nowTicks;

@@ -1,17 +1,16 @@
-// A node's machine: it boots its program, hands it one input at a time, and does what
-// the program asks for.
+// A simulated machine, which boots a node's program, feeds it inputs and carries out its effects.
 //
-//                   ┌─────────── up, free: at once ────────────┐
-//     arrival ──────┤                                          ├──> step ──> effects
-//                   └─ paused, slow, or others wait: the door ─┘
-//                        o o o o   one a turn, in order
+//                   ┌───────── up and idle: immediately ─────────┐
+//     arrival ──────┤                                            ├──> step ──> effects
+//                   └─ paused, slow or backlogged: the inbox ────┘
+//                        o o o o   one input per turn, in order
 //
-// 1. A program sees one input at a time, in the order in which they came.
-// 2. A paused machine does nothing; what comes waits. A slow one needs `stepTicks` before
-//    each step. Either way a flush of its disk is told when its turn comes.
-// 3. A crash drops the program and all that waits, and takes the power from its disk. A
-//    program that throws ends its process alone: the disk keeps its bytes.
-// 4. A wake comes only if it is still wanted by the time of its turn.
+// 1. A program receives one input at a time, in order of arrival.
+// 2. A paused machine only queues its inputs, and a slow one waits `stepTicks` before each step. In
+//    both cases, a completed disk flush is queued like any other input.
+// 3. A crash discards the program and its inbox, and cuts the power to the disk. A program that
+//    throws ends only its own process, and the disk keeps its contents.
+// 4. A queued timer is delivered only if the program's current deadline has passed.
 
 import {
   type NodeEffects,
@@ -30,18 +29,18 @@ import { InputHash } from './input-hash.ts';
 import { EVENT_TURN, EVENT_WAKE, type Kernel } from './kernel.ts';
 import type { Network } from './network.ts';
 
-/** A node as the world is told of it. */
+/** The configuration of one node. */
 export interface NodeOptions {
   readonly id: NodeId;
   readonly program: Program;
   readonly clock?: ClockOptions;
-  /** What differs from the world's. */
+  /** Overrides the world's disk options. */
   readonly disk?: DiskOptions;
 }
 
 export type NodeState = 'up' | 'paused' | 'down';
 
-/** What waits at the door: a flight's index, a wake, a flush, or a command. */
+/** An input in the inbox: a flight's index, a timer, a flush, or an injected input. */
 type Waiting = number | Injected;
 type Injected = Extract<NodeInput, { type: 'command' | 'unreachable' }>;
 const WAITING_WAKE = -1;
@@ -57,19 +56,19 @@ export class Machine {
   readonly clock: NodeClock;
   readonly nodeDisk: NodeDisk;
   state: NodeState = 'down';
-  /** Absent while it is down. */
+  /** Undefined while the node is down. */
   program: RunningProgram | undefined;
-  /** What its program threw last. */
+  /** The error that the program last threw. */
   error: unknown;
   boots = 0;
   stepTicks = 0;
-  /** Stands for the inputs since the boot; kept only where worlds are compared. */
+  /** A hash of the inputs since boot, kept only if states are compared. */
   readonly inputs: InputHash | undefined;
   readonly #kernel: Kernel;
   readonly #network: Network;
   readonly #index: number;
   readonly #boot: Program;
-  readonly #door: Waiting[] = [];
+  readonly #inbox: Waiting[] = [];
   #survive: Survival = 'chance';
   #wakeAtTicks: number | undefined;
   #wakeSlot = NOT_SCHEDULED;
@@ -93,9 +92,9 @@ export class Machine {
     this.#boot = options.program;
   }
 
-  // What comes.
+  // Inputs.
 
-  /** A message is here, and its link works. */
+  /** Accepts a message that has arrived over a working link. */
   arrive(flight: number): void {
     if (this.state === 'down') {
       this.#kernel.as(this.id);
@@ -116,12 +115,12 @@ export class Machine {
     else this.#wait(WAITING_FLUSH);
   }
 
-  /** The next one at the door has its turn. */
+  /** Handles the next input in the inbox. */
   turn(): void {
     this.#turnSlot = NOT_SCHEDULED;
-    const waiting = this.#door.shift();
+    const waiting = this.#inbox.shift();
     if (waiting !== undefined) this.#handle(waiting);
-    this.#callNext();
+    this.#scheduleTurn();
   }
 
   inject(input: Injected): void {
@@ -130,9 +129,9 @@ export class Machine {
     else this.#wait(input);
   }
 
-  // What is done to it. What makes no sense now does nothing.
+  // Faults and control. An action that does not apply in the current state is a no-op.
 
-  /** Boots the first time. */
+  /** Boots the program. */
   start(): void {
     this.state = 'up';
     this.boots++;
@@ -153,7 +152,7 @@ export class Machine {
     if (this.program !== undefined) this.#step(START);
   }
 
-  /** @param atCall cut the power inside this one of the next changing calls on its disk; 0: now */
+  /** @param atCall n cuts the power during the nth mutating disk call from now; 0 cuts it now */
   crash(survive: Survival, atCall: number): void {
     if (this.state === 'down') return;
     this.#survive = survive;
@@ -182,7 +181,7 @@ export class Machine {
     this.state = 'up';
     this.#kernel.as(this.id);
     this.#kernel.trace?.({ type: 'node.resume' });
-    this.#callNext();
+    this.#scheduleTurn();
   }
 
   slow(stepTicks: number): void {
@@ -202,38 +201,38 @@ export class Machine {
     if (this.#wakeSlot !== NOT_SCHEDULED) this.#arm(this.#wakeAtTicks);
   }
 
-  hurt(fault: DiskFault): void {
-    // What is kept of a disk without power is decided when the power is back.
+  injectDiskFault(fault: DiskFault): void {
+    // After a power cut, the disk's contents are not determined until the restart.
     const isDown = this.state === 'down';
     if (isDown && (fault.fault === 'decay' || fault.fault === 'copy')) return;
     if (!isDown && ['empty', 'older', 'foreign'].includes(fault.fault)) return;
     this.#kernel.as(this.id);
-    this.nodeDisk.suffer(fault);
+    this.nodeDisk.injectFault(fault);
   }
 
-  /** What is on its disk, to look at. */
+  /** The contents of the disk, for inspection. */
   get disk(): FaultyFiles {
     return this.nodeDisk.files;
   }
 
-  /** The flights that wait at its door, oldest first. */
+  /** The flights in the inbox, oldest first. */
   get waiting(): number[] {
-    return this.#door.filter((waiting) => typeof waiting === 'number' && waiting >= 0) as number[];
+    return this.#inbox.filter((waiting) => typeof waiting === 'number' && waiting >= 0) as number[];
   }
 
   // Steps.
 
   get #isFree(): boolean {
-    return this.state === 'up' && this.stepTicks === 0 && this.#door.length === 0;
+    return this.state === 'up' && this.stepTicks === 0 && this.#inbox.length === 0;
   }
 
   #wait(waiting: Waiting): void {
-    this.#door.push(waiting);
-    this.#callNext();
+    this.#inbox.push(waiting);
+    this.#scheduleTurn();
   }
 
-  #callNext(): void {
-    if (this.state !== 'up' || this.#turnSlot !== NOT_SCHEDULED || this.#door.length === 0) return;
+  #scheduleTurn(): void {
+    if (this.state !== 'up' || this.#turnSlot !== NOT_SCHEDULED || this.#inbox.length === 0) return;
     const { heap, nowTicks } = this.#kernel;
     this.#turnSlot = heap.push(nowTicks + this.stepTicks, EVENT_TURN, this.#index);
   }
@@ -264,7 +263,7 @@ export class Machine {
     try {
       effects = (this.program as RunningProgram).step(nowTicks, input);
     } catch (error) {
-      this.#died(error);
+      this.#onError(error);
       return;
     }
     if (this.nodeDisk.files.isDead) this.#powerCut();
@@ -302,20 +301,20 @@ export class Machine {
     this.#turnSlot = NOT_SCHEDULED;
   }
 
-  // Ends.
+  // Termination.
 
-  /** Does `work`, in which the program runs; false if that was its end. */
+  /** Runs `work`, which calls into the program. Returns false if the program threw. */
   #guard(work: () => void): boolean {
     try {
       work();
       return true;
     } catch (error) {
-      this.#died(error);
+      this.#onError(error);
       return false;
     }
   }
 
-  #died(error: unknown): void {
+  #onError(error: unknown): void {
     this.#kernel.rethrowListeners(error);
     if (this.nodeDisk.files.isDead) {
       this.#powerCut();
@@ -341,7 +340,7 @@ export class Machine {
     this.#cancelWake();
     this.#cancelTurn();
     this.nodeDisk.abort();
-    const waiting = this.#door.splice(0);
+    const waiting = this.#inbox.splice(0);
     for (const item of waiting)
       if (typeof item === 'number' && item >= 0) this.#network.discard(item, 'node is down');
   }

@@ -1,24 +1,22 @@
-// The nemesis: it decides, before a run begins, what will go wrong in it.
+// The nemesis, which draws a run's fault schedule before the run starts.
 //
 //     0 s            1 s            2 s            3 s
-//     |----- crash 2 ====== restart 2 --------------|      episodes: something breaks, and
-//     |-- partition {1,2} {3} ========= heal -------|      is well again a while later
+//     |----- crash 2 ====== restart 2 --------------|      episodes: a fault starts, and
+//     |-- partition {1,2} {3} ========= heal -------|      is repaired some time later
 //     |--------------- clock 3 fast ================|
 //
-// A run that has every kind of fault all the time is good at few bugs: a network that
-// loses half of everything never lets a log grow long enough to conflict. So each run
-// draws which kinds of fault it has, how often and for how long (swarm testing: Groce et
-// al., ISSTA 2012).
+// Enabling every fault in every run finds few bugs. For example, a network that loses half of its
+// messages never lets a log grow long enough to conflict. Each run therefore draws its own subset
+// of fault kinds, frequencies and durations (swarm testing: Groce et al., ISSTA 2012).
 //
-// 1. Each kind draws from a stream of its own: with one more kind the others stay the same.
-// 2. The last good copy is never destroyed. Disks may be slow, stuck, full, fail and lose
-//    what wasn't durable, and never what was; so any number of servers may suffer.
-//    What Raft doesn't promise to survive, a disk that lies or forgets, is no fault here.
-//    What was durable rots only on servers that the run can spare, less than half of them.
-//    A server that finds such damage refuses it, and stays down; else nothing must be wrong.
-//    Their Raft logs are left alone: what a log can't tell about its own end (raft-storage.ts)
-//    would be a fault of its disk, not of the engine. A test tries each of its bytes instead.
-// 3. Faults that would hide others are bounded: an episode ends, and not every server is
+// 1. Each kind of fault has its own random stream, so adding a kind does not change the others.
+// 2. The last good copy of the data is never destroyed. Any number of disks may be slow, stuck,
+//    full or failing, or lose unsynced data. Disks never lie about syncs or lose synced writes,
+//    because Raft does not tolerate that. Durable data is corrupted only on a minority of
+//    expendable servers, each of which must either detect the damage and stop, or behave correctly.
+//    Raft logs are exempt, because some damage at the end of a log is undetectable
+//    (raft-storage.ts); a separate test corrupts each of their bytes.
+// 3. Faults that would mask others are bounded: every episode ends, and the servers are not all
 //    down all the time.
 
 import type { Random } from '../base/random.ts';
@@ -26,17 +24,17 @@ import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
 import type { Survival, WorldAction } from './actions.ts';
 import type { LatencyTable } from './latency.ts';
 
-/** An action, and when it is done, in the world's ticks. */
+/** An action and its time, in world ticks. */
 export interface TimedAction {
   readonly atTicks: number;
   readonly action: WorldAction;
 }
 
-/** What the nemesis may hurt. */
+/** The nodes that the nemesis may target. */
 export interface Targets {
   readonly servers: readonly NodeId[];
   readonly clients: readonly NodeId[];
-  /** Servers that may be lost for good; a majority is left without them. */
+  /** Servers that may be lost permanently, because a majority remains without them. */
   readonly expendable: readonly NodeId[];
 }
 
@@ -55,7 +53,7 @@ export type FaultKind =
   | 'failing disk'
   | 'rot';
 
-/** What breaks, and what mends it after so many ticks. */
+/** The actions that start a fault, and those that later repair it. */
 interface Episode {
   readonly begin: readonly WorldAction[];
   readonly end: readonly WorldAction[];
@@ -74,7 +72,7 @@ const FAULTS: { readonly [K in FaultKind]: Draw } = {
   'crash in a call'(random, { servers }) {
     const node = random.pick(servers);
     const atCall = random.between(1, 12);
-    return { begin: [{ do: 'crash', node, atCall }], end: afresh(node) };
+    return { begin: [{ do: 'crash', node, atCall }], end: reboot(node) };
   },
   'crash all'(random, { servers }) {
     const survive = random.pick(SURVIVALS);
@@ -145,10 +143,10 @@ const FAULTS: { readonly [K in FaultKind]: Draw } = {
     const node = random.pick(servers);
     const fault = random.pick(['full', 'fail'] as const);
     const well: WorldAction = { do: 'disk', node, fault: 'well' };
-    // A server waits for room by itself; one whose sync failed is down, or will be at its next.
+    // A server recovers from a full disk by itself, but a failed sync requires a restart.
     return {
       begin: [{ do: 'disk', node, fault }],
-      end: fault === 'full' ? [well] : [well, ...afresh(node)],
+      end: fault === 'full' ? [well] : [well, ...reboot(node)],
     };
   },
   rot(random, { expendable }) {
@@ -156,17 +154,17 @@ const FAULTS: { readonly [K in FaultKind]: Draw } = {
     const node = random.pick(expendable);
     const place = random.below(1 << 30);
     const begin: WorldAction[] = [{ do: 'disk', node, fault: 'decay', place, spares: SPARED }];
-    // Found at a start, or whenever somebody reads it.
+    // The damage is detected at startup, or whenever the data is read.
     if (random.chance(1, 2)) begin.push({ do: 'crash', node, survive: 'everything' });
     return { begin, end: [{ do: 'restart', node }] };
   },
 };
 
-/** The Raft log: replication/file-names.ts. */
+/** The extension of Raft log files (replication/file-names.ts). */
 const SPARED = '.rft';
 
-/** What was to fail in one of its next calls won't, if it hasn't yet. */
-function afresh(node: NodeId): WorldAction[] {
+/** Reboots a node, which also cancels any fault that is still armed for a later disk call. */
+function reboot(node: NodeId): WorldAction[] {
   return [
     { do: 'crash', node },
     { do: 'restart', node },
@@ -175,7 +173,7 @@ function afresh(node: NodeId): WorldAction[] {
 
 export const FAULT_KINDS = Object.keys(FAULTS) as readonly FaultKind[];
 
-/** One building; two of them; and a path with a long tail. */
+/** A local network, a link between two sites, and a path with a long tail. */
 const LATENCIES: readonly LatencyTable[] = [
   [[1, 200, 600]],
   [[1, 5_000, 15_000]],
@@ -186,7 +184,7 @@ const LATENCIES: readonly LatencyTable[] = [
   ],
 ];
 
-/** Two or three groups of servers, clients anywhere. */
+/** Splits the servers and clients randomly into up to three groups. */
 function split(random: Random, { servers, clients }: Targets): NodeId[][] {
   const count = random.chance(1, 4) ? 3 : 2;
   const groups: NodeId[][] = Array.from({ length: count }, () => []);
@@ -194,15 +192,15 @@ function split(random: Random, { servers, clients }: Targets): NodeId[][] {
   return groups.filter((group) => group.length > 0);
 }
 
-/** How a run is hurt: which kinds, how often, for how long. */
+/** One kind of fault in a run, with its frequency and duration. */
 export interface FaultPlan {
   readonly kind: FaultKind;
-  /** From the end of an episode to the beginning of the next, at most. */
+  /** The maximum pause between the end of one episode and the start of the next. */
   readonly pauseTicksMax: number;
   readonly lastsTicksMax: number;
 }
 
-/** Draws which of these kinds a run has; now and then none. */
+/** Draws the subset of `kinds` that a run uses, which is occasionally empty. */
 export function drawFaultPlans(random: Random, kinds: readonly FaultKind[]): FaultPlan[] {
   const plans: FaultPlan[] = [];
   const share = random.between(1, 3);
@@ -218,7 +216,7 @@ export function drawFaultPlans(random: Random, kinds: readonly FaultKind[]): Fau
   return plans;
 }
 
-/** The actions of a plan, from 0 to `endTicks`; each episode is over by then. */
+/** Draws the episodes of one fault plan. All of them end by `endTicks`. */
 export function drawEpisodes(
   random: Random,
   plan: FaultPlan,

@@ -1,17 +1,17 @@
-// The network: messages on their way, as bytes.
+// The simulated network, which carries messages as bytes.
 //
-//     send ──> [ cut? full? lost? ] ──> in flight ──> arrived ──> handed over
+//     send ──> [ cut? full? lost? ] ──> in flight ──> arrived ──> delivered
 //                      │                    │            │
-//                      └────────────────────┴────────────┴──> dropped, and said why
+//                      └────────────────────┴────────────┴──> dropped, with a reason
 //
-// 1. Every message has a number, from 1; by it a person drops, delays, doubles or
-//    corrupts one that is in flight.
-// 2. A cut link loses what is sent while it is cut, and what arrives while it is cut.
-// 3. Bytes aren't copied, since nobody changes them; corruption changes a copy.
-// 4. A message that is lost by chance was on the wire: it took its share of the bandwidth,
-//    and drew its latency, so that losing it shifts nothing for those after it.
-// 5. A message that has arrived at a node that is paused or slow waits at its door: it
-//    can't be touched any more, and still counts in the link's queue.
+// 1. Messages are numbered from 1. Actions use the number to drop, delay, duplicate or corrupt a
+//    message in flight.
+// 2. A message is lost if its link is cut either when it is sent or when it arrives.
+// 3. Messages are immutable and are not copied. Corruption modifies a copy.
+// 4. A randomly lost message still uses bandwidth and draws a latency, so the loss does not change
+//    the timing of later messages.
+// 5. A message that arrives at a paused or slow node waits in the node's inbox. Actions can no
+//    longer affect it, but it still counts toward the link's queue.
 
 import { EMPTY_BYTES } from '../base/bytes.ts';
 import type { NodeId } from '../env/program.ts';
@@ -19,22 +19,22 @@ import type { DropReason } from '../trace/events-sim.ts';
 import { EVENT_MESSAGE, type Kernel } from './kernel.ts';
 import {
   CUT_BY_FLAP,
-  CUT_BY_HAND,
   CUT_BY_PARTITION,
+  CUT_MANUALLY,
   Link,
   NETWORK_DEFAULT,
   type NetworkOptions,
 } from './link.ts';
 
-/** What a message is called in a picture, and a few words more. */
+/** The name and a short description of a message, for figures and traces. */
 export interface MessageLabel {
   readonly name: string;
   readonly note: string;
 }
-/** Given by whoever knows the codec; asked only if someone listens. */
+/** Labels a message. The caller supplies it along with the codec; it is used only when tracing. */
 export type Describe = (bytes: Uint8Array) => MessageLabel;
 
-/** A message between its sender and its receiver. Reused for the next one. */
+/** A message in transit. The object is reused for later messages. */
 export interface Flight {
   readonly message: number;
   readonly from: NodeId;
@@ -50,7 +50,7 @@ class FlightRecord implements Flight {
   bytes: Uint8Array = EMPTY_BYTES;
   sentAtTicks = 0;
   link: Link;
-  /** In the heap; -1: not in flight, or arrived. */
+  /** The slot in the event queue, or -1 if the message is no longer in flight. */
   slot = -1;
 
   constructor(link: Link) {
@@ -59,7 +59,7 @@ class FlightRecord implements Flight {
 }
 
 export class Network {
-  /** Messages sent so far, copies too. */
+  /** The number of messages sent so far, including duplicates. */
   messages = 0;
   readonly #kernel: Kernel;
   readonly #describe: Describe;
@@ -92,26 +92,26 @@ export class Network {
   send(from: NodeId, to: NodeId, bytes: Uint8Array): void {
     const message = ++this.messages;
     const link = this.linkOf(from, to);
-    const reason = this.#refusal(link, bytes.length);
+    const reason = this.#dropReason(link, bytes.length);
     if (link === undefined || reason !== undefined) {
-      this.#tellSent(message, from, to, bytes, undefined);
-      this.#tellDropped(message, from, to, reason ?? 'node is down');
+      this.#traceSent(message, from, to, bytes, undefined);
+      this.#traceDropped(message, from, to, reason ?? 'node is down');
       return;
     }
     const arrivesAtTicks = link.arrival(this.#kernel.nowTicks, bytes.length);
     if (link.isLossy) {
-      this.#tellSent(message, from, to, bytes, undefined);
-      this.#tellDropped(message, from, to, 'loss');
+      this.#traceSent(message, from, to, bytes, undefined);
+      this.#traceDropped(message, from, to, 'loss');
       return;
     }
     const flight = this.#launch(link, message, bytes, arrivesAtTicks);
-    this.#tellSent(message, from, to, bytes, arrivesAtTicks);
+    this.#traceSent(message, from, to, bytes, arrivesAtTicks);
     const bit = link.corruptBit(bytes.length);
     if (bit >= 0) this.#corrupt(flight, bit);
     if (link.duplicates) this.#duplicate(flight);
   }
 
-  /** The message arrives; false if its link is cut. It stays in the queue until it is taken. */
+  /** Marks a message as arrived, or drops it and returns false if its link is cut. */
   arrive(index: number): boolean {
     const flight = this.#flights[index] as FlightRecord;
     flight.slot = -1;
@@ -121,12 +121,12 @@ export class Network {
     return false;
   }
 
-  /** Index of the machine that it is for. */
+  /** Returns the index of the receiving machine. */
   receiver(index: number): number {
     return (this.#flights[index] as FlightRecord).link.toIndex;
   }
 
-  /** Ends the flight: the node takes it. What is returned is good until the next send. */
+  /** Delivers a message, and removes it from the link's queue. The result is valid until a send. */
   take(index: number): Flight {
     const flight = this.#flights[index] as FlightRecord;
     this.#land(index, flight);
@@ -135,18 +135,18 @@ export class Network {
     return flight;
   }
 
-  /** Ends the flight: nobody takes it. */
+  /** Drops a message, and removes it from the link's queue. */
   discard(index: number, reason: DropReason): void {
     const flight = this.#flights[index] as FlightRecord;
     this.#land(index, flight);
-    this.#tellDropped(flight.message, flight.from, flight.to, reason);
+    this.#traceDropped(flight.message, flight.from, flight.to, reason);
   }
 
   flight(index: number): Flight {
     return this.#flights[index] as FlightRecord;
   }
 
-  /** Those in flight, oldest first. */
+  /** Returns the messages in flight, oldest first. */
   inFlight(): (Flight & { readonly arrivesAtTicks: number })[] {
     return this.#flights
       .filter((flight) => flight.slot >= 0)
@@ -157,7 +157,7 @@ export class Network {
       .sort((a, b) => a.message - b.message);
   }
 
-  // By hand. Each does nothing if the message isn't in flight.
+  // Manual faults. Each is a no-op if the message is not in flight.
 
   drop(message: number): void {
     const index = this.#find(message);
@@ -180,7 +180,7 @@ export class Network {
     if (flight !== undefined) this.#duplicate(flight);
   }
 
-  /** Flips one bit, counted from the first of the first byte, around the end. */
+  /** Flips one bit. `bit` is taken modulo the message's size in bits. */
   corrupt(message: number, bit: number): void {
     const flight = this.#flights[this.#find(message)];
     if (flight === undefined || flight.bytes.length === 0) return;
@@ -196,50 +196,50 @@ export class Network {
     return this.#links[fromIndex * this.#ids.length + toIndex];
   }
 
-  /** Cuts the links between nodes of which no group holds both; who isn't named hears all. */
+  /** Cuts the links between nodes that share no group. Nodes in no group stay connected to all. */
   partition(groups: readonly (readonly NodeId[])[]): void {
     for (const link of this.#links) {
-      if (isParted(groups, link)) link.cutBy |= CUT_BY_PARTITION;
+      if (isPartitioned(groups, link)) link.cutBy |= CUT_BY_PARTITION;
       else link.cutBy &= ~CUT_BY_PARTITION;
     }
-    this.#tellLinks();
+    this.#traceLinks();
   }
 
   sever(from: NodeId, to: NodeId): void {
     const link = this.linkOf(from, to);
     if (link === undefined) return;
-    link.cutBy |= CUT_BY_HAND;
-    this.#tellLinks();
+    link.cutBy |= CUT_MANUALLY;
+    this.#traceLinks();
   }
 
-  /** The link works, whatever it was cut by; a flap may cut it again. */
+  /** Reconnects a link, whatever cut it. A flap may cut it again. */
   mend(from: NodeId, to: NodeId): void {
     const link = this.linkOf(from, to);
     if (link === undefined) return;
     link.cutBy = 0;
-    this.#tellLinks();
+    this.#traceLinks();
   }
 
-  /** All links as new. */
+  /** Reconnects all links, and restores the initial options. */
   heal(): void {
     for (const link of this.#links) link.cutBy = 0;
     this.change(this.#initial);
-    this.#tellLinks();
+    this.#traceLinks();
   }
 
-  /** Cuts all these links, or lets go of them, on account of a flap. */
+  /** Cuts or reconnects links on behalf of a flap. */
   flap(links: readonly Link[], isCut: boolean): void {
     for (const link of links)
       link.cutBy = isCut ? link.cutBy | CUT_BY_FLAP : link.cutBy & ~CUT_BY_FLAP;
-    this.#tellLinks();
+    this.#traceLinks();
   }
 
   /** The links that a partition into these groups would cut. */
   parted(groups: readonly (readonly NodeId[])[]): Link[] {
-    return this.#links.filter((link) => isParted(groups, link));
+    return this.#links.filter((link) => isPartitioned(groups, link));
   }
 
-  /** From now on messages fare like this; what isn't named stays as it is. */
+  /** Changes the options for later messages. Omitted options keep their values. */
   change(options: NetworkOptions): void {
     this.#options = { ...this.#options, ...options };
     for (const link of this.#links) link.options = this.#options;
@@ -250,7 +250,7 @@ export class Network {
     return this.#links.filter((link) => link.cutBy !== 0).map(({ from, to }) => [from, to]);
   }
 
-  #refusal(link: Link | undefined, sizeBytes: number): DropReason | undefined {
+  #dropReason(link: Link | undefined, sizeBytes: number): DropReason | undefined {
     if (link === undefined) return 'node is down';
     if (link.cutBy !== 0) return 'severed';
     return link.isFullFor(sizeBytes) ? 'queue is full' : undefined;
@@ -297,7 +297,7 @@ export class Network {
     return this.#flights.findIndex((flight) => flight.message === message && flight.slot >= 0);
   }
 
-  #tellSent(
+  #traceSent(
     message: number,
     from: NodeId,
     to: NodeId,
@@ -311,17 +311,17 @@ export class Network {
     trace({ type: 'net.send', message, from, to, sizeBytes, name, note, arrivesAtTicks });
   }
 
-  #tellDropped(message: number, from: NodeId, to: NodeId, reason: DropReason): void {
+  #traceDropped(message: number, from: NodeId, to: NodeId, reason: DropReason): void {
     this.#kernel.trace?.({ type: 'net.drop', message, from, to, reason });
   }
 
-  #tellLinks(): void {
+  #traceLinks(): void {
     this.#kernel.as(0);
     this.#kernel.trace?.({ type: 'net.links', severed: this.severed });
   }
 }
 
-function isParted(groups: readonly (readonly NodeId[])[], { from, to }: Link): boolean {
+function isPartitioned(groups: readonly (readonly NodeId[])[], { from, to }: Link): boolean {
   const isNamed = (node: NodeId) => groups.some((group) => group.includes(node));
   if (!isNamed(from) || !isNamed(to)) return false;
   return !groups.some((group) => group.includes(from) && group.includes(to));

@@ -1,12 +1,11 @@
-// After the faults: does the cluster serve again?
+// The liveness check of a Raft swarm run, which starts when the faults have ended.
 //
-//     all is well ── a write ──> acknowledged ──> applied wherever it must be
-//                                                   └── the leader's disk hangs ── a write ──> acknowledged
+//     faults end ── a write ──> acknowledged ──> applied by every healthy member
+//                                                  └── leader's disk hangs ── a write ──> acknowledged
 //
-// 1. A majority that is well must serve, and every server that is well must catch up with it: one
-//    that never does is no progress either.
-// 2. In some runs the disk of the leader then stops answering, for good, if the others are a
-//    majority without it. They must serve all the same.
+// 1. A healthy majority must acknowledge a write, and every healthy member must catch up.
+// 2. In some runs the leader's disk then hangs permanently, provided that the other healthy servers
+//    form a majority. They must acknowledge another write.
 
 import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
 import { majority } from '../raft/quorum.ts';
@@ -15,29 +14,29 @@ import type { ReplicaView } from '../teaching/raft-kv/replica.ts';
 import type { SwarmPlan } from './swarm.ts';
 import type { World } from './world.ts';
 
-/** Between two looks at a healed cluster. */
-const LOOK_TICKS = 20 * TICKS_PER_MS;
+/** The polling interval. */
+const POLL_TICKS = 20 * TICKS_PER_MS;
 
-/** The client that asks for progress, and how often it was answered. */
+/** The client that sends the test writes, and the number that have been acknowledged. */
 export interface Probe {
   readonly node: NodeId;
   readonly acknowledged: number;
 }
 
-/** Says what is missing, or undefined. */
-export function seeProgress(world: World, probe: Probe, plan: SwarmPlan): string | undefined {
+/** Runs the check. Returns a description of the failure, if any. */
+export function checkLiveness(world: World, probe: Probe, plan: SwarmPlan): string | undefined {
   const { core, healTicks, endTicks } = plan;
-  const stuck = seeWrite(world, probe, endTicks, core);
-  if (stuck !== undefined || !plan.diskHangs) return stuck && `${stuck} after all was well`;
+  const stuck = checkWrite(world, probe, endTicks, core);
+  if (stuck !== undefined || !plan.diskHangs) return stuck && `${stuck} after the faults ended`;
   const node = leaderToSpare(world, core);
   if (node === undefined) return undefined;
   world.act({ do: 'disk', node, fault: 'stuck' });
-  const again = seeWrite(world, probe, world.nowTicks + endTicks - healTicks, []);
-  return again && `${again} after the disk of ${node} hung, which led`;
+  const again = checkWrite(world, probe, world.nowTicks + endTicks - healTicks, []);
+  return again && `${again} after the disk of leader ${node} hung`;
 }
 
-/** A write, acknowledged by `endTicks`, and applied by all of `followers` that take part. */
-function seeWrite(
+/** Sends a write, which must be acknowledged and applied by `followers` before `endTicks`. */
+function checkWrite(
   world: World,
   probe: Probe,
   endTicks: number,
@@ -49,7 +48,7 @@ function seeWrite(
   world.act({ do: 'command', node: probe.node, command });
   let target: number | undefined;
   while (world.violation === undefined && world.nowTicks < endTicks) {
-    world.run(LOOK_TICKS);
+    world.run(POLL_TICKS);
     if (probe.acknowledged === before) continue;
     target ??= Math.max(0, ...followers.map((node) => appliedIndex(world, node)));
     if (laggards(world, followers, target).length === 0) return undefined;
@@ -62,7 +61,7 @@ function appliedIndex(world: World, node: NodeId): number {
   return (world.node(node).program as ReplicaView | undefined)?.machine?.appliedIndex ?? 0;
 }
 
-/** Those that take part and are behind. Whoever leads knows who takes part. */
+/** Returns the followers that are in the leader's configuration and have not applied `target`. */
 function laggards(world: World, followers: readonly NodeId[], target: number): NodeId[] {
   const leader = leaderOf(world);
   if (leader === undefined) return [...followers];
@@ -71,7 +70,7 @@ function laggards(world: World, followers: readonly NodeId[], target: number): N
   return members.filter((node) => appliedIndex(world, node) < target);
 }
 
-/** The leader, if those who are well are a majority without it. */
+/** Returns the leader if the healthy servers form a majority without it. */
 function leaderToSpare(world: World, core: readonly NodeId[]): NodeId | undefined {
   const leader = leaderOf(world);
   if (leader === undefined) return undefined;
@@ -84,7 +83,7 @@ function leaderToSpare(world: World, core: readonly NodeId[]): NodeId | undefine
     : undefined;
 }
 
-/** Who leads the newest term. */
+/** Returns the status of the leader with the highest term. */
 function leaderOf(world: World): RaftStatus | undefined {
   return world.nodes
     .map((node) => (world.node(node).program as Partial<ReplicaView> | undefined)?.raft?.status())

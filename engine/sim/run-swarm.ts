@@ -1,11 +1,11 @@
-// Runs one swarm run to its verdict.
+// Executes one Raft swarm run, and returns its verdict.
 //
-//     world ──events──> invariants      with every event; the first violation stops the run
+//     world ──events──> invariants      after every event; the first violation stops the run
 //               └─────> client history ──> linearizable?      at the end
 //
-// 1. A verdict is one of the kinds below, and a failing run is the same run each time.
-// 2. A program that throws is a failure, unless its disk has failed it.
-// 3. After the faults there must be progress within the bound: progress.ts.
+// 1. Runs are deterministic, so a failure can always be reproduced.
+// 2. A program that throws fails the run, unless an injected disk fault explains the error.
+// 3. After the faults end, the cluster must make progress before a deadline (progress.ts).
 
 import { checkLinearizable } from '../check/linearizable.ts';
 import { RaftInvariants, type SentFact } from '../check/raft-invariants.ts';
@@ -16,17 +16,17 @@ import { nameSent } from '../teaching/raft-kv/name-message.ts';
 import type { WorldEvent } from '../trace/events.ts';
 import type { Recorded } from '../trace/recorder.ts';
 import { ClientHistory } from './client-history.ts';
-import { seeProgress } from './progress.ts';
+import { checkLiveness } from './progress.ts';
 import type { SwarmScenario } from './scenarios.ts';
 import type { SameFailure, TimedRun } from './shrink.ts';
 import { clientsOf, play, type SwarmPlan } from './swarm.ts';
 import { swarmWorld } from './swarm-world.ts';
 import type { World } from './world.ts';
 
-/** How a run ended. All but `ok` and `unknown` are failures. */
+/** The result of a run. Every kind except `ok` and `unknown` is a failure. */
 export type SwarmVerdict =
   | { readonly kind: 'ok' }
-  /** Nothing is wrong as far as could be seen: the history was too hard to judge. */
+  /** No failure was found, but the history was too complex to check. */
   | { readonly kind: 'unknown'; readonly message: string }
   | { readonly kind: 'violation'; readonly message: string; readonly violation: Violation }
   | { readonly kind: 'not linearizable'; readonly message: string }
@@ -35,7 +35,7 @@ export type SwarmVerdict =
 
 export interface SwarmOutcome {
   readonly verdict: SwarmVerdict;
-  /** When it ended, in the world's ticks. */
+  /** The end time, in world ticks. */
   readonly ticks: number;
   readonly events: number;
   readonly steps: number;
@@ -44,15 +44,15 @@ export interface SwarmOutcome {
 }
 
 export interface RunSwarmOptions {
-  /** Other actions than the plan's: a candidate of shrinking. */
+  /** Replaces the plan's actions, for example with a candidate from shrinking. */
   readonly run?: TimedRun;
-  /** Hears every event, with messages by name: for printing, recording and hashing. */
+  /** Receives every event, with labeled messages, for printing, recording or hashing. */
   readonly onEntry?: (entry: Recorded<WorldEvent>) => void;
-  /** Keep which messages were delivered. Default false. */
+  /** Record which messages were delivered. Default false. */
   readonly messages?: boolean;
 }
 
-/** True for what must never happen. */
+/** Reports whether a verdict indicates a bug. */
 export function isFailure({ kind }: SwarmVerdict): boolean {
   return kind !== 'ok' && kind !== 'unknown';
 }
@@ -65,17 +65,17 @@ export function runSwarm(
 ): SwarmOutcome {
   const listener = new Listener(scenario, plan, options);
   const world = swarmWorld(scenario, plan, {
-    trace: listener.hear,
+    trace: listener.onEvent,
     stamp: listener.stamp,
     describe: listener.describe,
     onStep: () => listener.stopIfBroken(world),
   });
-  listener.stopIfBroken(world); // the boots themselves
-  const isWhole = play(world, plan, options.run);
+  listener.stopIfBroken(world); // a violation may occur during boot
+  const isComplete = play(world, plan, options.run);
   const verdict = verdictOf(
     world,
     listener,
-    isWhole ? () => seeProgress(world, listener.probe, plan) : undefined,
+    isComplete ? () => checkLiveness(world, listener.probe, plan) : undefined,
   );
   return {
     verdict,
@@ -104,21 +104,21 @@ function verdictOf(
   return { kind: 'ok' };
 }
 
-/** A history that takes more is left alone: the next seed has another one. */
+/** The checker's budget. Trying another seed is more productive than checking a hard history. */
 const STEPS_MAX = 100_000;
 
 const NO_LABEL = { name: '', note: '' };
 
-/** Hears everything, and knows what is wrong. */
+/** Checks every trace event, and records the first failure. */
 class Listener {
   readonly invariants: RaftInvariants;
   readonly history = new ClientHistory();
   readonly probe: { readonly node: NodeId; acknowledged: number };
   failure: SwarmVerdict | undefined;
   readonly delivered: { message: number; sentAtTicks: number }[] = [];
-  readonly #excused: RegExp;
-  /** Servers with rotten bytes on their disks: they may refuse them. */
-  readonly #rotten = new Set<NodeId>();
+  readonly #expectedCodes: RegExp;
+  /** Servers with corrupted disks, which may stop with FERRIS_CORRUPTION. */
+  readonly #corrupted = new Set<NodeId>();
   readonly #options: RunSwarmOptions;
   readonly #sentAtTicks = new Map<number, number>();
   #index = 0;
@@ -132,7 +132,7 @@ class Listener {
     this.probe = { node: clientsOf(scenario).at(-1)!, acknowledged: 0 };
     this.invariants = new RaftInvariants({ factOf: () => factOf(this.#bytes) });
     const failing = plan.faults.some(({ kind }) => kind === 'failing disk');
-    this.#excused = failing ? /^FERRIS_IO$/ : /^$/;
+    this.#expectedCodes = failing ? /^FERRIS_IO$/ : /^$/;
   }
 
   readonly stamp = (node: NodeId, timeTicks: number): void => {
@@ -145,19 +145,19 @@ class Listener {
     return this.#options.onEntry === undefined ? NO_LABEL : nameSent(bytes);
   };
 
-  readonly hear = (event: WorldEvent): void => {
+  readonly onEvent = (event: WorldEvent): void => {
     const entry = { index: this.#index++, node: this.#node, timeTicks: this.#timeTicks, event };
     this.#options.onEntry?.(entry);
     const violation = this.invariants.see(entry);
     if (violation !== undefined)
       this.failure ??= { kind: 'violation', message: violation.message, violation };
-    if (event.type === 'disk.rot') this.#rotten.add(this.#node);
-    if (event.type === 'node.fail') this.#judgeEnd(event.code, event.message);
-    else if (event.type.startsWith('client.')) this.#hearClient(entry);
-    else if (this.#options.messages === true) this.#note(event);
+    if (event.type === 'disk.rot') this.#corrupted.add(this.#node);
+    if (event.type === 'node.fail') this.#checkNodeFailure(event.code, event.message);
+    else if (event.type.startsWith('client.')) this.#onClientEvent(entry);
+    else if (this.#options.messages === true) this.#recordDelivery(event);
   };
 
-  /** The world stands still from here on. */
+  /** Halts the simulation after a failure. */
   stopIfBroken(world: World): void {
     const { failure } = this;
     if (failure === undefined || world.violation !== undefined) return;
@@ -166,20 +166,20 @@ class Listener {
       world.violate({ invariant: 'no program throws', message: failure.message, entries: [] });
   }
 
-  #judgeEnd(code: string, message: string): void {
-    if (this.#excused.test(code)) return;
-    if (code === 'FERRIS_CORRUPTION' && this.#rotten.has(this.#node)) return;
+  #checkNodeFailure(code: string, message: string): void {
+    if (this.#expectedCodes.test(code)) return;
+    if (code === 'FERRIS_CORRUPTION' && this.#corrupted.has(this.#node)) return;
     this.failure ??= { kind: 'threw', code, message: `server ${this.#node}: ${message}` };
   }
 
-  #hearClient(entry: Recorded<WorldEvent>): void {
+  #onClientEvent(entry: Recorded<WorldEvent>): void {
     const { event, node } = entry;
     this.history.see(entry);
     if (node === this.probe.node && event.type === 'client.return' && event.outcome === 'ok')
       this.probe.acknowledged++;
   }
 
-  #note(event: WorldEvent): void {
+  #recordDelivery(event: WorldEvent): void {
     if (event.type === 'net.send') this.#sentAtTicks.set(event.message, this.#timeTicks);
     if (event.type !== 'net.deliver') return;
     const sentAtTicks = this.#sentAtTicks.get(event.message);
@@ -187,7 +187,7 @@ class Listener {
   }
 }
 
-/** What a message promises about the disk of its sender. */
+/** Decodes the durable state that a message acknowledges. */
 function factOf(bytes: Uint8Array | undefined): SentFact | undefined {
   const message = bytes && peekMessage(bytes);
   if (message?.type === 'vote-reply' && message.granted)

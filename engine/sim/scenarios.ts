@@ -1,38 +1,38 @@
-// The scenarios that swarm runs are drawn from: who is there, and what may go wrong.
+// The scenarios of Raft swarm runs. Each defines a cluster and the faults that may occur in it.
 
 import { FAULT_KINDS, type FaultKind } from './nemesis.ts';
 
-/** A family of runs; a seed picks one of them. */
+/** A family of runs, of which a seed selects one. */
 export interface SwarmScenario {
   readonly name: string;
-  /** What it is after, in a sentence. */
+  /** The behavior under test, in a sentence. */
   readonly purpose: string;
   /** Founding servers, numbered from 1. */
   readonly servers: number;
-  /** Servers after them with an empty log that may be added. */
+  /** Further servers, which start with an empty log and may be added. */
   readonly spares: number;
-  /** Clients that read and write; one more asks for progress at the end. */
+  /** Clients that read and write. One additional client runs the liveness check. */
   readonly clients: number;
-  /** Keys they share: few, so that they meet. */
+  /** The number of keys, which is small so that clients contend for them. */
   readonly keys: number;
-  /** Where the state lives: in memory, or in a store on the node's disk. */
+  /** The state machine: an in-memory map, or a store on the node's disk. */
   readonly machine: 'map' | 'store';
-  /** Their disks keep zeros ready behind logs: rule 9 of env/files.ts. */
+  /** Whether disks preallocate zeros at the end of logs (rule 9 of env/files.ts). */
   readonly reserves: boolean;
-  /** Entries between two snapshots are drawn from these; 0: never. */
+  /** The choices for the number of entries between snapshots; 0 disables snapshots. */
   readonly snapshotEntries: readonly number[];
   readonly faults: readonly FaultKind[];
-  /** Clients also ask for other members. */
+  /** Whether clients also request membership changes. */
   readonly membership: boolean;
-  /** This often at most. */
+  /** The maximum interval between membership changes. */
   readonly membershipMs: number;
-  /** Then they also name so many servers that never run: such a change must not be the last. */
+  /** The number of nonexistent servers that changes may name. The cluster must survive that. */
   readonly strangers: number;
-  /** They ask for another leader, this often at most; 0: never. */
+  /** The maximum interval between leadership transfers; 0 disables them. */
   readonly transferMs: number;
-  /** Reads from leases. Only sound where clocks are, so there must be no fault of clocks. */
+  /** Whether reads use leases. Leases rely on clocks, so `faults` must not include 'clock'. */
   readonly leases: boolean;
-  /** How long faults happen, and how long after them progress may take. Virtual time. */
+  /** The duration of the faults, and the deadline for progress after them, in simulated time. */
   readonly safetyMs: number;
   readonly livenessMs: number;
 }
@@ -59,15 +59,14 @@ const ALL: readonly SwarmScenario[] = [
   {
     ...BASE,
     name: 'raft-3',
-    purpose: 'three servers: each majority is nearly everyone',
+    purpose: 'three servers, so every majority needs all but one',
     servers: 3,
   },
-  { ...BASE, name: 'raft-5', purpose: 'five servers: two may be anywhere' },
+  { ...BASE, name: 'raft-5', purpose: 'five servers, of which two may fail' },
   {
     ...BASE,
     name: 'raft-3-reads',
-    purpose:
-      'many clients on one key, while leaders are cut off or asleep: reads must not be stale',
+    purpose: 'many clients share one key while leaders are isolated or paused: no stale reads',
     servers: 3,
     clients: 6,
     keys: 1,
@@ -76,7 +75,7 @@ const ALL: readonly SwarmScenario[] = [
   {
     ...BASE,
     name: 'raft-3-lease',
-    purpose: 'reads from leases, with sound clocks, while leaders change and are cut off',
+    purpose: 'lease reads with accurate clocks, while leaders change and are isolated',
     servers: 3,
     clients: 6,
     keys: 1,
@@ -87,7 +86,7 @@ const ALL: readonly SwarmScenario[] = [
   {
     ...BASE,
     name: 'raft-5-membership',
-    purpose: 'servers are added and removed while all else goes wrong',
+    purpose: 'servers are added and removed during all other faults',
     servers: 3,
     spares: 2,
     membership: true,
@@ -96,24 +95,24 @@ const ALL: readonly SwarmScenario[] = [
   {
     ...BASE,
     name: 'raft-3-strangers',
-    purpose: 'changes of members name servers that never run, and must not end the cluster',
+    purpose: 'membership changes name servers that never run, and must not halt the cluster',
     servers: 3,
     spares: 1,
     membership: true,
-    membershipMs: 20, // so that one comes before the last is committed
+    membershipMs: 20, // so that a change can arrive before the previous one commits
     strangers: 3,
   },
   {
     ...BASE,
     name: 'raft-5-snapshots',
-    purpose: 'a snapshot every few entries, and who was away needs one',
+    purpose: 'a snapshot every few entries, so that a returning server needs one',
     snapshotEntries: [3, 6, 10],
     safetyMs: 4_000,
   },
   {
     ...BASE,
     name: 'raft-3-store',
-    purpose: 'the state is in a store on the disk of each server, and survives with it',
+    purpose: 'the state machine is a persistent store on each server’s disk',
     servers: 3,
     machine: 'store',
     snapshotEntries: [0, 6, 20],
@@ -121,7 +120,7 @@ const ALL: readonly SwarmScenario[] = [
   {
     ...BASE,
     name: 'raft-3-reserves',
-    purpose: 'logs of servers that crash end in zeros that nobody wrote, and stores are recovered',
+    purpose: 'logs end in preallocated zeros after a crash, and stores must recover',
     servers: 3,
     machine: 'store',
     reserves: true,
@@ -130,7 +129,7 @@ const ALL: readonly SwarmScenario[] = [
   },
 ];
 
-/** By name. */
+/** The scenarios, by name. */
 export const SWARM_SCENARIOS: ReadonlyMap<string, SwarmScenario> = new Map(
   ALL.map((scenario) => [scenario.name, scenario]),
 );

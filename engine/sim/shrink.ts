@@ -1,48 +1,49 @@
-// Shrinking: from a run that fails to a small one that fails in the same way.
+// Shrinks a failing run to a small one that fails in the same way.
 //
-//     120 actions, 3,000 messages  ->  4 actions, 37 messages        a story one can read
+//     120 actions, 3,000 messages  ->  4 actions, 37 messages
 //
-// First the end: nothing after the failure matters. Then the actions, by delta debugging
-// (ddmin: Zeller and Hildebrandt, 2002): try one half alone, then what is left without a
-// quarter, an eighth, ... Then the waits between what is left. Then, if asked for, the
-// messages: each one that may be lost as well is dropped, from the first to the last.
+// Shrinking first cuts off everything after the failure. It then removes actions by delta debugging
+// (ddmin: Zeller and Hildebrandt, 2002), in chunks of a half, a quarter, an eighth and so on, and
+// shortens the waits between the remaining actions. Optionally, it also drops each message that the
+// failure does not need, from the first to the last.
 //
-// 1. "In the same way" is for the caller to say: `fails` answers for one candidate.
-// 2. A removed action shifts nothing: actions have times, and chance has a stream each.
-// 3. A budget of runs ends it; what has been reached by then still fails.
+// 1. The caller's `fails` function decides whether a candidate fails in the same way.
+// 2. Removing an action does not shift the others, because actions have absolute times and each
+//    source of randomness has its own stream.
+// 3. The number of candidates is limited. The result always fails, even if the limit is reached.
 
 import type { TimedAction } from './nemesis.ts';
 
-/** What a run does, and how long it takes. */
+/** The actions of a run, and its duration. */
 export interface TimedRun {
-  /** By time. */
+  /** Sorted by time. */
   readonly actions: readonly TimedAction[];
   readonly endTicks: number;
 }
 
-/** How a candidate failed; `undefined` when it didn't, or in another way. */
+/** The failure of a candidate that failed in the same way as the original. */
 export interface SameFailure {
   readonly atTicks: number;
-  /** Messages that were delivered, by number, with the time they left. */
+  /** The numbers and send times of the messages that were delivered. */
   readonly delivered: readonly { readonly message: number; readonly sentAtTicks: number }[];
 }
 
 type Fails = (candidate: TimedRun) => SameFailure | undefined;
 
 export interface ShrinkOptions {
-  /** Candidates tried, at most. Default 2000. */
+  /** The maximum number of candidates to try. Default 2000. */
   readonly runsMax?: number;
-  /** Also look for messages that may be lost. Default false. */
+  /** Also try to drop messages. Default false. */
   readonly messages?: boolean;
 }
 
 export interface Shrunk {
   readonly run: TimedRun;
-  /** Candidates tried. */
+  /** The number of candidates tried. */
   readonly runs: number;
 }
 
-/** The smallest run found that still fails. `run` itself has to. */
+/** Returns the smallest failing run that was found. `run` itself must fail. */
 export function shrinkRun(
   run: TimedRun,
   fails: Fails,
@@ -78,7 +79,7 @@ class Shrinker {
     return failure;
   }
 
-  /** Nothing after the failure matters. */
+  /** Removes everything after the failure. */
   cutEnd(): void {
     const failure = this.#try(this.run);
     if (failure === undefined) return;
@@ -92,12 +93,12 @@ class Shrinker {
     minimize(this.run.actions, (actions) => this.#try({ actions, endTicks }) !== undefined);
   }
 
-  /** Halves each wait as often as it goes, from the last to the first. */
+  /** Halves each wait for as long as the run still fails, from the last wait to the first. */
   shortenWaits(): void {
     for (let index = this.run.actions.length; index >= 0; index--) while (this.#shorten(index));
   }
 
-  /** Brings what follows the wait before this action (or before the end) nearer. */
+  /** Halves the wait before an action (or before the end) by moving everything after it earlier. */
   #shorten(index: number): boolean {
     const { actions, endTicks } = this.run;
     const begin = actions[index - 1]?.atTicks ?? 0;
@@ -110,7 +111,7 @@ class Shrinker {
     return this.#try({ actions: moved, endTicks: endTicks - less }) !== undefined;
   }
 
-  /** A dropped message changes what is sent later, so the list is looked at anew each time. */
+  /** Dropping a message changes later messages, so the list is refreshed after each drop. */
   dropMessages(): void {
     let failure = this.#try(this.run);
     for (let after = 0; failure !== undefined; ) {
@@ -129,8 +130,8 @@ class Shrinker {
 const WAIT_TICKS_MIN = 1000;
 
 /**
- * Delta debugging: a list from which no single item can be taken. `fails` is asked for
- * parts of `items` in their order, and answers true for the whole of it.
+ * Delta debugging: returns a failing sublist from which no single item can be removed. `fails` is
+ * called with subsequences of `items`, and must be true for the whole list.
  */
 export function minimize<T>(
   items: readonly T[],

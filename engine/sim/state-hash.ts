@@ -1,8 +1,8 @@
-// One number for all that decides what may happen in a world from here on.
+// Hashes all state that determines the future of a simulation.
 //
-// 1. What is pending counts as a set: the order in which it was sent is no part of the state.
-// 2. Two worlds that differ only in numbers of messages, events and steps are equal.
-// 3. `timeless`: what may come next, whenever it comes, for a search that tries all orders.
+// 1. Pending events are hashed as a set, so the order in which they were scheduled is ignored.
+// 2. Message numbers, event counts and step counts are ignored.
+// 3. A timeless hash also ignores when events are due, for a search that tries all orders.
 
 import { utf8 } from '../base/bytes.ts';
 import { crc32 } from '../base/crc32.ts';
@@ -22,7 +22,7 @@ export function hashWorld(
   let pending = 0;
   for (const { kind, subject, timeTicks } of kernel.heap.list()) {
     const when = isTimeless ? 0 : timeTicks;
-    // A sum, so that order doesn't matter; and equal ones don't cancel out.
+    // A sum is independent of order, and unlike XOR does not cancel out equal events.
     pending = (pending + hashPending(kind, subject, when, network, machines)) >>> 0;
   }
   return hashText(`${nowTicks} ${parts.join(' ')} ${pending} ${network.severed.join(' ')}`);
@@ -30,12 +30,20 @@ export function hashWorld(
 
 function hashMachine(machine: Machine, network: Network, nowTicks: number): number {
   const { id, state, boots, stepTicks, program, clock, nodeDisk } = machine;
-  const door = machine.waiting.map((flight) => hashFlight(network.flight(flight)));
+  const inbox = machine.waiting.map((flight) => hashFlight(network.flight(flight)));
   const parts = [
-    ...[id, state, boots, stepTicks, clock.ratePpm, clock.read(nowTicks) - nowTicks],
+    id,
+    state,
+    boots,
+    stepTicks,
+    clock.ratePpm,
+    clock.read(nowTicks) - nowTicks,
     clock.wallOffsetTicks,
-    ...[program?.stateHash?.() ?? machine.inputs?.value ?? 0, ...door],
-    ...[nodeDisk.isStuck, nodeDisk.syncTicks, hashFiles(nodeDisk.files)],
+    program?.stateHash?.() ?? machine.inputs?.value ?? 0,
+    ...inbox,
+    nodeDisk.isStuck,
+    nodeDisk.syncTicks,
+    hashFiles(nodeDisk.files),
   ];
   return hashText(parts.join(' '));
 }

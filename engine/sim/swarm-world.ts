@@ -1,4 +1,4 @@
-// The world of a swarm run: its servers and clients, as the plan has drawn them.
+// Builds the servers and clients of a Raft swarm run from its plan.
 
 import { TICKS_PER_MS } from '../env/program.ts';
 import type { Configuration } from '../raft/message.ts';
@@ -11,14 +11,14 @@ import type { SwarmScenario } from './scenarios.ts';
 import { clientsOf, type SwarmPlan, serversOf } from './swarm.ts';
 import { World, type WorldOptions } from './world.ts';
 
-/** Long enough for a few round trips over a slow network, short enough for many elections in a run. */
+/** Long enough for a few round trips on a slow network, but short enough for many elections. */
 const ELECTION_MS = { min: 150, max: 300 };
 const HEARTBEAT_MS = 50;
 
-/** So small that it flushes and compacts within a run. */
+/** Small enough that the store flushes and compacts within a run. */
 const SMALL_STORE = { memtableBytes: 4096 };
 
-const NOBODY: Configuration = {
+const EMPTY_CONFIGURATION: Configuration = {
   voters: [],
   outgoing: [],
   learners: [],
@@ -26,17 +26,19 @@ const NOBODY: Configuration = {
   autoLeave: true,
 };
 
-/** Makes the world of a plan; `listening` hears it. */
+/** Creates the simulation for a plan, with `listening` as its observer. */
 export function swarmWorld(
   scenario: SwarmScenario,
   plan: SwarmPlan,
   listening: Pick<WorldOptions, 'trace' | 'stamp' | 'describe' | 'onStep'>,
 ): World {
   const servers = serversOf(scenario);
-  const founders = { ...NOBODY, voters: servers.slice(0, scenario.servers) };
+  const founders = { ...EMPTY_CONFIGURATION, voters: servers.slice(0, scenario.servers) };
   const nodes: NodeOptions[] = servers.map((id) => ({
     id,
-    program: replica(replicaOptions(scenario, plan, id <= scenario.servers ? founders : NOBODY)),
+    program: replica(
+      replicaOptions(scenario, plan, id <= scenario.servers ? founders : EMPTY_CONFIGURATION),
+    ),
   }));
   const ids = clientsOf(scenario);
   for (const id of ids)

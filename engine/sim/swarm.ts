@@ -1,18 +1,18 @@
-// A swarm run, drawn from its seed before it starts: options, actions, and how it ends.
+// Draws the plan of a Raft swarm run from its seed: options, actions and the liveness phase.
 //
 //     |------------ safety ------------|------- liveness -------|
-//      clients read and write,          a majority is healed, the others are cut off,
-//      the nemesis does its worst       down or well: a new write must be acknowledged, and
-//                                       another one when the leader's disk hangs
+//      clients read and write while     a majority is healed, and the rest may stay isolated or
+//      the nemesis injects faults       down: a new write must be acknowledged, and another one
+//                                       after the leader's disk hangs
 //
-// 1. The same seed and scenario give the same plan, so a failing run is known by two words,
-//    and its actions are a history like any other (decision 0012).
-// 2. Options are drawn as faults are: small windows, small snapshots, no pre-vote. What a
-//    default hides, another seed shows.
-// 3. In the second phase a random majority is well, and stays so. That is all that Raft
-//    needs (paper, 2 and 5.6), so no progress within the bound is a fault.
+// 1. A scenario and a seed determine the plan, so they are enough to reproduce a failure. The
+//    plan's actions can be replayed like any other list of actions (decision 0012).
+// 2. Options are randomized like faults (small windows, small snapshots, no pre-vote), to expose
+//    bugs that the defaults hide.
+// 3. In the liveness phase, a random majority (the core) is healthy and stays so. Raft needs
+//    nothing more (paper, 2 and 5.6), so missing the deadline is a bug.
 //
-// The two phases are TigerBeetle's; a healed core as the test of liveness, too.
+// The two phases and the healed core follow TigerBeetle's simulator.
 
 import { Random } from '../base/random.ts';
 import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
@@ -24,7 +24,7 @@ import type { SwarmScenario } from './scenarios.ts';
 import type { TimedRun } from './shrink.ts';
 import type { World } from './world.ts';
 
-/** What of the servers and the network differs from run to run. */
+/** The server and network options that vary between runs. */
 export interface SwarmOptions {
   readonly preVote: boolean;
   readonly checkQuorum: boolean;
@@ -39,20 +39,20 @@ export interface SwarmOptions {
   readonly network: NetworkOptions;
 }
 
-/** All that a seed decides. Plain JSON. */
+/** Everything that the seed determines, as plain JSON. */
 export interface SwarmPlan {
   readonly seed: number;
   readonly options: SwarmOptions;
   readonly faults: readonly FaultPlan[];
-  /** Of both phases, by time; the last ones heal the core. */
+  /** Sorted by time. The last actions heal the core. */
   readonly actions: readonly TimedAction[];
-  /** When the second phase begins. */
+  /** The start of the liveness phase. */
   readonly healTicks: number;
-  /** By when the write must be acknowledged. */
+  /** The deadline for the write to be acknowledged. */
   readonly endTicks: number;
-  /** The servers that are well in the second phase. */
+  /** The servers that are healthy in the liveness phase. */
   readonly core: readonly NodeId[];
-  /** Then the disk of whoever leads hangs, and a write is asked for once more. */
+  /** Whether the leader's disk then hangs, followed by another write. */
   readonly diskHangs: boolean;
 }
 
@@ -61,10 +61,10 @@ export function serversOf({ servers, spares }: SwarmScenario): NodeId[] {
   return Array.from({ length: servers + spares }, (_, index) => index + 1);
 }
 
-/** Clients are numbered from here on. */
+/** The node ID of the first client. */
 const CLIENT_FIRST: NodeId = 100;
 
-/** The clients of a scenario; the last one asks for progress at the end. */
+/** The clients of a scenario. The last one runs the liveness check. */
 export function clientsOf({ clients }: SwarmScenario): NodeId[] {
   return Array.from({ length: clients + 1 }, (_, index) => CLIENT_FIRST + index);
 }
@@ -93,13 +93,13 @@ export function drawSwarm(seed: number, scenario: SwarmScenario): SwarmPlan {
   for (const action of heal(random.fork('heal'), targets.servers, targets.clients, core))
     actions.push({ atTicks: healTicks, action });
   const endTicks = healTicks + scenario.livenessMs * TICKS_PER_MS;
-  // A change of members that is still to come may need the very server whose disk hangs.
+  // A pending membership change may need the server whose disk hangs.
   const diskHangs = random.fork('disk hangs').chance(1, 2) && !scenario.membership;
   return { seed, options, faults, actions, healTicks, endTicks, core, diskHangs };
 }
 
 function drawOptions(random: Random, scenario: SwarmScenario): SwarmOptions {
-  // Without a pre-vote, check-quorum lets a server that was away come back; not the reverse.
+  // Lease reads depend on check-quorum.
   const checkQuorum = scenario.leases || random.chance(3, 4);
   return {
     checkQuorum,
@@ -116,7 +116,7 @@ function drawOptions(random: Random, scenario: SwarmScenario): SwarmOptions {
   };
 }
 
-/** A majority of the founders; all servers where the membership changes, since nobody knows who will count. */
+/** Draws a majority, or takes all servers if membership changes make the voters unpredictable. */
 function drawCore(random: Random, scenario: SwarmScenario): NodeId[] {
   const servers = serversOf(scenario);
   if (scenario.membership) return servers;
@@ -126,7 +126,7 @@ function drawCore(random: Random, scenario: SwarmScenario): NodeId[] {
   return servers;
 }
 
-/** The core as new; the others stay as they are, are cut off, or down. */
+/** Heals the core. The other servers are left as they are, isolated, or crashed. */
 function heal(
   random: Random,
   servers: readonly NodeId[],
@@ -150,7 +150,7 @@ function heal(
   return actions;
 }
 
-/** Does what is planned, or the part of it that `run` says; true if time came to the plan's end. */
+/** Applies the plan's actions, or those of `run`. Returns true if the run lasts to `healTicks`. */
 export function play(
   world: World,
   { actions, healTicks }: Pick<SwarmPlan, 'actions' | 'healTicks'>,
@@ -165,7 +165,7 @@ export function play(
   return run.endTicks >= healTicks;
 }
 
-/** Actions with times as a history: what is done, and how long one waits between. */
+/** Converts timed actions to a sequence in which `run` actions represent the waits. */
 export function historyOf(actions: readonly TimedAction[], endTicks: number): WorldAction[] {
   const history: WorldAction[] = [];
   let nowTicks = 0;

@@ -1,4 +1,4 @@
-// Every family of swarm runs by name, whatever it simulates: what tools and tests work with.
+// The registry of all swarm scenarios, for Raft and for the database, as tools and tests use it.
 
 import { drawDatabase } from './database/database-plan.ts';
 import { runDatabase } from './database/database-swarm.ts';
@@ -10,7 +10,7 @@ import { drawSwarm } from './swarm.ts';
 
 /** The run of one seed. */
 export interface SwarmRun {
-  /** What is done in it, up to when all is well again. */
+  /** The run's actions, up to the end of the faults. */
   readonly whole: TimedRun;
   run(options?: RunSwarmOptions): SwarmOutcome;
 }

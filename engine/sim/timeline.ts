@@ -1,16 +1,16 @@
-// A timeline: one run, and any moment of it.
+// A recorded run that supports seeking to any point and forking from it.
 //
 //     events   0 ────── a ────────── b ─────────────── end
 //     worlds     parked ▲    parked ▲
-//     seek(x), x behind b: the world parked at b goes on to x; before a: one begins anew
+//     seek(x): after b, the world parked at b advances to x; before a, a new world replays
 //
-// 1. A moment is a number of events: the first step after which there are that many.
-// 2. A world is never copied, it is made again: replaying is the only way that can't
-//    differ from the original. It costs time, and worlds parked along the way save most.
-// 3. The world that `seek` returns belongs to the timeline: it is to be looked at, until
-//    the next call.
-// 4. A fork is a history of its own: what was done before the moment, then what is done
-//    there. The action `run` that was under way ends at the very step.
+// 1. A position is an event count, and refers to the first step that reaches that count.
+// 2. Worlds are replayed rather than copied, because a replay cannot differ from the original.
+//    Worlds that are parked along the run avoid most of the cost.
+// 3. The timeline owns the world that `seek` returns. The caller may only inspect it, and only
+//    until the next call.
+// 4. A fork is a new run, consisting of the actions before the position and then the new action. A
+//    `run` action in progress is cut off at that exact step.
 
 import { assert } from '../base/assert.ts';
 import type { WorldEvent } from '../trace/events.ts';
@@ -19,7 +19,7 @@ import type { WorldAction } from './actions.ts';
 import type { Listening } from './kernel.ts';
 import type { World } from './world.ts';
 
-/** Makes the world at its beginning: the same one each time. */
+/** Creates the initial world, which must be the same each time. */
 export type MakeWorld = (listening: Required<Listening>) => World;
 
 /** The events of one action: `[first, end)`. */
@@ -28,14 +28,14 @@ export interface TimelineSpan {
   readonly end: number;
 }
 
-/** A world on its way through the actions. */
+/** A world that is partway through the actions. */
 interface Replay {
   readonly world: World;
-  /** The moment at which it stands: its last step may have made more events than that. */
+  /** The current position. The last step may have emitted more events than this. */
   at: number;
-  /** Actions done to their end. */
+  /** The number of completed actions. */
   done: number;
-  /** When the action `run` under way began; undefined: none is under way. */
+  /** The start time of the `run` action in progress, if any. */
   runSinceTicks: number | undefined;
 }
 
@@ -44,14 +44,14 @@ const PARKED_MAX = 8;
 
 export class Timeline {
   readonly actions: readonly WorldAction[];
-  /** What happened, from the making of the world on. */
+  /** All events since the world was created. */
   readonly recorder = new Recorder<WorldEvent>();
-  /** Of each action, in order. */
+  /** The events of each action, in order. */
   readonly spans: readonly TimelineSpan[];
   readonly #make: MakeWorld;
   readonly #parked: Replay[] = [];
 
-  /** Runs the whole history. */
+  /** Runs all actions, and records their events. */
   constructor(make: MakeWorld, actions: readonly WorldAction[]) {
     this.#make = make;
     this.actions = actions;
@@ -72,17 +72,17 @@ export class Timeline {
     this.#parked.push({ world, at, done: actions.length, runSinceTicks: undefined });
   }
 
-  /** How many events there are in all. */
+  /** The total number of events. */
   get length(): number {
     return this.recorder.entries.length;
   }
 
-  /** Stands for every event in order; see `Recorder`. */
+  /** A hash of all events in order; see `Recorder`. */
   get hash(): string {
     return this.recorder.hash;
   }
 
-  /** The world as it is after the first step that has made `events` events in all. */
+  /** Returns the world after the first step that brings the event count to `events`. */
   seek(events: number): World {
     const at = Math.min(events, this.length);
     const replay = this.#nearest(at) ?? this.#begin();
@@ -91,8 +91,8 @@ export class Timeline {
   }
 
   /**
-   * Parks one more world where a search would take longest; false when enough are parked. For
-   * moments in which there is nothing else to do: a call takes up to one replay of the run.
+   * Parks another world in the largest gap, to speed up later seeks. Returns false if enough are
+   * parked. A call can take as long as one replay of the run, so make it when idle.
    */
   prepare(): boolean {
     if (this.#parked.length >= PARKED_MAX) return false;
@@ -105,12 +105,12 @@ export class Timeline {
     return true;
   }
 
-  /** The history in which `action` is done at this moment; what came later is no part of it. */
+  /** Returns a new timeline that applies `action` at this position and omits all later actions. */
   fork(events: number, action: WorldAction): Timeline {
     return new Timeline(this.#make, [...this.actionsBefore(events), action]);
   }
 
-  /** The actions that lead to this moment. */
+  /** Returns the actions that lead to this position. */
   actionsBefore(events: number): readonly WorldAction[] {
     const before = this.actions.slice(0, this.#begunBefore(events));
     const last = before.at(-1);
@@ -119,12 +119,12 @@ export class Timeline {
     return [...before.slice(0, -1), { ...last, events: events - span.first }];
   }
 
-  /** How many actions are done, or under way, at this moment. */
+  /** Counts the actions that are complete or in progress at this position. */
   #begunBefore(events: number): number {
     return this.spans.filter(({ first, end }) => end <= events || first < events).length;
   }
 
-  /** The parked world that is latest, of those that aren't past the moment. */
+  /** Returns the latest parked world that is not past the position. */
   #nearest(events: number): Replay | undefined {
     return this.#parked.filter(({ at }) => at <= events).sort((a, b) => b.at - a.at)[0];
   }
@@ -140,17 +140,17 @@ export class Timeline {
   #forward(replay: Replay, events: number): void {
     const begun = this.#begunBefore(events);
     while (replay.done < begun && !this.#isInside(replay, events)) this.#advance(replay, events);
-    assert(replay.world.events >= events, 'a replay makes the events of the original');
+    assert(replay.world.events >= events, 'a replay must emit the events of the original run');
     replay.at = events;
   }
 
-  /** True when the action `run` under way has come to the moment, and goes on after it. */
+  /** True if the `run` action in progress has reached the position and extends beyond it. */
   #isInside(replay: Replay, events: number): boolean {
     const { end } = this.spans[replay.done] as TimelineSpan;
     return replay.runSinceTicks !== undefined && events < end && replay.world.events >= events;
   }
 
-  /** Does one action, or as much of a `run` as there is before the moment. */
+  /** Applies one action, or the part of a `run` action that precedes the position. */
   #advance(replay: Replay, events: number): void {
     const { world } = replay;
     const action = this.actions[replay.done] as WorldAction;

@@ -1,5 +1,5 @@
-// Two-phase commit in a box: participants with accounts, coordinators, and clients that want
-// money to go from one account to another.
+// A simulation of two-phase commit, with participants that hold accounts, coordinators, and clients
+// that transfer money between the accounts.
 //
 //     const world = twoPhaseWorld({ seed: 7, participants: 2 });
 //     const command = { from: 101, to: 201, amount: 30 };
@@ -7,8 +7,8 @@
 //     world.run(100 * TICKS_PER_MS);
 //     world.act({ do: 'crash', node: 3 });                      the coordinator
 //
-// Latencies are stretched as in a cluster's world (cluster-world.ts): a message takes 6 to 14 ms,
-// a sync 2 to 5 ms. So a transfer takes some 45 ms.
+// Latencies are stretched as in cluster-world.ts: a message takes 6 to 14 ms and a sync 2 to 5 ms,
+// so a transfer takes about 45 ms.
 
 import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
 import { coordinator } from '../teaching/two-phase/coordinator.ts';
@@ -23,13 +23,13 @@ import { World, type WorldOptions } from './world.ts';
 export interface TwoPhaseSetup {
   /** Numbered from 1. Default 2. */
   readonly participants?: number;
-  /** Of each participant: 101, 102 ... are held by the first one. Default 2. */
+  /** Accounts per participant. Participant 1 holds 101, 102 and so on. Default 2. */
   readonly accounts?: number;
-  /** What is on each account at first. Default 100. */
+  /** The initial balance of each account. Default 100. */
   readonly balance?: number;
   /** Numbered after the participants. Default 1. */
   readonly coordinators?: number;
-  /** Numbered from `FIRST_CLIENT`; they ask the coordinators in turn. Default 1. */
+  /** Numbered from `FIRST_CLIENT`, and assigned to the coordinators round-robin. Default 1. */
   readonly clients?: number;
 }
 
@@ -45,7 +45,7 @@ export function coordinatorsOf({ participants = 2, coordinators = 1 }: TwoPhaseS
   return numbered(coordinators, participants + 1);
 }
 
-/** The accounts of a participant, and what is on them at first. */
+/** Returns a participant's accounts with their initial balances. */
 export function accountsOf(
   participant: NodeId,
   { accounts = 2, balance = 100 }: TwoPhaseSetup,
@@ -53,17 +53,15 @@ export function accountsOf(
   return Array.from({ length: accounts }, (_, i) => [participant * 100 + i + 1, balance]);
 }
 
-/** Makes the world. @throws FERRIS_INVALID_ARGUMENT */
+/** Creates the simulation. @throws FERRIS_INVALID_ARGUMENT */
 export function twoPhaseWorld(
   setup: TwoPhaseSetup & Omit<WorldOptions, 'nodes' | 'describe'>,
 ): World {
-  const { participants: _p, accounts: _a, balance: _b, coordinators: _c, ...more } = setup;
-  const { clients: _, network, disk, ...rest } = more;
   return new World({
-    ...rest,
+    ...setup,
     nodes: nodesOf(setup),
-    network: { ...STRETCHED_NETWORK, ...network },
-    disk: { ...STRETCHED_DISK, ...disk },
+    network: { ...STRETCHED_NETWORK, ...setup.network },
+    disk: { ...STRETCHED_DISK, ...setup.disk },
     describe: nameTwoPhase,
   });
 }
@@ -72,7 +70,7 @@ function nodesOf(setup: TwoPhaseSetup): NodeOptions[] {
   const coordinators = coordinatorsOf(setup);
   const holder = (id: NodeId) =>
     participant({ balances: accountsOf(id, setup), inquireTicks: WAIT_TICKS });
-  const asking = (client: number) =>
+  const clientProgram = (client: number) =>
     payer({ ...PAYING, coordinator: coordinators[client % coordinators.length] as NodeId });
   return [
     ...participantsOf(setup).map((id) => ({ id, program: holder(id) })),
@@ -80,7 +78,7 @@ function nodesOf(setup: TwoPhaseSetup): NodeOptions[] {
       id,
       program: coordinator(COORDINATION),
     })),
-    ...clientsOf(setup).map((id, i) => ({ id, program: asking(i) })),
+    ...clientsOf(setup).map((id, i) => ({ id, program: clientProgram(i) })),
   ];
 }
 

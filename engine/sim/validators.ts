@@ -1,30 +1,30 @@
-// Is this value sound? Questions to ask of data that anyone may have written.
+// Predicates that validate untrusted data, such as the actions in a share link.
 
 import { FILE_NAME_BYTES_MAX } from '../env/files.ts';
 import { MILLION, NETWORK_DEFAULT } from './link.ts';
 
-/** Over thirty years of ticks, with room to add a few of them. */
+/** Over thirty years of ticks, and small enough that a few such values can be added safely. */
 const COUNT_MAX = 1e15;
-/** Far more nodes than a world can be looked at with. */
+/** Far more nodes than a figure can show. */
 const NODE_MAX = 999;
 const LIST_MAX = 1000;
 
-type Question = (value: unknown) => boolean;
+type Predicate = (value: unknown) => boolean;
 
 export function isObject(value: unknown): value is Readonly<Record<string, unknown>> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-export function isWhole(value: unknown): value is number {
+export function isInteger(value: unknown): value is number {
   return Number.isSafeInteger(value) && Math.abs(value as number) <= COUNT_MAX;
 }
 
 export function isCount(value: unknown): value is number {
-  return isWhole(value) && value >= 0;
+  return isInteger(value) && value >= 0;
 }
 
 export function isPositive(value: unknown): value is number {
-  return isWhole(value) && value > 0;
+  return isInteger(value) && value > 0;
 }
 
 export function isNode(value: unknown): value is number {
@@ -43,7 +43,7 @@ export function isGroups(value: unknown): boolean {
   return isListOf(value, (group) => isListOf(group, isNode));
 }
 
-/** Options of a network, and nothing else. */
+/** True for valid network options without any unknown fields. */
 export function isNetworkOptions(value: unknown): boolean {
   if (!isObject(value)) return false;
   return Object.entries(value).every(([name, option]) => {
@@ -53,9 +53,9 @@ export function isNetworkOptions(value: unknown): boolean {
   });
 }
 
-/** The same question, to which nothing at all is a sound answer too. */
-export function optional(question: Question): Question {
-  return (value) => value === undefined || question(value);
+/** Extends a predicate to also accept undefined. */
+export function optional(predicate: Predicate): Predicate {
+  return (value) => value === undefined || predicate(value);
 }
 
 function isLatencyTable(value: unknown): boolean {
@@ -64,6 +64,6 @@ function isLatencyTable(value: unknown): boolean {
   return isListOf(value, isRow) && value.some((row) => ((row as number[])[0] as number) > 0);
 }
 
-function isListOf(value: unknown, question: Question): value is unknown[] {
-  return Array.isArray(value) && value.length <= LIST_MAX && value.every(question);
+function isListOf(value: unknown, predicate: Predicate): value is unknown[] {
+  return Array.isArray(value) && value.length <= LIST_MAX && value.every(predicate);
 }

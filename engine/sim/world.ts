@@ -1,22 +1,22 @@
-// A world in a box: nodes with their disks, the network between them, and time.
+// The deterministic simulator. A world consists of nodes, their disks, a network and virtual time.
 //
 //     const world = new World({ seed: 7, nodes: [{ id: 1, program }, { id: 2, program }] });
 //     world.run(1_000_000);                     a second of virtual time
-//     world.act({ do: 'crash', node: 1 });      anything of actions.ts
+//     world.act({ do: 'crash', node: 1 });      any action in actions.ts
 //
 //     ┌─ heap ──────────────┐  take   ┌─────────┐ inputs  ┌─────────┐
 //     │ messages, wakes,    │ ──────> │ machine │ ──────> │ program │ on its files
 //     │ flushes, turns      │ <────── │         │ <────── │         │
 //     └─────────────────────┘  push   └─────────┘ effects └─────────┘
 //
-// 1. The same options and actions give the same events, bytes and states: in Node and in
-//    every browser, traced or not.
-// 2. A step is one pending event to its end. Time stands still inside a step.
-// 3. All nodes boot when the world is made, in the order in which they are listed.
-// 4. After a violation nothing moves any more: the world is there to be looked at.
+// 1. The same options and actions produce the same events, bytes and states, in Node and in every
+//    browser, with or without tracing.
+// 2. A step processes one pending event to completion. Time does not advance during a step.
+// 3. All nodes boot when the world is created, in the order in which they are listed.
+// 4. The world halts after an invariant violation, so that its state can be inspected.
 //
-// The model is FoundationDB's simulator (SIGMOD 2021, section 4); programs as reducers
-// are TigerBeetle's.
+// The design follows FoundationDB's simulator (SIGMOD 2021, section 4), and programs are reducers
+// as in TigerBeetle.
 
 import { FerrisError } from '../base/errors.ts';
 import { type NodeId, type RunningProgram, TICKS_PER_MS } from '../env/program.ts';
@@ -42,41 +42,41 @@ export interface WorldOptions extends Listening {
   readonly seed: number;
   readonly nodes: readonly NodeOptions[];
   readonly network?: NetworkOptions;
-  /** Of every node that says nothing else. */
+  /** The default disk options for all nodes. */
   readonly disk?: DiskOptions;
-  /** Whose files are traced too, which makes many events; nobody's by default. */
+  /** The nodes whose file operations are also traced, which adds many events. Default none. */
   readonly traceFiles?: boolean | readonly NodeId[];
   readonly describe?: Describe;
-  /** Called after each step with the node that made it (0: none): the place for invariants. */
+  /** Called after each step with the node that ran (0 for none). Check invariants here. */
   readonly onStep?: ((node: NodeId) => void) | undefined;
-  /** True to keep what `stateHash` needs. */
+  /** Set to true to enable `stateHash`. */
   readonly hashes?: boolean;
 }
 
-/** A node, to look at and never to change. */
+/** A read-only view of a node. */
 export interface NodeView {
   readonly id: NodeId;
   readonly state: NodeState;
   readonly disk: FaultyFiles;
   readonly clock: NodeClock;
-  /** Absent while it is down. */
+  /** Undefined while the node is down. */
   readonly program: RunningProgram | undefined;
   readonly boots: number;
   readonly stepTicks: number;
-  /** What its program threw last; a crash isn't that. */
+  /** The error that its program last threw. A crash does not set it. */
   readonly error: unknown;
 }
 
-/** Something that may come next. */
+/** An event that may happen next. */
 export interface PendingEvent {
-  /** For `fire`. */
+  /** The argument for `fire`. */
   readonly id: number;
   readonly timeTicks: number;
-  /** `turn`: a slow node is ready for what waits at its door. */
+  /** `turn`: a slow node is ready for the next input in its inbox. */
   readonly kind: 'message' | 'wake' | 'flush' | 'turn' | 'flap';
-  /** To whom it happens; 0: to the network. */
+  /** The affected node, or 0 for the network. */
   readonly node: NodeId;
-  /** Of a message. */
+  /** Set only for a message. */
   readonly message?: number;
   readonly from?: NodeId;
 }
@@ -84,16 +84,16 @@ export interface PendingEvent {
 export interface Violation {
   readonly invariant: string;
   readonly message: string;
-  /** Indexes of the events that show it. */
+  /** The indexes of the events that demonstrate the violation. */
   readonly entries: readonly number[];
 }
 
 const KINDS = ['message', 'wake', 'flush', 'turn', 'flap'] as const;
 
 export class World {
-  /** Pending events done so far. */
+  /** The number of pending events processed so far. */
   steps = 0;
-  /** Why nothing moves any more. */
+  /** The violation that halted the world, if any. */
   violation: Violation | undefined;
   readonly #kernel: Kernel;
   readonly #network: Network;
@@ -121,7 +121,7 @@ export class World {
     return this.#kernel.nowTicks;
   }
 
-  /** When the next pending event comes; Infinity: never. */
+  /** The time of the next pending event, or Infinity if there is none. */
   get nextTicks(): number {
     return this.#kernel.heap.nextTicks;
   }
@@ -130,7 +130,7 @@ export class World {
     return this.#kernel.nowTicks / TICKS_PER_MS;
   }
 
-  /** Events told so far; 0 where nobody listens. */
+  /** The number of trace events so far; 0 if tracing is off. */
   get events(): number {
     return this.#kernel.events;
   }
@@ -142,13 +142,14 @@ export class World {
   // Time.
 
   /**
-   * Lets `ticks` go by; stops early at a violation, or after the step that makes so many
-   * `events`. @throws FERRIS_INVALID_ARGUMENT for `events` where nobody listens
+   * Advances time by `ticks`. Stops early at a violation, or after the step in which this call has
+   * emitted `events` trace events.
+   * @throws FERRIS_INVALID_ARGUMENT if `events` is given and tracing is off
    */
   run(ticks: number, events = Number.POSITIVE_INFINITY): void {
     const kernel = this.#kernel;
     if (events !== Number.POSITIVE_INFINITY && kernel.trace === undefined) {
-      const message = 'events are counted only if someone listens; give the world a trace';
+      const message = 'cannot count events without a listener; give the world a trace';
       throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
     }
     const endTicks = kernel.nowTicks + ticks;
@@ -163,7 +164,7 @@ export class World {
     }
   }
 
-  /** Does the next pending event; false when there is none, or after a violation. */
+  /** Processes the next pending event. Returns false if there is none, or after a violation. */
   step(): boolean {
     const { heap } = this.#kernel;
     if (this.violation !== undefined || !heap.take()) return false;
@@ -171,7 +172,7 @@ export class World {
     return true;
   }
 
-  /** All that may come next, oldest first: of each kind, node and message at most one. */
+  /** Returns the events that may happen next, in the order in which they were scheduled. */
   pending(): PendingEvent[] {
     return this.#kernel.heap
       .list()
@@ -187,8 +188,9 @@ export class World {
   }
 
   /**
-   * Does this pending event now, before all others. Time goes on only if it is a wake, which
-   * can't come early: a message and a disk may be as quick as they like. False: no such event.
+   * Processes a pending event out of order. Time advances only for a timer, which cannot fire
+   * early, whereas messages and flushes may be arbitrarily fast. Returns false if there is no such
+   * event.
    */
   fire(id: number): boolean {
     const { heap, nowTicks } = this.#kernel;
@@ -216,14 +218,14 @@ export class World {
     else this.#actOnNode(action);
   }
 
-  /** Says that an invariant is broken, and stops. The first one counts. */
+  /** Reports an invariant violation, and halts the world. Only the first violation is kept. */
   violate(violation: Violation): void {
     if (this.violation !== undefined) return;
     this.violation = violation;
     this.#kernel.trace?.({ type: 'sim.violation', ...violation });
   }
 
-  // To look at.
+  // Inspection.
 
   /** @throws FERRIS_INVALID_ARGUMENT */
   node(id: NodeId): NodeView {
@@ -238,18 +240,19 @@ export class World {
     return this.#network.inFlight();
   }
 
-  /** The links that are cut now, one way each. */
+  /** The links that are currently cut. Each direction is listed separately. */
   get severed(): readonly (readonly [from: NodeId, to: NodeId])[] {
     return this.#network.severed;
   }
 
   /**
-   * Equal for worlds in which the same may happen, whatever way led there. `timeless` leaves out
-   * when it will happen. Needs `hashes`. @throws FERRIS_INVALID_ARGUMENT
+   * Returns a hash that is equal for worlds with the same possible futures, however they were
+   * reached. `timeless` ignores when events are due.
+   * @throws FERRIS_INVALID_ARGUMENT unless the world was created with `hashes`
    */
   stateHash(options: { readonly timeless?: boolean } = {}): number {
     if (this.#options.hashes !== true) {
-      const message = 'this world keeps no hashes; make it with { hashes: true }';
+      const message = 'this world does not track state hashes; create it with { hashes: true }';
       throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
     }
     return hashWorld(this.#kernel, this.#network, this.#machines, options.timeless === true);
@@ -269,12 +272,12 @@ export class World {
     const kernel = this.#kernel;
     if (timeTicks > kernel.nowTicks) kernel.nowTicks = timeTicks;
     this.steps++;
-    const node = this.#happen(kind, subject);
+    const node = this.#dispatch(kind, subject);
     this.#options.onStep?.(node);
   }
 
-  /** @returns whose step it was; 0: nobody's */
-  #happen(kind: number, subject: number): NodeId {
+  /** @returns the node that ran, or 0 for none */
+  #dispatch(kind: number, subject: number): NodeId {
     if (kind === EVENT_MESSAGE) return this.#arrive(subject);
     if (kind > EVENT_TURN) {
       this.#flaps.turn(subject);
@@ -326,14 +329,14 @@ export class World {
         action.jumpTicks ?? 0,
         action.wallStepTicks,
       );
-    else machine.hurt(action);
+    else machine.injectDiskFault(action);
   }
 }
 
 function checkedIds(nodes: readonly NodeOptions[]): NodeId[] {
   const ids = nodes.map(({ id }) => id);
-  const isSound = ids.every((id, i) => Number.isInteger(id) && id > 0 && ids.indexOf(id) === i);
-  if (isSound) return ids;
-  const message = `each node needs a number of its own, from 1; these have ${ids.join(', ')}`;
+  const isValid = ids.every((id, i) => Number.isInteger(id) && id > 0 && ids.indexOf(id) === i);
+  if (isValid) return ids;
+  const message = `node IDs must be unique positive integers, not ${ids.join(', ')}`;
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

@@ -213,7 +213,7 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
       'this.#marks = [{ version, sequence, timeMs, atTicks: nowTicks }];',
       'this.#marks = [{ version: 0, sequence, timeMs, atTicks: nowTicks }];',
     ],
-    ['storage/range-replicas.ts', 'isWhole(copy) ? { ...copy, from: version } : copy', 'copy'],
+    ['storage/range-replicas.ts', 'isComplete(copy) ? { ...copy, from: version } : copy', 'copy'],
   ),
   bug('a hold sees what is newest', 'a backup is of no version at all', [
     'storage/holds.ts',
@@ -232,12 +232,12 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
   ]),
   bug('a hold of a copy that had left', 'what was written since is missing in a backup', [
     'storage/range-replicas.ts',
-    '!isWhole(copy) || !this.#wasListed(copy, version) || copy.from > version',
-    '!isWhole(copy) || copy.from > version',
+    '!isComplete(copy) || !this.#wasListed(copy, version) || copy.from > version',
+    '!isComplete(copy) || copy.from > version',
   ]),
   bug('a hold of a copy that came later', 'what was overwritten or moved before is missing', [
     'storage/range-replicas.ts',
-    '!isWhole(copy) || !this.#wasListed(copy, version) || copy.from > version',
-    '!isWhole(copy) || !this.#wasListed(copy, version)',
+    '!isComplete(copy) || !this.#wasListed(copy, version) || copy.from > version',
+    '!isComplete(copy) || !this.#wasListed(copy, version)',
   ]),
 ];

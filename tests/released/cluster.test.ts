@@ -9,7 +9,7 @@ import { describe, expect, onTestFinished, test } from 'vitest';
 import { DATABASE_CODEC } from '../../engine/distributed/codec.ts';
 import { decodeRecord, encodeRecord, stampRecord } from '../../engine/distributed/records.ts';
 import { FRAME_BYTES_MAX, FrameReader } from '../../engine/drivers/tcp/frames.ts';
-import { wordIn } from '../../engine/drivers/tcp/greeting.ts';
+import { decodeControl } from '../../engine/drivers/tcp/greeting.ts';
 import { connect, hex, serve, text } from '../../engine/node.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
 import { plainJson } from './plain-json.ts';
@@ -43,7 +43,7 @@ describe.each(releases)('release %s', (release) => {
     for (const { value, bytes } of wire.handshake) {
       const received: unknown[] = [];
       const reader = new FrameReader(FRAME_BYTES_MAX, (_from, _to, body) => {
-        received.push(wordIn(body));
+        received.push(decodeControl(body));
       });
       reader.push(fromHex(bytes));
       expect(received).toEqual([value]);

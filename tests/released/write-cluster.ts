@@ -69,7 +69,7 @@ async function wireSamples(checkout: string) {
   const { DATABASE_CODEC } = await load('distributed/codec.ts');
   const { encodeRecord, stampRecord } = await load('distributed/records.ts');
   const { frameHeader } = await load('drivers/tcp/frames.ts');
-  const { PROTOCOL, wordBytes } = await load('drivers/tcp/greeting.ts');
+  const { PROTOCOL, wordBytes, encodeControl = wordBytes } = await load('drivers/tcp/greeting.ts');
   const samples = (kinds: readonly unknown[]) =>
     kinds.flatMap((kind) => fc.sample(kind as fc.Arbitrary<unknown>, { numRuns: 6, seed: 1 }));
   const book = { 1: { address: '127.0.0.1:4501', sinceMs: 1_767_225_600_000 } };
@@ -93,7 +93,7 @@ async function wireSamples(checkout: string) {
       bytes: hex(stampRecord(encodeRecord(record), timeMs)),
     })),
     handshake: handshake.map((value) => {
-      const body = wordBytes(value);
+      const body = encodeControl(value); // named `wordBytes` in older releases
       return { value, bytes: hex(concatBytes(frameHeader(0, 0, body.length), body)) };
     }),
   };

@@ -1,8 +1,8 @@
 // Connects to a cluster over TCP.
 
-import { addressOf, spell } from '../../drivers/tcp/address.ts';
+import { addressOf, formatAddress } from '../../drivers/tcp/address.ts';
 import { Endpoint } from '../../drivers/tcp/endpoint.ts';
-import { introduce } from '../../drivers/tcp/introduction.ts';
+import { requestNodeId } from '../../drivers/tcp/discovery.ts';
 import { keyOf } from '../../drivers/tcp/sockets.ts';
 import type { Encoding } from '../encoding.ts';
 import { optionsOf } from '../known-options.ts';
@@ -39,8 +39,8 @@ export async function connect<D extends Encoding = 'bytes'>(
   } = optionsOf('connect', options, CONNECT_OPTIONS);
   const addresses = [cluster].flat().flatMap((text) => text.split(','));
   const key = secret === undefined ? undefined : keyOf(secret);
-  const spelled = addresses.map((address) => spell(addressOf(address)));
-  const { id, ...known } = await introduce(spelled, 'client', key);
+  const canonical = addresses.map((address) => formatAddress(addressOf(address)));
+  const { id, ...known } = await requestNodeId(canonical, 'client', key);
   const endpoint = new Endpoint({ ...known, nodes: [id], key });
   const own = endpoint.network(id);
   const network = { ...own, close: () => void endpoint.close() };

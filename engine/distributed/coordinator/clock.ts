@@ -18,7 +18,7 @@ const STEP_MS_MIN = 5_000;
 type ClockEnvironment = Pick<NodeEnvironment, 'wallClockMs' | 'trace'>;
 
 export class ClusterClock {
-  /** How far cluster time was ahead of the wall clock at the last reading. */
+  /** Cluster time minus the wall clock at the last reading. */
   aheadMs = 0;
   readonly #environment: ClockEnvironment;
   #offsetTicks = Number.NEGATIVE_INFINITY;

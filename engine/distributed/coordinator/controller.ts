@@ -123,8 +123,8 @@ class Controller {
 
   /** Moves a range from the busiest server to the idlest if that evens out their load. */
   rebalance(): LogRecord | undefined {
-    const { heard } = this.#view;
-    const isKnown = [...this.#eligible.keys()].every((id) => heard.get(id)?.loads !== undefined);
+    const { reports } = this.#view;
+    const isKnown = [...this.#eligible.keys()].every((id) => reports.get(id)?.loads !== undefined);
     if (this.#isBusy || !isKnown) return undefined;
     const byBurden = [...this.#eligible].sort(([, a], [, b]) => a - b);
     const idlest = byBurden[0];
@@ -169,7 +169,7 @@ class Controller {
   }
 
   #burdenOf(server: ServerId): number {
-    const loads = this.#view.heard.get(server)?.loads ?? [];
+    const loads = this.#view.reports.get(server)?.loads ?? [];
     return loads.reduce((sum, load) => sum + this.#burden(load), 0);
   }
 
@@ -184,7 +184,7 @@ class Controller {
     let most: RangeLoad | undefined;
     for (const { server } of copies) {
       if (this.#hasFailed(server)) continue;
-      const load = findLoad(this.#view.heard.get(server)?.loads ?? [], start);
+      const load = findLoad(this.#view.reports.get(server)?.loads ?? [], start);
       if (load === undefined) continue;
       if (most === undefined || this.#burden(load) > this.#burden(most)) most = load;
     }
@@ -193,8 +193,8 @@ class Controller {
 
   /** A server that has not reported to this leader may be down, so it gets no new replicas. */
   #idlestWithout(range: Range): ServerId | undefined {
-    const { heard } = this.#view;
-    const others = [...this.#eligible].filter(([id]) => heard.has(id) && !hasReplica(range, id));
+    const { reports } = this.#view;
+    const others = [...this.#eligible].filter(([id]) => reports.has(id) && !hasReplica(range, id));
     return others.sort(([, a], [, b]) => a - b)[0]?.[0];
   }
 

@@ -1,4 +1,4 @@
-// A coordinator: one server of the group whose log is the database.
+// A coordinator: one member of the Raft group whose log orders all transactions.
 
 import { type NodeEnvironment, TICKS_PER_MS } from '../../env/program.ts';
 import { type ServerOptions, type ServerView, serverOf } from '../../replication/server.ts';
@@ -8,20 +8,20 @@ import type { DatabaseMessage } from '../messages.ts';
 import type { NodeMetrics } from '../metrics.ts';
 import { SESSION_MS } from '../records.ts';
 import { COORDINATOR_MACHINE, type CoordinatorMachine } from './machine.ts';
-import { CoordinatorDesk, type DeskOptions } from './request-handler.ts';
+import { CoordinatorRequestHandler, type RequestHandlerOptions } from './request-handler.ts';
 
-/** What a coordinator is told; the same on each of them. */
-export interface CoordinatorOptions extends ServerOptions, Partial<DeskOptions> {}
+/** The options of a coordinator, which must be the same on all of them. */
+export interface CoordinatorOptions extends ServerOptions, Partial<RequestHandlerOptions> {}
 
-/** A coordinator, to look at. */
-export type CoordinatorView = ServerView<CoordinatorMachine, CoordinatorDesk>;
+/** A read-only view of a coordinator. */
+export type CoordinatorView = ServerView<CoordinatorMachine, CoordinatorRequestHandler>;
 
-/** Nothing while it starts. */
+/** Returns a coordinator's metrics, which are empty while it is starting. */
 export function coordinatorMetrics({ raft, desk }: CoordinatorView): NodeMetrics {
   return (raft && desk?.metrics(raft)) ?? {};
 }
 
-const DEFAULTS: DeskOptions = {
+const DEFAULTS: RequestHandlerOptions = {
   tailBytesMax: 64 << 20,
   dutyTicks: 100 * TICKS_PER_MS,
   windowTicks: 5_000 * TICKS_PER_MS,
@@ -46,16 +46,17 @@ const RAFT_DEFAULTS = {
   tellsCommits: false,
 };
 
-/** The program of a coordinator. */
+/** Returns the program of a coordinator. */
 export function coordinator(
   options: CoordinatorOptions,
 ): (environment: NodeEnvironment) => CoordinatorView {
-  const desk = { ...DEFAULTS, ...options };
-  const service: Service<CoordinatorMachine, DatabaseMessage, CoordinatorDesk> = {
+  const handlerOptions = { ...DEFAULTS, ...options };
+  const service: Service<CoordinatorMachine, DatabaseMessage, CoordinatorRequestHandler> = {
     machine: COORDINATOR_MACHINE,
     codec: DATABASE_CODEC,
-    isOwn: isDatabaseMessage,
-    desk: (environment, outbox) => new CoordinatorDesk(desk, outbox, environment),
+    isServiceMessage: isDatabaseMessage,
+    createHandler: (environment, outbox) =>
+      new CoordinatorRequestHandler(handlerOptions, outbox, environment),
   };
   const raft = { ...RAFT_DEFAULTS, ...options.raft };
   return serverOf(service, { ...SNAPSHOT_DEFAULTS, ...options, raft });

@@ -16,7 +16,7 @@ import type { CoordinatorState } from './state.ts';
 export type Health = 'healthy' | 'stalled' | 'unreachable';
 
 /** A storage server's latest report. */
-export interface Heard {
+export interface Report {
   readonly atTicks: number;
   readonly applied: Version;
   readonly durable: Version;
@@ -26,12 +26,12 @@ export interface Heard {
   readonly loads: readonly RangeLoad[] | undefined;
 }
 
-/** What the leader knows about the cluster at one moment. */
+/** The leader's knowledge of the cluster at one moment. */
 export interface Observation {
   readonly nowTicks: number;
   /** When this coordinator became the leader. */
   readonly sinceTicks: number;
-  readonly heard: ReadonlyMap<ServerId, Heard>;
+  readonly reports: ReadonlyMap<ServerId, Report>;
   readonly state: CoordinatorState;
 }
 
@@ -40,7 +40,7 @@ const STALL_TIMEOUTS = 2;
 
 /** Classifies a server by its latest report. */
 export function healthOf(seen: Observation, server: ServerId, silentTicks: number): Health {
-  const report = seen.heard.get(server);
+  const report = seen.reports.get(server);
   if (report === undefined || seen.nowTicks - report.atTicks >= silentTicks) return 'unreachable';
   return report.stalledTicks >= silentTicks * STALL_TIMEOUTS ? 'stalled' : 'healthy';
 }
@@ -62,11 +62,11 @@ export function liveReplicas(seen: Observation, { copies }: Range, silentTicks: 
  * Returns the server ID that each node uses now. A node that loses its disk enlists again under a
  * new ID. The newest ID is only the fallback, because a delayed `enlist` creates an unused one.
  */
-export function currentServers({ state, heard }: Observation): ReadonlySet<ServerId> {
-  const heardAt = (id: ServerId): number => heard.get(id)?.atTicks ?? Number.NEGATIVE_INFINITY;
+export function currentServers({ state, reports }: Observation): ReadonlySet<ServerId> {
+  const reportedAt = (id: ServerId): number => reports.get(id)?.atTicks ?? Number.NEGATIVE_INFINITY;
   const byNode = new Map<NodeId, ServerId>();
   for (const [id, { node }] of state.servers)
-    if (node !== REMOVAL_NODE && heardAt(id) >= heardAt(byNode.get(node) ?? id))
+    if (node !== REMOVAL_NODE && reportedAt(id) >= reportedAt(byNode.get(node) ?? id))
       byNode.set(node, id);
   return new Set(byNode.values());
 }

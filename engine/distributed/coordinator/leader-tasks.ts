@@ -17,13 +17,13 @@ import type { LogRecord, ServerId, Version } from '../records.ts';
 import type { ClusterClock } from './clock.ts';
 import { type ControllerOptions, decide } from './controller.ts';
 import { type Eviction, type EvictionOptions, evictions } from './eviction.ts';
-import type { Heard, Observation } from './health.ts';
+import type { Observation, Report } from './health.ts';
 import type { CoordinatorState } from './state.ts';
 
-export interface DutyOptions extends ControllerOptions, EvictionOptions {
+export interface LeaderTaskOptions extends ControllerOptions, EvictionOptions {
   /** The interval between rounds. Default 100 ms. */
   readonly dutyTicks: number;
-  /** How long transactions may read at a version. Default 5 s. */
+  /** The time for which transactions may read at a version. Default 5 s. */
   readonly windowTicks: number;
   /** The idle timeout of a session. Default 10 minutes. */
   readonly sessionMs: number;
@@ -31,11 +31,11 @@ export interface DutyOptions extends ControllerOptions, EvictionOptions {
   readonly founders?: number;
 }
 
-export class Duties {
+export class LeaderTasks {
   /** The number of range map changes proposed, including those that had no effect. */
   changesProposed = 0;
-  readonly #heard = new Map<ServerId, Heard>();
-  readonly #options: DutyOptions;
+  readonly #reports = new Map<ServerId, Report>();
+  readonly #options: LeaderTaskOptions;
   readonly #clock: ClusterClock;
   readonly #trace: WorldTrace | undefined;
   /** Samples of the current version over the last window. */
@@ -44,16 +44,16 @@ export class Duties {
   /** The servers whose eviction was proposed in the previous round. */
   #evicting: ReadonlySet<ServerId> = new Set();
 
-  constructor(options: DutyOptions, clock: ClusterClock, trace: WorldTrace | undefined) {
+  constructor(options: LeaderTaskOptions, clock: ClusterClock, trace: WorldTrace | undefined) {
     this.#options = options;
     this.#clock = clock;
     this.#trace = trace;
   }
 
   /** Records the report in a pull. `version` is the newest version that the leader has applied. */
-  hear(nowTicks: number, pull: MessageOf<'pull'>, version: Version): void {
+  recordPull(nowTicks: number, pull: MessageOf<'pull'>, version: Version): void {
     const { server, after, durable, loads } = pull;
-    const last = this.#heard.get(server);
+    const last = this.#reports.get(server);
     const gapTicks = nowTicks - (last?.atTicks ?? nowTicks);
     // Time spent unreachable does not count, so a returning server gets a chance to catch up.
     const isStuck =
@@ -61,7 +61,7 @@ export class Duties {
       durable <= last.durable &&
       durable < version &&
       gapTicks < this.#options.silentTicks;
-    this.#heard.set(server, {
+    this.#reports.set(server, {
       atTicks: nowTicks,
       applied: after,
       durable,
@@ -72,13 +72,13 @@ export class Duties {
 
   /** Discards all reports when the leader steps down. */
   stop(): void {
-    this.#heard.clear();
+    this.#reports.clear();
     this.#marks = [];
     this.#sinceTicks = undefined;
   }
 
   observe(nowTicks: number, state: CoordinatorState): Observation {
-    return { nowTicks, sinceTicks: this.#sinceTicks ?? nowTicks, heard: this.#heard, state };
+    return { nowTicks, sinceTicks: this.#sinceTicks ?? nowTicks, reports: this.#reports, state };
   }
 
   /** Returns the records to propose in this round. */
@@ -121,7 +121,7 @@ export class Duties {
   /** Only servers that have pulled count, because a pull proves that the server ID is on disk. */
   #found({ servers }: CoordinatorState): readonly LogRecord[] {
     const { copies, founders = copies } = this.#options;
-    const ids = [...servers.keys()].filter((id) => this.#heard.has(id));
+    const ids = [...servers.keys()].filter((id) => this.#reports.has(id));
     return ids.length < founders ? [] : [{ type: 'found', servers: ids.slice(0, copies) }];
   }
 
@@ -151,7 +151,7 @@ export class Duties {
   #durableEverywhere(state: CoordinatorState): Version {
     let durable = state.version;
     for (const server of listed(state))
-      durable = Math.min(durable, this.#heard.get(server)?.durable ?? 0);
+      durable = Math.min(durable, this.#reports.get(server)?.durable ?? 0);
     return durable;
   }
 }

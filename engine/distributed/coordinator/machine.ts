@@ -1,4 +1,4 @@
-// The coordinator's state under Raft: entries in, decisions out; snapshots as server.ts wants them.
+// Adapts the coordinator's state to Raft: applies entries, and saves and restores snapshots.
 
 import { concatBytes } from '../../base/bytes.ts';
 import { crc32 } from '../../base/crc32.ts';
@@ -37,7 +37,7 @@ export class CoordinatorMachine implements ReplicatedState {
 
   apply({ index, kind, data }: Entry): Decision | undefined {
     if (kind !== 'command') {
-      this.state.version = index; // a version that nothing was written at
+      this.state.version = index; // a version without writes
       return undefined;
     }
     const { record, timeMs } = decodeRecord(data);

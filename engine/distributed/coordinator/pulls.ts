@@ -1,6 +1,6 @@
 // Storage servers follow the log by long polling: the leader holds each pull until it has a newer
 // version to report. A server without replicas serves no reads, so it is updated only once per
-// round of the leader's duties.
+// round of the leader's tasks (leader-tasks.ts).
 
 import type { NodeId } from '../../env/program.ts';
 import type { Sender } from '../../wire/outbox.ts';
@@ -36,7 +36,7 @@ export class Pulls {
     this.#respondIfDue(nowTicks, state, pull, false);
   }
 
-  /** Responds to the held pulls that are due. `isRound` is true once per round of duties. */
+  /** Responds to the held pulls that are due. `isRound` is true once per round of leader tasks. */
   respond(nowTicks: number, state: CoordinatorState, isRound: boolean): void {
     for (const pull of this.#held.values()) this.#respondIfDue(nowTicks, state, pull, isRound);
   }

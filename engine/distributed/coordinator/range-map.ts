@@ -1,58 +1,58 @@
-// The map: the key space cut into ranges, and which servers have a copy of each.
+// The range map, which divides the key space into ranges and lists the replicas of each.
 //
 //     ''             g                 p
 //     |  1 2 3       |  2 3 5 (4 joins)|  1 4 5        changed: at versions 12, 31 and 18
 //
-// It changes only by entries of the log, so every version has one map. An entry names the version
-// of the range that it is based on, and does nothing if the range has changed since: two
-// controllers, or one that knows old news, can't work against each other.
+// Only log entries change the map, so each version has exactly one map. An entry names the version
+// of the range that it is based on, and has no effect if the range has changed since. Concurrent or
+// outdated controllers therefore cannot interfere with each other.
 //
-//     join    the server is listed, and gets what is written from now on; it copies the rest
-//     serve   its copy is whole and durable; it may be the only one
-//     leave   only if two others serve; it still answers for the versions before
+//     join    the server is listed and receives new writes, while it copies the existing data
+//     serve   the replica is complete and durable, and may become the only one
+//     leave   a serving replica needs two others; it still serves reads at earlier versions
 //
-// 1. `serve` counts only for the `join` that it names: a claim that comes late says nothing of a
-//    later, emptier copy.
-// 2. A move is a join that names whose place it takes. That one leaves in the same moment as the
-//    new one serves, so there are never fewer copies than before.
-// 3. A range that is being copied isn't cut or joined to another one.
-// 4. Who has left is remembered for as long as transactions may read the versions before.
+// 1. `serve` applies only to the `join` that it names, so a delayed record cannot mark a later,
+//    incomplete replica as complete.
+// 2. A move is a join that names the replica to replace. The old replica leaves at the version at
+//    which the new one starts to serve, so the number of replicas never drops.
+// 3. A range is not split or merged while it is being copied.
+// 4. Former replicas stay in the map for as long as transactions may read their versions.
 
 import { compareBytes, copyOf, EMPTY_BYTES, equalBytes } from '../../base/bytes.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import { spansMeet } from '../../lsm/key-span.ts';
 import type { LogRecord, ServerId, Version } from '../records.ts';
 
-/** One server's copy of a range. */
+/** One server's replica of a range. */
 export interface Copy {
   readonly server: ServerId;
-  /** False while it is being made. */
+  /** False while the replica is being copied. */
   readonly serves: boolean;
   /** The version at which it joined. */
   readonly joined: Version;
-  /** Whose place it takes when it serves; 0: nobody's. */
+  /** The server whose replica leaves when this one starts to serve, or 0 for none. */
   readonly replaces: ServerId;
 }
 
-/** A server that had a copy up to a version. */
+/** A server that had a replica until some version. */
 export interface FormerCopy {
   readonly server: ServerId;
   readonly until: Version;
 }
 
 export interface Range extends KeySpan {
-  /** The version that changed it last. */
+  /** The version at which the range last changed. */
   readonly changed: Version;
   readonly copies: readonly Copy[];
   readonly former: readonly FormerCopy[];
 }
 
-/** What a change means for one server. */
+/** The effect of a range map change on one server. */
 export interface RoleChange extends KeySpan {
   readonly server: ServerId;
   /**
-   * `founds`: it has an empty copy, and that is all there is. `splits`, `merges`: its copy is cut
-   * where this range begins, or is whole there again.
+   * `founds`: the server gets a replica that is empty and already complete. `splits` and `merges`:
+   * the server's replica is split, or its two replicas are merged, at `start`.
    */
   readonly role: 'founds' | 'joins' | 'serves' | 'leaves' | 'splits' | 'merges';
 }
@@ -68,9 +68,9 @@ const NOTHING: readonly RoleChange[] = [];
 export const SPARED_SERVING_MIN = 2;
 
 export class RangeMap {
-  /** In order; together they hold every key. None: nothing was founded yet. */
+  /** Sorted, and covering every key. Empty until the cluster has been founded. */
   #ranges: Range[];
-  /** Since the last change. */
+  /** Cached until the next change. */
   #concerned: ReadonlySet<ServerId> | undefined;
 
   constructor(ranges: readonly Range[] = []) {
@@ -81,12 +81,12 @@ export class RangeMap {
     return this.#ranges;
   }
 
-  /** The range that holds `key`; undefined before there is a map. */
+  /** Returns the range that contains `key`, or undefined if there is no map yet. */
   at(key: Uint8Array): Range | undefined {
     return this.#ranges[this.#indexOf(key)];
   }
 
-  /** The range that holds what lies right before `key`; before undefined there is everything. */
+  /** Returns the range with the keys just before `key`, or the last range if `key` is undefined. */
   before(key: Uint8Array | undefined): Range | undefined {
     if (key === undefined) return this.#ranges.at(-1);
     const index = this.#indexOf(key);
@@ -95,7 +95,7 @@ export class RangeMap {
     return startsThere ? this.#ranges[index - 1] : range;
   }
 
-  /** The servers that must hear of a write to any key of the span. */
+  /** Adds the servers that must receive a write to any key of the span. */
   serversOf(span: KeySpan, into: Set<ServerId>): void {
     for (let i = this.#indexOf(span.start); i < this.#ranges.length; i++) {
       const range = this.#ranges[i] as Range;
@@ -104,14 +104,16 @@ export class RangeMap {
     }
   }
 
-  /** True if a server has, or makes, a copy since `version` or before. */
+  /**
+   * Reports whether the server has a replica, complete or not, that joined at or before `version`.
+   */
   countsOn(server: ServerId, version: Version): boolean {
     return this.#ranges.some(({ copies }) =>
       copies.some((copy) => copy.server === server && copy.joined <= version),
     );
   }
 
-  /** The servers that anybody may ask for something: they have a copy, make one, or had one lately. */
+  /** The servers that may receive reads: those with a current, incomplete or recent replica. */
   get concerned(): ReadonlySet<ServerId> {
     if (this.#concerned !== undefined) return this.#concerned;
     const servers = new Set<ServerId>();
@@ -121,7 +123,7 @@ export class RangeMap {
     return servers;
   }
 
-  /** Does what the record says, if it still makes sense; what comes of it for servers. */
+  /** Applies a record if it is still valid, and returns its effects on the servers. */
   change(record: MapRecord, version: Version): readonly RoleChange[] {
     this.#concerned = undefined;
     switch (record.type) {
@@ -140,7 +142,7 @@ export class RangeMap {
     }
   }
 
-  /** No transaction reads as of a version before `floor` any more. */
+  /** Drops the former replicas that only versions before `floor` could need. */
   forget(floor: Version): void {
     this.#concerned = undefined;
     this.#ranges = this.#ranges.map((range) =>
@@ -165,7 +167,7 @@ export class RangeMap {
 
   #join(record: Extract<MapRecord, { type: 'join' }>, version: Version): readonly RoleChange[] {
     const { server, replaces } = record;
-    const range = this.#based(record.start, record.basedOn);
+    const range = this.#unchangedRange(record.start, record.basedOn);
     if (range === undefined || hasReplica(range, server)) return NOTHING;
     if (replaces !== 0 && !hasReplica(range, replaces)) return NOTHING;
     const copy = { server, serves: false, joined: version, replaces };
@@ -188,19 +190,19 @@ export class RangeMap {
       this.#put(changed);
       return [serves];
     }
-    return [serves, this.#strike(changed, copy.replaces, version)];
+    return [serves, this.#removeReplica(changed, copy.replaces, version)];
   }
 
   #leave(record: Extract<MapRecord, { type: 'leave' }>, version: Version): readonly RoleChange[] {
-    const range = this.#based(record.start, record.basedOn);
+    const range = this.#unchangedRange(record.start, record.basedOn);
     if (range === undefined || !hasReplica(range, record.server) || !canSpare(range, record.server))
       return NOTHING;
-    return [this.#strike({ ...range, changed: version }, record.server, version)];
+    return [this.#removeReplica({ ...range, changed: version }, record.server, version)];
   }
 
-  #strike(range: Range, server: ServerId, version: Version): RoleChange {
+  #removeReplica(range: Range, server: ServerId, version: Version): RoleChange {
     const copies = range.copies.filter((copy) => copy.server !== server);
-    const former = lastTimes([...range.former, { server, until: version }]);
+    const former = latestPerServer([...range.former, { server, until: version }]);
     this.#put({ ...range, copies, former });
     return { server, role: 'leaves', start: range.start, end: range.end };
   }
@@ -220,7 +222,7 @@ export class RangeMap {
       { ...range, end: middle, changed: version },
       { ...range, start: middle, changed: version },
     );
-    return told({ start: middle, end: range.end }, range, 'splits');
+    return roleChanges({ start: middle, end: range.end }, range, 'splits');
   }
 
   #merge(record: Extract<MapRecord, { type: 'merge' }>, version: Version): readonly RoleChange[] {
@@ -235,9 +237,9 @@ export class RangeMap {
       left.copies.length === right.copies.length &&
       left.copies.every(({ server }) => hasReplica(right, server));
     if (!isAlike || isBeingCopied(left) || isBeingCopied(right)) return NOTHING;
-    const former = lastTimes([...left.former, ...right.former]);
+    const former = latestPerServer([...left.former, ...right.former]);
     this.#ranges.splice(index - 1, 2, { ...left, end: right.end, changed: version, former });
-    return told(right, left, 'merges');
+    return roleChanges(right, left, 'merges');
   }
 
   #startingAt(start: Uint8Array): Range | undefined {
@@ -245,8 +247,8 @@ export class RangeMap {
     return range !== undefined && equalBytes(range.start, start) ? range : undefined;
   }
 
-  /** The range that begins there, if it is as whoever asks has seen it. */
-  #based(start: Uint8Array, basedOn: Version): Range | undefined {
+  /** Returns the range that starts at `start`, unless it has changed since `basedOn`. */
+  #unchangedRange(start: Uint8Array, basedOn: Version): Range | undefined {
     const range = this.#startingAt(start);
     return range?.changed === basedOn ? range : undefined;
   }
@@ -267,13 +269,17 @@ export class RangeMap {
   }
 }
 
-/** The same for all who have a copy. */
-function told({ start, end }: KeySpan, { copies }: Range, role: RoleChange['role']): RoleChange[] {
+/** Returns the same role change for every replica of a range. */
+function roleChanges(
+  { start, end }: KeySpan,
+  { copies }: Range,
+  role: RoleChange['role'],
+): RoleChange[] {
   return copies.map(({ server }) => ({ server, role, start, end }));
 }
 
-/** Of each server the last time that it had a copy: ranges are cut and joined again and again. */
-function lastTimes(all: readonly FormerCopy[]): FormerCopy[] {
+/** Keeps only each server's latest entry, so that repeated splits and merges add no duplicates. */
+function latestPerServer(all: readonly FormerCopy[]): FormerCopy[] {
   const last = new Map<ServerId, Version>();
   for (const { server, until } of all) last.set(server, Math.max(until, last.get(server) ?? 0));
   return [...last].map(([server, until]) => ({ server, until }));
@@ -283,7 +289,7 @@ export function hasReplica({ copies }: Range, server: ServerId): boolean {
   return copies.some((copy) => copy.server === server);
 }
 
-/** Without this one two others serve: one of them may have lost its disk, and nobody knows yet. */
+/** Requires two other serving replicas, because one may have lost its disk undetected. */
 function canSpare({ copies }: Range, server: ServerId): boolean {
   const serving = copies.filter(({ serves }) => serves);
   return !serving.some((copy) => copy.server === server) || serving.length > SPARED_SERVING_MIN;

@@ -1,5 +1,5 @@
-// What is proposed, read before it gets into the log: every coordinator has to be able to apply it, and
-// no read may fail on it for ever.
+// Validates a proposed record before it enters the log. Every coordinator must be able to apply the
+// record, and its writes must not make later reads fail.
 
 import { isFerrisError } from '../../base/errors.ts';
 import { walkBatch } from '../../lsm/batch.ts';
@@ -8,7 +8,7 @@ import { isBuiltIn } from '../../lsm/operators.ts';
 import { someRead } from '../../txn/read-set.ts';
 import { VERSIONSTAMP_BYTES } from '../../txn/versionstamp.ts';
 import { decodeRecord, type LogRecord } from '../records.ts';
-/** Undefined if it can't be taken. */
+/** Returns the decoded record, or undefined if it must be rejected. */
 export function readRecord(bytes: Uint8Array): LogRecord | undefined {
   try {
     const { record } = decodeRecord(bytes);
@@ -16,7 +16,7 @@ export function readRecord(bytes: Uint8Array): LogRecord | undefined {
       let isKnown = true;
       const { reads, touched, writes, stamps } = record;
       walkBatch(writes, (kind, _keyAt, _keyEnd, valueAt) => {
-        // A function of the user's own runs nowhere here, and no read would get past such a merge.
+        // Servers cannot run a user-defined merge function, so every read of the key would fail.
         if (kind === KIND_MERGE) isKnown &&= isBuiltIn(writes[valueAt] as number);
       });
       someRead(reads, () => false);

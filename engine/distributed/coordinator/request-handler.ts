@@ -21,7 +21,7 @@ import { isJoint } from '../../raft/configuration.ts';
 import type { Answer, RefusalReason } from '../../raft/effects.ts';
 import type { Entry, Message } from '../../raft/message.ts';
 import type { Raft } from '../../raft/raft.ts';
-import type { Desk } from '../../replication/service.ts';
+import type { RequestHandler } from '../../replication/service.ts';
 import type { Outbox } from '../../wire/outbox.ts';
 import type { DatabaseMessage, MessageOf, Refusal } from '../messages.ts';
 import type { CoordinatorMetrics, NodeMetrics } from '../metrics.ts';
@@ -36,7 +36,7 @@ import {
   type Version,
 } from '../records.ts';
 import { ClusterClock } from './clock.ts';
-import { Duties, type DutyOptions } from './leader-tasks.ts';
+import { type LeaderTaskOptions, LeaderTasks } from './leader-tasks.ts';
 import type { CoordinatorMachine } from './machine.ts';
 import { Pulls } from './pulls.ts';
 import { readRecord } from './read-record.ts';
@@ -44,7 +44,7 @@ import { CoordinatorState, type Decision } from './state.ts';
 import { controllerMetrics, type DatabaseView, removalObstacle, viewOf } from './view.ts';
 import { VoterCheck } from './voter-check.ts';
 
-export interface DeskOptions extends DutyOptions {
+export interface RequestHandlerOptions extends LeaderTaskOptions {
   /** Reports whether a node has ever joined. It only affects the wording of a rejection. */
   readonly isKnownNode?: (node: NodeId) => boolean;
 }
@@ -67,12 +67,14 @@ const TRANSIENT: readonly RefusalReason[] = [
 /** A decided commit above this size is too expensive to log again just to repeat its decision. */
 const RELOG_BYTES_MAX = 4 << 10;
 
-export class CoordinatorDesk implements Desk<CoordinatorMachine, DatabaseMessage> {
+export class CoordinatorRequestHandler
+  implements RequestHandler<CoordinatorMachine, DatabaseMessage>
+{
   wakeAtTicks = Number.POSITIVE_INFINITY;
-  readonly #options: DeskOptions;
+  readonly #options: RequestHandlerOptions;
   readonly #outbox: Outbox<Message | DatabaseMessage>;
   readonly #clock: ClusterClock;
-  readonly #duties: Duties;
+  readonly #tasks: LeaderTasks;
   readonly #pulls: Pulls;
   #context = 0;
   /** Requests that Raft has not accepted or refused yet. */
@@ -103,18 +105,18 @@ export class CoordinatorDesk implements Desk<CoordinatorMachine, DatabaseMessage
   #state = new CoordinatorState();
 
   constructor(
-    options: DeskOptions,
+    options: RequestHandlerOptions,
     outbox: Outbox<Message | DatabaseMessage>,
     environment: NodeEnvironment,
   ) {
     this.#options = options;
     this.#outbox = outbox;
     this.#clock = new ClusterClock(environment);
-    this.#duties = new Duties(options, this.#clock, environment.trace);
+    this.#tasks = new LeaderTasks(options, this.#clock, environment.trace);
     this.#pulls = new Pulls(outbox, options.silentTicks);
   }
 
-  hear(raft: Raft, nowTicks: number, from: NodeId, message: DatabaseMessage): void {
+  onMessage(raft: Raft, nowTicks: number, from: NodeId, message: DatabaseMessage): void {
     this.#nowTicks = nowTicks;
     const { request } = message;
     if (message.type === 'measure') this.#sendJson({ from, request }, this.metrics(raft));
@@ -133,7 +135,7 @@ export class CoordinatorDesk implements Desk<CoordinatorMachine, DatabaseMessage
     else if (message.type === 'inspect') this.#sendJson({ from, request }, this.view(raft));
     else if (message.type === 'coordinate') this.#coordinate(raft, from, message);
     else if (message.type === 'pull') {
-      this.#duties.hear(this.#nowTicks, message, this.#state.version);
+      this.#tasks.recordPull(this.#nowTicks, message, this.#state.version);
       this.#pulls.add(this.#nowTicks, this.#state, from, message);
     }
   }
@@ -141,7 +143,7 @@ export class CoordinatorDesk implements Desk<CoordinatorMachine, DatabaseMessage
   /** Returns the state of the cluster, or undefined if this coordinator is not the leader. */
   view(raft: Raft): Required<DatabaseView> | undefined {
     if (raft.role !== 'leader') return undefined;
-    const seen = this.#duties.observe(this.#nowTicks, this.#state);
+    const seen = this.#tasks.observe(this.#nowTicks, this.#state);
     return viewOf(seen, raft.status(), this.#options, this.#clock.aheadMs);
   }
 
@@ -157,7 +159,7 @@ export class CoordinatorDesk implements Desk<CoordinatorMachine, DatabaseMessage
     };
     const view = this.view(raft);
     if (view === undefined) return { coordinator };
-    return { coordinator, controller: controllerMetrics(view, this.#duties.changesProposed) };
+    return { coordinator, controller: controllerMetrics(view, this.#tasks.changesProposed) };
   }
 
   applied(raft: Raft, { index, term, data }: Entry, decision: Decision | undefined): void {
@@ -218,11 +220,11 @@ export class CoordinatorDesk implements Desk<CoordinatorMachine, DatabaseMessage
     if (this.#isLeading && raft.role !== 'leader') this.#stepDown(raft.leader);
   }
 
-  /** Runs one round of the leader's duties. */
+  /** Runs one round of the leader's tasks. */
   wake(raft: Raft, nowTicks: number, { state }: CoordinatorMachine): void {
     this.#nowTicks = nowTicks;
     if (raft.role !== 'leader') return;
-    for (const record of this.#duties.due(nowTicks, state))
+    for (const record of this.#tasks.due(nowTicks, state))
       this.#append(raft, { from: 0, request: 0 }, encodeRecord(record));
     this.#pulls.respond(nowTicks, state, true);
     for (const check of this.#checks) this.#advanceCheck(raft, check);
@@ -233,7 +235,7 @@ export class CoordinatorDesk implements Desk<CoordinatorMachine, DatabaseMessage
   #stepDown(leader: NodeId): void {
     this.#isLeading = false;
     this.wakeAtTicks = Number.POSITIVE_INFINITY;
-    this.#duties.stop();
+    this.#tasks.stop();
     this.#pulls.redirect(leader);
     // Other records have no session: a retry would report "no effect" if the original commits.
     for (const pending of this.#proposed.values())
@@ -347,7 +349,7 @@ export class CoordinatorDesk implements Desk<CoordinatorMachine, DatabaseMessage
 
   #hearProbe(raft: Raft, from: NodeId, message: MessageOf<'view'>): void {
     for (const check of this.#checks) {
-      check.hear(from, message);
+      check.recordResponse(from, message);
       if (check.hasPassed) this.#advanceCheck(raft, check);
     }
   }

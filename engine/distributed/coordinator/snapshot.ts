@@ -1,10 +1,10 @@
-// The coordinator's state as bytes: all of it, since a replica without the sessions or the ranges
-// written would decide otherwise than the others.
+// The snapshot format of the coordinator's state. It includes the sessions and the written ranges,
+// because a replica without them would decide commits differently from its peers.
 //
 //    | version, time, floor, last expiry, trimmed, hash | sessions | servers | ranges written | map | tail |
 //
-// The tail is most of it, and comes in pieces; the state may go on meanwhile, because nothing that
-// is written out is ever changed in place.
+// The tail makes up most of a snapshot, and is encoded in chunks. The state may change between
+// chunks, because the objects being encoded are never modified in place.
 
 import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import { FerrisError, isFerrisError } from '../../base/errors.ts';
@@ -16,15 +16,15 @@ import { CoordinatorState, type Decision, type Session } from './state.ts';
 import { Tail, type TailEntry } from './tail.ts';
 import { WrittenRanges } from './written-ranges.ts';
 
-const PIECE_BYTES = 1 << 16;
+const CHUNK_BYTES = 1 << 16;
 
 const StateHead = layout('coordinator state', {
   version: u64('the newest entry that was applied', 'sequence'),
-  timeMs: u64('the log’s time there', 'sequence'),
-  floor: u64('nobody reads as of an older version', 'sequence'),
-  expiresMs: u64('when the last of what was written expires; 0: nothing does', 'sequence'),
-  trimmed: u64('the tail begins after it', 'sequence'),
-  stateHash: u64('of all that was applied', 'checksum'),
+  timeMs: u64('cluster time at that version', 'sequence'),
+  floor: u64('the oldest valid read version', 'sequence'),
+  expiresMs: u64('the latest expiry time of any value; 0: none', 'sequence'),
+  trimmed: u64('the tail starts after this version', 'sequence'),
+  stateHash: u64('hash of all applied entries', 'checksum'),
 });
 
 const OUTCOMES: readonly Decision['outcome'][] = [
@@ -43,13 +43,13 @@ const ROLES: readonly RoleChange['role'][] = [
   'merges',
 ];
 
-/** The state as it is at this moment, piece by piece. */
+/** Encodes the current state as a sequence of chunks. */
 export function snapshotOf(
   state: CoordinatorState,
   stateHash: number,
 ): Iterator<Uint8Array<ArrayBuffer>> {
   const { tail, map } = state;
-  const writer = new ByteWriter(PIECE_BYTES);
+  const writer = new ByteWriter(CHUNK_BYTES);
   const { version, timeMs, floor, expiresMs } = state;
   for (const number of [version, timeMs, floor, expiresMs, tail.trimmed, stateHash])
     writer.u64(number);
@@ -59,20 +59,20 @@ export function snapshotOf(
   writer.u32(map.ranges.length);
   for (const range of map.ranges) writeRange(writer, range);
   writer.u32(tail.entries.length);
-  return piecesOf(writer, [...tail.entries]);
+  return chunksOf(writer, [...tail.entries]);
 }
 
-function* piecesOf(writer: ByteWriter, entries: readonly TailEntry[]) {
+function* chunksOf(writer: ByteWriter, entries: readonly TailEntry[]) {
   for (const entry of entries) {
     writeTailEntry(writer, entry);
-    if (writer.size < PIECE_BYTES) continue;
+    if (writer.size < CHUNK_BYTES) continue;
     yield writer.take();
     writer.clear();
   }
   yield writer.take();
 }
 
-/** What `snapshotOf` wrote. @throws FERRIS_CORRUPTION */
+/** Decodes the output of `snapshotOf`. @throws FERRIS_CORRUPTION */
 export function stateFrom(bytes: Uint8Array): { state: CoordinatorState; stateHash: number } {
   const reader = new ByteReader(bytes);
   const state = new CoordinatorState();
@@ -91,20 +91,20 @@ export function stateFrom(bytes: Uint8Array): { state: CoordinatorState; stateHa
   return { state, stateHash };
 }
 
-/** What follows the head, in order. */
+/** The lists that follow the header, in order. */
 const LISTS: readonly (readonly [
   name: string,
   doc: string,
   read: (reader: ByteReader) => unknown,
 ])[] = [
-  ['sessions', 'of clients, each with its last request and the answer', readSession],
+  ['sessions', 'of clients, each with its last request and decision', readSession],
   ['servers', 'storage servers that have enlisted', readServer],
   ['ranges written', 'since the floor, each with its newest version', readWritten],
-  ['map', 'ranges, and who has a copy', readRange],
+  ['map', 'the ranges and their replicas', readRange],
   ['tail', 'versions that some server may still need', readTailEntry],
 ];
 
-/** What `snapshotOf` wrote, named; offsets begin at `offset`. Damage is one span of kind 'corrupt'. */
+/** Labels a snapshot's bytes from `offset` on. Damage becomes one span of kind 'corrupt'. */
 export function describeState(bytes: Uint8Array, offset: number): Span[] {
   if (bytes.length < StateHead.size) return [damagedState(offset, bytes.length)];
   const spans = StateHead.spans(viewOf(bytes), 0);
@@ -125,7 +125,7 @@ export function describeState(bytes: Uint8Array, offset: number): Span[] {
 }
 
 function damagedState(offset: number, size: number): Span {
-  return { name: 'rest', kind: 'corrupt', offset, size, doc: 'it makes no sense, or is cut short' };
+  return { name: 'rest', kind: 'corrupt', offset, size, doc: 'invalid or truncated' };
 }
 
 function list<T>(reader: ByteReader, read: (reader: ByteReader) => T): readonly T[] {
@@ -147,7 +147,7 @@ function readKey(reader: ByteReader): Uint8Array {
   return key.length === 0 ? EMPTY_BYTES : copyOf(key);
 }
 
-/** An upper end that may be missing. */
+/** Writes an optional upper bound. */
 export function writeEnd(writer: ByteWriter, end: Uint8Array | undefined): void {
   writer.u8(end === undefined ? 0 : 1);
   if (end !== undefined) writeBytes(writer, end);
@@ -280,5 +280,5 @@ export function readTailEntry(reader: ByteReader): TailEntry {
 
 function known<T>(value: T | undefined, what: string): T {
   if (value !== undefined) return value;
-  throw new FerrisError('FERRIS_CORRUPTION', `the coordinator’s state names no known ${what}`);
+  throw new FerrisError('FERRIS_CORRUPTION', `the coordinator’s state has an unknown ${what}`);
 }

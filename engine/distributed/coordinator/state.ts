@@ -1,21 +1,21 @@
-// The coordinator's state: what every replica makes of the same log.
+// The coordinators' replicated state machine.
 //
-//     sessions   number -> last request, its answer      written    range -> newest version
-//     servers    number -> node                          map        range -> copies
-//     floor, time, last expiry                           tail       version -> mutations, for whom
+//     sessions   ID -> last request and its decision     written    range -> newest version
+//     servers    ID -> node                              map        range -> replicas
+//     floor, time, last expiry                           tail       version -> writes, recipients
 //
-// A commit is decided when its entry is applied, by the same rules everywhere, in this order:
+// A commit is decided when its entry is applied. Every replica checks these rules in order:
 //
-//     1  session unknown                                  session expired
-//     2  older than the session's last request            no answer: nobody waits for it
-//        the same one                                     the same answer again
-//     3  it read something, and that below the floor      too old
-//     4  a range that it read was written since           conflict
-//     5  else                                             committed, at this version
+//     1  the session is unknown                           session expired
+//     2  older than the session's last request            no response; the client has moved on
+//        equal to the session's last request              the same decision again
+//     3  it read at a version below the floor             too old
+//     4  a range that it read has been written since      conflict
+//     5  otherwise                                        committed at this version
 //
-// With 3 before 2, a request that is sent again would be told "too old" of a commit that stands.
-// Nothing but an applied entry answers: a leader that refused by itself might refuse what an
-// earlier copy of the same request has already done.
+// If rule 3 preceded rule 2, the retry of a successful commit could be reported as "too old". Only
+// an applied entry decides a commit: a leader that aborted one on its own might contradict an
+// earlier copy of the same request that has already committed.
 
 import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import type { NodeId } from '../../env/program.ts';
@@ -30,20 +30,20 @@ import { RangeMap, type RoleChange } from './range-map.ts';
 import { Tail, type TailEntry } from './tail.ts';
 import { WrittenRanges } from './written-ranges.ts';
 
-/** What a record was answered. */
+/** The result of applying a record. */
 export interface Decision {
   readonly outcome: 'done' | 'no effect' | 'conflict' | 'too old' | 'session expired';
-  /** Of the entry that did it: where a commit stands, a session's number, a server's. */
+  /** The version of the entry that took effect: a commit version, a session ID or a server ID. */
   readonly version: Version;
   /** The conflicting key, or the reason (UTF-8) for rejecting an administrative request, or empty. */
   readonly key: Uint8Array;
 }
 
 export interface Session {
-  /** 0: none yet. */
+  /** The session's last request, or 0 if there has been none. */
   readonly request: number;
   readonly decision: Decision | undefined;
-  /** When it was last used, by the log's time. */
+  /** The cluster time at which the session was last used. */
   readonly usedMs: number;
 }
 
@@ -54,12 +54,12 @@ export interface ServerRecord {
 }
 
 export class CoordinatorState {
-  /** The newest entry that was applied. */
+  /** The index of the newest applied entry. */
   version: Version = 0;
-  /** The log's time: it never goes back. */
+  /** Cluster time, which never decreases. */
   timeMs = 0;
   floor: Version = 0;
-  /** When the last thing expires that was ever written; 0: nothing does. */
+  /** The latest expiry time of any value ever written, or 0 if there is none. */
   expiresMs = 0;
   readonly sessions = new Map<SessionId, Session>();
   readonly servers = new Map<ServerId, ServerRecord>();
@@ -67,7 +67,7 @@ export class CoordinatorState {
   map = new RangeMap();
   tail = new Tail();
 
-  /** Applies the entry at `version`; undefined when nobody waits for its answer. */
+  /** Applies the entry at `version`. Returns undefined if the request needs no response. */
   apply(record: LogRecord, version: Version, timeMs: number): Decision | undefined {
     this.version = version;
     this.timeMs = Math.max(this.timeMs, timeMs);
@@ -119,10 +119,12 @@ export class CoordinatorState {
     return done(version);
   }
 
-  /** The transaction is committed: notes what it wrote, and keeps it for the servers. */
+  /**
+   * Records a committed transaction's writes for conflict detection and for the storage servers.
+   */
   #write(record: CommitRecord, version: Version): void {
     const { openEnded, touched } = record;
-    const batch = settled(record, version, this.timeMs);
+    const batch = resolveWrites(record, version, this.timeMs);
     const concerned = new Set<ServerId>();
     let index = 0;
     walkBatch(batch, (kind, keyAt, keyEnd, valueAt, valueEnd) => {
@@ -155,7 +157,7 @@ export class CoordinatorState {
     return done(version);
   }
 
-  /** A request that comes twice enlists once. */
+  /** Deduplicates retries by node and nonce. */
   #enlist(node: NodeId, nonce: number, version: Version): Decision {
     for (const [id, server] of this.servers)
       if (server.node === node && server.nonce === nonce) return done(id);
@@ -185,15 +187,19 @@ function tailEntryOf(version: Version, roles: readonly RoleChange[]): TailEntry 
   return { version, writes: undefined, roles, servers };
 }
 
-/** They nearly always are already, and a sort costs as much as the rest of a commit. */
+/** The list is almost always sorted already, and a sort costs as much as the rest of a commit. */
 function ascending(servers: ServerId[]): readonly ServerId[] {
   for (let i = 1; i < servers.length; i++)
     if ((servers[i - 1] as number) > (servers[i] as number)) return servers.sort((a, b) => a - b);
   return servers;
 }
 
-/** What is written, with versionstamps and times of expiry as they are at this version. */
-function settled({ writes, stamps }: CommitRecord, version: Version, timeMs: number): Uint8Array {
+/** Returns the writes with their versionstamps filled in and their expiry times made absolute. */
+function resolveWrites(
+  { writes, stamps }: CommitRecord,
+  version: Version,
+  timeMs: number,
+): Uint8Array {
   const expiring: number[] = [];
   walkBatch(writes, (kind, _keyAt, _keyEnd, valueAt) => {
     if (kind === KIND_EXPIRING) expiring.push(valueAt);

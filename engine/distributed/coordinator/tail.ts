@@ -1,49 +1,49 @@
-// The tail: the newest part of the log, as storage servers read it.
+// The tail: the newest part of the log, in the form in which storage servers pull it.
 //
 //     version    41        42            43       44        45
 //                a=1       (a floor)     c=3      2 joins   b=2, c=4
 //     for        1, 2                    2, 3     2         1, 2, 3
-//                ^ trimmed, when all three have it on their disks
+//                ^ trimmed once all three servers have persisted it
 //
-// For whom a version is was decided when it was applied, by the map of that moment. What a server
-// isn't concerned by is passed over, but it learns how far the log has come: a reader may ask it
-// for any version.
+// An entry's recipients are determined when it is applied, from the range map at that version. A
+// server skips the entries for other servers, but still learns how far the log has advanced,
+// because a client may read at any version.
 
 import type { ServerId, Version } from '../records.ts';
 import type { RoleChange } from './range-map.ts';
 
-/** One version, as far as it matters to storage servers. */
+/** The part of one version that storage servers need. */
 export interface TailEntry {
   readonly version: Version;
-  /** Undefined: it changes the map alone. */
+  /** Undefined if the entry only changes the range map. */
   readonly writes: TailWrites | undefined;
   readonly roles: readonly RoleChange[];
-  /** Ascending. */
+  /** The recipients, in ascending order. */
   readonly servers: readonly ServerId[];
 }
 
 export interface TailWrites {
-  /** A batch: what was committed. */
+  /** The committed writes, as a batch. */
   readonly batch: Uint8Array;
-  /** Which of its entries are range deletes without an upper end. */
+  /** The indexes of the batch entries that are range deletes without an upper bound. */
   readonly openEnded: readonly number[];
 }
 
-/** What a server gets at once. */
+/** The contents of one response to a pull. */
 export interface TailPart {
   readonly entries: readonly TailEntry[];
-  /** Up to here there is nothing more for it. */
+  /** `entries` contains everything for the server up to this version. */
   readonly upTo: Version;
 }
 
-/** About what an entry costs beside its bytes. */
+/** The approximate memory overhead of an entry. */
 const ENTRY_BYTES = 64;
 
 export class Tail {
   readonly #entries: TailEntry[] = [];
   #mapChanges: TailEntry[] = [];
   #bytes = 0;
-  /** Versions up to this one are gone. */
+  /** Versions up to and including this one have been trimmed. */
   trimmed: Version;
 
   constructor(entries: readonly TailEntry[] = [], trimmed: Version = 0) {
@@ -64,7 +64,7 @@ export class Tail {
     return this.#bytes;
   }
 
-  /** What the newest entry has written, if it is that of this version. */
+  /** Returns the writes of the newest entry if that entry has this version. */
   writesAt(version: Version): TailWrites | undefined {
     const newest = this.#entries.at(-1);
     return newest?.version === version ? newest.writes : undefined;
@@ -76,7 +76,10 @@ export class Tail {
     this.#bytes += bytesOf(entry);
   }
 
-  /** What is for this server after a version, up to about `bytesMax`. `last`: the newest version applied. */
+  /**
+   * Returns about `bytesMax` of a server's entries after `version`.
+   * @param last the newest applied version
+   */
   after(version: Version, server: ServerId, last: Version, bytesMax: number): TailPart {
     const entries: TailEntry[] = [];
     let bytes = 0;
@@ -90,7 +93,7 @@ export class Tail {
     return { entries, upTo: last };
   }
 
-  /** Every server has what is up to here on its disk. */
+  /** Drops the entries up to `version`, which every listed server has persisted. */
   trim(version: Version): void {
     if (version <= this.trimmed) return;
     this.trimmed = version;

@@ -7,7 +7,7 @@ import type { RaftStatus } from '../../raft/raft.ts';
 import type { ControllerMetrics } from '../metrics.ts';
 import { REMOVAL_NODE, type ServerId, type Version } from '../records.ts';
 import { currentServers, type Health, healthOf, liveReplicas, type Observation } from './health.ts';
-import type { DutyOptions } from './leader-tasks.ts';
+import type { LeaderTaskOptions } from './leader-tasks.ts';
 import { hasReplica } from './range-map.ts';
 
 export interface DatabaseView {
@@ -93,7 +93,7 @@ export function systemEntries(view: object, path = '/system'): SystemEntry[] {
 export function viewOf(
   seen: Observation,
   raft: RaftStatus,
-  { copies: replicationFactor, silentTicks, tailBytesMax }: DutyOptions,
+  { copies: replicationFactor, silentTicks, tailBytesMax }: LeaderTaskOptions,
   clockAheadMs: number,
 ): Required<DatabaseView> {
   const { version, floor, tail, sessions, map, servers } = seen.state;
@@ -157,7 +157,7 @@ function serverViews(seen: Observation, silentTicks: number): ServerView[] {
   const markers = [...servers.values()].filter(({ node }) => node === REMOVAL_NODE);
   return [...servers].flatMap(([server, { node, isDraining }]) => {
     if (!current.has(server)) return [];
-    const { applied = 0, loads = [] } = seen.heard.get(server) ?? {};
+    const { applied = 0, loads = [] } = seen.reports.get(server) ?? {};
     const health = healthOf(seen, server, silentTicks);
     const view: ServerView = {
       server,

@@ -41,7 +41,7 @@ export class VoterCheck {
   }
 
   /** Records the response to a probe. */
-  hear(from: NodeId, { request, text }: MessageOf<'view'>): void {
+  recordResponse(from: NodeId, { request, text }: MessageOf<'view'>): void {
     if (request === this.message.request && text.includes('"coordinator":'))
       this.#unconfirmed.delete(from);
   }

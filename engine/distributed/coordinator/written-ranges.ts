@@ -1,18 +1,19 @@
-// When was a range last written? All that the coordinator remembers of the last seconds' writes.
+// The version at which each key range was last written, for conflict detection. Only the writes of
+// the last few seconds are kept.
 //
 //     keys       ''        b      b'     f         m
 //     newest      0    |   9   |   0   |     12    |   0
 //
-// Keys are cut where writes begin and end, and each piece has the version that wrote it last. A
-// transaction that read as of R asks whether a piece of what it read is newer than R. (The same
-// question that lsm/changes.ts answers from a store; here there is none.)
+// The key space is divided into segments at the boundaries of writes. A transaction with read
+// version R conflicts if it read from a segment that is newer than R. lsm/changes.ts performs the
+// same check against a store, which a coordinator does not have.
 
 import { compareBytes, copyOf, EMPTY_BYTES, equalBytes } from '../../base/bytes.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import type { Version } from '../records.ts';
 
 export class WrittenRanges {
-  /** Where pieces begin, ascending; the first one is ''. */
+  /** The start key of each segment, in ascending order. The first is ''. */
   #starts: Uint8Array[] = [EMPTY_BYTES];
   #versions: Version[] = [0];
 
@@ -20,12 +21,12 @@ export class WrittenRanges {
     return this.#starts.length;
   }
 
-  /** The range was written at `version`, the newest there is. */
+  /** Records a write to the range. `version` must be the newest version. */
   add({ start, end }: KeySpan, version: Version): void {
     const from = this.#indexOf(start);
     const isCut = compareBytes(this.#starts[from] as Uint8Array, start) < 0;
     const next = this.#starts[from + 1];
-    // Written before, and since then nothing within it: most keys that are written are written often.
+    // Fast path: the range is already exactly one segment, as it is for any frequently written key.
     if (!isCut && end !== undefined && next !== undefined && equalBytes(next, end)) {
       this.#versions[from] = version;
       return;
@@ -47,12 +48,12 @@ export class WrittenRanges {
     this.#versions.splice(first, last - first, ...versions);
   }
 
-  /** When a key was written last; 0: not lately. */
+  /** Returns the version at which the key was last written, or 0 if that was not recently. */
   versionOf(key: Uint8Array): Version {
     return this.#versions[this.#indexOf(key)] as Version;
   }
 
-  /** A key of the range that was written after `since`, or undefined. */
+  /** Returns a key of the range that was written after `since`, or undefined if there is none. */
   changeIn({ start, end }: KeySpan, since: Version): Uint8Array | undefined {
     for (let i = this.#indexOf(start); i < this.#starts.length; i++) {
       const at = this.#starts[i] as Uint8Array;
@@ -62,7 +63,7 @@ export class WrittenRanges {
     return undefined;
   }
 
-  /** What was written at `floor` or before is forgotten. */
+  /** Discards the writes at or before `floor`. */
   forget(floor: Version): void {
     const starts: Uint8Array[] = [];
     const versions: Version[] = [];
@@ -77,7 +78,7 @@ export class WrittenRanges {
     this.#versions = versions;
   }
 
-  /** All pieces, in order. */
+  /** Yields all segments in key order. */
   *[Symbol.iterator](): Generator<readonly [start: Uint8Array, version: Version], void, void> {
     for (let i = 0; i < this.#starts.length; i++)
       yield [this.#starts[i] as Uint8Array, this.#versions[i] as Version];
@@ -91,7 +92,7 @@ export class WrittenRanges {
     return ranges;
   }
 
-  /** The piece that holds `key`. */
+  /** Returns the index of the segment that contains `key`. */
   #indexOf(key: Uint8Array): number {
     let low = 0;
     let high = this.#starts.length - 1;

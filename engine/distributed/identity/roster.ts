@@ -31,7 +31,7 @@ export interface Roster {
   readonly members: Readonly<Record<NodeId, Member>>;
 }
 
-/** What a process persists about itself and its peers. */
+/** The state that a process persists about itself and its peers. */
 export interface Identity extends Roster {
   /** Absent for a client. */
   readonly node?: NodeId | undefined;

@@ -14,9 +14,9 @@ import type { Scan } from '../../lsm/scan.ts';
 import { Store } from '../../lsm/store.ts';
 import type { Version } from '../records.ts';
 import { applyWrites } from '../storage/apply-writes.ts';
-import { keyOfUser, numbersIn, PROGRESS_KEY, userKey, userSpan } from '../storage/keys.ts';
+import { decodeNumbers, keyOfUser, PROGRESS_KEY, userKey, userSpan } from '../storage/keys.ts';
 import { assertUnchanged } from '../storage/offline-changes.ts';
-import { Copies, contains } from '../storage/range-replicas.ts';
+import { contains, RangeReplicas } from '../storage/range-replicas.ts';
 import type { LoggedCommit } from './history.ts';
 import { OverlayFiles } from './overlay-files.ts';
 
@@ -47,7 +47,7 @@ export class Replica {
       clock: { nowMs: () => this.#nowMs },
       compaction: 'none', // a compaction would copy the tables into memory
     });
-    [this.version = 0, this.timeMs = 0] = numbersIn(this.#store.get(PROGRESS_KEY));
+    [this.version = 0, this.timeMs = 0] = decodeNumbers(this.#store.get(PROGRESS_KEY));
     try {
       assertUnchanged(this.#store);
     } catch (error) {
@@ -55,7 +55,7 @@ export class Replica {
       this.isModified = true;
       this.damage.push(error);
     }
-    const copies = new Copies();
+    const copies = new RangeReplicas();
     copies.recover(this.#store, this.version);
     for (const { start, end, copiedTo, until } of copies.all) {
       const version = Math.min(until, this.version);

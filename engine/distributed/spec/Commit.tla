@@ -1,14 +1,15 @@
 ------------------------------- MODULE Commit -------------------------------
-\* Commit requests and the coordinator's log: validation, the floor, sessions, honest answers.
+\* Commit requests and the coordinators' log: validation, the floor, sessions and reported outcomes.
 \*
-\*     client   begin: R = 4      read as of 4      commit {session, request, R, ranges read, writes}
-\*     log      ... 4 | 5 somebody's | 6 somebody's | 7 this one, if 5 and 6 wrote nothing it has read
+\*     client   begin: R = 4      read at 4         commit {session, request, R, ranges read, writes}
+\*     log      ... 4 | 5 another | 6 another | 7 this commit, if 5 and 6 wrote nothing that it read
 \*
-\* The log is one sequence, as Raft makes it. What a transaction reads at R is what a replay of the log
-\* up to R gives: Storage.tla shows that. Modelled: requests that arrive late, twice, in any order or
-\* never; answers that are lost; clients that give up and go on; sessions that expire at any time;
-\* a floor that rises at any time; scans of ranges with keys that aren't there; blind writes.
-\* Not modelled: Raft itself; how a caller's code is run again; versionstamps.
+\* The log is a single sequence, which Raft guarantees. A read at R returns the result of replaying the
+\* log up to R, as Storage.tla shows.
+\* Modeled: requests that are delayed, duplicated, reordered or lost; lost responses; clients that time
+\* out and continue; sessions that expire and a floor that rises at any time; scans over absent keys;
+\* blind writes.
+\* Not modeled: Raft itself; retries of the caller's code; versionstamps.
 \*
 \* Run: java -cp tla2tools.jar tlc2.TLC -deadlock -config Commit.cfg Commit
 \* "Bug" removes one rule; each of these breaks an invariant (README.md): "deposed leader gives
@@ -16,20 +17,20 @@
 \* "session begins by itself", "no session".
 EXTENDS Naturals, Sequences, FiniteSets
 CONSTANTS Client, Requests, Programs, Bug
-VARIABLES log,      \* committed transactions in order: [c, n, R, p]; a version is a place in it
-          floor,    \* writes up to here are no longer known to the validation
-          session,  \* per client: the last request decided, and its answer; or Gone
+VARIABLES log,      \* committed transactions in order: [c, n, R, p]; a version is an index
+          floor,    \* validation has discarded the writes up to this version
+          session,  \* per client: the last request decided and its decision, or Gone
           net,      \* commit requests sent: any may arrive late, twice, or never
           replies,
-          n, phase, R, p,    \* per client: which request, where it stands, its read version, its program
-          told,     \* per client and request: what the caller was told in the end
-          fresh     \* no read version so far was older than what somebody knew already
+          n, phase, R, p,    \* per client: request number, phase, read version and program
+          told,     \* per client and request: the outcome reported to the caller
+          fresh     \* no read version so far was older than a version already observed
 vars == <<log, floor, session, net, replies, n, phase, R, p, told, fresh>>
 client == <<n, phase, R, p, told, fresh>>
 Now == Len(log)
 Gone == [n |-> 0, a |-> "gone"]
 New == [n |-> 0, a |-> "new"]
-\* What a program reads (a range, with the keys that are not there) and what it writes.
+\* The keys that a program reads (a range, including its absent keys) and writes.
 Reads(q) == IF q \in {"scan, put 1", "scan, put 2"} THEN {1, 2} ELSE {}
 Writes(q) == IF q = "scan, put 2" THEN {2} ELSE {1}
 
@@ -37,7 +38,7 @@ Init == /\ log = <<>> /\ floor = 0 /\ session = [c \in Client |-> New] /\ net = 
         /\ n = [c \in Client |-> 1] /\ phase = [c \in Client |-> "idle"] /\ R = [c \in Client |-> 0]
         /\ p = [c \in Client |-> "none"] /\ told = [c \in Client |-> [i \in 1..Requests |-> "nothing"]] /\ fresh = TRUE
 
-\* Versions that somebody outside knows: of commits that were acknowledged, and read versions.
+\* The versions that clients have observed: acknowledged commits and read versions.
 Known == {R[d] : d \in Client} \cup {v \in 1..Now : told[log[v].c][log[v].n] = "committed"}
 Begin(c) == /\ phase[c] = "idle" /\ n[c] <= Requests /\ phase' = [phase EXCEPT ![c] = "open"]
             /\ \E q \in Programs : p' = [p EXCEPT ![c] = q]
@@ -51,9 +52,9 @@ Send(c) == /\ phase[c] = "open" /\ phase' = [phase EXCEPT ![c] = "sent"]
 Found(m) == {k \in Reads(m.p) : \E i \in 1..m.R : k \in Writes(log[i].p)}
 Checked(m) == IF Bug = "only keys that were found are checked" THEN Found(m) ELSE Reads(m.p)
 Conflict(m) == \E i \in 1..Now : i > m.R /\ i > floor /\ Writes(log[i].p) \cap Checked(m) # {}
-TooOld(m) == Reads(m.p) # {} /\ m.R < floor /\ Bug # "no floor check"   \* who read nothing is never too old
+TooOld(m) == Reads(m.p) # {} /\ m.R < floor /\ Bug # "no floor check"   \* a blind write is never too old
 Reply(m, a) == replies' = replies \cup {[c |-> m.c, n |-> m.n, a |-> a]}
-\* A commit request comes out of the coordinator's log. The order of these cases matters.
+\* Applies a commit request from the log. The order of the cases matters.
 Apply(m) ==
     LET s == session[m.c] IN
     /\ CASE Bug = "floor before session" /\ TooOld(m) -> Reply(m, "too old") /\ UNCHANGED <<log, session>>
@@ -66,10 +67,10 @@ Apply(m) ==
               /\ session' = [session EXCEPT ![m.c] = [n |-> m.n, a |-> a]]
               /\ Reply(m, a)
     /\ UNCHANGED <<floor, net, client>>
-\* It only rises: a late proposal of an older one does nothing.
+\* The floor only rises, so a delayed proposal of an older floor has no effect.
 Floor == floor < Now /\ floor' \in floor + 1 .. Now /\ UNCHANGED <<log, session, net, replies, client>>
-\* The coordinator may forget a session at any time; its number is never given again. That sessions go when
-\* the floor rises, and only idle ones, makes for fewer of these steps and for no other ones.
+\* A session may expire at any time, and its ID is never reused. The implementation expires only idle
+\* sessions, and only when the floor rises, which is a subset of these steps.
 Expire(c) == session[c] # Gone /\ session' = [session EXCEPT ![c] = Gone] /\ UNCHANGED <<log, floor, net, replies, client>>
 
 Hear(c) == /\ phase[c] = "sent" /\ phase' = [phase EXCEPT ![c] = "idle"] /\ n' = [n EXCEPT ![c] = @ + 1]

@@ -1,18 +1,18 @@
 -------------------------------- MODULE Holds --------------------------------
-\* A version that is held: it can be read as of when its servers have long forgotten it.
+\* Holds, which keep a version readable after it has left the servers' read window.
 \*
 \*     log        1 tx   2 server 1 joins   3 it serves, server 2 leaves   4 tx
-\*     server 2   1 ---- 2 ---------------- 3 ---------------------------- 4 deletes its copy, forgets 1 to 3
-\*                       \__ held by a client that reads as of 2, range after range ______________________>
+\*     server 2   1 ---- 2 ---------------- 3 ---------------------------- 4 drops its replica and 1 to 3
+\*                       \__ held by a client that reads at 2, one range after another __________________>
 \*
-\* Storage.tla shows that servers answer rightly within their window of versions; this is about what lasts
-\* longer (rule 16). Modelled: servers that lag, forget versions when they like, and drop from their disks
-\* what neither the window nor a hold can see; ranges that move away, are deleted, and come back; servers
-\* that start again, with their disks and without what they held; a client that asks the servers in any
-\* order, again and again, whose holds lapse at any time, and which is gone at any time, with questions
-\* still under way. A range is one key here, and one server serves it.
-\* Not modelled: values that expire; writes that a crash undoes (they are pulled again); a client that
-\* lives on and has forgotten that it reads.
+\* Storage.tla shows that reads are correct within the read window. This model covers longer reads (rule
+\* 16). Each range is one key with one replica.
+\* Modeled: servers that lag, drop versions at any time, and discard data that neither the window nor a
+\* hold can see; ranges that move away, are deleted and return; restarts that keep the disk but lose the
+\* holds; a client that sends repeated hold requests in any order, whose holds may expire at any time,
+\* and which may disappear with requests still in flight.
+\* Not modeled: expiring values; writes lost in a crash (they are pulled again); a client that keeps
+\* renewing a hold that it no longer needs.
 \*
 \* Run: java -cp tla2tools.jar tlc2.TLC -deadlock -config Holds.cfg Holds
 \* "Bug" removes one part of the rule; each of these breaks a property (README.md): "map is believed",
@@ -23,31 +23,31 @@ CONSTANTS Server,   \* 1, 2 and so on; at first, each serves the key of its numb
           Key,      \* 1, 2 and so on, in the order in which they are read
           Moved,    \* keys that move
           MaxLog, MaxTx, Bug
-VARIABLES log,      \* in order: <<"tx">>, or <<"joins" or "serves", server, key>>; a version is a place in it
+VARIABLES log,      \* in order: <<"tx">>, or <<"joins" or "serves", server, key>>; a version is an index
           applied,  \* how far each server has followed the log
-          from, until,   \* per server and key: the copy answers from this version on, and only before that one
+          from, until,   \* per server and key: the replica serves the versions in [from, until)
           data,     \* per server and key: <<version, value>>, as they are on the disk
           held,     \* per server: the keys for which it holds the client's version
-          version, next, heard,   \* the client's: what it reads as of, the key that is next, who holds what
-          lost,     \* a server has lost what it held while that was wanted
-          late      \* servers that a question may still reach when the client is gone
+          version, next, heard,   \* the client's read version, its next key, and the holds reported to it
+          lost,     \* a server has lost a hold that the client still needed
+          late      \* servers that a delayed request may still reach after the client is gone
 servers == <<log, applied, from, until, data>>
 client == <<version, next, heard, late>>
 vars == <<servers, client, held, lost>>
 NONE == 99
-Gone == Cardinality(Key) + 1   \* `next` of a client that is gone, or has read all; 0: it reads nothing yet
+Gone == Cardinality(Key) + 1   \* `next` once the client is gone or has finished; 0 before it starts reading
 Now == Len(log)
 Last(S) == CHOOSE x \in S : \A y \in S : y <= x
 
-\* Every transaction adds its version to every key, and each key has something from the beginning.
+\* Every transaction adds its version to every key, and every key has an initial value.
 Truth(v) == {0} \cup {i \in 1..v : log[i][1] = "tx"}
 Nothing == {}
-\* The store: what was written last, up to v. What is written again at the same version replaces it.
+\* The store: the newest value at or before v. A second write at the same version replaces the first.
 At(D, v) == LET E == {d \in D : d[1] <= v} IN
             IF E = {} THEN Nothing ELSE (CHOOSE d \in E : \A e \in E : e[1] <= d[1])[2]
 Put(D, v, value) == {d \in D : d[1] # v} \cup {<<v, value>>}
 
-\* The map: the last entry about a key, up to version v, and who serves it.
+\* The range map: the entries about a key up to version v, and the server that serves it.
 About(k, v) == {i \in 1..v : log[i][1] # "tx" /\ log[i][3] = k}
 Joining(s, k, v) == About(k, v) # {} /\ log[Last(About(k, v))] = <<"joins", s, k>>
 Serving(k, v) == LET V == {i \in About(k, v) : log[i][1] = "serves"} IN IF V = {} THEN k ELSE log[Last(V)][2]
@@ -66,10 +66,11 @@ Joins(s, k) == s # Serving(k, Now) /\ (\A o \in Server : ~Joining(o, k, Now)) /\
 Serves(s, k) == /\ Joining(s, k, Now) /\ applied[s] >= Last(About(k, Now)) /\ from[s][k] # NONE
                 /\ Enter(<<"serves", s, k>>)
 
-\* Its copy answers as of v: it has followed the log that far, remembers v, and had the copy then.
+\* A replica can serve v if the server has applied v, still retains v, and had the replica at v.
 Answers(s, k, v) == v <= applied[s] /\ from[s][k] <= v /\ (v < until[s][k] \/ Bug = "copy had left")
 
-\* Following it. Who joins throws away what it had; who is replaced answers for the versions before.
+\* Applies one entry. A joining server discards its old data; a replaced one still serves earlier
+\* versions.
 Pull(s) ==
     /\ applied[s] < Now
     /\ LET v == applied[s] + 1  e == log[v]
@@ -90,8 +91,8 @@ Copy(s, k) ==
     /\ from' = [from EXCEPT ![s][k] = IF Bug = "copy came later" THEN 0 ELSE applied[s]]
     /\ UNCHANGED <<log, applied, until, client, held, lost>>
 
-\* The window moves on, up to the newest version. Copies that left before it are deleted, and tables are
-\* merged: an entry stays only if it is seen as of the newest version, or as of one that is held.
+\* The window advances to the newest version. Replicas that left before it are deleted, and compaction
+\* keeps only the entries that are visible at the newest version or at a held one.
 Shrink(s, isHeld) ==
     LET isOut(k) == until[s][k] < applied[s]
         seen == {applied[s]} \cup (IF isHeld /\ Bug # "snapshot is ignored" THEN {version} ELSE {})
@@ -105,20 +106,20 @@ Shrink(s, isHeld) ==
     /\ UNCHANGED <<log, applied, client>>
 Forget(s) == Shrink(s, held[s] # {}) /\ UNCHANGED <<held, lost>>
 Lose(s) == held' = [held EXCEPT ![s] = {}] /\ lost' = (lost \/ (held[s] # {} /\ next # Gone))
-\* A server that starts again has its disk, but knows only of the version that it wakes up with.
+\* A restarted server keeps its disk, but can serve only its newest version.
 Restart(s) == Shrink(s, FALSE) /\ Lose(s)
 
-\* A client asks for the version, again and again; a server that doesn't hold it takes a snapshot.
+\* The client requests the hold repeatedly. A server that has no hold yet takes a snapshot.
 Begin == version = NONE /\ version' = Now /\ UNCHANGED <<servers, next, heard, late, held, lost>>
 Hold(s) == /\ version <= applied[s] /\ (next # Gone \/ s \in late)
            /\ late' = IF next = Gone THEN late \ {s} ELSE late
            /\ held' = [held EXCEPT ![s] = IF @ # {} THEN @ ELSE {k \in Key : Answers(s, k, version)}]
            /\ heard' = [heard EXCEPT ![s] = held'[s]]
            /\ UNCHANGED <<servers, version, next, lost>>
-\* It isn't asked again for too long, or told that nobody wants it any more.
+\* The hold expires or is released.
 Lapse(s) == held[s] # {} /\ (Bug # "no lapse" \/ next # Gone) /\ Lose(s) /\ UNCHANGED <<servers, client>>
 
-\* Reading begins when all is held, by what the servers have said; then range after range is read.
+\* Reading starts once the servers' responses cover every key, and proceeds one range at a time.
 IsHeld(k) == IF Bug = "map is believed" THEN heard[Serving(k, Now)] # {} ELSE \E s \in Server : k \in heard[s]
 Start == /\ version # NONE /\ next = 0 /\ (\A k \in Key : IsHeld(k)) /\ next' = 1
          /\ UNCHANGED <<servers, version, heard, late, held, lost>>
@@ -128,21 +129,21 @@ Read(s) == /\ next \in Key /\ next \in heard[s]
            /\ IF CanRead(s, next) THEN next' = next + 1 /\ UNCHANGED heard
               ELSE heard' = [heard EXCEPT ![s] = {}] /\ UNCHANGED next
            /\ UNCHANGED <<servers, version, late, held, lost>>
-\* It has read enough, begins again with another version, or dies.
+\* The client finishes, restarts with another version, or dies.
 Leave == /\ version # NONE /\ next # Gone /\ next' = Gone
          /\ UNCHANGED <<servers, version, heard, late, held, lost>>
 
 Next == \/ Tx \/ Begin \/ Start \/ Leave
         \/ \E s \in Server : Pull(s) \/ Forget(s) \/ Restart(s) \/ Hold(s) \/ Lapse(s) \/ Read(s)
         \/ \E s \in Server, k \in Moved : Joins(s, k) \/ Serves(s, k) \/ Copy(s, k)
-IsThere == next # Gone   \* for the invariants, nothing else matters
+IsThere == next # Gone   \* the invariants concern only these states
 Spec == Init /\ [][Next]_vars /\ \A s \in Server : WF_vars(Lapse(s))
 
-\* Whatever the client is told, the log had at its version.
+\* Every page matches the log at the client's version.
 PagesAreRight == next \in Key => \A s \in Server :
     next \in heard[s] /\ CanRead(s, next) => Page(s, next) = Truth(version)
-\* While it reads, somebody holds what is still to come, unless that was lost on the way.
+\* While the client reads, every remaining key is held by some server, unless a hold was lost.
 AllIsHeld == next \in Key /\ ~lost => \A k \in next..Cardinality(Key) : \E s \in Server : k \in held[s]
-\* When the client is gone, some day nobody holds anything for it.
+\* After the client is gone, all of its holds eventually end.
 NothingStays == next = Gone ~> \A s \in Server : held[s] = {}
 =============================================================================

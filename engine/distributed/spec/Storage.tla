@@ -2,16 +2,15 @@
 \* Storage servers that follow one log, and ranges that move between them.
 \*
 \*     log      1 tx   2 tx   3 joins s2   4 tx   5 serves s2, out s1   6 tx
-\*     s1       1 ---- 2 ---- 3 ---------- 4 ---- 5   answers for versions 0 to 4
-\*     s2       1 ---- 2 ---- 3 reads all of it as of 3 - 4 --- 5 ----- 6   answers from 3 on
+\*     s1       1 ---- 2 ---- 3 ---------- 4 ---- 5   serves versions 0 to 4
+\*     s2       1 ---- 2 ---- 3 copies the range at 3 -- 4 --- 5 ----- 6   serves from 3 on
 \*
-\* The coordinator's log is given: what it has committed, transactions and changes of the map of
-\* ranges in one order. Modelled: servers that lag, crash (and lose what wasn't synced), drop old
-\* versions when they like, are struck off and listed again, or lose their disk for ever; leaders that
-\* lag, or are deposed, and propose to delete mutations; late and repeated messages "I have it all" and
-\* "what you need is gone". A range is one key here, so splitting and merging are nothing at all: a map
-\* entry says which servers have which keys, and no data moves.
-\* Not modelled: Raft inside the coordinator; liveness.
+\* The committed log is given, with transactions and range map changes in one order. Each range is one
+\* key. Splits and merges are omitted, because they change only the map and move no data.
+\* Modeled: servers that lag, crash and lose unsynced writes, drop old versions at any time, leave and
+\* rejoin, or lose their disks permanently; lagging or deposed leaders that propose to trim the log;
+\* delayed and duplicated `serve` proposals and `trimmed` responses.
+\* Not modeled: Raft among the coordinators; liveness.
 \*
 \* Run: java -cp tla2tools.jar tlc2.TLC -deadlock -config Storage.cfg Storage
 \* "Bug" removes one rule; each of these breaks an invariant (README.md): "no waiting", "no floor",
@@ -22,13 +21,13 @@ EXTENDS Naturals, Sequences, FiniteSets, TLC
 CONSTANTS Server, Home, Key, Moved, MaxLog, MaxTx, MaxMoves, Crashes, Trims, Forgets,
           Losses,   \* how many disks may be lost: 0 or 1
           Bug
-VARIABLES log,      \* what the coordinator has committed, in order; a version is a place in it:
-                    \* <<"tx">> or <<"joins", "serves" or "out", server, key, server that goes>>
-          trim,     \* the coordinator has deleted the mutations up to here
-          plan,     \* up to where its leader has proposed to delete them
-          claims,   \* messages "I have it all now": <<server, key, version at which it was listed>>
-          applied, durable,   \* how far each server has followed the log; how much of it a crash leaves
-          from,     \* per server and key: the oldest version it can answer for
+VARIABLES log,      \* the committed entries in order; a version is an index:
+                    \* <<"tx">> or <<"joins", "serves" or "out", server, key, server that leaves>>
+          trim,     \* the coordinator has trimmed the writes up to this version
+          plan,     \* the version up to which a leader has proposed to trim
+          claims,   \* `serve` proposals: <<server, key, version of its join>>
+          applied, durable,   \* per server: the newest applied version, and the newest that survives a crash
+          from,     \* per server and key: the oldest version that it can serve
           data,     \* per server and key: <<version, value>>; a value is the list of its changes
           gone      \* servers whose disk is lost
 vars == <<log, trim, plan, claims, applied, durable, from, data, gone>>
@@ -37,13 +36,13 @@ Now == Len(log)
 Last(S) == CHOOSE x \in S : \A y \in S : y <= x
 First(S) == CHOOSE x \in S : \A y \in S : x <= y
 
-\* The map of ranges at version v. Each key is a range of its own here. An entry that names a second
-\* server strikes that one off: <<"serves", s2, k, s1>>. Where nobody goes, both are the same.
+\* The range map at version v. An entry that names a second server removes that server from the range:
+\* <<"serves", s2, k, s1>>. If no server leaves, both are the same.
 About(s, k, v) == {i \in 1..v : log[i][1] # "tx" /\ log[i][3] = k /\ (log[i][2] = s \/ log[i][4] = s)}
 Role(s, k, v) == IF About(s, k, v) = {} THEN IF s \in Home THEN "serves" ELSE "out"
                  ELSE LET e == log[Last(About(s, k, v))] IN IF e[2] = s THEN e[1] ELSE "out"
 Count(kinds) == Cardinality({i \in 1..Now : log[i][1] \in kinds})
-\* Every transaction adds its version to every key, so a change that is lost, doubled or misplaced shows.
+\* Every transaction appends its version to every key, so a lost, repeated or reordered write is visible.
 Truth(v) == SelectSeq([i \in 1..v |-> IF log[i][1] = "tx" THEN i ELSE 0], LAMBDA i : i > 0)
 Held(s, k, v) == LET V == {d \in data[s][k] : d[1] <= v} IN
                  IF V = {} THEN <<>> ELSE (CHOOSE d \in V : \A e \in V : e[1] <= d[1])[2]
@@ -56,8 +55,8 @@ Init == /\ log = <<>> /\ trim = 0 /\ plan = 0 /\ claims = {}
 Tx == /\ Now < MaxLog /\ Count({"tx"}) < MaxTx /\ log' = Append(log, <<"tx">>)
       /\ UNCHANGED <<trim, plan, claims, applied, durable, from, data, gone>>
 
-\* The rule for every read, of a client or of a server that joins: I have followed the log up to v,
-\* I have what was there at v, and the map of version v lists me.
+\* The condition for every read, by a client or by a joining server: the server has applied v, still has
+\* the data at v, and is listed in the range map of version v.
 CanRead(s, k, v) ==
     /\ from[s][k] # NONE
     /\ applied[s] >= v \/ Bug = "no waiting"
@@ -93,7 +92,7 @@ Crash(s) == /\ Crashes /\ s \notin gone /\ durable[s] < applied[s] /\ applied' =
 Lose(s) == /\ Cardinality(gone) < Losses /\ s \notin gone /\ gone' = gone \cup {s}
            /\ data' = [data EXCEPT ![s] = [k \in Key |-> {}]] /\ from' = [from EXCEPT ![s] = [k \in Key |-> NONE]]
            /\ UNCHANGED <<log, trim, plan, claims, applied, durable>>
-\* Garbage collection: each server for itself, whenever it likes.
+\* Garbage collection, which each server runs independently at any time.
 Forget(s) == /\ Forgets /\ \E k \in Key : from[s][k] < durable[s]
              /\ LET f == durable[s] IN
                 /\ from' = [from EXCEPT ![s] = [k \in Key |-> IF @[k] < f THEN f ELSE @[k]]]
@@ -101,7 +100,7 @@ Forget(s) == /\ Forgets /\ \E k \in Key : from[s][k] < durable[s]
                        THEN {<<f, Held(s, k, f)>>} \cup {d \in @[k] : d[1] > f} ELSE @[k]]]
              /\ UNCHANGED <<log, trim, plan, claims, applied, durable, gone>>
 
-\* Moving a range: list the new server, let it read, let it serve, in the place of another or beside it.
+\* Moving a range: the new server joins, copies the data, and then serves, possibly replacing another.
 Enter(what, s, k, o) == /\ Now < MaxLog /\ log' = Append(log, <<what, s, k, o>>)
                         /\ UNCHANGED <<trim, plan, claims, applied, durable, from, data, gone>>
 Joins(s, k) == Count({"joins", "out"}) < MaxMoves /\ Role(s, k, Now) = "out" /\ Enter("joins", s, k, s)
@@ -116,15 +115,16 @@ Fetch(s, k) ==
 Serves(s, k) == /\ Role(s, k, Now) = "joins"
                 /\ \E c \in claims : c[1] = s /\ c[2] = k /\ (c[3] = Last(About(s, k, Now)) \/ Bug = "old claim")
                 /\ \E o \in Server : (o = s \/ Role(o, k, Now) # "out") /\ Enter("serves", s, k, o)
-\* Who serves is struck off only if enough others stay: one of them may have lost its disk unnoticed.
+\* A serving replica is removed only if enough others remain, because one may have lost its disk
+\* undetected.
 Out(s, k) == /\ Count({"joins", "out"}) < MaxMoves /\ Role(s, k, Now) # "out"
              /\ LET others == Cardinality({o \in Server \ {s} : Role(o, k, Now) = "serves"}) IN
                 \/ Role(s, k, Now) = "joins" \/ Bug = "out too early"
                 \/ others > (IF Bug = "lost disk counts" THEN 0 ELSE Losses)
              /\ Enter("out", s, k, s)
 
-\* The coordinator deletes what every listed server has on its disk. Its leader proposes that, and knows
-\* the map only up to a, which it has applied; the proposal may be late as well.
+\* The coordinator trims what every listed server has persisted. The leader that proposes the trim knows
+\* the map only up to its applied version a, and the proposal may be delayed.
 \* Eviction is Out followed by Plan and Trim; an evicted server returns through Reset and Joins. Out may
 \* pick any server at any time, so safety does not depend on the leader detecting failures correctly.
 Listed(s, a) == /\ \E k \in Key : Role(s, k, a) # "out" /\ (Bug # "joining not counted" \/ Role(s, k, a) = "serves")
@@ -135,8 +135,8 @@ Plan == /\ Trims /\ \E a \in 0..Now :
               x > plan /\ plan' = x
         /\ UNCHANGED <<log, trim, claims, applied, durable, from, data, gone>>
 Trim == trim < plan /\ trim' = plan /\ UNCHANGED <<log, plan, claims, applied, durable, from, data, gone>>
-\* "What you need is gone": a server that was off the map too long begins anew at v, with nothing. An old
-\* answer of that kind, to what it needed long ago, means nothing.
+\* `trimmed`: a server that was off the map for too long restarts empty at v. It must ignore a delayed
+\* `trimmed` response to an earlier pull.
 Reset(s) == /\ s \notin gone /\ (applied[s] < trim \/ (Bug = "old refusal" /\ trim > 0))
             /\ \E v \in trim..Now : applied' = [applied EXCEPT ![s] = v] /\ durable' = [durable EXCEPT ![s] = v]
             /\ from' = [from EXCEPT ![s] = [k \in Key |-> NONE]] /\ data' = [data EXCEPT ![s] = [k \in Key |-> {}]]
@@ -148,11 +148,11 @@ Next == \/ Tx \/ Plan \/ Trim
 Interchangeable == Permutations(Home)
 Spec == Init /\ [][Next]_vars
 
-\* Whoever may answer, answers rightly: what a replay of the log up to v gives.
+\* Every permitted read at v returns the result of replaying the log up to v.
 AnswersAreRight == \A s \in Server, k \in Key, v \in 0..Now : CanRead(s, k, v) => Held(s, k, v) = Truth(v)
-\* Every key has a server that is on the map, has the data, and can go on from what is on its disk.
+\* Every key has a serving replica that has the data and can catch up from its durable state.
 NothingIsLost == \A k \in Key : \E s \in Server :
     s \notin gone /\ Role(s, k, Now) = "serves" /\ durable[s] >= trim /\ from[s][k] <= durable[s]
-\* And no server that serves is ever cut off from the log.
+\* The log is never trimmed past a serving replica.
 NobodyIsCutOff == \A s \in Server \ gone, k \in Key : Role(s, k, Now) = "serves" => durable[s] >= trim
 =============================================================================

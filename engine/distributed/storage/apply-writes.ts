@@ -1,5 +1,5 @@
-// What of a version belongs into a server's store: writes to the ranges that it has, under the
-// prefix of users' keys. A range delete is cut to them.
+// Converts a commit's writes for a storage server's store. Only writes to the server's own ranges
+// are kept, range deletes are clipped to those ranges, and keys get the user prefix.
 
 import { compareBytes } from '../../base/bytes.ts';
 import { type Batch, walkBatch } from '../../lsm/batch.ts';
@@ -9,9 +9,9 @@ import { isBefore, type KeySpan } from '../../lsm/key-span.ts';
 import { operatorNameOf } from '../../lsm/operators.ts';
 import type { TailWrites } from '../coordinator/tail.ts';
 import { userKey, userSpan } from './keys.ts';
-import { cut } from './range-replicas.ts';
+import { intersect } from './range-replicas.ts';
 
-/** Adds the writes to `parts` to a batch. */
+/** Adds the writes that fall within `parts` to a batch. */
 export function applyWrites(writes: TailWrites, parts: readonly KeySpan[], into: Batch): void {
   const { batch: bytes, openEnded } = writes;
   let index = -1;
@@ -36,7 +36,7 @@ export function applyWrites(writes: TailWrites, parts: readonly KeySpan[], into:
 
 function deleteIn(span: KeySpan, parts: readonly KeySpan[], into: Batch): void {
   for (const part of parts) {
-    const both = cut(span, part);
+    const both = intersect(span, part);
     if (both === undefined) continue;
     const { start, end } = userSpan(both);
     into.deleteRange(start, end);

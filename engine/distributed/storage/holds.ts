@@ -1,16 +1,16 @@
-// Versions that clients hold: they can be read as of for as long as that goes on.
+// Holds: leases with which clients keep a version readable beyond the five-second window.
 //
-//     version    118 ─── 121 ─── 130 ─── ...      each is forgotten after five seconds
-//                         └── held by client 100 ──────────────────────> it hasn't asked for a while
+//     version    118 ─── 121 ─── 130 ─── ...      each is dropped after five seconds
+//                         └── held by client 100 ──────────────────────> until renewals stop
 //
-// 1. A hold is a snapshot of the store where the version ends, and a list of what this server could
-//    answer for then. Whatever becomes of its copies later is written behind that snapshot: a range
-//    may leave, come back and leave again, and the hold still reads it as it was.
-// 2. While there is one, nothing expires on the disk that was alive at its time.
-// 3. It is in memory alone. A server that starts again has lost it, and says so when it is asked the
-//    next time; the client goes on with another copy. So a disk that is full frees what was held,
-//    because its server starts again (replication/full-disk.ts).
-// 4. Who doesn't ask again loses it: a client that is gone keeps nothing on a disk.
+// 1. A hold is a store snapshot at the end of the version, with the ranges that this server could
+//    serve at that version. Later changes to the replicas are invisible to the snapshot, so a held
+//    range stays readable even if it leaves the server, returns and leaves again.
+// 2. Values that were live at the held time are not expired from the disk during the hold.
+// 3. Holds exist only in memory. A restarted server reports the loss at the next renewal, and the
+//    client continues with another replica. A full disk therefore releases all holds, because it
+//    restarts the server (replication/full-disk.ts).
+// 4. A hold that is not renewed expires, so a dead client cannot pin disk space.
 
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
@@ -21,17 +21,17 @@ import type { Outbox } from '../../wire/outbox.ts';
 import type { Calls } from '../client/calls.ts';
 import type { DatabaseMessage, MessageOf, Moment } from '../messages.ts';
 import type { Version } from '../records.ts';
-import { type Copies, contains } from './range-replicas.ts';
+import { contains, type RangeReplicas } from './range-replicas.ts';
 import type { Versions } from './versions.ts';
 
 interface Parts {
   readonly store: Store;
-  readonly copies: Copies;
+  readonly replicas: RangeReplicas;
   readonly versions: Versions;
   readonly outbox: Outbox<Message | DatabaseMessage>;
-  /** What had expired by then may be gone from the store. */
+  /** The store's clock. Values that had expired by this time may be gone from the store. */
   readonly clock: { readonly ms: number };
-  /** Its timers. */
+  /** Schedules timers. */
   readonly calls: Pick<Calls, 'later'>;
 }
 
@@ -42,15 +42,15 @@ interface Hold extends Moment {
   lapsesAtTicks: number;
 }
 
-/** Each costs what is overwritten until the next one. */
+/** Each hold retains the data that is overwritten between it and the next one. */
 const HOLDS_MAX = 1000;
-/** Hidden tabs are woken once a minute. */
+/** The lease duration. Browsers run the timers of hidden tabs only once a minute. */
 const HOLD_TICKS = 120_000 * TICKS_PER_MS;
 
 export class Holds {
   readonly #parts: Parts;
   readonly #holdTicks: number;
-  /** By who holds it and the number that it has there. */
+  /** Keyed by the client's node ID and its hold ID. */
   readonly #holds = new Map<string, Hold>();
   #isWaiting = false;
 
@@ -59,12 +59,12 @@ export class Holds {
     this.#holdTicks = holdTicks;
   }
 
-  /** A client wants one, still wants it, or doesn't any more. */
-  hear(nowTicks: number, from: NodeId, message: MessageOf<'hold'>): void {
+  /** Handles a request to acquire, renew or release a hold. */
+  handle(nowTicks: number, from: NodeId, message: MessageOf<'hold'>): void {
     const { request, isWanted } = message;
     const name = `${from} ${message.hold}`;
-    if (!isWanted) this.#end(name);
-    const hold = isWanted ? (this.#holds.get(name) ?? this.#take(nowTicks, message)) : undefined;
+    if (!isWanted) this.#release(name);
+    const hold = isWanted ? (this.#holds.get(name) ?? this.#acquire(nowTicks, message)) : undefined;
     if (hold === 'later') {
       this.#parts.outbox.send(from, { type: 'refused', request, reason: 'busy', leader: 0 });
       return;
@@ -72,13 +72,13 @@ export class Holds {
     if (hold !== undefined) {
       this.#holds.set(name, hold);
       hold.lapsesAtTicks = nowTicks + this.#holdTicks;
-      if (!this.#isWaiting) this.#lapseAfter(nowTicks, this.#holdTicks);
+      if (!this.#isWaiting) this.#scheduleExpiry(nowTicks, this.#holdTicks);
     }
     const lapseMs = this.#holdTicks / TICKS_PER_MS;
     this.#parts.outbox.send(from, { type: 'held', request, lapseMs, parts: hold?.parts ?? [] });
   }
 
-  /** What a reader as of `version` sees in the store; undefined when nobody holds that for it. */
+  /** Returns the store sequence number for a read of `span` at `version`, if a hold covers it. */
   sequenceAt(version: Version, span: KeySpan): number | undefined {
     for (const hold of this.#holds.values())
       if (hold.version === version && hold.parts.some((part) => contains(part, span)))
@@ -86,7 +86,7 @@ export class Holds {
     return undefined;
   }
 
-  /** The time of the oldest moment that is held. */
+  /** The cluster time of the oldest held version, or Infinity if there is none. */
   get oldestMs(): number {
     let oldest = Number.POSITIVE_INFINITY;
     for (const { timeMs } of this.#holds.values()) oldest = Math.min(oldest, timeMs);
@@ -100,33 +100,33 @@ export class Holds {
     return { versionsHeld: this.#holds.size, versionHeldSeconds };
   }
 
-  /** Forgets those that nobody has asked for again, as soon as they have lapsed. */
-  #lapseAfter(nowTicks: number, pauseTicks: number): void {
+  /** Sets a timer that releases expired holds and then waits for the next expiry. */
+  #scheduleExpiry(nowTicks: number, pauseTicks: number): void {
     this.#isWaiting = true;
     const dueTicks = nowTicks + pauseTicks;
     const lapse = () => {
       this.#isWaiting = false;
       let nextTicks = Number.POSITIVE_INFINITY;
       for (const [name, { lapsesAtTicks }] of this.#holds)
-        if (lapsesAtTicks <= dueTicks) this.#end(name);
+        if (lapsesAtTicks <= dueTicks) this.#release(name);
         else nextTicks = Math.min(nextTicks, lapsesAtTicks);
-      if (this.#holds.size > 0) this.#lapseAfter(dueTicks, nextTicks - dueTicks);
+      if (this.#holds.size > 0) this.#scheduleExpiry(dueTicks, nextTicks - dueTicks);
     };
     this.#parts.calls.later(nowTicks, lapse, pauseTicks);
   }
 
-  /** Undefined: it can answer for nothing as of that version. */
-  #take(nowTicks: number, { version, timeMs }: Moment): Hold | 'later' | undefined {
-    const { store, copies, versions, clock } = this.#parts;
+  /** Returns 'later' if the client should retry, or undefined if the version cannot be served. */
+  #acquire(nowTicks: number, { version, timeMs }: Moment): Hold | 'later' | undefined {
+    const { store, replicas, versions, clock } = this.#parts;
     if (version > versions.applied || this.#holds.size >= HOLDS_MAX) return 'later';
     const sequence = timeMs < clock.ms ? undefined : versions.sequenceAt(version);
-    const parts = copies.allAt(version);
+    const parts = replicas.spansAt(version);
     if (sequence === undefined || parts.length === 0) return undefined;
     const snapshot = store.snapshot(sequence);
     return { version, timeMs, snapshot, parts, sinceTicks: nowTicks, lapsesAtTicks: nowTicks };
   }
 
-  #end(name: string): void {
+  #release(name: string): void {
     this.#holds.get(name)?.snapshot.release();
     this.#holds.delete(name);
   }

@@ -1,9 +1,9 @@
-// How a storage server's store is laid out: what it knows of itself, and the users' keys.
+// The key layout of a storage server's store, which holds its own metadata and the user keys.
 //
-//     00 'i'                 its number, once it is enlisted
-//     00 'p'                 how far it has followed the log
-//     00 'c' joined start    a copy of a range
-//     01 key                 a user's key, with all its bytes
+//     00 'i'                 the server ID, once the server has enlisted
+//     00 'p'                 progress: the last applied version and its cluster time
+//     00 'c' joined start    the descriptor of one replica
+//     01 key                 a user key
 
 import { copyBytes } from '../../base/bytes.ts';
 import { putU64 } from '../../base/little-endian.ts';
@@ -24,24 +24,24 @@ export function userKey(key: Uint8Array): Uint8Array {
   return stored;
 }
 
-/** A user's key as it was given. */
+/** Strips the prefix from a stored user key. */
 export function keyOfUser(stored: Uint8Array): Uint8Array {
   return stored.subarray(1);
 }
 
-/** Where a range of users' keys lies in the store. */
+/** Converts a range of user keys to stored keys. */
 export function userSpan({ start, end }: KeySpan): { start: Uint8Array; end: Uint8Array } {
   return { start: userKey(start), end: end === undefined ? AFTER_USERS : userKey(end) };
 }
 
-/** What it keeps under its number, and of its progress. */
-export function numbers(...values: readonly number[]): Uint8Array {
+/** Encodes the server ID or the progress record as a sequence of u64 values. */
+export function encodeNumbers(...values: readonly number[]): Uint8Array {
   const bytes = new Uint8Array(8 * values.length);
   for (let i = 0; i < values.length; i++) putU64(bytes, 8 * i, values[i] as number);
   return bytes;
 }
 
-export function numbersIn(bytes: Uint8Array | undefined): number[] {
+export function decodeNumbers(bytes: Uint8Array | undefined): number[] {
   const reader = new ByteReader(bytes ?? new Uint8Array(0));
   return Array.from({ length: reader.left / 8 }, () => reader.u64());
 }

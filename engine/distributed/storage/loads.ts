@@ -1,4 +1,4 @@
-// How busy each copy is, and where it could be cut: what the controller decides by.
+// Measures the size and traffic of each replica, and proposes split keys, for the controller.
 
 import { compareBytes, copyOf } from '../../base/bytes.ts';
 import { TICKS_PER_MS } from '../../env/program.ts';
@@ -11,9 +11,9 @@ import type { RangeLoad } from '../messages.ts';
 import { keyOfUser, userSpan } from './keys.ts';
 import type { Supervision } from './view.ts';
 
-/** Sizes are looked up this often: they change slowly. */
+/** The reporting interval. Sizes change slowly. */
 const PERIOD_TICKS = 1_000 * TICKS_PER_MS;
-/** Of the keys asked for in a period, so many are remembered. */
+/** The maximum number of accessed keys to sample per interval. */
 const SAMPLE_KEYS = 128;
 
 export class Loads {
@@ -23,7 +23,7 @@ export class Loads {
   #count = 0;
   #stride = 1;
   #sinceTicks = 0;
-  /** What was said last. */
+  /** The most recent report. */
   known: readonly RangeLoad[] = [];
 
   constructor(store: Store, report: Supervision['report']) {
@@ -32,14 +32,14 @@ export class Loads {
   }
 
   read(key: Uint8Array): void {
-    this.#note(key, 0, key.length);
+    this.#sample(key, 0, key.length);
   }
 
   wrote({ batch }: TailWrites): void {
-    walkBatch(batch, (_kind, keyAt, keyEnd) => this.#note(batch, keyAt, keyEnd));
+    walkBatch(batch, (_kind, keyAt, keyEnd) => this.#sample(batch, keyAt, keyEnd));
   }
 
-  /** What there is to say after each period; undefined: nothing new. */
+  /** Returns a new report once per interval, and otherwise undefined. */
   take(copies: readonly KeySpan[], nowTicks: number): readonly RangeLoad[] | undefined {
     const ticks = nowTicks - this.#sinceTicks;
     if (ticks < PERIOD_TICKS) return undefined;
@@ -53,8 +53,8 @@ export class Loads {
     return this.known;
   }
 
-  /** Keys are kept evenly over the period: every one, then every second one, every fourth. */
-  #note(bytes: Uint8Array, keyAt: number, keyEnd: number): void {
+  /** Samples keys evenly over the interval by doubling the stride whenever the sample is full. */
+  #sample(bytes: Uint8Array, keyAt: number, keyEnd: number): void {
     if (this.#count++ % this.#stride !== 0) return;
     this.#keys.push(copyOf(bytes.subarray(keyAt, keyEnd)));
     if (this.#keys.length < SAMPLE_KEYS) return;
@@ -66,7 +66,7 @@ export class Loads {
     const mine = keys.filter((key) => compareBytes(start, key) <= 0 && isBefore(key, end));
     const share = keys.length === 0 ? 0 : mine.length / keys.length;
     const size = this.#sizeOf({ start, end });
-    // If the first key has half of them by itself, the cut comes right behind it.
+    // If the start key alone gets half of the traffic, the split is at the next sampled key.
     const busyMiddle = mine.slice(mine.length >> 1).find((key) => compareBytes(start, key) < 0);
     return {
       start,
@@ -88,7 +88,7 @@ export class Loads {
   }
 }
 
-/** The key, if there is something on both sides of it. */
+/** Returns the key if splitting there leaves a nonempty range on both sides. */
 function insideOf({ start, end }: KeySpan, key: Uint8Array): Uint8Array | undefined {
   return compareBytes(start, key) < 0 && isBefore(key, end) ? key : undefined;
 }

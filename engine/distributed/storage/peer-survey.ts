@@ -1,4 +1,4 @@
-// The two questions that a storage server with a damaged store asks of the cluster:
+// The two checks that a storage server with a damaged store runs against the cluster's status:
 //
 //     may the store be set aside?   each range that it serves has an undamaged replica elsewhere
 //     may the store be deleted?     each range is in the new store, or fully replicated elsewhere

@@ -1,11 +1,12 @@
-// The ranges that a storage server has copies of, and for which versions it can answer.
+// The range replicas on a storage server, and the versions at which each can serve reads.
 //
-//     range a..g    joined at 1     whole        from 120, the version it woke up with
+//     range a..g    joined at 1     complete     from 120, the version at startup
 //     range g..p    joined at 340   copied to k  not yet
-//     range p..     joined at 1     whole        from 120 until 351, when it left
+//     range p..     joined at 1     complete     from 120 until 351, when it left
 //
-// They follow the map, because every change of it that matters here comes through the log. They
-// are in the store, each in the batch that changes it, so that a crash leaves both or neither.
+// The replicas track the range map, because the log delivers every change that affects this server.
+// Each descriptor is written in the same batch as the data change that it describes, so a crash
+// leaves both or neither.
 
 import { compareBytes, concatBytes, copyOf, equalBytes } from '../../base/bytes.ts';
 import type { Batch } from '../../lsm/batch.ts';
@@ -18,65 +19,65 @@ import type { Version } from '../records.ts';
 import { COPY_PREFIX, userSpan } from './keys.ts';
 
 export interface StoredCopy extends KeySpan {
-  /** The version at which it joined: which of its copies this is. */
+  /** The version of the join, which distinguishes this replica from earlier ones of the range. */
   readonly joined: Version;
-  /** Keys before this one are here; undefined: all of them. */
+  /** The keys before this one have been copied. Undefined if the replica is complete. */
   readonly copiedTo: Uint8Array | undefined;
-  /** The oldest version that it can answer for. */
+  /** The oldest version at which the replica can serve reads. */
   readonly from: Version;
-  /** The version at which it left; Infinity: it is on the map. */
+  /** The version at which the replica left the range map, or Infinity if it is still listed. */
   readonly until: Version;
-  /** The map says so: it may be the only copy. */
+  /** True once the range map counts the replica as complete. It may then be the only one. */
   readonly serves: boolean;
 }
 
-const ON_THE_MAP = Number.POSITIVE_INFINITY;
+const STILL_LISTED = Number.POSITIVE_INFINITY;
 
-export class Copies {
-  /** In order of their starts; no two of them share a key. */
-  #copies: readonly StoredCopy[] = [];
-  /** Parts that take what is written now: on the map, and here already. */
-  taking: readonly KeySpan[] = [];
-  /** The next one that is still to be copied. */
+export class RangeReplicas {
+  /** Sorted by start key, and disjoint. */
+  #replicas: readonly StoredCopy[] = [];
+  /** The spans that receive new writes: the copied parts of the listed replicas. */
+  writableSpans: readonly KeySpan[] = [];
+  /** The next replica that needs to be fetched. */
   incomplete: StoredCopy | undefined;
-  /** Whole, and not yet known as such to the map: the first of them. */
+  /** The first complete replica that the range map does not yet count as complete. */
   unclaimed: StoredCopy | undefined;
   readonly #checksMap: boolean;
 
-  /** @param checksMap false: copies that have left the map go on answering (`StorageOptions`) */
+  /** @param checksMap if false, replicas keep serving after they leave (see `StorageOptions`) */
   constructor(checksMap = true) {
     this.#checksMap = checksMap;
   }
 
   get all(): readonly StoredCopy[] {
-    return this.#copies;
+    return this.#replicas;
   }
 
-  /** Reads them from the store; all that is whole can answer from `version` on. */
+  /** Loads the descriptors from the store. Complete replicas can serve from `version` on. */
   recover(store: Store, version: Version): void {
     const scan = store.scan({ prefix: COPY_PREFIX });
     const found: StoredCopy[] = [];
     while (scan.next()) found.push(decodeCopy(scan.value));
     scan.close();
-    this.#set(found.map((copy) => (isWhole(copy) ? { ...copy, from: version } : copy)));
+    this.#set(found.map((copy) => (isComplete(copy) ? { ...copy, from: version } : copy)));
   }
 
-  /** The copy that can answer for all of `span` as of `version`; or why there is none. */
-  answering(span: KeySpan, version: Version): StoredCopy | 'too old' | 'moved' {
+  /** Returns the replica that can serve all of `span` at `version`, or the reason that none can. */
+  findServing(span: KeySpan, version: Version): StoredCopy | 'too old' | 'moved' {
     let isHeld = false;
-    for (const copy of this.#copies) {
-      if (!isWhole(copy) || !this.#wasListed(copy, version) || !contains(copy, span)) continue;
+    for (const copy of this.#replicas) {
+      if (!isComplete(copy) || !this.#wasListed(copy, version) || !contains(copy, span)) continue;
       if (copy.from <= version) return copy;
       isHeld = true;
     }
     return isHeld ? 'too old' : 'moved';
   }
 
-  /** All that can be answered for as of `version`, in as few parts as it has. */
-  allAt(version: Version): readonly KeySpan[] {
+  /** Returns the spans that can be served at `version`, merging adjacent ones. */
+  spansAt(version: Version): readonly KeySpan[] {
     const parts: KeySpan[] = [];
-    for (const copy of this.#copies) {
-      if (!isWhole(copy) || !this.#wasListed(copy, version) || copy.from > version) continue;
+    for (const copy of this.#replicas) {
+      if (!isComplete(copy) || !this.#wasListed(copy, version) || copy.from > version) continue;
       const { start, end } = copy;
       const before = parts.at(-1);
       if (before?.end === undefined || !equalBytes(before.end, start)) parts.push({ start, end });
@@ -90,16 +91,17 @@ export class Copies {
   }
 
   /**
-   * The map has changed: what it means goes into `batch`, with the data that must go. `forgotten`: this
-   * server has said that its copy is whole, and it isn't. Its disk was put back from an older one.
+   * Applies a range map change, adding the descriptors and any deletes to `batch`. Returns
+   * 'forgotten' if the server once reported a replica as complete but does not have it, which means
+   * that its disk was restored from an older copy.
    */
   change(
     { role, start, end }: RoleChange,
     version: Version,
     batch: Batch,
   ): 'forgotten' | undefined {
-    const here = this.#copies.find(
-      (copy) => copy.until === ON_THE_MAP && contains(copy, { start, end }),
+    const here = this.#replicas.find(
+      (copy) => copy.until === STILL_LISTED && contains(copy, { start, end }),
     );
     switch (role) {
       case 'founds':
@@ -124,39 +126,39 @@ export class Copies {
         this.#merge(start, batch);
         break;
       case 'serves':
-        if (here === undefined || !isWhole(here)) return 'forgotten';
+        if (here === undefined || !isComplete(here)) return 'forgotten';
         this.#put({ ...here, serves: true }, batch);
         break;
     }
     return undefined;
   }
 
-  /** Another piece of it is here. */
+  /** Records that the replica has been fetched up to `copiedTo`. */
   advance(copy: StoredCopy, copiedTo: Uint8Array | undefined, from: Version, batch: Batch): void {
     this.#put({ ...copy, copiedTo, from }, batch);
   }
 
-  /** Nobody reads as of a version before `oldest`: copies that have left before go with their data. */
+  /** Deletes the replicas that no reader can see because they left at or before `oldest`. */
   dropBefore(oldest: Version, batch: Batch): void {
-    for (const copy of this.#copies) {
+    for (const copy of this.#replicas) {
       if (copy.until > oldest) continue;
       this.#remove(copy, batch);
       deleteUserRange(copy, batch);
     }
   }
 
-  /** All of it goes: the log has moved on without this server. */
+  /** Deletes all replicas and their data, after the log has been trimmed past this server. */
   clear(batch: Batch): void {
-    for (const copy of this.#copies) {
+    for (const copy of this.#replicas) {
       this.#remove(copy, batch);
       deleteUserRange(copy, batch);
     }
   }
 
-  /** What was here before is of another time. */
+  /** Removes whatever earlier replicas have left in `span`, because that data is outdated. */
   #forget(span: KeySpan, batch: Batch): void {
-    for (const copy of this.#copies) {
-      if (cut(copy, span) === undefined) continue;
+    for (const copy of this.#replicas) {
+      if (intersect(copy, span) === undefined) continue;
       this.#remove(copy, batch);
       if (compareBytes(copy.start, span.start) < 0) this.#put({ ...copy, end: span.start }, batch);
       if (span.end !== undefined && isBefore(span.end, copy.end))
@@ -166,7 +168,7 @@ export class Copies {
   }
 
   #leave(copy: StoredCopy, version: Version, batch: Batch): void {
-    if (isWhole(copy)) this.#put({ ...copy, until: version }, batch);
+    if (isComplete(copy)) this.#put({ ...copy, until: version }, batch);
     else {
       this.#remove(copy, batch);
       deleteUserRange(copy, batch);
@@ -174,11 +176,12 @@ export class Copies {
   }
 
   #merge(start: Uint8Array, batch: Batch): void {
-    const right = this.#copies.find(
-      (copy) => copy.until === ON_THE_MAP && equalBytes(copy.start, start),
+    const right = this.#replicas.find(
+      (copy) => copy.until === STILL_LISTED && equalBytes(copy.start, start),
     );
-    const left = this.#copies.find(
-      (copy) => copy.until === ON_THE_MAP && copy.end !== undefined && equalBytes(copy.end, start),
+    const left = this.#replicas.find(
+      (copy) =>
+        copy.until === STILL_LISTED && copy.end !== undefined && equalBytes(copy.end, start),
     );
     if (left === undefined || right === undefined) return;
     this.#remove(right, batch);
@@ -186,39 +189,42 @@ export class Copies {
   }
 
   #put(copy: StoredCopy, batch: Batch): void {
-    const others = this.#copies.filter((other) => !isSame(other, copy));
+    const others = this.#replicas.filter((other) => !isSame(other, copy));
     this.#set([...others, copy].sort((a, b) => compareBytes(a.start, b.start)));
     batch.put(keyOf(copy), encodeCopy(copy));
   }
 
   #remove(copy: StoredCopy, batch: Batch): void {
-    this.#set(this.#copies.filter((other) => other !== copy));
+    this.#set(this.#replicas.filter((other) => other !== copy));
     batch.delete(keyOf(copy));
   }
 
-  /** They change seldom, and what follows from them is asked for in every step. */
+  /** Precomputes the derived fields, which are read in every step but rarely change. */
   #set(copies: readonly StoredCopy[]): void {
-    this.#copies = copies;
-    const listed = copies.filter(({ until }) => until === ON_THE_MAP);
-    this.taking = listed.map(({ start, end, copiedTo }) => ({ start, end: copiedTo ?? end }));
-    this.incomplete = listed.find((copy) => !isWhole(copy));
-    this.unclaimed = listed.find((copy) => isWhole(copy) && !copy.serves);
+    this.#replicas = copies;
+    const listed = copies.filter(({ until }) => until === STILL_LISTED);
+    this.writableSpans = listed.map(({ start, end, copiedTo }) => ({
+      start,
+      end: copiedTo ?? end,
+    }));
+    this.incomplete = listed.find((copy) => !isComplete(copy));
+    this.unclaimed = listed.find((copy) => isComplete(copy) && !copy.serves);
   }
 }
 
-function isWhole({ copiedTo }: StoredCopy): boolean {
+function isComplete({ copiedTo }: StoredCopy): boolean {
   return copiedTo === undefined;
 }
 
-/** The keys that both have; undefined when there are none. */
-export function cut(a: KeySpan, b: KeySpan): KeySpan | undefined {
+/** Returns the intersection of two spans, or undefined if it is empty. */
+export function intersect(a: KeySpan, b: KeySpan): KeySpan | undefined {
   const start = compareBytes(a.start, b.start) < 0 ? b.start : a.start;
   const end =
     a.end === undefined || (b.end !== undefined && isBefore(b.end, a.end)) ? b.end : a.end;
   return isBefore(start, end) ? { start, end } : undefined;
 }
 
-/** True when `outer` has all of its keys. */
+/** Reports whether `outer` contains the whole span. */
 export function contains(outer: KeySpan, { start, end }: KeySpan): boolean {
   if (compareBytes(outer.start, start) > 0) return false;
   return outer.end === undefined || (end !== undefined && compareBytes(end, outer.end) <= 0);
@@ -226,7 +232,7 @@ export function contains(outer: KeySpan, { start, end }: KeySpan): boolean {
 
 function newCopy(span: KeySpan, joined: Version): StoredCopy {
   const { start } = span;
-  return { ...span, joined, copiedTo: start, from: joined, until: ON_THE_MAP, serves: false };
+  return { ...span, joined, copiedTo: start, from: joined, until: STILL_LISTED, serves: false };
 }
 
 function isSame(a: StoredCopy, b: StoredCopy): boolean {
@@ -253,7 +259,7 @@ function encodeCopy(copy: StoredCopy): Uint8Array {
   writeBytes(scratch, start);
   writeEnd(scratch, end);
   writeEnd(scratch, copiedTo);
-  for (const version of [joined, from, until === ON_THE_MAP ? 0 : until]) scratch.u64(version);
+  for (const version of [joined, from, until === STILL_LISTED ? 0 : until]) scratch.u64(version);
   return scratch.take();
 }
 
@@ -266,5 +272,5 @@ function decodeCopy(bytes: Uint8Array): StoredCopy {
   const joined = reader.u64();
   const from = reader.u64();
   const until = reader.u64();
-  return { start, end, joined, copiedTo, from, until: until === 0 ? ON_THE_MAP : until, serves };
+  return { start, end, joined, copiedTo, from, until: until === 0 ? STILL_LISTED : until, serves };
 }

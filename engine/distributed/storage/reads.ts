@@ -1,8 +1,8 @@
-// Answering: reads as of a version, and watches.
+// Serves versioned reads and watches on a storage server.
 //
-//     read as of 43      applied 41: it waits until 43 is here
-//                        applied 45: the copy that holds the range, as it was at 43
-//     watch k, seen 1    answered when k holds something else, or what it holds has expired
+//     read at 43         applied 41: waits until version 43 is applied
+//                        applied 45: reads the replica as it was at version 43
+//     watch k, seen 1    responds when k has another value, or when its value expires
 
 import { equalBytes, text } from '../../base/bytes.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
@@ -20,19 +20,19 @@ import type { DatabaseMessage, MessageOf } from '../messages.ts';
 import type { Holds } from './holds.ts';
 import { keyOfUser, userKey, userSpan } from './keys.ts';
 import type { Loads } from './loads.ts';
-import type { Copies } from './range-replicas.ts';
+import type { RangeReplicas } from './range-replicas.ts';
 import type { Versions } from './versions.ts';
 import type { Supervision } from './view.ts';
 
 interface Parts {
   readonly store: Store;
-  readonly copies: Copies;
+  readonly replicas: RangeReplicas;
   readonly versions: Versions;
   readonly holds: Holds;
   readonly outbox: Outbox<Message | DatabaseMessage>;
-  /** What the store takes for the time; it decides what has expired. */
+  /** The store's clock, which determines which values have expired. */
   readonly clock: { ms: number };
-  /** The log's time at the newest version applied. */
+  /** Returns the cluster time at the newest applied version. */
   readonly nowMs: () => number;
   readonly loads: Loads;
   readonly trace: WorldTrace | undefined;
@@ -44,7 +44,7 @@ interface Page {
   readonly more: boolean;
 }
 
-interface Held {
+interface QueuedRead {
   readonly from: NodeId;
   readonly message: MessageOf<'read'>;
   readonly sinceTicks: number;
@@ -54,81 +54,81 @@ interface Watch {
   readonly from: NodeId;
   readonly message: MessageOf<'watch'>;
   readonly sinceTicks: number;
-  /** When what the key holds is gone, though nobody writes. */
+  /** The time at which the watched value expires. */
   expiresMs: number;
 }
 
-/** Whoever asked has asked another server by then. */
-const HELD_TICKS_MAX = 1_000 * TICKS_PER_MS;
-/** Whoever watches has asked again by then (client/watch.ts), or is gone. */
+/** A read that has waited this long is dropped, because its client has tried another server. */
+const QUEUED_TICKS_MAX = 1_000 * TICKS_PER_MS;
+/** A live client renews its watch within this time (client/watch.ts). */
 const WATCH_TICKS_MAX = 5_000 * TICKS_PER_MS;
-/** A page is cut after so many bytes. */
+/** A page ends once it reaches this size. */
 const PAGE_BYTES = 64 << 10;
 /** Backups and replica copies read whole ranges, so larger pages save them round trips. */
 const LONG_PAGE_BYTES = 512 << 10;
-/** Values that merges have grown may be longer than a put allows. */
+/** Merges can grow a value beyond the limit for a put. */
 const VALUE_BYTES_MAX = 64 << 20;
 
 export class Reads {
   readonly counts = { readsAnswered: 0, readBytes: 0, readsTurnedAway: 0 };
   readonly #parts: Parts;
-  #held: Held[] = [];
-  /** By who watches and the number of the request, the oldest first. */
+  #queued: QueuedRead[] = [];
+  /** Keyed by node ID and request ID, oldest first. */
   readonly #watches = new Map<string, Watch>();
-  /** For answers of one value. */
+  /** Reused for single-key responses. */
   readonly #value = new Batch(256, VALUE_BYTES_MAX);
 
   constructor(parts: Parts) {
     this.#parts = parts;
   }
 
-  /** Reads that wait for their version, and watches. */
+  /** The numbers of queued reads and of registered watches. */
   get waiting(): { readonly readsQueued: number; readonly watches: number } {
-    return { readsQueued: this.#held.length, watches: this.#watches.size };
+    return { readsQueued: this.#queued.length, watches: this.#watches.size };
   }
 
   read(nowTicks: number, from: NodeId, message: MessageOf<'read'>): void {
     if (message.version > this.#parts.versions.applied)
-      this.#held.push({ from, message, sinceTicks: nowTicks });
-    else this.#answer(from, message);
+      this.#queued.push({ from, message, sinceTicks: nowTicks });
+    else this.#respond(from, message);
   }
 
   watch(nowTicks: number, from: NodeId, message: MessageOf<'watch'>): void {
-    this.#forgetWatches(nowTicks);
+    this.#expireWatches(nowTicks);
     const watch = { from, message, sinceTicks: nowTicks, expiresMs: Number.POSITIVE_INFINITY };
     this.#watches.set(nameOf(watch), watch);
-    this.#look(watch);
+    this.#checkWatch(watch);
   }
 
-  /** The log has come further, by these entries. */
+  /** Serves the queued reads and the watches after `entries` have been applied. */
   advance(nowTicks: number, entries: readonly TailEntry[]): void {
     const { applied } = this.#parts.versions;
-    if (this.#held.length > 0) {
-      const held = this.#held;
-      this.#held = held.filter(
+    if (this.#queued.length > 0) {
+      const queued = this.#queued;
+      this.#queued = queued.filter(
         ({ message, sinceTicks }) =>
-          message.version > applied && nowTicks - sinceTicks < HELD_TICKS_MAX,
+          message.version > applied && nowTicks - sinceTicks < QUEUED_TICKS_MAX,
       );
-      for (const { from, message } of held)
-        if (message.version <= applied) this.#answer(from, message);
+      for (const { from, message } of queued)
+        if (message.version <= applied) this.#respond(from, message);
     }
     if (this.#watches.size === 0) return;
-    this.#forgetWatches(nowTicks);
-    this.#lookAt(entries);
+    this.#expireWatches(nowTicks);
+    this.#checkWatches(entries);
   }
 
-  #forgetWatches(nowTicks: number): void {
+  #expireWatches(nowTicks: number): void {
     for (const [name, { sinceTicks }] of this.#watches) {
       if (nowTicks - sinceTicks < WATCH_TICKS_MAX) return;
       this.#watches.delete(name);
     }
   }
 
-  #answer(from: NodeId, message: MessageOf<'read'>): void {
-    const { copies, versions, holds, clock, outbox, trace } = this.#parts;
+  #respond(from: NodeId, message: MessageOf<'read'>): void {
+    const { replicas, versions, holds, clock, outbox, trace } = this.#parts;
     const { request, version, start, end } = message;
-    const copy = copies.answering({ start, end }, version);
-    // What was alive at an earlier time may be gone from the store.
+    const copy = replicas.findServing({ start, end }, version);
+    // Values that were live before the store's clock time may already be gone.
     const isThere = typeof copy !== 'string' && message.timeMs >= clock.ms;
     const kept = isThere ? versions.sequenceAt(version) : undefined;
     const sequence = kept ?? holds.sequenceAt(version, { start, end });
@@ -172,14 +172,14 @@ export class Reads {
     }
   }
 
-  /** Filters know of most keys that aren't there; a scan would load what lies beside them. */
+  /** Uses a point lookup, because Bloom filters skip most absent keys and a scan loads blocks. */
   #get(key: Uint8Array, sequence: number): Page {
     const value = this.#parts.store.get(userKey(key), { sequence });
     if (value === undefined) return { entries: NOTHING, more: false };
     const batch = this.#value;
     batch.clear();
     batch.put(key, value);
-    // What is sent is a copy; what is told must outlive the next read.
+    // Sending copies the bytes, but a trace event must outlive the next read.
     const { bytes } = batch;
     return { entries: this.#parts.trace === undefined ? bytes : bytes.slice(), more: false };
   }
@@ -209,8 +209,8 @@ export class Reads {
     }
   }
 
-  /** Watches of what was written, or has expired. */
-  #lookAt(entries: readonly TailEntry[]): void {
+  /** Checks the watches whose keys may have been written, moved or expired. */
+  #checkWatches(entries: readonly TailEntry[]): void {
     const written = new Set<string>();
     let isWide = false;
     for (const { writes, roles } of entries) {
@@ -225,16 +225,16 @@ export class Reads {
     const nowMs = this.#parts.nowMs();
     for (const watch of [...this.#watches.values()])
       if (isWide || watch.expiresMs <= nowMs || written.has(text(watch.message.key)))
-        this.#look(watch);
+        this.#checkWatch(watch);
   }
 
-  #look(watch: Watch): void {
+  #checkWatch(watch: Watch): void {
     const { from, message } = watch;
     const { request, key, version } = message;
-    const { copies, versions, outbox, nowMs } = this.#parts;
+    const { replicas, versions, outbox, nowMs } = this.#parts;
     if (versions.applied < version) return;
     const span = { start: key, end: successor(key) };
-    const isHere = typeof copies.answering(span, versions.applied) !== 'string';
+    const isHere = typeof replicas.findServing(span, versions.applied) !== 'string';
     const hasChanged = isHere ? this.#readAt(nowMs(), () => this.#hasChanged(watch)) : undefined;
     if (hasChanged === false) return;
     this.#watches.delete(nameOf(watch));
@@ -256,7 +256,7 @@ export class Reads {
   }
 }
 
-/** As it is stored, so that it expires on the copy as it does here. */
+/** Adds the entry in its stored form, so that it expires on the new replica as it does here. */
 function addAsStored(scan: Scan, batch: Batch): void {
   const { parts, expiresMs, value } = scan;
   const key = keyOfUser(scan.key);

@@ -1,15 +1,15 @@
-// Making a copy of a range, while the log goes on.
+// RangeReplicas a range from other replicas while the server continues to follow the log.
 //
-//     range      |#######|........... |         # copied        . still to come
-//     ask for the next piece as of the newest version applied here; meanwhile
-//     what is written to the rest is kept
-//     the piece comes: write it, and what was kept over it, in one batch
+//     range      |#######|........... |         # copied        . remaining
+//     1  request the next page at the newest locally applied version
+//     2  buffer the writes that are applied while the request is in flight
+//     3  write the page, and then the buffered writes, in one batch
 //
-// 1. So the piece is as it would be had it been here all the time. As of any other version changes
-//    would be lost, or made twice.
-// 2. The copy can answer from the version on at which its last piece came, and no earlier.
-// 3. It is offered to the map when all of it is on the disk, by the version at which it began: a
-//    claim that comes late says nothing of a later copy.
+// 1. Each page ends up as if it had been on this server all along. Reading it at any other version
+//    would lose writes or apply them twice.
+// 2. The replica can serve reads only from the version at which its last page arrived.
+// 3. The server proposes `serve` once the whole replica is durable. The record names the version of
+//    the join, so a delayed proposal cannot apply to a later replica.
 
 import { equalBytes } from '../../base/bytes.ts';
 import type { NodeId } from '../../env/program.ts';
@@ -20,56 +20,56 @@ import type { TailWrites } from '../coordinator/tail.ts';
 import type { Moment } from '../messages.ts';
 import type { ServerId } from '../records.ts';
 import { applyWrites } from './apply-writes.ts';
-import type { Copies, StoredCopy } from './range-replicas.ts';
+import type { RangeReplicas, StoredCopy } from './range-replicas.ts';
 
-/** What it needs of its server. */
+/** The storage server, as the fetcher sees it. */
 interface Host {
   readonly node: NodeId;
   id(): ServerId | undefined;
-  /** The newest version applied. */
+  /** Returns the newest applied version. */
   moment(): Moment;
-  /** What was written up to this sequence number is on the disk. */
+  /** Reports whether the writes up to this sequence number are durable. */
   isDurable(sequence: number): boolean;
-  /** Returns the sequence number at its end. */
+  /** Writes a batch, and returns its last sequence number. */
   write(fill: (batch: Batch) => void): number;
 }
 
-/** A page is cut by its bytes, not by this. */
+/** Pages are limited by size rather than by entry count. */
 const NO_LIMIT = 0xffffffff;
 
-export class Copying {
+export class ReplicaFetcher {
   readonly #client: DatabaseClient;
-  readonly #copies: Copies;
+  readonly #replicas: RangeReplicas;
   readonly #host: Host;
-  /** What was written since the piece under way was asked for; undefined: none is. */
+  /** The writes applied since the pending request was sent. Undefined if none is in flight. */
   #since: TailWrites[] | undefined;
   #isClaiming = false;
-  /** Where the last piece that was written ends. */
+  /** The last sequence number of the most recently written page. */
   #writtenTo: number;
 
-  /** @param writtenTo where what was found on the disk ends */
-  constructor(client: DatabaseClient, copies: Copies, host: Host, writtenTo: number) {
+  /** @param writtenTo the store's last sequence number at startup */
+  constructor(client: DatabaseClient, replicas: RangeReplicas, host: Host, writtenTo: number) {
     this.#writtenTo = writtenTo;
     this.#client = client;
-    this.#copies = copies;
+    this.#replicas = replicas;
     this.#host = host;
   }
 
-  /** A version was applied. */
-  keep(writes: TailWrites): void {
+  /** Buffers the writes of an applied version if a request is in flight. */
+  buffer(writes: TailWrites): void {
     this.#since?.push(writes);
   }
 
-  /** Asks for the next piece, or offers what is complete, if it is time. */
-  goOn(): void {
-    const copy = this.#copies.incomplete;
-    if (copy !== undefined && this.#since === undefined) this.#ask(copy);
-    const whole = this.#copies.unclaimed;
-    if (whole !== undefined && !this.#isClaiming && this.#host.isDurable(this.#writtenTo))
-      this.#claim(whole);
+  /** Requests the next page, and proposes `serve` for a replica that is complete and durable. */
+  advance(): void {
+    const copy = this.#replicas.incomplete;
+    if (copy !== undefined && this.#since === undefined) this.#requestPage(copy);
+    const complete = this.#replicas.unclaimed;
+    if (complete !== undefined && !this.#isClaiming && this.#host.isDurable(this.#writtenTo))
+      this.#claim(complete);
   }
 
-  #ask(copy: StoredCopy): void {
+  #requestPage(copy: StoredCopy): void {
     this.#since = [];
     const { start, copiedTo = start, end } = copy;
     const range = { start: copiedTo, end, reverse: false, limit: NO_LIMIT };
@@ -77,17 +77,17 @@ export class Copying {
     this.#client.read({ ...range, ...options }, this.#host.moment(), (result) => {
       const since = this.#since as TailWrites[];
       this.#since = undefined;
-      const now = this.#copies.incomplete;
-      // The map may have changed its mind.
+      const now = this.#replicas.incomplete;
+      // The range map may have changed while the request was in flight.
       const isWanted =
         now?.joined === copy.joined &&
         equalBytes(now.start, start) &&
         equalBytes(now.copiedTo as Uint8Array, copiedTo);
-      if (result.outcome === 'ok' && isWanted) this.#take(now, result, since);
+      if (result.outcome === 'ok' && isWanted) this.#writePage(now, result, since);
     });
   }
 
-  #take(
+  #writePage(
     copy: StoredCopy,
     { entries, rest }: Extract<PageResult, { outcome: 'ok' }>,
     since: readonly TailWrites[],
@@ -96,7 +96,7 @@ export class Copying {
     this.#writtenTo = this.#host.write((batch) => {
       applyWrites({ batch: entries, openEnded: [] }, [part], batch);
       for (const writes of since) applyWrites(writes, [part], batch);
-      this.#copies.advance(copy, rest?.start, this.#host.moment().version, batch);
+      this.#replicas.advance(copy, rest?.start, this.#host.moment().version, batch);
     });
   }
 
@@ -104,7 +104,7 @@ export class Copying {
     this.#isClaiming = true;
     const server = this.#host.id() as ServerId;
     this.#client.propose({ type: 'serve', start, server, joined }, () => {
-      // The map has it by now, and the log will say so.
+      // Pause before another proposal, so that the log can deliver the result of this one.
       this.#client.calls.later(this.#client.nowTicks, () => {
         this.#isClaiming = false;
       });

@@ -1,16 +1,14 @@
-// A storage server: it follows the coordinators' log into a store, and answers reads as of any
-// version of the last seconds. It is in no Raft group: the log has decided, it only applies.
+// A storage server. It applies the coordinators' log to a store, and serves reads at any version of
+// the last few seconds. It is not a Raft member, because it applies only committed entries.
 //
-//     pull ──> versions, in order ──> one batch with how far it has come ──> held reads, watches
-//     read ──> has it followed that far? ──> does its copy reach back? ──> a page
+//     pull ──> versions, in order ──> one batch, with the progress ──> queued reads, watches
+//     read ──> version applied? ──> replica covers that version? ──> a page
 //
-// 1. It takes only what continues what it has. A crash costs no more than pulling again.
-// 2. An answer as of a version is right for ever, or it is none: "not yet" waits, "too old" and
-//    "moved" send the reader to another server.
-// 3. Its number is the version of the entry that enlisted it, and on its disk before it is used. A
-//    disk that was lost comes back as another server, never under the old number.
-// 4. Corruption in a read or in background work is reported, and the server continues. Any other
-//    corruption ends the step, and the supervisor closes the store (supervisor.ts).
+// 1. The server applies versions in order and without gaps. After a crash, it pulls them again.
+// 2. A read at a version returns either the correct, final result or none. A read that is early
+//    waits, and "too old" and "moved" send the client to another server.
+// 3. The server ID is the version of the `enlist` record, and is durable before it is used. A
+//    server that loses its disk enlists under a new ID, and never reuses the old one.
 
 import { assert } from '../../base/assert.ts';
 import { FerrisError } from '../../base/errors.ts';
@@ -33,26 +31,26 @@ import type { NodeMetrics } from '../metrics.ts';
 import type { ServerId, Version } from '../records.ts';
 import { applyWrites } from './apply-writes.ts';
 import { Holds } from './holds.ts';
-import { IDENTITY_KEY, numbers, numbersIn, PROGRESS_KEY } from './keys.ts';
+import { decodeNumbers, encodeNumbers, IDENTITY_KEY, PROGRESS_KEY } from './keys.ts';
 import { Loads } from './loads.ts';
 import { Maintenance } from './maintenance.ts';
 import { assertUnchanged } from './offline-changes.ts';
-import { Copies, type StoredCopy } from './range-replicas.ts';
+import { RangeReplicas, type StoredCopy } from './range-replicas.ts';
 import { Reads } from './reads.ts';
-import { Copying } from './replica-fetcher.ts';
+import { ReplicaFetcher } from './replica-fetcher.ts';
 import { Supervisor } from './supervisor.ts';
 import { Versions } from './versions.ts';
 import type { StorageOptions, StorageView, SupervisedServer, Supervision } from './view.ts';
 
 const WINDOW_TICKS = 5_000 * TICKS_PER_MS;
 const SYNC_TICKS = 100 * TICKS_PER_MS;
-/** A pull is held by the coordinator for half of this at most. */
+/** The timeout of a pull. The coordinator holds a pull for at most half of this. */
 const PULL_TICKS = 1_000 * TICKS_PER_MS;
 
-/** Small: it is one of several on a page. */
+/** The defaults are small because one browser page may run several servers. */
 const TUNING: TuningOptions = { memtableBytes: 1 << 18, logBytes: 1 << 20, tableBytes: 1 << 18 };
 
-/** The program of a storage server. */
+/** Returns the program of a storage server. */
 export function storageServer(
   options: StorageOptions,
 ): (environment: NodeEnvironment) => StorageView {
@@ -72,22 +70,22 @@ class Storage implements SupervisedServer {
   readonly #supervision: Supervision;
   readonly #outbox: Outbox<Message | DatabaseMessage>;
   readonly #client: DatabaseClient;
-  readonly #copies: Copies;
+  readonly #replicas: RangeReplicas;
   readonly #versions = new Versions();
   readonly #clock = { ms: 0, nowMs: () => this.#clock.ms };
   readonly #batch = new Batch(1 << 12);
   #store!: Store;
   #holds!: Holds;
   #reads!: Reads;
-  #copying!: Copying;
+  #fetcher!: ReplicaFetcher;
   #loads!: Loads;
   #maintenance!: Maintenance;
-  /** Its number, until that is sure to be on its disk. */
+  /** The server ID, while it is not yet known to be durable. */
   #enlisted: { readonly id: ServerId; readonly sequence: number } | undefined;
   #nowTicks = 0;
-  /** The log's time at the newest version applied. */
+  /** The cluster time at the newest applied version. */
   #timeMs = 0;
-  /** What had been written to the store when which version was the newest. */
+  /** The versions not yet known to be durable, each with the store's sequence number at its end. */
   #unsynced: { readonly version: Version; readonly sequence: number }[] = [];
   #durable: Version = 0;
   #syncAtTicks = Number.POSITIVE_INFINITY;
@@ -99,13 +97,13 @@ class Storage implements SupervisedServer {
     this.#supervision = supervision;
     this.#options = options;
     this.#environment = environment;
-    this.#copies = new Copies(options.checksMap);
+    this.#replicas = new RangeReplicas(options.checksMap);
     this.#outbox = new Outbox(environment.id, DATABASE_CODEC);
     this.#client = new DatabaseClient(options, environment.random.fork('client'), this.#outbox);
   }
 
   get copies(): readonly StoredCopy[] {
-    return this.#copies.all;
+    return this.#replicas.all;
   }
 
   get applied(): Version {
@@ -142,13 +140,13 @@ class Storage implements SupervisedServer {
   step(nowTicks: number, input: NodeInput): NodeEffects {
     this.#nowTicks = nowTicks;
     if (input.type === 'start') this.#start(nowTicks);
-    else if (input.type === 'message') this.#hear(input.from, input.bytes);
+    else if (input.type === 'message') this.#receive(input.from, input.bytes);
     else if (input.type === 'unreachable') this.#client.unreachable(nowTicks, input.node);
     if (this.#enlisted !== undefined) this.#serve(this.#enlisted);
     this.#client.work(nowTicks);
     if (nowTicks >= this.#syncAtTicks) this.#sync();
     if (nowTicks >= this.#forgetAtTicks) this.#forget();
-    this.#copying.goOn();
+    this.#fetcher.advance();
     const workAtTicks = this.#maintenance.work(nowTicks);
     const { wakeAtTicks } = this.#client.calls;
     return this.#outbox.take(
@@ -160,7 +158,7 @@ class Storage implements SupervisedServer {
     this.#store?.close(); // undefined if the store could not be opened
   }
 
-  // Starting.
+  // Startup.
 
   #start(nowTicks: number): void {
     const { trace } = this.#environment;
@@ -176,16 +174,21 @@ class Storage implements SupervisedServer {
     });
     this.#store = store;
     assertUnchanged(store);
-    const progress = numbersIn(store.get(PROGRESS_KEY));
+    const progress = decodeNumbers(store.get(PROGRESS_KEY));
     const [version = 0, timeMs = 0] = progress;
     this.#timeMs = timeMs;
     this.#clock.ms = timeMs;
-    this.#copies.recover(store, version);
+    this.#replicas.recover(store, version);
     this.#restartAt(version);
     this.#durable = version;
     this.#loads = new Loads(store, report);
     this.#maintenance = new Maintenance(store, report, this.#options.windowTicks ?? WINDOW_TICKS);
-    const shared = { store, copies: this.#copies, versions: this.#versions, outbox: this.#outbox };
+    const shared = {
+      store,
+      replicas: this.#replicas,
+      versions: this.#versions,
+      outbox: this.#outbox,
+    };
     const times = { clock: this.#clock, nowMs: () => this.#timeMs };
     const timers = { clock: this.#clock, calls: this.#client.calls };
     this.#holds = new Holds({ ...shared, ...timers }, this.#options.holdTicks);
@@ -204,8 +207,8 @@ class Storage implements SupervisedServer {
       isDurable: (sequence: number) => store.durableSequence >= sequence,
       write: (fill: (batch: Batch) => void) => this.#write(fill),
     };
-    this.#copying = new Copying(this.#client, this.#copies, host, store.lastSequence);
-    const [id] = numbersIn(store.get(IDENTITY_KEY));
+    this.#fetcher = new ReplicaFetcher(this.#client, this.#replicas, host, store.lastSequence);
+    const [id] = decodeNumbers(store.get(IDENTITY_KEY));
     this.#client.nowTicks = nowTicks;
     if (id === undefined) this.#enlist();
     else this.#enlisted = { id, sequence: store.lastSequence };
@@ -226,15 +229,15 @@ class Storage implements SupervisedServer {
         return;
       }
       this.#batch.clear();
-      this.#batch.put(IDENTITY_KEY, numbers(decision.version));
+      this.#batch.put(IDENTITY_KEY, encodeNumbers(decision.version));
       const sequence = this.#store.write(this.#batch, 'full');
       this.#enlisted = { id: decision.version, sequence };
     });
   }
 
   /**
-   * It pulls when its disk knows its number, and no earlier: others would count on a copy that after a
-   * crash is nobody's.
+   * Starts pulling once the server ID is durable. If it started earlier, the cluster could rely on
+   * a replica that belongs to no server after a crash.
    */
   #serve({ id, sequence }: { readonly id: ServerId; readonly sequence: number }): void {
     if (this.#store.durableSequence < sequence) return;
@@ -248,7 +251,7 @@ class Storage implements SupervisedServer {
 
   #pull(): void {
     const server = this.id as ServerId;
-    const loads = this.#loads.take(this.#copies.all, this.#nowTicks);
+    const loads = this.#loads.take(this.#replicas.all, this.#nowTicks);
     this.#client.requestLeader(
       (request) => ({
         type: 'pull',
@@ -261,25 +264,25 @@ class Storage implements SupervisedServer {
       (reply) => (reply.type === 'versions' || reply.type === 'trimmed' ? reply : undefined),
       (reply) => {
         if (reply !== undefined) this.pullsAnswered++;
-        if (reply?.type === 'versions') this.#follow(reply);
-        else if (reply?.type === 'trimmed') this.#beginAgain(reply);
+        if (reply?.type === 'versions') this.#applyVersions(reply);
+        else if (reply?.type === 'trimmed') this.#restartEmpty(reply);
         this.#pull();
       },
       { timeoutTicks: PULL_TICKS },
     );
   }
 
-  #follow({ after, upTo, timeMs, entries }: MessageOf<'versions'>): void {
-    assert(after === this.applied, 'an answer continues what was asked for');
+  #applyVersions({ after, upTo, timeMs, entries }: MessageOf<'versions'>): void {
+    assert(after === this.applied, 'a pull response must continue from the applied version');
     const batch = this.#batch;
     batch.clear();
     const ends: { readonly version: Version; readonly count: number }[] = [];
     for (const { version, writes, roles } of entries) {
       for (const role of roles)
-        if (this.#copies.change(role, version, batch) === 'forgotten') throw lostWrites();
+        if (this.#replicas.change(role, version, batch) === 'forgotten') throw lostWrites();
       if (writes !== undefined) {
-        applyWrites(writes, this.#copies.taking, batch);
-        this.#copying.keep(writes);
+        applyWrites(writes, this.#replicas.writableSpans, batch);
+        this.#fetcher.buffer(writes);
         this.#loads.wrote(writes);
         this.#writtenBytes += writes.batch.length;
       }
@@ -289,12 +292,12 @@ class Storage implements SupervisedServer {
     this.#versionsApplied += entries.length;
     this.#versions.applied = upTo;
     if (batch.count > 0) {
-      batch.put(PROGRESS_KEY, numbers(upTo, this.#timeMs));
+      batch.put(PROGRESS_KEY, encodeNumbers(upTo, this.#timeMs));
       const before = this.#store.write(batch, 'none') - batch.count;
       for (const { version, count } of ends) this.#mark(version, before + count);
       this.#unsynced.push({ version: upTo, sequence: this.#store.lastSequence });
     }
-    this.#plan();
+    this.#scheduleTimers();
     const { trace } = this.#environment;
     if (entries.length > 0)
       trace?.({ type: 'storage.apply', after, upTo, versions: entries.length });
@@ -305,7 +308,7 @@ class Storage implements SupervisedServer {
     this.#versions.add(version, sequence, this.#timeMs, this.#nowTicks);
   }
 
-  /** Something beside the log's own: part of a copy. Returns the sequence number at its end. */
+  /** Writes a batch that does not come from the log. Returns its last sequence number. */
   #write(fill: (batch: Batch) => void): number {
     this.#batch.clear();
     fill(this.#batch);
@@ -313,15 +316,15 @@ class Storage implements SupervisedServer {
   }
 
   /**
-   * What is in the batch is seen from the newest version on, and the disk has to know which that is:
-   * after a crash older ones would be applied over it.
+   * Writes the batch as part of the newest applied version. The progress record is included,
+   * because otherwise older versions would be applied over the batch after a crash.
    */
   #writeBatch(): number {
-    this.#batch.put(PROGRESS_KEY, numbers(this.applied, this.#timeMs));
+    this.#batch.put(PROGRESS_KEY, encodeNumbers(this.applied, this.#timeMs));
     const sequence = this.#store.write(this.#batch, 'none');
     this.#mark(this.applied, sequence);
     this.#unsynced.push({ version: this.applied, sequence });
-    this.#plan();
+    this.#scheduleTimers();
     return sequence;
   }
 
@@ -329,21 +332,21 @@ class Storage implements SupervisedServer {
    * The log no longer has the next version. A server that is not in the range map starts empty. If
    * the map still counts on the server, its store has lost writes but may hold the last copy of others.
    */
-  #beginAgain({ version, isMissed }: MessageOf<'trimmed'>): void {
+  #restartEmpty({ version, isMissed }: MessageOf<'trimmed'>): void {
     this.#environment.trace?.({ type: 'storage.trimmed', version });
     if (isMissed) throw lostWrites();
     this.#batch.clear();
-    this.#copies.clear(this.#batch);
-    this.#batch.put(PROGRESS_KEY, numbers(version, this.#timeMs));
+    this.#replicas.clear(this.#batch);
+    this.#batch.put(PROGRESS_KEY, encodeNumbers(version, this.#timeMs));
     this.#store.write(this.#batch, 'none');
     this.#restartAt(version);
     this.#unsynced.push({ version, sequence: this.#store.lastSequence });
-    this.#plan();
+    this.#scheduleTimers();
   }
 
-  // What is done by the clock.
+  // Timers.
 
-  #plan(): void {
+  #scheduleTimers(): void {
     const { syncTicks = SYNC_TICKS, windowTicks = WINDOW_TICKS } = this.#options;
     if (this.#unsynced.length > 0 || this.applied > this.#durable)
       this.#syncAtTicks = Math.min(this.#syncAtTicks, this.#nowTicks + syncTicks);
@@ -351,8 +354,8 @@ class Storage implements SupervisedServer {
   }
 
   #sync(): void {
-    // How far it has come is worth a record of its own when nothing was for it: the log keeps all
-    // that comes after what its disk says.
+    // Progress is persisted even if no version had writes for this server, because the coordinators
+    // retain the log after the server's durable version.
     if (this.applied > (this.#unsynced.at(-1)?.version ?? this.#durable)) {
       this.#batch.clear();
       this.#writeBatch();
@@ -362,32 +365,34 @@ class Storage implements SupervisedServer {
       this.#durable = (this.#unsynced.shift() as { version: Version }).version;
     this.#syncAtTicks = Number.POSITIVE_INFINITY;
     if (this.#unsynced.length > 0) this.#store.sync();
-    this.#plan();
+    this.#scheduleTimers();
   }
 
-  /** Versions that no transaction reads any more, and copies that only they could see. */
+  /**
+   * Drops the versions that have left the read window, and the replicas that only they could see.
+   */
   #forget(): void {
     const { windowTicks = WINDOW_TICKS } = this.#options;
     this.#forgetAtTicks = Number.POSITIVE_INFINITY;
     if (this.#versions.forget(this.#nowTicks - windowTicks)) {
       const { version, sequence } = this.#versions.oldest;
       this.#store.keepAfter(sequence);
-      this.#write((batch) => this.#copies.dropBefore(version, batch));
+      this.#write((batch) => this.#replicas.dropBefore(version, batch));
     }
     const { timeMs } = this.#versions.oldest;
     this.#clock.ms = Math.min(timeMs, this.#holds.oldestMs);
     // A hold that keeps the clock back may be released without any further write.
-    if (this.#versions.count > 1 || this.#clock.ms < timeMs) this.#plan();
+    if (this.#versions.count > 1 || this.#clock.ms < timeMs) this.#scheduleTimers();
   }
 
   // Messages.
 
-  #hear(from: NodeId, bytes: Uint8Array): void {
+  #receive(from: NodeId, bytes: Uint8Array): void {
     const message = DATABASE_CODEC.decode(bytes, from, this.#environment.id);
     if (message === undefined || !isDatabaseMessage(message)) return;
     if (message.type === 'read') this.#reads.read(this.#nowTicks, from, message);
     else if (message.type === 'watch') this.#reads.watch(this.#nowTicks, from, message);
-    else if (message.type === 'hold') this.#holds.hear(this.#nowTicks, from, message);
+    else if (message.type === 'hold') this.#holds.handle(this.#nowTicks, from, message);
     else if (message.type === 'measure') {
       const text = JSON.stringify(this.metrics);
       this.#outbox.send(from, { type: 'view', request: message.request, text });

@@ -190,7 +190,7 @@ export class Supervisor implements StorageView {
     const client = this.#client;
     if (client === undefined) return;
     client.nowTicks = nowTicks;
-    if (input.type === 'message') this.#hear(client, input.from, input.bytes);
+    if (input.type === 'message') this.#receive(client, input.from, input.bytes);
     if (client !== this.#client) return;
     if (nowTicks >= this.#surveyAtTicks) {
       this.#surveyAtTicks = Number.POSITIVE_INFINITY;
@@ -203,7 +203,7 @@ export class Supervisor implements StorageView {
     client.work(nowTicks);
   }
 
-  #hear(client: DatabaseClient, from: NodeId, bytes: Uint8Array): void {
+  #receive(client: DatabaseClient, from: NodeId, bytes: Uint8Array): void {
     const message = DATABASE_CODEC.decode(bytes, from, this.#environment.id);
     if (message === undefined || !isDatabaseMessage(message)) return;
     if (message.type !== 'measure') client.receive(client.nowTicks, from, message);

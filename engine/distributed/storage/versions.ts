@@ -1,48 +1,50 @@
-// The versions that a storage server can read as of, and where each ends in its store.
+// Maps the database versions that a storage server can serve to sequence numbers in its store.
 //
-//     version     118        121   122              130      the log has come as far as 130
-//     sequence    5,010      5,012 5,020            5,020    what is newer isn't seen
+//     version     118        121   122              130      the log is applied up to 130
+//     sequence    5,010      5,012 5,020            5,020    a read ignores newer entries
 //     time        7:00.000   ...
-//                 ^ the oldest: the store keeps every version written since
+//                 ^ the oldest: the store keeps everything written since
 //
-// A version that wrote nothing here ends where the one before it does, so only those that wrote
-// something are noted. After a window of five seconds a version is forgotten, and the store may
-// drop what only it could see.
+// A version without writes for this server has the same sequence number as its predecessor, and is
+// not recorded. A version is dropped after the five-second read window, and compaction may then
+// discard the entries that only it could see.
 
 import type { Version } from '../records.ts';
 
 interface Mark {
   readonly version: Version;
-  /** In the store, what a reader as of this version sees. */
+  /** The last store sequence number that is visible at this version. */
   readonly sequence: number;
   readonly timeMs: number;
-  /** By the server's clock, when it was applied. */
+  /** The time on the server's clock at which the version was applied. */
   readonly atTicks: number;
 }
 
 export class Versions {
   #marks: Mark[] = [];
-  /** The log has nothing for this server up to here that isn't applied. */
+  /** Every version up to this one has been applied. */
   applied: Version = 0;
 
-  /** Begins again, with what the store holds now. */
+  /** Discards all versions, and restarts from the store's current contents. */
   restart(version: Version, sequence: number, timeMs: number, nowTicks: number): void {
     this.#marks = [{ version, sequence, timeMs, atTicks: nowTicks }];
     this.applied = version;
   }
 
-  /** What was written at `version` ends at `sequence`. The same version again replaces what it said. */
+  /** Records that `version` ends at `sequence`. Adding the newest version again replaces it. */
   add(version: Version, sequence: number, timeMs: number, nowTicks: number): void {
     if (this.#marks.at(-1)?.version === version) this.#marks.pop();
     this.#marks.push({ version, sequence, timeMs, atTicks: nowTicks });
   }
 
-  /** The oldest version that can be read as of. */
+  /** The oldest readable version. */
   get oldest(): Mark {
     return this.#marks[0] as Mark;
   }
 
-  /** What a reader as of `version` sees in the store; undefined when that is too old. */
+  /**
+   * Returns the sequence number for a read at `version`, or undefined if the version is too old.
+   */
   sequenceAt(version: Version): number | undefined {
     let low = 0;
     let high = this.#marks.length - 1;
@@ -59,7 +61,9 @@ export class Versions {
     return this.#marks.length;
   }
 
-  /** Forgets what was followed by a newer version before `ticks`; true if that was anything. */
+  /**
+   * Drops the versions that were superseded at or before `ticks`. Returns true if there were any.
+   */
   forget(ticks: number): boolean {
     let count = 0;
     while (count + 1 < this.#marks.length && (this.#marks[count + 1] as Mark).atTicks <= ticks)

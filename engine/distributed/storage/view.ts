@@ -1,4 +1,4 @@
-// A storage server from outside: what it is told, and what can be seen of it.
+// The interfaces of a storage server: its options, its observable state, and its supervision.
 
 import type { Files } from '../../env/files.ts';
 import type { RunningProgram } from '../../env/program.ts';
@@ -11,30 +11,30 @@ import type { ServerId, Version } from '../records.ts';
 import type { StoredCopy } from './range-replicas.ts';
 
 export interface StorageOptions extends DatabaseClientOptions {
-  /** For so long versions can be read as of. Default 5 s. */
+  /** The read window: the time for which a version stays readable. Default 5 s. */
   readonly windowTicks?: number;
-  /** A version that a client holds is forgotten when it hasn't asked again for so long. Default 2 minutes. */
+  /** The time after which a hold expires unless its client renews it. Default 2 minutes. */
   readonly holdTicks?: number;
-  /** Between two syncs of its log. Default 100 ms. */
+  /** The interval between syncs of the write-ahead log. Default 100 ms. */
   readonly syncTicks?: number;
-  /** Of its store. */
+  /** Tuning options for the store. */
   readonly store?: TuningOptions & { readonly blockCacheBytes?: number };
   /**
-   * False: it answers from copies that it no longer has to keep up to date. Only there to show what
-   * comes of that: clients with an old map read old values. Default true.
+   * If false, the server keeps serving replicas that no longer receive writes. The option exists
+   * only to demonstrate the result: clients with an old range map read stale values. Default true.
    */
   readonly checksMap?: boolean;
 }
 
-/** A storage server, to look at. */
+/** A read-only view of a storage server. */
 export interface StorageView extends RunningProgram {
-  /** Undefined until it is enlisted. */
+  /** Undefined until the server has enlisted. */
   readonly id: ServerId | undefined;
   readonly copies: readonly StoredCopy[];
-  /** The newest version that it can answer for, and the oldest. */
+  /** The newest and the oldest version that the server can serve. */
   readonly applied: Version;
   readonly oldest: Version;
-  /** What it has last told the coordinators of its copies. */
+  /** The most recent load report sent to the coordinators. */
   readonly loads: readonly RangeLoad[];
   /** The number of pulls that a coordinator has answered since the store was last opened. */
   readonly pullsAnswered: number;
@@ -44,7 +44,7 @@ export interface StorageView extends RunningProgram {
 /** A storage server on one open store. */
 export interface SupervisedServer extends StorageView, Stoppable {}
 
-/** What the supervisor provides to the server that it runs. */
+/** The services that the supervisor provides to the server that it runs. */
 export interface Supervision {
   readonly files: Files;
   readonly metrics: Pick<StorageMetrics, 'corruptionsDetected' | 'damaged'>;

@@ -1,10 +1,10 @@
 // Maps the node IDs of servers to addresses. Of two entries for a node, the later start wins.
 
 import type { NodeId } from '../../env/program.ts';
-import type { Book, BookEntry } from './greeting.ts';
+import type { AddressEntry, AddressMap } from './greeting.ts';
 
 export class AddressBook {
-  readonly #entries = new Map<NodeId, BookEntry>();
+  readonly #entries = new Map<NodeId, AddressEntry>();
 
   addressOf(id: NodeId): string | undefined {
     return this.#entries.get(id)?.address;
@@ -16,19 +16,19 @@ export class AddressBook {
   }
 
   /** Merges another book. Returns the entries that were new, or undefined if there were none. */
-  learn(book: Book): Book | undefined {
-    const news: Record<NodeId, BookEntry> = {};
+  learn(book: AddressMap): AddressMap | undefined {
+    const added: Record<NodeId, AddressEntry> = {};
     for (const [name, entry] of Object.entries(book)) {
       const id = Number(name);
       const known = this.#entries.get(id);
       if (known !== undefined && known.sinceMs >= entry.sinceMs) continue;
       this.#entries.set(id, entry);
-      news[id] = entry;
+      added[id] = entry;
     }
-    return Object.keys(news).length > 0 ? news : undefined;
+    return Object.keys(added).length > 0 ? added : undefined;
   }
 
-  get whole(): Book {
+  get all(): AddressMap {
     return Object.fromEntries(this.#entries);
   }
 }

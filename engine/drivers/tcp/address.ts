@@ -35,7 +35,7 @@ export function addressOf(text: string): Address {
 }
 
 /** Formats an address canonically, so that addresses can be compared as strings. */
-export function spell({ host, port }: Address): string {
+export function formatAddress({ host, port }: Address): string {
   return `${host.includes(':') ? `[${host}]` : host}:${port}`;
 }
 

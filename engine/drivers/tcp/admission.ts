@@ -5,9 +5,9 @@ import { setMaxListeners } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Gate } from '../../distributed/identity/gate.ts';
 import { SYSTEM_RANDOM } from './bootstrap.ts';
+import { discover } from './discovery.ts';
 import type { Endpoint } from './endpoint.ts';
-import { type Introduction, PROTOCOL } from './greeting.ts';
-import { ask } from './introduction.ts';
+import { type DiscoveryResponse, PROTOCOL } from './greeting.ts';
 import { legacyHello } from './legacy.ts';
 
 export interface AdmissionOptions {
@@ -63,7 +63,7 @@ export class Admission {
   /** Includes this server's previous address, where the original of a copy would be running. */
   #peers(): string[] {
     const { gate, endpoint, address, seeds } = this.#options;
-    const { book } = endpoint.knowledge;
+    const { book } = endpoint.metadata;
     // A copy of a one-server cluster is independent of its original.
     if (Object.keys(book).length <= 2 && `${endpoint.coordinators}` === `${gate.identity.node}`)
       return [];
@@ -75,10 +75,10 @@ export class Admission {
   /** Returns a description of the problem if the peer did not verify this server. */
   async #probe(address: string): Promise<string | undefined> {
     const { gate, endpoint, cluster, key } = this.#options;
-    const question = { ferrisdb: PROTOCOL, asks: 'client', cluster, hello: gate.hello } as const;
-    let response: Introduction;
+    const request = { ferrisdb: PROTOCOL, asks: 'client', cluster, hello: gate.hello } as const;
+    let response: DiscoveryResponse;
     try {
-      response = await ask(address, question, key, this.#canceled.signal);
+      response = await discover(address, request, key, this.#canceled.signal);
     } catch (error) {
       const { code, message } = error as NodeJS.ErrnoException;
       return `${address}: ${code === 'ECONNREFUSED' ? 'not running' : message}`;

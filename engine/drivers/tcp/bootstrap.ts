@@ -5,10 +5,10 @@ import { FerrisError } from '../../base/errors.ts';
 import { emptyIdentity } from '../../distributed/identity/gate.ts';
 import type { Identity } from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
-import { introduce } from './introduction.ts';
+import { requestNodeId } from './discovery.ts';
 import { legacyMembers } from './legacy.ts';
 import { COORDINATORS_MAX, FOUNDER_STORAGE_OFFSET } from './node-ids.ts';
-import type { ServerFacts } from './server-file.ts';
+import type { ServerState } from './server-file.ts';
 
 /** A seeded generator would give a disk ID only the 32 bits of its seed. */
 export const SYSTEM_RANDOM = { u32: (): number => randomInt(2 ** 32) };
@@ -26,15 +26,15 @@ export interface BootstrapOptions {
  * A server founds a cluster if its own address is among the seeds, and joins one otherwise.
  * @throws FERRIS_INVALID_ARGUMENT, FERRIS_NO_QUORUM
  */
-export async function newServer(options: BootstrapOptions): Promise<ServerFacts> {
+export async function newServer(options: BootstrapOptions): Promise<ServerState> {
   const { address, seeds, coordinates, key } = options;
   // Sorted, because a founder's position is its node ID.
   const founders = seeds.length === 0 ? [address] : [...new Set(seeds)].sort();
   const position = founders.indexOf(address) + 1;
   if (position === 0) {
-    const { id: storage, ...known } = await introduce(founders, 'server', key);
+    const { id: storage, ...known } = await requestNodeId(founders, 'server', key);
     const coordinator = coordinates
-      ? (await introduce(founders, 'coordinator', key)).id
+      ? (await requestNodeId(founders, 'coordinator', key)).id
       : undefined;
     return { version: 1, address, ...known, storage, coordinator };
   }
@@ -55,7 +55,7 @@ export async function newServer(options: BootstrapOptions): Promise<ServerFacts>
 }
 
 /** A server may change its address, but not its cluster. @throws FERRIS_INVALID_ARGUMENT */
-export function restartedServer(stored: ServerFacts, options: BootstrapOptions): ServerFacts {
+export function restartedServer(stored: ServerState, options: BootstrapOptions): ServerState {
   const { address, seeds } = options;
   const { cluster, book } = stored;
   const members = [...cluster.split(','), ...Object.values(book).map((entry) => entry.address)];
@@ -66,10 +66,10 @@ export function restartedServer(stored: ServerFacts, options: BootstrapOptions):
 }
 
 /** Creates the identity of a new directory, or of one written by release 11223b8. */
-export function newIdentity(facts: ServerFacts): Identity {
-  const node = facts.coordinator ?? facts.storage;
-  const identity = emptyIdentity(node, foundersOf(facts.cluster), SYSTEM_RANDOM);
-  const members = legacyMembers(facts.book);
+export function newIdentity(state: ServerState): Identity {
+  const node = state.coordinator ?? state.storage;
+  const identity = emptyIdentity(node, foundersOf(state.cluster), SYSTEM_RANDOM);
+  const members = legacyMembers(state.book);
   return node in members ? { ...identity, members } : identity;
 }
 

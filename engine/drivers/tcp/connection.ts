@@ -12,8 +12,13 @@ import type { Socket } from 'node:net';
 import { EMPTY_BYTES } from '../../base/bytes.ts';
 import { FerrisError } from '../../base/errors.ts';
 import type { NodeId } from '../../env/program.ts';
-import { FRAME_BYTES_MAX, FrameReader, frameHeader, type HearFrame } from './frames.ts';
-import { WORD_BYTES_MAX, type Word, wordBytes, wordIn } from './greeting.ts';
+import { FRAME_BYTES_MAX, type FrameHandler, FrameReader, frameHeader } from './frames.ts';
+import {
+  CONTROL_BYTES_MAX,
+  type ControlMessage,
+  decodeControl,
+  encodeControl,
+} from './greeting.ts';
 import { explainSocketError, isTlsHello } from './sockets.ts';
 
 const GREETING_TIMEOUT_MS = 5_000;
@@ -27,8 +32,8 @@ const HEARTBEAT_TICKS = 3;
 export const HEARTBEAT_NODE: NodeId = 0xffff;
 
 export interface ConnectionListener {
-  readonly onWord: (word: Word) => void;
-  readonly onMessage: HearFrame;
+  readonly onControl: (control: ControlMessage) => void;
+  readonly onMessage: FrameHandler;
   /** @param reason undefined after an orderly close */
   readonly onClose: (reason: Error | undefined) => void;
 }
@@ -57,7 +62,7 @@ export class Connection {
     this.isOutgoing = address !== undefined;
     this.#socket = socket;
     this.#listener = listener;
-    this.#reader = new FrameReader(WORD_BYTES_MAX, (...frame) => this.#receiveFrame(...frame));
+    this.#reader = new FrameReader(CONTROL_BYTES_MAX, (...frame) => this.#receiveFrame(...frame));
     this.#greetingTimer = setTimeout(() => this.refuse('handshake timed out'), GREETING_TIMEOUT_MS);
     this.#ticker = setInterval(() => this.#tick(), TICK_MS).unref();
     socket.on('data', (chunk) => this.#receive(chunk));
@@ -69,9 +74,8 @@ export class Connection {
     });
   }
 
-  /** Sends a control message. */
-  say(word: Word): void {
-    this.#write(0, 0, wordBytes(word));
+  sendControl(control: ControlMessage): void {
+    this.#write(0, 0, encodeControl(control));
   }
 
   send(from: NodeId, to: NodeId, bytes: Uint8Array): void {
@@ -82,7 +86,7 @@ export class Connection {
   /** Sends the reason, and closes the connection. Nothing more is delivered from it. */
   refuse(reason: string): void {
     if (this.#reason !== undefined) return;
-    this.say({ refused: reason });
+    this.sendControl({ refused: reason });
     this.#reason = new Error(reason);
     this.close();
   }
@@ -146,11 +150,11 @@ export class Connection {
     if (this.#reason !== undefined) return;
     if (to === HEARTBEAT_NODE) this.#peerSendsHeartbeats = true;
     else if (to === 0) {
-      const word = wordIn(bytes);
+      const control = decodeControl(bytes);
       clearTimeout(this.#greetingTimer);
       this.#hasGreeted = true;
       this.#reader.bytesMax = FRAME_BYTES_MAX;
-      this.#listener.onWord(word);
+      this.#listener.onControl(control);
     } else if (this.#hasGreeted) this.#listener.onMessage(from, to, bytes);
   }
 }

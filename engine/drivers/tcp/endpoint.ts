@@ -20,10 +20,18 @@ import { clientGate, type Gate } from '../../distributed/identity/gate.ts';
 import { findMismatch, type Hello } from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
 import type { Hear, Network } from '../network.ts';
-import { type Address, addressOf, spell } from './address.ts';
+import { type Address, addressOf, formatAddress } from './address.ts';
 import { AddressBook } from './address-book.ts';
 import { Connection } from './connection.ts';
-import type { Book, Coordinators, Greeting, Knowledge, News, Question, Word } from './greeting.ts';
+import type {
+  AddressMap,
+  ClusterMetadata,
+  ControlMessage,
+  Coordinators,
+  DiscoveryRequest,
+  Greeting,
+  MetadataUpdate,
+} from './greeting.ts';
 import { PROTOCOL } from './greeting.ts';
 import { legacyHello } from './legacy.ts';
 import type { NodeIds } from './node-ids.ts';
@@ -37,21 +45,21 @@ export interface EndpointOptions {
   /** The nodes of this process. */
   readonly nodes: readonly NodeId[];
   readonly coordinators?: Coordinators | undefined;
-  readonly book?: Book | undefined;
+  readonly book?: AddressMap | undefined;
   readonly key?: Buffer | undefined;
   /** A server's gate. An endpoint without one is started at once. */
   readonly gate?: Gate | undefined;
   /** Set if this process assigns node IDs. */
   readonly ids?: Pick<NodeIds, 'next'> | undefined;
   /** Called when the addresses or the coordinators have changed. */
-  readonly onKnowledge?: (() => void) | undefined;
+  readonly onMetadata?: (() => void) | undefined;
   /** Called after the gate has processed a peer's identity, which may have changed its state. */
   readonly onHello?: (() => void) | undefined;
   readonly log?: ((message: string) => void) | undefined;
 }
 
 interface Receiver {
-  readonly hear: Hear;
+  readonly onMessage: Hear;
   readonly onUnreachable: ((node: NodeId) => void) | undefined;
 }
 
@@ -87,9 +95,9 @@ export class Endpoint {
     if (options.coordinators !== undefined) this.#setCoordinators(options.coordinators);
   }
 
-  get knowledge(): Knowledge {
+  get metadata(): ClusterMetadata {
     const coordinators = { version: this.#coordinatorsVersion, nodes: this.coordinators };
-    return { coordinators, book: this.#book.whole };
+    return { coordinators, book: this.#book.all };
   }
 
   addressOf(node: NodeId): string | undefined {
@@ -112,7 +120,7 @@ export class Endpoint {
 
   /** Publishes the address of an admitted server, and starts to exchange messages. */
   start(address: string): void {
-    const { book } = this.knowledge;
+    const { book } = this.metadata;
     const { nodes } = this.#options;
     this.#sinceMs = Math.max(Date.now(), ...nodes.map((id) => (book[id]?.sinceMs ?? 0) + 1));
     const entry = { address, sinceMs: this.#sinceMs };
@@ -125,18 +133,18 @@ export class Endpoint {
     return {
       deliversAtMostOnce: true,
       send: (to, bytes) => this.#send(id, to, bytes),
-      listen: (hear, onUnreachable) => this.#receivers.set(id, { hear, onUnreachable }),
+      listen: (onMessage, onUnreachable) => this.#receivers.set(id, { onMessage, onUnreachable }),
       close: () => this.#receivers.delete(id),
     };
   }
 
   /** Merges cluster metadata, and forwards what was new to every peer except its source. */
-  learn(news: Partial<Knowledge>, source?: Connection): void {
-    const book = news.book && this.#book.learn(news.book);
-    const coordinators = news.coordinators && this.#setCoordinators(news.coordinators);
+  learn(update: Partial<ClusterMetadata>, source?: Connection): void {
+    const book = update.book && this.#book.learn(update.book);
+    const coordinators = update.coordinators && this.#setCoordinators(update.coordinators);
     if (book === undefined && coordinators === undefined) return;
-    this.#options.onKnowledge?.();
-    this.#broadcast({ book, coordinators } as News, source);
+    this.#options.onMetadata?.();
+    this.#broadcast({ book, coordinators } as MetadataUpdate, source);
   }
 
   async close(): Promise<void> {
@@ -163,7 +171,7 @@ export class Endpoint {
   #send(from: NodeId, to: NodeId, bytes: Uint8Array): void {
     if (this.#state !== 'started') return;
     if (this.#options.nodes.includes(to)) {
-      this.#receivers.get(to)?.hear(from, copyOf(bytes));
+      this.#receivers.get(to)?.onMessage(from, copyOf(bytes));
       return;
     }
     if (!this.#routes.has(to)) this.#dial(to);
@@ -176,7 +184,7 @@ export class Endpoint {
     if (address === undefined) return;
     if (!this.#dialed.has(address)) {
       const connection = this.#attach(dial(addressOf(address), this.#options.key), address);
-      connection.say(this.#greeting);
+      connection.sendControl(this.#greeting);
       this.#dialed.set(address, connection);
       this.#routes.expect(connection, this.#book.nodesAt(address));
       return;
@@ -209,10 +217,11 @@ export class Endpoint {
     const connection: Connection = new Connection(
       socket,
       {
-        onWord: (word) => this.#receiveWord(connection, word),
+        onControl: (control) => this.#receiveControl(connection, control),
         onMessage: (from, to, bytes) => {
           const message = this.#routes.receive(connection, from, to, bytes);
-          if (message !== undefined) this.#receivers.get(to)?.hear(message[0], copyOf(message[1]));
+          if (message !== undefined)
+            this.#receivers.get(to)?.onMessage(message[0], copyOf(message[1]));
         },
         onClose: (reason) => this.#detach(connection, reason),
       },
@@ -241,24 +250,31 @@ export class Endpoint {
   get #greeting(): Greeting {
     const { cluster, nodes } = this.#options;
     const { hello } = this.#gate;
-    return { ferrisdb: PROTOCOL, cluster, nodes, sinceMs: this.#sinceMs, hello, ...this.knowledge };
+    return { ferrisdb: PROTOCOL, cluster, nodes, sinceMs: this.#sinceMs, hello, ...this.metadata };
   }
 
-  #receiveWord(connection: Connection, word: Word): void {
+  #receiveControl(connection: Connection, control: ControlMessage): void {
     if (this.#state === 'closed') return;
-    if ('refused' in word) this.#log(`${connection.peer} closed the connection: ${word.refused}`);
-    else if ('asks' in word) this.#introduce(connection, word);
-    else if ('nodes' in word) this.#receiveGreeting(connection, word);
-    else this.#receiveNews(connection, word);
+    if ('refused' in control)
+      this.#log(`${connection.peer} closed the connection: ${control.refused}`);
+    else if ('asks' in control) this.#handleDiscovery(connection, control);
+    else if ('nodes' in control) this.#receiveGreeting(connection, control);
+    else this.#receiveUpdate(connection, control);
   }
 
-  #introduce(connection: Connection, question: Question): void {
+  #handleDiscovery(connection: Connection, request: DiscoveryRequest): void {
     const { cluster, ids } = this.#options;
-    const { asks, hello } = question;
-    const mismatch = hello && question.cluster === cluster ? this.#verify(hello) : undefined;
+    const { asks, hello } = request;
+    const mismatch = hello && request.cluster === cluster ? this.#verify(hello) : undefined;
     if (hello && mismatch) this.#log(`rejected a server: ${describeRejection(mismatch, hello)}`);
-    const id = hello || this.#gate.isDisputed ? undefined : ids?.next(asks, this.knowledge);
-    connection.say({ ferrisdb: PROTOCOL, cluster, ...this.knowledge, hello: this.#gate.hello, id });
+    const id = hello || this.#gate.isDisputed ? undefined : ids?.next(asks, this.metadata);
+    connection.sendControl({
+      ferrisdb: PROTOCOL,
+      cluster,
+      ...this.metadata,
+      hello: this.#gate.hello,
+      id,
+    });
   }
 
   #receiveGreeting(connection: Connection, greeting: Greeting): void {
@@ -275,18 +291,18 @@ export class Endpoint {
     else if (!this.#routes.add(connection, { nodes, sinceMs, hello }))
       connection.refuse('too many clients');
     else {
-      if (!connection.isOutgoing) connection.say(this.#greeting);
+      if (!connection.isOutgoing) connection.sendControl(this.#greeting);
       this.learn(greeting, connection);
     }
   }
 
-  #receiveNews(connection: Connection, news: News): void {
+  #receiveUpdate(connection: Connection, update: MetadataUpdate): void {
     const peer = this.#routes.peers.get(connection);
-    const { hello } = news;
+    const { hello } = update;
     if (peer !== undefined && hello !== undefined) peer.hello = hello;
     // A hello without a greeting precedes a refusal, and may prove that this server was replaced.
     if (hello !== undefined && (peer !== undefined || connection.isOutgoing)) this.#verify(hello);
-    if (this.#routes.peers.has(connection)) this.learn(news, connection);
+    if (this.#routes.peers.has(connection)) this.learn(update, connection);
   }
 
   /** Passes a peer's identity to the gate, and acts on any change in the roster. */
@@ -300,24 +316,24 @@ export class Endpoint {
       const found = findMismatch(peer.hello, identity);
       if (found !== undefined) this.#reject(connection, describeRejection(found, peer.hello));
     }
-    if (identity.node !== undefined) this.#broadcast(this.#rosterNews);
+    if (identity.node !== undefined) this.#broadcast(this.#rosterUpdate);
     return mismatch;
   }
 
   #reject(connection: Connection, reason: string): void {
-    connection.say(this.#rosterNews);
+    connection.sendControl(this.#rosterUpdate);
     connection.refuse(reason);
     this.#reportUnreachable(this.#routes.remove(connection));
   }
 
   /** Release 11223b8 accepts an update only if it has a book or coordinators. */
-  get #rosterNews(): News {
+  get #rosterUpdate(): MetadataUpdate {
     return { book: {}, hello: this.#gate.hello };
   }
 
-  #broadcast(news: News, except?: Connection): void {
+  #broadcast(update: MetadataUpdate, except?: Connection): void {
     for (const connection of this.#routes.peers.keys())
-      if (connection !== except) connection.say(news);
+      if (connection !== except) connection.sendControl(update);
   }
 }
 
@@ -328,7 +344,7 @@ function listenError(address: Address, error: NodeJS.ErrnoException): FerrisErro
       : error.message;
   return new FerrisError(
     'FERRIS_IO',
-    `could not listen at ${spell(address)}: ${reason}`,
+    `could not listen at ${formatAddress(address)}: ${reason}`,
     {},
     error,
   );

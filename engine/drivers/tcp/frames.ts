@@ -1,47 +1,47 @@
-// Messages on a stream of bytes:
+// Frames messages on a byte stream:
 //
 //     | length | from | to | the message ... | length | from | to | ...
 //
-// `to` 0 is for the process itself: greetings and news of addresses (greeting.ts).
+// A frame with `to` = 0 is a control message for the process itself (greeting.ts).
 
 import { FerrisError } from '../../base/errors.ts';
 import { layout, u16, u32, viewOf } from '../../base/layout.ts';
 import type { NodeId } from '../../env/program.ts';
 
 const FrameHeader = layout('frame', {
-  length: u32('bytes of the message', 'length'),
-  from: u16('the node that sent it'),
-  to: u16('the node that it is for; 0: the process'),
+  length: u32('message size in bytes', 'length'),
+  from: u16('the sending node'),
+  to: u16('the receiving node; 0: the process'),
 });
 
-/** A commit has 16 MiB at most; an answer to `pull` may bring a few of them at once. */
+/** A commit is at most 16 MiB, and a response to `pull` may contain several. */
 export const FRAME_BYTES_MAX = 64 << 20;
 
-/** Both parts, to be written one after the other: a large message isn't copied. */
+/** Encodes only the header, so that a large message can be written after it without a copy. */
 export function frameHeader(from: NodeId, to: NodeId, length: number): Uint8Array {
   const header = new Uint8Array(FrameHeader.size);
   FrameHeader.write(viewOf(header), 0, { from, to, length });
   return header;
 }
 
-export type HearFrame = (from: NodeId, to: NodeId, bytes: Uint8Array) => void;
+export type FrameHandler = (from: NodeId, to: NodeId, bytes: Uint8Array) => void;
 
-/** Cuts a stream into the messages that were written to it. */
+/** Splits a byte stream into messages. */
 export class FrameReader {
-  readonly #hear: HearFrame;
-  /** What has come of the message under way, header included. */
+  readonly #onFrame: FrameHandler;
+  /** The received part of the current frame, including its header. */
   #chunks: Uint8Array[] = [];
   #haveBytes = 0;
   #needBytes = FrameHeader.size;
-  /** Longer messages are refused; a stranger may say few words. */
+  /** The maximum message size. It is small until the peer has sent its greeting. */
   bytesMax: number;
 
-  constructor(bytesMax: number, hear: HearFrame) {
+  constructor(bytesMax: number, onFrame: FrameHandler) {
     this.bytesMax = bytesMax;
-    this.#hear = hear;
+    this.#onFrame = onFrame;
   }
 
-  /** @throws FERRIS_TOO_LARGE when what comes can't be a message */
+  /** Consumes received bytes. @throws FERRIS_TOO_LARGE if a frame exceeds `bytesMax` */
   push(chunk: Uint8Array): void {
     this.#chunks.push(chunk);
     this.#haveBytes += chunk.length;
@@ -65,7 +65,9 @@ export class FrameReader {
     return whole;
   }
 
-  /** Hears every whole message; returns what is left, and notes how much of it there has to be. */
+  /**
+   * Delivers every complete frame, sets the size needed for the next, and returns the remainder.
+   */
   #cut(bytes: Uint8Array): Uint8Array {
     const view = viewOf(bytes);
     let at = 0;
@@ -79,7 +81,7 @@ export class FrameReader {
       if (end > bytes.length) break;
       const from = view.getUint16(at + FrameHeader.at.from, true);
       const to = view.getUint16(at + FrameHeader.at.to, true);
-      this.#hear(from, to, bytes.subarray(at + FrameHeader.size, end));
+      this.#onFrame(from, to, bytes.subarray(at + FrameHeader.size, end));
       at = end;
     }
     return bytes.subarray(at);
@@ -87,6 +89,6 @@ export class FrameReader {
 }
 
 function tooLong(length: number, bytesMax: number): FerrisError {
-  const message = `a message of ${length} bytes is over the limit of ${bytesMax}; is this a server of FerrisDB?`;
+  const message = `a message of ${length} bytes is over the limit of ${bytesMax}; is the peer a FerrisDB server?`;
   return new FerrisError('FERRIS_TOO_LARGE', message);
 }

@@ -23,23 +23,23 @@ import { parseAddress } from './address.ts';
 
 export const PROTOCOL = 1;
 
-export interface BookEntry {
+export interface AddressEntry {
   readonly address: string;
   /** The start time of the process. It increases with each start, even if the clock steps back. */
   readonly sinceMs: number;
 }
 
 /** The address book: the address of each server node. */
-export type Book = Readonly<Record<NodeId, BookEntry>>;
+export type AddressMap = Readonly<Record<NodeId, AddressEntry>>;
 
 /** The kinds of node ID. Each kind has its own range (node-ids.ts). */
-export type Newcomer = 'coordinator' | 'server' | 'client';
+export type NodeKind = 'coordinator' | 'server' | 'client';
 
-const NEWCOMERS: readonly Newcomer[] = ['coordinator', 'server', 'client'];
+const NODE_KINDS: readonly NodeKind[] = ['coordinator', 'server', 'client'];
 
-export interface Question {
+export interface DiscoveryRequest {
   readonly ferrisdb: number;
-  readonly asks: Newcomer;
+  readonly asks: NodeKind;
   /** Set, with `hello`, by a server that wants its directory verified. */
   readonly cluster?: string;
   readonly hello?: Hello | undefined;
@@ -52,13 +52,13 @@ export interface Coordinators {
 }
 
 /** The cluster metadata that processes gossip. */
-export interface Knowledge {
+export interface ClusterMetadata {
   readonly coordinators: Coordinators;
-  readonly book: Book;
+  readonly book: AddressMap;
 }
 
-/** The response to a `Question`. */
-export interface Introduction extends Knowledge {
+/** The response to a `DiscoveryRequest`. */
+export interface DiscoveryResponse extends ClusterMetadata {
   readonly ferrisdb: number;
   readonly cluster: string;
   readonly hello?: Hello | undefined;
@@ -66,7 +66,7 @@ export interface Introduction extends Knowledge {
   readonly id?: NodeId | undefined;
 }
 
-export interface Greeting extends Knowledge {
+export interface Greeting extends ClusterMetadata {
   readonly ferrisdb: number;
   /** The cluster's name: the addresses of its founders, in the order of their node IDs. */
   readonly cluster: string;
@@ -77,49 +77,56 @@ export interface Greeting extends Knowledge {
   readonly hello?: Hello | undefined;
 }
 
-export interface News extends Partial<Knowledge> {
+export interface MetadataUpdate extends Partial<ClusterMetadata> {
   readonly hello?: Hello | undefined;
 }
 
 /** The reason for which the sender closes the connection. */
-export interface Farewell {
+export interface CloseMessage {
   readonly refused: string;
 }
 
-export type Word = Question | Introduction | Greeting | News | Farewell;
+export type ControlMessage =
+  | DiscoveryRequest
+  | DiscoveryResponse
+  | Greeting
+  | MetadataUpdate
+  | CloseMessage;
 
 /** The limit for a first message, which is enough for about 500 servers. */
-export const WORD_BYTES_MAX = 1 << 17;
+export const CONTROL_BYTES_MAX = 1 << 17;
 
-export function wordBytes(word: Word): Uint8Array {
-  return utf8(JSON.stringify(word));
+export function encodeControl(control: ControlMessage): Uint8Array {
+  return utf8(JSON.stringify(control));
 }
 
 /**
  * Parses and validates a control message.
  * @throws FERRIS_UNSUPPORTED for another protocol or version
  */
-export function wordIn(bytes: Uint8Array): Word {
+export function decodeControl(bytes: Uint8Array): ControlMessage {
   try {
-    const word = JSON.parse(text(bytes)) as Partial<Question & Greeting & Farewell>;
-    if (word.ferrisdb !== undefined && word.ferrisdb !== PROTOCOL)
-      throw otherVersion(word.ferrisdb);
-    if (isWord(word)) return word;
+    const control = JSON.parse(text(bytes)) as Partial<DiscoveryRequest & Greeting & CloseMessage>;
+    if (control.ferrisdb !== undefined && control.ferrisdb !== PROTOCOL)
+      throw otherVersion(control.ferrisdb);
+    if (isControlMessage(control)) return control;
   } catch (error) {
     if (isFerrisError(error)) throw error;
   }
   throw new FerrisError('FERRIS_UNSUPPORTED', 'the peer does not use the FerrisDB protocol');
 }
 
-function isWord(word: Partial<Question & Greeting & Farewell>): word is Word {
-  if (typeof word.refused === 'string') return true;
-  if (word.hello !== undefined && !isIdentity(word.hello)) return false;
-  if (word.asks !== undefined) return NEWCOMERS.includes(word.asks);
-  const { ferrisdb, cluster, coordinators, book, nodes = [], sinceMs = 0 } = word;
-  const isNews = ferrisdb === undefined;
-  if (!isBook(book) && !(isNews && book === undefined)) return false;
-  if (!areCoordinators(coordinators) && !(isNews && coordinators === undefined)) return false;
-  if (isNews) return !('nodes' in word) && (book !== undefined || coordinators !== undefined);
+function isControlMessage(
+  control: Partial<DiscoveryRequest & Greeting & CloseMessage>,
+): control is ControlMessage {
+  if (typeof control.refused === 'string') return true;
+  if (control.hello !== undefined && !isIdentity(control.hello)) return false;
+  if (control.asks !== undefined) return NODE_KINDS.includes(control.asks);
+  const { ferrisdb, cluster, coordinators, book, nodes = [], sinceMs = 0 } = control;
+  const isUpdate = ferrisdb === undefined;
+  if (!isAddressMap(book) && !(isUpdate && book === undefined)) return false;
+  if (!areCoordinators(coordinators) && !(isUpdate && coordinators === undefined)) return false;
+  if (isUpdate) return !('nodes' in control) && (book !== undefined || coordinators !== undefined);
   return typeof cluster === 'string' && areNodes(nodes) && Number.isFinite(sinceMs);
 }
 
@@ -132,7 +139,7 @@ function areNodes(nodes: unknown): boolean {
   return Array.isArray(nodes) && nodes.every(isNode);
 }
 
-export function isBook(book: unknown): book is Book {
+export function isAddressMap(book: unknown): book is AddressMap {
   if (typeof book !== 'object' || book === null) return false;
   return Object.entries(book).every(
     ([id, entry]) =>

@@ -7,7 +7,7 @@ import { once } from 'node:events';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { FerrisError } from '../../base/errors.ts';
-import { type Address, spell } from './address.ts';
+import { type Address, formatAddress } from './address.ts';
 
 /** Idle connections must not use up the file descriptors that the database needs. */
 const CONNECTIONS_MAX = 64;
@@ -37,12 +37,12 @@ export async function listenHttp(address: Address, source: Monitored): Promise<H
   } catch (error) {
     const { code, message } = error as NodeJS.ErrnoException;
     const reason = code === 'EADDRINUSE' ? 'the port is in use' : message;
-    const text = `could not listen for HTTP on ${spell(address)}: ${reason}; choose another address`;
+    const text = `could not listen for HTTP on ${formatAddress(address)}: ${reason}; choose another address`;
     throw new FerrisError('FERRIS_IO', text, {}, error);
   }
   server.on('error', () => {}); // a failed accept affects only that connection
   return {
-    address: spell({ host: address.host, port: (server.address() as AddressInfo).port }),
+    address: formatAddress({ host: address.host, port: (server.address() as AddressInfo).port }),
     close: () => server.close().closeAllConnections(),
   };
 }

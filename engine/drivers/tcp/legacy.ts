@@ -5,10 +5,10 @@
 
 import type { Hello, Member } from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
-import type { Book } from './greeting.ts';
+import type { AddressMap } from './greeting.ts';
 
 /** The roster entries of the servers that are known to have started. */
-export function legacyMembers(book: Book): Record<NodeId, Member> {
+export function legacyMembers(book: AddressMap): Record<NodeId, Member> {
   const members: Record<NodeId, Member> = {};
   const processes = new Set<string>();
   // Integer keys are listed in ascending order, so a coordinator precedes its storage server.
@@ -21,7 +21,7 @@ export function legacyMembers(book: Book): Record<NodeId, Member> {
 }
 
 /** @param nodes the nodes of the process, or any server nodes that were listed at its address */
-export function legacyHello(book: Book, nodes: readonly NodeId[]): Hello {
+export function legacyHello(book: AddressMap, nodes: readonly NodeId[]): Hello {
   const members = legacyMembers(book);
   const incarnation = (node: NodeId): number => members[node]?.incarnation ?? 0;
   const [node] = nodes

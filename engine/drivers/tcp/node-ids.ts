@@ -12,7 +12,7 @@
 //    after a restart, which is harmless (routes.ts).
 
 import type { NodeId } from '../../env/program.ts';
-import type { Knowledge, Newcomer } from './greeting.ts';
+import type { ClusterMetadata, NodeKind } from './greeting.ts';
 
 /** The storage server of founding coordinator N has the ID N + 10. */
 export const FOUNDER_STORAGE_OFFSET = 10;
@@ -21,7 +21,7 @@ export const COORDINATORS_MAX = 9;
 export const CLIENT_ID_MIN: NodeId = 32_768;
 
 const DIGITS = [1, 2, 3, 4, 5, 6, 7, 8, 9];
-const RANGES: Readonly<Record<Newcomer, { readonly from: NodeId; readonly to: NodeId }>> = {
+const RANGES: Readonly<Record<NodeKind, { readonly from: NodeId; readonly to: NodeId }>> = {
   coordinator: { from: 20, to: 100 },
   server: { from: 100, to: 32_760 },
   client: { from: 32_770, to: 65_530 },
@@ -39,15 +39,14 @@ export class NodeIds {
   }
 
   /** Returns undefined if no ID is left. */
-  next(newcomer: Newcomer, { book, coordinators }: Knowledge): NodeId | undefined {
-    if (newcomer === 'client') return this.#rotate('client', this.#digit);
+  next(kind: NodeKind, { book, coordinators }: ClusterMetadata): NodeId | undefined {
+    if (kind === 'client') return this.#rotate('client', this.#digit);
     const taken = new Set([...Object.keys(book).map(Number), ...this.#assigned]);
-    const digits = newcomer === 'server' ? [this.#digit] : freeDigits(coordinators.nodes, taken);
-    const { from, to } = RANGES[newcomer];
+    const digits = kind === 'server' ? [this.#digit] : freeDigits(coordinators.nodes, taken);
+    const { from, to } = RANGES[kind];
     for (const digit of digits)
       for (let attempts = (to - from) / 10; attempts > 0; attempts--) {
-        const id =
-          newcomer === 'server' ? this.#rotate('server', digit) : to - 10 * attempts + digit;
+        const id = kind === 'server' ? this.#rotate('server', digit) : to - 10 * attempts + digit;
         if (taken.has(id)) continue;
         this.#assigned.add(id);
         return id;
@@ -55,8 +54,8 @@ export class NodeIds {
     return undefined;
   }
 
-  #rotate(newcomer: Newcomer, digit: number): NodeId {
-    const { from, to } = RANGES[newcomer];
+  #rotate(kind: NodeKind, digit: number): NodeId {
+    const { from, to } = RANGES[kind];
     return from + 10 * (this.#cursor++ % ((to - from) / 10)) + digit;
   }
 }

@@ -9,10 +9,10 @@
 // This file interprets the options; server-process.ts runs the server.
 
 import { FerrisError } from '../../base/errors.ts';
-import { type Address, addressOf, isLocal, isWildcard, spell } from './address.ts';
+import { type Address, addressOf, formatAddress, isLocal, isWildcard } from './address.ts';
 import { newServer, restartedServer } from './bootstrap.ts';
 import { ServerDirectory } from './server-directory.ts';
-import { readServerFile, type ServerFacts } from './server-file.ts';
+import { readServerFile, type ServerState } from './server-file.ts';
 import { ServerProcess } from './server-process.ts';
 import { keyOf } from './sockets.ts';
 
@@ -71,34 +71,36 @@ export async function serve(options: ServeOptions): Promise<Server> {
   const listen = addressOf(options.listen ?? stored?.listen ?? stored?.address ?? DEFAULT_PORT);
   if (key === undefined && !isLocal(listen))
     throw invalid(
-      `${spell(listen)} is reachable from other machines, so the server needs a secret`,
+      `${formatAddress(listen)} is reachable from other machines, so the server needs a secret`,
     );
   const address = advertisedAddress(options, listen, stored);
-  const seeds = cluster.map((seed) => spell(addressOf(seed)));
+  const seeds = cluster.map((seed) => formatAddress(addressOf(seed)));
   const bootstrap = { address, seeds, coordinates, key };
-  const facts = stored ? restartedServer(stored, bootstrap) : await newServer(bootstrap);
-  const ownListen = address === spell(listen) ? undefined : spell(listen);
-  const files = new ServerDirectory(directory, { ...facts, listen: ownListen });
+  const state = stored ? restartedServer(stored, bootstrap) : await newServer(bootstrap);
+  const ownListen = address === formatAddress(listen) ? undefined : formatAddress(listen);
+  const files = new ServerDirectory(directory, { ...state, listen: ownListen });
   const server = new ServerProcess(files, { ...options, key, seeds });
   await server.start(listen);
   const { httpAddress, ended } = server;
-  return { address: files.facts.address, httpAddress, stop: () => server.stop(), ended };
+  return { address: files.state.address, httpAddress, stop: () => server.stop(), ended };
 }
 
 function advertisedAddress(
   { advertise, log }: ServeOptions,
   listen: Address,
-  stored: ServerFacts | undefined,
+  stored: ServerState | undefined,
 ): string {
   if (advertise !== undefined) {
     const address = addressOf(advertise);
-    if (!isWildcard(address) && address.port !== 0) return spell(address);
+    if (!isWildcard(address) && address.port !== 0) return formatAddress(address);
     throw invalid(`cannot advertise ${advertise}; use a host and port that other servers can dial`);
   }
-  if (stored?.listen === spell(listen)) return stored.address;
+  if (stored?.listen === formatAddress(listen)) return stored.address;
   if (isWildcard(listen))
-    log?.(`warning: other machines cannot dial ${spell(listen)}; set an advertised address`);
-  return spell(listen);
+    log?.(
+      `warning: other machines cannot dial ${formatAddress(listen)}; set an advertised address`,
+    );
+  return formatAddress(listen);
 }
 
 function invalid(message: string): FerrisError {

@@ -7,27 +7,27 @@ import type { Volume } from '../../env/files.ts';
 import { nodeFiles } from '../../env/node/files-node.ts';
 import { newIdentity } from './bootstrap.ts';
 import { replacementRemedy } from './refusal.ts';
-import { readDiskId, type ServerFacts, writeDiskId, writeServerFile } from './server-file.ts';
+import { readDiskId, type ServerState, writeDiskId, writeServerFile } from './server-file.ts';
 
 export type Role = 'coordinator' | 'storage';
 
 export class ServerDirectory {
   readonly path: string;
   readonly volumes = new Map<Role, Volume>();
-  facts: ServerFacts & { readonly identity: Identity };
+  state: ServerState & { readonly identity: Identity };
   readonly #isIdentityStored: boolean;
   #isOpen = false;
 
   /** Touches no files. */
-  constructor(path: string, facts: ServerFacts) {
+  constructor(path: string, state: ServerState) {
     this.path = path;
-    this.facts = { ...facts, identity: facts.identity ?? newIdentity(facts) };
-    this.#isIdentityStored = facts.identity !== undefined;
+    this.state = { ...state, identity: state.identity ?? newIdentity(state) };
+    this.#isIdentityStored = state.identity !== undefined;
   }
 
   /** The address of another member, for error messages. */
   get member(): string {
-    const { coordinators, book, cluster, coordinator } = this.facts;
+    const { coordinators, book, cluster, coordinator } = this.state;
     const other = coordinators.nodes.find((node) => node !== coordinator) ?? 1;
     return book[other]?.address ?? (cluster.split(',')[other - 1] as string);
   }
@@ -37,7 +37,7 @@ export class ServerDirectory {
    * @throws FERRIS_INVALID_ARGUMENT, FERRIS_IO, FERRIS_LOCKED
    */
   async open(): Promise<void> {
-    const { coordinator, identity } = this.facts;
+    const { coordinator, identity } = this.state;
     const roles: Role[] = coordinator === undefined ? ['storage'] : ['coordinator', 'storage'];
     for (const role of roles) {
       const subdirectory = join(this.path, role);
@@ -49,17 +49,17 @@ export class ServerDirectory {
       if (this.#isIdentityStored && !isReplaceable) throw this.#mismatch(role, disk);
       writeDiskId(subdirectory, identity.disk as string);
     }
-    writeServerFile(this.path, this.facts);
+    writeServerFile(this.path, this.state);
     this.#isOpen = true;
   }
 
   /** Persists a change. Returns the error instead of throwing it, because a full disk can recover. */
-  update(change: Partial<ServerDirectory['facts']>): FerrisError | undefined {
+  update(change: Partial<ServerDirectory['state']>): FerrisError | undefined {
     if (!this.#isOpen) return new FerrisError('FERRIS_CLOSED', `${this.path} is not open`);
     try {
-      const facts = { ...this.facts, ...change };
-      writeServerFile(this.path, facts);
-      this.facts = facts;
+      const state = { ...this.state, ...change };
+      writeServerFile(this.path, state);
+      this.state = state;
       return undefined;
     } catch (error) {
       if (isFerrisError(error)) return error;

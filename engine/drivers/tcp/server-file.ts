@@ -20,9 +20,15 @@ import { dirname, join } from 'node:path';
 import { FerrisError } from '../../base/errors.ts';
 import { type Identity, isIdentity } from '../../distributed/identity/roster.ts';
 import type { NodeId } from '../../env/program.ts';
-import { areCoordinators, type Book, type Coordinators, isBook, isNode } from './greeting.ts';
+import {
+  type AddressMap,
+  areCoordinators,
+  type Coordinators,
+  isAddressMap,
+  isNode,
+} from './greeting.ts';
 
-export interface ServerFacts {
+export interface ServerState {
   readonly version: 1;
   /** The advertised address. */
   readonly address: string;
@@ -31,7 +37,7 @@ export interface ServerFacts {
   /** The cluster's name: the addresses of its founders, in the order of their node IDs. */
   readonly cluster: string;
   readonly coordinators: Coordinators;
-  readonly book: Book;
+  readonly book: AddressMap;
   /** The node IDs of the storage server and, if the server has one, of the coordinator. */
   readonly storage: NodeId;
   readonly coordinator?: NodeId | undefined;
@@ -43,13 +49,13 @@ const SERVER_FILE = 'server.json';
 const DISK_FILE = '=disk';
 
 /** Returns undefined if the directory has no server. @throws FERRIS_CORRUPTION, FERRIS_IO */
-export function readServerFile(directory: string): ServerFacts | undefined {
+export function readServerFile(directory: string): ServerState | undefined {
   const path = join(directory, SERVER_FILE);
   const json = readIfExists(path);
   if (json === undefined) return undefined;
   try {
-    const facts = JSON.parse(json) as ServerFacts;
-    if (isValid(facts)) return facts;
+    const state = JSON.parse(json) as ServerState;
+    if (isValid(state)) return state;
   } catch {
     // Reported below.
   }
@@ -57,16 +63,16 @@ export function readServerFile(directory: string): ServerFacts | undefined {
   throw new FerrisError('FERRIS_CORRUPTION', message);
 }
 
-function isValid(facts: ServerFacts): boolean {
-  const { version, address, cluster, coordinators, book, storage, identity } = facts;
+function isValid(state: ServerState): boolean {
+  const { version, address, cluster, coordinators, book, storage, identity } = state;
   if (version !== 1 || typeof address !== 'string' || typeof cluster !== 'string') return false;
-  if (!areCoordinators(coordinators) || !isBook(book) || !isNode(storage)) return false;
+  if (!areCoordinators(coordinators) || !isAddressMap(book) || !isNode(storage)) return false;
   return identity === undefined || isIdentity(identity);
 }
 
 /** @throws FERRIS_IO */
-export function writeServerFile(directory: string, facts: ServerFacts): void {
-  replaceFile(join(directory, SERVER_FILE), `${JSON.stringify(facts, undefined, 2)}\n`);
+export function writeServerFile(directory: string, state: ServerState): void {
+  replaceFile(join(directory, SERVER_FILE), `${JSON.stringify(state, undefined, 2)}\n`);
 }
 
 /** Returns undefined if the subdirectory is missing or was emptied. @throws FERRIS_IO */

@@ -13,7 +13,7 @@ import type { Volume } from '../../env/files.ts';
 import { type NodeId, type Program, TICKS_PER_MS } from '../../env/program.ts';
 import type { WorldEvent } from '../../trace/events.ts';
 import { type Driven, drive } from '../driver.ts';
-import { type Address, spell } from './address.ts';
+import { type Address, formatAddress } from './address.ts';
 import { Admission } from './admission.ts';
 import { foundersOf } from './bootstrap.ts';
 import { Endpoint } from './endpoint.ts';
@@ -53,7 +53,7 @@ export class ServerProcess {
   #resolveEnded: (error: unknown) => void = () => {};
 
   constructor(directory: ServerDirectory, options: ServerProcessOptions) {
-    const { cluster, coordinators, book, coordinator, storage, identity } = directory.facts;
+    const { cluster, coordinators, book, coordinator, storage, identity } = directory.state;
     const { key, log = () => {} } = options;
     this.ended = new Promise((resolve) => (this.#resolveEnded = resolve));
     this.#directory = directory;
@@ -72,7 +72,7 @@ export class ServerProcess {
       key,
       gate: this.#gate,
       ids: coordinator === undefined ? undefined : new NodeIds(coordinator),
-      onKnowledge: () => this.#persist(this.#endpoint.knowledge),
+      onMetadata: () => this.#persist(this.#endpoint.metadata),
       onHello: () => this.#stopIfRefused(),
       log: this.#warn,
     });
@@ -87,10 +87,10 @@ export class ServerProcess {
       // The directory is written last, so that a mistyped address is not recorded in it.
       this.httpAddress = await this.#monitor.start(http);
       const bound = await this.#endpoint.listen(listen);
-      if (directory.facts.listen === undefined)
-        directory.facts = { ...directory.facts, address: spell(bound) };
+      if (directory.state.listen === undefined)
+        directory.state = { ...directory.state, address: formatAddress(bound) };
       await directory.open();
-      const { cluster, address } = directory.facts;
+      const { cluster, address } = directory.state;
       const peers = { endpoint: this.#endpoint, cluster, address, seeds, key };
       this.#admission = new Admission({ ...peers, gate: this.#gate, log: this.#warn });
       await this.#admission.round();
@@ -134,11 +134,11 @@ export class ServerProcess {
   }
 
   #refusalError(): Error {
-    const { path, facts, member } = this.#directory;
+    const { path, state, member } = this.#directory;
     return refusalError(this.#gate.refusal!, {
       directory: path,
-      node: facts.coordinator ?? facts.storage,
-      isCoordinator: facts.coordinator !== undefined,
+      node: state.coordinator ?? state.storage,
+      isCoordinator: state.coordinator !== undefined,
       member,
       wasRunning: this.#drivers.size > 0,
     });
@@ -147,7 +147,7 @@ export class ServerProcess {
   #runNodes(): void {
     this.#stopIfRefused();
     if (this.#stopped !== undefined) return;
-    const { address, coordinator: id, storage, identity } = this.#directory.facts;
+    const { address, coordinator: id, storage, identity } = this.#directory.state;
     const { log, cacheBytes = PRODUCTION_STORAGE.store.blockCacheBytes } = this.#options;
     const { coordinators } = this.#endpoint;
     log?.(`admitted to the cluster with disk ID ${identity.disk}`);
@@ -185,7 +185,7 @@ export class ServerProcess {
 
   /** Starts from the founding configuration. Later configurations come from the log. */
   #coordinatorProgram(): ReturnType<typeof coordinator> {
-    const voters = foundersOf(this.#directory.facts.cluster);
+    const voters = foundersOf(this.#directory.state.cluster);
     const timeoutTicks = (this.#options.electionTimeoutMs ?? ELECTION_TIMEOUT_MS) * TICKS_PER_MS;
     return coordinator({
       founders: Math.min(REPLICAS, voters.length),

@@ -1,5 +1,5 @@
-// From what clients say of their transactions to a history that can be checked, and whether it was
-// the truth: what a client was told, the log says too.
+// Builds a history for the serializability checker from the events of database clients, and checks
+// that the outcomes reported to the clients match the log.
 
 import { text } from '../../base/bytes.ts';
 import type { Outcome } from '../../check/history.ts';
@@ -10,7 +10,7 @@ import { KIND_PUT } from '../../lsm/entry.ts';
 import type { WorldEvent } from '../../trace/events.ts';
 import type { Recorded } from '../../trace/recorder.ts';
 
-interface Told {
+interface Reported {
   readonly client: string;
   readonly beganOrder: number;
   endedOrder: number | undefined;
@@ -19,21 +19,21 @@ interface Told {
   steps: readonly Step[];
 }
 
-/** What the log says of a transaction. */
+/** A transaction as it appears in the log. */
 interface Logged {
   readonly version: number;
-  /** What it wrote, by keys: each coordinator tells it anew. */
+  /** Keyed by key, because every coordinator reports the same writes. */
   readonly writes: Map<string, Step>;
 }
 
 export class DatabaseHistory {
-  /** By the marks of transactions (workload/told-transaction.ts). */
-  readonly #told = new Map<string, Told>();
+  /** Keyed by the tag that a transaction puts in its values: its node ID and its number. */
+  readonly #reported = new Map<string, Reported>();
   readonly #logged = new Map<string, Logged>();
   #order = 0;
 
   get count(): number {
-    return this.#told.size;
+    return this.#reported.size;
   }
 
   see({ node, event }: Recorded<WorldEvent>): string | undefined {
@@ -44,34 +44,34 @@ export class DatabaseHistory {
     return undefined;
   }
 
-  /** What a client was told and the log doesn't say. */
+  /** Describes the first reported outcome that the log contradicts, if any. */
   lie(): string | undefined {
-    for (const { client, outcome, version, steps } of this.#told.values()) {
-      const mark = markIn(steps);
-      if (mark === undefined || outcome === 'unknown') continue;
-      const at = this.#logged.get(mark)?.version;
+    for (const { client, outcome, version, steps } of this.#reported.values()) {
+      const tag = tagIn(steps);
+      if (tag === undefined || outcome === 'unknown') continue;
+      const at = this.#logged.get(tag)?.version;
       if (outcome === 'ok' && at !== version)
-        return `client ${client} was told that ${mark} is committed at ${version}; the log has it ${at === undefined ? 'nowhere' : `at ${at}`}`;
+        return `client ${client} was told that ${tag} committed at ${version}, but ${at === undefined ? 'it is not in the log' : `the log has it at ${at}`}`;
       if (outcome === 'failed' && at !== undefined)
-        return `client ${client} was told that ${mark} isn't committed; the log has it at ${at}`;
+        return `client ${client} was told that ${tag} aborted, but the log has it at ${at}`;
     }
     return undefined;
   }
 
-  /** What is unknown to its client, or not told yet, the log knows. */
+  /** Returns the history, using the log to resolve unknown and pending outcomes. */
   records(): TransactionRecord[] {
-    return [...this.#told].map(([mark, { outcome, version, steps, ...rest }], id) => {
-      const logged = this.#logged.get(mark);
+    return [...this.#reported].map(([tag, { outcome, version, steps, ...rest }], id) => {
+      const logged = this.#logged.get(tag);
       if (outcome !== 'unknown')
         return { id, ...rest, outcome, steps, version: logged?.version ?? version };
       const known = steps.length > 0 ? steps : [...(logged?.writes.values() ?? [])];
-      const became = logged === undefined ? 'failed' : 'ok';
-      return { id, ...rest, steps: known, outcome: became, version: logged?.version };
+      const resolved = logged === undefined ? 'failed' : 'ok';
+      return { id, ...rest, steps: known, outcome: resolved, version: logged?.version };
     });
   }
 
   #begin(node: NodeId, id: number): void {
-    this.#told.set(nameOf(node, id), {
+    this.#reported.set(nameOf(node, id), {
       client: `${node}`,
       beganOrder: this.#order++,
       endedOrder: undefined,
@@ -82,13 +82,13 @@ export class DatabaseHistory {
   }
 
   #end(node: NodeId, event: Extract<WorldEvent, { type: 'transaction.end' }>): void {
-    const told = this.#told.get(nameOf(node, event.id)) as Told;
+    const reported = this.#reported.get(nameOf(node, event.id)) as Reported;
     const { outcome, version } = event;
-    told.steps = event.steps as readonly Step[];
-    told.version = version;
+    reported.steps = event.steps as readonly Step[];
+    reported.version = version;
     if (outcome === 'unknown') return;
-    told.outcome = outcome === 'committed' ? 'ok' : 'failed';
-    told.endedOrder = this.#order++;
+    reported.outcome = outcome === 'committed' ? 'ok' : 'failed';
+    reported.endedOrder = this.#order++;
   }
 
   #commit(version: number, batch: Uint8Array): string | undefined {
@@ -97,14 +97,14 @@ export class DatabaseHistory {
       if (kind !== KIND_PUT) return;
       const key = text(bytes);
       const value = text(stored);
-      const mark = /[\d.]+$/.exec(value)?.[0];
-      if (!mark?.includes('.')) return;
-      const logged = this.#logged.get(mark) ?? { version, writes: new Map() };
-      this.#logged.set(mark, logged);
+      const tag = /[\d.]+$/.exec(value)?.[0];
+      if (!tag?.includes('.')) return;
+      const logged = this.#logged.get(tag) ?? { version, writes: new Map() };
+      this.#logged.set(tag, logged);
       if (logged.version !== version)
-        twice = `${mark} is committed at ${logged.version} and ${version}`;
-      const isItem = !value.endsWith(`#${mark}`);
-      const step: Step = isItem ? { do: 'append', key, value: mark } : { do: 'write', key, value };
+        twice = `${tag} is committed at ${logged.version} and ${version}`;
+      const isItem = !value.endsWith(`#${tag}`);
+      const step: Step = isItem ? { do: 'append', key, value: tag } : { do: 'write', key, value };
       logged.writes.set(key, step);
     });
     return twice;
@@ -115,8 +115,8 @@ function nameOf(node: NodeId, id: number): string {
   return `${node}.${id}`;
 }
 
-/** Of what it wrote; undefined: nothing. */
-function markIn(steps: readonly Step[]): string | undefined {
+/** Returns the tag in a transaction's writes, or undefined if it wrote no value. */
+function tagIn(steps: readonly Step[]): string | undefined {
   for (const step of steps)
     if ((step.do === 'write' || step.do === 'append') && step.value !== null)
       return /[\d.]+$/.exec(step.value)?.[0];

@@ -1,13 +1,12 @@
-// What the log says: a replay of every commit, against which answers are held.
+// A test oracle for the distributed database. It replays every commit, and checks results against
+// the replay.
 //
-//     coordinator.apply   the first replica that applies a version tells what it wrote; the others
-//                         must have come to the same
-//     storage.read        an answer as of a version must be what the replay has there
+//     coordinator.apply   the first coordinator to apply a version supplies its writes; the others
+//                         must reach the same state
+//     storage.read        a page must match the replay at the page's version
+//     watch.end           the watched key must have changed (database-watches.ts)
 //
-//     watch.end           a key that a client was told of must have changed
-//
-// It is the whole database once more in a few maps, without stores, ranges or moves: slow, and
-// simple enough to be believed.
+// The oracle is a few maps, without stores, ranges or moves. It is slow, but easy to verify.
 
 import { compareBytes, copyOf, show } from '../../base/bytes.ts';
 import { readBatch } from '../../lsm/batch.ts';
@@ -23,7 +22,7 @@ type Answered = Extract<DatabaseEvent, { type: 'storage.read' }>;
 interface Change {
   readonly version: number;
   readonly kind: number;
-  /** As stores keep it: a merge with its operator, a time of expiry before the value. */
+  /** In stored form: a merge includes its operator, and an expiring value its expiry time. */
   readonly value: Uint8Array;
 }
 
@@ -32,17 +31,17 @@ interface Key {
   readonly changes: Change[];
 }
 
-export class DatabaseTruth {
-  /** By the text of their bytes. */
+export class DatabaseOracle {
+  /** Keyed by the key's bytes as a string. */
   readonly #keys = new Map<string, Key>();
   #sorted: Key[] | undefined;
   readonly #hashes = new Map<number, number>();
   /** The newest version that was applied anywhere. */
   version = 0;
-  /** The log’s time, as far as answers have told it. */
+  /** The newest cluster time of any read so far. */
   #timeMs = 0;
 
-  /** What is wrong with it, if anything is. */
+  /** Records an applied version. Returns an error message if two coordinators have diverged. */
   apply({ version, stateHash, writes }: Applied): string | undefined {
     const known = this.#hashes.get(version);
     if (known !== undefined)
@@ -53,7 +52,7 @@ export class DatabaseTruth {
     return undefined;
   }
 
-  /** What is wrong with an answer, if anything is. */
+  /** Checks a read. Returns an error message if its result is wrong. */
   check(answer: Answered): string | undefined {
     const { version, timeMs, entries, more } = answer;
     this.#timeMs = Math.max(this.#timeMs, timeMs);
@@ -73,12 +72,14 @@ export class DatabaseTruth {
     return wrong && `an answer as of version ${version} is wrong: ${wrong}`;
   }
 
-  /** What a key holds as of the newest version. */
+  /** Returns the key's value at the newest version. */
   newest(key: Uint8Array): Uint8Array | undefined {
     return this.#valueAt(key, this.version, this.#timeMs);
   }
 
-  /** True if it has held something else than `seen` since a version, or has expired, or may have. */
+  /**
+   * Reports whether the key may have differed from `seen`, by a write or expiry, from `since` on.
+   */
   hasChanged(key: Uint8Array, seen: Uint8Array | undefined, since: number): boolean {
     const { changes = [] } = this.#keys.get(nameOf(key)) ?? {};
     const versions = changes.map(({ version }) => version).filter((version) => version > since);
@@ -137,12 +138,12 @@ function nameOf(key: Uint8Array): string {
   return String.fromCharCode(...key);
 }
 
-/** Undefined: there is nothing. */
+/** Compares two values, either of which may be absent. */
 export function isSame(a: Uint8Array | undefined, b: Uint8Array | undefined): boolean {
   return a === undefined || b === undefined ? a === b : compareBytes(a, b) === 0;
 }
 
-/** What a page shows; one for a copy has merges apart. */
+/** Decodes a page, applying any merges that were sent separately for a replica copy. */
 function entriesOf(page: Uint8Array) {
   const entries: { readonly key: Uint8Array; value: Uint8Array }[] = [];
   readBatch(page, (kind, key, stored) => {

@@ -1,5 +1,5 @@
-// What the seed of a swarm run of the distributed database decides (database-swarm.ts): nodes and their
-// options, what clients and an operator ask for, and what goes wrong when.
+// Draws the plan of a database swarm run (database-swarm.ts) from its seed: the nodes and their
+// options, the requests of clients and an operator, and the fault schedule.
 
 import { Random } from '../../base/random.ts';
 import type { AdminCall } from '../../distributed/client/admin.ts';
@@ -16,7 +16,7 @@ import type { ProgramCall } from '../workload/programs.ts';
 import type { WatchCall } from '../workload/watch-client.ts';
 import { type DatabaseSetup, databaseNodes } from './database-world.ts';
 
-/** All that a seed decides. */
+/** Everything that the seed determines. */
 export interface DatabasePlan {
   readonly seed: number;
   readonly setup: DatabaseSetup;
@@ -36,7 +36,7 @@ export const COPIES = 3;
 
 export function drawDatabase(seed: number): DatabasePlan {
   const random = new Random(seed);
-  // A fork moves its parent on: what came later draws from another one, and older seeds stay as they are.
+  // Forking advances the parent, so later additions use their own stream to keep old seeds stable.
   const since = new Random(seed).fork('since');
   const setup = drawSetup(random.fork('setup'));
   const { coordinators, storage, clients } = databaseNodes(setup);
@@ -45,8 +45,8 @@ export function drawDatabase(seed: number): DatabasePlan {
   const servers = [...coordinators, ...storage];
   const last = storage.at(-1) as NodeId;
   const replacement = drawReplacement(since.fork('replacement'), last, healTicks);
-  // A server that finds damage stays down: there must be another one in its place. Of one disk the
-  // database survives the loss, before it has noticed: so it is this one, or none.
+  // A server with a damaged disk needs a spare to replace it. The database is only required to
+  // survive one undetected disk loss, so at most one storage server's disk is damaged or replaced.
   const spare = storage.length > COPIES && replacement.length === 0 ? [last] : [];
   const expendable = [...spare, coordinators.at(-1) as NodeId];
   const targets = { servers, clients, expendable };
@@ -72,7 +72,7 @@ export function drawDatabase(seed: number): DatabasePlan {
     ] as const)
       if (action.do !== 'crash' || random.chance(1, 2)) heal.push({ atTicks: healTicks, action });
   const endTicks = healTicks + LIVENESS_TICKS;
-  // Short ones lapse while a client or a server stands still.
+  // Short holds expire while a client or a server is paused.
   const holdTicks = since.fork('holds').pick([400, 2_000, 120_000]) * TICKS_PER_MS;
   const server = { ...setup.server, holdTicks };
   return {
@@ -132,7 +132,7 @@ export function drawCalls(
   return actions;
 }
 
-/** An operator who asks for whatever comes to mind: the log must check it. */
+/** Draws arbitrary operator requests, which the log must validate. */
 function drawAdmin(
   random: Random,
   storage: readonly NodeId[],
@@ -174,7 +174,7 @@ export function drawWatches(
   });
 }
 
-/** They take several times as long as versions are remembered. */
+/** Draws backups that are slow enough to outlast the read window several times over. */
 function drawBackups(random: Random, clients: readonly NodeId[], endTicks: number): TimedAction[] {
   if (random.chance(1, 2)) return [];
   return Array.from({ length: random.between(1, 4) }, () => {
@@ -186,7 +186,7 @@ function drawBackups(random: Random, clients: readonly NodeId[], endTicks: numbe
   });
 }
 
-/** The server crashes, and comes back with an empty disk, or with what it had on it a while ago. */
+/** Crashes a server, and restarts it with an empty disk or with an older copy of its disk. */
 function drawReplacement(random: Random, node: NodeId, endTicks: number): TimedAction[] {
   if (random.chance(1, 2)) return [];
   const copyTicks = random.below(endTicks);

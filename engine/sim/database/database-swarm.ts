@@ -1,14 +1,13 @@
-// Swarm runs of the distributed database: everything goes wrong, and every answer is checked.
+// Swarm runs of the distributed database, which inject faults and check every result.
 //
 //     |------------- safety -------------|-------- liveness --------|
-//      transactions of all kinds, ranges   all is well: a transaction commits, every range has its
-//      split and move, servers come and    copies, all servers have followed, who watches a key is
-//      go, one loses its disk, backups     told of its change, a backup is complete, and what is
-//      take their time, the nemesis        there is what the log says
-//      does its worst
+//      transactions of all kinds, range    no faults: a transaction commits, every range is fully
+//      splits and moves, server crashes,   replicated, all servers catch up, watches fire, a
+//      a lost disk, slow backups, and      backup completes, and the data matches the log
+//      the faults of the nemesis
 //
-// The window in which versions can be read is half a second in place of five, and ranges are cut
-// when they hold a few keys, so that a run of seconds has what a day has.
+// The read window is half a second instead of five, and ranges are split at a few keys, so that a
+// run of a few seconds covers what would otherwise take a day.
 
 import { compareBytes, show } from '../../base/bytes.ts';
 import { isFerrisError } from '../../base/errors.ts';
@@ -28,14 +27,14 @@ import type { BackupCall } from '../workload/backup-client.ts';
 import type { ProgramCall } from '../workload/programs.ts';
 import type { World } from '../world.ts';
 import { DatabaseHistory } from './database-history.ts';
-import { DatabaseTruth } from './database-oracle.ts';
+import { DatabaseOracle } from './database-oracle.ts';
 import { ACCOUNTS, AMOUNT, COPIES, type DatabasePlan } from './database-plan.ts';
 import { DatabaseWatches } from './database-watches.ts';
 import { type DatabaseSetup, databaseNodes, databaseWorld, programOf } from './database-world.ts';
 
-const LOOK_TICKS = 50 * TICKS_PER_MS;
-/** A client that had bad luck is asked again. */
-const ASK_TICKS = 500 * TICKS_PER_MS;
+const POLL_TICKS = 50 * TICKS_PER_MS;
+/** The interval at which the liveness phase repeats its requests, since one may fail. */
+const RETRY_TICKS = 500 * TICKS_PER_MS;
 
 /**
  * Creates the world of a run, and optionally a check to run after the planned faults. Any verdict
@@ -56,17 +55,17 @@ export function runDatabase(
   const { world, check } = harness({
     ...plan.setup,
     seed: plan.seed,
-    trace: listener.hear,
+    trace: listener.onEvent,
     stamp: listener.stamp,
     describe: listener.describe,
     onStep: () => listener.stopIfBroken(world),
   });
-  const isWhole = play(world, plan, options.run);
-  const failure = isWhole && world.violation === undefined ? check?.() : undefined;
+  const isComplete = play(world, plan, options.run);
+  const failure = isComplete && world.violation === undefined ? check?.() : undefined;
   listener.failure ??= failure;
   listener.stopIfBroken(world);
   const stuck =
-    isWhole && world.violation === undefined ? seeProgress(world, plan, listener) : undefined;
+    isComplete && world.violation === undefined ? checkLiveness(world, plan, listener) : undefined;
   return {
     verdict: listener.failure ?? verdictOf(listener.history, stuck),
     ticks: world.nowTicks,
@@ -78,8 +77,8 @@ export function runDatabase(
 }
 
 function verdictOf(history: DatabaseHistory, stuck: string | undefined): SwarmVerdict {
-  const lie = history.lie();
-  if (lie !== undefined) return { kind: 'not linearizable', message: lie };
+  const mismatch = history.lie();
+  if (mismatch !== undefined) return { kind: 'not linearizable', message: mismatch };
   const { verdict, anomaly } = checkSerializable(history.records());
   if (verdict === 'not serializable' || verdict === 'serializable')
     return {
@@ -88,43 +87,51 @@ function verdictOf(history: DatabaseHistory, stuck: string | undefined): SwarmVe
     };
   if (stuck !== undefined) return { kind: 'no progress', message: stuck };
   return verdict === 'unknown'
-    ? { kind: verdict, message: 'the history is too hard' }
+    ? { kind: verdict, message: 'the history is too complex to check' }
     : { kind: 'ok' };
 }
 
-/** Says what is missing when all has been well for long enough, or undefined. */
-function seeProgress(
+/** Runs the liveness phase. Returns the condition that is unmet at the deadline, if any. */
+function checkLiveness(
   world: World,
   { setup, lost = [], healTicks, endTicks }: DatabasePlan,
   listener: Listener,
 ) {
   const { clients, storage } = databaseNodes(setup);
   const node = clients.at(-1) as NodeId;
-  const ask = (command: ProgramCall | AdminCall | BackupCall) =>
+  const send = (command: ProgramCall | AdminCall | BackupCall) =>
     world.act({ do: 'command', node, command });
-  let missing = 'nothing was asked for';
-  let askAtTicks = 0;
+  let missing = 'no request was sent';
+  let sendAtTicks = 0;
   const deadlineTicks = world.nowTicks + endTicks - healTicks;
   const before = listener.sums;
   while (world.violation === undefined && world.nowTicks < deadlineTicks) {
-    if (world.nowTicks >= askAtTicks) {
-      for (const server of storage) ask({ admin: 'drain', node: server, isWanted: false });
-      ask({ run: 'sum', accounts: ACCOUNTS });
-      if (listener.unsaved() !== undefined) ask({ backup: 'slow', pageEntries: 10, pauseMs: 0 });
-      askAtTicks = world.nowTicks + ASK_TICKS;
+    if (world.nowTicks >= sendAtTicks) {
+      for (const server of storage) send({ admin: 'drain', node: server, isWanted: false });
+      send({ run: 'sum', accounts: ACCOUNTS });
+      if (listener.missingBackup() !== undefined)
+        send({ backup: 'slow', pageEntries: 10, pauseMs: 0 });
+      sendAtTicks = world.nowTicks + RETRY_TICKS;
     }
-    world.run(LOOK_TICKS);
+    world.run(POLL_TICKS);
     missing =
       listener.sums === before
-        ? 'no transaction commits'
-        : (lacking(world, setup, lost) ?? listener.watches.overdue() ?? listener.unsaved() ?? '');
+        ? 'no transaction has committed'
+        : (findLagging(world, setup, lost) ??
+          listener.watches.overdue() ??
+          listener.missingBackup() ??
+          '');
     if (missing === '') return undefined;
   }
-  return `${missing} ${(endTicks - healTicks) / TICKS_PER_MS} ms after all was well`;
+  return `${missing} ${(endTicks - healTicks) / TICKS_PER_MS} ms after the faults ended`;
 }
 
-/** Ranges without their copies, servers that have not followed. */
-function lacking(world: World, setup: DatabaseSetup, lost: readonly NodeId[]): string | undefined {
+/** Describes the first under-replicated range or lagging storage server, if any. */
+function findLagging(
+  world: World,
+  setup: DatabaseSetup,
+  lost: readonly NodeId[],
+): string | undefined {
   const nodes = databaseNodes(setup);
   const survives = (node: NodeId) => !lost.includes(node);
   const storage = nodes.storage.filter(survives);
@@ -141,18 +148,18 @@ function lacking(world: World, setup: DatabaseSetup, lost: readonly NodeId[]): s
       return serves && survives(node) && hasCopy(programOf(world, node), server, range);
     });
     if (there.length < Math.min(COPIES, storage.length))
-      return `the range from ${show(range.start)} has too few copies`;
+      return `the range from ${show(range.start)} has too few replicas`;
   }
   for (const node of storage) {
     const { error } = world.node(node);
-    if (isFerrisError(error, 'FERRIS_CORRUPTION')) continue; // it has refused its disk
+    if (isFerrisError(error, 'FERRIS_CORRUPTION')) continue; // it stopped on a damaged disk
     const { applied = 0 } = programOf<StorageView>(world, node) ?? {};
     if (applied < state.version - 20) return `storage server ${node} is at version ${applied}`;
   }
   return undefined;
 }
 
-/** The very server that the map means, with a disk that it has kept, and a whole copy on it. */
+/** Reports whether the node still has this server ID and a complete replica of the range. */
 function hasCopy(view: StorageView | undefined, server: ServerId, { start, end }: Range): boolean {
   return (
     view?.id === server &&
@@ -169,27 +176,27 @@ function isBackup(action: TimedAction['action']): boolean {
   return action.do === 'command' && 'backup' in (action.command as object);
 }
 
-/** There is money since the accounts were opened, and always as much. */
-function wrongSum(sum: number, version: number): string | undefined {
+/** The total balance must be 0 before the accounts are opened, and constant afterward. */
+function checkTotal(sum: number, version: number): string | undefined {
   if (sum === 0 || sum === ACCOUNTS * AMOUNT) return undefined;
-  return `there is ${sum} in all accounts at ${version}`;
+  return `the total balance is ${sum} at version ${version}`;
 }
 
 const NO_LABEL = { name: '', note: '' };
 
-/** Hears everything, and knows what is wrong. */
+/** Checks every trace event, and records the first failure. */
 class Listener {
   readonly history = new DatabaseHistory();
   failure: SwarmVerdict | undefined;
   readonly delivered: { message: number; sentAtTicks: number }[] = [];
-  /** How often all the money was counted. */
+  /** The number of committed transactions that summed all accounts. */
   sums = 0;
-  readonly #truth = new DatabaseTruth();
-  readonly watches = new DatabaseWatches(this.#truth);
+  readonly #oracle = new DatabaseOracle();
+  readonly watches = new DatabaseWatches(this.#oracle);
   readonly #options: RunSwarmOptions;
-  readonly #excused: RegExp;
-  /** Servers with rotten bytes on their disks: they may refuse them. */
-  readonly #rotten = new Set<NodeId>();
+  readonly #expectedCodes: RegExp;
+  /** Servers with corrupted disks, which may stop with FERRIS_CORRUPTION. */
+  readonly #corrupted = new Set<NodeId>();
   readonly #sentAtTicks = new Map<number, number>();
   readonly #healTicks: number;
   #isSaved: boolean;
@@ -201,11 +208,11 @@ class Listener {
     this.#options = options;
     this.#healTicks = healTicks;
     this.#isSaved = !actions.some(({ action }) => isBackup(action));
-    this.#excused = faults.some(({ kind }) => kind === 'failing disk') ? /^FERRIS_IO$/ : /^$/;
+    this.#expectedCodes = faults.some(({ kind }) => kind === 'failing disk') ? /^FERRIS_IO$/ : /^$/;
   }
 
-  /** That no backup has ended well since all is well, in a run that has any. */
-  unsaved(): string | undefined {
+  /** Returns a message if the run has backups but none has succeeded since the faults ended. */
+  missingBackup(): string | undefined {
     return this.#isSaved ? undefined : 'no backup is complete';
   }
 
@@ -219,26 +226,26 @@ class Listener {
     return nameDatabaseMessage(bytes);
   };
 
-  readonly hear = (event: WorldEvent): void => {
+  readonly onEvent = (event: WorldEvent): void => {
     const entry = { index: this.#index++, node: this.#node, timeTicks: this.#timeTicks, event };
     this.#options.onEntry?.(entry);
-    const wrong = this.#wrongWith(event) ?? this.history.see(entry) ?? this.watches.see(entry);
+    const wrong = this.#checkEvent(event) ?? this.history.see(entry) ?? this.watches.see(entry);
     if (wrong !== undefined) this.#fail(wrong, entry.index);
-    if (event.type === 'disk.rot') this.#rotten.add(this.#node);
+    if (event.type === 'disk.rot') this.#corrupted.add(this.#node);
     const isRefusal =
       event.type === 'node.fail' &&
       event.code === 'FERRIS_CORRUPTION' &&
-      this.#rotten.has(this.#node);
-    if (event.type === 'node.fail' && !isRefusal && !this.#excused.test(event.code))
+      this.#corrupted.has(this.#node);
+    if (event.type === 'node.fail' && !isRefusal && !this.#expectedCodes.test(event.code))
       this.failure ??= {
         kind: 'threw',
         code: event.code,
         message: `server ${this.#node}: ${event.message}`,
       };
-    if (this.#options.messages === true) this.#note(event);
+    if (this.#options.messages === true) this.#recordDelivery(event);
   };
 
-  /** The world stands still from here on. */
+  /** Halts the simulation after a failure. */
   stopIfBroken(world: World): void {
     const { failure } = this;
     if (failure === undefined || world.violation !== undefined) return;
@@ -247,17 +254,17 @@ class Listener {
     world.violate(known ?? { invariant: 'no program throws', message, entries: [] });
   }
 
-  #wrongWith(event: WorldEvent): string | undefined {
-    if (event.type === 'coordinator.apply') return this.#truth.apply(event);
-    if (event.type === 'storage.read') return this.#truth.check(event);
+  #checkEvent(event: WorldEvent): string | undefined {
+    if (event.type === 'coordinator.apply') return this.#oracle.apply(event);
+    if (event.type === 'storage.read') return this.#oracle.check(event);
     if (event.type === 'backup.end' && event.outcome === 'ok') {
       this.#isSaved ||= this.#timeTicks >= this.#healTicks;
-      return wrongSum(event.sum, event.version);
+      return checkTotal(event.sum, event.version);
     }
     const isSum = event.type === 'transaction.end' && event.call === 'sum';
     if (!isSum || event.outcome !== 'committed') return undefined;
     this.sums++;
-    return wrongSum(Number(event.value), event.version);
+    return checkTotal(Number(event.value), event.version);
   }
 
   #fail(message: string, index: number): void {
@@ -265,7 +272,7 @@ class Listener {
     this.failure ??= { kind: 'violation', message, violation };
   }
 
-  #note(event: WorldEvent): void {
+  #recordDelivery(event: WorldEvent): void {
     if (event.type === 'net.send') this.#sentAtTicks.set(event.message, this.#timeTicks);
     if (event.type !== 'net.deliver') return;
     const sentAtTicks = this.#sentAtTicks.get(event.message);

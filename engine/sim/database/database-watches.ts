@@ -1,26 +1,26 @@
-// Watches of clients, held against the log: one that is told of a change must have had one, and one
-// whose key holds something else must be told in time.
+// Checks the clients' watches against the oracle. A watch may fire only if its key has changed, and
+// must eventually fire if the key has a different value.
 
 import { show } from '../../base/bytes.ts';
 import type { NodeId } from '../../env/program.ts';
 import type { WorldEvent } from '../../trace/events.ts';
 import type { Recorded } from '../../trace/recorder.ts';
-import { type DatabaseTruth, isSame } from './database-oracle.ts';
+import { type DatabaseOracle, isSame } from './database-oracle.ts';
 
 type Begun = Extract<WorldEvent, { type: 'watch.begin' }> & { readonly client: NodeId };
 
 export class DatabaseWatches {
-  readonly #truth: DatabaseTruth;
-  /** By client and number. */
+  readonly #oracle: DatabaseOracle;
+  /** Keyed by node ID and watch ID. */
   readonly #open = new Map<string, Begun>();
-  /** Watches that were told of a change. */
+  /** The number of watches that have fired. */
   count = 0;
 
-  constructor(truth: DatabaseTruth) {
-    this.#truth = truth;
+  constructor(oracle: DatabaseOracle) {
+    this.#oracle = oracle;
   }
 
-  /** What is wrong with an event, if anything is. */
+  /** Returns an error message if the event is a spurious notification. */
   see({ node, event }: Recorded<WorldEvent>): string | undefined {
     if (event.type === 'watch.begin')
       this.#open.set(`${node}.${event.id}`, { ...event, client: node });
@@ -29,15 +29,15 @@ export class DatabaseWatches {
     const { key, seen, version } = this.#open.get(name) as Begun;
     this.#open.delete(name);
     this.count++;
-    if (this.#truth.hasChanged(key, seen, version)) return undefined;
-    return `client ${node} was told that ${show(key)} has changed since version ${version}; it hasn’t`;
+    if (this.#oracle.hasChanged(key, seen, version)) return undefined;
+    return `a watch of client ${node} fired, but ${show(key)} has not changed since version ${version}`;
   }
 
-  /** A watch whose key holds something else by now, and that was not told. */
+  /** Describes a watch that has not fired although its key has changed, if there is one. */
   overdue(): string | undefined {
     for (const { client, key, seen, version } of this.#open.values())
-      if (!isSame(seen, this.#truth.newest(key)))
-        return `client ${client} watches ${show(key)} since version ${version} and isn’t told of its change`;
+      if (!isSame(seen, this.#oracle.newest(key)))
+        return `a watch of client ${client} has not fired, but ${show(key)} has changed since version ${version}`;
     return undefined;
   }
 }

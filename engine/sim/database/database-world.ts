@@ -1,4 +1,4 @@
-// The distributed database in a box: coordinators, storage servers and clients.
+// A simulation of the distributed database, with coordinators, storage servers and clients.
 //
 //     const world = databaseWorld({ seed: 7, storage: 5 });
 //     world.run(2_000 * TICKS_PER_MS);
@@ -43,7 +43,10 @@ export interface DatabaseSetup {
   readonly client?: Partial<DatabaseClientOptions>;
   readonly network?: NetworkOptions;
   readonly disk?: WorldOptions['disk'] | undefined;
-  /** Wraps each node's program, for example in the identity checks of a real server. A wrapper exposes the program as `inner`. */
+  /**
+   * Wraps each node's program, for example in the identity checks of a real server. A wrapper
+   * exposes the program as `inner`.
+   */
   readonly wrap?: (program: Program, node: NodeId) => Program;
 }
 
@@ -60,7 +63,7 @@ const RAFT = {
 const numbered = (count: number, first: NodeId) =>
   Array.from({ length: count }, (_, i) => first + i);
 
-/** The nodes of each kind. */
+/** Returns the node IDs of each role. */
 export function databaseNodes({ coordinators = 3, storage = 3, clients = 1 }: DatabaseSetup) {
   return {
     coordinators: numbered(coordinators, 1),
@@ -77,7 +80,7 @@ export function programOf<View>(world: World, node: NodeId): View | undefined {
     | undefined;
 }
 
-/** What every node that is up says of itself. */
+/** Collects the metrics of every running node. */
 export function databaseMetrics(world: World): DatabaseMetrics {
   const metricsOf = (node: NodeId): NodeMetrics => {
     const program = programOf(world, node);
@@ -88,20 +91,11 @@ export function databaseMetrics(world: World): DatabaseMetrics {
   return metricsByPart(world.nodes.map((node) => [node, metricsOf(node)]));
 }
 
-/** Makes the world. @throws FERRIS_INVALID_ARGUMENT */
+/** Creates the simulation. @throws FERRIS_INVALID_ARGUMENT */
 export function databaseWorld(
   setup: DatabaseSetup & Omit<WorldOptions, 'nodes' | 'network' | 'disk'>,
 ): World {
-  const {
-    coordinators: _c,
-    storage: _s,
-    clients: _l,
-    coordinator: options,
-    server,
-    client,
-    ...rest
-  } = setup;
-  const { network, disk, wrap = (program) => program, ...world } = rest;
+  const { coordinator: options, server, client, wrap = (program) => program } = setup;
   const ids = databaseNodes(setup);
   const configuration = {
     voters: ids.coordinators,
@@ -110,18 +104,21 @@ export function databaseWorld(
     learnersNext: [],
     autoLeave: false,
   };
-  const leads = coordinator({ ...options, raft: { ...RAFT, configuration, ...options?.raft } });
-  const stores = storageServer({ coordinators: ids.coordinators, ...server });
-  const asks = databaseClient({ coordinators: ids.coordinators, ...client });
+  const coordinatorProgram = coordinator({
+    ...options,
+    raft: { ...RAFT, configuration, ...options?.raft },
+  });
+  const storageProgram = storageServer({ coordinators: ids.coordinators, ...server });
+  const clientProgram = databaseClient({ coordinators: ids.coordinators, ...client });
   return new World({
     describe: nameDatabaseMessage,
-    ...world,
+    ...setup,
     nodes: [
-      ...ids.coordinators.map((id) => ({ id, program: wrap(leads, id) })),
-      ...ids.storage.map((id) => ({ id, program: wrap(stores, id) })),
-      ...ids.clients.map((id) => ({ id, program: wrap(asks, id) })),
+      ...ids.coordinators.map((id) => ({ id, program: wrap(coordinatorProgram, id) })),
+      ...ids.storage.map((id) => ({ id, program: wrap(storageProgram, id) })),
+      ...ids.clients.map((id) => ({ id, program: wrap(clientProgram, id) })),
     ],
-    network: { ...NETWORK, ...network },
-    disk: { ...DISK, ...disk },
+    network: { ...NETWORK, ...setup.network },
+    disk: { ...DISK, ...setup.disk },
   });
 }

@@ -79,32 +79,32 @@ describe('it is refused that', () => {
   test('a client does two things at a time', () => {
     const builder = new HistoryBuilder();
     builder.invoke('a', PUT, 0);
-    expectRefused(() => builder.invoke('a', GET, 1), /client a calls while its operation 0/);
+    expectRefused(() => builder.invoke('a', GET, 1), /client a already has operation 0/);
   });
 
   test('a client goes on after an unknown outcome', () => {
     const builder = new HistoryBuilder();
     builder.unknown(builder.invoke('a', PUT, 0));
-    expectRefused(() => builder.invoke('a', GET, 1), /client a ended .* new name/);
+    expectRefused(() => builder.invoke('a', GET, 1), /client a .* unknown outcome/);
   });
 
   test('an operation ends twice, or one that never began', () => {
     const builder = new HistoryBuilder();
     const put = builder.invoke('a', PUT, 0);
     builder.ok(put, undefined, 1);
-    expectRefused(() => builder.ok(put, undefined, 2), /operation 0 has ended already/);
-    expectRefused(() => builder.fail(put, 2), /operation 0 has ended already/);
-    expectRefused(() => builder.unknown(put), /operation 0 has ended already/);
+    expectRefused(() => builder.ok(put, undefined, 2), /operation 0 has already ended/);
+    expectRefused(() => builder.fail(put, 2), /operation 0 has already ended/);
+    expectRefused(() => builder.unknown(put), /operation 0 has already ended/);
     expectRefused(() => builder.fail(7, 2), /there is no operation 7/);
     const lost = builder.invoke('b', PUT, 3);
     builder.unknown(lost);
-    expectRefused(() => builder.ok(lost, undefined, 4), /operation 1 has ended already/);
+    expectRefused(() => builder.ok(lost, undefined, 4), /operation 1 has already ended/);
   });
 
   test('time goes back, or is no whole number', () => {
     const builder = new HistoryBuilder();
     const put = builder.invoke('a', PUT, 5);
-    expectRefused(() => builder.ok(put, undefined, 4), /tick 4 after one at 5/);
+    expectRefused(() => builder.ok(put, undefined, 4), /tick 4 after tick 5/);
     expectRefused(() => builder.invoke('b', GET, 5.5), /tick 5\.5/);
   });
 
@@ -113,15 +113,15 @@ describe('it is refused that', () => {
     const put = builder.invoke('a', PUT, 0);
     const get = builder.invoke('b', GET, 0);
     const set = builder.invoke('c', SET, 0);
-    expectRefused(() => builder.ok(put, '1', 1), /is a put: it can't answer 1/);
-    expectRefused(() => builder.ok(get, undefined, 1), /is a get: it can't answer undefined/);
-    expectRefused(() => builder.ok(set, null, 1), /is a compareAndSet: it can't answer null/);
+    expectRefused(() => builder.ok(put, '1', 1), /is a put and cannot return 1/);
+    expectRefused(() => builder.ok(get, undefined, 1), /is a get and cannot return undefined/);
+    expectRefused(() => builder.ok(set, null, 1), /is a compareAndSet and cannot return null/);
     builder.ok(set, true, 1); // a refusal changed nothing
     expect(builder.operations()[2]?.outcome).toBe('ok');
   });
 
   test('a check has no budget', () => {
     for (const stepsMax of [0, -1, 1.5, Number.NaN])
-      expectRefused(() => checkLinearizable([], { stepsMax }), /steps: give at least one/);
+      expectRefused(() => checkLinearizable([], { stepsMax }), /must be a positive integer/);
   });
 });

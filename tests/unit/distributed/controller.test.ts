@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { equalBytes, utf8 } from '../../../engine/base/bytes.ts';
 import { Random } from '../../../engine/base/random.ts';
 import { decide } from '../../../engine/distributed/coordinator/controller.ts';
-import type { Heard } from '../../../engine/distributed/coordinator/health.ts';
+import type { Report } from '../../../engine/distributed/coordinator/health.ts';
 import { CoordinatorState } from '../../../engine/distributed/coordinator/state.ts';
 
 const OPTIONS = {
@@ -38,13 +38,13 @@ class Fleet {
     const heard = this.#heard();
     for (const [server, said] of heard)
       if (!told.includes(server)) heard.set(server, { ...said, loads: undefined });
-    return decide({ nowTicks: 50, sinceTicks: 0, heard, state: this.state }, OPTIONS)?.type;
+    return decide({ nowTicks: 50, sinceTicks: 0, reports: heard, state: this.state }, OPTIONS)?.type;
   }
 
   /** Does what the controller wants until it wants nothing; copies are made at once. */
   settle(): void {
     for (let round = 0; round < 500; round++) {
-      const view = { nowTicks: 1000, sinceTicks: 0, heard: this.#heard(), state: this.state };
+      const view = { nowTicks: 1000, sinceTicks: 0, reports: this.#heard(), state: this.state };
       const record = decide(view, OPTIONS);
       if (record === undefined) return;
       this.changes++;
@@ -62,8 +62,8 @@ class Fleet {
     return heard?.loads?.reduce((sum, { bytes }) => sum + bytes, 0) ?? 0;
   }
 
-  #heard(): Map<number, Heard> {
-    const heard = new Map<number, Heard>();
+  #heard(): Map<number, Report> {
+    const heard = new Map<number, Report>();
     for (const server of this.state.servers.keys()) {
       if (this.#silent.has(server)) continue;
       const mine = this.state.map.ranges.filter(({ copies }) =>

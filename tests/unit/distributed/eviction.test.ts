@@ -78,8 +78,8 @@ test('one round evicts a server from hundreds of ranges', () => {
   for (let i = 100; i < 600; i++)
     state.apply({ type: 'split', at: utf8(`${i}`), basedOn: state.version }, state.version + 1, 0);
   const report = { atTicks: 100, applied: 0, durable: 0, stalledTicks: 0, loads: [] };
-  const heard = new Map([1, 2].map((server) => [server, report]));
-  const seen = { nowTicks: 100, sinceTicks: 0, heard, state };
+  const reports = new Map([1, 2].map((server) => [server, report]));
+  const seen = { nowTicks: 100, sinceTicks: 0, reports, state };
   for (const record of evictions(seen, { ...coordinator, silentTicks: 10 }))
     state.apply(record, state.version + 1, 0);
   expect(state.map.ranges).toHaveLength(501);

@@ -2,7 +2,7 @@
 
 import { expect, test } from 'vitest';
 import {
-  DatabaseTruth,
+  DatabaseOracle,
   databaseWorld,
   FIRST_CLIENT,
   FIRST_STORAGE,
@@ -12,7 +12,7 @@ import {
 
 /** A client reads, the range moves, another client writes, the first one reads with its old map. */
 function readWithOldMap(checksMap: boolean | undefined) {
-  const truth = new DatabaseTruth();
+  const truth = new DatabaseOracle();
   const wrong: string[] = [];
   const values: string[] = [];
   let holder = 0;

@@ -32,7 +32,7 @@ async function socketPair(key?: Buffer) {
 async function established(address?: string) {
   vi.useFakeTimers({ toFake: ['setInterval', 'clearInterval'] });
   const { client: peer, accepted: socket } = await socketPair();
-  const listener = { onWord: vi.fn(), onMessage: vi.fn(), onClose: vi.fn() };
+  const listener = { onControl: vi.fn(), onMessage: vi.fn(), onClose: vi.fn() };
   const connection = new Connection(socket, listener, address);
   const receive = (...parts: Uint8Array[]) => {
     peer.write(Buffer.concat(parts));

@@ -4,10 +4,10 @@ import { once } from 'node:events';
 import { connect as dial, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { DATABASE_CODEC } from '../../../engine/distributed/codec.ts';
-import { addressOf, spell } from '../../../engine/drivers/tcp/address.ts';
+import { addressOf, formatAddress } from '../../../engine/drivers/tcp/address.ts';
 import { Endpoint, type EndpointOptions } from '../../../engine/drivers/tcp/endpoint.ts';
 import { FrameReader, frameHeader } from '../../../engine/drivers/tcp/frames.ts';
-import { introduce } from '../../../engine/drivers/tcp/introduction.ts';
+import { requestNodeId } from '../../../engine/drivers/tcp/discovery.ts';
 import { NodeIds } from '../../../engine/drivers/tcp/node-ids.ts';
 import { keyOf } from '../../../engine/drivers/tcp/sockets.ts';
 
@@ -45,7 +45,7 @@ const heardBy = (endpoint: Endpoint, id: number) => {
 };
 
 test('addresses are parsed and formatted canonically', () => {
-  const read = (text: string) => spell(addressOf(text));
+  const read = (text: string) => formatAddress(addressOf(text));
   expect(['4501', 'localhost:4501', ' 127.0.0.1:4501'].map(read)).toEqual(
     Array(3).fill('127.0.0.1:4501'),
   );
@@ -185,7 +185,7 @@ test('a wrong, missing or superfluous secret is named as the cause', async () =>
   const ids = { next: () => 32_771 };
   const [secure, plain] = [await listening({ key, ids }), await listening({ ids })];
   const connect = ({ port }: Listening, key?: Buffer) =>
-    introduce([`127.0.0.1:${port}`], 'client', key);
+    requestNodeId([`127.0.0.1:${port}`], 'client', key);
   expect(await connect(secure, key)).toMatchObject({ id: 32_771 });
   await expect(connect(secure, other)).rejects.toThrow(/NO_QUORUM.*the secret does not match/);
   await expect(connect(secure)).rejects.toThrow(/NO_QUORUM.*may require a secret/);

@@ -1,12 +1,14 @@
 ------------------------------ MODULE Intents ------------------------------
-\* Two traps of the design with intents, where a coordinator decides, and ranges hold intents until they
-\* are resolved. One key, writers that read nothing. (FerrisDB isn't built like this: decision 0021.)
+\* Two pitfalls of a design with write intents, in which a coordinator decides each transaction and
+\* ranges hold its intents until they are resolved. The model has one key and blind writes. FerrisDB does
+\* not use this design (decision 0021).
 \*
-\* 1. Intents.cfg: a client that lost the answer asks for its record, and is told "aborted" of a commit that
-\*    stands: "no record, and R below the floor" means that to ranges, but not to clients.
-\* 2. IntentsRead.cfg: a reader looks at a range, and then asks the coordinator about the intents it saw. In
-\*    between the intent is resolved and its record collected, so a committed write is missed.
-\*    SecondLook = TRUE (the versions are read again at the end) mends this one.
+\* 1. Intents.cfg: a client that lost the response asks for its transaction record, and is told "aborted"
+\*    although it committed. "No record, and R below the floor" implies an abort only for a range that
+\*    still has the intent.
+\* 2. IntentsRead.cfg: a reader scans a range, and then asks the coordinator about the intents that it
+\*    saw. If an intent is resolved and its record collected in between, the reader misses a committed
+\*    write. SecondLook = TRUE fixes this by reading the versions again at the end.
 \*
 \* Run: java -cp tla2tools.jar tlc2.TLC -deadlock -config Intents.cfg Intents
 EXTENDS Naturals, FiniteSets
@@ -19,7 +21,7 @@ Init == /\ len = 1 /\ floor = 0 /\ sfloor = 0 /\ intents = {} /\ vers = {}
         /\ rec = [u \in Writer |-> "none"] /\ cv = [u \in Writer |-> 0] /\ did = [u \in Writer |-> 0]
         /\ R = [u \in Writer |-> 0] /\ ph = [u \in Writer |-> "new"] /\ told = [u \in Writer |-> "nothing"]
         /\ rph = "new" /\ rR = 0 /\ seen = [v |-> {}, i |-> {}] /\ status = [u \in Writer |-> 0] /\ got = 0
-\* Writers: blind writes, so that nothing conflicts. Its version stands for what it wrote.
+\* Writers make blind writes, so nothing conflicts. A write is represented by its version.
 Prepare(u) == /\ ph[u] = "new" /\ len >= sfloor /\ ph' = [ph EXCEPT ![u] = "prepared"] /\ R' = [R EXCEPT ![u] = len]
               /\ intents' = intents \cup {u}
               /\ UNCHANGED <<len, floor, rec, cv, did, vers, sfloor, told, reader>>
@@ -36,7 +38,7 @@ Floor == floor < len /\ floor' = floor + 1 /\ UNCHANGED <<len, rec, cv, did, R, 
 RangeFloor == /\ sfloor < floor /\ (\A u \in intents : R[u] >= floor) /\ sfloor' = floor
               /\ vers' = {v \in vers : v > floor \/ \A w \in vers : w <= floor => w <= v}
               /\ UNCHANGED <<len, floor, rec, cv, did, R, ph, intents, told, reader>>
-\* A client that lost the answer asks for the record.
+\* A client that lost the response asks for its transaction record.
 AskOutcome(u) == /\ ph[u] = "prepared" /\ told[u] = "nothing"
                  /\ \/ rec[u] = "commit" /\ told' = [told EXCEPT ![u] = "committed"]
                     \/ rec[u] = "none" /\ R[u] < floor /\ told' = [told EXCEPT ![u] = "aborted"]

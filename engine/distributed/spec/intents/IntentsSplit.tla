@@ -1,11 +1,13 @@
 ----------------------------- MODULE IntentsSplit -----------------------------
-\* A trap of the design with intents: a range is split while a transaction has intents in both halves.
-\* One writer, keys 1 and 2. (FerrisDB isn't built like this: decision 0021.)
+\* A pitfall of a design with write intents: a range splits while a transaction has intents in both
+\* halves. The model has one writer and the keys 1 and 2. FerrisDB does not use this design (decision
+\* 0021).
 \*
-\* Ranges are asked to resolve a span of keys, and a commit's record is collected when every span is resolved.
-\* If a range answers for the span that it was asked about (Exact = FALSE), the record goes while the other
-\* half still has its intent, and that half takes it for aborted: half of a committed transaction is lost.
-\* It has to name the keys it has really resolved (Exact = TRUE), and the coordinator to go on with the rest.
+\* The coordinator asks ranges to resolve spans of keys, and collects the commit record once every span
+\* is resolved. If a range acknowledges the whole requested span (Exact = FALSE), the record is collected
+\* while the other half still has its intent. That half then treats the intent as aborted, and half of a
+\* committed transaction is lost. The range must instead report the keys that it actually resolved (Exact
+\* = TRUE), so that the coordinator continues with the rest.
 \*
 \* Run: java -cp tla2tools.jar tlc2.TLC -deadlock -config IntentsSplit.cfg IntentsSplit
 EXTENDS Naturals
@@ -13,14 +15,14 @@ CONSTANTS Exact
 VARIABLES len, floor, record, R, intents, values, right, resolved, committed
 vars == <<len, floor, record, R, intents, values, right, resolved, committed>>
 Init == /\ len = 1 /\ floor = 0 /\ record = "none" /\ R = 0 /\ intents = {} /\ values = {} /\ resolved = {}
-        /\ right = "left's" /\ committed = FALSE     \* right: whose key 2 is
+        /\ right = "left's" /\ committed = FALSE     \* right: the range that owns key 2
 Prepare == /\ R = 0 /\ R' = len /\ intents' = {1, 2}
            /\ UNCHANGED <<len, floor, record, values, right, resolved, committed>>
 Commit == /\ R > 0 /\ record = "none" /\ ~committed /\ R >= floor
           /\ len' = len + 1 /\ record' = "commit" /\ committed' = TRUE
           /\ UNCHANGED <<floor, R, intents, values, right, resolved>>
 Floor == floor < len /\ floor' = floor + 1 /\ UNCHANGED <<len, record, R, intents, values, right, resolved, committed>>
-\* The new range takes over key 2 as it is, its intent included.
+\* The new range takes over key 2, including its intent.
 Split == right = "left's" /\ right' = "its own" /\ UNCHANGED <<len, floor, record, R, intents, values, resolved, committed>>
 \* The coordinator asks the left range to resolve the span from 1 to 2.
 AskLeft == /\ record = "commit"

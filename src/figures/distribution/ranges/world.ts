@@ -7,7 +7,7 @@
 
 import {
   type ClientView,
-  DatabaseTruth,
+  DatabaseOracle,
   FIRST_CLIENT,
   text,
   type WorldEvent,
@@ -56,7 +56,7 @@ type Sent = Extract<WorldEvent, { type: 'net.send' }>;
 
 export class RangesWorld {
   readonly #small: SmallWorld;
-  readonly #truth = new DatabaseTruth();
+  readonly #truth = new DatabaseOracle();
   /** Undefined while the figure is prepared. */
   #trace: ((event: RangesEvent) => void) | undefined;
   #value = FIRST_VALUE;

@@ -9,7 +9,7 @@
 import {
   type CoordinatorView,
   type DatabaseMetrics,
-  DatabaseTruth,
+  DatabaseOracle,
   databaseMetrics,
   databaseNodes,
   databaseWorld,
@@ -101,7 +101,7 @@ export class DatabaseMachine {
   readonly #stages: NonNullable<DatabaseOptions['stages']>;
   readonly #trace: (event: DatabaseWorldEvent) => void;
   readonly #stamp: (node: number, timeTicks: number) => void;
-  readonly #truth = new DatabaseTruth();
+  readonly #truth = new DatabaseOracle();
   readonly #random: Random;
   #wrong: string | undefined;
   #heard = 0;

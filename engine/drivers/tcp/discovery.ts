@@ -1,15 +1,21 @@
-// One request and one response on a connection of their own: how a new process gets its node ID and
-// the cluster's addresses, and how a starting server has its directory verified (admission.ts).
+// Discovery: one request and one response on a dedicated connection. A new process uses it to get a
+// node ID and the cluster's addresses, and a starting server to verify its directory (admission.ts).
 
 import { FerrisError } from '../../base/errors.ts';
 import type { NodeId } from '../../env/program.ts';
 import { addressOf } from './address.ts';
 import { Connection } from './connection.ts';
-import type { Introduction, Knowledge, Newcomer, Question, Word } from './greeting.ts';
+import type {
+  ClusterMetadata,
+  ControlMessage,
+  DiscoveryRequest,
+  DiscoveryResponse,
+  NodeKind,
+} from './greeting.ts';
 import { PROTOCOL } from './greeting.ts';
 import { dial } from './sockets.ts';
 
-export interface Introduced extends Knowledge {
+export interface NodeAssignment extends ClusterMetadata {
   readonly cluster: string;
   readonly id: NodeId;
 }
@@ -20,18 +26,18 @@ const RESPONSE_TIMEOUT_MS = 3_000;
  * Asks the addresses in turn for a node ID, and then the coordinators that they name.
  * @throws FERRIS_NO_QUORUM with the reason for each address
  */
-export async function introduce(
+export async function requestNodeId(
   addresses: readonly string[],
-  newcomer: Newcomer,
+  kind: NodeKind,
   key: Buffer | undefined,
-): Promise<Introduced> {
+): Promise<NodeAssignment> {
   const reasons: string[] = [];
   // Iterating over a set also visits the elements that are added meanwhile.
   const candidates = new Set(addresses);
   for (const address of candidates) {
     try {
-      const question = { ferrisdb: PROTOCOL, asks: newcomer };
-      const { id, cluster, book, coordinators } = await ask(address, question, key);
+      const request = { ferrisdb: PROTOCOL, asks: kind };
+      const { id, cluster, book, coordinators } = await discover(address, request, key);
       if (id !== undefined) return { id, cluster, book, coordinators };
       reasons.push(`${address}: not a coordinator of a running cluster`);
       for (const node of coordinators.nodes) candidates.add(book[node]?.address ?? address);
@@ -45,12 +51,12 @@ export async function introduce(
 }
 
 /** Rejects with an error whose message is suitable for users. */
-export function ask(
+export function discover(
   address: string,
-  question: Question,
+  request: DiscoveryRequest,
   key: Buffer | undefined,
   signal?: AbortSignal,
-): Promise<Introduction> {
+): Promise<DiscoveryResponse> {
   return new Promise((resolve, reject) => {
     const socket = dial(addressOf(address), key);
     const giveUp = (): void => {
@@ -61,9 +67,9 @@ export function ask(
     };
     const timer = setTimeout(giveUp, RESPONSE_TIMEOUT_MS);
     signal?.addEventListener('abort', giveUp);
-    const onWord = (word: Word): void => {
-      if ('refused' in word) reject(new Error(word.refused));
-      else if ('ferrisdb' in word && !('asks' in word)) resolve(word);
+    const onControl = (control: ControlMessage): void => {
+      if ('refused' in control) reject(new Error(control.refused));
+      else if ('ferrisdb' in control && !('asks' in control)) resolve(control);
       connection.close();
     };
     const onClose = (reason: NodeJS.ErrnoException | undefined): void => {
@@ -73,7 +79,7 @@ export function ask(
       const isClosedByPeer = reason === undefined || reason.code === 'ECONNRESET';
       reject(isClosedByPeer ? new Error(`the server closed the connection${hint}`) : reason);
     };
-    const connection = new Connection(socket, { onWord, onMessage: () => {}, onClose }, address);
-    connection.say(question);
+    const connection = new Connection(socket, { onControl, onMessage: () => {}, onClose }, address);
+    connection.sendControl(request);
   });
 }
