@@ -17,7 +17,8 @@ import {
   checkSignal,
   type Entries,
   rangeOf,
-  SCAN_OPTIONS, type ScanEntry,
+  SCAN_OPTIONS,
+  type ScanEntry,
   type ScanOptions,
 } from './entry-scan.ts';
 import { optionsOf } from './known-options.ts';

@@ -22,16 +22,18 @@ import type { OperatorName } from '../lsm/operators.ts';
 import type { Isolation } from '../txn/transaction-state.ts';
 import { Stamped } from '../txn/versionstamp.ts';
 import type { Clock } from './clock.ts';
-import { type BytesLike, type Encoding, toBytes, describeType } from './encoding.ts';
+import { type BytesLike, describeType, type Encoding, toBytes } from './encoding.ts';
 import { optionsOf } from './known-options.ts';
 import {
   addRange,
   boundsOf,
   checkOperator,
   checkTtl,
-  KEY_RANGE, type KeyRange,
+  KEY_RANGE,
+  type KeyRange,
   type Operand,
-  operandBytes, TTL_OPTIONS,
+  operandBytes,
+  TTL_OPTIONS,
 } from './operations.ts';
 import type { Reader } from './reader.ts';
 import type { Attempt } from './transaction-attempt.ts';

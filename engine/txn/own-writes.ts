@@ -14,12 +14,12 @@ import { EMPTY_BYTES } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { Batch, BatchHeader, walkEntries } from '../lsm/batch.ts';
 import {
-  LookupResult,
   KEY_BYTES_MAX,
   KIND_DELETE,
   KIND_DELETE_RANGE,
   KIND_EXPIRING,
   KIND_MERGE,
+  LookupResult,
   SEQUENCE_MAX,
 } from '../lsm/entry.ts';
 import { expiringValue } from '../lsm/expiry.ts';

@@ -1,8 +1,8 @@
 // Connects to a cluster over TCP.
 
 import { addressOf, formatAddress } from '../../drivers/tcp/address.ts';
-import { Endpoint } from '../../drivers/tcp/endpoint.ts';
 import { requestNodeId } from '../../drivers/tcp/discovery.ts';
+import { Endpoint } from '../../drivers/tcp/endpoint.ts';
 import { keyOf } from '../../drivers/tcp/sockets.ts';
 import type { Encoding } from '../encoding.ts';
 import { optionsOf } from '../known-options.ts';

@@ -29,7 +29,7 @@ export interface Call {
 }
 
 export interface CallOptions {
-  /** How long an attempt waits for a response. Default 250 ms. */
+  /** The timeout of one attempt. Default 250 ms. */
   readonly timeoutTicks: number;
   /** The pause between a refusal and the next attempt. Default 20 ms. */
   readonly pauseTicks: number;

@@ -1,7 +1,8 @@
 // The state that all parts of a client share.
 //
-// `DatabaseClient` implements `ClientContext` and passes itself to each part. A part that also needs
-// another part declares an interface that extends this one, so no part depends on the whole client.
+// `DatabaseClient` implements `ClientContext` and passes itself to each part. A part that also
+// needs another part declares an interface that extends this one, so no part depends on the whole
+// client.
 
 import type { Random } from '../../base/random.ts';
 import type { NodeId } from '../../env/program.ts';

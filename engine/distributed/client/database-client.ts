@@ -42,7 +42,7 @@ export interface DatabaseClientOptions extends Partial<CallOptions> {
   readonly coordinators: readonly NodeId[];
   /** The deadline of a call, including its retries. Default 10 s. */
   readonly patienceTicks?: number;
-  /** How long coordinators keep a session that isn't used. Default 10 minutes. */
+  /** The time after which the coordinators expire an idle session. Default 10 minutes. */
   readonly sessionMs?: number;
   /** A held version is released if it is not read for this long. Default one day. */
   readonly heldIdleTicks?: number;

@@ -86,7 +86,7 @@ export class HeldVersion {
         this.#renewLater();
         return 'held';
       }
-      // A gap in the first round may only mean that the range map changed meanwhile.
+      // A gap in the first round may only mean that the range map changed during it.
       const isTooOld = haveAllResponded && nodes.length > 0 && !isFirst;
       if (isTooOld || this.#client.nowTicks >= giveUpAtTicks) {
         this.release();

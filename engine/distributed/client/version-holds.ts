@@ -78,7 +78,7 @@ export class VersionHolds {
       this.#holds.set(hold, held);
       result = yield* held.take();
       if (result === 'held') return moment;
-      if (this.#holds.get(hold) !== held) return undefined; // released meanwhile
+      if (this.#holds.get(hold) !== held) return undefined; // released in the meantime
     }
     this.#holds.delete(hold);
     return undefined;

@@ -1,5 +1,5 @@
-// The commands with which code outside a simulation, such as the console or a test, uses a simulated
-// client. They are plain JSON, so a share link can replay them.
+// The commands with which code outside a simulation, such as the console or a test, uses a
+// simulated client. They are plain JSON, so a share link can replay them.
 
 import type { ClientCommand } from '../../distributed/client/client-program.ts';
 import { fromJsonRequest, type JsonRequest } from '../../distributed/client/json-requests.ts';

@@ -1,0 +1,115 @@
+// The path from a database handle to its client: typed requests, and their JSON form.
+
+import { expect, onTestFinished, test } from 'vitest';
+import { ClusterBackend } from '../../../engine/api/cluster/cluster-backend.ts';
+import type { ClusterClient } from '../../../engine/api/cluster/cluster-client.ts';
+import {
+  fromJsonRequest,
+  toJsonRequest,
+} from '../../../engine/distributed/client/json-requests.ts';
+import type { ClientRequest } from '../../../engine/distributed/client/requests.ts';
+import { drive } from '../../../engine/drivers/driver.ts';
+import {
+  Batch,
+  ClusterDatabase,
+  coordinator,
+  hex,
+  joinCluster,
+  memoryFiles,
+  storageServer,
+  utf8,
+} from '../../../engine/index.ts';
+import { connect } from '../../../examples/three-workers/channels.ts';
+import { Lender } from '../../lent-bytes.ts';
+
+const MOMENT = { version: 7, timeMs: 0 };
+const DONE = { outcome: 'done', version: 8, key: new Uint8Array(0) };
+const SPAN = { start: utf8('a'), end: utf8('b') };
+
+test('joinCluster commits, reads, holds and watches through the production client', async () => {
+  const ports = connect([1, 11, 12, 13, 100]);
+  const configuration = {
+    voters: [1],
+    outgoing: [],
+    learners: [],
+    learnersNext: [],
+    autoLeave: false,
+  };
+  for (const id of [1, 11, 12, 13]) {
+    const program =
+      id === 1 ? coordinator({ raft: { configuration } }) : storageServer({ coordinators: [1] });
+    const volume = await memoryFiles().mount();
+    const server = drive(program, { id, volume, channels: ports.get(id)! });
+    onTestFinished(() => server.stop());
+  }
+  const channels = ports.get(100)!;
+  await using db = await joinCluster({ id: 100, coordinators: [1], channels, encoding: 'utf8' });
+
+  await new Lender().during((lender) => db.put(lender.lend('a'), lender.lend('1')));
+  const snapshot = await db.snapshot();
+  await db.transact(async (tx) => tx.put('b', `${await tx.get('a')}+1`));
+  expect(await db.scan().all()).toEqual([
+    ['a', '1'],
+    ['b', '1+1'],
+  ]);
+  expect(await snapshot.get('b')).toBeUndefined();
+  expect((await db.status()).leader).toBe(1);
+
+  let hasChanged = false;
+  const watch = db.watch('a').then(() => (hasChanged = true));
+  for (let i = 2; !hasChanged; i++) await db.put('a', `${i}`);
+  await watch;
+}, 30_000);
+
+test('a commit is not affected by a caller that reuses its buffer', async () => {
+  const requests: ClientRequest[] = [];
+  const client: ClusterClient = {
+    async request(request) {
+      requests.push(request);
+      return DONE as never;
+    },
+  };
+  const backend = new ClusterBackend('a fake cluster', client);
+  const writes = new Batch().put(utf8('a'), utf8('1')).bytes;
+  await new Lender().during((lender) => backend.write(lender.lend(writes), undefined, undefined));
+  expect(requests.map(toJsonRequest)).toMatchObject([{ ask: 'commit', writes: hex(writes) }]);
+});
+
+test('ClusterDatabase accepts a function that performs JSON requests', async () => {
+  const requests: unknown[] = [];
+  const transport = async (request: unknown) => {
+    requests.push(request);
+    return DONE;
+  };
+  await using db = new ClusterDatabase('utf8', transport, async () => {});
+  await db.put('a', '1');
+  const writes = hex(new Batch().put(utf8('a'), utf8('1')).bytes);
+  expect(requests).toEqual([
+    { ask: 'commit', readVersion: 0, stamps: [], openEnded: [], reads: '', touched: '', writes },
+  ]);
+});
+
+test('every request survives its JSON form', () => {
+  const body = {
+    readVersion: 7,
+    stamps: [13],
+    openEnded: [0],
+    reads: utf8('r'),
+    touched: utf8('t'),
+    writes: utf8('w'),
+  };
+  const requests: ClientRequest[] = [
+    { type: 'begin' },
+    { type: 'read', span: SPAN, reverse: true, limit: 3, moment: MOMENT, form: 'value', hold: 2 },
+    { type: 'commit', body },
+    { type: 'watch', key: utf8('a'), seen: undefined, moment: MOMENT },
+    { type: 'watch', key: utf8('a'), seen: utf8(''), moment: MOMENT },
+    { type: 'hold', hold: 1, span: { start: utf8(''), end: undefined } },
+    { type: 'hold later', hold: 2, span: SPAN, moment: MOMENT },
+    { type: 'release', hold: 2 },
+    { type: 'inspect' },
+    { type: 'administer', call: { admin: 'split', at: 'm' } },
+  ];
+  for (const request of requests)
+    expect(fromJsonRequest(JSON.parse(JSON.stringify(toJsonRequest(request))))).toEqual(request);
+});
