@@ -18,7 +18,7 @@ test('the tables that cover a key are asked, and no others', () => {
     const sorted = new SortedTables(tables);
     for (const key of [...ends, ...ends.map(draw), Uint8Array.of(), Uint8Array.of(5, 6)]) {
       const asked: KeyBounds[] = [];
-      sorted.ask(key, (table) => {
+      sorted.visitCovering(key, (table) => {
         asked.push(table);
         return false;
       });
