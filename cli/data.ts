@@ -1,7 +1,7 @@
-// Keys and values as they are typed, and as JSON has them.
+// Converts keys and values between command-line arguments, bytes and JSON.
 //
-//     text                  "order/1"
-//     bytes that are none   { "hex": "00ff" }
+//     UTF-8 text     "order/1"
+//     other bytes    { "hex": "00ff" }
 
 import { hex, utf8 } from '../engine/base/bytes.ts';
 import { FerrisError, type KeyRange } from '../package/node.ts';
@@ -19,7 +19,7 @@ export interface RangeOptions {
   readonly hex?: boolean;
 }
 
-/** What was typed as bytes. @throws FERRIS_INVALID_ARGUMENT */
+/** Converts an argument to bytes. @throws FERRIS_INVALID_ARGUMENT */
 export function typed(text: string, isHex: boolean | undefined): Uint8Array {
   return isHex ? fromHex(text) : utf8(text);
 }
@@ -32,7 +32,7 @@ export function fromHex(digits: string): Uint8Array {
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
-/** Which keys are meant. @throws FERRIS_INVALID_ARGUMENT */
+/** Converts the range options to a key range. @throws FERRIS_INVALID_ARGUMENT */
 export function rangeOf({ prefix, from, to, hex: isHex }: RangeOptions): KeyRange {
   const bound = (text: string | undefined) => (text === undefined ? undefined : typed(text, isHex));
   return { prefix: bound(prefix), gte: bound(from), lt: bound(to) };
@@ -40,7 +40,7 @@ export function rangeOf({ prefix, from, to, hex: isHex }: RangeOptions): KeyRang
 
 export type JsonData = string | { readonly hex: string };
 
-/** For JSON: text where it is text. */
+/** Returns a string for valid UTF-8, and hexadecimal otherwise. */
 export function jsonOf(bytes: Uint8Array, isHex?: boolean): JsonData {
   if (isHex) return hex(bytes);
   return textOf(bytes) ?? { hex: hex(bytes) };

@@ -1,25 +1,25 @@
-// dump: which files a database has, and what each byte of them is.
+// The dump command, which lists a database's files or annotates the bytes of one file.
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { describeDatabaseFile } from '../engine/distributed/describe-file.ts';
 import { dumpLines, partsOf } from '../engine/lsm/dump-file.ts';
 import { useDeflate } from '../engine/lsm/table/deflate.ts';
 import { FerrisError } from '../package/node.ts';
+import { describeAnyFile } from './describe-any-file.ts';
 import { counted, printable, tell, write } from './terminal.ts';
 
 export interface DumpOptions {
-  /** One line for each part, without its bytes. */
+  /** Print one line per part, without its bytes. */
   readonly blocks?: boolean | undefined;
-  /** One line of JSON for each part. */
+  /** Print one line of JSON per part. */
   readonly json?: boolean | undefined;
-  /** Stops after so many lines. */
+  /** The maximum number of lines. */
   readonly max?: number | undefined;
 }
 
 /**
- * Prints the files of a folder or, for a file, its bytes with their names. Damage is named where it
- * is, and everything that can be read around it is shown.
+ * Lists the files of a directory, or prints a file's bytes with their field names. Damage is marked
+ * in place, and the readable data around it is still shown.
  * @throws FERRIS_NOT_FOUND
  */
 export async function dump(
@@ -48,8 +48,8 @@ function* filesIn(folder: string, { json }: DumpOptions): Generator<string> {
     const path = join(folder, name);
     const facts = statSync(path);
     if (!facts.isFile()) continue;
-    // The first bytes say what it is; a damaged file is looked at as a whole when it is dumped.
-    const kind = describeDatabaseFile(name, readFileSync(path), {
+    // The first bytes identify the format. A damaged file is examined fully only when it is dumped.
+    const kind = describeAnyFile(name, readFileSync(path), {
       window: { from: 0, to: 0 },
     }).name;
     if (json) yield JSON.stringify({ name, kind, sizeBytes: facts.size });
@@ -60,8 +60,8 @@ function* filesIn(folder: string, { json }: DumpOptions): Generator<string> {
 function* linesOf(path: string, { json, blocks }: DumpOptions): Generator<string> {
   const name = basename(path);
   const bytes = readFileSync(path);
-  if (!json) return yield* dumpLines(name, bytes, blocks, describeDatabaseFile);
-  for (const { span, unpacked } of partsOf(name, bytes, describeDatabaseFile)) {
+  if (!json) return yield* dumpLines(name, bytes, blocks, describeAnyFile);
+  for (const { span, unpacked } of partsOf(name, bytes, describeAnyFile)) {
     const inside = unpacked && { size: unpacked.bytes.length, span: unpacked.span };
     yield JSON.stringify({ ...span, ...(inside && { unpacked: inside }) });
   }

@@ -1,11 +1,11 @@
-// `ferrisdb DIR` alone: the same commands, one a line, without the folder.
+// The interactive prompt of `ferrisdb DIR`. It runs one command per line and keeps the database
+// open.
 //
 //     data> put order/1 "two coffees"
 //     data> get order/1
 //
-// `transact`, some lines and `commit` are one step (typed-transaction.ts).
-// The database stays open between them. Lines are remembered from one prompt to the next, and Tab
-// completes commands and keys. From a pipe the lines are run as they come, with nothing around them.
+// The lines between `transact` and `commit` form a transaction (typed-transaction.ts). History is
+// saved between runs, and Tab completes commands and keys. Piped input is run without prompts.
 
 import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { homedir } from 'node:os';
@@ -22,9 +22,9 @@ import { TypedTransaction } from './typed-transaction.ts';
 const HISTORY_LINES = 1000;
 const COMPLETIONS_MAX = 50;
 
-/** Runs lines until there are no more; resolves with the exit code of the last one that failed. */
+/** Runs lines until the input ends. Resolves with the exit code of the last command that failed. */
 export async function prompt(session: Session): Promise<number> {
-  // A new one begins with the first thing that is put there.
+  // A new database is created by the first write.
   if (session.exists) await (session.mayWrite ? session.writing() : session.reading());
   const isTerminal = process.stdin.isTTY === true;
   const commands = new Lines(session);
@@ -46,7 +46,7 @@ export async function prompt(session: Session): Promise<number> {
   });
   if (isTerminal) tell(`${session.state}. "help" lists the commands, Ctrl+D ends.`);
   let code = DONE;
-  // The input may end while its last command still runs.
+  // The input can end while its last command is still running.
   let isOpen = true;
   lines.once('close', () => {
     isOpen = false;
@@ -94,7 +94,7 @@ class Lines {
     if (transaction === undefined) {
       if (!isAlone || words[0] !== 'transact') return run(words);
       this.#transaction = new TypedTransaction(this.#session, run);
-      tell('What follows is one step: get, put, delete, scan, count; then "commit" or "cancel".');
+      tell('Transaction started. Use get, put, delete, scan and count, then "commit" or "cancel".');
       return DONE;
     }
     if (isAlone && (words[0] === 'commit' || words[0] === 'cancel')) {
@@ -107,14 +107,17 @@ class Lines {
 }
 
 /**
- * A line's words, as a shell parts them: "..." and '...' keep spaces, and \ keeps the next character.
- * @throws FERRIS_INVALID_ARGUMENT for a quote that doesn't end
+ * Splits a line into words like a shell: quotes preserve spaces, and \ escapes the next character.
+ * @throws FERRIS_INVALID_ARGUMENT for an unterminated quote
  */
 export function wordsOf(line: string): string[] {
   const words = line.match(/(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|[^\s"'\\])+|["'\\]/g) ?? [];
   return words.map((word) => {
     if (/^["'\\]$/.test(word))
-      throw new FerrisError('FERRIS_INVALID_ARGUMENT', `a ${word} has no end; write \\${word}`);
+      throw new FerrisError(
+        'FERRIS_INVALID_ARGUMENT',
+        `unterminated ${word}; to use it literally, write \\${word}`,
+      );
     return word.replace(
       /"((?:\\.|[^"\\])*)"|'([^']*)'|\\(.)/g,
       (_, double?: string, single?: string, one?: string) =>
@@ -129,7 +132,7 @@ async function complete(session: Session, line: string): Promise<[string[], stri
   if (!session.exists || !/^\s*(get|put|delete)\s/.test(line)) return [[], word];
   const database = await session.reading();
   const entries = await database.scan({ prefix: word, limit: COMPLETIONS_MAX }).all();
-  // A key with spaces would need quotes around what is typed already.
+  // Keys with special characters are skipped, because the typed prefix would have to be quoted.
   return [entries.map(([key]) => printable(key)).filter((key) => /^[\w./:-]+$/.test(key)), word];
 }
 
@@ -148,11 +151,11 @@ function readHistory(): string[] {
   }
 }
 
-/** Values are in it: only its owner may read it. */
+/** Appends to the history file, which contains values and is readable only by its owner. */
 function remember(line: string): void {
   try {
     appendFileSync(historyFile(), `${line}\n`, { mode: 0o600 });
   } catch {
-    // A home that can't be written to is no reason to stop.
+    // History is optional, and the home directory may be read-only.
   }
 }

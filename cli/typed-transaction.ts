@@ -1,13 +1,13 @@
-// `transact` in the prompt: lines that count as one step, typed at a person's pace.
+// Interactive transactions in the prompt.
 //
 //     data> transact
 //     data*> get stock          12
 //     data*> put stock 11
-//     data*> commit             ok, or: what you read has changed meanwhile
+//     data*> commit             ok, or a conflict if the value has changed
 //
-// A cluster remembers five seconds of versions, and people take longer. So no transaction stays open
-// between the lines. Each line runs them all again in one that isn't committed, and `commit` in one
-// that is, if they then print what they printed before.
+// A cluster retains versions for only five seconds, so no transaction stays open between lines.
+// Each new line replays all earlier ones in a transaction that is then aborted. `commit` replays
+// them once more, and commits only if they print the same output as before.
 
 import { FerrisError, type Transaction } from '../package/node.ts';
 import type { Session } from './session.ts';
@@ -23,7 +23,7 @@ export type RunWords = (words: readonly string[]) => Promise<number>;
 
 const ALLOWED = ['get', 'put', 'delete', 'scan', 'count'];
 
-/** Ends a transaction that shall leave nothing behind. */
+/** Thrown to abort a transaction. */
 class Leave extends Error {}
 
 export class TypedTransaction {
@@ -36,7 +36,7 @@ export class TypedTransaction {
     this.#run = run;
   }
 
-  /** @throws FERRIS_UNSUPPORTED for a command that is no matter of one step */
+  /** @throws FERRIS_UNSUPPORTED for a command that cannot be part of a transaction */
   async add(words: readonly string[]): Promise<number> {
     const [name = ''] = words;
     if (!ALLOWED.includes(name)) {
@@ -58,17 +58,17 @@ export class TypedTransaction {
     return code;
   }
 
-  /** @throws FERRIS_CONFLICT when what was read is no longer so */
+  /** @throws FERRIS_CONFLICT if a value that was read has changed */
   async commit(): Promise<void> {
     await this.#inOne(async () => {
       const changed = await this.#again();
       if (changed === undefined) return;
-      const message = `"${changed.words.join(' ')}" finds something else now, so nothing was written; look, and begin again`;
+      const message = `"${changed.words.join(' ')}" now returns a different result, so nothing was written; retry the transaction`;
       throw new FerrisError('FERRIS_CONFLICT', message);
     });
   }
 
-  /** Does all lines again; returns the first that prints something else. */
+  /** Replays all lines, and returns the first one whose output has changed. */
   async #again(): Promise<Line | undefined> {
     let changed: Line | undefined;
     for (const line of this.#lines) {

@@ -1,4 +1,4 @@
-// verify, repair, compact, stats: how a database is, and what can be done about it.
+// The maintenance commands: verify, repair, compact and stats.
 
 import { verifyFiles } from '../engine/lsm/verify.ts';
 import { type Database, repair, type VerifyReport } from '../package/node.ts';
@@ -9,7 +9,7 @@ interface ReportOptions {
   readonly json?: boolean;
 }
 
-/** Resolves with whether it is sound. Works on files that don't open any more, too. */
+/** Resolves with true if the database is intact. Works even if the database cannot be opened. */
 export async function verify(session: Session, options: ReportOptions): Promise<boolean> {
   const volume = await (await session.files(true)).mount();
   const progress = new Progress('verify', 'step');
@@ -47,8 +47,8 @@ export async function repairFiles(session: Session, options: ReportOptions): Pro
   if (!options.json)
     for (const { name, state, read, lost } of found.files)
       if (state !== 'sound')
-        tell(`${name}: ${state}, ${read} read, ${lost ?? 'nobody knows how many'} lost`);
-  const ending = found.whole ? 'nothing is known to be lost' : 'what is named above is lost';
+        tell(`${name}: ${state}, ${read} read, ${lost ?? 'an unknown number'} lost`);
+  const ending = found.whole ? 'nothing is known to be lost' : 'the entries listed above are lost';
   await report(options, found, `${counted(found.entries, 'entry', 'entries')}; ${ending}`);
 }
 

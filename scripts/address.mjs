@@ -1,4 +1,4 @@
-// Where the site lives. The one place that reads these environment variables:
+// The site's address and output directory. Only this file reads these environment variables:
 //
 //   SITE_URL        origin of the published site      default http://localhost:4321
 //   BASE_PATH       folder it is served from          default /ferrisdb; '' or '/' for the root

@@ -1,9 +1,8 @@
 // Lets authors write `/tutorials/files/` in Markdown and MDX, whatever base path the site has.
 //
-// Idea: a link or image that starts with one slash means "from the top of this site", and the site
-// may live in a folder. This Sätteri plugin puts the folder in front of it, in Markdown links and
-// images and in the `href` and `src` attributes of components (`<LinkCard href="/x/" />`).
-// Links that already carry the base, full addresses, `//host` and `#anchors` are left as they are.
+// This Sätteri plugin prepends the base path to every link or image that starts with one slash, in
+// Markdown and in the `href` and `src` attributes of components (`<LinkCard href="/x/" />`). Links
+// that already have the base, absolute URLs, `//host` and `#anchors` are unchanged.
 
 import { defineHastPlugin } from 'satteri';
 

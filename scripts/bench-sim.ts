@@ -1,11 +1,12 @@
 // node scripts/bench-sim.ts [database]
 //
-// With `database`, the distributed database alone (sim/bench-database.ts); else all of it.
+// Measures the simulator's speed: the event heap with 1,000 pending events; five Raft servers from
+// idle to busy, with and without a listener; the write rate at which it still runs at 1,000 times
+// real time; and its upper bound (sim/floor.ts). With `database`, it measures only the distributed
+// database (sim/bench-database.ts).
 //
-// How fast the simulator is: the bare heap with 1,000 events pending, then five Raft servers with
-// disks, from idle to busy, listened to and not, and how many writes a second are a thousand times
-// real time; and how fast it could be at most (sim/floor.ts). All of it in one process, for a look:
-// the marks are judged by `npm run bench -- --only sim`.
+// Everything runs in one process, so the results are approximate. `npm run bench -- --only sim`
+// checks the targets.
 
 import { Heap } from '../engine/sim/heap.ts';
 import { type Cost, clusterTraffic, costOf, LOADS } from './sim/bench-cluster.ts';
@@ -65,7 +66,7 @@ function lineOf(name: string, silent: Cost, told: Cost, recorded: Cost): string 
   return `five servers, ${name} (${done}): ${both} (${costs})`;
 }
 
-/** Between the two loads where the goal is passed the cost grows with the writes. */
+/** Interpolates linearly between the two loads on either side of the goal. */
 function writesAtGoal(costs: readonly Cost[]): number {
   const all = costs.toSorted((a, b) => a.writes - b.writes);
   const at = all.findIndex(({ seconds }) => seconds > 1 / GOAL);

@@ -1,4 +1,4 @@
-// Finds the browsers the tests run in. Nothing is installed here: setup.mjs does that.
+// Finds the browsers for the tests. setup.mjs installs them.
 //
 //   Chromium: CHROMIUM_PATH (or CHROME_PATH, CHROME_BIN, PUPPETEER_EXECUTABLE_PATH), Playwright's
 //             own copy, the PATH, the usual places
@@ -84,14 +84,14 @@ const WEBKIT_PLACES = [`/usr/lib/${machine}-linux-gnu`, '/usr/libexec', '/usr/li
   (folder) => ['webkit2gtk-4.1', 'webkitgtk-6.0'].map((name) => `${folder}/${name}/MiniBrowser`),
 );
 
-/** WebKitGTK, Safari's engine on Linux: its driver, its browser and a display; or undefined. */
+/** Finds WebKitGTK's driver and browser, and Xvfb. Returns undefined if one is missing. */
 export function findWebKit() {
   const [driver, display] = ['WebKitWebDriver', 'Xvfb'].map((name) => onPath({ names: [name] }));
   const browser = driver && display && WEBKIT_PLACES.find(runs);
   return browser ? { driver, display, browser } : undefined;
 }
 
-/** How Playwright starts Chromium here. Chromium refuses to run as root inside its sandbox. */
+/** Playwright's launch options. Chromium's sandbox does not work for root. */
 export async function launchOptions() {
   const executablePath = await findChromium();
   const isRoot = process.getuid?.() === 0;

@@ -1,11 +1,11 @@
-// Checks every address in the built site: `npm run build` ends with it.
+// Checks every internal link in the built site, as the last step of `npm run build`.
 //
-// Idea: the built pages are the truth, whatever component or Markdown a link came from. So read
-// every HTML file of OUT_DIR and resolve each href, src, srcset and poster as a browser would.
-//   1. An address on this site lies under the base path and names a file that was built.
-//   2. A link to a page ends in a slash (a page is a folder with an index.html).
-//   3. A link with a #fragment names an id on its target page, or, with #f=, one of its figures.
-// Other sites are not visited. BASE_PATH and OUT_DIR: see address.mjs.
+// It reads each HTML file in OUT_DIR (address.mjs) and resolves every href, src, srcset and poster
+// as a browser would.
+//
+// 1. A URL on this site is under the base path and names a built file.
+// 2. A link to a page ends in a slash, because a page is a directory with an index.html.
+// 3. A fragment names an ID on the target page or, with #f=, one of its figures.
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
@@ -23,7 +23,7 @@ const htmlFiles = readdirSync(outDir, { recursive: true })
   .filter((file) => file.endsWith('.html'))
   .sort();
 
-/** The page's text without scripts, styles and comments: what is in them is not markup. */
+/** Returns the page without its scripts, styles and comments, whose contents are not markup. */
 const markup = (file) =>
   readFileSync(join(outDir, file), 'utf8')
     .replace(/<!--[\s\S]*?-->/g, '')
@@ -32,7 +32,7 @@ const markup = (file) =>
 
 const pages = new Map(htmlFiles.map((file) => [file.split(sep).join('/'), markup(file)]));
 
-// 404.html is served at any address, so the one it names as its own is not a page.
+// 404.html is served at every missing URL, so its canonical URL is not a real page.
 const notFound = pages.get('404.html');
 if (notFound) pages.set('404.html', notFound.replace(/<link rel="canonical"[^>]*>/, ''));
 
@@ -47,7 +47,7 @@ function idsOf(file) {
 
 const addressOf = (file) => origin + base + file.replace(/(^|\/)index\.html$/, '$1');
 
-/** What is wrong with one address found on a page, or undefined. */
+/** Returns the problem with a URL, or undefined if it is valid. */
 function problem(address, pageUrl) {
   let url;
   try {

@@ -1,19 +1,19 @@
 // npm run dump -- FILE [--blocks] [--json] [--max LINES]
 //
-//   FILE          a log, table, manifest, superblock, Raft log or snapshot, whatever it is called and
-//                 in whatever state; or a folder, to see what is in it
+//   FILE          a log, table, manifest, superblock, Raft log or snapshot, even if it is renamed or
+//                 damaged; or a directory, to list its files
 //   --blocks      one line for each block, record or other part, without the bytes
 //   --json        one line of JSON for each part: its tree of named byte ranges
-//   --max LINES   stops after so many lines
+//   --max LINES   the maximum number of lines
 //
-// In an installed package the same is `ferrisdb DIR dump FILE`.
+// In an installed package, use `ferrisdb DIR dump FILE`.
 
 import { parseArgs } from 'node:util';
 import { type DumpOptions, dump } from '../cli/dump.ts';
 
-const USAGE = 'Say which file: npm run dump -- FILE [--blocks] [--json] [--max LINES]';
+const USAGE = 'Usage: npm run dump -- FILE [--blocks] [--json] [--max LINES]';
 
-/** Ends the process: there is nothing to show. */
+/** Prints the message and exits. */
 function refuse(message: string): never {
   console.error(message);
   process.exit(2);
@@ -39,6 +39,6 @@ function wanted(): { file: string; options: DumpOptions } {
 }
 
 const { file, options } = wanted();
-// Who reads only the head of it closes the pipe: that is no error.
+// A reader such as `head` closes the pipe early, which is not an error.
 process.stdout.on('error', () => process.exit(0));
 await dump(file, undefined, options).catch((error) => refuse(error.message));

@@ -1,14 +1,14 @@
 // npx --package lighthouse -- node scripts/lighthouse.mjs [page ...]       `npm run build` first
 //
-// Lighthouse's mark for performance on a phone, beside the same prose in plain Starlight: what our
-// figures, fonts and styles cost. Both are served gzipped and visited in turn; the numbers are
-// medians of five visits.
+// Compares Lighthouse's mobile performance score with that of the same prose in plain Starlight,
+// which shows the cost of the figures, fonts and styles. Both sites are served gzipped and visited
+// alternately. Each number is the median of five visits.
 //
-//     mark     0 to 100
-//     painted  the largest part of the first window
-//     blocked  how long tasks kept the page from answering, beyond 50 ms each
+//     mark     the score, from 0 to 100
+//     painted  Largest Contentful Paint
+//     blocked  Total Blocking Time
 //
-// Lighthouse is not among the project's packages: npx fetches it, or it is on the PATH.
+// Lighthouse is not a dependency, so it must come from npx or the PATH.
 
 import { exec } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -48,10 +48,13 @@ import { defineCollection } from 'astro:content';
 export const collections = { docs: defineCollection({ loader: docsLoader(), schema: docsSchema() }) };
 `;
 
-/** Through a shell, which finds programs on the PATH on every system; the servers here answer meanwhile. */
+/**
+ * Uses a shell to search the PATH on every platform, and is asynchronous so that the servers
+ * respond.
+ */
 const run = promisify(exec);
 
-/** The text of a page without what only this site has: its components, and what they are given. */
+/** Returns a page's prose without this site's components and their props. */
 function proseOf(page) {
   const source = ['index.mdx', '.mdx', 'index.md', '.md']
     .map((end) =>
@@ -66,7 +69,7 @@ function proseOf(page) {
   return `---\n${/^title:.*$/m.exec(head)[0]}\n---\n${prose}`;
 }
 
-/** Builds the same prose in plain Starlight, of the same version. @returns its folder */
+/** Builds the same prose with the same version of plain Starlight. @returns its directory */
 async function buildPlain(pages) {
   const write = (path, text) => {
     const file = join(plainRoot, path);

@@ -1,12 +1,12 @@
 // node scripts/models.mjs [--rules] [--only NAME] [TLC]
 //
-//   TLC       the checker: a tla2tools.jar, or a folder of its classes. Else the variable TLC names it.
-//   --rules   instead takes each rule away in turn, and looks whether the models notice: the table "Each
-//             rule is needed" in engine/distributed/spec/README.md says what that breaks.
+//   TLC       tla2tools.jar, or a directory of its classes. Default: the TLC environment variable.
+//   --rules   removes each rule in turn, and compares the violations with the table in
+//             engine/distributed/spec/README.md.
 //   --only    runs only the configurations whose file names start with NAME.
 //
-// Runs the models of the distributed transaction protocol and prints a line for each. Where a .cfg says
-// "breaks NAME", it is a trap of another protocol, and the violation is what is expected.
+// Checks the TLA+ models and prints one line for each. A configuration that says "breaks NAME"
+// models a flawed protocol, and is expected to violate that invariant.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -30,7 +30,7 @@ How to build it instead: engine/distributed/spec/README.md`);
   process.exit(2);
 }
 
-/** What TLC prints about a configuration, whose second line says which model it is for. */
+/** Returns TLC's output for a configuration, whose second line names its model. */
 function runChecker(folder, config) {
   const scratch = mkdtempSync(join(tmpdir(), 'models-'));
   const configPath = join(scratch, 'model.cfg');
@@ -48,11 +48,11 @@ function runChecker(folder, config) {
   return error ? error.message : stdout;
 }
 
-/** The result in words: the same for each run, so that it can be compared. */
+/** Summarizes TLC's output deterministically, so that it can be compared. */
 function verdictOf(output, config) {
   const [, broken] = /Invariant (\w+) is violated/.exec(output) ?? [];
   if (broken) return `breaks ${broken} in ${output.match(/^State \d+:/gm).length} states`;
-  // TLC doesn't always say which. Nor is its way there the shortest, so it has no length to compare.
+  // TLC does not always name the property, and its trace is not minimal, so no length is compared.
   if (/Temporal propert.* violated/.test(output))
     return `breaks ${/PROPERTY (\w+)/.exec(config)[1]} forever`;
   const [, states] =
@@ -77,7 +77,7 @@ function checkModels() {
   }
 }
 
-/** A row of the table: configuration, what `Bug` takes away, rule, what breaks, states in the trace. */
+/** Matches a table row: configuration, `Bug`, rule, violated property and trace length. */
 const ROW = /^\| (\w+\.cfg) \| (.+?) \| .+? \| (\w+) \| (\d+|forever) \|$/gm;
 
 function checkRules() {

@@ -1,9 +1,8 @@
-// node scripts/package.mjs      Builds lib/, which is what an installed `ferrisdb` consists of.
+// node scripts/package.mjs      Builds lib/, the contents of the installed package.
 //
-// Node runs no TypeScript that lies in node_modules, so the engine is compiled for those who install
-// it: each file by itself, as JavaScript with its types beside it. npm calls this as `prepare`, before
-// it packs, and also where it installs the package from a git address: with nothing installed then but
-// the devDependencies of package.json, and on any Node that the package supports.
+// Node does not run TypeScript under node_modules, so each file is compiled to JavaScript with type
+// declarations. npm runs this script as `prepare`, before packing and when installing from git. It
+// must therefore work with only the devDependencies of package.json, on every supported Node.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -13,11 +12,11 @@ import { fileURLToPath } from 'node:url';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const lib = join(root, 'lib');
 
-/** What runs by being loaded; bundlers may leave out anything else that nobody uses. */
+/** Modules with side effects. Bundlers may drop any other module that is unused. */
 const PROGRAMS = ['./engine/api/worker.js', './cli/main.js'];
 
 function compile() {
-  // By its path: the site's own TypeScript has a program `tsc`, too.
+  // Resolved by path, because the site's TypeScript also provides a `tsc`.
   const tsc = fileURLToPath(
     new URL('bin/tsc', import.meta.resolve('@typescript/native/package.json')),
   );
@@ -26,21 +25,23 @@ function compile() {
   if (status !== 0) process.exit(status ?? 1);
 }
 
-/** The compiler rewrites the `.ts` of imports, not of a worker's address. */
-function mendAddresses() {
+/** The compiler rewrites the `.ts` extension in imports, but not in a worker's URL. */
+function rewriteWorkerUrls() {
   for (const name of readdirSync(lib, { recursive: true })) {
     if (!name.endsWith('.js')) continue;
     const path = join(lib, name);
     const code = readFileSync(path, 'utf8');
-    const mended = code.replace(
+    const rewritten = code.replace(
       /(new URL\('\.[^']*)\.ts', import\.meta\.url\)/g,
       "$1.js', import.meta.url)",
     );
-    if (mended !== code) writeFileSync(path, mended);
+    if (rewritten !== code) writeFileSync(path, rewritten);
   }
 }
 
-/** The compiler declares every file; most of them no program can name. A third of the size. */
+/**
+ * Deletes the declarations that no entry point reaches, which are a third of the package's size.
+ */
 function dropUnseenTypes() {
   const seen = new Set();
   const see = (path) => {
@@ -57,7 +58,7 @@ function dropUnseenTypes() {
 
 rmSync(lib, { recursive: true, force: true });
 compile();
-mendAddresses();
+rewriteWorkerUrls();
 dropUnseenTypes();
 writeFileSync(
   join(lib, 'package.json'),

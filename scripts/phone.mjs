@@ -1,20 +1,20 @@
 // node scripts/phone.mjs [--figures | --tabs] [page ...]       `npm run build` first
 //
-// How the built site feels on a middling phone: a processor slowed 4 times, 150 ms to the server and
-// 1.6 Mbit/s, nothing cached, pages served gzipped. For each page, the median of three visits:
+// Measures the built site on a simulated mid-range phone: a CPU slowed 4 times, 150 ms of latency,
+// 1.6 Mbit/s, an empty cache and gzip. It reports the median of three visits to each page:
 //
-//     weight        what is fetched before the reader touches anything
-//     fonts         all that are fetched during the visit
-//     first press   from the first press in the first figure, after a few seconds of reading, until
-//                   the figure has moved
-//     longest task  for how long the page answered nothing, from the first touch until then
-//     frames        drawn in a second while the figure plays
+//     weight        bytes fetched before any interaction
+//     fonts         bytes of fonts fetched during the visit
+//     first press   time from the first press in the first figure, after a few seconds of reading,
+//                   until the figure moves
+//     longest task  the longest main-thread task in that interval
+//     frames        frames per second while the figure plays
 //
-// With --figures every figure of the site, or of the pages named, plays for a moment: its frames in a
-// second, and what each takes of the slowed processor. 50 frames leave 20 ms. With --tabs it plays
-// under each of its tabs.
+// --figures briefly plays every figure of the site or of the named pages, and reports its frame
+// rate and CPU time per frame; 50 frames per second allow 20 ms. --tabs also plays each of its
+// tabs.
 //
-// The times are worth comparing within one run: they are those of this machine, slowed.
+// The times depend on this machine, so compare them only within one run.
 
 import { globSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
@@ -40,7 +40,7 @@ const PLAYING_MS = 4000;
 const GLANCE_MS = 1500;
 const PLAY = '[data-control="play"]';
 
-/** Runs in the page: notes tasks that took long, and when the screen was last pressed. */
+/** Runs in the page. Records long tasks and the time of the last press. */
 function watch() {
   globalThis.tasks = [];
   addEventListener('pointerdown', (event) => (globalThis.pressedMs = event.timeStamp), true);
@@ -48,7 +48,10 @@ function watch() {
   new PerformanceObserver(note).observe({ type: 'longtask' });
 }
 
-/** Runs in the page: keeps a figure playing, for one that stands still has all its frames. @returns frames a second */
+/**
+ * Runs in the page. Keeps a figure playing, because an idle one drops no frames. @returns frames
+ * per second
+ */
 async function play(figure, forMs) {
   const button = figure.querySelector('[data-control="play"]');
   const fromMs = await new Promise(requestAnimationFrame);
@@ -95,7 +98,7 @@ async function visit(browser, address) {
   await page.waitForTimeout(READING_MS);
   const button = figure.locator(PLAY);
   await button.scrollIntoViewIfNeeded();
-  // One that plays by itself is stopped by it.
+  // The press pauses a figure that is already playing.
   const moved = button.evaluate(
     (play) =>
       new Promise((resolve) => {
@@ -139,7 +142,7 @@ async function sayVisits(browser, home, paths) {
   }
 }
 
-/** Brings a figure's drawing into view and starts its scripts. @returns whether it has a run to play */
+/** Scrolls a figure into view and hydrates it. @returns whether it has a run to play */
 async function start(figure) {
   await figure.evaluate((root) => {
     root.closest('details')?.setAttribute('open', '');
@@ -147,7 +150,7 @@ async function start(figure) {
   });
   await figure.dispatchEvent('pointerover');
   await figure.and(figure.page().locator('[data-state="ready"]')).waitFor();
-  // Some begin with next to nothing, and wait for the reader: that is over before it could stutter.
+  // Some figures start with a run that is too short to measure.
   return figure.evaluate(async (root, selector) => {
     const { cursor, seek } = root.ferrisFigure;
     const button = root.querySelector(selector);
@@ -160,7 +163,7 @@ async function start(figure) {
   }, PLAY);
 }
 
-/** Plays for a moment on the slowed processor, and goes back to where it was. */
+/** Plays briefly with the CPU slowed, and then restores the figure's position. */
 async function glance(figure, devtools) {
   const spentMs = async () => {
     const { metrics } = await devtools.send('Performance.getMetrics');

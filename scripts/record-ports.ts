@@ -1,9 +1,9 @@
-// Compiles and runs the programs that the page “TypeScript by example” shows beside the engine, and
-// writes down what they printed, and which compiler it was:
+// Compiles and runs the programs on the TypeScript by example page, and records their output and
+// compiler versions:
 //
 //     node scripts/record-ports.ts            needs rustc, go, python3 and javac on the PATH
 //
-// CI needs none of them: a test compares the sources with those that were recorded.
+// CI needs none of these, because a test only compares the sources with the recorded ones.
 
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';

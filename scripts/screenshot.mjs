@@ -1,7 +1,7 @@
 // node scripts/screenshot.mjs [address]      default http://localhost:4321/ferrisdb/
 //
-// Takes the picture of the README from a site that is being served: the home page, its power
-// cut while an order is written, in the middle of recovery.
+// Takes the README's screenshot from a running site: the home page during recovery from a power
+// cut.
 
 import { chromium } from 'playwright';
 import { launchOptions } from './browsers.mjs';

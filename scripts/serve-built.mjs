@@ -1,5 +1,5 @@
-// Serves a built site as GitHub Pages does: all but fonts and pictures gzipped. For measuring; a test
-// that stops its server or changes what it serves has tests/e2e/site-server.ts.
+// Serves a built site for measurements. Like GitHub Pages, it gzips everything except fonts and
+// images. Tests that stop or modify their server use tests/e2e/site-server.ts.
 
 import { createReadStream, existsSync } from 'node:fs';
 import { createServer } from 'node:http';
@@ -13,7 +13,7 @@ const TYPES = {
   '.svg': 'image/svg+xml',
 };
 
-/** @returns the address of its home page, and `stop`. */
+/** @returns the URL of the home page, and `stop` */
 export async function serveBuilt(folder, base) {
   const server = createServer((request, response) => {
     const { pathname } = new URL(request.url, 'http://localhost');

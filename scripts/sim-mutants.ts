@@ -1,7 +1,7 @@
 // npm run sim:mutants -- [--seeds N] [--threads T] [NAME ...]
 //
-// Runs each deliberate bug of scripts/mutants until the swarm has caught it, and says how, and
-// after how many seeds. Ends with 1 if one gets away.
+// Runs the swarm on each mutant in scripts/mutants, and reports how and after how many seeds it was
+// caught. Exits with code 1 if a mutant survives.
 
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';

@@ -1,20 +1,20 @@
 // npm run sim -- --scenario NAME --seeds N --from S
 //
-//   --scenario NAME   of engine/sim/scenarios.ts or operations-scenarios.ts, `database`, or `all`; default all
-//   --seeds N         so many of each; default 100
-//   --from S          the first seed; `date`: one that is made from today's date; default 1
-//   --minutes M       no new seeds after M minutes, shared out among the scenarios
-//   --threads T       default: one for each core
-//   --first           ends with the first failure
-//   --shrink          makes the first failures small, and tells them
-//   --messages        when shrinking, also looks for messages that may be lost
-//   --replay FILE     runs what --shrink has stored, and tells it
-//   --page URL        links lead to this page, which shows swarm runs; default: of the site's own address
-//   --history FILE    runs the first seed of one scenario, and writes what its clients asked and were told
-//                     as JSON Lines: the fields are those of `Operation` in engine/check/history.ts
-//   --json            one line of JSON for each failure, and one at the end
+//   --scenario NAME   a name from engine/sim/swarms.ts, or `all`; default all
+//   --seeds N         seeds per scenario; default 100
+//   --from S          the first seed, or `date` to derive it from today's date; default 1
+//   --minutes M       start no new seeds after M minutes, divided among the scenarios
+//   --threads T       default: one per core
+//   --first           stop at the first failure
+//   --shrink          shrink the first failures and print their traces
+//   --messages        when shrinking, also try dropping messages
+//   --replay FILE     replay and print a run that --shrink has stored
+//   --page URL        the page that links should open; default: derived from the site's address
+//   --history FILE    write the client history of one scenario's first seed as JSON Lines, with the
+//                     fields of `Operation` in engine/check/history.ts
+//   --json            print one line of JSON per failure, and a final summary
 //
-// Ends with 0 if nothing failed, 1 if something did, 2 for a wrong call.
+// Exits with code 0 if all runs passed, 1 if any failed, and 2 for invalid arguments.
 
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { performance } from 'node:perf_hooks';
@@ -25,7 +25,7 @@ import { SWARM_NAMES } from '../engine/sim/swarms.ts';
 import { failureText, type SeedReport, sweep } from './sim/pool.ts';
 import { clientHistory, linkOf, type StoredRun, shrinkSeed, store, tell } from './sim/story.ts';
 
-/** Failures that are shrunk and told; the others are like them, or wait for their turn. */
+/** The number of failures to shrink and print. Further ones usually have the same cause. */
 const STORIES_MAX = 3;
 const STORY_LINES = 60;
 
@@ -44,7 +44,7 @@ const OPTIONS = {
   json: { type: 'boolean', default: false },
 } as const;
 
-/** Ends the process: there is nothing to run. */
+/** Prints the message and exits. */
 function refuse(message: string): never {
   console.error(message);
   process.exit(2);
@@ -64,7 +64,7 @@ function count(name: string, text: string): number {
   return value;
 }
 
-/** Each day has seeds of its own: a million of them. */
+/** With `date`, each day gets its own million seeds. */
 function firstSeed(text: string): number {
   if (text !== 'date') return count('from', text);
   return Math.floor(Date.now() / 86_400_000) * 1_000_000;

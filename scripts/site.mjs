@@ -16,7 +16,7 @@ process.env.ASTRO_TELEMETRY_DISABLED = '1';
 
 const root = new URL('..', import.meta.url);
 
-/** Runs a program of node_modules/.bin (npm puts it on the PATH); a failure ends this script. */
+/** Runs a program from node_modules/.bin, and exits if it fails. */
 function run(program, ...args) {
   const shell = process.platform === 'win32';
   const { status } = spawnSync(program, args, { cwd: root, stdio: 'inherit', shell });

@@ -1,4 +1,4 @@
-// A worker of a page, its files in the origin's private file system.
+// The entry point of a server in a web worker, with its files on OPFS.
 
 import { opfsFiles } from '../../engine/index.ts';
 import { type Invitation, serve } from './server.ts';

@@ -1,6 +1,6 @@
 // MessageChannels between threads.
 
-/** A channel between each two of them: for each, the ports to the others. */
+/** Connects every pair of nodes. Returns each node's ports to the others. */
 export function connect(ids: readonly number[]): Map<number, Map<number, MessagePort>> {
   const ports = new Map(ids.map((id) => [id, new Map<number, MessagePort>()]));
   for (const a of ids)

@@ -1,5 +1,5 @@
-// The thread in the middle: it starts three workers, ties them to each other with
-// MessageChannels, and is their client.
+// The main thread, which starts three workers, connects them with MessageChannels, and acts as
+// their client.
 //
 //        worker 1 ─────── worker 2
 //             \    \    /    /          each line is a MessageChannel
@@ -14,7 +14,7 @@ import type { Invitation } from './server.ts';
 const SERVERS = [1, 2, 3] as const;
 const CLIENT = 100;
 
-/** Starts a worker and sends it the invitation; the ports are handed over. */
+/** Starts a worker and sends it the invitation, transferring the ports. */
 export type Start = (invitation: Invitation, ports: MessagePort[]) => Stoppable;
 export interface Stoppable {
   /** Resolves when the server is running, or rejects with the error that prevented it. */
@@ -32,7 +32,7 @@ export async function allReady(workers: readonly Stoppable[]): Promise<void> {
   }
 }
 
-/** What became of a call. */
+/** The result of a request. */
 export type Outcome = Extract<WorldEvent, { type: 'client.return' }>;
 
 export class Cluster {
@@ -47,7 +47,7 @@ export class Cluster {
     });
   }
 
-  /** @param place where server `id` has its files */
+  /** @param place returns the location of a server's files */
   static async open(start: Start, place: (id: number) => string): Promise<Cluster> {
     const ports = connect([...SERVERS, CLIENT]);
     const workers = new Map<number, Stoppable>();
@@ -72,7 +72,7 @@ export class Cluster {
     return this.#call({ call: 'get', key });
   }
 
-  /** Ends one server, in the middle of whatever it was doing. */
+  /** Stops a server abruptly. */
   async kill(id: number): Promise<void> {
     await this.#workers.get(id)?.stop();
     this.#workers.delete(id);

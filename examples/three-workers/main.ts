@@ -1,7 +1,7 @@
 // node examples/three-workers/main.ts
 //
-// Three servers in three threads, each with files in a directory of its own. One value is
-// written; then one server dies, and the other two still know it.
+// Runs three servers in three threads, each with its own directory. It writes a value, kills one
+// server, and reads the value from the other two.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-// A worker thread of Node, its files in a directory.
+// The entry point of a server in a Node worker thread, with its files in a directory.
 
 import { parentPort } from 'node:worker_threads';
 import { nodeFiles } from '../../engine/node.ts';

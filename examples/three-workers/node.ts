@@ -11,7 +11,7 @@ export const startInNode: Start = (invitation, ports) => {
   return {
     ready: once(worker, 'message'),
     async stop() {
-      // A directory is locked as long as the process lives, so a thread gives it back itself.
+      // The directory lock could outlive the thread, so the thread must release it.
       worker.postMessage('stop');
       await exited;
     },

@@ -1,5 +1,5 @@
-// One server of a cluster, in whatever thread it is: the same program that runs in the
-// simulator, on real channels, a real clock and real files.
+// Runs one server in the current thread. It is the program that runs in the simulator, with real
+// channels, a real clock and real files.
 
 import {
   coordinator,
@@ -15,17 +15,17 @@ import {
 /** Each attempt to mount private files in a browser waits one second for their lock. */
 const MOUNT_ATTEMPTS = 30;
 
-/** Of the replicated store, or of the whole database (../whole-database). */
+/** `replica` is for the Raft key-value store, and the others are for ../whole-database. */
 export type Role = 'replica' | 'coordinator' | 'storage server';
 
-/** What a worker is sent first: who it is, and a port to each of the others. */
+/** The first message to a worker: its role, and a port to each other node. */
 export interface Invitation {
   readonly id: number;
   readonly role: Role;
-  /** Who replicates a log with Raft: the replicas, or the coordinators. */
+  /** The members of the Raft group: the replicas or the coordinators. */
   readonly voters: readonly number[];
   readonly ports: ReadonlyMap<number, MessagePort>;
-  /** Where its files are: a directory, or a name. */
+  /** The directory or OPFS name of its files. */
   readonly place: string;
 }
 

@@ -1,4 +1,4 @@
-// Ten accounts, and money that moves between them.
+// A bank with ten accounts and transfers between them.
 
 import { type Database, isFerrisError } from '../../engine/index.ts';
 

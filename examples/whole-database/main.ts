@@ -1,7 +1,7 @@
 // node examples/whole-database/main.ts
 //
-// Seven servers in seven threads keep the accounts of a bank. Money moves between them; a
-// coordinator and a storage server die meanwhile; the sum stays what it was.
+// Runs the distributed database in seven threads. A coordinator and a storage server are killed
+// during transfers, and the total balance stays the same.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-// The whole database in threads: who starts them is its client.
+// Starts the distributed database in threads, with the calling thread as its client.
 //
 //     coordinators 1 2 3        one log, replicated with Raft: every transaction is in it
 //          │   │   │
@@ -6,7 +6,7 @@
 //          │   │   │   │
 //     this thread               begins, reads, commits
 //
-// Every two of them have a MessageChannel.
+// Every pair of nodes has a MessageChannel.
 
 import { type Database, joinCluster } from '../../engine/index.ts';
 import { connect } from '../three-workers/channels.ts';
@@ -18,12 +18,12 @@ const CLIENT = 100;
 
 export interface Servers {
   readonly db: Database<'utf8'>;
-  /** Ends one of them, in the middle of whatever it was doing. */
+  /** Stops a server abruptly. */
   kill(id: number): Promise<void>;
   close(): Promise<void>;
 }
 
-/** @param place where server `id` has its files */
+/** @param place returns the location of a server's files */
 export async function startServers(start: Start, place: (id: number) => string): Promise<Servers> {
   const ports = connect([...COORDINATORS, ...STORAGE, CLIENT]);
   const threads = new Map<number, Stoppable>();

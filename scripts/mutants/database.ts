@@ -1,6 +1,5 @@
-// Deliberate bugs of the distributed database. The first sixteen take away the rules of its protocol
-// one by one, as the models do (engine/distributed/spec/README.md); the others are what one gets
-// wrong in code.
+// Mutants of the distributed database. The first ones each remove a rule of the protocol, as the
+// models do (engine/distributed/spec/README.md), and the rest are plausible coding mistakes.
 
 import type { Mutant } from './mutants.ts';
 

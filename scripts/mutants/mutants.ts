@@ -1,7 +1,7 @@
-// Deliberate bugs, each one that somebody could write: the swarm has to find them all.
+// Mutants: plausible bugs that the swarm tests must catch.
 //
-// A mutant is a change of text in a copy of the engine. `find` stands exactly once in the file,
-// so when the engine changes, the test says which mutant has to be looked at again.
+// A mutant is a text substitution in a copy of the engine. `find` must occur exactly once in its
+// file, so a test reports any mutant that an engine change has outdated.
 
 import { DATABASE_MUTANTS } from './database.ts';
 import { OPERATIONS_MUTANTS } from './operations.ts';
@@ -14,10 +14,10 @@ export interface Edit {
 
 export interface Mutant {
   readonly name: string;
-  /** Which rule it breaks, and what comes of that. */
+  /** The rule that it breaks, and the consequence. */
   readonly why: string;
   readonly edits: readonly Edit[];
-  /** Where it shows first. */
+  /** The scenario that catches it soonest. */
   readonly scenario: string;
 }
 
@@ -38,7 +38,7 @@ export const MUTANTS: readonly Mutant[] = [
     scenario: 'raft-3',
     edits: one(
       'raft/core.ts',
-      'const needed = Math.max(sequence, this.persistence.identitySequence);',
+      'const needed = Math.max(sequence, this.persistence.hardStateSequence);',
       'const needed = sequence;',
     ),
   },
@@ -154,7 +154,7 @@ export const MUTANTS: readonly Mutant[] = [
     scenario: 'raft-5',
     edits: one(
       'raft/follower.ts',
-      'core.commitTo(Math.min(message.commitIndex, agreed));',
+      'core.commitTo(Math.min(message.commitIndex, matched));',
       'core.commitTo(Math.min(message.commitIndex, core.log.lastIndex));',
     ),
   },
@@ -243,7 +243,7 @@ export const MUTANTS: readonly Mutant[] = [
     scenario: 'raft-3-strangers',
     edits: one(
       'raft/membership.ts',
-      'if (quorumReached(voters, outgoing, (id) => Number(isThere(id))) > 0) return [];',
+      'if (quorumReached(voters, outgoing, (id) => Number(isActive(id))) > 0) return [];',
       'return [];',
     ),
   },

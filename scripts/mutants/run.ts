@@ -1,4 +1,4 @@
-// Runs a mutant: the engine is copied, changed, and swept by a process of its own.
+// Applies a mutant to a copy of the engine, and runs the swarm on it in a child process.
 
 import { execFile } from 'node:child_process';
 import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
@@ -10,16 +10,16 @@ import type { Edit, Mutant } from './mutants.ts';
 const ROOT = resolve(import.meta.dirname, '../..');
 const run = promisify(execFile);
 
-/** What became of a mutant. */
+/** The result of running a mutant. */
 export interface Caught {
   readonly name: string;
-  /** How it showed; undefined: it wasn't caught. */
+  /** The failure, or undefined if the mutant survived. */
   readonly how: string | undefined;
-  /** The first seed that showed it, of those from 1 on; or how many ran. */
+  /** The first failing seed, counting from 1, or the number of seeds that ran. */
   readonly seeds: number;
 }
 
-/** Why this edit can't be made; undefined if it can. */
+/** Returns the reason that an edit does not apply, or undefined if it does. */
 export function problemOf({ file, find }: Edit): string | undefined {
   const times = readFileSync(join(ROOT, file), 'utf8').split(find).length - 1;
   return times === 1 ? undefined : `${file} has it ${times} times: ${find}`;
@@ -36,7 +36,7 @@ export function hunt(
   return inCopy(mutant, parts, (copy) => sweep(copy, mutant, seeds, threads, signal));
 }
 
-/** Copies these parts of the project, makes the edits in the copy, and calls `use` with its folder. */
+/** Copies parts of the project, applies the edits, and calls `use` with the copy's directory. */
 export async function inCopy<T>(
   mutant: Pick<Mutant, 'name' | 'edits'>,
   parts: readonly string[],
@@ -74,7 +74,7 @@ async function sweep(
 ) {
   const options = ['--seeds', `${seeds}`, '--threads', `${threads}`, '--first', '--json'];
   const script = ['scripts/sim.ts', '--scenario', scenario, ...options];
-  // A run that fails ends with 1, which is what is hoped for.
+  // The expected result is a failing run, which exits with code 1.
   const { stdout } = await run(process.execPath, script, {
     cwd: copy,
     maxBuffer: 1 << 28,

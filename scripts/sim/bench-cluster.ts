@@ -1,4 +1,4 @@
-// Five Raft servers with disks in the simulator, from idle to busy, listened to and not.
+// Benchmarks five simulated Raft servers, from idle to busy, with and without a listener.
 
 import { clusterWorld, FIRST_CLIENT } from '../../engine/sim/cluster-world.ts';
 import type { Listening } from '../../engine/sim/kernel.ts';
@@ -13,11 +13,11 @@ import { secondsOf } from './timing.ts';
 const SECOND = 1_000_000;
 const SLICES_PER_SECOND = 10;
 
-/** One client has one call under way, so a hundred writes a second take several of them. */
+/** A client has one request in flight, so 100 writes per second need several clients. */
 export interface Load {
   readonly clients: number;
   readonly putsPerSlice: number;
-  /** Of virtual time. */
+  /** Virtual seconds. */
   readonly seconds: number;
 }
 
@@ -29,7 +29,9 @@ export const LOADS = {
   '100 writes a second': { clients: 5, putsPerSlice: 10, seconds: 60 },
 } satisfies Record<string, Load>;
 
-/** What becomes of events: none is made; they are dropped; their values are kept; they are kept. */
+/**
+ * Ways to handle events: not creating them, dropping them, keeping their values, or keeping them.
+ */
 const LISTENERS = {
   silent: () => ({}),
   told: () => ({ trace() {}, stamp() {} }),
@@ -39,7 +41,7 @@ const LISTENERS = {
 
 export type Listener = keyof typeof LISTENERS;
 
-/** Seconds of the processor, and writes done, for a second of virtual time. */
+/** CPU seconds and completed writes per virtual second. */
 export interface Cost {
   readonly seconds: number;
   readonly writes: number;
@@ -53,7 +55,7 @@ export function costOf(load: Load, listener: Listener): Cost {
   return { seconds: seconds / load.seconds, writes: writes / load.seconds };
 }
 
-/** Of the busiest load. */
+/** The traffic of the busiest load. */
 export function clusterTraffic(): Traffic {
   const load = { ...LOADS['100 writes a second'], seconds: 1 };
   const begin = (watching: Watching) => withLeader(load, watching);
@@ -86,7 +88,7 @@ function work(world: World, { clients, putsPerSlice, seconds }: Load): void {
   }
 }
 
-/** How many entries a server has applied. */
+/** The number of entries that server 1 has applied. */
 function appliedIn(world: World): number {
   return (world.node(1).program as ReplicaView).machine?.appliedIndex ?? 0;
 }

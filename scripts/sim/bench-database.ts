@@ -1,7 +1,7 @@
-// The distributed database in the simulator: what it costs to simulate, and how it grows.
+// Benchmarks the simulated distributed database: the cost of simulating it, and how it scales.
 //
-// Capacity is measured in virtual time, where each step of a server takes 50 µs: so it says how work
-// is shared out, and nothing of the machine that simulates it.
+// Capacity is measured in virtual time, with 50 µs per server step, so it reflects how the work is
+// distributed and does not depend on the host.
 
 import { SimulatedCluster } from '../../engine/console/simulated-cluster.ts';
 import { DATABASE_CODEC } from '../../engine/distributed/codec.ts';
@@ -25,16 +25,16 @@ const RANGES = 12;
 const SETUP = { seed: 7, storage: 5, clients: 5 };
 
 /**
- * A load of transfers that comes at its own pace: virtual seconds for a second of the processor, the
- * best of `rounds` of so many seconds. In the first ones the code is still being compiled.
- * @param makeWorld that of an earlier engine, to compare with
+ * Returns virtual seconds per CPU second under an open-loop load of transfers. It takes the best of
+ * `rounds`, because the first rounds include JIT compilation.
+ * @param makeWorld the factory of an earlier engine, for comparison
  */
 export function timesRealTime(rounds: number, seconds: number, makeWorld = databaseWorld): number {
   const world = withAccounts(makeWorld(SETUP));
   return seconds / leastOf(rounds, () => secondsOf(() => transfer(world, seconds)));
 }
 
-/** Of the same load. */
+/** The traffic of the same load. */
 export function databaseTraffic(): Traffic {
   const begin = (watching: Watching) => withAccounts(databaseWorld({ ...SETUP, ...watching }));
   return trafficOf(DATABASE_CODEC, begin, (world) => transfer(world, 1));
@@ -56,7 +56,7 @@ function transfer(world: World, seconds: number): void {
   }
 }
 
-/** Transactions a virtual second, from clients that always have some under way. */
+/** Returns transactions per virtual second with clients that always have requests in flight. */
 export function capacity(storage: number, kind: 'reads' | 'commits'): number {
   let done = 0;
   const idle: number[] = [];
@@ -98,7 +98,7 @@ function callOf(kind: 'reads' | 'commits', i: number): ProgramCall {
   return kind === 'reads' ? { run: 'get', key } : { run: 'put', key, value: `${i}` };
 }
 
-/** Cuts the accounts into ranges, and moves their copies so that each server has as many. */
+/** Splits the accounts into ranges, and spreads the replicas evenly over the servers. */
 function spread(world: World, storage: number): void {
   const width = ACCOUNTS / RANGES;
   const keyOf = (range: number) => `account/${String(range * width).padStart(4, '0')}`;
@@ -122,7 +122,7 @@ function spread(world: World, storage: number): void {
     }
 }
 
-/** Moves a copy of so much data while transfers go on: virtual seconds, and commits a second then. */
+/** Moves a replica during transfers. Returns the virtual duration and the commit rate meanwhile. */
 export async function moving(megabytes: number): Promise<{ seconds: number; commits: number }> {
   const coordinator = { balances: false };
   let committed = 0;

@@ -1,9 +1,9 @@
-// How fast a simulation would be if its servers took no time to think.
+// An upper bound on the simulator's speed: how fast it would run if server logic cost nothing.
 //
-// A second of a real run is watched. Then only that is done again which the protocol and the formats
-// prescribe: as many steps, in programs that do nothing; the same messages, made, summed, checked and
-// read; as many records of the same sizes, framed and appended to a log. Raft, state machines, stores,
-// clients, timers and syncs are left out, and each part runs alone, with the caches to itself.
+// It records one second of a real run, and then repeats only the work that the protocol and formats
+// require: the same number of steps, in empty programs; encoding, checksumming and decoding the
+// same messages; and appending log records of the same sizes. Raft, state machines, stores,
+// clients, timers and syncs are omitted, and each part runs alone with warm caches.
 
 import { Random } from '../../engine/base/random.ts';
 import type { Program } from '../../engine/env/program.ts';
@@ -19,28 +19,28 @@ import { leastOf, secondsOf } from './timing.ts';
 const NODES = [1, 2, 3, 4, 5];
 const LOG_NAME = /\.(rft|wal)$/;
 const ROUNDS = 25;
-/** A second alone is over too soon for the clock. */
+/** One virtual second is too short to time. */
 const SECONDS_PER_ROUND = 20;
 const CHUNK_VALUES = 1 << 16;
 
 export type Watching = Pick<WorldOptions, 'trace' | 'stamp' | 'traceFiles' | 'onStep'>;
 
-/** What happens in a second of virtual time. */
+/** The work in one virtual second. */
 export interface Traffic {
   readonly codec: MessageCodec<AnyMessage>;
   readonly steps: number;
   readonly messages: readonly Uint8Array[];
-  /** Zeros, as many as each payload had. */
+  /** Zero-filled payloads of the original sizes. */
   readonly records: readonly Uint8Array[];
 }
 
-/** Of each part: how many there are in a second, and the speed with it and the parts before it. */
+/** For each part: its count per second, and the speed including it and all earlier parts. */
 export type Floor = Record<
   'steps' | 'messages' | 'records',
   { readonly count: number; readonly timesRealTime: number }
 >;
 
-/** Watches a load for a second, after one in which its clients find the leader. */
+/** Records one second of a load, after a second in which its clients find the leader. */
 export function trafficOf(
   codec: Traffic['codec'],
   begin: (watching: Watching) => World,
@@ -89,8 +89,8 @@ export function floorOf({ codec, steps, messages, records }: Traffic): Floor {
 }
 
 /**
- * The other way to record, which leaves few objects to the garbage collector: the values of
- * events are copied into long arrays, without names, and nobody ever makes events of them again.
+ * An alternative recorder that creates little garbage. It copies the values of events into long
+ * arrays, without field names, and never reconstructs the events.
  */
 export function packing(): Listening {
   const full: unknown[][] = [];
@@ -115,7 +115,7 @@ export function packing(): Listening {
   };
 }
 
-/** Seconds of the processor for one of virtual time. */
+/** Returns CPU seconds per virtual second. */
 function secondsFor<T>(prepare: () => T, runSecond: (prepared: T) => void): number {
   const round = () => {
     const prepared = prepare();
@@ -126,7 +126,7 @@ function secondsFor<T>(prepare: () => T, runSecond: (prepared: T) => void): numb
   return leastOf(ROUNDS, round) / SECONDS_PER_ROUND;
 }
 
-/** A world of programs that only pass one message on, for ever: what a step costs by itself. */
+/** A world whose programs only forward one message, which isolates the cost of a step. */
 function idleWorld(): World {
   const bytes = new Uint8Array(100);
   const program: Program = ({ id }) => {

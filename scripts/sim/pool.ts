@@ -1,19 +1,18 @@
-// Seeds on all cores: worker threads that each take a few seeds at a time.
+// Runs seeds on a pool of worker threads.
 //
-// A run is alone with its seed, so how seeds are shared out changes nothing but the order in
-// which reports come.
+// A run depends only on its seed, so the distribution of seeds affects only the order of reports.
 
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
 import { linkOf } from './story.ts';
 
-/** How one seed went. */
+/** The result of one seed. */
 export interface SeedReport {
   readonly scenario: string;
   readonly seed: number;
   readonly kind: string;
   readonly failed: boolean;
-  /** Which one is broken, if one is. */
+  /** The violated invariant, if any. */
   readonly invariant: string;
   readonly message: string;
   /** Virtual time. */
@@ -28,16 +27,16 @@ export interface SweepOptions {
   readonly seeds: number;
   /** Default: one for each core. */
   readonly threads?: number;
-  /** Hears each report; true ends the sweep, as soon as what is under way is done. */
+  /** Receives each report. Returning true stops the sweep after the runs in progress. */
   readonly onReport?: (report: SeedReport) => boolean | undefined;
-  /** No new seeds after this time, as `Date.now` tells it. */
+  /** No new seeds start after this `Date.now()` time. */
   readonly deadlineMs?: number;
 }
 
-/** Seeds that a thread takes at once: enough to make messages between threads cheap. */
+/** Seeds per message to a thread, enough to amortize the cost of the message. */
 const SEEDS_AT_ONCE = 5;
 
-/** Runs seeds of a scenario; the reports of all that ran, in no order. */
+/** Runs the seeds of a scenario, and returns their reports in no particular order. */
 export async function sweep(options: SweepOptions): Promise<SeedReport[]> {
   const threads = Math.min(options.threads ?? availableParallelism(), options.seeds);
   const sweeping = new Sweeping(options);
@@ -56,7 +55,7 @@ class Sweeping {
     this.#next = options.from;
   }
 
-  /** One thread, until there is nothing more to do. */
+  /** Runs one thread until no seeds remain. */
   work(): Promise<void> {
     const worker = new Worker(new URL('./worker.ts', import.meta.url));
     return new Promise((resolve, reject) => {
@@ -88,12 +87,12 @@ class Sweeping {
   }
 }
 
-/** The line that runs a seed again. */
+/** Returns the command that reproduces a seed. */
 export function commandOf({ scenario, seed }: Pick<SeedReport, 'scenario' | 'seed'>): string {
   return `npm run sim -- --scenario ${scenario} --seeds 1 --from ${seed} --shrink`;
 }
 
-/** A failure in a few lines: what, which seed, and how to see it again. */
+/** Formats a failure with its seed and the command that reproduces it. */
 export function failureText(report: SeedReport): string {
   const { scenario, seed, kind, invariant, message } = report;
   const what = invariant === '' ? kind : `${kind} of "${invariant}"`;

@@ -1,4 +1,4 @@
-// A failing run made small, and told: its actions, its last events, and a link to it.
+// Shrinks a failing run, and prints its actions, its last events and a link to it.
 
 import { writeFileSync } from 'node:fs';
 import { toJsonLines } from '../../engine/check/transaction-history.ts';
@@ -17,21 +17,21 @@ import { printEvent } from '../../engine/trace/print.ts';
 import { type Recorded, Recorder } from '../../engine/trace/recorder.ts';
 import { base, site } from '../address.mjs';
 
-/** What `--replay` reads: a scenario, a seed, and other actions than the seed's, if any. */
+/** The input of `--replay`: a scenario, a seed, and optionally actions that replace the seed's. */
 export interface StoredRun {
   readonly scenario: string;
   readonly seed: number;
   readonly run?: TimedRun;
 }
 
-/** The same kind of failure: two broken invariants are two kinds. */
+/** Classifies a failure. Violations of different invariants are different kinds. */
 function kindOf(verdict: SwarmVerdict): string {
   return verdict.kind === 'violation'
     ? `violation ${verdict.violation.invariant}`
     : `${verdict.kind} ${verdict.kind === 'threw' ? verdict.code : ''}`;
 }
 
-/** The smallest run that fails as this seed does. */
+/** Returns a minimal run that fails in the same way as the seed. */
 export function shrinkSeed(
   name: string,
   seed: number,
@@ -44,7 +44,7 @@ export function shrinkSeed(
   const { run, runs } = shrinkRun(
     whole,
     (candidate) => {
-      // Whether there is progress shows only after the healing, which is never taken away.
+      // A liveness failure shows only after the faults are healed, so the run must keep its end.
       const run = needsEnd ? { ...candidate, endTicks: whole.endTicks } : candidate;
       const { verdict, ticks, delivered } = swarm.run({ run, messages });
       if (!isFailure(verdict) || kindOf(verdict) !== kind) return undefined;
@@ -55,7 +55,7 @@ export function shrinkSeed(
   return { stored: { scenario: name, seed, run }, runs };
 }
 
-/** What clients asked and were told in the run of a seed, as JSON Lines. */
+/** Returns the client history of a seed as JSON Lines. */
 export function clientHistory(name: string, seed: number): string {
   const calls = new ClientHistory();
   const transactions = new DatabaseHistory();
@@ -96,7 +96,7 @@ export function store(stored: StoredRun, path: string): void {
   writeFileSync(path, `${JSON.stringify(stored)}\n`);
 }
 
-/** The page that shows runs of a scenario, where SITE_URL and BASE_PATH say that the site is. */
+/** Returns the URL of the page that replays a scenario, based on SITE_URL and BASE_PATH. */
 function pageOf(name: string): string {
   return `${site}${base}lab/${SWARM_SCENARIOS.has(name) ? 'world' : 'database'}/`;
 }

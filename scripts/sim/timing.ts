@@ -1,7 +1,7 @@
-// Times are of the processor, its threads that collect garbage included, and the best of several
-// rounds: what else the machine does counts little, nor do the first rounds, in which code is compiled.
+// Timing for the simulator's benchmarks. It uses CPU time, including garbage collection threads,
+// and takes the best of several rounds, which discounts other load and JIT compilation.
 
-/** Seconds of the processor. */
+/** Returns the CPU seconds that `work` takes. */
 export function secondsOf(work: () => void): number {
   const before = process.cpuUsage();
   work();

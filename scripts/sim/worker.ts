@@ -1,11 +1,11 @@
-// One thread that runs seeds: it is sent a range of them, and answers with a report for each.
+// A worker thread that receives ranges of seeds and responds with a report for each.
 
 import { parentPort } from 'node:worker_threads';
 import { isFailure } from '../../engine/sim/run-swarm.ts';
 import { swarmRun } from '../../engine/sim/swarms.ts';
 import type { SeedReport } from './pool.ts';
 
-/** Runs one seed; what the machinery itself throws is a failure too. */
+/** Runs one seed. An exception in the simulator itself also counts as a failure. */
 function reportOf(name: string, seed: number): SeedReport {
   try {
     const outcome = swarmRun(name, seed).run();

@@ -82,7 +82,7 @@ test('a transaction in the prompt notices what others change, however long one t
   await inCluster('put', 'stock', '7');
   child.stdin.end('put stock 11\ncommit\n');
   await once(child, 'exit');
-  expect(told).toContain('"get stock" finds something else now');
+  expect(told).toContain('"get stock" now returns a different result');
   expect((await inCluster('get', 'stock')).stdout).toBe('7\n');
 });
 
