@@ -31,8 +31,8 @@ const MUTANTS = [
     name: 'a participant votes before its prepare is durable',
     edits: one(
       'participant',
-      'this.#log.whenDurable(() => {\n      // Another',
-      '[0].forEach(() => {\n      // Another',
+      'this.#log.whenDurable(() => {\n      // The transaction',
+      '[0].forEach(() => {\n      // The transaction',
     ),
   },
   {

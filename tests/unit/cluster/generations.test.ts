@@ -7,7 +7,7 @@ import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import { parseFileName } from '../../../engine/lsm/file-names.ts';
 import type { Entry } from '../../../engine/raft/message.ts';
 import { inGeneration } from '../../../engine/replication/file-names.ts';
-import type { StateMachine } from '../../../engine/replication/state-machine.ts';
+import type { StateMachine } from '../../../engine/teaching/raft-kv/state-machine.ts';
 import { encodeCommand } from '../../../engine/teaching/raft-kv/commands.ts';
 import { storeMachine } from '../../../engine/teaching/raft-kv/store-machine.ts';
 

@@ -8,12 +8,12 @@ import { MemoryFiles } from '../../../engine/env/files-memory.ts';
 import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import type { Entry } from '../../../engine/raft/message.ts';
 import { SnapshotFiles, SnapshotWriter } from '../../../engine/replication/snapshot-files.ts';
-import type { MachineKind, StateMachine } from '../../../engine/replication/state-machine.ts';
+import type { StateMachineKind, StateMachine } from '../../../engine/teaching/raft-kv/state-machine.ts';
 import { type CallName, encodeCommand } from '../../../engine/teaching/raft-kv/commands.ts';
 import { MAP_MACHINE } from '../../../engine/teaching/raft-kv/map-machine.ts';
 import { storeMachine } from '../../../engine/teaching/raft-kv/store-machine.ts';
 
-const KINDS: Record<string, MachineKind> = {
+const KINDS: Record<string, StateMachineKind> = {
   map: MAP_MACHINE,
   store: storeMachine(),
   'store, tiny': storeMachine({ memtableBytes: 512, logBytes: 1024, tableBytes: 512 }),
@@ -60,7 +60,7 @@ function stateOf(machine: StateMachine): string {
 }
 
 /** Writes a snapshot to its end; returns its index. */
-function snapshot(files: Files, machine: StateMachine, kind: MachineKind): number {
+function snapshot(files: Files, machine: StateMachine, kind: StateMachineKind): number {
   const frozen = machine.freeze();
   if (frozen === undefined) throw new Error('the files are durable at once');
   const writer = new SnapshotWriter(files, frozen, kind.id);

@@ -187,7 +187,7 @@ test('damage that no crash explains stops the server', () => {
   files.rot('000001.rft', 100, 3);
   const again = files.reopen();
   const open = () => RaftStorage.open(again);
-  expect(open).toThrow(/FERRIS_CORRUPTION: 000001.rft is damaged.* under a new number/);
+  expect(open).toThrow(/FERRIS_CORRUPTION: 000001.rft is damaged.* a new node ID/);
 });
 
 test('a new file begins at a snapshot, and the old one goes when that is durable', () => {

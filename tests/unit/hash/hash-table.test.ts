@@ -157,7 +157,7 @@ describe('misuse', () => {
     for (const name of ['a', 'b', 'c']) table.put(utf8(name), utf8(name));
     expect(() => {
       for (const { key } of table.entries()) table.delete(key);
-    }).toThrow(/collect them first/);
+    }).toThrow(/collect the entries first/);
     for (const { key } of table.entries()) expect(table.get(key)).toEqual(key);
   });
 });

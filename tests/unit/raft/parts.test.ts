@@ -6,18 +6,18 @@ import { describe, expect, test } from 'vitest';
 import { isFerrisError } from '../../../engine/base/errors.ts';
 import { Random } from '../../../engine/base/random.ts';
 import {
-  changed,
+  applyChange,
   checkConfiguration,
   decodeConfiguration,
   encodeConfiguration,
-  left,
+  leaveJoint,
 } from '../../../engine/raft/configuration.ts';
 import type { PersistRequest, RaftOptions } from '../../../engine/raft/effects.ts';
 import { RaftLog } from '../../../engine/raft/log.ts';
 import type { Configuration } from '../../../engine/raft/message.ts';
 import { settingsOf } from '../../../engine/raft/options.ts';
 import { Persistence } from '../../../engine/raft/persistence.ts';
-import { Progress, Window } from '../../../engine/raft/progress.ts';
+import { Progress, Inflights } from '../../../engine/raft/progress.ts';
 import { Raft } from '../../../engine/raft/raft.ts';
 import { entryOf } from './disk.ts';
 
@@ -88,13 +88,13 @@ describe('log', () => {
 
   test('a gap, a falling term and a cut into the snapshot are assertions', () => {
     expect(() => logOf([1]).append([entryOf(3, 1)])).toThrow('assertion failed: entry 3 follows 1');
-    expect(() => logOf([2]).append([entryOf(2, 1)])).toThrow('terms never fall');
-    expect(() => logOf([2], 4, 1).truncate(3)).toThrow('never cut off');
+    expect(() => logOf([2]).append([entryOf(2, 1)])).toThrow('lower term');
+    expect(() => logOf([2], 4, 1).truncate(3)).toThrow('cannot truncate');
   });
 });
 
 describe('progress', () => {
-  const made = () => new Progress(2, 5, 0, new Window(2, 100));
+  const made = () => new Progress(2, 5, 0, new Inflights(2, 100));
 
   test('probe finds where the logs agree, then replicates', () => {
     const peer = made();
@@ -129,7 +129,7 @@ describe('progress', () => {
   });
 
   test('a window is full by count or by bytes, and frees from its oldest', () => {
-    const window = new Window(2, 100);
+    const window = new Inflights(2, 100);
     window.add(3, 10);
     expect(window.isFull).toBe(false);
     window.add(5, 10);
@@ -149,9 +149,9 @@ describe('persistence', () => {
     for (let seed = 1; seed <= 300; seed++) persistAtRandom(new Random(seed));
   });
 
-  test('only what was asked for becomes durable', () => {
+  test('never requested becomes durable', () => {
     expect(() => new Persistence(0, { term: 0, vote: 0 }).complete(1)).toThrow(
-      'only what was asked for',
+      'never requested',
     );
   });
 });
@@ -216,19 +216,19 @@ describe('configuration', () => {
   });
 
   test('a single step if one voter differs, jointly if more do', () => {
-    expect(changed(plain([1, 2, 3]), { voters: [3, 2, 1, 4] })).toEqual(plain([1, 2, 3, 4]));
-    expect(changed(plain([1, 2, 3]), { voters: [1, 2, 4] })).toEqual(
+    expect(applyChange(plain([1, 2, 3]), { voters: [3, 2, 1, 4] })).toEqual(plain([1, 2, 3, 4]));
+    expect(applyChange(plain([1, 2, 3]), { voters: [1, 2, 4] })).toEqual(
       plain([1, 2, 4], { outgoing: [1, 2, 3], autoLeave: true }),
     );
-    expect(changed(plain([1, 2]), { voters: [1, 2, 3], how: 'joint' })).toEqual(
+    expect(applyChange(plain([1, 2]), { voters: [1, 2, 3], how: 'joint' })).toEqual(
       plain([1, 2, 3], { outgoing: [1, 2] }),
     );
   });
 
   test('learners stay unless they are named, and are promoted by becoming voters', () => {
     const before = plain([1, 2], { learners: [3, 4] });
-    expect(changed(before, { voters: [1, 2, 3] })).toEqual(plain([1, 2, 3], { learners: [4] }));
-    expect(changed(before, { voters: [1, 2], learners: [] })).toEqual(plain([1, 2]));
+    expect(applyChange(before, { voters: [1, 2, 3] })).toEqual(plain([1, 2, 3], { learners: [4] }));
+    expect(applyChange(before, { voters: [1, 2], learners: [] })).toEqual(plain([1, 2]));
   });
 
   test('any two configurations that follow each other have overlapping quorums', () => {
@@ -236,9 +236,9 @@ describe('configuration', () => {
     fc.assert(
       fc.property(some, some, (voters, wanted) => {
         const before = plain([...voters].sort());
-        const after = changed(before, { voters: wanted });
+        const after = applyChange(before, { voters: wanted });
         expect(overlap(before, after)).toBe(true);
-        if (after.outgoing.length > 0) expect(overlap(after, left(after))).toBe(true);
+        if (after.outgoing.length > 0) expect(overlap(after, leaveJoint(after))).toBe(true);
       }),
     );
   });
@@ -269,12 +269,12 @@ describe('options', () => {
   };
 
   test.each([
-    [{ electionTicksMax: 900 }, 'give a range'],
-    [{ heartbeatTicks: 600 }, 'campaign all the time'],
-    [{ inFlightMax: 0 }, 'inFlightMax is 0'],
-    [{ chunkBytes: 1.5 }, 'chunkBytes is 1.5'],
+    [{ electionTicksMax: 900 }, 'exceeds electionTicksMax'],
+    [{ heartbeatTicks: 600 }, 'constant elections'],
+    [{ inFlightMax: 0 }, 'inFlightMax must be an integer of at least 1, got 0'],
+    [{ chunkBytes: 1.5 }, 'chunkBytes must be an integer of at least 1, got 1.5'],
     [{ leaseReads: true, checkQuorum: false }, 'needs checkQuorum'],
-    [{ leaseReads: true, leaseTicks: 1001 }, 'within the lease'],
+    [{ leaseReads: true, leaseTicks: 1001 }, 'during a lease'],
     [{ configuration: plain([1, 1]) }, 'server 1 is in it twice'],
     [{ configuration: plain([], { learners: [1] }) }, 'it has no voter'],
   ] as const)('%o is refused', (wrong, sentence) => {
@@ -303,7 +303,7 @@ describe('options', () => {
     expect(() => recover({ entries: [entryOf(2, 1)] })).toThrow(
       'assertion failed: entry 2 follows 0',
     );
-    expect(() => recover({ entries: [entryOf(1, 4)] })).toThrow('no entry of a later term');
-    expect(() => recover({ appliedIndex: 1 })).toThrow('what is applied is in the log');
+    expect(() => recover({ entries: [entryOf(1, 4)] })).toThrow('beyond the current term');
+    expect(() => recover({ appliedIndex: 1 })).toThrow('applied index is beyond the end of the log');
   });
 });

@@ -40,7 +40,7 @@ test('a quorum of a joint configuration has reached what both majorities have', 
 
 test('nobody has no majority, and a configuration is never empty', () => {
   expect(majorityReached([], self)).toBe(Number.POSITIVE_INFINITY);
-  expect(() => quorumReached([], [1], self)).toThrow('a configuration has voters');
+  expect(() => quorumReached([], [1], self)).toThrow('configuration has no voters');
   expect([1, 2, 3, 4, 5].map(majority)).toEqual([1, 2, 2, 3, 3]);
 });
 

@@ -300,7 +300,7 @@ test('amnesia: a follower that lacks what it acknowledged is told, and stops', (
   cluster.note('one of a later round is none');
   cluster.timeout(1);
   expect(() => cluster.settle()).toThrow(
-    /FERRIS_CORRUPTION: .* entry 2 .* ends at 1: .* under a new number/,
+    /FERRIS_CORRUPTION: .* entry 2 .* ends at 1; .* a new node ID/,
   );
   cluster.note('what is not so is of no effect');
   cluster.receive(1, 2, { type: 'amnesia', term, index: 2, entryTerm: 1 });
