@@ -148,7 +148,7 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
   bug('an answer when it is proposed', 'another leader cuts off what a client was told', [
     'coordinator/request-handler.ts',
     "else if (answer.type === 'proposed')",
-    "else if (answer.type === 'proposed' && asked.from !== 0) this.#outbox.send(asked.from, { type: 'decided', request: asked.request, decision: { outcome: 'done', version: answer.index, key: EMPTY_BYTES } });\n    else if (answer.type === 'proposed')",
+    "else if (answer.type === 'proposed' && pending.from !== 0) this.#outbox.send(pending.from, { type: 'decided', request: pending.request, decision: { outcome: 'done', version: answer.index, key: EMPTY_BYTES } });\n    else if (answer.type === 'proposed')",
   ]),
   bug('a scan goes on at the wrong key', 'the first key of each next range is left out', [
     'client/range-read.ts',
