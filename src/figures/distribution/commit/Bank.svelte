@@ -1,5 +1,6 @@
 <script lang="ts">
-// Who keeps the log, what each storage server has on the accounts, and the sum by the log.
+// The state of the bank: the coordinators, the balances on each storage server, and the total
+// according to the log.
 import { letterOf } from '../../../marks/nodes.ts';
 import { coordinatorsIn, type DatabaseState, moneyIn } from '../../shared/database/state.ts';
 import { ANN, BOB, balancesOf } from './transfer.ts';
@@ -48,7 +49,7 @@ const money = $derived(moneyIn(state));
     border-block: 1px solid var(--line);
   }
 
-  /* Where nothing stands above it, the figure's own line is enough. */
+  /* As the first child, it needs no border in addition to the figure's. */
   .bank:first-child {
     margin-block-start: 0;
     padding-block-start: 0;

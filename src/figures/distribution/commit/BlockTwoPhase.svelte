@@ -1,5 +1,5 @@
 <script lang="ts">
-// Crash one server, so that the others can neither commit nor abort.
+// Exercise: crash one server so that the others can neither commit nor abort.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import { BLOCKED, twoPhase } from '../two-phase/scenario.ts';

@@ -1,12 +1,12 @@
 <script lang="ts">
-// The log as a tape, and what the lines below it are.
+// The log drawn as a tape, with a legend for the lines below it.
 import type { DatabaseState } from '../../shared/database/state.ts';
 import Tape from '../../shared/database/Tape.svelte';
 import { tapeOf } from '../../shared/database/tape.ts';
 
 let { state }: { state: DatabaseState } = $props();
 
-/** The last two transactions have room above it. */
+/** The number of recent transactions shown above the tape. */
 const TRANSACTIONS = 2;
 </script>
 

@@ -1,5 +1,6 @@
 <script lang="ts">
-// The client dies right after it has asked for the commit. The answer is the engine's.
+// Prediction: what happens if the client crashes right after requesting the commit? An engine run
+// supplies the answer.
 import { madeBy } from '../../../exercise/history.ts';
 import Prediction from '../../../exercise/Prediction.svelte';
 import { scriptOf } from '../../../player/history.ts';

@@ -1,5 +1,6 @@
 <script lang="ts">
-// The same with the log: how many crashes does it take?
+// Exercise: find how many crashes it takes to block a transfer that commits through a replicated
+// log.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import Figure from '../../../player/Figure.svelte';

@@ -1,4 +1,5 @@
 <script lang="ts">
+// Figure: a server crashes in the middle of a transfer that commits through the log.
 import Figure from '../../../player/Figure.svelte';
 import Lazy from '../../../player/Lazy.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
@@ -6,7 +7,7 @@ import type { DatabaseScenario } from '../../shared/database/scenario.ts';
 import TransferStage from './TransferStage.svelte';
 import { transfer } from './transfer.ts';
 
-/** A transfer takes some ten of them. */
+/** The time span of the message diagram. A transfer takes about 10 ms. */
 const WINDOW_TICKS = 16_000;
 </script>
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-// Who is killed, and after which message; what each storage server has, the log as a tape, and what
-// another client counts at the end.
+// The stage of the transfer figure: controls for which node crashes after which message, the
+// balances on each storage server, the log, and the total that a second client reads at the end.
 import { letterOf, nameOf } from '../../../marks/nodes.ts';
 import { scriptOf } from '../../../player/history.ts';
 import type { PlayerOf } from '../../../player/player.svelte.ts';

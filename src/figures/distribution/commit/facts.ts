@@ -1,22 +1,22 @@
-// Moments of the transfer that the page speaks of, found by running it.
+// Points in the transfer that the page links to, found by running it.
 
 import { madeBy } from '../../../exercise/history.ts';
 import type { DatabaseAction } from '../../shared/database/actions.ts';
 import { killed, MOMENTS, type Moment, SERVERS, transfer, transferIn } from './transfer.ts';
 
-/** One server dies in every run; by then this one has the whole transfer. */
+/** Every run crashes one server. This one crashes only after it has applied the transfer. */
 const lastOne = SERVERS.at(-1) as number;
 const undisturbed = killed(lastOne, MOMENTS.at(-1) as Moment);
 
 export interface Place {
   readonly actions: readonly DatabaseAction[];
-  /** How many events in. */
+  /** The number of events played. */
   readonly cursor: number;
 }
 
-/** A coordinator applies the transfer, and no storage server has heard of it. */
+/** A coordinator applies the transfer before any storage server has received it. */
 export const committed = placeOf('coordinator.apply');
-/** The first storage server has it, and the others don’t yet. */
+/** The first storage server has applied the transfer, and the others have not. */
 export const firstFollows = placeOf('storage.apply');
 
 function placeOf(type: 'coordinator.apply' | 'storage.apply'): Place {

@@ -1,4 +1,5 @@
-// How many crashes does it take until a transfer is stuck? With two-phase commit, and with a log.
+// Checks for two exercises on how many crashes block a transfer: one with two-phase commit, and one
+// with a replicated log.
 
 import { TICKS_PER_MS, type WorldEvent } from '../../../../engine/index.ts';
 import type { Check } from '../../../exercise/check.ts';
@@ -16,7 +17,7 @@ import { AMOUNT, PAY, SERVERS, SETUP, transfer, transfersIn } from './transfer.t
 
 const ms = (count: number) => count * TICKS_PER_MS;
 
-/** `A, B and C` */
+/** Formats nodes as `A, B and C`. */
 function list(nodes: readonly number[]): string {
   const letters = nodes.map(letterOf);
   const last = letters.pop();
@@ -26,7 +27,7 @@ function list(nodes: readonly number[]): string {
 const areDown = (nodes: readonly number[]) =>
   `${list(nodes)} ${nodes.length === 1 ? 'is' : 'are'} down`;
 
-/** Every participant has voted, and waits for a decision that can't reach them. */
+/** Passes when every participant has voted and is waiting for a decision that cannot arrive. */
 export const blocksTwoPhase: Check<HistoryMade<TwoPhaseAction, TwoPhaseState, WorldEvent>> = ({
   state,
 }) => {
@@ -62,12 +63,12 @@ function outcomeOf({ transactions }: TwoPhaseState): string {
   return last.isCommitted ? 'The transfer is committed.' : 'The transfer is aborted.';
 }
 
-/** Time to elect another leader, and for all others to find it. */
+/** Enough time to elect a new leader and for the other nodes to find it. */
 const PATIENCE = ms(2_500);
 const TRY: DatabaseAction = { ...PAY, forTicks: PATIENCE };
 const crash = (node: number): DatabaseAction => ({ do: 'crash', node, forTicks: ms(20) });
 
-/** The same database; servers are killed one by one, and stay down. */
+/** The transfer scenario, with servers that crash one at a time and stay down. */
 export const stopTheLog: DatabaseScenario = {
   ...transfer,
   id: 'stop-the-log',

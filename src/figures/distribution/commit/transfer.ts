@@ -1,10 +1,10 @@
-// A transfer between two accounts on different servers, and one server that is killed after one of
-// its messages. Then another client counts the money.
+// Scenario: a transfer between two accounts on different servers, during which one node crashes
+// after sending a message. A second client then sums the balances.
 //
 //     ann   S1, S2        k   transfers 30 from ann to bob
 //     bob   S3, S4        l   counts
 //
-// A moment is a step of the world in which something was sent: what one step sends leaves at once.
+// A moment is a simulation step that sends messages. All messages of a step leave together.
 
 import { FIRST_CLIENT, type Recorded, TICKS_PER_MS } from '../../../../engine/index.ts';
 import { madeBy } from '../../../exercise/history.ts';
@@ -26,7 +26,7 @@ const COUNTER = FIRST_CLIENT + 1;
 const COORDINATORS = [1, 2, 3];
 const STORAGE = [11, 12, 13, 14];
 export const SERVERS: readonly number[] = [...COORDINATORS, ...STORAGE];
-/** All that can be killed, the client of the transfer first. The one that counts lives on. */
+/** The nodes that can crash, starting with the paying client. The counting client never crashes. */
 export const VICTIMS: readonly number[] = [PAYER, ...SERVERS];
 
 const ms = (count: number) => count * TICKS_PER_MS;
@@ -39,14 +39,14 @@ function ask(
   return { do: 'command', node, command, forTicks: ms(forMs) };
 }
 
-/** Two accounts with 100 each, and their ranges on different servers. */
+/** Opens two accounts with 100 each and moves their ranges to different servers. */
 export const SETUP: readonly DatabaseAction[] = [
   { do: 'run', ticks: ms(420) },
   ask(PAYER, { run: 'open', accounts: ACCOUNTS, amount: EACH }, 30),
   ask(COUNTER, { admin: 'split', at: BOB }, 12),
   ask(COUNTER, { admin: 'move', key: BOB, from: 11, to: 13 }, 25),
   ask(COUNTER, { admin: 'move', key: BOB, from: 12, to: 14 }, 60),
-  // By this it learns where the accounts are.
+  // This read fills the client's cache of range locations.
   ask(PAYER, { run: 'sum', accounts: ACCOUNTS }, 80),
 ];
 
@@ -68,16 +68,16 @@ const undisturbed = databaseScenario({
   opening: ['Ann and Bob have 100 each, on different servers.'],
 });
 
-/** A step of the transfer in which something was sent. */
+/** A step of the transfer that sends messages. */
 export interface Moment {
-  /** Of the transfer, up to the end of the step. */
+  /** The number of the transfer's events up to the end of this step. */
   readonly events: number;
   readonly node: number;
-  /** What was sent, each kind once. */
+  /** The distinct message types that were sent. */
   readonly names: readonly string[];
 }
 
-/** From the first message to when every storage server has the transfer. */
+/** The steps from the first message until every storage server has applied the transfer. */
 export const MOMENTS: readonly Moment[] = momentsOf();
 
 function momentsOf(): Moment[] {
@@ -96,11 +96,13 @@ function momentsOf(): Moment[] {
   return [...steps.values()];
 }
 
-/** Without a leader the others first have to notice, and so have the storage servers. */
+/** Longer, because the other coordinators and the storage servers must detect a lost leader. */
 const AFTER_COORDINATOR = ms(1_200);
 const AFTER_OTHERS = ms(300);
 
-/** The transfer, a server that is killed after a moment of it, and the count. */
+/**
+ * Returns the actions that start the transfer, crash `victim` at a moment, and sum the balances.
+ */
 export function killed(victim: number, { events }: Moment): DatabaseAction[] {
   const forTicks = COORDINATORS.includes(victim) ? AFTER_COORDINATOR : AFTER_OTHERS;
   return [...SETUP, { ...PAY, events }, { do: 'crash', node: victim, forTicks }, COUNT];
@@ -122,12 +124,12 @@ export const transfer = databaseScenario({
   ],
 });
 
-/** How many events in the last transaction has ended: that is the count. */
+/** Returns the number of events up to the end of the last transaction, which is the sum. */
 export function whenCounted(entries: readonly Recorded<DatabaseWorldEvent>[]): number {
   return entries.findLastIndex(({ event }) => event.type === 'transaction.end') + 1;
 }
 
-/** Who is killed after which moment, as a run of this figure says it. */
+/** Extracts the crashed node and the moment of the crash from a run's actions. */
 export function killIn(actions: readonly DatabaseAction[]): { victim: number; moment: number } {
   const crash = actions.find((action) => action.do === 'crash');
   const events = actions[SETUP.length]?.events;
@@ -138,11 +140,11 @@ export function killIn(actions: readonly DatabaseAction[]): { victim: number; mo
 export interface Balance {
   readonly node: number;
   readonly isDown: boolean;
-  /** Undefined: it has nothing yet. */
+  /** Undefined if the server has no value for the account yet. */
   readonly balance: number | undefined;
 }
 
-/** What each storage server of an account has on it, as far as it has followed the log. */
+/** Returns an account's balance on each of its replicas, as of that replica's applied version. */
 export function balancesOf(state: DatabaseState, key: string): readonly Balance[] {
   const range = state.ranges.findLast(({ start }) => start <= key);
   const nodes = (range?.copies ?? []).map(({ node }) => node).sort((a, b) => a - b);
@@ -155,18 +157,18 @@ export function balancesOf(state: DatabaseState, key: string): readonly Balance[
     }) as readonly Balance[];
 }
 
-/** What the other client has counted at the end; undefined while it has no answer. */
+/** Returns the total that the second client read, or undefined if it has no response yet. */
 export function countedIn({ transactions }: DatabaseState): string | undefined {
   const count = transactions.findLast(({ client, call }) => client === COUNTER && call === 'sum');
   return count?.outcome === 'committed' ? count.value : undefined;
 }
 
-/** Every try of a transfer, the newest last. */
+/** Returns every attempt of the transfer, oldest first. */
 export function transfersIn({ transactions }: DatabaseState): DatabaseState['transactions'] {
   return transactions.filter(({ call }) => call === 'transfer');
 }
 
-/** Where the transfer stands in the log; undefined: it doesn't. */
+/** Returns the transfer's version in the log, or undefined if it is not in the log. */
 export function transferIn(state: DatabaseState): number | undefined {
   const ids = transfersIn(state).map(({ id }) => id);
   return state.log.find(({ transaction }) => ids.includes(transaction?.id ?? 0))?.version;

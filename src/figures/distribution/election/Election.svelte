@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// Figure: five servers elect a leader.
 import { prepare } from '../../../player/history.ts';
 import { election } from './scenario.ts';
 

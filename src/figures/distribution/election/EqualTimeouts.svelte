@@ -1,4 +1,5 @@
 <script lang="ts">
+// Figure: an election in which all five servers have the same timeout.
 import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
 import { equalTimeouts } from './scenario.ts';
 </script>

@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// Figure: a partitioned server reconnects, without and with pre-vote.
 import { prepare } from '../../../player/history.ts';
 import { PRE_VOTE_NAMES, preVote } from './scenario.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Five servers with the same timeout. The answer is what the run comes to.
+// Prediction: which of five servers with equal timeouts wins? A run supplies the answer.
 import Prediction from '../../../exercise/Prediction.svelte';
 import { scriptOf } from '../../../player/history.ts';
 import { showRun } from '../../../sweep/show-run.ts';

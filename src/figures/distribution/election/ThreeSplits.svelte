@@ -1,5 +1,5 @@
 <script lang="ts">
-// Elect nobody, three times running, with nothing but time.
+// Exercise: cause three split votes in a row by changing only the timing.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';

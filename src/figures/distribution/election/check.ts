@@ -1,4 +1,5 @@
-// Three terms in a row in which several asked for votes and nobody won, with nothing broken.
+// The check for the split-vote exercise: three consecutive terms must end in a split vote, with
+// every server and link up at the end.
 
 import type { WorldEvent } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
@@ -30,7 +31,7 @@ export function splitsThrice({
   return { verdict: 'open', say: `${most}. It has to be three.` };
 }
 
-/** The most terms in a row that ended in a split vote. */
+/** Returns the longest sequence of consecutive terms that ended in a split vote. */
 export function longestRun(terms: readonly TermView[]): number {
   let longest = 0;
   let run = 0;

@@ -1,10 +1,10 @@
-// Numbers of the page, from runs of its own figures.
+// Numbers quoted on the page, computed by running its figures.
 
 import { madeBy } from '../../../exercise/history.ts';
 import { isSplit } from '../../../projections/cluster-terms.ts';
 import { equalTimeouts, preVote } from './scenario.ts';
 
-/** What came of equal timeouts, in the time of the figure's script. */
+/** Counts the split votes and leaders in the script with equal timeouts. */
 function splitsOf(): { splits: number; leaders: number } {
   const { terms } = madeBy(equalTimeouts, equalTimeouts.script).state;
   return {
@@ -13,7 +13,7 @@ function splitsOf(): { splits: number; leaders: number } {
   };
 }
 
-/** The highest term on each side at the end, and how many leaders it took. */
+/** Returns the final term and the number of elected leaders, without and with pre-vote. */
 function absence() {
   const { sides } = madeBy(preVote, preVote.script).state;
   return sides.map(({ nodes, terms }) => ({

@@ -1,4 +1,4 @@
-// The figures about elections. Every server is a real one; what they are told differs.
+// Scenarios for the election figures. All run real Raft servers, with different options.
 
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
 import { letterOf } from '../../../marks/nodes.ts';
@@ -9,12 +9,12 @@ import { clusterScenario } from '../../shared/cluster/world.ts';
 
 const ms = (count: number) => count * TICKS_PER_MS;
 
-/** The leader of the first term with this seed, as a test says. */
+/** The leader of the first term with this seed. A test verifies it. */
 export const FIRST_LEADER = 4;
 
 /**
- * One election, the leader's end, and another election. One server asks alone each time, and
- * without pre-vote, so that the first picture shows the three rules of the text and nothing else.
+ * An election, a leader crash, and a second election. Each election has a single candidate and no
+ * pre-vote, so that the first figure shows only the three rules in the text.
  */
 export const election = clusterScenario({
   id: 'election',
@@ -29,7 +29,7 @@ export const election = clusterScenario({
   ],
   opening: ['Five servers have just been switched on, and none of them leads.'],
   offers: ['run', 'isolate leader', 'split vote', 'heal'],
-  /** Where the candidate has asked all four others, and none has heard it yet. */
+  /** Opens when the candidate has sent all four vote requests and none has arrived. */
   poster: (entries) =>
     (entries.filter(({ event }) => event.type === 'net.send')[3]?.index ?? 0) + 1,
   posed: () => [
@@ -39,7 +39,7 @@ export const election = clusterScenario({
   ],
 });
 
-/** All election timeouts are the same, to the millisecond. */
+/** All servers have exactly the same election timeout. */
 export const equalTimeouts = clusterScenario({
   id: 'equal-timeouts',
   seed: 2,
@@ -58,7 +58,7 @@ export const equalTimeouts = clusterScenario({
 });
 
 const RETURNS = 2;
-/** B is cut off for a while, and comes back. */
+/** B is partitioned for a while and then reconnects. */
 const ABSENCE: readonly ClusterAction[] = [
   { do: 'run', ticks: ms(500) },
   { do: 'isolate', node: RETURNS, forTicks: ms(1500) },
@@ -91,7 +91,7 @@ export const preVote = pairScenario({
   ],
 });
 
-/** How long a message takes: what the exercise lets a reader change. */
+/** The message latency ranges that the exercise offers. */
 export const MESSAGE_MS = [
   [6, 14],
   [30, 60],
@@ -103,7 +103,7 @@ export const latency = (fromMs: number, toMs: number): ClusterAction => ({
   options: { latency: [[1, ms(fromMs), ms(toMs)]] },
 });
 
-/** Nothing but time to play with. */
+/** The split-vote exercise, in which the reader controls only the timing. */
 export const threeSplits = clusterScenario({
   id: 'three-splits',
   seed: 5,

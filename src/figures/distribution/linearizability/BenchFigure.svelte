@@ -1,4 +1,5 @@
 <script lang="ts">
+// Figure: an editable client history, checked for linearizability.
 import Figure from '../../../player/Figure.svelte';
 import BenchStage from './BenchStage.svelte';
 import { bench } from './scenario.ts';

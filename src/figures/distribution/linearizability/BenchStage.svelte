@@ -1,6 +1,6 @@
 <script lang="ts">
-// The history as bars, with the checker's marks; below it a row for each call, with what can be
-// changed of it. Every change is judged at once.
+// The history editor: calls drawn as bars with the checker's annotations, and a row of controls for
+// each call. Every edit is checked immediately.
 import { drawHistory } from '../../../../engine/index.ts';
 import ClientHistory from '../../../marks/ClientHistory.svelte';
 import { rove } from '../../../marks/roving.ts';
@@ -21,7 +21,7 @@ const picture = $derived({
 });
 const bars = $derived({
   ...picture,
-  // Lanes keep their place while calls move past each other.
+  // Keep the lane order fixed while calls move past each other.
   bars: picture.bars.map((bar) => ({
     ...bar,
     lane: picture.lanes.indexOf(now.operations.find(({ id }) => id === bar.id)?.client ?? ''),
@@ -46,7 +46,7 @@ function canMove(index: number, end: End, byMs: number): boolean {
   return ms + byMs >= low && ms + byMs <= high;
 }
 
-// All buttons of the rows together are one tab stop; arrows lead from one to the next.
+// The buttons of all rows share one tab stop, and the arrow keys move between them.
 let list: HTMLElement;
 let stop = $state('0-call-1');
 const stopNow = $derived(Number(stop.split('-')[0]) < now.calls.length ? stop : '0-call-1');

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Get a stale answer out of a cluster that reads from a lease.
+// Exercise: get a stale read from a cluster that uses lease reads.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import { letterOf } from '../../../marks/nodes.ts';

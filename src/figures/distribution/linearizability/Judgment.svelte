@@ -1,5 +1,5 @@
 <script lang="ts">
-// What clients saw up to this moment, and what a checker says of it.
+// The client history up to the current event, with the linearizability checker's verdict.
 import type { Recorded, WorldEvent } from '../../../../engine/index.ts';
 import ClientHistory from '../../../marks/ClientHistory.svelte';
 import CaptionText from '../../../player/CaptionText.svelte';
@@ -9,10 +9,10 @@ import { verdictCaption } from './verdict.ts';
 
 interface Props {
   entries: readonly Recorded<WorldEvent>[];
-  /** Names of the clients, from top to bottom. */
+  /** Client names, from top to bottom. */
   lanes: readonly string[];
   fromTicks: number;
-  /** At least so much of the time is drawn. */
+  /** The time axis extends at least this far. */
   toTicks: number;
 }
 let { entries, lanes, fromTicks, toTicks }: Props = $props();
@@ -20,7 +20,7 @@ let { entries, lanes, fromTicks, toTicks }: Props = $props();
 const judged = $derived(judge(entries));
 const picture = $derived.by(() => {
   const { bars, lanes: named, toTicks: lastTicks } = judged.picture;
-  // A client has another name after a call that nobody answered; its lane is the same.
+  // A client gets a new name after a call without a response, but keeps its lane.
   const laneOf = (lane: number) => lanes.findIndex((name) => named[lane]?.startsWith(name));
   return {
     lanes,

@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// Figure: two clusters under the same faults, one with lease reads, and their client histories.
 import { prepare } from '../../../player/history.ts';
 import { leases } from './lease-scenario.ts';
 
@@ -6,7 +7,6 @@ await prepare(leases);
 </script>
 
 <script lang="ts">
-// Two clusters under the same fate, and what their clients saw of it.
 import type { Recorded, WorldEvent } from '../../../../engine/index.ts';
 import { letterOf } from '../../../marks/nodes.ts';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
@@ -17,7 +17,7 @@ import Judgment from './Judgment.svelte';
 const FROM_TICKS = 450_000;
 const TO_TICKS = 2_000_000;
 
-/** What one of the two worlds has said so far. */
+/** Returns the events of one cluster up to the cursor. */
 function saidBy(player: PlayerOf<PairScenario>, side: Side): Recorded<WorldEvent>[] {
   return player.entries
     .slice(0, player.cursor)

@@ -1,11 +1,11 @@
 <script lang="ts">
-// Is the history of the figure above possible? The answer is the checker's.
+// Prediction: is the history in the figure above linearizable? The checker supplies the answer.
 
 import { madeBy } from '../../../exercise/history.ts';
 import Prediction from '../../../exercise/Prediction.svelte';
 import { bench } from './scenario.ts';
 
-/** As it is picked, before anything is changed. */
+/** The history as selected, before any edits. */
 const PICKED = bench.script.slice(0, 1);
 const answer = () =>
   madeBy(bench, PICKED).state.verdict?.verdict === 'linearizable' ? 'yes' : 'no';

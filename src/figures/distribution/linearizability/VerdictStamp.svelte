@@ -1,5 +1,5 @@
 <script lang="ts">
-// What the checker says of a history.
+// A stamp that shows the checker's verdict on a history.
 import type { Verdict } from '../../../../engine/index.ts';
 import Stamp from '../../../marks/Stamp.svelte';
 

@@ -1,24 +1,24 @@
-// A client history that can be edited: whole milliseconds on a short line of time, one key.
+// An editable client history for a single key, on a short time axis of whole milliseconds.
 //
 //     a  [put x=1      ]
 //     b           [get x → 1]
 //     0    2    4    6    8
 //
-// 1. A client does one thing at a time: its calls don't touch.
-// 2. A call lasts at least a millisecond.
-// 3. In the same millisecond a call comes before an answer, so the two overlap: nobody could tell
-//    otherwise.
-// 4. Without an answer nobody knows what became of it, and its client is never heard of again.
+// 1. A client makes one call at a time, so its calls never touch.
+// 2. A call lasts at least one millisecond.
+// 3. Within a millisecond, invocations are ordered before responses. Such calls overlap, because
+//    their real order cannot be observed.
+// 4. A call without a response has an unknown outcome, and its client makes no further calls.
 
 import { HistoryBuilder, type Operation, TICKS_PER_MS } from '../../../../engine/index.ts';
 
 export interface EditableCall {
   readonly client: string;
   readonly kind: 'put' | 'get';
-  /** What is written, or what was answered; null: there was nothing. */
+  /** The value written or read. Null if the key was absent. */
   readonly value: string | null;
   readonly fromMs: number;
-  /** Null: no answer came. */
+  /** Null if no response arrived. */
   readonly toMs: number | null;
 }
 
@@ -42,7 +42,7 @@ const get = (client: string, value: string | null, fromMs: number, toMs: number)
   toMs,
 });
 
-/** Histories to begin with, by what happens in them. */
+/** Preset histories, named after what happens in them. */
 export const NAMED = {
   'New, then old': [
     put('a', '1', 1, 3),
@@ -75,7 +75,7 @@ export const NAMED = {
 export type HistoryName = keyof typeof NAMED;
 export const NAMES = Object.keys(NAMED) as HistoryName[];
 
-/** What a checker is given. */
+/** Converts the calls to the checker's input. */
 export function historyOf(calls: readonly EditableCall[]): readonly Operation[] {
   const ends = calls.flatMap(({ fromMs, toMs }, index) => [
     { ms: fromMs, isAnswer: 0, index },
@@ -94,7 +94,10 @@ export function historyOf(calls: readonly EditableCall[]): readonly Operation[] 
   return builder.operations();
 }
 
-/** Where an end may be, both included: not past the other end, nor past the client's other calls. */
+/**
+ * Returns the inclusive range in which one end of a call can move without passing its other end or
+ * another call of the same client.
+ */
 export function rangeOf(
   calls: readonly EditableCall[],
   index: number,
@@ -112,7 +115,7 @@ export function rangeOf(
   return [call.fromMs + 1, Math.min(LINE_MS, ...after)];
 }
 
-/** The calls with one end moved by so many milliseconds; undefined where it can't be there. */
+/** Moves one end of a call. Returns undefined if the new position is not allowed. */
 export function moved(
   calls: readonly EditableCall[],
   index: number,
@@ -128,7 +131,7 @@ export function moved(
   return calls.with(index, { ...call, ...(end === 'call' ? { fromMs: now } : { toMs: now }) });
 }
 
-/** The calls with another answer to a read; undefined where it isn't a read. */
+/** Changes the result of a read. Returns undefined if the call is not a read. */
 export function answered(
   calls: readonly EditableCall[],
   index: number,
@@ -138,7 +141,7 @@ export function answered(
   return call?.kind === 'get' ? calls.with(index, { ...call, value }) : undefined;
 }
 
-/** What a read may be told: nothing, or any value that somebody writes. */
+/** Returns the possible results of a read: null, or any written value. */
 export function answersOf(calls: readonly EditableCall[]): (string | null)[] {
   return [null, ...new Set(calls.filter(({ kind }) => kind === 'put').map(({ value }) => value))];
 }

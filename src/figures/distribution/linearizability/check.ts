@@ -1,4 +1,4 @@
-// The exercise "break a lease": the checker says whether it is broken.
+// The check for the "break a lease" exercise, which uses the linearizability checker.
 
 import type { WorldEvent } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
@@ -24,7 +24,7 @@ export function breaksLease({ entries, state }: Made): Verdict {
   };
 }
 
-/** How far it is from a stale read. */
+/** Explains what is still missing for a stale read. */
 function why({ nodes, operations }: ClusterState): string {
   const leaders = nodes.filter(({ role }) => role === 'leader');
   const written = operations.filter(
@@ -37,10 +37,10 @@ function why({ nodes, operations }: ClusterState): string {
   return 'The server that was asked knew that it no longer led, or that its lease had run out.';
 }
 
-/** Who leads in the exercise's world. */
+/** The leader in the exercise's cluster. */
 export const LEADER_THERE = 2;
 
-/** The clock first, as long as nothing is wrong yet. */
+/** Slows the leader's clock first, while the cluster is still healthy. */
 export const SOLUTION: readonly ClusterAction[] = [
   ...breakLease.script,
   { do: 'clock', node: LEADER_THERE, ratePpm: SLOW_PPM },

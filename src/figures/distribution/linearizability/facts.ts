@@ -1,5 +1,4 @@
-// The numbers in the prose of the page, found by running the checker and the clusters when the
-// page is built.
+// Numbers quoted on the page, computed at build time by running the checker and the clusters.
 
 import { checkLinearizable, type Recorded, type WorldEvent } from '../../../../engine/index.ts';
 import { msText } from '../../../marks/nodes.ts';
@@ -11,7 +10,7 @@ import { leases, READ_AGAIN, RIGHT_CLOCKS } from './lease-scenario.ts';
 
 export { RIGHT_CLOCKS } from './lease-scenario.ts';
 
-/** What one side of the pair says, when this is done to both. */
+/** Runs the actions on both clusters and returns the events of one of them. */
 function side(actions: readonly ClusterAction[], which: 0 | 1): Recorded<WorldEvent>[] {
   const { entries } = run(leases, { ...scriptOf(leases), actions });
   return entries.flatMap((entry) =>
@@ -22,7 +21,7 @@ function side(actions: readonly ClusterAction[], which: 0 | 1): Recorded<WorldEv
 export const verdictOf = (actions: readonly ClusterAction[], which: 0 | 1) =>
   judge(side(actions, which)).verdict.verdict;
 
-/** How long the last call of such a run took. */
+/** Returns the latency of the run's last call. */
 function lastCall(actions: readonly ClusterAction[], which: 0 | 1): string {
   const { operations } = judge(side(actions, which));
   const last = operations.at(-1);
@@ -32,12 +31,12 @@ function lastCall(actions: readonly ClusterAction[], which: 0 | 1): string {
 export const LEASE_READ = lastCall(READ_AGAIN, 0);
 export const INDEX_READ = lastCall(READ_AGAIN, 1);
 
-/** With clocks that are right, both are. */
+/** Whether both histories are linearizable when the clocks are accurate. */
 export const BOTH_RIGHT = [0, 1].every(
   (which) => verdictOf(RIGHT_CLOCKS, which as 0 | 1) === 'linearizable',
 );
 
-/** Attempts to place a call, over all the named histories. */
+/** The most attempts to place a call that the checker needs for any preset history. */
 export const STEPS_MOST = Math.max(
   ...NAMES.map((name) => checkLinearizable(historyOf(NAMED[name])).steps),
 );

@@ -1,4 +1,4 @@
-// What a checker says of the clients of a run, up to a moment of it.
+// Runs the linearizability checker on the client history of a partial run.
 
 import {
   ClientHistory,
@@ -18,7 +18,7 @@ export interface Judged {
   readonly picture: HistoryPicture;
 }
 
-/** @param entries what the world has said so far */
+/** @param entries the events so far */
 export function judge(entries: readonly Recorded<WorldEvent>[]): Judged {
   const history = new ClientHistory();
   for (const entry of entries) history.see(entry);
@@ -28,7 +28,7 @@ export function judge(entries: readonly Recorded<WorldEvent>[]): Judged {
   return { operations, verdict, picture };
 }
 
-/** `100/2`, client 100 after a call that nobody answered, is `k2`. */
+/** Formats a client name. `100/2`, client 100 after a call without a response, becomes `k2`. */
 function lettered(client: string): string {
   const [id = '', life = ''] = client.split('/');
   return `${letterOf(Number(id))}${life}`;

@@ -1,10 +1,10 @@
-// Three servers, of which one leads and is cut off while its clock runs slow; a client that asks
-// the others, and one that goes on asking the old leader.
+// Scenario: the leader of three servers is partitioned while its clock runs slow. One client
+// switches to the other servers, and one keeps using the old leader.
 //
 //     k     put x=1        put x=2, of the new leader
 //     l            get x                          get x, of the old one: 1 or 2?
 //
-// Beside it the same servers, which ask a majority before they answer a read.
+// For comparison, a second cluster confirms leadership with a majority before serving a read.
 
 import { type Recorded, TICKS_PER_MS } from '../../../../engine/index.ts';
 import { letterOf } from '../../../marks/nodes.ts';
@@ -15,28 +15,28 @@ import { clusterScenario } from '../../shared/cluster/world.ts';
 const MS = TICKS_PER_MS;
 const K = 100;
 const L = 101;
-/** Leads first, with this seed. */
+/** The first leader with this seed. */
 export const LEADER = 3;
-/** As slow as a clock of the simulator can be: a tenth of the right pace. */
+/** The slowest clock that the simulator supports: a tenth of the normal rate. */
 export const SLOW_PPM = -900_000;
 const SEED = 26;
 
 const setup = { servers: 3, clients: 2, clientTimeoutTicks: 120 * MS } as const;
 
-/** A leader, a value, and both clients know whom to ask. */
+/** Elects a leader, writes a value, and lets both clients find the leader. */
 const BEGUN: readonly ClusterAction[] = [
   { do: 'run', ticks: 500 * MS },
   { do: 'put', client: K, key: 'x', value: '1', forTicks: 100 * MS },
   { do: 'get', client: L, key: 'x', forTicks: 100 * MS },
 ];
 
-/** Another read by one who knows whom to ask: what it takes. */
+/** Adds a read by a client that already knows the leader, to measure its latency. */
 export const READ_AGAIN: readonly ClusterAction[] = [
   ...BEGUN,
   { do: 'get', client: L, key: 'x', forTicks: 200 * MS },
 ];
 
-/** The leader is cut off, the others choose another, and that one is given a value. */
+/** Partitions the leader, lets the others elect a new one, and writes a value to the new leader. */
 const DEPOSED: readonly ClusterAction[] = [
   { do: 'isolate', node: LEADER, forTicks: 450 * MS },
   { do: 'put', client: K, key: 'x', value: '2', forTicks: 350 * MS },
@@ -67,7 +67,7 @@ const pair = pairScenario({
 
 export const leases: typeof pair = { ...pair, label, poster: (entries) => lastAsked(entries) };
 
-/** As the last read has just been called, on both sides. */
+/** Returns the cursor just after the last read is invoked in both clusters. */
 function lastAsked(entries: readonly Recorded<PairEvent>[]): number {
   return (
     entries.findLastIndex(
@@ -76,7 +76,7 @@ function lastAsked(entries: readonly Recorded<PairEvent>[]): number {
   );
 }
 
-/** The same without the slow clock: what the lease was made for. */
+/** The same run without the slow clock, so the lease's assumption holds. */
 export const RIGHT_CLOCKS: readonly ClusterAction[] = [...BEGUN, ...DEPOSED];
 
 const clock = (node: number): ClusterAction => ({ do: 'clock', node, ratePpm: SLOW_PPM });
@@ -106,7 +106,7 @@ const alone = clusterScenario({
 
 export const breakLease: typeof alone = { ...alone, label };
 
-/** Here it matters which client asks. */
+/** Labels an action with its client, because the client matters in this figure. */
 function label(action: ClusterAction): string {
   if (action.do === 'put') return `${letterOf(action.client)} puts ${action.key} = ${action.value}`;
   if (action.do === 'get') return `${letterOf(action.client)} gets ${action.key}`;

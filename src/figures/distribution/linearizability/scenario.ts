@@ -1,4 +1,5 @@
-// The bench of the checker: a history is put on it, edited, and judged after each edit.
+// Scenario for the history editor: the reader selects and edits a history, and the linearizability
+// checker runs after each edit.
 
 import {
   checkLinearizable,
@@ -24,9 +25,9 @@ import { verdictCaption } from './verdict.ts';
 
 export type BenchAction =
   | { readonly do: 'pick'; readonly name: HistoryName }
-  /** One end of a call, by its place in the list. */
+  /** Moves one end of the call with the given index. */
   | { readonly do: 'move'; readonly call: number; readonly end: End; readonly byMs: number }
-  /** What a read was told. */
+  /** Changes the result of a read. */
   | { readonly do: 'answer'; readonly call: number; readonly value: string | null };
 
 export type BenchEvent =
@@ -46,11 +47,11 @@ export interface BenchState {
   readonly name: HistoryName | undefined;
   readonly calls: Calls;
   readonly operations: readonly Operation[];
-  /** Undefined: it isn't judged yet. */
+  /** Undefined until the history has been checked. */
   readonly verdict: Verdict | undefined;
 }
 
-/** The world is the calls that lie on the bench. */
+/** The scenario's world, which consists of the calls being edited. */
 export class Bench {
   #calls: Calls = [];
   readonly #trace: (event: BenchEvent) => void;
@@ -67,7 +68,7 @@ export class Bench {
     this.#trace({ type: 'check.verdict', verdict: checkLinearizable(historyOf(this.#calls)) });
   }
 
-  /** What can't be done does nothing. */
+  /** Applies an edit, and ignores an invalid one. */
   #edit(action: BenchAction): Exclude<BenchEvent, { type: 'check.verdict' }> | undefined {
     if (action.do === 'pick')
       return { type: 'history.pick', name: action.name, calls: NAMED[action.name] };

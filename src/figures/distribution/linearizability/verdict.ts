@@ -1,4 +1,4 @@
-// The checker's verdict as a sentence, with its proof.
+// Formats the checker's verdict and its proof as a caption.
 
 import type { Operation, Verdict } from '../../../../engine/index.ts';
 import { msText } from '../../../marks/nodes.ts';
@@ -21,7 +21,7 @@ export function verdictCaption(verdict: Verdict, operations: readonly Operation[
   ];
 }
 
-/** The engine counts ticks; people read milliseconds. */
+/** Converts the ticks in the checker's message to milliseconds. */
 export function inMs(reason: string): string {
   return reason
     .replace(

@@ -1,6 +1,6 @@
 <script lang="ts">
-// Majorities of the members before and after a change, and whether two can be apart. The engine
-// counts the votes; the reader chooses the members.
+// Figure: the majorities before and after a membership change, and whether any two are disjoint.
+// The reader chooses the members, and the engine counts the votes.
 import { letterOf } from '../../../marks/nodes.ts';
 import { overlapOf } from './quorum-pairs.ts';
 

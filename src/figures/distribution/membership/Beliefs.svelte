@@ -1,6 +1,6 @@
 <script lang="ts">
-// Who takes part, as each server has it: a row says whom that server counts. While a change is
-// under way a cell has two halves, old above and new below.
+// A table of each server's current configuration, one row per server. During joint consensus a cell
+// has two halves, with the old configuration above the new one.
 import { letterOf } from '../../../marks/nodes.ts';
 import type { ClusterState } from '../../../projections/cluster.ts';
 import { neededText } from './members.ts';
@@ -8,7 +8,7 @@ import { neededText } from './members.ts';
 let { state: cluster }: { state: ClusterState } = $props();
 
 const NOBODY = { voters: [], outgoing: [], learners: [] };
-const nodes = $derived(cluster.nodes); // most events leave them as they are
+const nodes = $derived(cluster.nodes); // unchanged by most events
 const rows = $derived(
   nodes.map(({ id, configuration = NOBODY, role, machine }) => ({
     id,
@@ -90,7 +90,7 @@ const SPOKEN = {
   }
 
   td.needed {
-    min-width: 11.5em; /* two majorities: no column moves when they come and go */
+    min-width: 11.5em; /* fits two majorities, so the columns never shift */
   }
 
   .needed {

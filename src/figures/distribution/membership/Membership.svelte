@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// Figure: a cluster grows from three servers to five.
 import { prepare } from '../../../player/history.ts';
 import { membership } from './scenario.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Servers that don't agree on who they are, and the reader decides what happens.
+// Figure: servers that disagree about the membership. The reader chooses each next event.
 import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
 import Beliefs from './Beliefs.svelte';
 import { MOVE_TICKS } from './moves.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-// How many leaders at once: counted over all ways to give five votes.
+// Prediction: how many leaders can one term have? The answer covers every way to cast five votes.
 import Prediction from '../../../exercise/Prediction.svelte';
 import { scriptOf } from '../../../player/history.ts';
 import { showRun } from '../../../sweep/show-run.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Make two leaders of one term, by saying what happens next.
+// Exercise: elect two leaders in one term by choosing the order of events.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';

@@ -1,4 +1,4 @@
-// Two leaders of one term, by hand; the engine's invariant says when.
+// The check for the two-leaders exercise, which uses the engine's election safety invariant.
 
 import type { WorldEvent } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
@@ -34,7 +34,7 @@ export function twoLeaders({
   };
 }
 
-/** A has the vote of B, and D those of C and E. */
+/** A wins B's vote, and D wins the votes of C and E. */
 const MOVES: readonly Move[] = [
   { patience: 1 },
   { patience: 4 },

@@ -1,12 +1,12 @@
-// Who takes part, as five servers have it who were not all told the same: what a change amounts to
-// that switches each server on its own, in the middle.
+// Initial configurations for five servers that disagree about the membership. They model the middle
+// of a change that switches each server independently.
 //
-//     at once    A B C go by {A B C}         D E go by {A B C D E}
-//     joint      A B C go by {A B C}         D E go by {A B C} and {A B C D E}
-//     one more   A B C go by {A B C}         D goes by {A B C D}
+//     at once    A B C use {A B C}         D E use {A B C D E}
+//     joint      A B C use {A B C}         D E use {A B C} and {A B C D E}
+//     one more   A B C use {A B C}         D uses {A B C D}
 //
-// The servers are the engine's own. What isn't the engine's is that they are started like this:
-// a configuration comes out of the log (engine/raft/membership.ts), and never out of a file.
+// The servers run the real engine, but this way of starting them is artificial. The engine takes
+// its configuration from the log (engine/raft/membership.ts), never from a settings file.
 
 import type { Founders } from '../../../../engine/index.ts';
 
@@ -30,7 +30,7 @@ export const STEPS = {
 
 export type StepName = keyof typeof STEPS;
 
-/** The newcomers go by what is to come, everybody else by what was. */
+/** Gives new servers the new configuration, and existing servers the old one. */
 export function foundersOf({ old, next }: Step): (server: number) => Founders {
   return (server) => (old.voters.includes(server) ? old : next);
 }

@@ -1,9 +1,9 @@
-// The worker's side of the search: it tells how far it is, and at last what it has found. It is
-// ended from outside.
+// The worker that runs the two-leaders search. It reports its progress and then its result. The
+// page terminates it.
 
 import { type Hunt, type HuntReport, reportOf, startHunt } from './hunt.ts';
 
-/** Between two reports. */
+/** The number of choices explored between progress reports. */
 const CHOICES = 50;
 
 interface Port {

@@ -1,12 +1,12 @@
-// The search for two leaders: all orders in which the messages of two elections can arrive.
+// An exhaustive search for two leaders, over all delivery orders of the messages of two elections.
 //
-//     A and D have lost their patience, each has asked everybody that it takes for a voter
+//     A and D have timed out, and each has requested votes from its own configuration
 //        |
-//     the engine's explorer delivers one message after the other, in every order
+//     the engine's explorer delivers the messages one at a time, in every order
 //
-// It is the engine's Raft, with the engine's own invariants to stop it. Both elections are under
-// way at the beginning: which timer goes off is no question of order, and leaving it open makes
-// the search a hundred times longer.
+// The search runs the engine's Raft and stops when an invariant is violated. Both elections are in
+// progress at the start, because exploring which timer fires as well makes the search a hundred
+// times longer.
 
 import {
   type Counterexample,
@@ -20,26 +20,26 @@ import {
 import { foundersOf, STEPS, type StepName } from './founders.ts';
 import { doMove, type Move, STILL } from './moves.ts';
 
-/** Who asks for votes: one of the old servers, and one of the new. */
+/** The candidates: one existing server and one new server. */
 export const CANDIDATES = [1, 4] as const;
 export const SEED = 1;
-/** Messages in a path, at most: as many as the counterexample has. */
+/** The maximum number of messages in a path, which is the length of the counterexample. */
 export const DEPTH_MAX = 6;
 
 export interface Hunt {
   readonly step: StepName;
 }
 
-/** What the worker says, from time to time and at the end. */
+/** A progress report or final result from the worker. */
 export interface HuntReport {
   readonly verdict: ExploreVerdict;
   readonly progress: ExploreProgress;
-  /** What leads to two leaders, from the very start. */
+  /** The moves that lead from the initial state to two leaders. */
   readonly moves: readonly Move[] | undefined;
   readonly message: string | undefined;
 }
 
-/** A world with both candidates waiting for votes. */
+/** Creates a world in which both candidates are waiting for votes. */
 export function makeWorld(name: StepName): World {
   const step = STEPS[name];
   const invariants = new RaftInvariants();
@@ -63,7 +63,7 @@ export function makeWorld(name: StepName): World {
   return world;
 }
 
-/** Everybody is up by then. */
+/** The time by which all servers have started. */
 export const START_TICKS = 40_000;
 
 export function startHunt({ step }: Hunt): Explorer {

@@ -1,9 +1,9 @@
-// Who is a member, as the leader has it, and which changes are next.
+// The current cluster membership, and the changes that the figure offers next.
 
 import { type ConfigurationView, majority } from '../../../../engine/index.ts';
 import { type ClusterState, leadersOf } from '../../../projections/cluster.ts';
 
-/** What a client asks for. */
+/** The membership that a client requests. */
 export interface Members {
   readonly voters: readonly number[];
   readonly learners?: readonly number[];
@@ -11,7 +11,7 @@ export interface Members {
 
 const NOBODY: ConfigurationView = { voters: [], outgoing: [], learners: [] };
 
-/** By the newest leader, or by whoever has the longest log if nobody leads. */
+/** Returns the newest leader's configuration or, without a leader, that of the longest log. */
 export function currentOf(state: ClusterState): ConfigurationView {
   const [leader] = leadersOf(state);
   const last = ({ log }: ClusterState['nodes'][number]) => log.base + log.entries.length;
@@ -19,7 +19,9 @@ export function currentOf(state: ClusterState): ConfigurationView {
   return (leader ?? longest)?.configuration ?? NOBODY;
 }
 
-/** What the members may be next: a spare comes or goes or learns, or several voters change at once. */
+/**
+ * Lists possible changes: add or remove a spare, add a learner, or change several voters at once.
+ */
 export function nextSteps({ voters, learners }: ConfigurationView): Members[] {
   const toggled = (id: number): Members => ({
     voters: voters.includes(id) ? voters.filter((one) => one !== id) : sorted([...voters, id]),
@@ -43,7 +45,7 @@ const FOUNDERS: readonly number[] = [1, 2, 3];
 const SPARES: readonly number[] = [4, 5];
 const ALL: readonly number[] = [...FOUNDERS, ...SPARES];
 
-/** `2 of 3`, and of the old voters as well while a change is under way. */
+/** Formats the quorum as `2 of 3`. During joint consensus it includes the old voters' quorum. */
 export function neededText({ voters, outgoing }: ConfigurationView): string {
   const of = (ids: readonly number[]) => `${majority(ids.length)} of ${ids.length}`;
   if (voters.length === 0) return 'no vote';

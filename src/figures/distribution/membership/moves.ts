@@ -1,17 +1,17 @@
-// A world in which nothing happens by itself: a server's timeout runs out, or a message arrives,
-// when somebody says so. A figure lets its reader say it, and the search says all of it.
+// Manual stepping for a cluster: a timeout expires or a message arrives only on request. In a
+// figure the reader chooses each move, and the search tries all of them.
 //
-// 1. Timeouts and latencies are in seconds, and a move takes milliseconds: time enough for the
-//    disk, and for nothing else.
-// 2. To end a server's timeout its clock is moved. So it is a real timeout that goes off.
-// 3. A message that arrives out of turn is the simulator's `fire`, as the search does it.
+// 1. Timeouts and latencies last seconds, while a move lasts milliseconds. That is long enough for
+//    disk I/O and nothing else.
+// 2. A timeout is triggered by advancing the server's clock, so the real timer fires.
+// 3. A message is delivered early with the simulator's `fire`, as in the search.
 
 import { TICKS_PER_MS, type World } from '../../../../engine/index.ts';
 import { letterOf } from '../../../marks/nodes.ts';
 
 const ms = (count: number) => count * TICKS_PER_MS;
 
-/** Of a cluster that waits for moves. */
+/** Options for a cluster that advances only by moves. */
 export const STILL = {
   clients: 0,
   raft: {
@@ -24,24 +24,24 @@ export const STILL = {
   network: { latency: [[1, ms(10_000), ms(10_000)]] },
 } as const;
 
-/** What a move takes: a sync, and some room. */
+/** The duration of a move: one sync plus a margin. */
 export const MOVE_TICKS = ms(8);
 const PATIENCE_TICKS = ms(30_000);
 
 export type Move = { readonly patience: number } | { readonly from: number; readonly to: number };
 
-/** What a move is called in links, where its words never change. */
+/** Returns the name of a move in share links. This text must never change. */
 export function moveName(move: Move): string {
   if ('patience' in move) return `${letterOf(move.patience)} loses patience`;
   return `${letterOf(move.from)} to ${letterOf(move.to)} arrives`;
 }
 
-/** What it is called on the page. */
+/** Returns the label of a move on the page. */
 export function moveLabel(name: string): string {
   return name.replace('loses patience', 'times out');
 }
 
-/** Does it; false if there is no such message on its way. */
+/** Performs a move. Returns false if its message is not in flight. */
 export function doMove(world: World, move: Move): boolean {
   if ('patience' in move) {
     world.act({ do: 'clock', node: move.patience, jumpTicks: PATIENCE_TICKS });
@@ -57,7 +57,7 @@ export function doMove(world: World, move: Move): boolean {
   return true;
 }
 
-/** Every move that there may be among so many servers. */
+/** Lists every possible move among the given servers. */
 export function allMoves(servers: readonly number[]): Move[] {
   const pairs = servers.flatMap((from) =>
     servers.filter((to) => to !== from).map((to) => ({ from, to })),

@@ -1,8 +1,8 @@
-// Majorities of two configurations, by the engine's own counting of votes.
+// Compares the quorums of two configurations, using the engine's vote counting.
 
 import { type Configuration, type Founders, voteResult } from '../../../../engine/index.ts';
 
-/** With all votes of these servers and no other, has an election been won? */
+/** Reports whether the votes of exactly these servers win an election. */
 function decides({ voters, outgoing = [] }: Founders, servers: readonly number[]): boolean {
   if (voters.length === 0) return false;
   const configuration: Configuration = {
@@ -16,7 +16,7 @@ function decides({ voters, outgoing = [] }: Founders, servers: readonly number[]
   return voteResult(configuration, votes) === 'won';
 }
 
-/** The sets that can decide, and couldn't with one server less. */
+/** Returns the minimal quorums of a configuration. */
 export function quorumsOf(founders: Founders): number[][] {
   const all = [...new Set([...founders.voters, ...(founders.outgoing ?? [])])];
   const sets = Array.from({ length: 2 ** all.length }, (_, set) =>
@@ -40,14 +40,14 @@ export interface Overlap {
   readonly example: { readonly a: readonly number[]; readonly b: readonly number[] } | undefined;
 }
 
-/** Every quorum of `a` against every quorum of `b`. */
+/** Compares every quorum of `a` with every quorum of `b`. */
 export function overlapOf(a: Founders, b: Founders): Overlap {
   const pairs = quorumsOf(a).flatMap((one) => quorumsOf(b).map((other) => ({ a: one, b: other })));
   const apart = pairs.filter(({ a: one, b: other }) => !one.some((id) => other.includes(id)));
   return { pairs: pairs.length, disjoint: apart.length, example: apart[0] };
 }
 
-/** How many servers can have the votes they need in one term, each server having one vote. */
+/** Returns the most servers that can win an election in one term when each server votes once. */
 export function leadersMax(
   servers: readonly number[],
   foundersOf: (server: number) => Founders,

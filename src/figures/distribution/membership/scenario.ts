@@ -1,5 +1,5 @@
-// The figures about membership: a live cluster that grows and shrinks, and one whose servers don't
-// agree on who they are.
+// Scenarios for the membership figures: a live cluster that grows and shrinks, and a cluster whose
+// servers disagree about the membership.
 
 import {
   FIRST_CLIENT,
@@ -26,7 +26,7 @@ import { allMoves, doMove, type Move, moveLabel, moveName, STILL } from './moves
 const ms = (count: number) => count * TICKS_PER_MS;
 const SETTLE_TICKS = ms(700);
 
-/** Asks for these voters, and waits until it is done or has come to nothing. */
+/** Requests a membership change and waits for it to succeed or fail. */
 export function configure(members: Members, forTicks = SETTLE_TICKS): ClusterAction {
   const command = { call: 'configure', ...members };
   return { do: 'command', node: FIRST_CLIENT, command, forTicks };
@@ -34,7 +34,7 @@ export function configure(members: Members, forTicks = SETTLE_TICKS): ClusterAct
 
 const LEADER_TICKS = ms(2000);
 
-/** Until somebody leads, and has committed something of its own. */
+/** Runs until a leader has committed an entry in its own term. */
 function untilLed(machine: ClusterMachine): void {
   const isLed = () => {
     const [leader] = machine.leaders();
@@ -63,7 +63,7 @@ const LIVE = clusterScenario({
     ) + 1,
 });
 
-/** Its buttons depend on who is a member. */
+/** The live cluster. Its buttons depend on the current membership. */
 export const membership: ClusterScenario = {
   ...LIVE,
   label: labelOf,
@@ -82,7 +82,7 @@ function removeLeader(state: ClusterState): Offer<ClusterAction> {
   return isAlone ? { action, unavailable: 'It is the only one.' } : { action };
 }
 
-/** Asks for the same members without whoever leads. */
+/** Requests the removal of the current leader. */
 function dropLeader(machine: ClusterMachine): void {
   const [leader] = machine.leaders();
   if (leader === undefined) return;
@@ -129,14 +129,14 @@ const NAIVE = STEPS['at once'];
 
 const stageOf = (move: Move): ClusterAction => ({ do: 'stage', stage: moveName(move) });
 
-/** The history in the figure that does these moves. */
+/** Converts moves to the figure's actions. */
 export function historyOf(moves: readonly Move[]): ClusterAction[] {
   return [...started, ...moves.map(stageOf)];
 }
 
 const started: readonly ClusterAction[] = [{ do: 'run', ticks: START_TICKS }];
 
-/** When a message would arrive is of no interest here: it does when the reader says so. */
+/** Omits arrival times from captions, because the reader decides when a message arrives. */
 function stillCaption(entry: Recorded<WorldEvent>, state: ClusterState): Caption | undefined {
   const { event, node } = entry;
   if (event.type === 'raft.timer')
@@ -146,7 +146,7 @@ function stillCaption(entry: Recorded<WorldEvent>, state: ClusterState): Caption
   return clusterCaption({ ...entry, event: sent }, state);
 }
 
-/** Five servers that don't agree on who they are; the reader says what happens next. */
+/** Creates a manually stepped scenario of five servers that disagree about the membership. */
 function still(id: string, opening: string): ClusterScenario {
   const scenario = clusterScenario({
     ...STILL,
@@ -171,7 +171,7 @@ function still(id: string, opening: string): ClusterScenario {
   return { ...scenario, offers: movesFrom, label: (action) => moveLabel(scenario.label(action)) };
 }
 
-/** Whose timeout can run out, and the oldest message of each link. */
+/** Lists the available moves: each possible timeout, and the oldest message on each link. */
 function movesFrom(state: ClusterState): Offer<ClusterAction>[] {
   if (state.violation !== undefined) return [];
   const flying = state.network.messages.filter(({ fate }) => fate === 'flying');

@@ -1,4 +1,5 @@
 <script lang="ts">
+// Plot: the time to detect a crash, against the timeout.
 import SweepPlot from '../../../sweep/SweepPlot.svelte';
 import type { Values } from '../../../sweep/sweep.ts';
 import { detectionTime } from './sweeps.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Make two servers disagree about the third, by messages alone.
+// Exercise: make two servers disagree about the third by interfering only with messages.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import { disagree, SOLUTION_DISAGREE } from './check.ts';

@@ -1,4 +1,5 @@
 <script lang="ts">
+// Plot: the rate of false suspicions, against the timeout.
 import SweepPlot from '../../../sweep/SweepPlot.svelte';
 import type { Values } from '../../../sweep/sweep.ts';
 import { falseSuspicions } from './sweeps.ts';

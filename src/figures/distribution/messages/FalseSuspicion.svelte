@@ -1,5 +1,5 @@
 <script lang="ts">
-// Make a server suspect one that is up.
+// Exercise: make a server suspect a peer that is up.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import { SOLUTION, suspectsTheLiving } from './check.ts';

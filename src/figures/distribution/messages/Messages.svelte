@@ -1,4 +1,5 @@
 <script lang="ts">
+// Figure: three servers use heartbeats and a timeout to detect failures.
 import Figure, { type Brought } from '../../../player/Figure.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import Stage from './Stage.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-// What does a server believe that was paused and goes on? The answer is the run itself.
+// Prediction: what does a server believe when it resumes after a pause? A run supplies the answer.
 import Prediction from '../../../exercise/Prediction.svelte';
 import { run, scriptOf } from '../../../player/history.ts';
 import { messages } from './scenario.ts';

@@ -1,6 +1,6 @@
 <script lang="ts">
-// Lanes and messages above, with a bar below the lane of whoever suspects; under it a row for
-// each server: what it believes, and what may be done to it.
+// The stage of the failure detector figure: a space-time diagram with a bar under each suspecting
+// server's lane, and a row per server with its view of its peers and its controls.
 import type { Selection } from '../../../marks/cluster-selection.ts';
 import { letterOf, msText } from '../../../marks/nodes.ts';
 import SpaceTime from '../../../marks/SpaceTime.svelte';
@@ -42,7 +42,7 @@ function onselect(selection: Selection | undefined): void {
   selected = selection;
 }
 
-/** What is done to a message that has ended is done right after it was sent. */
+/** Performs an action. If its message is no longer in flight, rewinds to just after the send. */
 function act(action: MessagesAction): void {
   if ('message' in action && message && message.fate !== 'flying') player.seek(message.entry + 1);
   player.act(action);

@@ -1,10 +1,10 @@
-// What may be done to the three servers. Any of it may be followed by a stretch of time.
+// The actions of the failure detector figure. Each can be followed by a period of virtual time.
 
 import { TICKS_PER_MS, type WorldAction } from '../../../../engine/index.ts';
 import { letterOf, msText } from '../../../marks/nodes.ts';
 import { clusterLabel, parseClusterAction, shortenCluster } from '../../shared/cluster/actions.ts';
 
-/** Verbs of the world that make sense where there are no disks and no clients. */
+/** The simulator actions that apply to a world without disks or clients. */
 const VERBS = [
   'run',
   'pause',
@@ -25,18 +25,18 @@ const VERBS = [
 ] as const;
 
 interface Timed {
-  /** Time that goes by afterwards. */
+  /** The virtual time to run after the action. */
   readonly forTicks?: number;
-  /** It ends after the step that makes so many events. */
+  /** Stops after the step that reaches this many events. */
   readonly events?: number;
 }
 
 export type MessagesAction = (
   | Extract<WorldAction, { do: Exclude<(typeof VERBS)[number], 'run'> }>
   | { readonly do: 'run'; readonly ticks: number }
-  /** From now on a server waits so long before it suspects another. */
+  /** Sets the servers' suspicion timeout. */
   | { readonly do: 'timeout'; readonly timeoutTicks: number }
-  /** Server C is crashed and started again, so many times: a load for measurements. */
+  /** Crashes and restarts server C repeatedly, as a workload for measurements. */
   | { readonly do: 'trial'; readonly crashes: number }
 ) &
   Timed;
@@ -44,7 +44,7 @@ export type MessagesAction = (
 const TIMEOUT_TICKS_MAX = 10_000 * TICKS_PER_MS;
 const CRASHES_MAX = 20;
 
-/** A valid action out of anything. */
+/** Validates untrusted input as an action. */
 export function parseMessages(given: unknown): MessagesAction | undefined {
   if (typeof given !== 'object' || given === null) return undefined;
   const { do: verb, timeoutTicks, crashes, ...rest } = given as Record<string, unknown>;
@@ -62,7 +62,7 @@ export function parseMessages(given: unknown): MessagesAction | undefined {
   return isKnown ? (parseClusterAction(given) as MessagesAction | undefined) : undefined;
 }
 
-/** `forTicks` and `events`, which every action may have. */
+/** Parses `forTicks` and `events`, which every action can have. */
 function timedOf(fields: Record<string, unknown>): Timed | undefined {
   const { forTicks, events } = fields;
   const parsed = parseClusterAction({ do: 'heal', forTicks, events });

@@ -1,4 +1,4 @@
-// What is said of each event: the world's in the usual words, and what a server believes.
+// Captions for the failure detector figure: the standard ones, plus those for suspicions.
 
 import type { Recorded, WorldEvent } from '../../../../engine/index.ts';
 import { letterOf, msText } from '../../../marks/nodes.ts';
@@ -34,7 +34,7 @@ export function messagesCaption(entry: Recorded<MessagesEvent>, state: MessagesS
   }
 }
 
-/** What the drawing knows and no server does. */
+/** Describes a server's actual state, which its peers cannot observe. */
 function truthOf(cluster: ClusterState, id: number, by: number): string {
   const node = nodeOf(cluster, id);
   const who = letterOf(id);
@@ -46,7 +46,7 @@ function truthOf(cluster: ClusterState, id: number, by: number): string {
   return `${who} works, but its heartbeats didn’t arrive in time.`;
 }
 
-/** It has arrived, and the receiver hasn't taken it yet. */
+/** Reports whether a message has arrived but has not been processed yet. */
 function waitsUnread({ network, nowTicks }: ClusterState, from: number, to: number): boolean {
   return network.messages.some(
     (one) =>

@@ -1,4 +1,4 @@
-// The exercise "cause a false suspicion": nobody may be crashed.
+// Checks for the false-suspicion exercises, in which no server may be crashed.
 
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
@@ -12,7 +12,7 @@ import { FOR_TICKS, falseSuspicion } from './scenario.ts';
 
 type Made = HistoryMade<MessagesAction, MessagesState, MessagesEvent>;
 
-/** Somebody who never crashed was suspected, under the timeout of the task. */
+/** Passes if a server that never crashed was suspected, with the timeout unchanged. */
 export function suspectsTheLiving({ entries, state }: Made): Verdict {
   const crash = entries.find(({ event }) => event.type === 'node.crash');
   if (crash)
@@ -31,13 +31,15 @@ export function suspectsTheLiving({ entries, state }: Made): Verdict {
   };
 }
 
-/** How far a reader has come: the longest that anybody has been waiting for a heartbeat. */
+/** Reports the reader's progress as the longest current wait for a heartbeat. */
 function closest({ opinions, cluster }: MessagesState): string {
   const silences = opinions.map(({ heardTicks }) => cluster.nowTicks - (heardTicks ?? 0));
   return `The longest silence at the end of this run is ${msText(Math.max(...silences))}, and it takes ${msText(TIMEOUT_TICKS)}.`;
 }
 
-/** Two disagree: one suspects a living server that the other trusts, and no server was touched. */
+/**
+ * Passes if only messages were affected, and one server suspects a live peer that another trusts.
+ */
 export function disagree(made: Made): Verdict {
   const touched = made.history.actions.find(
     (action) => 'node' in action || action.do === 'timeout',
@@ -62,7 +64,7 @@ export function disagree(made: Made): Verdict {
   };
 }
 
-/** Which heartbeats were dropped: the lines lie close together. */
+/** Names the dropped heartbeats, because their lines are hard to tell apart in the diagram. */
 function lost({ cluster }: MessagesState): string {
   const gone = cluster.network.messages.filter(({ fate }) => fate === 'dropped');
   if (gone.length === 0) return '';
@@ -70,7 +72,7 @@ function lost({ cluster }: MessagesState): string {
   return ` Dropped so far: ${names.join(', ')}. Two in a row have to be missing between the same two servers.`;
 }
 
-/** The third server trusted the same one at that time, and for a heartbeat's period after it. */
+/** Reports whether the third server trusted the suspect then and for one more heartbeat period. */
 function isAlone(
   { by, of, fromTicks }: MessagesState['suspicions'][number],
   { suspicions }: MessagesState,
@@ -92,7 +94,7 @@ export const SOLUTION: readonly MessagesAction[] = [
 
 const C_BEATS_IN_TICKS = 49 * TICKS_PER_MS;
 
-/** Two heartbeats of C to A, by the network's own count: the first leaves 49 ms after the script. */
+/** The IDs of two heartbeats from C to A. The first is sent 49 ms after the script ends. */
 export const DROPPED = [41, 47] as const;
 
 export const SOLUTION_DISAGREE: readonly MessagesAction[] = [

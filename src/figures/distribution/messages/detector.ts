@@ -1,17 +1,19 @@
-// A server that says "I am alive" at intervals, and suspects whoever it hasn't heard for too long.
+// A failure detector: each server sends periodic heartbeats and suspects any peer that stays silent
+// for too long.
 //
 //     B  ──●──────●──────●──────●──────        one heartbeat each period
 //           \      \      \      ╳
 //     A  ────○──────○──────○───────────?       one timeout after the last that came: B is suspected
 //                          |── timeout ──|
 //
-// 1. It knows nothing but its own clock and what has come. A suspicion is an opinion, not a fact.
-// 2. A suspicion ends as soon as something comes from whom it is about.
-// 3. What waits at its door unread doesn't count: it hasn't heard it yet.
-// 4. Just started, it gives everybody one timeout to be heard from.
+// 1. A server knows only its own clock and the messages it has received, so a suspicion can be
+//    wrong.
+// 2. A suspicion ends as soon as a heartbeat arrives from the suspected peer.
+// 3. A message counts only once the server has processed it, not while it is queued.
+// 4. After starting, a server gives every peer one full timeout.
 //
-// Chandra and Toueg (1996) call such a thing an unreliable failure detector. It is the simplest
-// one: a fixed timeout, counted from the last heartbeat.
+// Chandra and Toueg (1996) call this an unreliable failure detector. This is the simplest kind: a
+// fixed timeout, measured from the last heartbeat.
 
 import type {
   NodeEffects,
@@ -24,20 +26,20 @@ import type {
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
 import { decodeHeartbeat, encodeHeartbeat } from './heartbeat.ts';
 
-/** What a server says of its opinions. */
+/** Trace events of the failure detector. */
 export type DetectorEvent =
-  /** It hasn't heard of `peer` for `silentTicks` of its own clock. */
+  /** `peer` has been silent for `silentTicks`, by the local clock. */
   | { readonly type: 'peer.suspect'; readonly peer: number; readonly silentTicks: number }
-  /** It hears from it after all, after so long a suspicion. */
+  /** A heartbeat has arrived from a peer that was suspected for `suspectedTicks`. */
   | { readonly type: 'peer.trust'; readonly peer: number; readonly suspectedTicks: number }
-  /** What came is no heartbeat. */
+  /** A received message is not a valid heartbeat. */
   | { readonly type: 'heartbeat.refused'; readonly from: number }
   | { readonly type: 'detector.timeout'; readonly timeoutTicks: number };
 
 export const PERIOD_TICKS = 50 * TICKS_PER_MS;
 export const TIMEOUT_TICKS = 120 * TICKS_PER_MS;
 
-/** What may be told to a server: how long it waits from now on. */
+/** A command that changes a server's timeout. */
 export interface DetectorCommand {
   readonly timeoutTicks: number;
 }
@@ -48,7 +50,7 @@ interface Peer {
   suspectedTicks: number | undefined;
 }
 
-/** @param all the servers, itself among them */
+/** @param all all servers, including this one */
 export function detector(all: readonly NodeId[]): Program {
   return ({ id, random, trace }) => {
     const tell = trace as ((event: DetectorEvent) => void) | undefined;
@@ -62,7 +64,9 @@ class Detector implements RunningProgram {
   readonly #peers: readonly Peer[];
   readonly #tell: ((event: DetectorEvent) => void) | undefined;
   #timeoutTicks = TIMEOUT_TICKS;
-  /** Heartbeats sent, and when the next one is due; they don't all come at the same moment. */
+  /**
+   * The number of heartbeats sent, and the time of the next. Servers start at different offsets.
+   */
   #sent = 0;
   #beatAtTicks: number;
 

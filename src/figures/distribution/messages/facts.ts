@@ -1,5 +1,5 @@
-// The numbers in the prose of the page and where its links lead, found by running the servers
-// when the page is built.
+// Numbers quoted on the page and the targets of its links, computed at build time by running the
+// servers.
 
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
 import { letterOf, msText } from '../../../marks/nodes.ts';
@@ -20,47 +20,47 @@ const whole = (ticks: number) => `${Math.round(ticks / TICKS_PER_MS)} ms`;
 export const PERIOD = whole(PERIOD_TICKS);
 export const TIMEOUT = whole(TIMEOUT_TICKS);
 
-/** How quick and how slow a message may be. */
+/** The ranges of message latency. */
 const latencies = NETWORK.latency?.map(([, from, to]) => [from, to] as const) ?? [];
 export const QUICKEST = String(Math.min(...latencies.map(([from]) => from)) / TICKS_PER_MS);
 export const SLOWEST = whole(Math.max(...latencies.map(([, to]) => to)));
 
-/** How long a run of the plots is. */
+/** The duration of each run behind the plots. */
 export const TRIAL_SECONDS = Math.round((CRASHES * CYCLE_TICKS) / (1000 * TICKS_PER_MS));
 
 export const EXAMPLE = encodeHeartbeat({ sender: 3, number: 5 });
 
 const script = run(messages, scriptOf(messages));
 
-/** Just after the first event of a type that a server says. */
+/** Returns the cursor just after a server's first event of the given type. */
 export function momentOf(type: string, node: number): number {
   return script.entries.findIndex((entry) => entry.event.type === type && entry.node === node) + 1;
 }
 
-/** Where C, which has just gone on, suspects the first of the others. */
+/** The point at which C, having just resumed, first suspects a peer. */
 export const C_SUSPECTS = momentOf('peer.suspect', 3);
-/** Whether it does, and takes it back. */
+/** Whether C later withdraws a suspicion. */
 export const C_RECALLS = momentOf('peer.trust', 3) > 0;
 
 const QUIET: MessagesAction = { do: 'run', ticks: FOR_TICKS };
 
-/** C is slow for a second; the first to be suspected is not C. */
+/** C is slow for one second, but is not the first server to be suspected. */
 export const SLOW: readonly MessagesAction[] = [
   QUIET,
   { do: 'slow', node: 3, stepTicks: 60_000, forTicks: 700 * TICKS_PER_MS },
 ];
-/** The clock of A is set a quarter of a second ahead. */
+/** A's clock jumps forward by a quarter of a second. */
 export const JUMP: readonly MessagesAction[] = [
   QUIET,
   { do: 'clock', node: 1, jumpTicks: 250 * TICKS_PER_MS, forTicks: 100 * TICKS_PER_MS },
 ];
-/** Nothing of C arrives at A any more; all else does. */
+/** Messages from C to A are dropped. All other links work. */
 export const ONE_WAY: readonly MessagesAction[] = [
   QUIET,
   { do: 'sever', from: 3, to: 1, forTicks: FOR_TICKS },
 ];
 
-/** Who is suspected by whom in a run, in the order of the suspicions: "C suspects A". */
+/** Lists a run's suspicions in order, in the form "C suspects A". */
 export function suspicionsIn(actions: readonly MessagesAction[]): string[] {
   const { entries } = run(messages, { ...scriptOf(messages), actions });
   return entries.flatMap(({ event, node }) =>
@@ -68,7 +68,7 @@ export function suspicionsIn(actions: readonly MessagesAction[]): string[] {
   );
 }
 
-/** Where the first suspicion of such a run stands. */
+/** Returns the position of a run's first suspicion. */
 export function firstSuspicion(actions: readonly MessagesAction[]): number {
   const { entries } = run(messages, { ...scriptOf(messages), actions });
   return entries.findIndex(({ event }) => event.type === 'peer.suspect') + 1;
@@ -77,7 +77,7 @@ export function firstSuspicion(actions: readonly MessagesAction[]): number {
 export const KNOWN_TIMES = measureAll(detectionTime);
 export const KNOWN_FALSE = measureAll(falseSuspicions);
 
-/** What a timeout costs and buys, at one place of the plots. */
+/** Returns the measurements for one timeout and loss rate in the plots. */
 export function at(timeoutMs: number, lossPercent: number) {
   const lossPpm = lossPercent * 10_000;
   const values = measureAt(detectionTime, { timeoutTicks: timeoutMs * TICKS_PER_MS, lossPpm });
@@ -88,7 +88,7 @@ export function at(timeoutMs: number, lossPercent: number) {
   };
 }
 
-/** Two heartbeats whose Lamport numbers stand in the other order than their times. */
+/** Two heartbeats whose Lamport timestamps are in the opposite order to their send times. */
 const crossed = crossing(sendings(script.entries));
 const words = (one: Sending | undefined) =>
   one && {

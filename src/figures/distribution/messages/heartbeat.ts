@@ -1,17 +1,17 @@
-// The only message of this world: "I was alive when I sent this". Twelve bytes.
+// The wire format of a heartbeat, the only message in this scenario. It is 12 bytes long.
 //
 //     0      2         3        4          8             12
 //     | FB   | version | sender | number   | CRC32 of 0-7 |
 //
-// A receiver believes nothing else: what has another length, magic or checksum is not a heartbeat,
-// and a flipped bit doesn't keep a dead server alive.
+// A receiver rejects a message with the wrong length, magic number or checksum, so a flipped bit
+// cannot make a dead server appear alive.
 
 import { crc32, type Span } from '../../../../engine/index.ts';
 import { letterOf } from '../../../marks/nodes.ts';
 
 export interface Heartbeat {
   readonly sender: number;
-  /** Counts the sender's heartbeats to everybody, from 1, since it was started. */
+  /** A sequence number shared by all recipients. It starts at 1 whenever the sender starts. */
   readonly number: number;
 }
 
@@ -31,7 +31,7 @@ export function encodeHeartbeat({ sender, number }: Heartbeat): Uint8Array {
   return bytes;
 }
 
-/** Undefined: these bytes are no heartbeat. */
+/** Returns undefined if the bytes are not a valid heartbeat. */
 export function decodeHeartbeat(bytes: Uint8Array): Heartbeat | undefined {
   if (bytes.length !== SIZE_BYTES) return undefined;
   const view = new DataView(bytes.buffer, bytes.byteOffset, SIZE_BYTES);
@@ -41,7 +41,7 @@ export function decodeHeartbeat(bytes: Uint8Array): Heartbeat | undefined {
   return { sender: view.getUint8(3), number: view.getUint32(4, true) };
 }
 
-/** The same bytes, named. */
+/** Describes a heartbeat's fields for the hex view. */
 export function describeHeartbeat(bytes: Uint8Array): Span[] {
   const { sender, number } = decodeHeartbeat(bytes) ?? { sender: 0, number: 0 };
   return [
@@ -70,7 +70,7 @@ function whoText(sender: number): string {
   return `who is alive: ${sender} is server ${letterOf(sender)}`;
 }
 
-/** For drawings and event lists. */
+/** Labels a heartbeat in diagrams and event lists. */
 export function nameHeartbeat(bytes: Uint8Array): { name: string; note: string } {
   const heartbeat = decodeHeartbeat(bytes);
   return { name: 'heartbeat', note: heartbeat ? `number ${heartbeat.number}` : 'damaged' };

@@ -1,18 +1,18 @@
-// Lamport's clocks over a run: each server counts its own events, and who receives a message
-// counts on from the sender's number if that is higher.
+// Computes Lamport timestamps for a run. Each server counts its own events, and on receiving a
+// message continues from the sender's timestamp if that is higher.
 //
 //     A  1 ────── 2 ──────────── 5
 //          \                    /
 //     B     2 ── 3 ────────── 4            2 of A and 3 of B: neither can have caused the other
 //
-// If one event can have caused another, its number is smaller. The reverse doesn't hold, which is
-// what `crossing` shows: two events whose numbers stand in the other order than their times.
+// If one event happened before another, its timestamp is smaller. The converse is false, as
+// `crossing` shows: it finds two events whose timestamps contradict their real-time order.
 // (Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System", 1978.)
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { MessagesEvent } from './machine.ts';
 
-/** A message was sent. */
+/** A send event. */
 export interface Sending {
   readonly from: number;
   readonly to: number;
@@ -21,7 +21,7 @@ export interface Sending {
   readonly count: number;
 }
 
-/** All sendings of a run, in the order of the world's time, with their numbers. */
+/** Returns a run's send events in time order, with their Lamport timestamps. */
 export function sendings(entries: readonly Recorded<MessagesEvent>[]): Sending[] {
   const clocks = new Map<number, number>();
   const sentAt = new Map<number, number>();
@@ -40,7 +40,7 @@ export function sendings(entries: readonly Recorded<MessagesEvent>[]): Sending[]
   return found;
 }
 
-/** The first two of different servers whose numbers and times disagree. */
+/** Finds the first two sends by different servers whose timestamps and times disagree. */
 export function crossing(all: readonly Sending[]): readonly [Sending, Sending] | undefined {
   for (const later of all) {
     const earlier = all.find(

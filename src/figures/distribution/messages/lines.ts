@@ -1,7 +1,8 @@
-// Suspicions along the lanes of a space-time diagram, and what may be done beside it: pure.
+// Pure helpers for the failure detector stage: the layout of suspicion bars in the space-time
+// diagram, and the available actions.
 //
 //     A ━━━━━━━━━━━━━━━━━━━━━━━
-//             ╌╌╌╌╌╌╌ C?          below the lane of whoever suspects, from when to when
+//             ╌╌╌╌╌╌╌ C?          under the suspecting server's lane, for the suspicion's duration
 
 import { lanePlace, type Sheet } from '../../../marks/space-time.ts';
 import type { MessageView } from '../../../projections/cluster-network.ts';
@@ -14,21 +15,21 @@ export interface SuspicionLine {
   readonly key: string;
   readonly of: number;
   readonly isFalse: boolean;
-  /** Along the time, and across it, in the sheet's units. */
+  /** Positions along and across the time axis, in sheet units. */
   readonly from: number;
   readonly to: number;
   readonly lane: number;
-  /** Where its name begins: in sight, if the bar is; two that begin together have theirs beside each other. */
+  /** The start of the label. It is visible whenever the bar is, and offset per suspected peer. */
   readonly nameAt: number;
 }
 
-/** Two may be suspected at once: they stand side by side. */
+/** Offsets from the lane. A server can suspect two peers at once, so each has its own track. */
 const FIRST_LANE = 11;
 const NEXT_LANE = 7;
-/** Two letters, and clear of where a bar begins. */
+/** The width of a two-character label, and its distance from the start of the bar. */
 const NAME_LENGTH = 18;
 const NAME_GAP = 5;
-/** One that is taken back at once is to be seen all the same. */
+/** The minimum length of a bar, so that a very brief suspicion is still visible. */
 const LENGTH_MIN = 3;
 
 export function suspicionLines(
@@ -60,12 +61,12 @@ export interface NamedAction {
   readonly unavailable?: string;
 }
 
-/** Each step of a slow server takes so long: more than it has time for. */
+/** The duration of each step of a slow server, which is too long for it to keep up. */
 const SLOW_STEP_TICKS = 60_000;
 const SLOW_FOR_TICKS = 2 * FOR_TICKS;
 const DELAY_TICKS = 100_000;
 
-/** What may be done to a server. */
+/** Lists the actions available for a server. */
 export function serverActions({ id: node, machine, slowTicks }: NodeView): NamedAction[] {
   const forTicks = FOR_TICKS;
   const down = machine === 'down' ? { unavailable: 'It is down.' } : {};
@@ -87,7 +88,7 @@ export function serverActions({ id: node, machine, slowTicks }: NodeView): Named
   ];
 }
 
-/** What may be done to a message. */
+/** Lists the actions available for a message. */
 export function messageActions({
   id: message,
   fate,
@@ -108,7 +109,7 @@ export function messageActions({
   ];
 }
 
-/** `12 ms`: how long ago one server has heard from another, or that it suspects it. */
+/** Formats the time since a peer's last heartbeat (`12 ms`), or says that it is suspected. */
 export function opinionText(
   { heardTicks, suspectedTicks }: MessagesState['opinions'][number],
   nowTicks: number,

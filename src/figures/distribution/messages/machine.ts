@@ -1,4 +1,4 @@
-// Three servers on the simulator, each with the detector of this page, and what a reader may do.
+// The world of the failure detector figure: three simulated servers, and the reader's actions.
 
 import {
   type NetworkOptions,
@@ -16,7 +16,7 @@ export type MessagesEvent = WorldEvent | DetectorEvent;
 
 export const SERVERS = [1, 2, 3] as const;
 
-/** Slow enough to be watched; one message in ten takes longer than the others. */
+/** Latencies long enough to watch. One message in ten is slower than the rest. */
 export const NETWORK: NetworkOptions = {
   latency: [
     [9, 6 * TICKS_PER_MS, 14 * TICKS_PER_MS],
@@ -24,7 +24,7 @@ export const NETWORK: NetworkOptions = {
   ],
 };
 
-/** The server that a trial crashes, how long it is up before, and how long it stays down. */
+/** The server that a trial crashes, and its uptime and downtime in each cycle. */
 const VICTIM = 3;
 const UP_TICKS = 1500 * TICKS_PER_MS;
 const DOWN_TICKS = 700 * TICKS_PER_MS;
@@ -32,7 +32,7 @@ export const CYCLE_TICKS = UP_TICKS + DOWN_TICKS;
 
 export class MessagesMachine {
   readonly world: World;
-  /** As in a file of settings: a server that is started again reads it. */
+  /** Acts like a setting in a configuration file: a restarted server reads it again. */
   #timeoutTicks = TIMEOUT_TICKS;
   #heard = 0;
   #heardMax = Number.POSITIVE_INFINITY;

@@ -1,21 +1,21 @@
-// What the figure shows: the servers and messages as everywhere (src/projections/cluster.ts), and
-// what each server believes of the others.
+// The state of the failure detector figure: the standard cluster projection of servers and
+// messages, plus each server's view of its peers.
 //
-// Whether a suspicion is wrong is told by the world: a server that is paused or slow isn't down.
-// No server knows that; only the drawing does.
+// The projection uses the simulator's knowledge to mark a suspicion as false, because a paused or
+// slow server is not down. The servers themselves cannot tell the difference.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import { type ClusterState, clusterProjection, nodeOf } from '../../../projections/cluster.ts';
 import { TIMEOUT_TICKS } from './detector.ts';
 import { type MessagesEvent, SERVERS } from './machine.ts';
 
-/** What one server thinks of another. */
+/** One server's view of a peer. */
 export interface Opinion {
   readonly by: number;
   readonly of: number;
-  /** When something last came from it; undefined before. */
+  /** The time of the peer's last heartbeat. Undefined before the first. */
   readonly heardTicks: number | undefined;
-  /** Since when it is suspected. */
+  /** The time at which the current suspicion began. */
   readonly suspectedTicks: number | undefined;
 }
 
@@ -32,7 +32,7 @@ export interface Suspicion {
 export interface MessagesState {
   readonly cluster: ClusterState;
   readonly opinions: readonly Opinion[];
-  /** The newest so many, in the order in which they began. */
+  /** The most recent suspicions, in order of start time. */
   readonly suspicions: readonly Suspicion[];
   readonly timeoutTicks: number;
   readonly falseCount: number;
@@ -117,7 +117,7 @@ function trust(state: MessagesState, by: number, of: number, toTicks: number): M
   return change({ ...state, suspicions }, by, of, { suspectedTicks: undefined });
 }
 
-/** A server that goes down takes its opinions with it. */
+/** Clears the opinions of a server that has gone down. */
 function forget(state: MessagesState, by: number, nowTicks: number): MessagesState {
   return state.opinions
     .filter((one) => one.by === by)

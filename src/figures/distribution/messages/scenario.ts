@@ -1,4 +1,5 @@
-// The figure of the page: three servers that ping each other, and one that falls silent.
+// Scenarios for the failure detector figure: three servers exchange heartbeats, and one goes
+// silent.
 
 import { type Recorded, TICKS_PER_MS } from '../../../../engine/index.ts';
 import { letterOf } from '../../../marks/nodes.ts';
@@ -15,9 +16,9 @@ export type MessagesScenario = Scenario<
   MessagesEvent
 >;
 
-/** Virtual ticks for a millisecond of playing: a heartbeat's period takes a second. */
+/** Virtual ticks per millisecond of playback, so that a heartbeat period lasts one second. */
 const TICKS_PER_PLAYED_MS = 50;
-/** What goes by after a button. */
+/** The virtual time that runs after a button press. */
 export const FOR_TICKS = 300 * TICKS_PER_MS;
 
 export const messages: MessagesScenario = {
@@ -46,7 +47,7 @@ export const messages: MessagesScenario = {
   posed: () => ['C has fallen silent, so A and B suspect that it is dead. It is only paused.'],
 };
 
-/** The same servers, and nothing has been done to them yet. */
+/** The scenario of the false-suspicion exercise, which starts without faults. */
 export const falseSuspicion: MessagesScenario = {
   ...messages,
   id: 'false-suspicion',
@@ -57,7 +58,7 @@ export const falseSuspicion: MessagesScenario = {
   posed: () => falseSuspicion.opening,
 };
 
-/** The same again, for another task. */
+/** A copy of that scenario for the disagreement exercise. */
 export const twoOpinions: MessagesScenario = {
   ...falseSuspicion,
   id: 'two-opinions',

@@ -1,3 +1,5 @@
+// The worker that runs the failure detector's parameter sweeps.
+
 import { serveSweep } from '../../../sweep/serve.ts';
 import { detectionTime, falseSuspicions } from './sweeps.ts';
 

@@ -1,5 +1,5 @@
-// Timeout against what it costs: how long a dead server goes unnoticed, and how often a living one
-// is suspected. Each place is a run in which server C is crashed ten times.
+// Parameter sweeps over the timeout, which measure the time to detect a crash and the rate of false
+// suspicions. Each data point is a run in which server C crashes ten times.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Coordinates, Measure, Sweep, Values } from '../../../sweep/sweep.ts';
@@ -28,7 +28,7 @@ function runAt({ timeoutTicks = TIMEOUT_TICKS, lossPpm = 0 }: Coordinates): Mess
   ];
 }
 
-/** Of every crash and every other server: how long until it suspects; 0 if it did already. */
+/** Collects the detection delay for each crash and observer. It is 0 if C was already suspected. */
 class Detections {
   readonly delays: number[] = [];
   falseCount = 0;

@@ -1,13 +1,13 @@
 <script lang="ts">
-// Keys down, a column for each second, as dark as the range had requests. A line begins where a range
-// was split; a name stands where a server took it over.
+// A heat map of requests per range, with a row per key and a column per second. A line starts where
+// a range was split, and a server's name appears where it took over a range.
 import { letterOf } from '../../../marks/nodes.ts';
 import { keysText, rangeAt } from '../../shared/database/key-line.ts';
 import { PER_SECOND } from './load.ts';
 import type { BusyRange } from './world.ts';
 
 interface Props {
-  /** One for each row. */
+  /** One key per row. */
   keys: readonly string[];
   seconds: readonly (readonly BusyRange[])[];
   chosen: string;
@@ -15,10 +15,10 @@ interface Props {
 }
 let { keys, seconds, chosen, onchoose }: Props = $props();
 
-/** As many as there is room for. */
+/** The number of columns that fit. */
 const SECONDS_SHOWN = 20;
 
-/** The names of the keys have as much room as they need. */
+/** The length of the longest key, which sets the width of the label column. */
 const letters = $derived(Math.max(...keys.map(({ length }) => length)));
 const skipped = $derived(Math.max(0, seconds.length - SECONDS_SHOWN));
 const shown = $derived(seconds.slice(skipped));
@@ -29,7 +29,7 @@ const rowsOf = ({ start, end }: BusyRange) => {
   const to = end === undefined ? keys.length : keys.findIndex((key) => key >= end);
   return `${from + 1} / ${(to < 0 ? keys.length : to) + 1}`;
 };
-/** A server's name stands where it begins to have the range. */
+/** Reports whether a server starts serving the range in this column, which is then labeled. */
 function isNews(range: BusyRange, column: number): boolean {
   const before = shown[column - 1];
   return before === undefined || rangeAt(before, range.start)?.node !== range.node;
@@ -38,7 +38,7 @@ function isNews(range: BusyRange, column: number): boolean {
 
 <div class="map" style:--rows={keys.length} style:--seconds={SECONDS_SHOWN} style:--letters={letters}>
   {#each keys as key, row (key)}
-    <!-- The list of keys beside the map does the same for fingers and keys. -->
+    <!-- The key list next to the map provides the same action for touch and keyboard. -->
     <!-- svelte-ignore a11y_click_events_have_key_events, a11y_no_static_element_interactions -->
     <span
       class="key"

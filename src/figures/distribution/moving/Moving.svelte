@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// Figure: splitting and moving ranges to spread the load of one busy server.
 import { prepare } from '../../../player/history.ts';
 import { moving } from './scenario.ts';
 

@@ -1,5 +1,6 @@
 <script lang="ts">
-// What each server has to do; the heat map; and what may be done about the range of a key.
+// The stage of the rebalancing figure: each server's load, the heat map, and the controls for
+// splitting and moving a range.
 import { letterOf } from '../../../marks/nodes.ts';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { rangeAt } from '../../shared/database/key-line.ts';
@@ -11,7 +12,7 @@ import { busyness, type MovingScenario } from './scenario.ts';
 interface Props {
   player: PlayerOf<MovingScenario>;
   keys: readonly string[];
-  /** Requests a second that no server should have more of. */
+  /** The target maximum of requests per second on any server. */
   limit?: number;
 }
 let { player, keys, limit }: Props = $props();

@@ -1,5 +1,5 @@
 <script lang="ts">
-// What does it cost to split a range? Asked of the engine.
+// Prediction: what does splitting a range cost? An engine run supplies the answer.
 
 import { madeBy } from '../../../exercise/history.ts';
 import Prediction from '../../../exercise/Prediction.svelte';

@@ -1,5 +1,5 @@
-// Whether the busiest server was brought below a limit, and what splits can do against keys that only
-// grow. What servers have told of their ranges decides.
+// The check for the balancing exercise: bring the busiest server below a limit, then see that
+// splits do not help with monotonically increasing keys. It uses the load that the servers report.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import type { HistoryMade } from '../../../exercise/history.ts';
@@ -7,13 +7,13 @@ import { PER_SECOND } from './load.ts';
 import { balance, busyness, type MovingState } from './scenario.ts';
 import type { MovingAction, MovingEvent } from './world.ts';
 
-/** Requests a second. */
+/** In requests per second. */
 export const LIMIT = 16;
 export const SPLITS = 3;
 export const MOVES = 2;
-/** After that many it is clear that more of them don't help. */
+/** The number of splits that suffices to show that more will not help. */
 const SPLITS_IN_VAIN = 2;
-/** One server has all of it, give or take what a second's border splits off. */
+/** The load at which one server counts as having all requests, allowing for sampling boundaries. */
 const ALL_OF_IT = 0.85 * PER_SECOND;
 
 export function balances({
@@ -76,7 +76,7 @@ function busiest(state: MovingState): number {
   return Math.max(...busyness(state));
 }
 
-/** Each split where the servers propose it. */
+/** A solution that splits at the keys that the servers propose. */
 export const BALANCED: readonly MovingAction[] = [
   ...balance.script,
   { do: 'split', key: 'eel' },

@@ -1,4 +1,4 @@
-// Numbers of the page, each from a run that its figures can show.
+// Numbers quoted on the page, each from a run that its figures can show.
 
 import { madeBy } from '../../../exercise/history.ts';
 import { BALANCED } from './balance.ts';
@@ -6,7 +6,7 @@ import type { LoadName } from './load.ts';
 import { busyness, moving } from './scenario.ts';
 import type { MovingAction, Sent } from './world.ts';
 
-/** One range becomes two, and one of them goes to another server. */
+/** Splits a range and moves one half to another server. */
 export const SPLIT_AND_MOVE: readonly MovingAction[] = [
   ...moving.script,
   { do: 'split', key: 'eel' },
@@ -22,12 +22,12 @@ const sentBy = (type: 'range.split' | 'range.move'): Sent => {
 export const SPLIT = sentBy('range.split');
 export const MOVE = sentBy('range.move');
 
-/** The ranges of the exercise's solution, under another load. */
+/** Applies the exercise's solution and then switches to another workload. */
 export const turnedTo = (load: LoadName): readonly MovingAction[] => [
   ...BALANCED,
   { do: 'load', load },
 ];
 
-/** What the busiest server then has, in a second. */
+/** Returns the busiest server's requests per second under that workload. */
 export const busiestWith = (load: LoadName): number =>
   Math.max(...busyness(madeBy(moving, turnedTo(load)).state));

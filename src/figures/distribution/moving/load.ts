@@ -1,4 +1,4 @@
-// What the clients of the figure ask for: so many requests a second, always the same ones, so that a
+// The workloads of the rebalancing figure. They have a fixed rate and a fixed request mix, so each
 // server's share is the same in every second.
 
 import {
@@ -10,7 +10,7 @@ import {
 } from '../../../../engine/index.ts';
 import type { Load } from '../../shared/database/small-world.ts';
 
-/** Requests for each product in a second. */
+/** Requests per second for each product. */
 const PRODUCTS = {
   ant: 1,
   bee: 6,
@@ -25,11 +25,11 @@ const PRODUCTS = {
 export const PRODUCT_KEYS: readonly string[] = Object.keys(PRODUCTS);
 export const PER_SECOND = Object.values(PRODUCTS).reduce((sum, count) => sum + count, 0);
 
-/** `products`: reads and writes of what is there. `orders`: each new key is the largest. */
+/** `products` reads and writes existing keys. `orders` inserts monotonically increasing keys. */
 export const LOADS = ['products', 'orders', 'hashed orders', 'one key'] as const;
 export type LoadName = (typeof LOADS)[number];
 
-/** Orders in a row of the figure. */
+/** The number of orders per row of the figure. */
 const ORDERS_A_ROW = 100;
 const ORDER_ROWS = 6;
 const orderKey = (number: number) => `order ${String(number).padStart(3, '0')}`;
@@ -39,10 +39,10 @@ export const ORDER_KEYS: readonly string[] = Array.from({ length: ORDER_ROWS }, 
 
 export const CLIENTS = 2;
 export const VALUE = '.'.repeat(1000);
-/** Of the requests for products, one in so many writes. */
+/** One in this many product requests is a write. */
 const WRITE_EVERY = 4;
 
-/** Each product as often as it is wanted, well mixed. */
+/** One second of product requests, evenly interleaved. */
 const SECOND: readonly string[] = Object.entries(PRODUCTS)
   .flatMap(([key, count]) =>
     Array.from({ length: count }, (_, i) => ({ key, at: (i + 0.5) / count })),

@@ -1,4 +1,5 @@
-// Ranges under load, second by second, and what an operator does about them.
+// Scenarios for the rebalancing figures: the load on each range per second, and the operator's
+// splits and moves.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import { letterOf } from '../../../marks/nodes.ts';
@@ -17,7 +18,7 @@ export interface MovingState {
 
 export type MovingScenario = Scenario<MovingWorld, MovingAction, MovingState, MovingEvent>;
 
-/** Keys at which a range may be split, and what the rows of the figure stand for. */
+/** The keys at which a range can be split, which are also the rows of the figure. */
 export const ROW_KEYS: readonly string[] = [...PRODUCT_KEYS, ...ORDER_KEYS];
 
 type Told = Pick<MovingScenario, 'id' | 'opening' | 'script' | 'offers'>;
@@ -37,15 +38,15 @@ const movingScenario = (told: Told) =>
     parse,
   }) satisfies MovingScenario;
 
-/** One range, one server, and two that have nothing to do. */
+/** Starts with one range on one server, and two idle servers. */
 export const moving: MovingScenario = movingScenario({
   id: 'moving',
   opening: ['Three storage servers. All keys are in one range, and that is on S1.'],
   script: [{ do: 'wait' }, { do: 'wait' }, { do: 'wait' }],
-  offers: () => [], // the stage has its own
+  offers: () => [], // the stage has its own controls
 });
 
-/** The same for the exercise, where the load can turn to keys that only grow. */
+/** The exercise's variant, in which the workload can switch to increasing keys. */
 export const balance: MovingScenario = movingScenario({
   id: 'balance',
   opening: ['All keys are in one range again, on S1.'],
@@ -59,7 +60,7 @@ export const balance: MovingScenario = movingScenario({
   ],
 });
 
-/** Requests in the last second, of each storage server. */
+/** Returns each storage server's requests in the last second. */
 export function busyness({ seconds }: Pick<MovingState, 'seconds'>): readonly number[] {
   const ranges = seconds.at(-1) ?? [];
   return STORAGE.map((node) =>

@@ -1,10 +1,11 @@
-// Three storage servers under load, and an operator who splits ranges and moves them.
+// The world of the rebalancing figure: three storage servers under load, and an operator who splits
+// and moves ranges.
 //
 //     second   1    2    3    4    5
 //     ant..    S1 ──────────┬─ S1 ──────     split after the third
 //     eel..                 └─ S1 ─┬─ S2     moved after the fourth
 //
-// How busy a range is, the figure has from the storage servers: it is what they tell the coordinators.
+// The load of a range is taken from the storage servers' reports to the coordinators.
 
 import {
   FIRST_CLIENT,
@@ -23,21 +24,21 @@ export type MovingAction =
   | { readonly do: 'move'; readonly key: string; readonly to: number }
   | { readonly do: 'load'; readonly load: LoadName };
 
-/** A range in some second, as its server has told of it. */
+/** The load of a range during one second, as reported by its server. */
 export interface BusyRange {
   readonly start: string;
   readonly end: string | undefined;
   readonly node: number;
-  /** Requests; undefined: its server hasn't told yet. */
+  /** Undefined until the server has reported. */
   readonly perSecond: number | undefined;
-  /** Half of them are for keys before this one; undefined: all are for one key. */
+  /** The median key of the requests. Undefined if all requests are for one key. */
   readonly middle: string | undefined;
 }
 
-/** What a change has sent from server to server. */
+/** The data that a change transferred between servers. */
 export interface Sent {
   readonly bytes: number;
-  /** Versions that were written meanwhile, and came through the log. */
+  /** Versions that were written during the change and arrived through the log. */
   readonly versions: number;
 }
 
@@ -53,9 +54,9 @@ export type MovingEvent =
     } & Sent);
 
 const SECOND_TICKS = 1000 * TICKS_PER_MS;
-/** Of a second, so that a page may do something else between them. */
+/** Steps per simulated second. The page can do other work between steps. */
 const STEPS = 20;
-/** A server tells of a whole second, so the second after a change is the first that counts. */
+/** Reports cover whole seconds, so the first valid one is for the second after a change. */
 const SECONDS_AFTER = 2;
 
 export class MovingWorld {

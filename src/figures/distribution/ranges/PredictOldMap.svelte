@@ -1,5 +1,5 @@
 <script lang="ts">
-// A client asks the server that it remembers. What does it get? Asked of the engine.
+// Prediction: what does a client with a stale range map get? An engine run supplies the answer.
 import { madeBy } from '../../../exercise/history.ts';
 import Prediction from '../../../exercise/Prediction.svelte';
 import { showRun } from '../../../sweep/show-run.ts';

@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// Figure: a client with a stale range map reads a key whose range has moved.
 import { prepare } from '../../../player/history.ts';
 import { ranges } from './scenario.ts';
 

@@ -1,6 +1,6 @@
 <script lang="ts">
-// The servers' ranges above; below them, on the same line of keys, what the client remembers; then
-// whom it has asked for its last read, and what they said.
+// The stage of the range map figure: the servers' ranges, the client's cached map on the same key
+// axis, and the requests and responses of its last read.
 import { letterOf } from '../../../marks/nodes.ts';
 import KeyLine from '../../shared/database/KeyLine.svelte';
 import { columnAt, type KeyRange } from '../../shared/database/key-line.ts';

@@ -1,4 +1,4 @@
-// Numbers of the page: from runs of its figures, and from a hash of the same keys.
+// Numbers quoted on the page, computed by running its figures and by hashing the same keys.
 
 import { crc32, utf8 } from '../../../../engine/index.ts';
 import { madeBy } from '../../../exercise/history.ts';
@@ -8,10 +8,10 @@ import { STORAGE } from '../../shared/database/small-world.ts';
 import { ranges } from './scenario.ts';
 import { KEYS, type RangesAction } from './world.ts';
 
-/** With an old map, and again with what it has learned. */
+/** A read with a stale map, which makes the client refresh it. */
 export const CORRECTED: readonly RangesAction[] = [...ranges.script, { do: 'read' }];
 
-/** How many questions the last of these reads takes. */
+/** Returns the number of requests that the last read needs. */
 function questions(actions: readonly RangesAction[]): number {
   return madeBy(ranges, actions).state.asked.length;
 }
@@ -23,7 +23,7 @@ export const QUESTIONS = {
 
 const hashed = (key: string, servers: number) => crc32(utf8(key)) % servers;
 
-/** Where each key is, cut into ranges, and by its hash modulo the number of servers. */
+/** The location of each key under range partitioning and under hashing modulo the server count. */
 export const PLACES = KEYS.map((key) => ({
   key,
   byRange: letterOf(rangeAt(madeBy(ranges, []).state.ranges, key)?.copies[0]?.node ?? 0),
@@ -32,7 +32,7 @@ export const PLACES = KEYS.map((key) => ({
 
 const MANY = Array.from({ length: 10_000 }, (_, number) => `user/${number}`);
 
-/** Of many keys, in percent, how many have another place once there is a server more. */
+/** The percentage of keys that move under modulo hashing when a fourth server is added. */
 export const MOVED_BY_MODULO = Math.round(
   (MANY.filter((key) => hashed(key, 3) !== hashed(key, 4)).length / MANY.length) * 100,
 );

@@ -1,4 +1,4 @@
-// Whether the reader of the page has made a client read an old value. The log judges the answer.
+// The check for the stale-read exercise, which compares the client's result with the log.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import type { HistoryMade } from '../../../exercise/history.ts';

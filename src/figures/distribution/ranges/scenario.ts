@@ -1,4 +1,4 @@
-// A range moves, and a client that doesn't know of it asks the server that had it.
+// Scenario: a range moves, and a client with a stale map sends a read to the previous server.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import { letterOf } from '../../../marks/nodes.ts';
@@ -8,22 +8,22 @@ import { type KeyRange, rangeAt } from '../../shared/database/key-line.ts';
 import { STORAGE } from '../../shared/database/small-world.ts';
 import { KEY, type RangesAction, type RangesEvent, RangesWorld } from './world.ts';
 
-/** A question of the reading client, and what came back. */
+/** A request by the reading client, and its response. */
 export interface Asked {
-  /** Undefined: the coordinator. */
+  /** The recipient. Undefined for the coordinator. */
   readonly node: number | undefined;
   readonly answer: 'moved' | 'value' | 'map' | undefined;
 }
 
 export interface RangesState {
   readonly ranges: readonly KeyRange[];
-  /** What the reading client remembers. */
+  /** The reading client's cached range map. */
   readonly known: readonly KeyRange[];
-  /** Of its last read, in order. */
+  /** The requests of its last read, in order. */
   readonly asked: readonly Asked[];
-  /** What it was told last. */
+  /** The result of its last read. */
   readonly read: { readonly value: number; readonly isOld: boolean } | undefined;
-  /** By the newest write. */
+  /** The most recently written value. */
   readonly value: number;
 }
 
@@ -58,7 +58,7 @@ function rangesScenario({ checksMap, canWrite, ...rest }: Options): RangesScenar
   };
 }
 
-/** The client has read once, and then the range has moved. */
+/** Starts after the client has read once and the range has moved. */
 export const ranges: RangesScenario = rangesScenario({
   id: 'ranges',
   script: [{ do: 'read' }, { do: 'move', to: 12 }],
@@ -77,12 +77,12 @@ export const unchecked: RangesScenario = rangesScenario({
   canWrite: true,
 });
 
-/** Who serves the key; 0: there is no map yet. */
+/** Returns the server that serves the key, or 0 if there is no map yet. */
 export function holderIn(ranges: readonly KeyRange[]): number {
   return rangeAt(ranges, KEY)?.copies.find(({ serves }) => serves)?.node ?? 0;
 }
 
-/** The next storage server in turn. */
+/** Returns the next storage server, wrapping around. */
 function nextOf(node: number): number {
   return STORAGE[(STORAGE.indexOf(node) + 1) % STORAGE.length] as number;
 }

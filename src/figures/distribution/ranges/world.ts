@@ -1,9 +1,9 @@
-// A client that remembers the map, and ranges that move while it doesn't look.
+// The world of the range map figure: a client caches the map, and ranges move without its
+// knowledge.
 //
 //     k ── cod? ──> S1 ── moved ──> k ── who has cod? ──> the coordinator ── S2 ──> k ── cod? ──> S2
 //
-// Of all that the servers and clients of the simulator say, this keeps what client k asks and hears,
-// and the changes of the map.
+// It filters the simulator's events down to client k's requests and responses and the map changes.
 
 import {
   type ClientView,
@@ -16,12 +16,12 @@ import type { Context } from '../../../player/scenario.ts';
 import type { KeyRange } from '../../shared/database/key-line.ts';
 import { SmallWorld } from '../../shared/database/small-world.ts';
 
-/** Who reads, and who writes. */
+/** The reading client and the writing client. */
 export const READER = FIRST_CLIENT;
 export const WRITER = FIRST_CLIENT + 1;
 
 export const KEYS = ['ant', 'bee', 'cod', 'dab', 'eel', 'fly', 'gnu', 'hen', 'jay'] as const;
-/** What everything is about. */
+/** The key that the figure follows. */
 export const KEY = 'cod';
 const STARTS = ['', 'dab', 'gnu'];
 const FIRST_VALUE = 10;
@@ -33,7 +33,7 @@ export type RangesAction =
 
 export type RangesEvent =
   | { readonly type: 'map.begin'; readonly ranges: readonly KeyRange[]; readonly value: number }
-  /** The range of the key begins to be copied to another server, or is there. */
+  /** A new replica of the key's range starts copying (`join`) or serving (`serve`). */
   | {
       readonly type: 'map.change';
       readonly change: 'join' | 'serve';
@@ -42,12 +42,12 @@ export type RangesEvent =
   | { readonly type: 'client.begin' }
   | { readonly type: 'client.ask'; readonly node: number }
   | { readonly type: 'client.moved'; readonly node: number }
-  /** The coordinator has told it who has the key. */
+  /** The coordinator has told the client which server has the key. */
   | { readonly type: 'client.learn'; readonly known: readonly KeyRange[] }
   | {
       readonly type: 'client.read';
       readonly value: number;
-      /** By the log, another one was right. */
+      /** True if the log had a newer value. */
       readonly isOld: boolean;
     }
   | { readonly type: 'client.write'; readonly node: number; readonly value: number };
@@ -57,13 +57,13 @@ type Sent = Extract<WorldEvent, { type: 'net.send' }>;
 export class RangesWorld {
   readonly #small: SmallWorld;
   readonly #truth = new DatabaseOracle();
-  /** Undefined while the figure is prepared. */
+  /** Undefined during setup. */
   #trace: ((event: RangesEvent) => void) | undefined;
   #value = FIRST_VALUE;
   #isOld = false;
   #hasLocated = false;
 
-  /** @param checksMap false: servers go on answering for ranges that have left them */
+  /** @param checksMap if false, servers keep serving ranges that have moved away */
   constructor({ seed, trace }: Context<RangesEvent>, checksMap: boolean) {
     const hear = (event: WorldEvent) => this.#hear(event);
     this.#small = new SmallWorld({ seed, clients: 2, server: { checksMap }, hear });
@@ -112,7 +112,7 @@ export class RangesWorld {
     this.#trace?.({ type: 'client.ask', node: to });
   }
 
-  /** The reader's own map. */
+  /** The reading client's cached map. */
   get #known(): readonly KeyRange[] {
     const { locations } = this.#small.world.node(READER).program as ClientView;
     return locations.map(({ start, end, places }) => ({

@@ -1,4 +1,5 @@
 <script lang="ts">
+// Figure: a server votes and loses power, with a reliable disk and with one that ignores fsync.
 import PairFigure from '../../shared/cluster/PairFigure.svelte';
 import { DISK_NAMES, forgetful } from './scenario.ts';
 </script>

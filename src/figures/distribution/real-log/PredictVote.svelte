@@ -1,5 +1,5 @@
 <script lang="ts">
-// What a server has on disk when its vote leaves. The answer is what the run has.
+// Prediction: what is on a server's disk when it sends its vote? A run supplies the answer.
 import { madeBy } from '../../../exercise/history.ts';
 import Prediction from '../../../exercise/Prediction.svelte';
 import { scriptOf } from '../../../player/history.ts';
@@ -13,7 +13,7 @@ function answer(): string {
   return persisted.vote > 0 ? 'both' : 'term';
 }
 
-/** Where it is on the disk. */
+/** Opens the figure at the point where the vote is on disk. */
 function see(): void {
   const { entries } = madeBy(realLog, realLog.script);
   const at = entries.findIndex(({ node, event }) => node === B && event.type === 'raft.persisted');

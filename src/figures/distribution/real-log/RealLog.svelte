@@ -1,4 +1,5 @@
 <script lang="ts">
+// Figure: the bytes that a Raft server persists before it sends its vote.
 import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
 import ServerBytes from '../../shared/cluster/ServerBytes.svelte';
 import { B, realLog } from './scenario.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Make two servers lead in one term. The invariant judges.
+// Exercise: elect two leaders in one term. The election safety invariant checks the result.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';

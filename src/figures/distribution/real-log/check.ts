@@ -1,4 +1,5 @@
-// Two leaders in one term, with one disk that lies: the invariant is the judge.
+// The check for the exercise that elects two leaders in one term with a disk that ignores fsync. It
+// uses the engine's invariant.
 
 import type { WorldEvent } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';

@@ -1,4 +1,4 @@
-// Numbers of the page, from runs of its own figures.
+// Numbers quoted on the page, computed by running its figures.
 
 import type { Recorded, WorldEvent } from '../../../../engine/index.ts';
 import { madeBy } from '../../../exercise/history.ts';
@@ -6,7 +6,7 @@ import { B, forgetful, realLog } from './scenario.ts';
 
 type Entries = readonly Recorded<WorldEvent>[];
 
-/** What B wrote and waited for between its vote and the message that says so. */
+/** Measures B's writes and the delay between granting a vote and sending the reply. */
 export function voteOf(entries: Entries) {
   const mine = entries.filter(({ node }) => node === B);
   const from = mine.findIndex(({ event }) => event.type === 'raft.vote' && !event.pre);
@@ -33,7 +33,7 @@ function recordsOfB(entries: Entries): number {
 const { entries } = madeBy(realLog, realLog.script);
 const { sides } = madeBy(forgetful, forgetful.script).state;
 
-/** On each side: who led which term, and what the checker found. */
+/** The leader of each term and any invariant violation, for both clusters. */
 const outcomes = sides.map(({ nodes, terms, violation }) => ({
   leaders: terms.filter(({ leader }) => leader > 0).map(({ term, leader }) => ({ term, leader })),
   lastLeader: nodes.filter(({ role }) => role === 'leader').map(({ id, term }) => ({ id, term })),

@@ -1,4 +1,4 @@
-// Raft and what it has on disk: with disks that keep their word, and with one that doesn't.
+// Scenarios for Raft's persistent state, with reliable disks and with a disk that ignores fsync.
 
 import { FIRST_CLIENT, TICKS_PER_MS } from '../../../../engine/index.ts';
 import type { ClusterAction } from '../../shared/cluster/actions.ts';
@@ -10,9 +10,9 @@ const ms = (count: number) => count * TICKS_PER_MS;
 
 export const [A, B, C] = [1, 2, 3] as const;
 
-/** More than any election timeout: who is so late asks for votes at once. */
+/** Longer than any election timeout, so a clock jump of this size starts an election. */
 const PATIENCE_TICKS = ms(300);
-/** Requests, votes and their syncs; less than an election timeout. */
+/** Enough time for vote requests, replies and syncs, but less than an election timeout. */
 const CAMPAIGN_TICKS = ms(140);
 
 const hurry = (node: number): ClusterAction => ({
@@ -32,7 +32,7 @@ const lie: ClusterAction = { do: 'disk', node: B, fault: 'lie' };
 const crash: ClusterAction = { do: 'crash', node: B, survive: 'nothing', forTicks: ms(60) };
 const restart: ClusterAction = { do: 'restart', node: B, forTicks: ms(250) };
 
-/** A vote, an entry, a crash: all that B has on its disk, byte by byte. */
+/** A vote, an entry and a crash, with the bytes on B's disk. */
 export const realLog = clusterScenario({
   id: 'real-log',
   seed: 4,
@@ -55,7 +55,7 @@ export const realLog = clusterScenario({
 
 export const DISK_NAMES = ['honest disks', 'disks that lie'] as const;
 
-/** A and B elect A; B loses power; then B and C elect somebody. */
+/** A and B elect A, B loses power, and then B and C hold another election. */
 export const TWICE: readonly ClusterAction[] = [
   { do: 'partition', groups: [[A, B], [C]], forTicks: ms(10) },
   hurry(A),
@@ -66,7 +66,7 @@ export const TWICE: readonly ClusterAction[] = [
   { ...hurry(C), forTicks: ms(700) },
 ];
 
-/** What a server forgot isn't held against it: what comes of it is the point. */
+/** Tolerates lost state, so that the run continues until the consequence appears. */
 const watch = raftInvariants({ forgives: true });
 
 export const forgetful = pairScenario({
@@ -91,7 +91,7 @@ export const forgetful = pairScenario({
   ],
 });
 
-/** Three servers and the lying disk of B. The rest is the reader's. */
+/** The exercise: three servers, of which B has a disk that ignores fsync. */
 export const twoLeaders = clusterScenario({
   id: 'two-leaders',
   seed: 22,

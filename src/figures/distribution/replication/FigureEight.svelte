@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// Figure: an entry on a majority is lost, as in Figure 8 of the Raft paper.
 import { prepare } from '../../../player/history.ts';
 import { figureEight } from './scenario.ts';
 

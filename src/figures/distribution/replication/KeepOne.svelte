@@ -1,5 +1,5 @@
 <script lang="ts">
-// Try to lose one that was acknowledged.
+// Exercise: try to lose an acknowledged write.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';

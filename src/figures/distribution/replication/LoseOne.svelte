@@ -1,5 +1,5 @@
 <script lang="ts">
-// Lose an entry that looked safe to the one who had it.
+// Exercise: lose an entry that is durable on one server but not committed.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';

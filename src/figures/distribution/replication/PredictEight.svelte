@@ -1,5 +1,6 @@
 <script lang="ts">
-// Stage (c): three of five have the entry. The answer is what the leader's commit index says.
+// Prediction: is the entry committed in stage (c) of Figure 8, where three of five servers have it?
+// The leader's commit index supplies the answer.
 
 import { madeBy } from '../../../exercise/history.ts';
 import Prediction from '../../../exercise/Prediction.svelte';

@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// Figure: a leader replicates writes to a majority before acknowledging them.
 import { prepare } from '../../../player/history.ts';
 import { replication } from './scenario.ts';
 

@@ -1,4 +1,4 @@
-// Figure 8 of the paper, on the real servers: an entry that is on a majority, and is lost.
+// Figure 8 of the Raft paper on real servers: an entry reaches a majority and is still lost.
 //
 //     index    1   2          1   2          1   2   3        1   2   3
 //        A     1   1          1   1  down    1   1   3        1   1   3  down
@@ -8,13 +8,13 @@
 //        E     1              1   2          1   2  down      1   2   4
 //             (a)            (b)            (c)              (d)
 //
-// Numbers are terms. In (c) the entry of term 1 at index 2 is on A, B and C, a majority, and in
-// (d) it is gone. What must not happen is that A calls it committed in (c), and it doesn't: a
-// leader counts only entries of its own term (paper, 5.4.2).
+// The numbers are terms. In (c), the term 1 entry at index 2 is on a majority (A, B and C), and in
+// (d) it is overwritten. A therefore must not commit it in (c), and it does not, because a leader
+// counts replicas only for entries of its own term (section 5.4.2).
 //
-// Nothing is set, only done: links are cut, messages are dropped, the power goes, and a clock
-// is moved so that a certain server loses patience first. Appends carry one entry each, so that
-// (c) can be seen.
+// The stages never set state directly. They cut links, drop messages, crash servers, and advance a
+// clock so that a chosen server times out first. Each append carries one entry, so that (c) is
+// visible.
 
 import { FIRST_CLIENT, TICKS_PER_MS } from '../../../../engine/index.ts';
 import type { ClusterMachine } from '../../shared/cluster/machine.ts';
@@ -23,7 +23,7 @@ const [A, B, C, D, E] = [1, 2, 3, 4, 5] as const;
 const ALL = [A, B, C, D, E];
 
 const PATIENCE_TICKS = 300 * TICKS_PER_MS;
-/** A request for votes and its answers. */
+/** Enough time for one round of vote requests and replies. */
 const CAMPAIGN_TICKS = 50 * TICKS_PER_MS;
 const TRIES_MAX = 4;
 const WAIT_TICKS = 1000 * TICKS_PER_MS;
@@ -79,7 +79,7 @@ export const FIGURE_EIGHT = {
 
 export type FigureEightStage = keyof typeof FIGURE_EIGHT;
 
-/** Moves a server's clock until it leads: in its first term another may have had the votes. */
+/** Advances a server's clock until it becomes leader. Its first term may already be taken. */
 function hurry(machine: ClusterMachine, node: number): void {
   until(machine, () => machine.logOf(node) !== undefined);
   const leads = () => machine.leaders()[0] === node;
@@ -101,7 +101,7 @@ function committed(machine: ClusterMachine, node: number): number {
   return machine.commitIndexOf(node) ?? 0;
 }
 
-/** What is on its way is lost. */
+/** Drops all messages in flight. */
 function dropAll(machine: ClusterMachine): void {
   for (const { message } of machine.world.inFlight()) machine.act({ do: 'drop', message });
 }

@@ -1,7 +1,7 @@
-// Try to lose a write that was acknowledged.
+// The check for the exercise that tries to lose an acknowledged write.
 //
-//     put x = 1 ──ok   blow   blow   blow   get x ── 1      right: the blows lie between the two
-//     put x = 1 ──ok   get x ── 1   blow   blow   blow      not yet: nobody has looked since
+//     put x = 1 ──ok   fault   fault   fault   get x ── 1      passes: the read follows the faults
+//     put x = 1 ──ok   get x ── 1   fault   fault   fault      incomplete: no read after the faults
 
 import { FIRST_CLIENT, type WorldEvent } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
@@ -13,7 +13,7 @@ import { keepOne } from './scenario.ts';
 
 type Made = HistoryMade<ClusterAction, ClusterState, WorldEvent>;
 
-/** So many times a server has to crash or links have to be cut, between write and read. */
+/** The number of crashes or link cuts required between the write and the read. */
 export const BLOWS = 3;
 
 export function keepsOne({ entries, state }: Made): Verdict {
@@ -48,7 +48,7 @@ export function keepsOne({ entries, state }: Made): Verdict {
   return { verdict: 'open', say };
 }
 
-/** When a server was crashed, or a link was cut that had been whole. */
+/** Returns the times at which a server crashed or a working link was cut. */
 function blowsOf(entries: Made['entries']): number[] {
   let severed = new Set<string>();
   const ticks: number[] = [];
@@ -66,7 +66,10 @@ function isWriteOf(put: OperationView, read: OperationView): boolean {
   return put.call === 'put' && put.key === read.key && put.value === read.result;
 }
 
-/** Whether some write, or none, explains the read: one that nothing newer had replaced before. */
+/**
+ * Reports whether the read returned a value, or the initial absence, that had not been overwritten
+ * before the read began.
+ */
 function mayRead(read: OperationView, operations: readonly OperationView[]): boolean {
   const puts = operations.filter(({ call, key }) => call === 'put' && key === read.key);
   const isReplaced = (endTicks: number) =>

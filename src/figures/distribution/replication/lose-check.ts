@@ -1,4 +1,4 @@
-// Lose an entry that no majority had.
+// The check for the exercise that loses an entry that never reached a majority.
 
 import { FIRST_CLIENT, type Recorded, type WorldEvent } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
@@ -33,7 +33,7 @@ export function losesOne({ entries, state }: Made): Verdict {
   };
 }
 
-/** Who stepped down last without a majority, if all that it had appended as leader is committed. */
+/** Returns the last leader to step down for lack of a quorum, if all its entries were committed. */
 function gaveUpWithNothing(entries: Made['entries'], state: ClusterState): number | undefined {
   const last = entries.findLast(
     ({ event }) =>
@@ -44,7 +44,7 @@ function gaveUpWithNothing(entries: Made['entries'], state: ClusterState): numbe
   return log && lastIndex(log) <= log.commitIndex ? last.node : undefined;
 }
 
-/** The first durable command that its server threw away. */
+/** Finds the first durable command that a server later discarded. */
 export function lostCommand(
   entries: readonly Recorded<WorldEvent>[],
 ): { readonly node: number; readonly index: number } | undefined {
@@ -65,7 +65,7 @@ export function lostCommand(
   return undefined;
 }
 
-/** What the buttons do, in this order. */
+/** The solution, as a sequence of the figure's buttons. */
 export const LOSE_SOLUTION: readonly ClusterAction[] = [
   ...loseOne.script,
   { do: 'isolate', node: 3, forTicks: LOSE_STEP_TICKS },

@@ -1,4 +1,4 @@
-// The figures about replication. The leader's log is what counts; the others come to agree.
+// Scenarios for the log replication figures, in which followers converge on the leader's log.
 
 import { FIRST_CLIENT, TICKS_PER_MS } from '../../../../engine/index.ts';
 import { clusterScenario } from '../../shared/cluster/world.ts';
@@ -7,7 +7,7 @@ import { FIGURE_EIGHT, type FigureEightStage } from './figure-eight.ts';
 const ms = (count: number) => count * TICKS_PER_MS;
 const put = (value: string) => ({ do: 'put', client: FIRST_CLIENT, key: 'x', value }) as const;
 
-/** Three writes, each on its way to a majority. */
+/** Three writes, each replicated to a majority. */
 export const replication = clusterScenario({
   id: 'replication',
   seed: 3,
@@ -24,7 +24,7 @@ export const replication = clusterScenario({
 
 const stage = (name: FigureEightStage) => ({ do: 'stage', stage: name }) as const;
 
-/** A crash of two leaders too many; see figure-eight.ts. */
+/** Figure 8 of the Raft paper. See figure-eight.ts. */
 export const figureEight = clusterScenario({
   id: 'figure-eight',
   seed: 1,
@@ -48,12 +48,12 @@ export const figureEight = clusterScenario({
   offers: [stage('(e) A stays'), 'run'],
 });
 
-/** Both exercises begin with a leader, and nothing written. */
+/** Both exercises start with an elected leader and no writes. */
 const quiet = { seed: 3, script: [{ do: 'run', ticks: ms(330) }] } as const;
 
 /**
- * What a button plays here. A leader that is cut off gives up after some 300 ms, so there is time
- * to look at the cut, and still to write.
+ * The virtual time that runs after a button press. A partitioned leader steps down after about 300
+ * ms, so the reader can inspect the partition and still write.
  */
 export const LOSE_STEP_TICKS = ms(100);
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Catch a server up for half of what the log would cost.
+// Exercise: catch a server up with half the bytes that log replication would send.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';

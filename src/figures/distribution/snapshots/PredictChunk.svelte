@@ -1,5 +1,5 @@
 <script lang="ts">
-// A chunk is lost. The answer is the offset that the leader sends next.
+// Prediction: which offset does the leader send after a chunk is lost? A run supplies the answer.
 import { madeBy } from '../../../exercise/history.ts';
 import Prediction from '../../../exercise/Prediction.svelte';
 import { scriptOf } from '../../../player/history.ts';

@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// Figure: a lagging server catches up from a snapshot.
 import { prepare } from '../../../player/history.ts';
 import { C, snapshots } from './scenario.ts';
 

@@ -1,5 +1,6 @@
-// Catch a server up with at most half of the bytes that the log would have cost. What the log
-// would have cost is not guessed: the same is done to a cluster that never throws its log away.
+// The check for the catch-up exercise, which allows at most half the bytes that log replication
+// would send. The baseline is measured by running the same actions on a cluster that never compacts
+// its log.
 
 import type { WorldEvent } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
@@ -13,7 +14,6 @@ import { stage } from './stages.ts';
 
 type Made = HistoryMade<ClusterAction, ClusterState, WorldEvent>;
 
-/** Parts in a hundred. */
 export const COST_MAX_PERCENT = 50;
 
 export function catchesUpCheaply({ entries, state, history }: Made): Verdict {
@@ -33,13 +33,13 @@ export function catchesUpCheaply({ entries, state, history }: Made): Verdict {
     : { verdict: 'wrong', say: `${numbers}. It has to be at most ${COST_MAX_PERCENT} %.` };
 }
 
-/** What it cost, and what it would have cost by the log. */
+/** Returns the bytes sent with snapshots and with log replication alone. */
 export function costs(entries: Made['entries'], actions: readonly ClusterAction[]) {
   const { bytes } = costFor(entries, C);
   return { bytes, log: costFor(madeBy(byLog, actions).entries, C).bytes };
 }
 
-/** All have the same state, up to the same entry; a leader's own first entry changes none. */
+/** Reports whether all servers have committed the same log and have the same state hash. */
 export function isCaughtUp({ nodes }: ClusterState): boolean {
   const [first] = nodes;
   return nodes.every(

@@ -1,4 +1,5 @@
-// What it costs to catch a server up: the bytes of all messages that bring it entries or chunks.
+// Measures the cost of catching a server up: the bytes of all messages that carry entries or
+// snapshot chunks to it.
 
 import type { Recorded, WorldEvent } from '../../../../engine/index.ts';
 
@@ -9,7 +10,7 @@ export interface Cost {
   readonly bytes: number;
 }
 
-/** Since the network was healed last; messages without entries or chunks are not counted. */
+/** Counts from the last time the network healed. Ignores messages without entries or chunks. */
 export function costFor(entries: Entries, server: number): Cost {
   const from = entries.findLastIndex(
     ({ event }) => event.type === 'net.links' && event.severed.length === 0,

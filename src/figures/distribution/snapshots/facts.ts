@@ -1,4 +1,4 @@
-// Numbers of the page, from runs of its own figures.
+// Numbers quoted on the page, computed by running its figures.
 
 import type { Recorded, WorldEvent } from '../../../../engine/index.ts';
 import { madeBy } from '../../../exercise/history.ts';
@@ -26,7 +26,7 @@ const afterwards = entries.find(
     index > (chunks.at(-1)?.at ?? 0),
 );
 
-/** The chunk that was lost, and the one that was sent next. */
+/** Returns the lost chunk and the chunk that was sent next. */
 export function lostAndNext(run: Entries) {
   const drop = run.findIndex(
     ({ event }) => event.type === 'net.drop' && event.reason === 'dropped by hand',
@@ -38,7 +38,7 @@ export function lostAndNext(run: Entries) {
   return { lost: lost?.offsetBytes ?? -1, next: next?.offsetBytes ?? -1, waitMs };
 }
 
-/** Eight writes to one key, then the network is whole again. */
+/** Writes one key eight times and then heals the network. */
 const ONCE: readonly ClusterAction[] = [
   ...catchUp.script,
   stage('Write x eight times', 100_000),

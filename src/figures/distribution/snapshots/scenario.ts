@@ -1,4 +1,5 @@
-// A server that was away, and a leader that no longer has what it missed.
+// Scenarios for the snapshot figures: a server reconnects after the leader has compacted the
+// entries that it missed.
 
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
 import type { ClusterAction } from '../../shared/cluster/actions.ts';
@@ -10,11 +11,11 @@ const ms = (count: number) => count * TICKS_PER_MS;
 
 export const [A, B, C] = [1, 2, 3] as const;
 
-/** Everything is small here: a snapshot is due after so many entries. */
+/** The number of entries between snapshots, scaled down for the figure. */
 export const SNAPSHOT_ENTRIES = 6;
 export const CHUNK_BYTES = 64;
 
-/** A leads, because its timeout is the first to run out. */
+/** Makes A the leader by expiring its timeout first. */
 const lead: ClusterAction = { do: 'clock', node: A, jumpTicks: ms(300), forTicks: ms(140) };
 const away: ClusterAction = { do: 'isolate', node: C, forTicks: ms(20) };
 const heal: ClusterAction = { do: 'heal', forTicks: ms(500) };
@@ -46,7 +47,7 @@ export const snapshots = clusterScenario({
     1,
 });
 
-/** A chunk is lost on the way, right after the network is whole again. */
+/** Drops a chunk just after the network heals. */
 export const LOSE_A_CHUNK: readonly ClusterAction[] = [
   ...snapshots.script.slice(0, -1),
   stage('Heal and lose a chunk', ms(600)),
@@ -69,5 +70,5 @@ const catching: ClusterOptions = {
 
 export const catchUp = clusterScenario(catching);
 
-/** The same cluster, which never throws its log away: what the log would have cost. */
+/** The baseline: the same cluster without log compaction. */
 export const byLog = clusterScenario({ ...catching, replica: { snapshotEntries: 0 } });

@@ -1,5 +1,5 @@
-// What the figures about snapshots can do besides: several writes, one after the other, and a
-// chunk that is lost. Conditions, not times: they hold whatever the timing.
+// Custom actions for the snapshot figures: a series of writes, and a lost chunk. They wait for
+// conditions instead of fixed times, so they work with any timing.
 
 import { FIRST_CLIENT, peekMessage, TICKS_PER_MS } from '../../../../engine/index.ts';
 import type { ClusterAction } from '../../shared/cluster/actions.ts';
@@ -7,7 +7,7 @@ import type { ClusterMachine } from '../../shared/cluster/machine.ts';
 
 export const WRITES = 8;
 const WAIT_TICKS = 2000 * TICKS_PER_MS;
-/** Some heartbeats: a chunk that hasn't come by then doesn't come. */
+/** The maximum wait for a chunk, which spans several heartbeats. */
 const CHUNK_TICKS = 300 * TICKS_PER_MS;
 
 export const STAGES = {
@@ -22,7 +22,7 @@ export const stage = (name: keyof typeof STAGES, forTicks = 0): ClusterAction =>
   forTicks,
 });
 
-/** One after the other, until the leader has all of them. */
+/** Writes sequentially until the leader has all the entries. */
 function write(machine: ClusterMachine, keyOf: (index: number) => string): void {
   const lastOf = () => {
     const [leader] = machine.leaders();
@@ -34,7 +34,7 @@ function write(machine: ClusterMachine, keyOf: (index: number) => string): void 
   machine.run(WAIT_TICKS, () => lastOf() >= first + WRITES - 1);
 }
 
-/** Waits for a chunk that isn't the first, and drops it. */
+/** Waits for a chunk other than the first, and drops it. */
 function loseChunk(machine: ClusterMachine): void {
   machine.act({ do: 'heal' });
   const find = () =>

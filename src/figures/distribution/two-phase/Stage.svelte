@@ -1,6 +1,6 @@
 <script lang="ts">
-// The accounts and their sum above; lanes and messages, with a bar below the lane of a participant
-// while it is in doubt; then what the clients know, and what may be done.
+// The stage of the two-phase commit figure: the accounts and their total, a space-time diagram with
+// a bar under each in-doubt participant, the clients' results, and the controls.
 import type { Selection } from '../../../marks/cluster-selection.ts';
 import { letterOf, msText } from '../../../marks/nodes.ts';
 import SpaceTime from '../../../marks/SpaceTime.svelte';
@@ -43,7 +43,7 @@ function onselect(selection: Selection | undefined): void {
   selected = selection;
 }
 
-/** Right after the picked message has left. */
+/** Performs an action just after the selected message was sent. */
 function actThen(action: TwoPhaseAction): void {
   if (message) player.seek(message.entry + 1);
   player.act(action);

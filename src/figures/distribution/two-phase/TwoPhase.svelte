@@ -1,4 +1,5 @@
 <script lang="ts">
+// Figure: two-phase commit with a coordinator that can crash.
 import Figure, { type Brought } from '../../../player/Figure.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import Stage from './Stage.svelte';

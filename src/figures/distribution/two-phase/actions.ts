@@ -1,4 +1,4 @@
-// What may be done to the bank: transfers, crashes, and messages that get lost.
+// The actions of the two-phase commit figure: transfers, crashes and lost messages.
 
 import { accountsOf, TICKS_PER_MS, type WorldAction } from '../../../../engine/index.ts';
 import { letterOf } from '../../../marks/nodes.ts';
@@ -14,9 +14,9 @@ export type TwoPhaseAction = (
   | { readonly do: 'run'; readonly ticks: number }
   | ({ readonly do: 'pay'; readonly coordinator: number } & Payment)
 ) & {
-  /** Time that goes by afterwards. */
+  /** The virtual time to run after the action. */
   readonly forTicks?: number;
-  /** It ends after the step that makes so many events. */
+  /** Stops after the step that reaches this many events. */
   readonly events?: number;
 };
 
@@ -31,7 +31,7 @@ const ACCOUNTS: readonly number[] = HOLDERS.flatMap((id) =>
   accountsOf(id, SETUP).map(([account]) => account),
 );
 
-/** `A1` for account 101. */
+/** Formats an account ID: 101 becomes `A1`. */
 export function accountName(account: number): string {
   return `${letterOf(Math.floor(account / 100))}${account % 100}`;
 }
@@ -40,12 +40,12 @@ export function paymentText({ from, to, amount }: Payment): string {
   return `${amount} from ${accountName(from)} to ${accountName(to)}`;
 }
 
-/** The note of a message, with the names of its accounts. */
+/** Replaces the account IDs in a message's note with names. */
 export function namedNote(note: string): string {
   return note.replace(/\b(from|to) (\d+)/g, (_, way, id) => `${way} ${accountName(Number(id))}`);
 }
 
-/** A valid action out of anything. */
+/** Validates untrusted input as an action. */
 export function parseTwoPhase(given: unknown): TwoPhaseAction | undefined {
   if (typeof given !== 'object' || given === null) return undefined;
   const fields = given as Record<string, unknown>;
@@ -76,7 +76,7 @@ function isOneOf(known: readonly number[], given: unknown): given is number {
   return known.includes(given as number);
 }
 
-/** What goes by after a button: enough for a whole transfer, or for two inquiries. */
+/** The virtual time that runs after a button press: enough for a transfer or two inquiries. */
 const FOR_TICKS = 160 * TICKS_PER_MS;
 
 export const WAIT: TwoPhaseAction = { do: 'run', ticks: FOR_TICKS };
@@ -88,7 +88,7 @@ export interface NamedAction {
   readonly unavailable?: string;
 }
 
-/** A transfer through each coordinator, both from the same account. */
+/** One transfer through each coordinator, both from the same account. */
 export const PAYMENTS: readonly TwoPhaseAction[] = COORDINATORS.map((coordinator, i) => ({
   do: 'pay',
   coordinator,
@@ -98,14 +98,14 @@ export const PAYMENTS: readonly TwoPhaseAction[] = COORDINATORS.map((coordinator
   forTicks: FOR_TICKS,
 }));
 
-/** What may be done to a server. */
+/** Returns the crash or restart action for a server. */
 export function switchOf(node: number, isDown: boolean): NamedAction {
   const verb = isDown ? 'restart' : 'crash';
   const action = { do: verb, node, forTicks: FOR_TICKS } as const;
   return { label: labelTwoPhase(action), action, isFault: !isDown };
 }
 
-/** What may be done right after a message has left. */
+/** Lists the actions available just after a message was sent. */
 export function momentActions(
   { id: message, sentAtTicks }: Pick<MessageView, 'id' | 'sentAtTicks'>,
   { id: node, spans }: Pick<NodeView, 'id' | 'spans'>,

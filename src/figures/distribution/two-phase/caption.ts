@@ -1,4 +1,4 @@
-// What is said of each event: a step of the commit, or of the world in the usual words.
+// Captions for the two-phase commit figure: the protocol's steps, plus the standard captions.
 
 import type {
   Recorded,
@@ -19,7 +19,7 @@ export function twoPhaseCaption(entry: Recorded<WorldEvent>, state: TwoPhaseStat
     : clusterCaption(entry, state.cluster).map(withNames);
 }
 
-/** Accounts are numbers in messages, and have names here. */
+/** Replaces the account IDs in a caption with names. */
 function withNames(part: CaptionPart): CaptionPart {
   return typeof part === 'object' && 'code' in part ? { code: namedNote(part.code) } : part;
 }

@@ -1,5 +1,5 @@
-// Doubts along the lanes of a space-time diagram: a bar below the lane of a participant, from its
-// yes until it is told. Pure.
+// Lays out the in-doubt bars of the space-time diagram. A bar runs under a participant's lane from
+// its yes vote until it learns the decision.
 //
 //     A ━━━━━━━━━━━━━━━━━━━━━━━
 //             ╌╌╌╌╌╌╌╌╌╌╌╌╌
@@ -10,16 +10,16 @@ import type { Doubt } from './projection.ts';
 
 export interface DoubtLine {
   readonly key: string;
-  /** Along the time, and across it, in the sheet's units. */
+  /** Positions along and across the time axis, in sheet units. */
   readonly from: number;
   readonly to: number;
   readonly lane: number;
-  /** Where its name begins: in sight, if the bar is. */
+  /** The start of the label, which is visible whenever the bar is. */
   readonly nameAt: number;
 }
 
 const BELOW_LANE = 12;
-/** Clear of the line of the yes, with which the bar begins. */
+/** Keeps the label clear of the vote message at the start of the bar. */
 const NAME_GAP = 24;
 
 export function doubtLines(doubts: readonly Doubt[], sheet: Sheet, nowTicks: number): DoubtLine[] {
@@ -36,7 +36,7 @@ export function doubtLines(doubts: readonly Doubt[], sheet: Sheet, nowTicks: num
     .filter(({ to }) => to > seenTicks * sheet.scale);
 }
 
-/** A participant may be in doubt about several transactions; one bar says so. */
+/** Reports whether `other` encloses this interval on the same node, so that one bar is enough. */
 function covers(other: Doubt, { node, fromTicks, toTicks }: Doubt): boolean {
   if (other.node !== node || other.fromTicks >= fromTicks) return false;
   return (other.toTicks ?? Infinity) >= (toTicks ?? Infinity);

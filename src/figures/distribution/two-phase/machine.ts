@@ -1,4 +1,5 @@
-// Two servers with accounts, two coordinators and a client of each, on the simulator.
+// The world of the two-phase commit figure: two participants with accounts, two coordinators, and
+// one client per coordinator.
 
 import {
   coordinatorsOf,
@@ -17,7 +18,7 @@ export const SETUP: TwoPhaseSetup = { participants: 2, coordinators: 2, clients:
 export const HOLDERS = participantsOf(SETUP);
 export const COORDINATORS = coordinatorsOf(SETUP);
 
-/** Each coordinator has a client that asks it alone. */
+/** Returns the client that sends its requests to this coordinator. */
 export function clientOf(coordinator: number): number {
   return FIRST_CLIENT + COORDINATORS.indexOf(coordinator);
 }

@@ -1,9 +1,9 @@
-// The bank: what is on each account, who is in doubt, and what became of each transfer.
+// The state of the two-phase commit figure: balances, in-doubt participants and transfer outcomes.
 //
-// The sum is always the same, if one counts rightly: a transfer that is committed may have been
-// applied by one participant and not by the other, and then its amount is on its way.
+// The total is constant if it includes money in transit, because a committed transfer may have been
+// applied by only one of its participants.
 //
-//     A1 70   A2 100   B1 100   B2 100     370, and 30 on their way: 400
+//     A1 70   A2 100   B1 100   B2 100     370, and 30 in transit: 400
 
 import {
   accountsOf,
@@ -22,7 +22,7 @@ export interface AccountView {
   readonly isLocked: boolean;
 }
 
-/** From a participant's yes to the moment when it is told. */
+/** The interval from a participant's yes vote until it learns the decision. */
 export interface Doubt {
   readonly node: number;
   readonly transaction: number;
@@ -33,11 +33,11 @@ export interface Doubt {
 export interface TransactionView extends Payment {
   readonly id: number;
   readonly isCommitted: boolean;
-  /** Participants that have changed their balances. */
+  /** The participants that have updated their balances. */
   readonly applied: readonly number[];
 }
 
-/** What a client has asked for, and what it knows of it. */
+/** A client's request, and the outcome as far as the client knows it. */
 export interface RequestView extends Payment {
   readonly client: number;
   readonly request: number;
@@ -71,7 +71,7 @@ export const NOTHING_PAID: TwoPhaseState = {
   requests: [],
 };
 
-/** Nothing is under way: time alone changes nothing. */
+/** Reports whether nothing is pending, so that running longer would change nothing. */
 export function isQuiet({ cluster, doubts, requests }: TwoPhaseState): boolean {
   return (
     cluster.network.messages.every(({ fate }) => fate !== 'flying') &&
@@ -80,7 +80,7 @@ export function isQuiet({ cluster, doubts, requests }: TwoPhaseState): boolean {
   );
 }
 
-/** What is on all accounts, and what of it has left one and not reached the other. */
+/** Returns the sum of all balances and the amount in transit. */
 export function moneyOf({ accounts, transactions }: TwoPhaseState) {
   const onAccounts = accounts.reduce((sum, { balance }) => sum + balance, 0);
   let onTheirWay = 0;
@@ -122,7 +122,7 @@ export function projectTwoPhase(before: TwoPhaseState, entry: Recorded<WorldEven
   }
 }
 
-/** What a participant says of its accounts and its doubts. */
+/** Applies a participant's event to the balances and in-doubt intervals. */
 function ofParticipant(
   state: TwoPhaseState,
   event: WorldEvent,
@@ -172,7 +172,7 @@ function committed(state: TwoPhaseState, ids: readonly number[]): TwoPhaseState 
   return { ...state, transactions };
 }
 
-/** A doubt begins, if it hasn't yet. */
+/** Opens an in-doubt interval unless one is already open. */
 function doubting(
   state: TwoPhaseState,
   node: number,

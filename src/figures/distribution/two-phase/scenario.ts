@@ -1,4 +1,4 @@
-// The figure: a transfer between two servers, whose coordinator can be crashed at any message.
+// Scenario: a two-phase commit between two servers, whose coordinator can crash at any message.
 
 import { type Recorded, TICKS_PER_MS, type WorldEvent } from '../../../../engine/index.ts';
 import { letterOf } from '../../../marks/nodes.ts';
@@ -17,14 +17,14 @@ import { isQuiet, NOTHING_PAID, projectTwoPhase, type TwoPhaseState } from './pr
 
 export type TwoPhaseScenario = Scenario<TwoPhaseMachine, TwoPhaseAction, TwoPhaseState, WorldEvent>;
 
-/** Virtual ticks for a millisecond of playing: a transfer takes a second or two. */
+/** Virtual ticks per millisecond of playback, so that a transfer lasts one or two seconds. */
 const TICKS_PER_PLAYED_MS = 25;
 
 const [coordinator = 0] = COORDINATORS;
 const [ours] = PAYMENTS as [TwoPhaseAction];
 const beginning: TwoPhaseAction = { do: 'run', ticks: 10 * TICKS_PER_MS };
 
-/** Both have voted, and the coordinator dies before it hears them. */
+/** Both participants have voted, and the coordinator crashes before it receives the votes. */
 export const BLOCKED: readonly TwoPhaseAction[] = [
   beginning,
   { ...ours, forTicks: 32 * TICKS_PER_MS },

@@ -1,5 +1,6 @@
 <script lang="ts">
-// How many files hold the put after a second? All disks are searched for it.
+// Prediction: how many files contain the put after one second? The answer comes from searching all
+// disks.
 import { madeBy } from '../../../exercise/history.ts';
 import Prediction from '../../../exercise/Prediction.svelte';
 import { EVENTS_MAX } from '../../../player/history.ts';

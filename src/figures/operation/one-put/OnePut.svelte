@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// Figure: the lifecycle of one put in the distributed database.
 import { prepare } from '../../../player/history.ts';
 import { onePut } from './scenario.ts';
 

@@ -1,5 +1,6 @@
 <script lang="ts">
-// Say when the client may be answered; the engine answers it there, and destroys what it can.
+// Exercise: choose when to acknowledge the write. The simulation acknowledges it there and then
+// injects a worst-case failure.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
 import Figure from '../../../player/Figure.svelte';

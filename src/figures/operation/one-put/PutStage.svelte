@@ -1,5 +1,6 @@
 <script lang="ts">
-// The reader's key, three zooms of its time, and ten pieces that lead to the figures of this book.
+// The stage of the single-put figure: the reader's key, its timeline at three zoom levels, and ten
+// phases that link to other figures in the book.
 import { scriptOf } from '../../../player/history.ts';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { keyedLink, type PieceLink } from './keyed-link.ts';
@@ -11,7 +12,7 @@ import Thumbnail from './Thumbnail.svelte';
 interface Props {
   player: PlayerOf<PutScenario>;
   links: Readonly<Record<PieceId, PieceLink>>;
-  /** How long a memtable takes for one entry, as measured. */
+  /** The measured time of one memtable insert. */
   insertUs: number;
 }
 let { player, links, insertUs }: Props = $props();
@@ -35,7 +36,7 @@ const points = $derived(
   }),
 );
 const late = $derived(points.filter(({ atTicks, isFlag }) => isFlag || atTicks > FIRST_TICKS));
-/** Two that begin at once are one point. */
+/** The early points. Phases that begin at the same time share one point. */
 const early = $derived(
   points.flatMap((point) => {
     const same = points.filter(({ atTicks }) => atTicks === point.atTicks);
@@ -44,7 +45,7 @@ const early = $derived(
     return [{ ...point, isCurrent, name: same.map(({ name }) => name).join(', ') }];
   }),
 );
-/** Where the third strip is cut out, also before it has come to that. */
+/** The position that the third strip magnifies, estimated until the put reaches the memtable. */
 const inserted = $derived(now.began.memtable ?? FIRST_TICKS * 0.68);
 
 const zooms: readonly Zoom[] = $derived([

@@ -1,12 +1,12 @@
 <script lang="ts" module>
-/** One zoom: so much time from edge to edge, and what falls into it. */
+/** One zoom level: a time span and the points in it. */
 export interface Zoom {
   readonly label: string;
   readonly ticks: number;
-  /** What the next zoom shows of this one, 0 to 1. */
+  /** The part that the next level magnifies, as fractions from 0 to 1. */
   readonly magnified?: readonly [from: number, to: number];
   readonly points: readonly Point[];
-  /** What takes this long, 0 to 1, from the left edge. */
+  /** A duration, drawn from the left edge as a fraction from 0 to 1. */
   readonly bar?: { readonly name: string; readonly to: number };
 }
 
@@ -20,7 +20,7 @@ interface Point {
 </script>
 
 <script lang="ts">
-// The same time, three times: each strip is a piece of the one above it, magnified.
+// One timeline at three zoom levels. Each strip magnifies part of the strip above it.
 let { zooms }: { zooms: readonly Zoom[] } = $props();
 </script>
 
@@ -105,13 +105,13 @@ let { zooms }: { zooms: readonly Zoom[] } = $props();
     white-space: nowrap;
   }
 
-  /* What begins at the edge is written beside it. */
+  /* A point at the left edge has its label to the right instead of centered. */
   .point[data-first] b {
     left: 0.3rem;
     translate: 0;
   }
 
-  /* Above the others, because they may stand right behind it. */
+  /* The flag is raised above the other labels, which can be very close to it. */
   .point[data-flag] {
     height: 1.95rem;
   }

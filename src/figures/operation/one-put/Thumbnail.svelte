@@ -1,12 +1,12 @@
 <script lang="ts">
-// The figure that a piece leads to, as small as a stamp.
+// A thumbnail of the figure that a phase links to.
 import { hex, utf8 } from '../../../../engine/index.ts';
 import type { PieceId } from './pieces.ts';
 
 let { piece, key }: { piece: PieceId; key: string } = $props();
 
 const bytes = $derived(hex(utf8(key).subarray(0, 4)).match(/../g) ?? []);
-/** Heights of the towers of a skip list. */
+/** The tower heights of a skip list. */
 const TOWERS = [1, 3, 1, 2, 1, 4, 1];
 const FIELDS = ['length', 'checksum', 'header', 'key', 'value'];
 </script>

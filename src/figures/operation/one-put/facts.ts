@@ -1,4 +1,4 @@
-// What the page says in numbers: from its own run, and from the benchmark that is kept.
+// Numbers quoted on the page, from its own run and from the recorded benchmark.
 
 import { madeBy } from '../../../exercise/history.ts';
 import { results } from '../../../labs/benchmarks/data.ts';
@@ -14,5 +14,5 @@ export const TIMES = Object.fromEntries(
 const inserts = results.micro.find(({ name }) => name.startsWith('sorted inserts'));
 const thousandPerSecond = inserts?.rows.find(({ name }) => name.startsWith('memtable'))?.value ?? 0;
 
-/** Microseconds that a memtable takes for one entry. */
+/** Microseconds per memtable insert. */
 export const INSERT_US = 1_000 / thousandPerSecond;

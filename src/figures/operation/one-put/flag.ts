@@ -1,4 +1,4 @@
-// Judges where the reader has put the flag "the client may be answered".
+// The check for the exercise in which the reader places a flag where the write is acknowledged.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import type { HistoryMade } from '../../../exercise/history.ts';
@@ -6,7 +6,7 @@ import type { PieceId } from './pieces.ts';
 import { type PutAction, type PutState, timeText } from './scenario.ts';
 import type { PutEvent } from './world.ts';
 
-/** Where the flag may stand. */
+/** The possible positions of the flag. */
 export const PLACES: readonly { readonly piece: PieceId; readonly label: string }[] = [
   { piece: 'message', label: 'k has sent it to A, the leader' },
   { piece: 'log', label: 'A has written it into its log' },

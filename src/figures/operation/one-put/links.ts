@@ -1,5 +1,6 @@
-// Where each piece leads: a figure of another page, at the moment that explains it. Figures that take
-// any key get the reader's. Only the page that is built ahead imports this: it needs all of them.
+// The link target of each phase: a figure on another page, at the point that explains the phase.
+// Figures that accept any key get the reader's key. This module imports all of those figures, so it
+// is used only at build time.
 
 import { FIRST_CLIENT, TICKS_PER_MS } from '../../../../engine/index.ts';
 import { EVENTS_MAX, run, scriptOf } from '../../../player/history.ts';
@@ -19,9 +20,9 @@ import { ANY_KEY, type PieceLink } from './keyed-link.ts';
 import type { PieceId } from './pieces.ts';
 
 interface Moment {
-  /** All of the history; the figure's script if absent. */
+  /** The complete history. Defaults to the figure's script. */
   readonly actions?: readonly AnyAction[];
-  /** How many events in; if absent, where the figure opens. */
+  /** The number of events played. Defaults to the figure's opening position. */
   readonly cursor?: number;
 }
 

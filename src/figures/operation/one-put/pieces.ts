@@ -1,5 +1,4 @@
-// The life of a put in ten pieces, in the order in which they happen. Each was explained by a figure
-// of its own, and leads to it.
+// The ten phases ("pieces") of a put, in order. Each links to the earlier figure that explains it.
 
 import type { PutEvent } from './world.ts';
 
@@ -18,7 +17,7 @@ export const PIECES = [
 
 export type PieceId = (typeof PIECES)[number]['id'];
 
-/** Which piece begins with this event, if it is the first of its kind. */
+/** Returns the phase that the first event of this kind begins. */
 export function pieceOf(event: PutEvent): PieceId | undefined {
   switch (event.type) {
     case 'put.begin':

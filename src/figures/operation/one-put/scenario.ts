@@ -1,5 +1,5 @@
-// Two figures of one put: its whole life, and the exercise in which the reader says when its client
-// may be answered.
+// Two scenarios that follow one put: its full lifecycle, and the exercise in which the reader
+// chooses when to acknowledge it.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import { letterOf, msText } from '../../../marks/nodes.ts';
@@ -10,22 +10,22 @@ import { type PutEvent, PutWorld } from './world.ts';
 
 export type PutAction =
   | { readonly do: 'put'; readonly key: string }
-  /** The client is told "done" at this piece, and the worst happens right after. */
+  /** Acknowledges the write at this phase, and then injects a worst-case failure. */
   | { readonly do: 'answer'; readonly key: string; readonly piece: PieceId };
 
 export interface PutState {
   readonly key: string;
-  /** Virtual time when it was typed; all other times count from here. */
+  /** The virtual time at which the put was issued. All other times are relative to it. */
   readonly beganTicks: number;
   readonly nowTicks: number;
-  /** When each piece began, of those that have. */
+  /** The start time of each phase that has begun. */
   readonly began: Readonly<Partial<Record<PieceId, number>>>;
   readonly current: PieceId | undefined;
-  /** Where the reader has put the flag. */
+  /** The phase at which the reader placed the flag. */
   readonly flag: PieceId | undefined;
-  /** What was found after the disaster. */
+  /** The value read after the failure. */
   readonly found: string | undefined;
-  /** How many files have it, and how many ever had. */
+  /** The number of files that contain the put now, and the number that ever did. */
   readonly files: number;
   readonly written: number;
 }
@@ -44,7 +44,7 @@ const NOTHING: PutState = {
   written: 0,
 };
 
-/** What every figure that a piece leads to can take, too. */
+/** Keys that every linked figure also accepts. */
 export const KEY = /^[a-z0-9]{1,8}$/;
 export const FIRST_KEY = 'crab';
 
@@ -141,7 +141,7 @@ function caption({ event, node }: Recorded<PutEvent>, state: PutState): Caption 
   }
 }
 
-/** `0.4 ms`, `204 ms` */
+/** Formats a duration, such as `0.4 ms` or `204 ms`. */
 export function timeText(ticks: number): string {
   if (ticks === 0) return '0 ms';
   return ticks < 10_000 ? msText(ticks) : `${Math.round(ticks / 1000)} ms`;

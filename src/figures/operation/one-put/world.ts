@@ -1,13 +1,13 @@
-// One `put` in the whole database, followed to its last byte. The world says far more than a reader
-// wants to hear, so only what happens to this put is told.
+// Follows one `put` through the distributed database, down to the bytes on disk. The simulator's
+// events are filtered to those that concern this put.
 //
 //     client k ──> coordinators A, B, C ──> k is answered
 //                        └──> storage servers S1, S2, S3: log, memtable, table, compaction
 //
-// 1. What the put wrote is found by its value, which ends with a number that no other value has. A
-//    key would not do: a table leaves out what a key shares with the one before it.
-// 2. Another client goes on writing, so that memtables fill up. They are small here, and a day of a
-//    real server is over in a second.
+// 1. The put is recognized by its value, which ends in a unique number. Searching for the key would
+//    not work, because tables prefix-compress their keys.
+// 2. A second client keeps writing so that memtables fill up. The memtables are small, so one
+//    second covers what would take a real server a day.
 
 import {
   databaseWorld,
@@ -20,7 +20,7 @@ import {
 import type { Context } from '../../../player/scenario.ts';
 import { type PieceId, pieceOf } from './pieces.ts';
 
-/** What a file is there for, by the end of its name. */
+/** The purpose of a file, derived from its suffix. */
 export type FileUse = 'raft log' | 'store log' | 'table' | 'other';
 
 interface Place {
@@ -37,22 +37,22 @@ export type PutEvent =
       readonly to: number;
       readonly sizeBytes: number;
     }
-  /** Bytes that hold it were appended to a file. */
+  /** Bytes that contain the put were appended to a file. */
   | ({ readonly type: 'put.write'; readonly sizeBytes: number; readonly isMerge: boolean } & Place)
   | ({ readonly type: 'put.durable' } & Place)
-  /** The file is deleted, because the put is in another by now. */
+  /** The file was deleted, because another file now contains the put. */
   | ({ readonly type: 'put.delete' } & Place)
   | { readonly type: 'put.commit'; readonly version: number }
   | { readonly type: 'put.answer'; readonly version: number }
-  /** A storage server has it in its memtable, and answers reads with it. */
+  /** A storage server has applied the put to its memtable and serves it to readers. */
   | { readonly type: 'put.apply'; readonly version: number }
-  /** All disks were searched for it: how many files have it. */
+  /** The number of files on all disks that contain the put. */
   | { readonly type: 'put.count'; readonly files: number }
-  /** The reader's own flag: the client is told "done" here. */
+  /** The write is acknowledged at the point that the reader chose. */
   | { readonly type: 'flag.answer'; readonly piece: PieceId }
-  /** The leader burns down with its disk, and the power goes everywhere else. */
+  /** The leader is destroyed with its disk, and all other nodes lose power. */
   | { readonly type: 'flag.disaster'; readonly leader: number }
-  /** What another client finds afterwards. */
+  /** The value that another client reads afterward. */
   | { readonly type: 'flag.read'; readonly value: string };
 
 const ms = (count: number) => count * TICKS_PER_MS;
@@ -61,7 +61,7 @@ const OTHER = FIRST_CLIENT + 1;
 const SERVERS = [1, 2, 3, 11, 12, 13];
 const USES: Readonly<Record<string, FileUse>> = { rft: 'raft log', wal: 'store log', sst: 'table' };
 
-/** Others write this often, and so much that a few fill a memtable. */
+/** Background writes, large enough that a few of them fill a memtable. */
 const OTHERS = { count: 19, everyTicks: ms(30), valueBytes: 560 };
 const LIFE_TICKS = ms(1_000);
 const STORE = { memtableBytes: 4096, logBytes: 1 << 16, tableBytes: 1 << 16, level0Tables: 3 };
@@ -71,14 +71,16 @@ export class PutWorld {
   readonly #context: Context<PutEvent>;
   #node = 0;
   #beganTicks = 0;
-  /** Bytes that no other put has, from when this one began. */
+  /** The bytes that identify the put. Set when it begins. */
   #mark: Uint8Array | undefined;
   #key: string | undefined;
-  /** Whom the client has asked. */
+  /** The coordinator that received the client's request. */
   #leader = 0;
   #version = 0;
   readonly #seen = new Set<PieceId>();
-  /** Files with the put in them, and how long each must be durable to have it. */
+  /**
+   * The files that contain the put, each with the length that must be synced to make it durable.
+   */
   readonly #found = new Map<
     string,
     { readonly place: Place; readonly endBytes: number; durable: boolean }
@@ -99,12 +101,12 @@ export class PutWorld {
       trace: (event) => this.#hear(event),
     });
     this.world.run(ms(500));
-    // Each client has a session by then, and a put is one message.
+    // Open each client's session first, so that the put takes a single message.
     for (const client of [WRITER, OTHER]) this.#put(client, 'before', 'x');
     this.world.run(ms(60));
   }
 
-  /** The put, and what becomes of it within a second or so. */
+  /** Issues the put and follows it for about one second. */
   follow(key: string): void {
     this.#begin(key);
     this.world.run(ms(20));
@@ -118,8 +120,8 @@ export class PutWorld {
   }
 
   /**
-   * The client is told "done" when the put has come to `piece`, and then the worst happens: the
-   * leader is lost with its disk, and the others keep only what was durable.
+   * Acknowledges the put when it reaches `piece`, and then injects a worst-case failure: the leader
+   * is lost with its disk, and the other servers keep only durable data.
    */
   answerAt(key: string, piece: PieceId): void {
     const { world } = this;
@@ -128,10 +130,10 @@ export class PutWorld {
     while (!this.#seen.has(piece) && world.nowTicks < endTicks)
       world.run(endTicks - world.nowTicks, 1);
     this.#tell({ type: 'flag.answer', piece }, WRITER);
-    // It has its answer, so it won't ask again.
+    // The client has its acknowledgment, so it will not retry.
     for (const node of [WRITER, ...SERVERS]) world.act({ do: 'crash', node, survive: 'nothing' });
     this.#tell({ type: 'flag.disaster', leader: this.#leader }, 0);
-    world.run(ms(10)); // what the leader had sent finds nobody
+    world.run(ms(10)); // the leader's messages in flight reach no live server
     for (const node of SERVERS) if (node !== this.#leader) world.act({ do: 'restart', node });
     world.run(ms(1_500));
     world.act({ do: 'command', node: OTHER, command: { run: 'get', key } });
@@ -151,7 +153,7 @@ export class PutWorld {
     this.world.act({ do: 'command', node, command: { run: 'put', key, value } });
   }
 
-  /** Looks at every byte of every disk. */
+  /** Counts the files that contain the put by scanning every disk. */
   filesWithIt(): number {
     let files = 0;
     for (const node of SERVERS) {
@@ -226,7 +228,9 @@ export class PutWorld {
     if (event.call === 'get') this.#tell({ type: 'flag.read', value: event.value });
   }
 
-  /** Those that carry it: from its client, and from the leader while it isn't committed. */
+  /**
+   * Records messages that carry the put: from the client, and from the leader before the commit.
+   */
   #hearMessage({ name, from, to, sizeBytes }: Extract<WorldEvent, { type: 'net.send' }>): void {
     const isOnItsWay =
       this.#version === 0 && (from === WRITER || (name === 'append' && this.#found.size > 0));

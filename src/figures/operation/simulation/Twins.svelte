@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// Figure: two simulation runs of the same seed, side by side.
 import { prepare } from '../../../player/history.ts';
 import { twins } from './twins.ts';
 

@@ -1,5 +1,6 @@
 <script lang="ts">
-// The last events of both runs, side by side, and between them whether they are the same.
+// The stage of the determinism figure: the latest events of two runs side by side, marked as equal
+// or different.
 import { msText } from '../../../marks/nodes.ts';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { type Line, runInSteps } from './twin-run.ts';
@@ -11,7 +12,7 @@ const now = $derived(player.state);
 const last = $derived(now.rows.at(-1));
 const SIDES = [0, 1] as const;
 
-/** What the clock says when the first run begins, and when the second does: after the first. */
+/** Reads the wall clock for both runs. The second reading is always later than the first. */
 function readClocks(): Clocks {
   const first = Date.now();
   for (const _ of runInSteps(twins.seed, first));

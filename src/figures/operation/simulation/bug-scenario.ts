@@ -1,5 +1,5 @@
-// A run of an engine that lacks a rule, to look at: a cluster like any other, which stops at the first
-// thing that anyone can see go wrong.
+// A cluster scenario on an engine that lacks one Raft rule. It stops at the first observable
+// failure.
 
 import { drawSwarm, TICKS_PER_MS } from '../../../../engine/index.ts';
 import { type ClusterScenario, clusterScenario } from '../../shared/cluster/world.ts';

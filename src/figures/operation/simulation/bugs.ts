@@ -1,5 +1,5 @@
-// The rules of Raft that the exercise is about, and engines that lack one of them each: deliberate
-// bugs of the tests, put into the engine's own source by engine-without.mjs.
+// The Raft rules of the exercise, and engines that each lack one of them. The bugs are mutants from
+// the test suite, which engine-without.mjs applies to the engine's source.
 
 import type { MakeSwarm } from './search.ts';
 
@@ -16,7 +16,7 @@ export interface Bug {
   readonly id: string;
   readonly name: string;
   readonly missing: RuleId;
-  /** Where the search begins: a run that can be made short is near. */
+  /** The first seed to search, chosen to be near a failing run that shrinks well. */
   readonly firstSeed: number;
   readonly load: () => Promise<{ readonly swarmWorld: MakeSwarm }>;
 }

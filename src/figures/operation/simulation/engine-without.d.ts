@@ -1,4 +1,4 @@
-// What engine-without.mjs makes at build time.
+// Types for the virtual modules that engine-without.mjs generates at build time.
 declare module 'virtual:engine-without/*' {
   export { swarmWorld } from '../../../../engine/index.ts';
 }

@@ -1,10 +1,10 @@
-// Gives a page the engine with one of its rules taken out, for real: a deliberate bug of the tests.
+// A Vite plugin that builds a copy of the engine with a deliberate bug (a test mutant) applied.
 //
 //     import { swarmWorld } from 'virtual:engine-without/two-votes-in-one-term';
 //     import { Deployment } from 'virtual:database-without/a-wiped-disk-is-admitted';
 //
-// Each module of such an engine is the file on disk, changed as scripts/mutants/mutants.ts says. It
-// imports modules of the same engine, which its query keeps apart from the sound one.
+// Each module of the copy is the source file, edited as scripts/mutants/mutants.ts specifies. A
+// query string on every import keeps the copy separate from the unmodified engine.
 
 import { readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -13,7 +13,7 @@ import { MUTANTS } from '../../../../scripts/mutants/mutants.ts';
 
 const QUERY = '?without=';
 const root = fileURLToPath(new URL('../../../..', import.meta.url));
-/** The module that each import prefix stands for. */
+/** The entry module for each import prefix. */
 const ENTRIES = {
   'virtual:engine-without/': `${root}engine/sim/swarm-world.ts`,
   'virtual:database-without/': `${root}engine/sim/database/deployment.ts`,
@@ -43,7 +43,7 @@ export function engineWithout() {
 /** @param {string} file @param {string} name of a mutant, with hyphens for its spaces */
 function edited(file, name) {
   const mutant = MUTANTS.find((one) => one.name.replaceAll(' ', '-') === name);
-  if (!mutant) throw new Error(`scripts/mutants has no ${name}`);
+  if (!mutant) throw new Error(`mutant "${name}" not found in scripts/mutants`);
   return mutant.edits
     .filter((edit) => root + edit.file === file)
     .reduce(

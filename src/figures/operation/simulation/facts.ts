@@ -1,10 +1,10 @@
-// Numbers of the page, from the runs that its first figure shows.
+// Numbers quoted on the page, computed by running its first figure.
 
 import { madeBy } from '../../../exercise/history.ts';
 import { twins } from './twins.ts';
 
-/** Of each of the two runs. */
+/** The number of events in each of the two runs. */
 export const TWIN_EVENTS = madeBy(twins, twins.script).state.count;
 
-/** The first event that differs, whatever the clock says. */
+/** The first event at which the runs diverge. It is the same for any clock readings. */
 export const PARTED = madeBy(twins, [{ do: 'run', number: 1, clocks: [1, 2] }]).state.partedAt;

@@ -1,4 +1,4 @@
-// Whether the missing rule was named: the same run, once more, on an engine that surely has it.
+// Checks whether the reader named the missing rule, by repeating the run with that rule in place.
 
 import { swarmWorld, type TimedRun } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
@@ -7,7 +7,7 @@ import { type MakeSwarm, runSeed } from './search.ts';
 
 export interface Named {
   readonly bug: Bug;
-  /** Of the engine that lacks it. */
+  /** Creates a world on the engine that lacks the rule. */
   readonly make: MakeSwarm;
   readonly seed: number;
   readonly run: TimedRun;
@@ -15,9 +15,9 @@ export interface Named {
 }
 
 export function namesRule({ bug, make, seed, run, rule }: Named): Verdict {
-  // Putting back a rule that was there changes nothing.
-  const mended = rule === bug.missing ? swarmWorld : make;
-  const { violation } = runSeed(mended, 'everything', seed, run);
+  // Restoring a rule that was never missing leaves the bug in place.
+  const candidate = rule === bug.missing ? swarmWorld : make;
+  const { violation } = runSeed(candidate, 'everything', seed, run);
   return violation === undefined
     ? {
         verdict: 'right',

@@ -1,19 +1,19 @@
-// The worker's side of the search: it runs seeds until one goes wrong, or makes such a run short. It
-// tells how far it is, and is ended from outside.
+// The worker that runs seeds until one fails, or shrinks a failing run. It reports its progress,
+// and the page terminates it.
 
 import type { TimedRun } from '../../../../engine/index.ts';
 import { BUGS } from './bugs.ts';
 import { type Faults, type MakeSwarm, runSeed, SEEDS_MAX, shrink, wholeRun } from './search.ts';
 
 export interface Work {
-  /** Look from this seed on, or make its run short. */
+  /** Whether to search from the seed onward, or to shrink that seed's run. */
   readonly do: 'search' | 'shrink';
   readonly bug: string;
   readonly faults: Faults;
   readonly seed: number;
 }
 
-/** What was found: a run that goes wrong. */
+/** A failing run. */
 export interface Found {
   readonly seed: number;
   readonly message: string;

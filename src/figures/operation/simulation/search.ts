@@ -1,8 +1,8 @@
-// Looking for a seed whose run goes wrong, and making that run short.
+// Searches for a seed whose run fails, and shrinks that run.
 //
 //     seed ──draws──> plan: faults and calls, each with its time ──world──> events ──symptoms──> found?
 //
-// The plans are those of the swarm that tests the engine, for three servers and two clients.
+// The plans come from the engine's swarm tests, with three servers and two clients.
 
 import {
   drawSwarm,
@@ -19,14 +19,14 @@ import {
 } from '../../../../engine/index.ts';
 import { watchSymptoms } from './symptoms.ts';
 
-/** Makes the world of an engine, sound or not. */
+/** Creates a world on an engine, with or without a bug. */
 export type MakeSwarm = typeof swarmWorld;
 
-/** What the simulator does to the servers. */
+/** The sets of faults that the simulator can inject. */
 export const FAULTS = ['everything', 'no crashes'] as const;
 export type Faults = (typeof FAULTS)[number];
 
-/** After so many seeds without a result the search ends. */
+/** The search gives up after this many seeds. */
 export const SEEDS_MAX = 300;
 const SHRINK_RUNS_MAX = 800;
 
@@ -44,7 +44,7 @@ export interface Outcome {
   readonly events: number;
 }
 
-/** Runs a seed, or a part of what is done in it. */
+/** Runs a seed's whole plan, or only the actions in `run`. */
 export function runSeed(make: MakeSwarm, faults: Faults, seed: number, run?: TimedRun): Outcome {
   const scenario = SCENARIOS[faults];
   const plan = drawSwarm(seed, scenario);
@@ -64,7 +64,7 @@ export function runSeed(make: MakeSwarm, faults: Faults, seed: number, run?: Tim
   return { violation: world.violation, ticks: world.nowTicks, events: world.events };
 }
 
-/** What is done in the run of a seed until it goes wrong, with the waits between. */
+/** Returns a seed's timed actions up to the failure. */
 export function wholeRun(
   faults: Faults,
   seed: number,
@@ -74,7 +74,7 @@ export function wholeRun(
   return { actions: actions.filter(({ atTicks }) => atTicks <= ticks), endTicks: ticks };
 }
 
-/** The shortest run found that goes wrong in the same way. `tell` hears how far it is. */
+/** Returns the shortest run found that fails in the same way. Reports progress to `tell`. */
 export function shrink(
   make: MakeSwarm,
   faults: Faults,
@@ -94,7 +94,7 @@ export function shrink(
   return shrinkRun(wholeRun(faults, seed, outcome), fails, { runsMax: SHRINK_RUNS_MAX }).run;
 }
 
-/** The run as a figure and a link have it. */
+/** Converts a run to the actions that figures and share links use. */
 export function actionsOf({ actions, endTicks }: TimedRun): readonly WorldAction[] {
   return historyOf(actions, endTicks);
 }

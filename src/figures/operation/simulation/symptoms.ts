@@ -1,14 +1,14 @@
-// What goes wrong where anyone can see it, whichever rule is missing. The engine's own checks name the
-// rule that is broken, which here is for the reader to find.
+// Detects the observable failures that a missing rule causes. The engine's own invariants are not
+// used, because they would name the rule that the reader has to find.
 //
 //     election safety         two servers lead in the same term
-//     state-machine safety    two servers have applied different commands at the same place of the log
+//     state-machine safety    two servers have applied different commands at the same log index
 
 import type { Violation, WorldEvent } from '../../../../engine/index.ts';
 import { letterOf } from '../../../marks/nodes.ts';
 import type { Watch } from '../../shared/cluster/machine.ts';
 
-/** Who did what, told by which event. */
+/** An observation of a node, and the event that showed it. */
 interface Seen {
   readonly node: number;
   readonly what: string;
@@ -49,7 +49,7 @@ export function watchSymptoms(): Watch {
   };
 }
 
-/** Notes it; gives back what was noted before, if that was something else. */
+/** Records an observation. Returns the earlier one for the same key if the two conflict. */
 function seen(known: Map<number, Seen>, key: number, now: Seen): Seen | undefined {
   const before = known.get(key);
   known.set(key, now);

@@ -1,5 +1,5 @@
-// One run of a small cluster: three servers elect a leader, then a client writes and reads. The seed
-// decides all of it, unless server C takes its random numbers from the clock.
+// One run of a small cluster: three servers elect a leader, and a client writes and reads. The seed
+// determines everything, unless server C seeds its random numbers from the wall clock.
 
 import {
   client,
@@ -25,12 +25,12 @@ const WRITE_MS = 500;
 const RUN_MS = 700;
 const STEP_MS = 50;
 
-/** An event of a run, as it is compared and shown. */
+/** An event in the form in which it is compared and displayed. */
 export interface Line {
   readonly node: number;
   readonly timeTicks: number;
   readonly text: string;
-  /** Stands for all events up to this one. */
+  /** A running hash of all events up to this one. */
   readonly hash: string;
   readonly isElection: boolean;
 }
@@ -48,14 +48,14 @@ const RAFT = {
   heartbeatTicks: 50 * TICKS_PER_MS,
 };
 
-/** The one line that differs: `random: new Random(Date.now())`. */
+/** Makes a program nondeterministic with one change: `random: new Random(Date.now())`. */
 function withClock(program: Program, dateNow: number): Program {
   return (environment) => program({ ...environment, random: new Random(dateNow) });
 }
 
 /**
- * A page may do something else between the steps.
- * @param dateNow what `Date.now()` says to server C; without it, C has random numbers of the seed
+ * Runs the cluster in steps, between which the page can do other work.
+ * @param dateNow the value of `Date.now()` for server C. If omitted, C uses the run's seed.
  */
 export function* runInSteps(seed: number, dateNow?: number): Generator<void, readonly Line[]> {
   const recorder = new Recorder<WorldEvent>();

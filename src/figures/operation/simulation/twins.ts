@@ -1,5 +1,4 @@
-// Two runs of one seed, compared event by event: the n-th event of the first stands beside the n-th
-// of the second.
+// Scenario: two runs of the same seed, compared event by event.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import { letterOf, msText } from '../../../marks/nodes.ts';
@@ -7,14 +6,14 @@ import type { Caption } from '../../../player/caption.ts';
 import type { Context, Mark, Scenario } from '../../../player/scenario.ts';
 import { type Line, runInSteps } from './twin-run.ts';
 
-/** What `Date.now()` said in the first run, and in the second. */
+/** The values of `Date.now()` in the first and second run. */
 export type Clocks = readonly [first: number, second: number];
 
 export interface TwinsAction {
   readonly do: 'run';
-  /** Of the first of the two; they are counted. */
+  /** The sequence number of the first of the two runs. */
   readonly number: number;
-  /** Server C takes its random numbers from the clock. A link keeps what that was. */
+  /** If set, server C seeds its random numbers from these readings, which a share link keeps. */
   readonly clocks?: Clocks;
 }
 
@@ -22,25 +21,25 @@ export type TwinsEvent =
   | { readonly type: 'twins.begin'; readonly number: number; readonly clocks: Clocks | undefined }
   | ({ readonly type: 'twins.event' } & Row);
 
-/** The n-th event of both runs; one of them may have ended. */
+/** The nth event of both runs. One run may already have ended. */
 export interface Row {
   readonly lines: readonly [first: Line | undefined, second: Line | undefined];
-  /** It is the first that differs. */
+  /** True for the first pair that differs. */
   readonly parts: boolean;
 }
 
 export interface TwinsState {
   readonly number: number;
   readonly clocks: Clocks | undefined;
-  /** Pairs of events so far. */
+  /** The number of event pairs so far. */
   readonly count: number;
-  /** The last few of them. */
+  /** The most recent pairs. */
   readonly rows: readonly Row[];
   /** The first pair that differs, counted from 1. */
   readonly partedAt: number | undefined;
 }
 
-/** How many rows are seen at once. */
+/** The number of visible rows. */
 export const ROWS = 7;
 
 const NUMBERS_MAX = 1_000_000;
@@ -70,11 +69,11 @@ export const twins: Scenario<Context<TwinsEvent>, TwinsAction, TwinsState, Twins
   mark,
   label: ({ number, clocks }) =>
     `Runs ${number} and ${number + 1}${clocks ? ', with a clock' : ''}`,
-  offers: () => [], // the stage has its own
+  offers: () => [], // the stage has its own controls
   parse,
 };
 
-/** What the two say; their hashes stay different once one event was. */
+/** Compares the events themselves, because the running hashes differ forever after a divergence. */
 export function isSame({ lines: [first, second], parts }: Row): boolean {
   return !parts && first?.timeTicks === second?.timeTicks && first?.text === second?.text;
 }

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Seven rows of choices, and the databases that have chosen nearly the same.
+// The stage of the design decisions figure: seven rows of choices, and the most similar databases.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { DECISIONS, nearest } from './products.ts';
 import { decisions, isWhole } from './scenario.ts';

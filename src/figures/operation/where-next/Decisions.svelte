@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// Figure: seven design decisions, and the databases that match the reader's choices.
 import { prepare } from '../../../player/history.ts';
 import { decisions } from './scenario.ts';
 

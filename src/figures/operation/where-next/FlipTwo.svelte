@@ -1,5 +1,5 @@
 <script lang="ts">
-// Choose a product, flip two decisions of FerrisDB towards it, and say what breaks.
+// Exercise: choose a product, change two of FerrisDB's decisions to match it, and say what breaks.
 import type { Snippet } from 'svelte';
 import Exercise from '../../../exercise/Exercise.svelte';
 import { type Flips, flipsRight, PROMISES } from './flips.ts';

@@ -1,9 +1,10 @@
-// Judges the way from FerrisDB to another product: two decisions that differ, and what each breaks.
+// The check for the design exercise: the reader must name two decisions in which a product differs
+// from FerrisDB, and the guarantee that each change breaks.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import { type DecisionId, differing, FERRIS, type Product } from './products.ts';
 
-/** What holds in FerrisDB because of a decision, and no longer once it is made otherwise. */
+/** The guarantee that each decision provides in FerrisDB, and that is lost if it changes. */
 export const PROMISES: readonly { readonly id: DecisionId; readonly text: string }[] = [
   {
     id: 'cut',

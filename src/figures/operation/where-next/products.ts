@@ -1,5 +1,5 @@
-// Seven decisions that every database has made, and how some have made them. Each line of a product was
-// looked up in its own documentation; what a setting can change is as it is by default.
+// Seven design decisions that every database makes, and the choices of several products. Each
+// choice comes from the product's documentation, and assumes default settings.
 
 export const DECISIONS = [
   {
@@ -112,12 +112,12 @@ export const PRODUCTS: readonly Product[] = [
   ),
 ];
 
-/** The decisions in which two designs differ. */
+/** Returns the decisions in which two designs differ. */
 export function differing(a: Choices, b: Choices): Decision[] {
   return DECISIONS.filter(({ id }) => a[id] !== b[id]);
 }
 
-/** All products, the nearest first. */
+/** Returns all products, most similar first. */
 export function nearest(choices: Choices): { product: Product; differs: Decision[] }[] {
   return [FERRIS, ...PRODUCTS]
     .map((one) => ({ product: one, differs: differing(choices, one.choices) }))

@@ -1,5 +1,5 @@
-// A database as seven decisions. The script makes those of FerrisDB; the reader changes one after the
-// other, and each is tried on the engine when it is made.
+// Scenario: a database described by seven design decisions. The script makes FerrisDB's choices.
+// The reader changes them one at a time, and each change runs an experiment on the engine.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -25,7 +25,7 @@ export interface DecisionEvent {
   readonly type: 'decision.tried';
   readonly decision: DecisionId;
   readonly option: string;
-  /** What came of it. */
+  /** The result of the experiment. */
   readonly says: string;
 }
 
@@ -44,7 +44,7 @@ const decide = (decision: DecisionId, option: string): DecideAction => ({
 
 export const decisionOf = (id: DecisionId) => DECISIONS.find((one) => one.id === id) as Decision;
 
-/** Of all seven decisions. */
+/** Reports whether all seven decisions have been made. */
 export function isWhole(choices: Partial<Choices>): choices is Choices {
   return DECISIONS.every(({ id }) => choices[id] !== undefined);
 }

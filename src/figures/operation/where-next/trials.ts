@@ -1,4 +1,5 @@
-// What a decision does, tried on the engine: small runs, done when the reader chooses.
+// Small engine experiments that show the effect of each design choice. They run when the reader
+// makes the choice.
 
 import {
   Batch,
@@ -23,7 +24,7 @@ const VALUE = utf8('x'.repeat(92));
 const SERVERS = 3;
 const NEIGHBORS = 10;
 
-/** Keys of eight bytes, in no order. */
+/** Generates eight-byte keys in random order. */
 function keys(): Uint8Array[] {
   const random = new Random(1);
   return Array.from({ length: WRITES }, () =>
@@ -37,7 +38,7 @@ function put(store: Store, key: Uint8Array, value: Uint8Array): void {
   store.write(batch);
 }
 
-/** Writes, a power failure, and a count of what is left. */
+/** Writes, simulates a power failure, and counts the surviving writes. */
 function afterPowerFailure(sync: 'full' | 'none'): string {
   const disk = new FaultyFiles({ random: new Random(1) });
   const store = Store.open({ files: disk, sync });
@@ -51,7 +52,7 @@ function afterPowerFailure(sync: 'full' | 'none'): string {
   return `${WRITES} writes are answered, then the power fails: ${left} are left.`;
 }
 
-/** Bytes written to files for each byte of the program's. */
+/** Measures write amplification: the bytes written to files per byte of user data. */
 function written(write: (files: Files, all: readonly Uint8Array[]) => void): string {
   let bytes = 0;
   const files = tracedFiles(new MemoryFiles(), (event) => {
@@ -72,7 +73,7 @@ function inBTree(files: Files, all: readonly Uint8Array[]): void {
   for (const key of all) tree.write([[key, VALUE]]);
 }
 
-/** Two doctors are on call, and each goes if the other stays. Both look first. */
+/** Runs write skew: two doctors on call each see that the other is there, and then leave. */
 function doctors(isolation: Isolation): string {
   const store = Store.open({ files: new MemoryFiles() });
   const committer = new Committer(store);
@@ -91,7 +92,7 @@ function doctors(isolation: Isolation): string {
   return `Ann and Bob go off call if the other stays. Both look, both go: ${left} on call.`;
 }
 
-/** What has no order has to be looked at from end to end. */
+/** Shows that a range query on a hash table must examine every entry. */
 function looked(): string {
   const table = new HashTable();
   for (const key of keys()) table.put(key, VALUE);

@@ -1,4 +1,5 @@
 <script lang="ts">
+// Figure: a past bug in which a leader with a hung disk blocks its clients.
 import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
 import { hangingDisk } from './hanging-disk.ts';
 </script>

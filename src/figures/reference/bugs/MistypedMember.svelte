@@ -1,4 +1,5 @@
 <script lang="ts">
+// Figure: a past bug in which a membership change can never commit.
 import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
 import { mistypedMember } from './mistyped-member.ts';
 </script>

@@ -1,5 +1,5 @@
-// A leader whose disk hangs goes on leading, and its clients wait: a fault that was found and mended,
-// and happens here again.
+// Scenario that reproduces a fixed bug: a leader with a hung disk stays leader, and its clients
+// wait.
 
 import { swarmWorld } from 'virtual:engine-without/a-leader-whose-disk-hangs-leads-on';
 import { TICKS_PER_MS } from '../../../../engine/index.ts';

@@ -1,5 +1,4 @@
-// A leader makes a change of members that can never be committed: a fault that was found and mended,
-// and happens here again.
+// Scenario that reproduces a fixed bug: a leader starts a membership change that can never commit.
 
 import { swarmWorld } from 'virtual:engine-without/a-change-of-members-that-gets-no-majority';
 import { TICKS_PER_MS } from '../../../../engine/index.ts';

@@ -1,15 +1,15 @@
-// What faults that were found look like in bytes, computed with the engine when the page is built.
+// Byte-level illustrations of past bugs, computed with the engine at build time.
 
 import { crc32, FaultyFiles, hex, Random } from '../../../../engine/index.ts';
 
-/** The end of the range of a prefix, as it was computed at first. */
+/** The original, buggy computation of a prefix's upper bound. */
 function firstPrefixEnd(prefix: Uint8Array): Uint8Array {
   const end = prefix.slice(0, prefix.length);
   end[end.length - 1] = end.at(-1)! + 1;
   return end;
 }
 
-/** The kind of bytes, the prefix, the end of its range, and the prefix afterwards. */
+/** Returns the array type, the prefix, its upper bound, and the prefix after the call. */
 function prefixTrace(kind: string, prefix: Uint8Array): readonly [string, string, string, string] {
   const given = hex(prefix);
   const end = hex(firstPrefixEnd(prefix));
@@ -21,7 +21,7 @@ export const PREFIXES = [
   prefixTrace('Buffer', Buffer.from('k01')),
 ];
 
-/** The checksum of a place: the number of a log, and an offset in it. */
+/** Returns the checksum of a position, which is a log number and an offset. */
 function seal(log: number, offset: number): string {
   const place = new DataView(new ArrayBuffer(8));
   place.setUint32(0, log, true);
@@ -42,11 +42,11 @@ const EDIT_BYTES = 64;
 
 export interface Survivors {
   readonly cuts: number;
-  /** How often the edit was there, and its table wasn’t. */
+  /** The number of power failures after which the edit survived but its table did not. */
   readonly outlived: number;
 }
 
-/** Writes a table and then the edit that names it, asks for both syncs in order, and cuts the power. */
+/** Writes a table and the edit that refers to it, requests both syncs in order, and cuts power. */
 export function editsThatOutlive(cuts: number): Survivors {
   let outlived = 0;
   for (let seed = 1; seed <= cuts; seed++) {

@@ -1,5 +1,5 @@
-// A cluster whose engine has a bug again that was found and mended: a deliberate bug of the tests,
-// put into the engine's own source by engine-without.mjs.
+// Cluster scenarios on an engine with a past bug reintroduced. The bug is a mutant from the test
+// suite, which engine-without.mjs applies to the engine's source.
 
 import {
   drawSwarm,
@@ -32,21 +32,21 @@ export const put = (value: string, forMs: number): ClusterAction => ({
   forTicks: forMs * TICKS_PER_MS,
 });
 
-/** Three servers elect A, and write something. */
+/** Three servers elect A and perform a write. */
 export const START: readonly ClusterAction[] = [
   { do: 'run', ticks: 400 * TICKS_PER_MS },
   put('1', 50),
 ];
 
 export interface FoundOptions extends Pick<ClusterOptions, 'id' | 'script' | 'opening'> {
-  /** Makes the world of the engine with the bug. */
+  /** Creates a world on the engine with the bug. */
   readonly make: typeof swarmWorld;
 }
 
 export function foundScenario({ make, ...options }: FoundOptions): ClusterScenario {
   return clusterScenario({
     ...options,
-    seed: 6, // A leads, and servers that don’t lead send clients to it
+    seed: 6, // A becomes leader, and followers redirect clients to it
     servers: THREE.servers,
     clients: THREE.clients,
     make: (context) =>

@@ -3,15 +3,16 @@ export type LensId = 'ring' | 'space-time' | 'logs' | 'clients' | 'bytes';
 </script>
 
 <script lang="ts">
-// A cluster under several lenses, over one timeline: ring, space-time diagram, logs, client
-// history, and the bytes of each server's files, for scenarios with `traceFiles`. What the reader picks in one is picked in all; what may be done to it stands beside it.
+// A cluster figure with several views ("lenses") on one timeline: ring, space-time diagram, logs,
+// client history and, for scenarios with `traceFiles`, the bytes of each server's files. All views
+// share one selection, and the actions for the selection appear next to it.
 //
 //     <ClusterFigure scenario={election} question="Who leads, and who says so?" />
 //
-// Keys, anywhere in the figure:
-//     1 2 3      the telling states that it offers, in their order
-//     c p o k    the picked server: crash or restart, pause or resume, cut off, clock
-//     d l u      the picked message: drop, delay, duplicate
+// Keyboard shortcuts, anywhere in the figure:
+//     1 2 3      the preset states that the scenario offers, in order
+//     c p o k    the selected server: crash or restart, pause or resume, isolate, clock
+//     d l u      the selected message: drop, delay, duplicate
 import type { Component, Snippet } from 'svelte';
 import { liveHistory } from '../../../marks/client-history.ts';
 import type { Selection } from '../../../marks/cluster-selection.ts';
@@ -36,20 +37,20 @@ interface Props {
   question: string;
   id?: string;
   player?: ClusterPlayer;
-  /** Which lens is on the stage; the others are tabs. */
+  /** The lens shown on the stage. The others are tabs. */
   stage?: LensId;
-  /** Default: all that make sense for the scenario. */
+  /** Defaults to all lenses that apply to the scenario. */
   lenses?: readonly LensId[];
   stageHeight?: string;
-  /** How much time the space-time diagram shows. */
+  /** The time span of the space-time diagram. */
   windowTicks?: number;
-  /** Time that goes by after a button of a server or of a message. */
+  /** The virtual time that runs after an action on a server or message. */
   forTicks?: number;
-  /** The server that is picked at first. */
+  /** The initially selected server. */
   pick?: number;
-  /** What draws the lens of bytes; given by figures that begin with it, else it is fetched. */
+  /** The bytes lens, for figures that open with it. Otherwise it is loaded on demand. */
   drawing?: Component<BytesProps>;
-  /** Stands beside the ring, above what is picked; by default the tape of terms. */
+  /** Content next to the ring, above the selection. Defaults to the term tape. */
   beside?: Snippet<[ClusterPlayer]>;
 }
 let {
@@ -79,10 +80,10 @@ const LABELS: Readonly<Record<LensId, string>> = {
 
 // svelte-ignore state_referenced_locally (where the reader begins)
 let selected: Selection | undefined = $state.raw(pick ? { kind: 'node', id: pick } : undefined);
-/** Whose files are shown: the server that is picked, or was last. */
+/** The server whose files are shown: the selected server, or else the initial one. */
 const server = $derived(selected?.kind === 'node' ? selected.id : (pick ?? 1));
 
-/** The usual shapes, and those of a page whose servers send each other snapshots. */
+/** The message kinds to show. Snapshots are included only if the run compacts a log. */
 const kinds = $derived([
   ...(['election', 'entries', 'heartbeat'] as const),
   ...(player.entries.some(({ event }) => event.type === 'raft.compact') ? (['snapshot'] as const) : []),
@@ -94,7 +95,7 @@ function onselect(selection: Selection | undefined): void {
   selected = selection;
 }
 
-/** Does it now, or, to a message that was sent before, right after it was sent. */
+/** Performs an action at the cursor, or just after the send if its message has already arrived. */
 function act(action: ClusterAction): void {
   const cursor = beforeActing(player, action);
   if (cursor !== player.cursor) player.seek(cursor);
@@ -217,7 +218,7 @@ const tabs = $derived(
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-4);
-    isolation: isolate; /* painted once, and kept while the ring moves */
+    isolation: isolate; /* painted once and reused while the ring animates */
   }
 
   .gap {

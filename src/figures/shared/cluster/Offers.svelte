@@ -1,13 +1,13 @@
 <script lang="ts" generics="A">
-// What may be done to the thing that is picked: a button each.
+// A button for each action available on the selected server or message.
 interface Props {
   offers: readonly {
     readonly label: string;
-    /** On the keyboard. */
+    /** The keyboard shortcut. */
     readonly key?: string | undefined;
     readonly action: A;
     readonly kind?: string | undefined;
-    /** Why not, if it can't be done now. */
+    /** The reason that the action is currently unavailable. */
     readonly unavailable?: string | undefined;
   }[];
   act: (action: A) => void;

@@ -1,5 +1,6 @@
 <script lang="ts">
-// Two clusters on one timeline: rings, and below each what its terms came to, or what a page says.
+// A figure of two clusters on one timeline. Each is drawn as a ring, with its terms or custom
+// content below it.
 //
 //     <PairFigure scenario={preVote} names={['without pre-vote', 'with pre-vote']} question="..." />
 import type { Snippet } from 'svelte';
@@ -19,9 +20,9 @@ interface Props {
   question: string;
   player?: PairPlayer;
   stageHeight?: string;
-  /** An invariant may be broken: there is room to say so. */
+  /** Reserves space for an invariant violation. */
   watched?: boolean;
-  /** Stands below each ring; by default the tape of terms. */
+  /** Content below each ring. Defaults to the term tape. */
   below?: Snippet<[player: PairPlayer, side: Side, state: ClusterState]>;
 }
 let {

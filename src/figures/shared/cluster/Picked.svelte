@@ -1,5 +1,5 @@
 <script lang="ts">
-// The server or the message that is picked: what it is, and what may be done to it.
+// A panel that describes the selected server or message and offers its actions.
 import type { Selection } from '../../../marks/cluster-selection.ts';
 import { letterOf, msText, nodeText } from '../../../marks/nodes.ts';
 import { type ClusterState, nodeOf } from '../../../projections/cluster.ts';
@@ -12,7 +12,7 @@ interface Props {
   selected: Selection | undefined;
   forTicks: number;
   act: (action: ClusterAction) => void;
-  /** A line can be drawn across the drawing. */
+  /** Whether the reader can partition the cluster by drawing a line across it. */
   canCut?: boolean;
 }
 let { state: cluster, selected, forTicks, act, canCut = false }: Props = $props();

@@ -1,6 +1,6 @@
 <script lang="ts">
-// The files of one server, as its disk and its page cache have them, byte by byte, and named by
-// the engine. Only servers whose file events are part of the run can be looked at.
+// A hex view of one server's files, on disk and in the page cache, annotated by the engine. It
+// works only for servers whose file events are traced.
 import { untrack } from 'svelte';
 import { describeServerFile, type Span } from '../../../../engine/index.ts';
 import FileLanes from '../../../marks/FileLanes.svelte';
@@ -34,10 +34,10 @@ const lanes = $derived({
 } as const);
 const capacityBytes = $derived(Math.ceil(Math.max(1, file?.size ?? 1) / LANE_BYTES) * LANE_BYTES);
 
-/** The newest record, unless the reader is at another byte of the same file. */
+/** Identifies the newest record. The selection follows it whenever it changes. */
 const newest = $derived(`${server} ${file?.id} ${spans.at(-1)?.offset ?? 0}`);
 let followed = untrack(() => newest);
-// Before the grid is drawn, or it is drawn and laid out twice.
+// Runs before rendering, so that the grid is not laid out twice.
 $effect.pre(() => {
   if (newest === followed) return;
   followed = newest;
@@ -142,7 +142,7 @@ function spansOf(name: string | undefined, all: Uint8Array | undefined): readonl
     color: var(--ink-soft);
   }
 
-  /* As high as the bytes will be. */
+  /* Reserves the height of the hex view. */
   .doc[data-empty] {
     min-height: 21.25rem;
   }

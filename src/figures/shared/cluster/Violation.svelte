@@ -1,11 +1,11 @@
 <script lang="ts">
-// What an invariant has found, and a way to each event that shows it.
+// Shows an invariant violation, with a button for each event that demonstrates it.
 import type { ViolationView } from '../../../projections/cluster.ts';
 import { withLetters } from './violation-text.ts';
 
 interface Props {
   violation: ViolationView;
-  /** Goes to the event of this index. */
+  /** Seeks to the event with this index. */
   onshow: (entry: number) => void;
 }
 let { violation, onshow }: Props = $props();

@@ -1,9 +1,9 @@
-// What may be done to a cluster: anything that may be done to a world, a client's calls, and
-// states that tell something, each brought about on the real servers.
+// The actions of a cluster figure: all simulator actions, client calls, and preset states that are
+// produced on the real servers.
 //
-// 1. Any of them may be followed by a stretch of time (`forTicks`), so that the reader sees what
-//    comes of it; it is one action, one branch and one entry of a link all the same.
-// 2. Any of them may be cut short (`events`): that is how a history is changed in the middle.
+// 1. Any action can be followed by a period of virtual time (`forTicks`), so that the reader sees
+//    its effect. It still counts as one action, one branch and one entry in a share link.
+// 2. Any action can be cut short (`events`), which is how a history is forked in the middle.
 
 import {
   isLinkWord,
@@ -17,35 +17,35 @@ export type ClientCall =
   | { readonly do: 'put'; readonly client: number; readonly key: string; readonly value: string }
   | { readonly do: 'get'; readonly client: number; readonly key: string };
 
-/** See tell.ts. */
+/** The preset states. See tell.ts. */
 export const TELLING_STATES = ['split vote', 'stale leader', 'divergent logs'] as const;
 export type TellingState = (typeof TELLING_STATES)[number];
 
 export type ClusterAction = (
   | Exclude<WorldAction, { do: 'run' }>
   | { readonly do: 'run'; readonly ticks: number }
-  /** A server is cut off from all others; clients still reach it. */
+  /** Partitions a server from all other servers. Clients can still reach it. */
   | { readonly do: 'isolate'; readonly node: number }
   | ClientCall
   | { readonly do: 'tell'; readonly state: TellingState }
-  /** A figure's own doing, by its name; see `stages` in machine.ts. */
+  /** Runs a figure's custom action by name. See `stages` in machine.ts. */
   | { readonly do: 'stage'; readonly stage: string }
 ) &
   Timed;
 
 interface Timed {
-  /** Time that goes by afterwards. */
+  /** The virtual time to run after the action. */
   readonly forTicks?: number;
-  /** It ends after the step that makes so many events. */
+  /** Stops after the step that reaches this many events. */
   readonly events?: number;
 }
 
-/** A minute; more is never needed to see something. */
+/** One minute, which is enough for any figure. */
 const TICKS_MAX = 60_000_000;
 
 type Fields = Readonly<Record<string, unknown>>;
 
-/** A valid action out of anything. */
+/** Validates untrusted input as an action. */
 export function parseClusterAction(given: unknown): ClusterAction | undefined {
   if (typeof given !== 'object' || given === null) return undefined;
   const fields = given as Fields;
@@ -94,20 +94,23 @@ function isWord(value: unknown): value is string {
   return typeof value === 'string' && isLinkWord(value);
 }
 
-/** The same action, ended after so many events. */
+/** Returns the action, cut short after the given number of events. */
 export function shortenCluster(action: ClusterAction, events: number): ClusterAction {
   return { ...action, events };
 }
 
-/** Crashes, cuts and calls come when they are pressed; more time, and what takes several steps, after the rest. */
+/**
+ * Reports whether an action takes effect at the cursor, as crashes, partitions and client calls do.
+ * Running time and multistep actions are appended to the run instead.
+ */
 export function isAtOnce({ do: verb }: ClusterAction): boolean {
   return verb !== 'run' && verb !== 'tell' && verb !== 'stage';
 }
 
-/** Why a world stands still once it has broken one of its own rules. */
+/** The message shown when an invariant violation has stopped the simulation. */
 export const VIOLATED = 'A rule that must always hold is broken, so the simulator has stopped.';
 
-/** A few words: a button, and the name of a branch. */
+/** Returns a short label for an action's button and branch. */
 export function clusterLabel(action: ClusterAction): string {
   switch (action.do) {
     case 'run':
@@ -150,7 +153,7 @@ export function clusterLabel(action: ClusterAction): string {
   }
 }
 
-/** A single row of latencies is told, anything else is named. */
+/** Spells out a single latency range, and uses a generic label for anything else. */
 function networkLabel({ latency }: { latency?: LatencyTable }): string {
   const [row, ...more] = latency ?? [];
   if (row === undefined || more.length > 0) return 'Change the network';

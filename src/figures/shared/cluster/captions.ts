@@ -1,4 +1,4 @@
-// What is said of each event of a cluster: one sentence, from the event and the state after it.
+// One-sentence captions for cluster events, built from the event and the state after it.
 
 import type {
   EngineEvent,

@@ -1,4 +1,4 @@
-// What is said of a server's disk: one sentence for each event of its files.
+// One-sentence captions for a server's file events.
 
 import type { EngineEvent } from '../../../../engine/index.ts';
 import { letterOf } from '../../../marks/nodes.ts';

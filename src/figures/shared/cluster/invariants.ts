@@ -1,9 +1,9 @@
-// The invariants of Raft, held against every event of a figure's world as it happens.
+// Checks Raft's invariants after every event in a figure's world.
 //
 //     clusterScenario({ ..., watch: raftInvariants() })
 //
-// The first violation stops the world. Its `entries` are those of the run, so that the reader
-// can go to them.
+// The first violation stops the world. Its `entries` are indexes into the run, so the reader can
+// seek to them.
 
 import { type InvariantsOptions, RaftInvariants } from '../../../../engine/index.ts';
 import type { Watch } from './machine.ts';

@@ -1,7 +1,8 @@
-// The world of a figure: real servers and clients in the simulator, and what a reader may do.
+// The world of a cluster figure: real servers and clients in the simulator, driven by the reader's
+// actions.
 //
-// It keeps count of the events, so that an action can be left in the middle, and of who calls
-// itself leader, for the states that it brings about.
+// The machine counts events so that an action can be cut short, and tracks which servers claim
+// leadership so that it can produce the preset states.
 
 import {
   clientsOf,
@@ -23,33 +24,33 @@ import { tell } from './tell.ts';
 export { clientsOf, serversOf };
 
 export interface ClusterSetup extends WorldSetup {
-  /** Whose file events are part of the run; nobody's by default. */
+  /** The nodes whose file events are traced. None by default. */
   readonly traceFiles?: NonNullable<WorldOptions['traceFiles']>;
-  /** Another world than the usual one, of the same servers and clients. */
+  /** Creates a custom world with the same servers and clients. */
   readonly make?: (options: Parameters<typeof clusterWorld>[0]) => World;
-  /** What a figure can do besides, on the real servers: the action `stage` names one. */
+  /** Custom actions on the real servers, which the `stage` action runs by name. */
   readonly stages?: Readonly<Record<string, (machine: ClusterMachine) => void>>;
-  /** Made once a world, and told every event with its node; what it finds wrong stops the world. */
+  /** Creates one observer per world, which sees every event. A violation stops the world. */
   readonly watch?: () => Watch;
 }
 
 export type Watch = (event: WorldEvent, node: number, timeTicks: number) => Violation | undefined;
 
-/** What a telling state needs of a cluster. */
+/** The cluster operations needed to produce a preset state. */
 export interface ClusterHands {
   readonly servers: readonly number[];
   readonly clients: readonly number[];
-  /** Who calls itself leader and is up, the newest term first. */
+  /** Returns the live servers that claim leadership, highest term first. */
   leaders(): readonly number[];
-  /** What a server calls itself; undefined while it is down. */
+  /** Returns a server's role, or undefined while it is down. */
   roleOf(node: number): RaftRole | undefined;
   act(action: WorldAction): void;
   call(client: number, call: 'put' | 'get', key: string, value?: string): void;
-  /** Lets time go by, until `done` at the latest after so many ticks. */
+  /** Runs until `done` returns true, for at most `ticks`. */
   run(ticks: number, done?: () => boolean): void;
 }
 
-/** As much of a log as a figure's stages look at. */
+/** The part of a Raft log that custom actions inspect. */
 type LogView = Pick<
   ReturnType<NonNullable<ReplicaView['raft']>['status']>['log'],
   'lastIndex' | 'termAt'
@@ -149,12 +150,12 @@ export class ClusterMachine implements ClusterHands {
     return leaders.sort(([, a], [, b]) => b.term - a.term).map(([id]) => id);
   }
 
-  /** The log of a server that is up, as its consensus has it. */
+  /** Returns the Raft log of a live server. */
   logOf(node: number): LogView | undefined {
     return this.#statusOf(node)?.log;
   }
 
-  /** How far a server that is up knows its log to be committed. */
+  /** Returns the commit index of a live server. */
   commitIndexOf(node: number): number | undefined {
     return this.#statusOf(node)?.commitIndex;
   }
@@ -173,7 +174,7 @@ export class ClusterMachine implements ClusterHands {
     this.act({ do: 'partition', groups: [[node], others] });
   }
 
-  /** After a step, so that no step is left in its middle. */
+  /** Reports a pending violation. Called between steps, so that no step is interrupted. */
   #judge(): void {
     if (this.#found) this.world.violate(this.#found);
   }

@@ -1,11 +1,11 @@
-// Two clusters that differ in one option, side by side: the same seed, the same actions, one
-// timeline. What differs in the pictures is what the option does.
+// A scenario of two clusters that differ in one option. They share a seed, actions and a timeline,
+// so any visible difference is caused by that option.
 //
 //     const both = pairScenario({ id: 'pre-vote', seed: 3, script, opening,
 //       sides: [{ name: 'without pre-vote', raft: { preVote: false } }, { name: 'with pre-vote' }] });
 //
-// 1. Events come in the order of virtual time, whichever side they are of.
-// 2. An action is done to both at the same moment.
+// 1. The events of both clusters are merged in virtual time order.
+// 2. An action is applied to both clusters at the same virtual time.
 
 import {
   BEHAVIOR_VERSION,
@@ -31,7 +31,7 @@ import { clusterCaption } from './captions.ts';
 import { ClusterMachine, type ClusterSetup } from './machine.ts';
 import { clusterMark } from './world.ts';
 
-/** 0: the one on the left. */
+/** 0 is the left cluster, and 1 is the right. */
 export type Side = 0 | 1;
 
 export interface PairEvent {
@@ -112,7 +112,7 @@ export function pairScenario(options: PairOptions): PairScenario {
   return scenario;
 }
 
-/** Both worlds, kept at the same moment. */
+/** Advances both worlds in lockstep. */
 class PairMachine {
   readonly #machines: readonly [ClusterMachine, ClusterMachine];
   #heard = 0;
@@ -140,7 +140,7 @@ class PairMachine {
     for (const machine of this.#machines) if (this.#heard < eventsMax) machine.apply(action);
   }
 
-  /** One pending event after the other, always the one that comes first. */
+  /** Runs the pending events of both worlds one at a time, earliest first. */
   #run(ticks: number, eventsMax: number): void {
     const [left, right] = this.#machines.map(({ world }) => world) as [World, World];
     const endTicks = Math.max(left.nowTicks, right.nowTicks) + ticks;

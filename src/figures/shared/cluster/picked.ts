@@ -1,4 +1,4 @@
-// What may be done to the server or the message that is picked.
+// The actions available for the selected server or message.
 
 import type { Selection } from '../../../marks/cluster-selection.ts';
 import type { Player } from '../../../player/player.svelte.ts';
@@ -9,13 +9,13 @@ import type { NodeView } from '../../../projections/cluster-node.ts';
 import { type ClusterAction, VIOLATED } from './actions.ts';
 
 export interface NamedOffer extends Offer<ClusterAction> {
-  /** Shorter than the action's own name: what it is done to stands above. */
+  /** Shorter than the action's own label, because the panel already names the target. */
   readonly label: string;
-  /** The key that does it. */
+  /** The keyboard shortcut. */
   readonly key: string;
 }
 
-/** A fifth too fast. */
+/** 20% fast. */
 const FAST_PPM = 200_000;
 const DELAY_TICKS = 50_000;
 const FAULT = { kind: 'fault' } as const;
@@ -67,8 +67,8 @@ function messageOffers(message: MessageView, forTicks: number): NamedOffer[] {
 }
 
 /**
- * Where an action is done: at the cursor, but what is done to a message that has arrived meanwhile
- * is done right after it was sent.
+ * Returns the position at which to apply an action. This is the cursor, unless the action targets a
+ * message that has already arrived; then it is just after the send.
  */
 export function beforeActing(
   // biome-ignore lint/suspicious/noExplicitAny: a player is invariant in its world
@@ -81,7 +81,7 @@ export function beforeActing(
   return message && message.fate !== 'flying' ? message.entry + 1 : player.cursor;
 }
 
-/** All that may be done to what is picked; nothing once the world stands still. */
+/** Lists the actions for the selection. There are none once a violation has stopped the world. */
 export function offersFor(
   state: ClusterState,
   selected: Selection | undefined,

@@ -1,4 +1,4 @@
-// Which file of a server is looked at: its newest Raft log, unless another one is chosen.
+// Helpers for the hex view of a server's files, which shows the newest Raft log by default.
 
 import type { EngineEvent, Recorded, WorldEvent } from '../../../../engine/index.ts';
 import type { ClusterState } from '../../../projections/cluster.ts';
@@ -7,12 +7,12 @@ import type { FileState } from '../../../projections/files.ts';
 export interface BytesProps {
   readonly state: ClusterState;
   readonly entry: Recorded<WorldEvent> | undefined;
-  /** Whose files. */
+  /** The server whose files are shown. */
   readonly server: number;
   readonly onserver: (server: number) => void;
 }
 
-/** Files that are there, or were until the power went; the newest Raft log last. */
+/** Lists the files that exist, or existed until a power failure, with the newest Raft log last. */
 export function filesOn({ disks }: ClusterState, server: number): readonly FileState[] {
   const files = (disks[server]?.files ?? []).filter(({ named }) => named !== 'deleted');
   return files.toSorted((a, b) => rank(a) - rank(b) || (a.name < b.name ? -1 : 1));
@@ -21,7 +21,7 @@ export function filesOn({ disks }: ClusterState, server: number): readonly FileS
 const rank = ({ name, named }: FileState) =>
   (name.endsWith('.rft') ? 2 : 0) + (named === 'lost' ? 0 : 1);
 
-/** The bytes that an event of this server is about, in this file. */
+/** Returns the bytes of this file that the server's current event affects. */
 export function bytesNow(
   entry: Recorded<WorldEvent> | undefined,
   server: number,

@@ -1,11 +1,11 @@
-// States that tell something, each brought about by hand on the real servers: nothing is set,
-// only done. What comes of it is up to them.
+// Produces instructive preset states on the real servers. It only injects faults and requests and
+// never sets state directly, so the servers determine the outcome.
 //
-//     split vote       the leader is switched off; two servers lose patience in the same moment,
-//                      and each is heard by one half of the others
-//     stale leader     the leader and one follower are cut off: they go on, unaware, while the
-//                      others choose another
-//     divergent logs   the same, and both leaders are given something to write
+//     split vote       the leader crashes; two servers time out together, and each reaches half
+//                      of the others
+//     stale leader     the leader and one follower are partitioned and continue unaware, while
+//                      the others elect a new leader
+//     divergent logs   the same, and both leaders receive a write
 
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
 import type { TellingState } from './actions.ts';
@@ -20,7 +20,7 @@ export function tell(hands: ClusterHands, state: TellingState): void {
   else part(hands, leader, state === 'divergent logs');
 }
 
-/** The leader and one follower on one side, and the others, who choose again, on the other. */
+/** Partitions the leader and one follower from the others, which then elect a new leader. */
 function part(hands: ClusterHands, leader: number, writes: boolean): void {
   const behind = hands.servers.filter((id) => id !== leader).slice(0, 1);
   const others = hands.servers.filter((id) => id !== leader && !behind.includes(id));
@@ -32,7 +32,7 @@ function part(hands: ClusterHands, leader: number, writes: boolean): void {
   write(hands, newest, 'new');
 }
 
-/** A whole network, everybody up, and one leader. */
+/** Heals the network, restarts crashed servers, and waits for a single leader. */
 function settle(hands: ClusterHands): number | undefined {
   hands.act({ do: 'heal' });
   for (const node of hands.servers) {
@@ -44,7 +44,7 @@ function settle(hands: ClusterHands): number | undefined {
   return hands.leaders()[0];
 }
 
-/** Somebody who knows nothing of the network asks this leader, whoever else may lead. */
+/** Writes through this particular leader, by cutting the client off from the other servers. */
 function write(hands: ClusterHands, leader: number, value: string): void {
   const [client] = hands.clients;
   if (client === undefined) return;
@@ -55,7 +55,7 @@ function write(hands: ClusterHands, leader: number, value: string): void {
   for (const to of others) hands.act({ do: 'mend', from: client, to });
 }
 
-/** Two lose patience at once, and each is heard by its own half of the others alone. */
+/** Makes two servers time out together, each able to reach only half of the others. */
 function splitVote(hands: ClusterHands, leader: number): void {
   hands.act({ do: 'crash', node: leader });
   const all = hands.servers.filter((id) => id !== leader);
@@ -79,10 +79,10 @@ function splitVote(hands: ClusterHands, leader: number): void {
   change(hands, deaf, 'mend');
 }
 
-/** Longer than it takes to ask everybody and to write down what they said. */
+/** Longer than one round of vote requests, including syncs. */
 const ROUND_TICKS = 40 * TICKS_PER_MS;
 
-/** Who isn't heard by whom. */
+/** One-way links to cut, as a sender and the nodes that it cannot reach. */
 type Deaf = readonly (readonly [from: number, to: readonly number[]])[];
 
 function change(hands: ClusterHands, deaf: Deaf, how: 'sever' | 'mend'): void {

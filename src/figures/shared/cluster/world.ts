@@ -1,5 +1,5 @@
-// A cluster in a figure: a family of scenarios on the real simulator, with real servers and
-// clients. How to make a figure of one's own:
+// Builds cluster scenarios, which run real servers and clients in the simulator. To create a
+// figure:
 //
 //     // scenario.ts
 //     export const election = clusterScenario({
@@ -18,14 +18,15 @@
 //     // tests/unit/widgets/election.test.ts
 //     test('rewinds', () => checkRewind(election));
 //
-// Facts and exercises run it without a picture: `run(election, { ...scriptOf(election), actions })`
-// gives the events, and `entries.reduce(election.project, election.initial)` the last state.
+// Facts and exercises run a scenario without rendering it. `run(election, { ...scriptOf(election),
+// actions })` returns the events, and `entries.reduce(election.project, election.initial)` returns
+// the final state.
 //
-// 1. The state is `ClusterState` (src/projections/cluster.ts), whatever the figure shows of it.
-// 2. Playing is by virtual time: `ticksPerMs` says how much of it a millisecond of the reader's is.
-// 3. An action in the middle of a run ends the run there: it is forked at the very step.
-// 4. A figure's own buttons are actions (`offers: [{ do: 'crash', node: 1, forTicks: 300_000 }]`).
-//    `forTicks` is the time that goes by afterwards, so that something can be seen to come of it.
+// 1. The state is always a `ClusterState`, whichever part of it the figure shows.
+// 2. Playback follows virtual time, at `ticksPerMs` ticks per real millisecond.
+// 3. An action in the middle of a run forks the run at that exact step.
+// 4. Custom buttons are actions (`offers: [{ do: 'crash', node: 1, forTicks: 300_000 }]`).
+//    `forTicks` is the virtual time that runs afterward, so that the effect is visible.
 
 import {
   BEHAVIOR_VERSION,
@@ -55,23 +56,25 @@ import { ClusterMachine, type ClusterSetup } from './machine.ts';
 
 export type ClusterScenario = Scenario<ClusterMachine, ClusterAction, ClusterState, WorldEvent>;
 
-/** A button: one that every figure may have, by its name, or an action of the figure's own. */
+/** The name of a standard button. A figure can also offer its own actions. */
 export type OfferName = 'run' | 'put' | 'get' | 'heal' | 'isolate leader' | TellingState;
 
 export interface ClusterOptions extends ClusterSetup {
   readonly id: string;
-  /** Links of earlier versions are refused, because the figure's own options have changed since. */
+  /** Links from earlier versions are rejected, because the figure's options have since changed. */
   readonly versionMin?: number;
   readonly seed: number;
   readonly script: readonly ClusterAction[];
   readonly opening: Caption;
   /** Default: run, put, get, isolate leader, heal. */
   readonly offers?: readonly (OfferName | ClusterAction)[];
-  /** Virtual ticks for a millisecond of playing. Default 60: an election takes some seconds. */
+  /**
+   * Virtual ticks per millisecond of playback. With the default of 60, an election takes seconds.
+   */
   readonly ticksPerMs?: number;
-  /** Time that goes by after each button. Default 400 ms. */
+  /** The virtual time that runs after each button press. Defaults to 400 ms. */
   readonly forTicks?: number;
-  /** Other words for events that this figure is about; undefined leaves the usual ones. */
+  /** Overrides an event's caption. Returning undefined keeps the standard caption. */
   readonly caption?: (entry: Recorded<WorldEvent>, state: ClusterState) => Caption | undefined;
   readonly mark?: (entry: Recorded<WorldEvent>) => Mark | undefined;
   readonly poster?: ClusterScenario['poster'];

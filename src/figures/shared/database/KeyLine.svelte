@@ -1,22 +1,22 @@
 <script lang="ts">
-// Keys from left to right, a row for each server, and a bar for each copy of a range. A copy that is
-// being made is filled as far as it has come. With `onpress` all places are buttons: a copy, and
-// where one could be.
+// A range map: keys run from left to right, with a row per server and a bar per replica. A replica
+// that is being copied is filled to show its progress. With `onpress`, every replica and every
+// empty cell is a button.
 import { rove } from '../../../marks/roving.ts';
 import { columnAt, columnsOf, type KeyCopy, type KeyRange, keysText, partOf } from './key-line.ts';
 
 interface Props {
   ranges: readonly KeyRange[];
   servers: readonly { readonly node: number; readonly name: string; readonly isDown?: boolean }[];
-  /** Keys worth a column; ranges without any get one of their own. */
+  /** The keys that get a column. A range that contains none of them gets its own column. */
   keys: readonly string[];
-  /** What stands above a key's column. */
+  /** Returns the heading of a key's column. */
   nameOf?: (key: string) => string;
   label?: string;
-  /** A copy that has been chosen, say to be moved. */
+  /** The selected replica, such as one that is about to be moved. */
   chosen?: { readonly start: string; readonly node: number } | undefined;
   onpress?: (range: KeyRange, node: number) => void;
-  /** Makes buttons of the keys at which a range could be cut. */
+  /** If set, the keys at which a range can be split become buttons. */
   oncut?: (key: string) => void;
 }
 let {
@@ -46,7 +46,7 @@ const cells = $derived(
     })),
   ),
 );
-/** The one that Tab leads to. */
+/** The cell that is the tab stop. */
 const stop = $derived((cells.find(({ id }) => id === focused) ?? cells[0])?.id);
 
 const columnsOfRange = ({ start, end }: KeyRange) =>

@@ -1,30 +1,30 @@
 <script lang="ts">
-// The coordinators' log as a tape that grows on the right. Above it, transactions: a line from the
-// version that was read to the one at which it was decided. Below it, a hand for each storage
-// server, at the version that it has come to.
+// The coordinators' log, drawn as a tape that grows to the right. Above it, each transaction is a
+// line from its read version to the version at which it was decided. Below it, a pointer ("hand")
+// marks each storage server's applied version.
 //
 //     <Tape {...tapeOf(player.state)} />
 //
-// It shows as many versions as there is room for, the newest ones. Places count from the newest, so
-// nothing has to be measured.
+// The tape shows as many of the newest versions as fit. Positions are relative to the newest
+// version, so the layout needs no measurements.
 import { letterOf } from '../../../marks/nodes.ts';
 import type { TapeEntry, TapeHand, TapeTransaction } from './tape.ts';
 
 interface Props {
-  /** By version, ascending. Versions may be missing: there is a gap then. */
+  /** In ascending version order. Missing versions are drawn as a gap. */
   entries: readonly TapeEntry[];
   hands?: readonly TapeHand[];
   transactions?: readonly TapeTransaction[];
-  /** The version that the current event is about. */
+  /** The version that the current event concerns. */
   current?: number | undefined;
 }
 let { entries, hands = [], transactions = [], current }: Props = $props();
 
-/** More than the widest figure has room for. */
+/** More entries than fit in the widest figure. */
 const SHOWN_MAX = 24;
-/** From so many versions on, a transaction's line has room for its words. */
+/** A transaction that spans this many versions has room for its label inside the line. */
 const WORDS_INSIDE = 5;
-/** With so many versions after it there is room to its right. */
+/** A transaction followed by this many versions has room for its label on the right. */
 const WORDS_AFTER = 3;
 
 const CONCEPTS = {
@@ -167,7 +167,7 @@ const ago = (version: number) => Math.max(0, newest - version);
     height: 1.6rem;
   }
 
-  /* From the end of what was read to the middle of the entry that decides. */
+  /* Runs from the end of the read version to the middle of the deciding entry. */
   .span {
     position: absolute;
     inset-block: 0.75rem 0;
@@ -190,7 +190,7 @@ const ago = (version: number) => Math.max(0, newest - version);
     border-block-start-style: dotted;
   }
 
-  /* One that only reads is no more than a place. */
+  /* A read-only transaction is a single point. */
   li[data-outcome='read'] .span {
     right: calc(var(--since) * var(--cell));
     width: 2px;
@@ -210,7 +210,7 @@ const ago = (version: number) => Math.max(0, newest - version);
     right: auto;
     --from: calc(100% - (var(--until) + 0.4) * var(--cell));
 
-    /* Out of sight when its line is: no words are cut in two. */
+    /* Move the label out of view together with its line, so that it is never clipped. */
     left: min(var(--from), var(--from) * 1000);
   }
 
@@ -220,7 +220,7 @@ const ago = (version: number) => Math.max(0, newest - version);
     background: var(--surface);
   }
 
-  /* Where the line begins tells it, too. */
+  /* Narrow figures omit the read version, because the start of the line also shows it. */
   @container figure (width < 40rem) {
     li:is([data-outcome='committed'], [data-outcome='refused']) .read {
       display: none;
@@ -236,7 +236,7 @@ const ago = (version: number) => Math.max(0, newest - version);
     height: 1.6rem;
   }
 
-  /* Its end stands below the middle of the version; one that is far behind stays in sight. */
+  /* The pointer ends below the middle of its version, but stays visible if it lags far behind. */
   .followed {
     position: absolute;
     inset-block: 0;

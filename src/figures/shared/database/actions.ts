@@ -1,5 +1,5 @@
-// What may be done to the database in a figure: anything that may be done to a world, questions to
-// its clients, and a load that goes on by itself.
+// The actions of a distributed database figure: all simulator actions, client commands, and a
+// background workload.
 //
 //     { do: 'command', node: 100, command: { run: 'transfer', from: 0, to: 2, amount: 5 } }
 //     { do: 'command', node: 100, command: { admin: 'move', key: 'b', from: 11, to: 14 } }
@@ -27,14 +27,14 @@ type Command = ProgramCall | AdminCall | InspectCall;
 export type DatabaseAction = (
   | Exclude<ClusterAction, { do: 'put' | 'get' | 'tell' | 'command' }>
   | { readonly do: 'command'; readonly node: number; readonly command: Command }
-  /** Two nodes don't hear each other any more, or do so again. */
+  /** Cuts or restores the link between two nodes. */
   | { readonly do: 'link'; readonly between: readonly [number, number]; readonly isCut: boolean }
-  /** So many transactions a second from now on; 0: none. */
+  /** Sets the workload's transactions per second. 0 stops it. */
   | { readonly do: 'load'; readonly perSecond: number }
 ) &
   Pick<ClusterAction, 'forTicks' | 'events'>;
 
-/** More than that is no picture any more. */
+/** Higher rates cannot be drawn legibly. */
 const PER_SECOND_MAX = 1_000;
 const ACCOUNTS_MAX = 64;
 const AMOUNT_MAX = 1_000_000;
@@ -79,11 +79,11 @@ const ADMIN: { readonly [T in AdminCall['admin']]: Checks<OfAdmin<T>> } = {
   drain: { node: isNode, isWanted: (value) => typeof value === 'boolean' },
 };
 
-/** A valid action out of anything. */
+/** Validates untrusted input as an action. */
 export function parseDatabaseAction(given: unknown): DatabaseAction | undefined {
   if (typeof given !== 'object' || given === null) return undefined;
   const own = parseOwn(given as Fields);
-  // What is left of an action is its time.
+  // For a database-specific action, a placeholder verb lets the cluster parser read the timing.
   const action = parseClusterAction(own ? { ...given, do: 'heal' } : given);
   if (action === undefined) return undefined;
   if (own) return { ...own, ...action, do: own.do } as DatabaseAction;
@@ -93,7 +93,7 @@ export function parseDatabaseAction(given: unknown): DatabaseAction | undefined 
   return command && { ...action, command };
 }
 
-/** What only a database has. */
+/** Parses the actions that only database figures have. */
 function parseOwn({ do: verb, perSecond, between, isCut }: Fields) {
   if (verb === 'load' && isUpTo(PER_SECOND_MAX)(perSecond)) return { do: verb, perSecond };
   if (verb !== 'link' || typeof isCut !== 'boolean') return undefined;
@@ -113,7 +113,7 @@ function isKeyOf<T extends object>(table: T, name: unknown): name is keyof T {
   return typeof name === 'string' && Object.hasOwn(table, name);
 }
 
-/** The fields that `checks` names, if all of them are sound. */
+/** Returns the fields listed in `checks`, if all of them are valid. */
 function pick(given: Fields, head: Fields, checks: Readonly<Record<string, unknown>>) {
   const picked: Record<string, unknown> = { ...head };
   for (const [name, isSound] of Object.entries(checks)) {
@@ -123,12 +123,12 @@ function pick(given: Fields, head: Fields, checks: Readonly<Record<string, unkno
   return picked as unknown as Command;
 }
 
-/** The same action, ended after so many events. */
+/** Returns the action, cut short after the given number of events. */
 export function shortenDatabase(action: DatabaseAction, events: number): DatabaseAction {
   return shortenCluster(action as ClusterAction, events) as DatabaseAction;
 }
 
-/** A few words: a button, and the name of a branch. */
+/** Returns a short label for an action's button and branch. */
 export function databaseLabel(action: DatabaseAction): string {
   if (action.do === 'load')
     return action.perSecond === 0 ? 'No load' : `${action.perSecond} transactions a second`;

@@ -1,4 +1,4 @@
-// What is said of each event of the database: one sentence, from the event and the state after it.
+// One-sentence captions for database events, built from the event and the state after it.
 
 import { type Recorded, show, type WorldEvent } from '../../../../engine/index.ts';
 import { letterOf } from '../../../marks/nodes.ts';
@@ -67,7 +67,7 @@ export function databaseCaption(
   }
 }
 
-/** Keys from here to there, in a few letters. */
+/** Formats a key range compactly. */
 export function keysText({ start, end }: KeysView): string {
   if (start === '' && end === undefined) return 'all keys';
   if (start === '') return `keys before ${end}`;
@@ -81,7 +81,7 @@ function applied({ version }: Of<'coordinator.apply'>, node: number, state: Data
   return [`${who} applies version ${version}: `, ...versionCaption(entry, state), '.'];
 }
 
-/** What a version was, in a few words. */
+/** Summarizes the log entry at a version. */
 export function versionCaption(entry: VersionView, state: DatabaseState): Caption {
   const { record, outcome, writes, transaction } = entry;
   if (record !== 'commit') return [`${RECORDS[record] ?? record}${OUTCOMES[outcome] ?? ''}`];

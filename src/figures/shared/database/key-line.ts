@@ -1,28 +1,28 @@
-// The key line as a picture needs it: keys from left to right, cut into ranges, and which servers
-// have a copy of each.
+// The layout model of the range map: keys from left to right, divided into ranges, and the servers
+// that have a replica of each range.
 //
 //     key        a  b  c  d  e  f          columns: the keys, and wherever a range begins
 //     server 1   [███████][██████]
 //     server 2   [███████]                 filled: it serves
 //     server 3            [██░░░░]         filled as far as it is copied
 
-/** One server's copy of a range. */
+/** One server's replica of a range. */
 export interface KeyCopy {
   readonly node: number;
-  /** False while it is being made. */
+  /** False while the replica is being copied. */
   readonly serves: boolean;
-  /** Of one that is being made: keys before this one are there. */
+  /** While the replica is being copied, it has the keys before this one. */
   readonly copiedTo?: string | undefined;
 }
 
 export interface KeyRange {
   readonly start: string;
-  /** Undefined: there is no key behind it. */
+  /** Undefined if the range has no upper bound. */
   readonly end: string | undefined;
   readonly copies: readonly KeyCopy[];
 }
 
-/** The range that holds a key. */
+/** Returns the range that contains a key. */
 export function rangeAt<R extends Pick<KeyRange, 'start' | 'end'>>(
   ranges: readonly R[],
   key: string,
@@ -30,7 +30,7 @@ export function rangeAt<R extends Pick<KeyRange, 'start' | 'end'>>(
   return ranges.find(({ start, end }) => start <= key && isBefore(key, end));
 }
 
-/** What the columns stand for: each range has one at least. */
+/** Returns the key of each column. Every range has at least one column. */
 export function columnsOf(keys: readonly string[], ranges: readonly KeyRange[]): string[] {
   const starts = ranges
     .filter(({ start, end }) => !keys.some((key) => key >= start && isBefore(key, end)))
@@ -38,13 +38,13 @@ export function columnsOf(keys: readonly string[], ranges: readonly KeyRange[]):
   return [...new Set([...keys, ...starts])].sort((a, b) => (a < b ? -1 : 1));
 }
 
-/** The first column that is at or after a key; undefined stands after the last one. */
+/** Returns the first column at or after a key. An undefined key is past the last column. */
 export function columnAt(columns: readonly string[], key: string | undefined): number {
   const found = key === undefined ? -1 : columns.findIndex((column) => column >= key);
   return found < 0 ? columns.length : found;
 }
 
-/** How much of a copy is there, from 0 to 1. */
+/** Returns the fraction of a replica that has been copied, from 0 to 1. */
 export function partOf(columns: readonly string[], range: KeyRange, copy: KeyCopy): number {
   if (copy.serves) return 1;
   const from = columnAt(columns, range.start);
@@ -53,7 +53,7 @@ export function partOf(columns: readonly string[], range: KeyRange, copy: KeyCop
   return (at - from) / (to - from);
 }
 
-/** In words, for the ear and for a pointer that rests. */
+/** Describes a range for screen readers and tooltips. */
 export function keysText({ start, end }: Pick<KeyRange, 'start' | 'end'>): string {
   if (end === undefined) return `keys from ${start || 'the first one'} on`;
   return start === '' ? `keys before ${end}` : `keys ${start} up to ${end}`;

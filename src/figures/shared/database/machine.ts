@@ -1,10 +1,10 @@
-// The world of a figure: the whole database in the simulator, a load on it, and a look at what its
-// servers don't say by themselves.
+// The world of a distributed database figure: the whole database in the simulator, a workload, and
+// probes for state that the servers do not trace.
 //
-// 1. After each step the machine looks at the node that made it. What is new there becomes an event
-//    of the figure's own (`look.*`), so that the state of a picture comes from events alone.
-// 2. Every answer of a storage server is held against a replay of the log; the first wrong one stops
-//    the world.
+// 1. After each step, the machine inspects the node that ran and emits any changes as `look.*`
+//    events, so the figure's state derives from events alone.
+// 2. Every read served by a storage server is checked against a replay of the log. The first wrong
+//    result stops the world.
 
 import {
   type CoordinatorView,
@@ -25,68 +25,68 @@ import {
 import type { Context } from '../../../player/scenario.ts';
 import type { DatabaseAction } from './actions.ts';
 
-/** Keys from `start` up to `end`, not included; undefined: to the last one. */
+/** The keys from `start` up to but excluding `end`. An undefined `end` is unbounded. */
 export interface KeysView {
   readonly start: string;
   readonly end: string | undefined;
 }
 
 export interface RangeView extends KeysView {
-  /** The version that changed it last. */
+  /** The version at which the range last changed. */
   readonly changed: number;
   readonly copies: readonly RangeCopyView[];
 }
 
 export interface RangeCopyView {
-  /** Its server, by node. */
+  /** The node ID of the replica's server. */
   readonly node: number;
-  /** False while the copy is being made. */
+  /** False while the replica is being copied. */
   readonly serves: boolean;
-  /** Whose place it will take; undefined: nobody's. */
+  /** The server whose replica this one will replace, if any. */
   readonly replaces: number | undefined;
 }
 
-/** A copy as its server has it. */
+/** A replica as its storage server sees it. */
 export interface StoredCopyView extends KeysView {
-  /** Keys before this one are there; undefined: all of them. */
+  /** The keys before this one have been copied. Undefined when the copy is complete. */
   readonly copiedTo: string | undefined;
-  /** The oldest version that it can answer for. */
+  /** The oldest version that the replica can serve. */
   readonly from: number;
-  /** The version at which it left the map; undefined: it is on it. */
+  /** The version at which the replica was removed from the map, if it has been. */
   readonly until: number | undefined;
 }
 
-/** What the machine has seen. */
+/** State changes that the machine finds by inspecting nodes. */
 export type LookEvent =
   | { readonly type: 'look.map'; readonly version: number; readonly ranges: readonly RangeView[] }
-  /** Transactions can't read as of an older version. */
+  /** The oldest version at which transactions can read. */
   | { readonly type: 'look.floor'; readonly floor: number }
-  /** Whose ranges are to move away. */
+  /** The storage servers that are being drained. */
   | { readonly type: 'look.drained'; readonly nodes: readonly number[] }
-  /** A storage server has followed the log over versions that aren't for it. */
+  /** A storage server has advanced past versions that contain no writes for it. */
   | { readonly type: 'look.followed'; readonly version: number }
-  /** It has forgotten the versions before this one. */
+  /** A storage server has discarded the versions before this one. */
   | { readonly type: 'look.oldest'; readonly version: number }
   | { readonly type: 'look.copies'; readonly copies: readonly StoredCopyView[] }
   | { readonly type: 'look.load'; readonly perSecond: number }
-  /** What all nodes that are up say of themselves. */
+  /** The metrics of all live nodes. */
   | { readonly type: 'look.metrics'; readonly metrics: DatabaseMetrics };
 
 export type DatabaseWorldEvent = WorldEvent | LookEvent;
 
 export interface DatabaseOptions extends NodesSetup {
-  /** Another world than the usual one, of the same nodes. */
+  /** Creates a custom world with the same nodes. */
   readonly make?: (options: Parameters<typeof databaseWorld>[0]) => World;
-  /** What a figure can do besides: the action `stage` names one. */
+  /** Custom actions, which the `stage` action runs by name. */
   readonly stages?: Readonly<Record<string, (machine: DatabaseMachine) => void>>;
-  /** Metrics are looked at this often; by default never. */
+  /** The interval at which metrics are sampled. By default they are not sampled. */
   readonly metricsTicks?: number;
 }
 
 type CoordinatorState = NonNullable<CoordinatorView['machine']>['state'];
 
 const SECOND_TICKS = 1_000_000;
-/** Of the transactions of a load, one in so many counts all the money. */
+/** One in this many workload transactions sums all balances. */
 const SUM_EVERY = 8;
 
 interface Stored {
@@ -107,7 +107,7 @@ export class DatabaseMachine {
   #heard = 0;
   #heardMax = Number.POSITIVE_INFINITY;
 
-  // What was told of the nodes.
+  // The node state that was last reported.
   #map: readonly RangeView[] = [];
   #floor = 0;
   #drained = '';
@@ -116,7 +116,7 @@ export class DatabaseMachine {
   readonly #metricsTicks: number | undefined;
   #metricsAtTicks = 0;
 
-  // The load.
+  // Workload state.
   #accounts = 0;
   #perSecond = 0;
   #loadAtTicks = Number.POSITIVE_INFINITY;
@@ -184,20 +184,20 @@ export class DatabaseMachine {
     this.act({ do: isCut ? 'sever' : 'mend', from: b, to: a });
   }
 
-  /** Clients still reach it. */
+  /** Partitions a server from the other servers. Clients can still reach it. */
   #isolate(node: number): void {
     const { coordinators, storage } = this.nodes;
     const others = [...coordinators, ...storage].filter((id) => id !== node);
     this.act({ do: 'partition', groups: [[node], others] });
   }
 
-  /** Who has a copy of the range that holds the key, or is about to. */
+  /** Returns the servers with a replica of the key's range, including incomplete replicas. */
   serversOf(key: string): readonly number[] {
     const range = this.#map.findLast(({ start }) => start <= key);
     return range?.copies.map(({ node }) => node) ?? [];
   }
 
-  // The load.
+  // Workload.
 
   #load(perSecond: number): void {
     this.#perSecond = perSecond;
@@ -211,7 +211,7 @@ export class DatabaseMachine {
     this.#loadAtTicks = this.world.nowTicks + pauseTicks;
   }
 
-  /** One transaction more, from each client in turn. */
+  /** Starts one transaction, using the clients in round-robin order. */
   #ask(): void {
     const { clients } = this.nodes;
     const random = this.#random;
@@ -228,7 +228,7 @@ export class DatabaseMachine {
     this.world.act({ do: 'command', node, command });
   }
 
-  // What is seen.
+  // Observation.
 
   #hear(event: WorldEvent, node: number): void {
     if (event.type === 'coordinator.apply') this.#wrong ??= this.#truth.apply(event);
@@ -262,7 +262,7 @@ export class DatabaseMachine {
       this.world.violate({ invariant: 'answers are right', message: this.#wrong, entries: [] });
   }
 
-  /** Only who has applied as much as anybody has news. */
+  /** Reports map changes. Coordinators that lag behind the newest applied version are skipped. */
   #lookAtMap({ machine }: CoordinatorView): void {
     if (machine === undefined || machine.state.version < this.#truth.version) return;
     const { version, floor, map, servers } = machine.state;

@@ -1,5 +1,5 @@
-// The distributed database in a figure: a family of scenarios on the real simulator, with real
-// coordinators, storage servers and clients. How to make a figure of one's own:
+// Builds distributed database scenarios, which run real coordinators, storage servers and clients
+// in the simulator. To create a figure:
 //
 //     export const readAsOf = databaseScenario({
 //       id: 'read-as-of',                       // in every link
@@ -15,7 +15,7 @@
 //     player.act({ do: 'crash', node: 11 })     anything of actions.ts
 //
 // Coordinators are 1, 2, 3 (A, B, C), storage servers 11, 12, ... (S1, S2), clients 100, ... (k, l).
-// A test is `checkRewind(readAsOf)`.
+// Test the scenario with `checkRewind(readAsOf)`.
 
 import {
   DATABASE_BEHAVIOR_VERSION,
@@ -52,11 +52,11 @@ export interface DatabaseScenarioOptions extends DatabaseOptions {
   readonly seed: number;
   readonly script: readonly DatabaseAction[];
   readonly opening: Caption;
-  /** Buttons below the figure. Default: more time. */
+  /** The buttons below the figure. The default is a button that runs more time. */
   readonly offers?: readonly (DatabaseAction | Offer<DatabaseAction>)[];
-  /** Virtual ticks for a millisecond of playing. Default 30. */
+  /** Virtual ticks per millisecond of playback. Defaults to 30. */
   readonly ticksPerMs?: number;
-  /** Other words for events that this figure is about; undefined leaves the usual ones. */
+  /** Overrides an event's caption. Returning undefined keeps the standard caption. */
   readonly caption?: (
     entry: Recorded<DatabaseWorldEvent>,
     state: DatabaseState,
@@ -70,7 +70,9 @@ export interface DatabaseScenarioOptions extends DatabaseOptions {
 const TICKS_PER_PLAYED_MS = 30;
 const WAIT: DatabaseAction = { do: 'run', ticks: 300 * TICKS_PER_MS };
 
-/** Somebody leads, the first map is made, and there are accounts with 100 each. */
+/**
+ * Returns the actions that elect a leader, create the first map, and open accounts with 100 each.
+ */
 export function opened(accounts: number): readonly DatabaseAction[] {
   const command = { run: 'open', accounts, amount: 100 } as const;
   return [
@@ -87,7 +89,7 @@ export function databaseScenario(options: DatabaseScenarioOptions): DatabaseScen
   const scenario: DatabaseScenario = {
     id,
     version: DATABASE_BEHAVIOR_VERSION,
-    keeps: () => false, // every run differs from those of earlier versions
+    keeps: () => false, // no run from an earlier version replays identically
     seed,
     script,
     create: (context) => new DatabaseMachine(context, setup),

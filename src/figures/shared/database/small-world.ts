@@ -1,5 +1,6 @@
-// A small database for figures that tell a few things of it and leave the rest out: one coordinator,
-// three storage servers, one copy of each range. Ranges are cut and moved by hand alone.
+// A minimal distributed database for figures that show only a few kinds of events. It has one
+// coordinator, three storage servers and one replica per range. Ranges are split and moved only
+// manually.
 //
 //     const small = new SmallWorld({ seed: 1, hear: (event, node) => ... });
 //     small.layOut(['', 'm']);                                    a range on S1, one on S2
@@ -23,9 +24,9 @@ import { type KeyRange, rangeAt } from './key-line.ts';
 
 export const STORAGE: readonly number[] = [0, 1, 2].map((index) => FIRST_STORAGE + index);
 const COORDINATOR = 1;
-/** Nothing takes so long here. */
+/** A timeout that no operation here reaches. */
 const PATIENCE_TICKS = 5_000 * TICKS_PER_MS;
-/** Old versions stay for as long as anybody looks at the figure. */
+/** Retains old versions for longer than any figure runs. */
 const WINDOW_TICKS = 3_600_000 * TICKS_PER_MS;
 const SILENT_TICKS = 400 * TICKS_PER_MS;
 
@@ -34,7 +35,7 @@ export interface SmallSetup extends Pick<DatabaseSetup, 'server' | 'clients'> {
   readonly hear: (event: WorldEvent, node: number) => void;
 }
 
-/** What clients ask for by themselves, whatever else goes on. */
+/** A background workload. */
 export interface Load {
   readonly everyTicks: number;
   readonly next: () => { readonly client: number; readonly call: ProgramCall };
@@ -42,9 +43,9 @@ export interface Load {
 
 export class SmallWorld {
   readonly world: World;
-  /** A client of its own, so that the others learn nothing of what it looks up. */
+  /** A separate client for admin commands, so that its lookups do not fill the others' caches. */
   readonly #operator: number;
-  /** Who is to be answered; 0: nobody. */
+  /** The client that is waiting for a response, or 0. */
   #asking = 0;
   #load: Load | undefined;
   #loadAtTicks = 0;
@@ -61,7 +62,7 @@ export class SmallWorld {
         copies: 1,
         balances: false,
         windowTicks: WINDOW_TICKS,
-        // They then speak several times a second, also when there is nothing to follow.
+        // Makes storage servers report several times a second, even when the log is idle.
         silentTicks: SILENT_TICKS,
       },
       server: { windowTicks: WINDOW_TICKS, ...server },
@@ -77,7 +78,7 @@ export class SmallWorld {
     this.#until(() => this.ranges.length > 0 && this.#state?.servers.size === STORAGE.length);
   }
 
-  /** The map, as the coordinator has it. */
+  /** The coordinator's range map. */
   get ranges(): readonly KeyRange[] {
     const { map, servers } = this.#state ?? {};
     return (map?.ranges ?? []).map(({ start, end, copies }) => ({
@@ -90,12 +91,12 @@ export class SmallWorld {
     }));
   }
 
-  /** Who serves a key. */
+  /** Returns the server that serves a key. */
   holderOf(key: string): number {
     return rangeAt(this.ranges, key)?.copies.find(({ serves }) => serves)?.node ?? 0;
   }
 
-  /** Cuts the line of keys at these, and gives each storage server one range, in turn. */
+  /** Splits the key space at these keys, and assigns the ranges to the storage servers in turn. */
   layOut(starts: readonly string[]): void {
     for (const at of starts) if (at !== '') this.split(at);
     starts.forEach((start, index) => {
@@ -103,7 +104,7 @@ export class SmallWorld {
     });
   }
 
-  /** Has a client do something, and lets time go by until it is done. */
+  /** Sends a command from a client and runs until it completes. */
   ask(client: number, command: ProgramCall | AdminCall): void {
     this.#asking = client;
     this.world.act({ do: 'command', node: client, command });
@@ -115,7 +116,7 @@ export class SmallWorld {
     this.ask(this.#operator, { admin: 'split', at: key });
   }
 
-  /** The range that holds `key` goes to another server. */
+  /** Moves the range that contains `key` to another server. */
   move(key: string, to: number): void {
     const from = this.holderOf(key);
     if (from === to) return;
@@ -127,7 +128,7 @@ export class SmallWorld {
     return (this.world.node(COORDINATOR).program as CoordinatorView).machine?.state;
   }
 
-  /** From now on. */
+  /** Replaces the background workload. */
   set load(load: Load | undefined) {
     this.#load = load;
     this.#loadAtTicks = this.world.nowTicks;

@@ -1,13 +1,14 @@
-// The database of a figure, folded from its events: what Tape, KeyLine and the lab draw.
+// The state of a distributed database figure, folded from its events. Tape, KeyLine and the lab
+// draw it.
 //
-//     log            the newest versions, what each was, and what it wrote
-//     storage        how far each storage server has followed, and its copies
-//     ranges         the map as of the newest version
-//     transactions   under way, and how the last ones ended
-//     accounts       by the log: their sum is all the money there is
-//     cluster        machines, roles, terms and messages, as every cluster has them
+//     log            the newest versions, with their record types and writes
+//     storage        each storage server's applied version and replicas
+//     ranges         the range map at the newest version
+//     transactions   open transactions, and the outcomes of recent ones
+//     accounts       the balances according to the log
+//     cluster        machines, roles, terms and messages, as in any cluster figure
 //
-// `coordinatorsIn`, `storageIn`, `rangesIn` and `moneyIn` give what most drawings ask for.
+// Most components use `coordinatorsIn`, `storageIn`, `rangesIn` and `moneyIn`.
 
 import {
   type DatabaseMetrics,
@@ -25,24 +26,24 @@ import { type ClusterState, clusterProjection, nodeOf } from '../../../projectio
 import type { NodeView } from '../../../projections/cluster-node.ts';
 import type { DatabaseWorldEvent, LookEvent, RangeView, StoredCopyView } from './machine.ts';
 
-/** One version: an entry of the log, and what became of it. */
+/** One version: a log entry and its outcome. */
 export interface VersionView {
   readonly version: number;
-  /** `commit`, `open`, `floor`, `join` and so on; `no-op`: a version that nothing happened at. */
+  /** `commit`, `open`, `floor`, `join` and so on, or `no-op` for a version without a record. */
   readonly record: string;
   /** `done`, `conflict`, `too old`, `session expired`, `no effect`, `stale`. */
   readonly outcome: string;
   readonly writes: readonly WriteView[];
-  /** The transaction that it is the commit of, if it wrote anything that says so. */
+  /** The transaction that this entry commits, if its writes identify it. */
   readonly transaction: TransactionName | undefined;
-  /** Which coordinator applied it first, and when. */
+  /** The first coordinator to apply the entry, and the time at which it did. */
   readonly node: number;
   readonly atTicks: number;
 }
 
 export interface WriteView {
   readonly key: string;
-  /** Undefined: deleted. `…`: changed by an operation, or for a while. */
+  /** Undefined for a delete. `…` for an atomic operation or an expiring value. */
   readonly value: string | undefined;
 }
 
@@ -54,16 +55,16 @@ export interface TransactionName {
 type Ending = Extract<WorldEvent, { type: 'transaction.end' }>['outcome'];
 
 export interface TransactionView extends TransactionName {
-  /** What its client was asked for: `transfer`, `sum` and so on. */
+  /** The client's command: `transfer`, `sum` and so on. */
   readonly call: string;
   readonly beganAtTicks: number;
-  /** What it reads as of; undefined: it has read nothing yet. */
+  /** Undefined until the first read. */
   readonly readVersion: number | undefined;
   readonly outcome: 'open' | Ending;
   readonly endedAtTicks: number | undefined;
-  /** Where it stands in the log; 0 if it doesn't. */
+  /** The transaction's version in the log, or 0 if it has none. */
   readonly version: number;
-  /** What its program gave back, or why it failed. */
+  /** The transaction's result, or the reason that it failed. */
   readonly value: string;
   readonly steps: readonly Step[];
 }
@@ -85,14 +86,14 @@ export interface DatabaseState {
   readonly version: number;
   readonly floor: number;
   readonly ranges: readonly RangeView[];
-  /** Storage servers whose ranges are to move away. */
+  /** The storage servers that are being drained. */
   readonly drained: readonly number[];
   readonly transactions: readonly TransactionView[];
-  /** How many tries have ended how, of all that there were. */
+  /** The number of attempts with each outcome, over the whole run. */
   readonly ended: Readonly<Record<Ending, number>>;
   readonly accounts: Readonly<Record<string, number>>;
   readonly perSecond: number;
-  /** As of the last look; undefined where nobody looks. */
+  /** The latest sample. Undefined if the scenario does not sample metrics. */
   readonly metrics: DatabaseMetrics | undefined;
 }
 
@@ -106,7 +107,7 @@ const VERSIONS_MAX = 120;
 const TRANSACTIONS_MAX = 120;
 const ACCOUNT = 'account/';
 
-/** The state before the first event, and the fold. */
+/** Returns the initial state and the function that folds events into it. */
 export function databaseProjection({ coordinators, storage, clients }: DatabaseNodes) {
   const cluster = clusterProjection({ servers: [...coordinators, ...storage], clients });
   const initial: DatabaseState = {
@@ -135,12 +136,12 @@ export function databaseProjection({ coordinators, storage, clients }: DatabaseN
   return { initial, project };
 }
 
-/** The coordinators: role, term and machine, and how far they have applied the log. */
+/** Returns each coordinator's role, term, machine state and applied version. */
 export function coordinatorsIn({ cluster, coordinators }: DatabaseState) {
   return coordinators.map((one) => ({ ...machineOf(cluster, one.node), applied: one.applied }));
 }
 
-/** The storage servers with their machines. */
+/** Returns the storage servers with their machine state. */
 export function storageIn({ cluster, storage, drained }: DatabaseState) {
   return storage.map((one) => ({
     ...one,
@@ -149,7 +150,7 @@ export function storageIn({ cluster, storage, drained }: DatabaseState) {
   }));
 }
 
-/** The map, and how far each copy that is being made has come. */
+/** Returns the range map, with the progress of each replica that is being copied. */
 export function rangesIn({ ranges, storage }: DatabaseState) {
   const copiedTo = (node: number, start: string) =>
     storage
@@ -161,7 +162,7 @@ export function rangesIn({ ranges, storage }: DatabaseState) {
   }));
 }
 
-/** All the money there is, by the log; undefined before there is any. */
+/** Returns the total balance according to the log, or undefined before any account exists. */
 export function moneyIn({ accounts }: DatabaseState): number | undefined {
   const balances = Object.values(accounts);
   return balances.length === 0 ? undefined : balances.reduce((sum, balance) => sum + balance, 0);
@@ -175,7 +176,7 @@ function isLook(event: DatabaseWorldEvent): event is LookEvent {
   return event.type.startsWith('look.');
 }
 
-/** Notes of messages say servers by their numbers. */
+/** Replaces the node IDs in a message's note with names. */
 function withNames(event: WorldEvent, { cluster }: DatabaseState): WorldEvent {
   if (event.type !== 'net.send') return event;
   const named = event.note.replace(/(?<=^not leader, ask |^enlist node | on [\d, ]*)\d+/g, (id) =>
@@ -269,7 +270,9 @@ function changed(
   return { ...state, transactions };
 }
 
-/** The first coordinator to apply a version says what it was. Those between are Raft's own. */
+/**
+ * Records a version when a coordinator first applies it. Skipped versions are Raft's own entries.
+ */
 function withVersion(
   state: DatabaseState,
   { version, record, outcome, writes }: Extract<WorldEvent, { type: 'coordinator.apply' }>,
@@ -293,7 +296,7 @@ function withVersion(
   return { ...state, version, log: log.slice(-VERSIONS_MAX), accounts };
 }
 
-/** Clients end what they write with the name of their transaction: `95 #100.7`, `100.3 100.7`. */
+/** Matches the transaction ID that clients append to values: `95 #100.7`, `100.3 100.7`. */
 const MARK = /(?:^|[ #])(\d+)\.(\d+)$/;
 
 function transactionOf(writes: readonly WriteView[]): TransactionName | undefined {

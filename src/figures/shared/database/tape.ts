@@ -1,28 +1,29 @@
-// What the tape draws: the coordinators' log, who follows it, and transactions on it.
+// The view model of the tape: the coordinators' log, its followers, and recent transactions.
 //
 //     k read as of 43 |──────────────────►|
 //       | 42 | 43 | 44 | 45 | 46 | 47 |
 //     S1 ───────────►                          storage server S1 has applied it up to 44
 //
-// A transaction is committed as soon as its entry is applied: that is read from the log, and not
-// from what its client has heard.
+// A transaction is shown as committed as soon as its entry is applied, even if its client has not
+// received the response.
 
 import type { NodeView } from '../../../projections/cluster-node.ts';
 import { coordinatorsIn, type DatabaseState, storageIn, type VersionView } from './state.ts';
 
-/** One version: an entry of the log. */
+/** One version, which is one log entry. */
 export interface TapeEntry {
   readonly version: number;
-  /** A few letters: `transfer`, `floor`. */
+  /** A short label, such as `transfer` or `floor`. */
   readonly label: string;
   /**
-   * `appended`: it isn't known yet whether a majority of the coordinators has it, so it may still
-   * vanish. Of a transaction that was decided: `committed` or `refused`. `other`: the rest.
+   * `appended` means that the entry is not known to be on a majority of the coordinators, so it can
+   * still be lost. A decided transaction is `committed` or `refused` (aborted). Any other entry is
+   * `other`.
    */
   readonly state: 'appended' | 'committed' | 'refused' | 'other';
 }
 
-/** How far a storage server has followed the log. */
+/** A pointer to a storage server's applied version. */
 export interface TapeHand {
   readonly node: number;
   readonly version: number;
@@ -30,13 +31,12 @@ export interface TapeHand {
 }
 
 export interface TapeTransaction {
-  /** The same as long as the transaction is the same. */
+  /** A stable identity for the transaction. */
   readonly key: string | number;
-  /** Whose it is. */
   readonly client: number;
-  /** 0: it read nothing. */
+  /** 0 if the transaction read nothing. */
   readonly readVersion: number;
-  /** Absent while it is open. `read`: it wrote nothing, and stands where it read. */
+  /** Absent while the transaction is open. A read-only one (`read`) ends at its read version. */
   readonly end?: { readonly outcome: 'committed' | 'refused' | 'read'; readonly version: number };
 }
 
@@ -46,7 +46,7 @@ export interface TapeView {
   readonly transactions: readonly TapeTransaction[];
 }
 
-/** @param shown how many transactions, the newest ones */
+/** @param shown the number of recent transactions to include */
 export function tapeOf(state: DatabaseState, shown = 3): TapeView {
   const hands = storageIn(state)
     .filter(({ machine }) => machine !== 'off')
@@ -63,14 +63,14 @@ function decided({ transactions }: DatabaseState, entry: VersionView): TapeEntry
   const known = transactions.find(
     ({ client, id }) => client === transaction?.client && id === transaction.id,
   );
-  // It was asked for before, and has had its answer: nothing is written.
+  // A duplicate of an earlier commit request writes nothing.
   if (outcome === 'done' && entry.writes.length === 0)
     return { version, label: 'repeated', state: 'other' };
   const isCommitted = outcome === 'done';
   return { version, label: known?.call ?? record, state: isCommitted ? 'committed' : 'refused' };
 }
 
-/** What the newest leader has in its log, and no coordinator has applied. */
+/** Returns the entries in the newest leader's log that no coordinator has applied. */
 function appended(state: DatabaseState): TapeEntry[] {
   const leads = ({ role, machine }: NodeView) => role === 'leader' && machine !== 'down';
   const [leader] = coordinatorsIn(state)
@@ -99,7 +99,7 @@ function transactionOf(
     return { ...open, end: { outcome: 'committed', version: entry.version } };
   if (outcome === 'committed') return { ...open, end: { outcome: 'read', version } };
   if (outcome !== 'conflict') return open;
-  // The entry of a refused one doesn't say whose it was: it is the last before its client heard.
+  // An aborted entry does not identify its transaction, so use the last one before the response.
   const refused = log.findLast(
     ({ record, outcome: told, atTicks }) =>
       record === 'commit' && told !== 'done' && atTicks <= endedAtTicks,

@@ -1,4 +1,5 @@
 <script lang="ts">
+// Figure: which bytes of a file survive a power failure.
 import FileLanes from '../../../marks/FileLanes.svelte';
 import { currentBytes, currentSegment } from '../../../marks/file-lanes.ts';
 import Figure from '../../../player/Figure.svelte';
@@ -8,7 +9,7 @@ import { bytesOf, conceptAt } from '../../../projections/files.ts';
 import { disk, FILE_BYTES_MAX, FILE_NAME, letterOf } from './scenario.ts';
 
 interface Props {
-  /** An exercise brings its own, and an id beside it. */
+  /** An exercise passes its own player and ID. */
   player?: PlayerOf<typeof disk>;
   id?: string;
   question?: string;

@@ -1,6 +1,6 @@
-// One file on one disk, with nothing between the reader and the file contract: append,
-// sync, lose power, look again. Every record is 384 bytes, so that records and the
-// disk's 512-byte sectors don't line up; they never do.
+// Scenario: one file on one disk, where the reader uses the file API directly to append, sync, cut
+// the power and inspect the result. Records are 384 bytes, so that, as in real files, they do not
+// line up with the disk's 512-byte sectors.
 
 import {
   type EngineEvent,
@@ -18,10 +18,10 @@ import { type FilesState, NO_FILES, projectFiles } from '../../../projections/fi
 
 export const FILE_NAME = 'orders';
 export const RECORD_BYTES = 384;
-/** As wide as the figure draws it. */
+/** The largest file that the figure can draw. */
 export const FILE_BYTES_MAX = 3072;
 
-/** What the power cut does to volatile sectors: anything, or all that it may. */
+/** The effect of a power failure on unsynced sectors: random, or the worst allowed. */
 type Luck = 'any' | 'worst';
 
 export type DiskAction =
@@ -31,7 +31,7 @@ export type DiskAction =
   | { readonly do: 'restart'; readonly luck: Luck }
   | Cut;
 
-/** The machine: a disk that may die, and a program with one file open. */
+/** A machine with a faulty disk, and a program with one open file. */
 class Machine {
   readonly #trace: (event: EngineEvent) => void;
   #disk: FaultyFiles;
@@ -70,7 +70,7 @@ class Machine {
   }
 }
 
-/** A, B, C, and so on. */
+/** Labels an append as A, B, C and so on. */
 export function letterOf(append: number): string {
   return String.fromCharCode(65 + (append % 26));
 }

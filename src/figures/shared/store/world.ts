@@ -1,11 +1,11 @@
-// A store on a simulated disk, and a client that writes to it: the world of every
-// figure about durability and recovery.
+// The world of the durability and recovery figures: a store on a simulated disk, and a client that
+// writes to it.
 //
 //     client ──> Store ──> traced files ──> faulty disk
-//       └────────── all of them speak into one trace ──────────┘
+//       └────────── all of them write to one trace ────────────┘
 //
-// The client's own events say what was asked and what was answered, so a figure can
-// compare what somebody was told with what the store has.
+// The client traces its requests and their results, so a figure can compare the acknowledged writes
+// with the contents of the store.
 
 import {
   Batch,
@@ -23,10 +23,10 @@ import {
 } from '../../../../engine/index.ts';
 import type { Context, Cut } from '../../../player/scenario.ts';
 
-/** One step of a batch: a key with its value, or null to delete it. */
+/** One operation in a batch: a key and its value, or null for a delete. */
 export type ClientOperation = readonly [key: string, value: string | null];
 
-/** What the client of the store says. */
+/** Trace events of the store's client. */
 export type ClientEvent =
   | {
       readonly type: 'client.write';
@@ -34,7 +34,7 @@ export type ClientEvent =
       readonly operations: readonly ClientOperation[];
       readonly sync: SyncMode;
     }
-  /** The store threw; `refused` is what opening it or writing to it said. */
+  /** Opening the store or writing to it threw this error. */
   | { readonly type: 'client.refused'; readonly code: string; readonly message: string }
   | { readonly type: 'client.read'; readonly key: string; readonly value: string | null };
 
@@ -50,17 +50,17 @@ export type StoreAction =
   | { readonly do: 'flush' }
   | { readonly do: 'get'; readonly key: string }
   | Cut
-  /** The power is back; recovery runs. `survive`: which volatile bytes the disk has kept. */
+  /** Restores power and runs recovery. `survive` selects which unsynced bytes remain. */
   | {
       readonly do: 'restart';
       readonly survive: Survival;
-      /** Decides what `chance` keeps; without it the world's own seed does. */
+      /** The seed for `chance`. Defaults to the world's seed. */
       readonly luck?: number;
       readonly recovery?: RecoveryMode;
     }
   | { readonly do: 'rot'; readonly file: string; readonly offset: number; readonly bit: number };
 
-/** `chance`: as the seed says. `torn`: the first half of every sector in doubt. */
+/** `chance` is random. `torn` keeps the first half of every unsynced sector. */
 export type Survival = 'nothing' | 'torn' | 'chance' | 'everything';
 
 const POLICIES: Record<Survival, RestartOptions['policy'] & {}> = {
@@ -78,9 +78,9 @@ export interface StoreWorld {
   writes: number;
 }
 
-/** How the disk and the store are set up; sizes are tiny on purpose, and labels should say so. */
+/** Options for the disk and the store. Sizes are deliberately tiny, and labels should say so. */
 export interface StoreWorldOptions extends Omit<StoreOptions, 'files' | 'trace'> {
-  /** A disk that says "durable" and has written nothing. */
+  /** Makes the disk acknowledge syncs without persisting anything. */
   readonly syncLies?: boolean;
 }
 
@@ -93,7 +93,7 @@ export function createStoreWorld(
   return world;
 }
 
-/** The same before the store is opened, for those who must be able to cut the power of that, too. */
+/** Creates the world without opening the store, for figures that cut the power during opening. */
 export function prepareStoreWorld(
   { seed, trace }: Pick<Context<StoreFigureEvent>, 'seed' | 'trace'>,
   { syncLies = false, ...options }: StoreWorldOptions = {},
@@ -103,7 +103,7 @@ export function prepareStoreWorld(
   return { trace, options: { seed, ...options }, disk, store: undefined, writes: 0 };
 }
 
-/** Does one action. What the store refuses becomes an event, for the reader to see. */
+/** Performs one action. Errors from the store become events, so that the reader sees them. */
 export function applyStoreAction(world: StoreWorld, action: StoreAction): void {
   try {
     perform(world, action);
@@ -113,7 +113,7 @@ export function applyStoreAction(world: StoreWorld, action: StoreAction): void {
   }
 }
 
-/** The machine dies: its memory is gone, its disk refuses every call. */
+/** Cuts the power: the in-memory state is lost, and the disk fails every call. */
 export function cutPower(world: StoreWorld): void {
   world.store = undefined;
   world.disk.powerCut();
@@ -150,7 +150,7 @@ function perform(world: StoreWorld, action: StoreAction): void {
   }
 }
 
-/** Opens the store on what the disk holds: recovery. */
+/** Opens the store from the disk's contents, which runs recovery. */
 export function openStore(world: StoreWorld, recovery?: RecoveryMode): void {
   const { trace, options, disk } = world;
   const files = tracedFiles(disk, trace);
@@ -188,7 +188,7 @@ const MODES: readonly RecoveryMode[] = [
 const TEXT_MAX = 200;
 const OPERATIONS_MAX = 20;
 
-/** A valid action out of untrusted data, or undefined. */
+/** Validates untrusted input as an action. Returns undefined if it is invalid. */
 export function parseStoreAction(given: unknown): StoreAction | undefined {
   if (typeof given !== 'object' || given === null) return undefined;
   const action = given as Record<string, unknown>;

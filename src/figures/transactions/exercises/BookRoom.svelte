@@ -1,5 +1,5 @@
 <script lang="ts">
-// Catch a phantom by the range that was read.
+// Exercise: prevent a phantom by reading the right key range.
 import type { Snippet } from 'svelte';
 import CodeExercise from '../../../runner/CodeExercise.svelte';
 import { BOOK_ROOM_SOLUTION, BOOK_ROOM_START } from './answers.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Prevent write skew under snapshot isolation.
+// Exercise: prevent write skew under snapshot isolation.
 import type { Snippet } from 'svelte';
 import CodeExercise from '../../../runner/CodeExercise.svelte';
 import { KEEP_ONE_SOLUTION, KEEP_ONE_START } from './answers.ts';

@@ -1,4 +1,4 @@
-// What the reader begins with, and what solves it. All of it is run by the tests.
+// Starter code and solutions for the transaction exercises. The tests run all of them.
 
 export const KEEP_ONE_START = `// Runs in db.transact, with isolation: 'snapshot'.
 // tx: get(key), put(key, value), delete(key), scan(range), add(key, number) ...

@@ -1,5 +1,6 @@
-// Meetings of an hour, which may begin at every half hour: two bookings of different keys can
-// overlap. The reader's function must look at the range in which they would, and at no more of it.
+// The test harness of the room-booking exercise. Meetings last an hour and can start every half
+// hour, so bookings with different keys can overlap. The reader's function must scan exactly the
+// range in which an overlap is possible.
 
 import { type Database, memoryFiles, open } from '../../../../engine/index.ts';
 import type { Answer, Case, Harness } from '../../../runner/harness.ts';
@@ -10,7 +11,7 @@ const HOUR = 60;
 const clock = (minutes: number) =>
   `${Math.floor(minutes / HOUR)}:${String(minutes % HOUR).padStart(2, '0')}`;
 
-/** When the booked meetings begin, in minutes. */
+/** Returns the start times of the booked meetings, in minutes. */
 async function booked(db: Database<'utf8'>): Promise<number[]> {
   const entries = await db.scan({ prefix: PREFIX }).all();
   return entries.map(([key]) => Number(key.slice(PREFIX.length)));
@@ -27,7 +28,7 @@ async function withDatabase(
   }
 }
 
-/** Bookings one after the other. */
+/** A test case with sequential bookings. */
 function inTurn(title: string, starts: readonly number[], right: readonly number[]): Case {
   const run = (book: Answer) =>
     withDatabase(async (db) => {
@@ -39,7 +40,10 @@ function inTurn(title: string, starts: readonly number[], right: readonly number
   return { title, run };
 }
 
-/** Two bookings at once, in every order. @param judge gets what is booked then */
+/**
+ * A test case with two concurrent bookings, in every interleaving.
+ * @param judge receives the resulting bookings
+ */
 function atOnce(
   title: string,
   starts: readonly [number, number],

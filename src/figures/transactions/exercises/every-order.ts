@@ -1,12 +1,13 @@
-// Runs a function in several transactions at once, in every order in which their reads and commits
-// can come.
+// Runs a function in several concurrent transactions, in every interleaving of their reads and
+// commits.
 //
 //     ann   get   commit            choices 0 0 1 1      and again with the last choice changed,
 //     bob               get   commit                     until all of them have been made
 //
-// 1. Each read and each commit waits for its turn, and one turn is over before the next begins. So
-//    the order is what was chosen, however fast the reader's function is.
-// 2. It is `db.transact` that runs: who is refused runs again, and those reads wait for turns, too.
+// 1. Each read and commit waits for its turn, and a turn completes before the next begins. The
+//    interleaving therefore does not depend on the speed of the reader's function.
+// 2. The real `db.transact` is used, so an aborted transaction is retried. The reads of a retry
+//    also wait for turns.
 
 import type { Database, Isolation, Transaction } from '../../../../engine/index.ts';
 
@@ -15,16 +16,16 @@ type Tx = Transaction<'utf8'>;
 export interface Callers {
   readonly db: Database<'utf8'>;
   readonly isolation: Isolation;
-  /** Each runs one transaction. */
+  /** The callers, each of which runs one transaction. */
   readonly names: readonly string[];
   run(tx: Tx, name: string): unknown;
 }
 
-/** How one order went. */
+/** The result of one interleaving. */
 export interface Ran {
-  /** What was done in which order: `ann get bob, bob get ann, …`. */
+  /** The operations in order: `ann get bob, bob get ann, …`. */
   readonly told: string;
-  /** How often the function was run, all callers together. */
+  /** The total number of attempts by all callers. */
   readonly runs: number;
 }
 
@@ -33,10 +34,10 @@ interface Turn {
   take(): Promise<void>;
 }
 
-/** More orders than a sensible answer has: then it reads a lot, and these are enough to judge it. */
+/** More interleavings than a reasonable solution has, and enough to check one that reads more. */
 const ORDERS_MAX = 400;
 
-/** Does `before`, runs the callers, and asks `judge`, for each order until it finds something. */
+/** Runs `before`, the callers and `judge` for each interleaving, until `judge` finds a failure. */
 export async function inEveryOrder(
   callers: Callers,
   before: () => Promise<void>,
@@ -56,7 +57,7 @@ export async function inEveryOrder(
 class Order {
   readonly #callers: readonly Caller[];
   readonly #choices: readonly number[];
-  /** Which turn was taken, of how many. */
+  /** The choice made at each turn, and the number of alternatives. */
   readonly #taken: { readonly choice: number; readonly of: number }[] = [];
 
   constructor(callers: Callers, choices: readonly number[]) {
@@ -80,7 +81,7 @@ class Order {
     return { told: told.join(', '), runs };
   }
 
-  /** The choices of the next order; undefined after the last. */
+  /** Returns the choices for the next interleaving, or undefined after the last. */
   next(): number[] | undefined {
     const last = this.#taken.findLastIndex(({ choice, of }) => choice + 1 < of);
     if (last < 0) return undefined;
@@ -117,7 +118,10 @@ class Caller {
       });
   }
 
-  /** Resolves when it waits for a turn or has ended. @throws what the function threw */
+  /**
+   * Resolves when the caller is waiting for a turn or has finished.
+   * @throws any error that the reader's function threw
+   */
   async stands(): Promise<void> {
     if (this.turns.length === 0 && !this.#hasEnded)
       await new Promise<void>((resolve) => {
@@ -134,7 +138,7 @@ class Caller {
     });
   }
 
-  /** The same transaction, whose reads wait for their turns. */
+  /** Wraps a transaction so that its reads wait for their turns. */
   #inTurns(reader: object): object {
     const get = (target: object, name: string): unknown => {
       const member = Reflect.get(target, name);

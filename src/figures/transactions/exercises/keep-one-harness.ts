@@ -1,5 +1,5 @@
-// Two doctors leave at the same time, under snapshot isolation. The reader's function must see to it
-// that one of them stays.
+// The test harness of the write skew exercise. Two doctors try to leave concurrently under snapshot
+// isolation, and the reader's function must ensure that one stays on call.
 
 import { type Database, memoryFiles, open } from '../../../../engine/index.ts';
 import type { Answer, Case, Harness } from '../../../runner/harness.ts';

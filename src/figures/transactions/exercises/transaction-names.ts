@@ -1,4 +1,4 @@
-// What the editor knows of the transaction that the reader gets.
+// The transaction API as the exercise editor's completions list it.
 
 import type { KnownName } from '../../../runner/known-names.ts';
 

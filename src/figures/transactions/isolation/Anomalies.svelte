@@ -1,4 +1,5 @@
 <script lang="ts">
+// Figure: a gallery of anomalies, and the isolation levels that prevent them.
 import Figure from '../../../player/Figure.svelte';
 import Stage from './Stage.svelte';
 import { anomalies } from './scenario.ts';

@@ -1,4 +1,5 @@
 <script lang="ts">
+// Figure: write skew between two doctors on call.
 import Figure from '../../../player/Figure.svelte';
 import Stage from './Stage.svelte';
 import { isolation } from './scenario.ts';

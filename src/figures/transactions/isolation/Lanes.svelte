@@ -1,8 +1,9 @@
 <script lang="ts">
-// The steps of each program as cards in its column, the first to be done on top. A card is moved by
-// dragging it, or with the arrow keys; each move is a new run, shown at its end.
+// The schedule editor: each program's steps are cards in its own column, in execution order from
+// the top. Dragging a card or moving it with the arrow keys starts a new run and shows its result.
 //
-// Cards are positioned, not put in order in the page: one that is held stays the same element.
+// Cards are positioned with CSS instead of reordered in the DOM, so a dragged card stays the same
+// element.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import type { IsolationScenario } from './scenario.ts';
 import { moved, placed } from './schedule.ts';
@@ -21,7 +22,7 @@ const places = $derived(placed(plan.order));
 const programs = $derived(clients.map((client) => client.program()));
 
 let lanes: HTMLElement;
-/** The card that is held: its column and number. */
+/** The card being dragged, identified by its column and step number. */
 let held: string | undefined = $state.raw();
 
 const placeOf = (client: number, step: number) =>
@@ -40,7 +41,7 @@ function onkeydown(event: KeyboardEvent, place: number): void {
   const by = { ArrowUp: -1, ArrowDown: 1 }[event.key];
   if (by === undefined) return;
   event.preventDefault();
-  // Past the next step of another program: among its own a step keeps its place.
+  // Move past the next step of another program, because a program's own steps keep their order.
   let to = place + by;
   while (plan.order[to] === plan.order[place]) to += by;
   if (to >= 0 && to < plan.order.length) move(place, to);
@@ -228,7 +229,7 @@ function onpointermove(event: PointerEvent, key: string, place: number): void {
       padding-inline: var(--space-1);
     }
 
-    /* Three columns leave room for a word or two. */
+    /* With three columns, a card has room for only one or two words. */
     .isNarrow .grip {
       width: 1.5rem;
       padding-inline: 0.25rem;

@@ -1,5 +1,6 @@
 <script lang="ts">
-// What happens when both doctors look before either has left? The answer is the engine's.
+// Prediction: what happens if both doctors check before either leaves? An engine run supplies the
+// answer.
 
 import { madeBy } from '../../../exercise/history.ts';
 import Prediction from '../../../exercise/Prediction.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-// What the checker says, and the circle that proves it: who must come before whom, all the way round.
+// The serializability checker's verdict, and the dependency cycle that proves an anomaly.
 import type { SerializableVerdict } from '../../../../engine/index.ts';
 import Stamp from '../../../marks/Stamp.svelte';
 import { circleOf } from './circle.ts';
@@ -8,7 +8,7 @@ let { verdict }: { verdict: SerializableVerdict | undefined } = $props();
 
 const isWrong = $derived(verdict?.verdict === 'not serializable');
 const circle = $derived(circleOf(isWrong ? (verdict?.anomaly?.cycle ?? []) : []));
-/** Who comes first did the first, and the other the second. Three in a circle leave no room for it. */
+/** Long labels for the dependency types. A cycle of three has room only for the abbreviations. */
 const WORDS: Readonly<Record<string, string>> = {
   rw: 'rw: read, then replaced',
   wr: 'wr: written, then read',

@@ -1,5 +1,5 @@
 <script lang="ts">
-// The rule that all programs keep, and whether it holds now.
+// Shows the invariant that the programs are meant to preserve, and whether it holds.
 import type { Finding } from './stories.ts';
 
 let { rule, finding }: { rule: string; finding: Finding | undefined } = $props();

@@ -1,7 +1,7 @@
 <script lang="ts">
-// Isolation level, rule, and the programs' steps; for the gallery also the choice of a story and the
-// checker's proof. A change of any of them takes the place of the run: the scrubber always spans
-// one run, from its first step to its verdict.
+// The stage of the isolation figures: the isolation level, the invariant and the programs' steps.
+// The gallery adds a story selector and the checker's proof. Any change replaces the run, so the
+// scrubber always spans one run from its first step to its verdict.
 import type { Isolation } from '../../../../engine/index.ts';
 import { scriptOf } from '../../../player/history.ts';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
@@ -14,7 +14,7 @@ import type { IsolationAction } from './world.ts';
 
 interface Props {
   player: PlayerOf<IsolationScenario>;
-  /** With all stories, and with the circle that the checker has found. */
+  /** Offers all stories, and shows the cycle that the checker found. */
   isGallery?: boolean;
 }
 let { player, isGallery = false }: Props = $props();

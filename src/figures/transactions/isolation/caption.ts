@@ -1,4 +1,4 @@
-// Each event of a run as a sentence.
+// One-sentence captions for the events of the isolation figures.
 
 import { type Isolation, type Recorded, text } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -7,7 +7,7 @@ import { placed } from './schedule.ts';
 import { storyOf } from './stories.ts';
 import type { IsolationEvent } from './world.ts';
 
-/** What was compared when a transaction was let through. */
+/** Explains what each isolation level validated before a successful commit. */
 const COMPARED: Readonly<Record<Isolation, string>> = {
   'read committed': 'At this level nothing is compared.',
   snapshot: 'No other transaction has written the same keys since it began.',

@@ -1,5 +1,5 @@
-// Where the circle of dependencies is drawn: two transactions side by side, three as a triangle,
-// with an arrow from each one to the one that must come after it.
+// Lays out a dependency cycle: two transactions side by side or three in a triangle, with an arrow
+// from each to the transaction that must follow it.
 
 import type { Anomaly } from '../../../../engine/index.ts';
 
@@ -27,9 +27,9 @@ export interface Circle {
 
 const WIDTH = 240;
 const RADIUS = 76;
-/** From the middle of a box to where an arrow ends. */
+/** The distance from the center of a box to the end of an arrow. */
 const GAP = 28;
-/** How far an arrow bends outwards. */
+/** The outward curvature of an arrow. */
 const BEND = 26;
 
 export function circleOf(cycle: Anomaly['cycle']): Circle {
@@ -55,7 +55,7 @@ export function circleOf(cycle: Anomaly['cycle']): Circle {
   return { width: WIDTH, height, nodes, arrows };
 }
 
-/** Bends to the left of its way, so that there and back are two arrows. */
+/** Draws an arrow that curves to the left, so that opposite arrows do not overlap. */
 function arrow(from: Place, to: Place): Pick<Arrow, 'path' | 'labelX' | 'labelY'> {
   const length = Math.hypot(to.x - from.x, to.y - from.y);
   const along = { x: (to.x - from.x) / length, y: (to.y - from.y) / length };

@@ -1,5 +1,5 @@
-// The numbers in the prose of the page: each story is run in every order that its steps can have, at
-// every level, when the page is built.
+// Numbers quoted on the page, computed at build time by running every story in every interleaving
+// at every isolation level.
 
 import type { Isolation } from '../../../../engine/index.ts';
 import { madeBy } from '../../../exercise/history.ts';
@@ -10,7 +10,7 @@ import { STORIES, STORY_NAMES, type StoryName } from './stories.ts';
 export interface BrokenOrders {
   readonly story: StoryName;
   readonly orders: number;
-  /** In how many of them the rule is broken. */
+  /** The number of interleavings that violate the invariant. */
   readonly broken: Readonly<Record<Isolation, number>>;
 }
 
@@ -33,7 +33,7 @@ function isBroken(story: StoryName, level: Isolation, order: string): boolean {
   return state.finding?.holds === false;
 }
 
-/** All arrangements of the letters, each once. */
+/** Returns all distinct permutations of the letters. */
 function ordersOf(letters: readonly string[]): string[] {
   if (letters.length === 0) return [''];
   return [...new Set(letters)].flatMap((first) => {

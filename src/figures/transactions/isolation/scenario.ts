@@ -1,5 +1,5 @@
-// Two or three programs, an order for their steps, and an isolation level. A change of any of them
-// is another run, from the first step to the verdict.
+// Scenarios for the isolation figures: two or three programs, an interleaving of their steps, and
+// an isolation level. Changing any of these starts a new run.
 
 import type { Isolation, Recorded, SerializableVerdict } from '../../../../engine/index.ts';
 import type { Scenario } from '../../../player/scenario.ts';
@@ -8,14 +8,14 @@ import { isOrderOf, serialOrder } from './schedule.ts';
 import { type Finding, STORIES, STORY_NAMES } from './stories.ts';
 import { type End, type IsolationAction, type IsolationEvent, IsolationWorld } from './world.ts';
 
-/** From weak to strong. */
+/** From weakest to strongest. */
 export const LEVELS: readonly Isolation[] = ['read committed', 'snapshot', 'serializable'];
 
 export interface IsolationState {
   readonly plan: IsolationAction;
-  /** What each step said, in the order in which they were done. */
+  /** The result of each step, in execution order. */
   readonly said: readonly string[];
-  /** By the number of the client. */
+  /** Keyed by client index. */
   readonly ends: Readonly<Record<number, End>>;
   readonly finding: Finding | undefined;
   readonly verdict: SerializableVerdict | undefined;
@@ -45,7 +45,7 @@ function isolationScenario(id: string, plan: IsolationAction): IsolationScenario
         ? { kind: event.end === 'committed' ? 'sync' : 'error', label: event.end }
         : undefined,
     label: ({ story, isolation, order }) => `${story}, ${isolation}, ${order}`,
-    // Its controls are on the stage: they stand for the whole run, not for one more thing in it.
+    // The controls are on the stage, because they replace the run instead of extending it.
     offers: () => [],
     parse,
   };
@@ -58,10 +58,10 @@ const doctors: IsolationAction = {
   order: serialOrder(STORIES['Write skew']),
 };
 
-/** Two doctors, one after the other: the reader is to mix their steps. */
+/** Starts with the two doctors in serial order. The reader interleaves their steps. */
 export const isolation = isolationScenario('isolation', doctors);
 
-/** The order in which both leave. */
+/** The interleaving in which both doctors leave. */
 export const BOTH_LEAVE: IsolationAction = { ...doctors, order: STORIES['Write skew'].order };
 
 export const anomalies = isolationScenario('anomalies', {

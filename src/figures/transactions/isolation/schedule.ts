@@ -1,23 +1,23 @@
-// In which order the steps of several programs are done: a letter for each step.
+// Schedules: an interleaving of several programs, written as one letter per step.
 //
 //     ann   1   2     3                 abaabb     each program keeps its own order
 //     bob     1     2   3
 //
-// So every arrangement of the letters is an order that can happen, and nothing else is.
+// The permutations of the letters are therefore exactly the possible interleavings.
 
 import type { Story } from './stories.ts';
 
-/** A step at its place in the order. */
+/** A step at its position in the schedule. */
 export interface PlacedStep {
-  /** Number of the client, from 0. */
+  /** The zero-based index of the client. */
   readonly client: number;
-  /** Number of the step in its program, from 0; the last is the end of the transaction. */
+  /** The zero-based index of the step in its program. The last step ends the transaction. */
   readonly step: number;
 }
 
 export const letterOf = (client: number): string => String.fromCharCode(97 + client);
 
-/** Who does what at each place of the order. */
+/** Returns the client and step at each position of a schedule. */
 export function placed(order: string): PlacedStep[] {
   const done = new Map<string, number>();
   return [...order].map((letter) => {
@@ -27,7 +27,7 @@ export function placed(order: string): PlacedStep[] {
   });
 }
 
-/** The order with one step moved; steps of its own program that stand in the way go with it. */
+/** Moves one step. Any steps of the same program that are in the way move with it. */
 export function moved(order: string, from: number, to: number): string {
   const letters = [...order];
   const target = Math.min(Math.max(to, 0), letters.length - 1);
@@ -35,7 +35,7 @@ export function moved(order: string, from: number, to: number): string {
   return letters.join('');
 }
 
-/** One program after the other. */
+/** Returns the schedule that runs the programs one after another. */
 export function serialOrder({ clients }: Story): string {
   return clients.map((client, i) => letterOf(i).repeat(client.program().length + 1)).join('');
 }

@@ -1,5 +1,5 @@
-// One transaction as a program sees it, with a note of all that it read and wrote: that is what the
-// checker gets, and nothing else.
+// A transaction wrapper for the story programs. It records every read and write, and this record is
+// the checker's only input.
 
 import {
   type Committer,
@@ -37,7 +37,7 @@ export class Session {
     return read;
   }
 
-  /** Keys and values from `from` up to `to`, not included. */
+  /** Returns the entries from `from` up to but excluding `to`. */
   scan(from: string, to: string): readonly (readonly [key: string, value: string])[] {
     const range = { gte: utf8(from), lt: utf8(to) };
     const found = [...this.#transaction.scan(range)].map(
@@ -47,14 +47,14 @@ export class Session {
     return found;
   }
 
-  /** Gives what was written, in words. */
+  /** Writes a value and returns a description of the write. */
   put(key: string, value: string): string {
     this.#transaction.writes.put(utf8(key), utf8(value));
     this.#steps.push({ do: 'write', key, value });
     return `${key} = ${value}`;
   }
 
-  /** Commits, or is refused: the record says which. */
+  /** Tries to commit. The returned record says whether the transaction committed or aborted. */
   commit(endedOrder: number): TransactionRecord {
     const version = this.#store.lastSequence + this.#transaction.writes.count;
     const conflict = this.#transaction.commit();

@@ -1,16 +1,16 @@
-// Programs that run at the same time, each as a few steps, and a rule that they keep when they run
-// one after another.
+// The stories of the isolation figures: short concurrent programs, and an invariant that holds when
+// they run serially.
 //
 //     ann   who is on call? 2     two: I leave      commit
 //     bob        who is on call? 2      two: I leave       commit
 //     rule  one doctor stays                                       broken: nobody is on call
 //
-// A step reads and writes through its transaction, and remembers what it needs in a variable, as
-// any program would. Each value is written once, so that the checker knows whose a reader saw.
+// A step reads and writes through its transaction and keeps state in local variables, like any
+// program. Each value is written only once, so the checker can tell which write a read observed.
 
 import type { Session } from './session.ts';
 
-/** One step of a program: reads, writes, and says in a few words what came of it. */
+/** One step of a program. It reads or writes, and returns a short description of the result. */
 export interface ProgramStep {
   readonly text: string;
   run(tx: Session): string;
@@ -18,17 +18,17 @@ export interface ProgramStep {
 
 export interface Client {
   readonly name: string;
-  /** Its steps with new variables; a commit or a rollback follows. */
+  /** Returns the steps with fresh variables. A commit or rollback follows them. */
   program(): readonly ProgramStep[];
   readonly end: 'commit' | 'roll back';
 }
 
-/** What is there when all programs have ended. */
+/** The state after all programs have finished. */
 export interface Outcome {
   value(key: string): string;
-  /** Did this client's transaction commit? */
+  /** Reports whether the client's transaction committed. */
   committed(client: string): boolean;
-  /** The last value that it read of a key. */
+  /** Returns the last value that the client read for a key. */
   read(client: string, key: string): string | undefined;
 }
 
@@ -42,7 +42,7 @@ export interface Story {
   readonly clients: readonly Client[];
   readonly rule: string;
   judge(outcome: Outcome): Finding;
-  /** An order of the steps in which something can go wrong: a letter for each, a for the first client. */
+  /** A schedule that can cause the anomaly: one letter per step, with `a` for the first client. */
   readonly order: string;
 }
 
@@ -100,7 +100,7 @@ function booking(name: string, key: string): Client {
 const readAll = (keys: readonly string[]) => (tx: Session) =>
   keys.map((key) => `${key} ${tx.get(key)}`).join(', ');
 
-/** Reads keys one after the other, and changes nothing. */
+/** Creates a read-only client that reads the keys in order. */
 const reader = (name: string, ...keys: readonly string[]): Client => ({
   name,
   program: () => keys.map((key) => step(`get ${key}`, (tx) => String(tx.get(key)))),
@@ -191,7 +191,7 @@ export const STORIES = {
               total = Number(tx.get('x')) + Number(tx.get('y'));
               return `${total} in all`;
             }),
-            // With a fee of 1 if both accounts together hold less.
+            // Charge a fee of 1 if the two accounts hold less than 10 in total.
             step('take 10', (tx) => tx.put('x', total < 10 ? '-11' : '-10')),
           ];
         },

@@ -1,8 +1,8 @@
-// Runs the programs of a story on a store, step by step in the order that the reader has given, and
-// hands what they read and wrote to the checker.
+// Runs a story's programs on a store in the reader's schedule, and passes their reads and writes to
+// the serializability checker.
 //
-// A transaction begins with its first step: that is when it gets its snapshot. Who is refused is not
-// tried again here, so that the history stays as short as the picture.
+// A transaction takes its snapshot at its first step. Aborted transactions are not retried, so the
+// history contains only the steps in the figure.
 
 import {
   Batch,
@@ -36,7 +36,7 @@ export interface IsolationAction {
   readonly order: string;
 }
 
-/** What the figure says besides the engine's own word on each commit. */
+/** The figure's own events, in addition to the engine's commit events. */
 export type IsolationEvent =
   | { readonly type: 'schedule.begin'; readonly plan: IsolationAction }
   | { readonly type: 'client.step'; readonly at: PlacedStep; readonly said: string }
@@ -63,7 +63,7 @@ export class IsolationWorld {
     this.#stamp = stamp;
   }
 
-  /** Each run has a store of its own, so that its values are written once. */
+  /** Runs a schedule on a fresh store, so that each value is written only once. */
   run(plan: IsolationAction): void {
     const story = storyOf(plan.story);
     this.#stamp(0, 0);
@@ -123,7 +123,7 @@ export class IsolationWorld {
   }
 }
 
-/** Writes what is there before anyone begins, as a transaction of its own. */
+/** Writes the initial values in a separate transaction. */
 function prepare(store: Store, { initial }: Story): TransactionRecord {
   const batch = new Batch();
   const pairs = Object.entries(initial);

@@ -1,4 +1,5 @@
 <script lang="ts">
+// Figure: the versions that a read sees at each sequence number.
 import Figure from '../../../player/Figure.svelte';
 import AsOfStage from './AsOfStage.svelte';
 import { asOf } from './as-of.ts';

@@ -1,5 +1,6 @@
 <script lang="ts">
-// A slider chooses the number that a reader holds; what the engine finds for it is filled.
+// The stage of the snapshot read figure: a slider selects a sequence number, and the versions that
+// the engine returns for it are highlighted.
 import type { AsOfState } from './as-of.ts';
 import VersionGrid from './VersionGrid.svelte';
 import { KEYS, VERSIONS_MAX, type Version } from './versions.ts';
@@ -7,7 +8,7 @@ import { KEYS, VERSIONS_MAX, type Version } from './versions.ts';
 let { state: now }: { state: AsOfState } = $props();
 
 const uid = $props.id();
-/** A reader who came early. */
+/** The selected sequence number, initially an old one. */
 let chosen = $state(4);
 
 const newest = $derived(now.versions.length);
@@ -49,7 +50,7 @@ const answer = $derived(
 </p>
 
 <style>
-  /* The middle of the slider's knob stands over the column of the version that it chooses. */
+  /* Centers the slider's knob over the column of the selected version. */
   .as-of {
     --knob: 16px;
     --column: calc((100% - 3rem) / var(--columns));

@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// Figure: the disk space that a forgotten reader costs.
 import { prepare } from '../../../player/history.ts';
 import { bloat } from './bloat.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-// A row for each store: a column for each round, as high as its tables are large.
+// The stage of the bloat figure: a bar chart for each store, with its table size after each round.
 import { type BloatState, ROUNDS_MAX, RULES, type Rule } from './bloat.ts';
 
 let { state }: { state: BloatState } = $props();

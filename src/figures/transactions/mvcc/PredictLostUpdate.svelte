@@ -1,5 +1,6 @@
 <script lang="ts">
-// Two readers of the same moment both write: what is lost? Asked of the engine.
+// Prediction: what is lost when two clients update a counter from the same snapshot? An engine run
+// supplies the answer.
 import Prediction from '../../../exercise/Prediction.svelte';
 import { BEFORE, withoutTransactions } from './lost-update.ts';
 

@@ -1,12 +1,12 @@
 <script lang="ts">
-// Versions are pressed to mark them; a compaction takes the marks along.
+// The stage on which the reader marks versions and submits the marks with a compaction.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { listed, type readers } from './readers.ts';
 import VersionGrid from './VersionGrid.svelte';
 
 let { player }: { player: PlayerOf<typeof readers> } = $props();
 
-/** Writes of the script, and the keys they are for; there are no others. */
+/** The number of writes in the script, and their keys. There are no other writes. */
 const COLUMNS = 10;
 const WRITTEN = ['crab', 'eel', 'ray'];
 

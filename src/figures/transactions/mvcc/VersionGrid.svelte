@@ -1,22 +1,22 @@
 <script lang="ts">
-// Keys down, versions across. A bar reaches from its write to the next one of the same key, so a
-// reader's number, a column, meets at most one bar of each key: what that reader finds. Bars that
-// can be marked are one tab stop, and arrows go from one to the next.
+// A grid with a row per key and a column per sequence number. Each version is a bar that extends to
+// the key's next write, so a snapshot's column crosses at most one bar per key: the visible
+// version. Markable bars share one tab stop, and the arrow keys move between them.
 import { rove } from '../../../marks/roving.ts';
 import { endOf, type Version } from './versions.ts';
 
 interface Props {
   versions: readonly Version[];
   keys: readonly string[];
-  /** Numbers that there is room for. */
+  /** The number of columns. */
   columns: number;
-  /** Numbers that are looked at: columns with a ground of their own, and what stands above them. */
+  /** The highlighted columns and their headings. */
   columnsShown: readonly { readonly at: number; readonly label: string }[];
-  /** Versions that are filled. */
+  /** Reports whether a version is drawn filled. */
   isSolid: (version: Version) => boolean;
   dropped?: readonly number[];
   marked?: readonly number[];
-  /** Makes buttons of what isn't dropped. */
+  /** If set, versions that have not been dropped become buttons. */
   onmark?: (sequence: number) => void;
 }
 let {
@@ -37,7 +37,7 @@ const rows = $derived(
   keys.map((key) => ({ key, its: versions.filter((version) => version.key === key) })),
 );
 const isDropped = ({ sequence }: Version) => dropped.includes(sequence);
-/** The one that Tab leads to. */
+/** The bar that is the tab stop. */
 const stop = $derived.by(() => {
   const there = rows.flatMap(({ its }) => its).filter((version) => !isDropped(version));
   return (there.find(({ sequence }) => sequence === focused) ?? there[0])?.sequence;
@@ -154,7 +154,7 @@ function said(version: Version): string {
     white-space: nowrap;
   }
 
-  /* A reader's column is seen through what it meets. */
+  /* Transparent, so that a snapshot's column shows through the bar. */
   .bar[data-concept='aborted'] {
     background: none;
   }

@@ -1,7 +1,7 @@
-// A price list that is written again and again, and readers of every version of it.
+// Scenario: a price list that is updated repeatedly and read at every sequence number.
 //
-// After each write the store is scanned as of each number from 1 on. So what lights up in the
-// figure is what the engine has just found, and that old answers stay the same is seen, not assumed.
+// After each write, the store is scanned at every sequence number from 1. The figure therefore
+// shows actual engine results, and demonstrates that old snapshots do not change.
 
 import { Batch, MemoryFiles, type Recorded, Store, text, utf8 } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -10,13 +10,13 @@ import { isKey, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
 
 export type AsOfAction = { readonly do: 'put' | 'delete'; readonly key: string };
 
-/** What a reader finds: a number of a version for each key that is there. */
+/** The result of a scan: the sequence number of the visible version of each key. */
 export type Found = readonly number[];
 
 export interface AsOfEvent {
   readonly type: 'client.version';
   readonly version: Version;
-  /** For the readers of 1, 2 and so on. */
+  /** The scan results at sequence numbers 1, 2 and so on. */
   readonly found: readonly Found[];
 }
 
@@ -46,7 +46,7 @@ export class AsOfWorld {
     this.#trace({ type: 'client.version', version, found: readers });
   }
 
-  /** Reads all there is, as of a number: it is all that the store is told. */
+  /** Scans all keys at a sequence number, which is the only input that the store needs. */
   #scan(sequence: number): Found {
     const scan = this.#store.scan({}, { sequence });
     const found: number[] = [];

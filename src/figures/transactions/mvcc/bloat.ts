@@ -1,11 +1,12 @@
-// What a forgotten reader costs: three stores get the same writes, and are compacted after each round.
+// Scenario: the space cost of a forgotten reader. Three stores receive the same writes and are
+// compacted after each round. They keep:
 //
 //     no reader       the newest version of each key
-//     one reader      and the one that this reader finds
-//     oldest first    and every version that is newer than the reader: PostgreSQL's rule
+//     one reader      also the version that the reader sees
+//     oldest first    also every version newer than the reader, which is PostgreSQL's rule
 //
-// The last one is this engine, too: a snapshot is held for every write since the reader opened,
-// so that nothing newer than the oldest reader may go. Only the rule is PostgreSQL's, not the bytes.
+// The third store also runs this engine. It emulates PostgreSQL's rule by holding a snapshot for
+// every write since the reader opened, so the sizes are not PostgreSQL's.
 
 import type { Recorded, Snapshot } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -22,14 +23,14 @@ const VALUE_CHARACTERS = 100;
 
 export type BloatAction = { readonly do: 'round' | 'open' | 'close' };
 
-/** A number for each store. */
+/** One measurement per store. */
 export type Sizes = Readonly<Record<Rule, number>>;
 
 export type BloatEvent =
   | {
       readonly type: 'client.round';
       readonly bytes: Sizes;
-      /** Entries in the tables. */
+      /** The number of entries in the tables. */
       readonly versions: Sizes;
     }
   | { readonly type: 'reader.open' | 'reader.close'; readonly version: number };
@@ -37,7 +38,7 @@ export type BloatEvent =
 export interface Round {
   readonly bytes: Sizes;
   readonly versions: Sizes;
-  /** The forgotten reader was there. */
+  /** Whether the forgotten reader was open during the round. */
   readonly isHeld: boolean;
 }
 

@@ -1,4 +1,4 @@
-// Numbers of the page, from runs of its own figures.
+// Numbers quoted on the page, computed by running its figures.
 
 import { madeBy } from '../../../exercise/history.ts';
 import { bloat } from './bloat.ts';
@@ -7,7 +7,7 @@ const { rounds } = madeBy(bloat, bloat.script).state;
 const held = rounds.filter(({ isHeld }) => isHeld);
 const first = held[0];
 const last = held.at(-1);
-if (first === undefined || last === undefined) throw new Error('the script forgets no reader');
+if (first === undefined || last === undefined) throw new Error('no round has an open reader');
 
-/** Rounds that the forgotten reader stayed for, and what it cost by the end of them. */
+/** The number of rounds with the forgotten reader open, and the first and last of them. */
 export const FORGOTTEN = { rounds: held.length, first, last };

@@ -1,5 +1,5 @@
-// Two clients add one to the same counter, each reading from a snapshot of its own: run on a store,
-// for the prediction and for what the page says of it.
+// Runs a lost update on a real store, for the prediction and the page text: two clients increment
+// one counter, each reading from its own snapshot.
 
 import {
   Batch,
@@ -22,7 +22,7 @@ function storeWithCounter(): Store {
 
 const one = (read: Uint8Array | undefined) => utf8(String(Number(text(read ?? KEY)) + 1));
 
-/** What the counter is when both have written what they had read, and one. */
+/** Returns the counter after both clients write back the value that they read, plus one. */
 export function withoutTransactions(): number {
   const store = storeWithCounter();
   const snapshots = [store.snapshot(), store.snapshot()];
@@ -31,7 +31,7 @@ export function withoutTransactions(): number {
   return Number(text(store.get(KEY) ?? KEY));
 }
 
-/** How many of both commit, when each is a transaction. */
+/** Returns how many of the two increments commit when each is a transaction. */
 export function committedOfTwo(): number {
   const store = storeWithCounter();
   const committer = new Committer(store);

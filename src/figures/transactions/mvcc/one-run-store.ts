@@ -1,7 +1,7 @@
-// A store that compacts when it is told to, and then all of its tables into one run.
+// A store that compacts only on request, and then merges all its tables into one sorted run.
 //
-// Nothing else drops versions here, so what a compaction was free to drop can be seen: it is what
-// the tables had before and haven't after.
+// Nothing else drops versions, so comparing the tables before and after a compaction shows exactly
+// what it dropped.
 
 import {
   Batch,
@@ -28,7 +28,7 @@ export class OneRunStore {
     this.#store = Store.open({ files: this.#files, seed, compaction: 'none', trace });
   }
 
-  /** The number of the write. */
+  /** Returns the write's sequence number. */
   put(key: string, value: string): number {
     return this.#store.write(new Batch().put(utf8(key), utf8(value)));
   }
@@ -37,7 +37,7 @@ export class OneRunStore {
     return this.#store.snapshot();
   }
 
-  /** Makes a table of what is in memory. */
+  /** Flushes the memtable to a table. */
   flush(): void {
     this.#store.flush();
   }
@@ -47,12 +47,12 @@ export class OneRunStore {
     this.#store.compactTables(this.#tables, OUTPUT_LEVEL);
   }
 
-  /** Numbers of the versions that its tables hold, ascending. */
+  /** The sequence numbers of all versions in the tables, in ascending order. */
   get versions(): number[] {
     return this.#tables.flatMap((number) => this.#versionsIn(number)).sort((a, b) => a - b);
   }
 
-  /** What its tables take on the disk. */
+  /** The total size of the tables on disk. */
   get tableBytes(): number {
     return this.#store.stats().levels.reduce((sum, { bytes }) => sum + bytes, 0);
   }

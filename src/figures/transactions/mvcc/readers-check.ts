@@ -1,4 +1,5 @@
-// Whether the reader of the page knows what a compaction may drop. The compaction itself has said it.
+// The check for the exercise on which versions a compaction can drop. It compares the reader's
+// marks with a real compaction.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import type { HistoryMade } from '../../../exercise/history.ts';
@@ -11,7 +12,7 @@ import {
   readers,
 } from './readers.ts';
 
-/** The version that two readers hold. */
+/** The version that two snapshots hold. */
 const TWICE = 3;
 
 export function knowsWhatMayGo({
@@ -35,7 +36,7 @@ export function knowsWhatMayGo({
   return { verdict: 'open', say: `${right} ${next} what may go by that, and compact again.` };
 }
 
-/** What was marked and kept, or dropped and not marked. */
+/** Describes a version that was marked but kept, or dropped but not marked. */
 function mistakeIn({ marked, dropped, held }: Compacted): string | undefined {
   const kept = marked.filter((sequence) => !dropped.includes(sequence));
   const missed = dropped.filter((sequence) => !marked.includes(sequence));

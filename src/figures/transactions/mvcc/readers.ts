@@ -1,7 +1,8 @@
-// Three readers hold versions of a store, and the reader of the page marks what compaction may drop.
+// Scenario: three snapshots are open on a store, and the reader marks the versions that a
+// compaction can drop.
 //
-// A compaction takes the marks along, and says what it has really dropped: versions that were in
-// the tables before it and aren't any more.
+// The compaction's event contains the marks and the versions that were actually dropped, found by
+// comparing the tables before and after.
 
 import type { Recorded, Snapshot } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -11,17 +12,17 @@ import { isKey, nextPrice, VERSIONS_MAX, type Version } from './versions.ts';
 
 export type ReadersAction =
   | { readonly do: 'put'; readonly key: string }
-  /** A reader of what is newest now. */
+  /** Opens a snapshot at the newest version. */
   | { readonly do: 'open' }
-  /** One of the readers of this version, if there are several. */
+  /** Closes one snapshot at this version, even if there are several. */
   | { readonly do: 'close'; readonly version: number }
   | { readonly do: 'compact'; readonly marked: readonly number[] };
 
-/** A compaction, and what was said of it before. */
+/** The result of a compaction, with the reader's prediction. */
 export interface Compacted {
   readonly marked: readonly number[];
   readonly dropped: readonly number[];
-  /** Versions that readers held, ascending. */
+  /** The versions held by snapshots, in ascending order. */
   readonly held: readonly number[];
 }
 
@@ -56,7 +57,7 @@ export class ReadersWorld {
     else if (this.#versions.length > 0) this.#compact(action.marked);
   }
 
-  /** Each write becomes a table of its own: so only a compaction can drop anything. */
+  /** Flushes each write to its own table, so that only a compaction can drop a version. */
   #put(key: string): void {
     const value = nextPrice(this.#versions, key);
     const version = { key, value, sequence: this.#store.put(key, value) };
@@ -162,7 +163,7 @@ function caption({ event }: Recorded<ReadersEvent>, { held }: ReadersState): Cap
   }
 }
 
-/** "1, 4 and 8" */
+/** Formats a list as "1, 4 and 8". */
 export function listed(numbers: readonly number[]): string {
   return numbers.join(', ').replace(/, (\d+)$/, ' and $1');
 }

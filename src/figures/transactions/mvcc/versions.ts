@@ -1,5 +1,5 @@
-// A version of a key, as both grids of this page draw it: alive from its own number up to that of
-// the next version of its key.
+// The version model of the page's two grids. A version is visible from its own sequence number
+// until that of the key's next version.
 //
 //     crab   [8      ][9           ][10
 //     eel       [5       ][deleted
@@ -7,17 +7,17 @@
 
 export interface Version {
   readonly key: string;
-  /** Its number: that of the write that made it. */
+  /** The sequence number of the write that created the version. */
   readonly sequence: number;
-  /** Null: deleted. */
+  /** Null for a delete. */
   readonly value: string | null;
 }
 
-/** Numbers that a grid has room for. */
+/** The number of columns that fit in a grid. */
 export const VERSIONS_MAX = 12;
 export const KEYS: readonly string[] = ['crab', 'eel', 'ray', 'tuna'];
 
-/** The number at which a newer version of the key takes over, if one does. */
+/** Returns the sequence number of the key's next version, if there is one. */
 export function endOf(
   versions: readonly Version[],
   { key, sequence }: Version,
@@ -25,7 +25,9 @@ export function endOf(
   return versions.find((other) => other.key === key && other.sequence > sequence)?.sequence;
 }
 
-/** Prices rise by one with each version, so a value tells which version was read. */
+/**
+ * Returns a key's next price. Prices rise by one per version, so a value identifies its version.
+ */
 export function nextPrice(versions: readonly Version[], key: string): string {
   const first = 10 * (KEYS.indexOf(key) + 1);
   return String(first + versions.filter((version) => version.key === key).length);

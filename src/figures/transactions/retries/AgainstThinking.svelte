@@ -1,4 +1,5 @@
 <script lang="ts">
+// Plot: committed increments and aborted attempts, against think time.
 import SweepPlot from '../../../sweep/SweepPlot.svelte';
 import type { Values } from '../../../sweep/sweep.ts';
 import { againstThinking } from './sweeps.ts';

@@ -1,4 +1,5 @@
 <script lang="ts" module>
+// Figure: twenty clients contend for one counter.
 import { prepare } from '../../../player/history.ts';
 import { crowd } from './scenario.ts';
 

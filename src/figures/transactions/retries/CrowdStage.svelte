@@ -1,5 +1,6 @@
 <script lang="ts">
-// A row for each client, time across: a bar is one try, from its read to its verdict.
+// The stage of the contention figure: a timeline with a row per client and a bar per attempt, from
+// its read to its commit or abort.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { CLIENTS, type CrowdSetup, PROGRAMS, type Program, RUN_MS, type Try } from './crowd.ts';
 import { type CrowdAction, type crowd, PROGRAM_NAMES, THINK_MS, WINDOW_MS } from './scenario.ts';
@@ -25,7 +26,7 @@ const placeOf = ({ client, beganMs, endedMs }: Try) => {
   };
 };
 
-/** The same second with other settings, seen at its end. */
+/** Reruns the simulation with new settings and shows the final state. */
 function change(part: Partial<CrowdSetup>): void {
   const action: CrowdAction = { do: 'run', ...now.setup, ...part };
   player.replace({ ...player.run.history, actions: [action] }, 'other settings');

@@ -1,5 +1,6 @@
 <script lang="ts">
-// Twenty clients that think at the same time: how many get through? Asked of the engine.
+// Prediction: how many increments commit when twenty clients have overlapping think times? An
+// engine run supplies the answer.
 import { madeBy } from '../../../exercise/history.ts';
 import Prediction from '../../../exercise/Prediction.svelte';
 import { scriptOf } from '../../../player/history.ts';
@@ -13,7 +14,7 @@ const actions: readonly CrowdAction[] = [{ do: 'run', thinkMs: THINK_MS, program
 const oneByOne = RUN_MS / THINK_MS;
 const allAtOnce = Math.round((CLIENTS * RUN_MS) / (REST_MS + THINK_MS));
 
-/** What is nearest to what the engine counts. */
+/** Returns the choice that is closest to the measured count. */
 function answer(): string {
   const { committed } = madeBy(crowd, actions).state;
   return committed > (allAtOnce + oneByOne) / 2 ? 'all' : committed > 1 ? 'one' : 'none';

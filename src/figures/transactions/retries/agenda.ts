@@ -1,4 +1,4 @@
-// What happens when, in virtual time: of two things at the same moment, the one planned first.
+// An event queue in virtual time. Events at the same time run in the order they were scheduled.
 
 interface Plan {
   readonly atMs: number;
@@ -6,7 +6,7 @@ interface Plan {
 }
 
 export class Agenda {
-  /** By time; what is next stands last. */
+  /** Sorted by descending time, so the next event is last. */
   readonly #plans: Plan[] = [];
 
   at(atMs: number, run: (nowMs: number) => void): void {
@@ -15,7 +15,7 @@ export class Agenda {
     this.#plans.splice(index, 0, { atMs, run });
   }
 
-  /** Does everything that is planned before `endMs`, and what comes of it. */
+  /** Runs all events before `endMs`, including those that are scheduled along the way. */
   runUntil(endMs: number): void {
     for (let next = this.#plans.at(-1); next && next.atMs < endMs; next = this.#plans.at(-1)) {
       this.#plans.pop();

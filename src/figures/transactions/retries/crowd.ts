@@ -1,12 +1,12 @@
-// Twenty clients add one to the same counter for a second of virtual time. The store and the
-// transactions are real; only the time that things take is made up.
+// Simulates twenty clients that increment one counter for a second of virtual time. The store and
+// the transactions are real, and only the timing is modeled.
 //
 //     client   rest ─── read ─── think ─── commit ───> committed, rest
 //                         ^                  └───────> conflict, pause
 //                         └──────────────────────────────────┘
 //     store    serves one request after the other, and each takes a while
 //
-// So a try that is thrown away has taken the store's time twice, and the others have waited for it.
+// An aborted attempt therefore wastes two requests, during which the other clients wait.
 
 import {
   Committer,
@@ -23,32 +23,32 @@ import { Agenda } from './agenda.ts';
 export const CLIENTS = 20;
 export const RUN_MS = 1000;
 const STEP_MS = 50;
-/** What a request takes of the store's time, in a quick store and in one half as fast. */
+/** The service time of a request, for a fast store and for one that is half as fast. */
 export const REQUEST_MS = [0.5, 1] as const;
-/** Between two increments of a client, from half to one and a half of it. */
+/** The mean pause between a client's increments. Pauses range from 0.5 to 1.5 times this. */
 export const REST_MS = 100;
 
-/** What a client does: read and write, with or without pauses after a conflict; or add blindly. */
+/** Client strategies: read-modify-write with or without backoff, or an atomic add. */
 export const PROGRAMS = ['pauses', 'at-once', 'add'] as const;
 export type Program = (typeof PROGRAMS)[number];
 
 export interface CrowdSetup {
-  /** Between reading and committing. */
+  /** The time between the read and the commit. */
   readonly thinkMs: number;
   readonly program: Program;
-  /** The first client thinks so long instead. */
+  /** Overrides the think time of the first client. */
   readonly longMs?: number;
-  /** Without it the store is the quick one. */
+  /** Defaults to the service time of the fast store. */
   readonly requestMs?: number;
 }
 
-/** One try of a transaction, told when it is decided. */
+/** One attempt of a transaction, traced when it commits or aborts. */
 export interface Try {
   readonly client: number;
   readonly beganMs: number;
   readonly endedMs: number;
   readonly isCommitted: boolean;
-  /** Of the same increment. */
+  /** The attempt number within this increment. */
   readonly number: number;
 }
 
@@ -79,7 +79,7 @@ export class Crowd {
     this.#committer = new Committer(this.#store);
   }
 
-  /** In steps, so that a page may do something else between them. */
+  /** Runs the simulation in steps, between which the page can do other work. */
   *run(): Generator<void> {
     this.#trace({ type: 'crowd.begin', ...this.#setup });
     for (let client = 0; client < CLIENTS; client++) this.#rest(client, 0, REST_MS);
@@ -92,7 +92,7 @@ export class Crowd {
     this.#trace({ type: 'crowd.end', counter, busyMs: Math.min(this.#busyMs, RUN_MS) });
   }
 
-  /** Then it wants to add one. */
+  /** Schedules the client's next increment after a random pause. */
   #rest(client: number, nowMs: number, restMs: number): void {
     const ms = nowMs + (restMs * this.#random.below(1000)) / 1000;
     this.#agenda.at(ms, (then) => {
@@ -154,7 +154,7 @@ export class Crowd {
     return new DataView(value.buffer, value.byteOffset).getUint32(0, true);
   }
 
-  /** The store does `serve` when its turn has come, and time has passed for it. */
+  /** Queues a request, and calls `serve` after its wait and service time. */
   #request(nowMs: number, serve: (doneMs: number) => void): void {
     const { requestMs = REQUEST_MS[0] } = this.#setup;
     this.#freeMs = Math.max(nowMs, this.#freeMs) + requestMs;

@@ -1,4 +1,4 @@
-// Numbers of the page, each from a run that the figure can open.
+// Numbers quoted on the page, each from a run that the figure can open.
 
 import { madeBy } from '../../../exercise/history.ts';
 import { measureAll } from '../../../sweep/sweep.ts';
@@ -6,14 +6,14 @@ import { type CrowdSetup, type Program, REQUEST_MS } from './crowd.ts';
 import { type CrowdAction, crowd } from './scenario.ts';
 import { againstThinking, measureCrowd } from './sweeps.ts';
 
-/** What the plot shows before it is measured anew. */
+/** Precomputed results, which the plot shows until it is measured again. */
 export const KNOWN_THINKING = measureAll(againstThinking);
 
 export interface Second {
   readonly actions: readonly CrowdAction[];
   readonly committed: number;
   readonly refused: number;
-  /** Of the store's time, in percent. */
+  /** The store's utilization, in percent. */
   readonly busy: number;
 }
 
@@ -26,13 +26,13 @@ function secondOf(setup: CrowdSetup): Second {
 export const second = (thinkMs: number, program: Program = 'pauses'): Second =>
   secondOf({ thinkMs, program });
 
-/** Of a store half as fast. */
+/** Measures one second on a store that is half as fast. */
 export const slowSecond = (thinkMs: number, program: Program): Second =>
   secondOf({ thinkMs, program, requestMs: REQUEST_MS[1] });
 
 const LONG = { thinkMs: 1, longMs: 50, program: 'pauses' } as const;
 
-/** One client's long transactions among short ones. */
+/** Measures one client's long transactions among the other clients' short ones. */
 export function longAmongShort(): Second & typeof LONG & { tries: number; made: number } {
   const whole = secondOf(LONG);
   const tries = madeBy(crowd, whole.actions).entries.flatMap(({ event }) =>

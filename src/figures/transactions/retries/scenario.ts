@@ -1,4 +1,4 @@
-// A second of twenty clients and one counter, try by try.
+// Scenario: twenty clients contend for one counter for a second, with an event per attempt.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -16,23 +16,23 @@ import {
 
 export type CrowdAction = { readonly do: 'run' } & CrowdSetup;
 
-/** Milliseconds that a client may think. */
+/** The selectable think times, in milliseconds. */
 export const THINK_MS: readonly number[] = [0, 1, 2, 5, 10, 20, 50, 100];
-/** How much of the time that has passed is drawn. */
+/** The time span that the figure shows. */
 export const WINDOW_MS = 150;
-/** What a client with a long transaction may think. */
+/** The selectable think times of the client with long transactions. */
 const LONG_MS: readonly number[] = [20, 50, 100];
 
 export interface CrowdState {
   readonly setup: CrowdSetup;
   readonly nowMs: number;
-  /** Tries that ended within the window, in that order. */
+  /** The attempts that ended within the window, in order of completion. */
   readonly recent: readonly Try[];
   readonly committed: number;
   readonly refused: number;
-  /** Of the store, for serving requests. */
+  /** The time that the store has spent serving requests. */
   readonly busyMs: number;
-  /** What the counter is in the end. */
+  /** The final value of the counter. */
   readonly counter: number | undefined;
 }
 

@@ -1,3 +1,5 @@
+// The worker that runs the think time sweep.
+
 import { serveSweep } from '../../../sweep/serve.ts';
 import { againstThinking } from './sweeps.ts';
 

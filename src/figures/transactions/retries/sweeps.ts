@@ -1,4 +1,4 @@
-// How many increments get through, and how many tries are thrown away, by how long clients think.
+// A parameter sweep of committed increments and aborted attempts against think time.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Sweep, Values } from '../../../sweep/sweep.ts';

@@ -1,5 +1,6 @@
 <script lang="ts">
-// Does a key that wasn't there when the range was read stand in the way? The answer is the engine's.
+// Prediction: does a key inserted into a scanned range cause a conflict? An engine run supplies the
+// answer.
 
 import { madeBy } from '../../../exercise/history.ts';
 import Prediction from '../../../exercise/Prediction.svelte';

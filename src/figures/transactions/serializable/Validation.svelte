@@ -1,4 +1,5 @@
 <script lang="ts">
+// Figure: validating a transaction's read set against concurrent commits.
 import Figure from '../../../player/Figure.svelte';
 import { validation } from './scenario.ts';
 import ValidationStage from './ValidationStage.svelte';

@@ -1,6 +1,7 @@
 <script lang="ts">
-// Keys from left to right, versions from top to bottom. What was read is a band that reaches from
-// the read version down to the commit; a commit of another transaction is a mark in its row.
+// The stage of the validation figure, with keys from left to right and versions from top to bottom.
+// The read set is a band from the read version to the commit, and each concurrent commit is a mark
+// in its own row.
 import { scriptOf } from '../../../player/history.ts';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import {
@@ -19,7 +20,7 @@ let { player }: { player: PlayerOf<ValidationScenario> } = $props();
 
 const now = $derived(player.state);
 const plan = $derived(now.plan);
-/** Of the first row below the hours; then one for each other commit, and the last for its own. */
+/** The first grid row below the hours. A row per concurrent commit follows, then the commit row. */
 const FIRST_ROW = 2;
 const lastRow = $derived(FIRST_ROW + plan.others.length + 1);
 
@@ -39,7 +40,7 @@ function toggle(hour: number): void {
 }
 </script>
 
-<!-- A column has room for a word, or, on a phone, for its hour. -->
+<!-- A column fits a word or, on a phone, only its hour. -->
 {#snippet said(word: string, hour: number)}<span class="word">{word}</span><span class="short">{hour}</span>{/snippet}
 
 <label class="read">

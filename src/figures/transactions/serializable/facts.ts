@@ -1,4 +1,4 @@
-// How many commits of others stand in the way of each way to read, found by running each of them.
+// Finds which concurrent writes conflict with each kind of read, by running every combination.
 
 import { madeBy } from '../../../exercise/history.ts';
 import { HOURS, READ_NAMES, type ReadName } from './reads.ts';
@@ -6,7 +6,7 @@ import { validation } from './scenario.ts';
 
 export interface Refusals {
   readonly read: ReadName;
-  /** Hours that, booked by another transaction, have this one refused. */
+  /** The hours at which a concurrent booking aborts this transaction. */
   readonly hours: readonly number[];
 }
 

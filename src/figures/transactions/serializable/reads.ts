@@ -1,13 +1,13 @@
-// The calendar of a meeting room: a key for each hour that is booked. And the ways in which a
-// transaction may look at it before it books one.
+// A meeting room's calendar, with one key per booked hour, and the ways in which a transaction can
+// read it before booking.
 
 import { type StoreTransaction, text, utf8 } from '../../../../engine/index.ts';
 
 export const FIRST_HOUR = 9;
 export const HOURS: readonly number[] = [9, 10, 11, 12, 13, 14, 15, 16];
-/** There from the start. */
+/** The hour that is booked initially. */
 export const BOOKED_HOUR = 14;
-/** What the transaction of the figure books. */
+/** The hour that the figure's transaction books. */
 export const WANTED_HOUR = 10;
 
 export const clock = (hour: number): string => `${hour}:00`;
@@ -15,7 +15,7 @@ export const keyOf = (hour: number): string => `room ${clock(hour).padStart(5, '
 
 const range = (from: number, to: number) => ({ gte: utf8(keyOf(from)), lt: utf8(keyOf(to)) });
 
-/** Each reads through the transaction and says how many bookings it saw. */
+/** Each function reads through the transaction and returns the number of bookings found. */
 export const READS = {
   nothing: () => 0,
   'get 10:00': (tx) => (tx.get(utf8(keyOf(WANTED_HOUR))) === undefined ? 0 : 1),
@@ -27,13 +27,13 @@ export const READS = {
 export type ReadName = keyof typeof READS;
 export const READ_NAMES = Object.keys(READS) as ReadName[];
 
-/** Hours from `from` up to `to`, not included: where a range of keys lies in the calendar. */
+/** A key range as calendar hours, from `from` up to but excluding `to`. */
 export interface HourSpan {
   readonly from: number;
   readonly to: number;
 }
 
-/** A bound lies before its key, or, with a zero byte at its end, right behind it. */
+/** Converts a key range to hours. A bound that ends in a zero byte lies just after its key. */
 export function hourSpan(start: Uint8Array, end: Uint8Array | 'alone' | undefined): HourSpan {
   const from = hourAt(start);
   if (end === 'alone') return { from, to: from + 1 };

@@ -1,5 +1,5 @@
-// What a transaction has read, as ranges on the line of keys, and the commits of others that fall
-// onto them or beside them.
+// Scenario: commit validation. It shows a transaction's read set as key ranges, and the concurrent
+// commits inside or outside them.
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -9,13 +9,13 @@ import { type ValidationAction, type ValidationEvent, ValidationWorld } from './
 
 export interface ValidationState {
   readonly plan: ValidationAction;
-  /** What it reads as of; undefined before it has begun. */
+  /** The read version. Undefined before the transaction begins. */
   readonly since: number | undefined;
   readonly spans: readonly HourSpan[];
   readonly others: readonly { readonly hour: number; readonly version: number }[];
   readonly hasAsked: boolean;
   readonly result: 'committed' | 'refused' | undefined;
-  /** Where another transaction has written what this one had read. */
+  /** The hour in the read set that another transaction wrote. */
   readonly conflictHour: number | undefined;
 }
 
@@ -46,7 +46,7 @@ export const validation: ValidationScenario = {
         ? { kind: 'error', label: 'refused' }
         : undefined,
   label: ({ read, others }) => `${read}; others: ${others.map(clock).join(', ') || 'none'}`,
-  // Its controls are on the stage: they stand for the whole run.
+  // The controls are on the stage, because they replace the whole run.
   offers: () => [],
   parse,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.ask') + 1,

@@ -1,8 +1,9 @@
-// One transaction that looks at a calendar and books an hour, while others book hours, too.
+// The world of the validation figure: one transaction reads a calendar and books an hour while
+// other transactions also book hours.
 //
 //     read version    │ 9 │10 │11 │12 │13 │14 │15 │16 │
-//     #2              │░░░░░░░░░░░│           │   │ ● │     outside of what was read: no matter
-//     #3              │░░░░░░░ ● ░│                         inside: the commit is refused
+//     #2              │░░░░░░░░░░░│           │   │ ● │     outside the read set: no conflict
+//     #3              │░░░░░░░ ● ░│                         inside: the transaction aborts
 //     commit          └───────────┘
 
 import {
@@ -28,7 +29,7 @@ import {
 export interface ValidationAction {
   readonly do: 'run';
   readonly read: ReadName;
-  /** Hours that others book meanwhile, in this order. */
+  /** The hours that other transactions book concurrently, in order. */
   readonly others: readonly number[];
 }
 
@@ -39,7 +40,7 @@ type Decision = Extract<
 
 export type ValidationEvent =
   | { readonly type: 'client.begin'; readonly plan: ValidationAction; readonly since: number }
-  /** `spans`: what counts as read. */
+  /** `spans` is the read set. */
   | { readonly type: 'client.read'; readonly found: number; readonly spans: readonly HourSpan[] }
   | { readonly type: 'client.other'; readonly hour: number; readonly version: number }
   | { readonly type: 'client.ask' }
@@ -52,7 +53,7 @@ export class ValidationWorld {
     this.#trace = trace;
   }
 
-  /** Each run begins with a calendar of its own. */
+  /** Runs a plan on a fresh calendar. */
   run(plan: ValidationAction): void {
     const { read, others } = plan;
     const store = calendar();
@@ -83,7 +84,7 @@ function calendar(): Store {
   return store;
 }
 
-/** The engine's own word for it: what it looks at when the same transaction commits undisturbed. */
+/** Gets the read set from the engine, by tracing the validation of an uncontended commit. */
 function spansOf(read: ReadName): HourSpan[] {
   const spans: HourSpan[] = [];
   const store = calendar();

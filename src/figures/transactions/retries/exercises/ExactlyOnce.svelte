@@ -1,5 +1,5 @@
 <script lang="ts">
-// Write a client that counts each click once, whatever the network loses.
+// Exercise: write a client that counts each click exactly once over a lossy network.
 import type { Snippet } from 'svelte';
 import CodeExercise from '../../../../runner/CodeExercise.svelte';
 import { SOLUTION, START } from './answers.ts';

@@ -1,4 +1,4 @@
-// What the reader begins with, and what solves it. Both are run by the tests.
+// Starter code and solution for the exactly-once exercise. The tests run both.
 
 export const START = `// Called once for each of twenty clicks, with a name that no other click has.
 // db is a real database. The counter 'clicks' is a number: tx.add, tx.getNumber.

@@ -1,4 +1,5 @@
-// Twenty increments, exactly once each, over a network that loses requests and answers.
+// The test harness of the exactly-once exercise: twenty increments over a network that loses
+// requests and responses.
 
 import { memoryFiles, open } from '../../../../../engine/index.ts';
 import type { Answer, Case, Harness } from '../../../../runner/harness.ts';
@@ -9,9 +10,9 @@ const COUNTER = 'clicks';
 
 interface Network {
   readonly title: string;
-  /** By call of `transact`. */
+  /** The network's behavior for each call of `transact`. */
   readonly fates: readonly Fate[];
-  /** Clicks that another client counts whenever something is lost. */
+  /** The number of clicks that another client counts whenever a message is lost. */
   readonly others?: number;
 }
 

@@ -1,20 +1,20 @@
-// A database behind a network that loses messages, as a client sees it: `transact` throws, and the
-// transaction was made or wasn't.
+// A database behind a lossy network. When `transact` throws, the client cannot tell whether the
+// transaction committed.
 //
-//     client ── request ──> database        lost here: nothing has happened
-//     client <── answer ─── database        lost here: it is committed, and the client can't know
+//     client ── request ───> database       lost here: nothing has happened
+//     client <── response ── database       lost here: committed, but the client cannot know
 //
-// The database is the real one, in memory. Only `transact` goes over the network; what the reader's
-// code does besides is done as if it were local.
+// The database is a real in-memory one. Only `transact` goes through the simulated network, and all
+// other calls are local.
 
 import type { Database } from '../../../../../engine/index.ts';
 
-/** What becomes of a call. */
+/** The network's behavior for one call. */
 export type Fate = 'arrives' | 'request lost' | 'answer lost';
 
 export type Db = Database<'utf8'>;
 
-/** What is lost, call after call; when there are no more of them, everything arrives. */
+/** Wraps a database so that successive calls meet the given fates. Later calls all succeed. */
 export function behindNetwork(db: Db, fates: readonly Fate[], whenLost: () => unknown): Db {
   const left = [...fates];
   const transact: Db['transact'] = async (run, options) => {
