@@ -1,4 +1,4 @@
-// How old a transaction may become, on a cluster that takes its time.
+// The transaction age limit on a cluster that responds slowly.
 
 import { expect, test } from 'vitest';
 import { SYSTEM_CLOCK } from '../../../engine/api/clock.ts';
@@ -29,16 +29,16 @@ function outcomeOf(
 
 const MOMENT = { version: 7, timeMs: 0 };
 
-test('waiting for the cluster to begin it does not make it older', async () => {
+test('time spent waiting for a read version does not count toward the age of a transaction', async () => {
   const read = async (tx: Transaction<'utf8'>) => (await tx.get('a')) ?? 'nothing';
   expect(await outcomeOf(120, MOMENT, read)).toBe('nothing');
 });
 
-test('a cluster that does not begin it is what went wrong, not its age', async () => {
+test('a cluster that never starts the transaction is reported as the cause, not the age limit', async () => {
   expect(await outcomeOf(120, undefined, (tx) => tx.get('a'))).toBe('FERRIS_NO_QUORUM');
 });
 
-test('what its function does before and after that counts', async () => {
+test('time spent in the transaction function before and after the wait counts toward its age', async () => {
   const before = async (tx: Transaction<'utf8'>) => {
     await later(80, undefined);
     return tx.get('a');

@@ -5,7 +5,7 @@ import { isFerrisError } from '../../../engine/index.ts';
 const HOME = 'https://example.org/ferrisdb/';
 
 describe('ferrisdb.cluster', () => {
-  test('elects, stores, loses its leader, and stores on', () => {
+  test('elects a leader, accepts writes, and keeps accepting them after losing the leader', () => {
     const cluster = new ClusterConsole({ nodes: 5, seed: 7 }, HOME);
     expect(cluster.leader()).toBe(0);
     expect(cluster.run(1000)).toMatch(/^1000 ms: [1-5] leads in term \d+$/);
@@ -20,7 +20,7 @@ describe('ferrisdb.cluster', () => {
     expect(cluster.restart(first)).not.toContain('down');
   });
 
-  test('its history is an operation a line, for other checkers', () => {
+  test('exports its history as one operation per line, for other checkers', () => {
     const cluster = new ClusterConsole({ nodes: 3, seed: 7 }, HOME);
     cluster.run(1000);
     cluster.put('crab', 'orange');
@@ -32,7 +32,7 @@ describe('ferrisdb.cluster', () => {
     ]);
   });
 
-  test('a minority can answer nobody', () => {
+  test('a minority cannot serve requests', () => {
     const cluster = new ClusterConsole({ nodes: 3, seed: 3 }, HOME);
     cluster.run(1000);
     cluster.pause(1);
@@ -45,7 +45,7 @@ describe('ferrisdb.cluster', () => {
     expect(cluster.get('crab')).toBe('blue');
   });
 
-  test('a partition and its end', () => {
+  test('a partition can be created and healed', () => {
     const cluster = new ClusterConsole({ seed: 5 }, HOME);
     cluster.run(1000);
     const leader = cluster.leader();
@@ -58,7 +58,7 @@ describe('ferrisdb.cluster', () => {
     expect(cluster.leader()).not.toBe(0);
   });
 
-  test('the same calls give the same run; another seed another', () => {
+  test('the same calls give the same run, and a different seed gives a different run', () => {
     const live = (seed: number) => {
       const cluster = new ClusterConsole({ seed }, HOME);
       cluster.run(800);
@@ -70,7 +70,7 @@ describe('ferrisdb.cluster', () => {
     expect(live(1)).not.toBe(live(2));
   });
 
-  test('step tells what was heard next; events prints what was heard', () => {
+  test('step reports the next event, and events prints past events', () => {
     const info = vi.spyOn(console, 'info').mockReturnValue(undefined);
     const cluster = new ClusterConsole({}, HOME);
     expect(cluster.step()).toMatch(/ ms {2}\d+ {2}\S+/);
@@ -82,7 +82,7 @@ describe('ferrisdb.cluster', () => {
     info.mockRestore();
   });
 
-  test('a link is an address of the site and holds the actions', () => {
+  test('a share link is a site URL that encodes the actions', () => {
     const cluster = new ClusterConsole({ nodes: 3, seed: 9 }, HOME);
     cluster.run(500);
     cluster.put('a', '1');

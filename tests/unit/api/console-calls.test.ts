@@ -12,7 +12,7 @@ function pasted(...lines: [name: string, ...given: unknown[]][]): Promise<unknow
   return Promise.all(answers.map((answer) => answer.catch((error: Error) => error.message)));
 }
 
-test('calls that nobody awaits take effect in their order', async () => {
+test('calls that are not awaited take effect in call order', async () => {
   const answers = await pasted(
     ['put', 'early', '1'], // into another database than the rest
     ['open', { simulate: { seed: 7 } }],
@@ -35,7 +35,7 @@ test('calls that nobody awaits take effect in their order', async () => {
   expect(answers[8]).toBe('red');
 });
 
-test('a call that fails keeps none of the others', async () => {
+test('a failed call does not block the other calls', async () => {
   const answers = await pasted(
     ['put', 'a', 1],
     ['open', ''],

@@ -1,5 +1,5 @@
-// What people type in the console, and what they are told: one table for `ferrisdb`, one for a
-// cluster. After each refusal the next call works.
+// Typical console input and its result or error message: one table for `ferrisdb` and one for a
+// cluster. The next call must succeed after each error.
 
 import { afterAll, afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { ClusterConsole } from '../../../engine/console/cluster-console.ts';
@@ -155,7 +155,8 @@ type LooseCluster = Record<string, (...given: unknown[]) => unknown>;
 const isNoKey = (kind: string) => refused(`a key must be a string, as in get("crab"), not ${kind}`);
 const isNoValue = (kind: string) =>
   refused(`a value must be a string, as in put("crab", "orange"), not ${kind}`);
-const none = (shown: string) => refused(`there is no server ${shown}; the servers are 1, 2, 3, 4, 5`);
+const none = (shown: string) =>
+  refused(`there is no server ${shown}; the servers are 1, 2, 3, 4, 5`);
 const noAction = refused(
   "act takes an action such as { do: 'clock', node: 1, ratePpm: 50000 }; see engine/sim/actions.ts for the full list",
 );
@@ -227,7 +228,7 @@ test.each(TYPED_AT_CLUSTER)('cluster.%s', async (_typed, call, answer) => {
   expect(cluster.put('next', 'call')).toBe('ok');
 });
 
-test('one group alone is parted from all other servers', () => {
+test('partition with a single group isolates it from all other servers', () => {
   const cluster = new ClusterConsole({ seed: 7 }, HOME);
   cluster.run(1000);
   const first = cluster.leader();
@@ -244,7 +245,7 @@ function opened(link: string): string {
   return result.ok ? 'opened' : result.refusal.message;
 }
 
-test('a link is opened by the page, whatever was done', () => {
+test('the page can open a share link after any sequence of actions', () => {
   const cluster = new ClusterConsole({ seed: 6 }, HOME);
   cluster.run(500);
   cluster.step();
@@ -267,13 +268,17 @@ test.each([
     (c: ClusterConsole) => c.act({ do: 'run', ticks: 60_000_001 }),
     'runs of 60000 ms',
   ],
-  ['a long value', (c: ClusterConsole) => c.put('a', 'x'.repeat(33)), 'up to 32 printable characters'],
+  [
+    'a long value',
+    (c: ClusterConsole) => c.put('a', 'x'.repeat(33)),
+    'up to 32 printable characters',
+  ],
   [
     'a key with a line break',
     (c: ClusterConsole) => c.put('a\nb', 'x'),
     'up to 32 printable characters',
   ],
-])('%s: no link is made, and it says why', (_name, act, why) => {
+])('%s: no link is created, and the error says why', (_name, act, why) => {
   const cluster = new ClusterConsole({ nodes: 5, seed: 6 }, HOME);
   for (let i = 0; i < 3; i++) act(cluster);
   expect(() => cluster.link()).toThrow(why);

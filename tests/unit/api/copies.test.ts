@@ -38,7 +38,7 @@ async function filled(options: object = {}): Promise<Database<'utf8'>> {
   return db;
 }
 
-test('an export is imported, with keys, values and times of expiry as of one moment', async () => {
+test('export and import preserve keys, values and expiry times as of one point in time', async () => {
   let nowMs = 1000;
   const clock = { nowMs: () => nowMs };
   await using db = await filled({ clock });
@@ -58,7 +58,7 @@ test('an export is imported, with keys, values and times of expiry as of one mom
   expect(await copy.get('session')).toBeUndefined();
 });
 
-test('a part of the keys is exported, and put over what is there', async () => {
+test('a key range can be exported and imported over existing data', async () => {
   await using db = await filled();
   await using copy = await openText();
   await copy.put('key 20', 'old');
@@ -72,7 +72,7 @@ test('a part of the keys is exported, and put over what is there', async () => {
   expect(await copy.scan().all()).toHaveLength(112);
 });
 
-test('an import that is damaged says so, and the database goes on', async () => {
+test('a corrupt import is reported, and the database stays usable', async () => {
   await using db = await filled();
   const bytes = await bytesOf(db.export());
   await using copy = await openText();
@@ -89,7 +89,7 @@ test('an import that is damaged says so, and the database goes on', async () => 
   expect(await copy.import([bytes])).toBeGreaterThan(800);
 });
 
-test('an import counts all at once, at its end', async () => {
+test('an import takes effect atomically when it ends', async () => {
   await using db = await filled();
   const bytes = await bytesOf(db.export());
   const target = memoryFiles();
@@ -120,7 +120,7 @@ test('an import counts all at once, at its end', async () => {
   expect((await again.verify()).problems).toEqual([]);
 });
 
-test('two imports at the same time: the one that ends later is on top', async () => {
+test('of two concurrent imports, the one that finishes last wins', async () => {
   const exportOf = async (value: string) => {
     await using db = await openText();
     for (const key of ['a', 'b', 'c']) await db.put(key, value);
@@ -139,7 +139,7 @@ test('two imports at the same time: the one that ends later is on top', async ()
   expect(await copy.get('b')).toBe('first');
 });
 
-test('writes that are made while an import ends wait, and are made', async () => {
+test('writes issued while an import commits wait and then succeed', async () => {
   await using db = await filled();
   const bytes = await bytesOf(db.export());
   await using copy = await openText();
@@ -154,7 +154,7 @@ test('writes that are made while an import ends wait, and are made', async () =>
   expect(await copy.scan().all()).toHaveLength(entries + 50);
 });
 
-test('a database that is closed during an import has none of it, and its files go', async () => {
+test('closing during an import discards the import and deletes its files', async () => {
   await using db = await filled();
   const bytes = await bytesOf(db.export());
   const target = memoryFiles();
@@ -170,7 +170,7 @@ test('a database that is closed during an import has none of it, and its files g
   expect((await again.stats()).tables).toBe(0);
 });
 
-test('a backup is restored, while the database goes on, and the copy is a database', async () => {
+test('a backup of a live database restores to a working database', async () => {
   await using db = await filled();
   const expected = await db.scan().all();
   const stream = db.backup();
@@ -197,7 +197,7 @@ test('a backup is restored, while the database goes on, and the copy is a databa
   expect((await restore(parts, empty)).files).toBeGreaterThan(2);
 });
 
-test('a checkpoint in a folder is opened, and taken again it copies what is new', async () => {
+test('a checkpoint directory can be opened, and a second checkpoint copies only new files', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'ferrisdb-checkpoint-'));
   try {
     await using db = await filled({ compaction: 'none' });
@@ -216,7 +216,7 @@ test('a checkpoint in a folder is opened, and taken again it copies what is new'
   }
 });
 
-test('streams that are left early let go of what they hold', async () => {
+test('streams that are abandoned early release their resources', async () => {
   const volume = await memoryFiles().mount();
   const backend = new LocalBackend(volume, Store.open({ files: volume.files }));
   const db = new Database(backend, 'utf8');
@@ -240,7 +240,7 @@ test('streams that are left early let go of what they hold', async () => {
   expect(await codeOf(rest())).toBe('FERRIS_CLOSED');
 });
 
-test('verify says what it has read', async () => {
+test('verify reports what it read', async () => {
   await using db = await filled({ memtableBytes: 1 << 16 });
   const report = await db.verify();
   expect(report.sound).toBe(true);
@@ -249,7 +249,7 @@ test('verify says what it has read', async () => {
   expect(report.batches).toBeGreaterThan(0);
 });
 
-test('a database without its manifest is refused, repaired, and open again', async () => {
+test('a database without its manifest fails to open until it is repaired', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'ferrisdb-repair-'));
   try {
     const files = nodeFiles(folder);

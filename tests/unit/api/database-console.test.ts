@@ -1,4 +1,4 @@
-// The distributed database in the console: what people type first, and what they type wrong.
+// The distributed database in the console: typical first commands and typical mistakes.
 
 import { beforeEach, expect, test, vi } from 'vitest';
 import { DatabaseConsole } from '../../../engine/index.ts';
@@ -11,7 +11,7 @@ beforeEach(() => {
   d = new DatabaseConsole({ storage: 4, seed: 7 }, HOME);
 });
 
-test('money moves, servers die, and the sum is right', async () => {
+test('transfers preserve the total balance while servers crash', async () => {
   expect(d.transfer(0, 1, 30)).toBe('transferred');
   expect(d.transfer(0, 1, 80)).toBe('refused');
   for (const node of [11, 2]) {
@@ -29,7 +29,7 @@ test('money moves, servers die, and the sum is right', async () => {
   expect(d.link()).toMatch(/^https:\/\/example\.org\/ferrisdb\/lab\/database\/#f=database-4\./);
 });
 
-test('a copy moves while the money does', () => {
+test('a replica moves while transfers run', () => {
   const [{ copies = '' } = {}] = d.status().ranges;
   const [from] = copies.split(' ').map(Number) as [number];
   const to = [11, 12, 13, 14].find((node) => !copies.includes(`${node}`)) as number;
@@ -43,13 +43,13 @@ test('a copy moves while the money does', () => {
   expect(d.sum()).toBe('400');
 });
 
-test('transactions of one’s own, as on one machine; a link says that it can’t hold them', async () => {
+test('custom transactions work as on a local database, but cannot be shared as a link', async () => {
   await d.transact(async (tx) => tx.put('crab', `${await tx.get('account/0000')}`));
   expect(await d.db.get('crab')).toContain('100');
   expect(() => d.link()).toThrow('cannot replay');
 });
 
-test('a link that would be too long is refused, and nothing is kept for it', () => {
+test('a link that would be too long is refused, and nothing is retained for it', () => {
   for (let i = 0; i < 700; i++) {
     d.act({ do: 'pause', node: 11 });
     d.act({ do: 'resume', node: 11 });
@@ -57,7 +57,7 @@ test('a link that would be too long is refused, and nothing is kept for it', () 
   expect(() => d.link()).toThrow('501 actions is too long for a link');
 });
 
-test('/system tells map, members and health, and a link still holds the run', async () => {
+test('/system reports the range map, members and health, and the run can still be shared', async () => {
   d.crash(13);
   d.run(4000);
   const rows = await d.system();
@@ -85,6 +85,6 @@ test.each([
   ["move('a')", () => d.move('a', undefined as never, 1), 'there is no server undefined'],
   ['split(2)', () => d.split(2 as never), 'a key is text'],
   ['20 servers', () => new DatabaseConsole({ storage: 20 }, HOME), 'from 3 to 8'],
-])('%s is refused with a sentence', (_what, type, message) => {
+])('%s is rejected with an explanation', (_what, type, message) => {
   expect(type).toThrow(message);
 });

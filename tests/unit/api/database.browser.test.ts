@@ -1,4 +1,4 @@
-// The database in a real page: the store in a worker on OPFS, messages in between.
+// The database in a real browser page, with the store in a worker on OPFS.
 
 import { afterEach, expect, test, vi } from 'vitest';
 import { restore } from '../../../engine/api/backups.ts';
@@ -36,7 +36,7 @@ const openingPatiently = async (name: string) => {
   }
 };
 
-test('the store runs in a worker on OPFS, and what is put is there after reopening', async () => {
+test('the store runs in a worker on OPFS, and writes survive reopening', async () => {
   const name = fresh();
   const db = await opening(name);
   expect([db.kind, db.runsIn, db.notice]).toEqual(['opfs', 'a worker', undefined]);
@@ -54,7 +54,7 @@ test('the store runs in a worker on OPFS, and what is put is there after reopeni
   ]);
 });
 
-test('an unsynced write that resolved has left the worker', async () => {
+test('an unsynced write has reached the file by the time it resolves', async () => {
   const name = fresh();
   const db = await opening(name, { sync: 'none' });
   const logBytes = async () => {
@@ -71,7 +71,7 @@ test('an unsynced write that resolved has left the worker', async () => {
   }
 });
 
-test('writes of one turn cross in one message and are one group', async () => {
+test('writes in one tick are sent in one message and committed as one group', async () => {
   const db = await opening(fresh());
   await Promise.all(Array.from({ length: 100 }, (_, i) => db.put(`key ${i}`, 'x')));
   const { writeGroups, writtenEntries, logSyncs } = await db.stats();
@@ -82,7 +82,7 @@ test('writes of one turn cross in one message and are one group', async () => {
   });
 });
 
-test('gets of one turn keep their place among other calls, and each has its own answer', async () => {
+test('gets in one tick stay ordered with other calls, and each gets its own result', async () => {
   const db = await open({ files: opfsFiles(fresh()) });
   opened.push(db);
   const large = new Uint8Array(100_000).fill(7);
@@ -108,7 +108,7 @@ test('gets of one turn keep their place among other calls, and each has its own 
   await snapshot.release();
 });
 
-test('gets under way when the worker ends are rejected', async () => {
+test('gets in flight are rejected when the worker terminates', async () => {
   const db = await opening(fresh());
   const asked = Promise.allSettled([db.get('a'), db.get('b'), db.get('a')]);
   await db.crash();
@@ -116,7 +116,7 @@ test('gets under way when the worker ends are rejected', async () => {
     expect(each.status === 'rejected' && isFerrisError(each.reason, 'FERRIS_CLOSED')).toBe(true);
 });
 
-test('flushes, tables, long scans and snapshots work across the messages', async () => {
+test('flushes, tables, long scans and snapshots work through the worker', async () => {
   const db = await opening(fresh(), { memtableBytes: 1 << 14, sync: 'none' });
   for (let round = 0; round < 20; round++) {
     const operations = Array.from({ length: 100 }, (_, i) => {
@@ -133,14 +133,14 @@ test('flushes, tables, long scans and snapshots work across the messages', async
   await snapshot.release();
 });
 
-test('a second opener is told to close the first', async () => {
+test('a second open fails and says to close the first', async () => {
   const name = fresh();
   await opening(name);
   const refusal = await open({ files: opfsFiles(name) }).catch((error: unknown) => error);
   expect(isFerrisError(refusal, 'FERRIS_LOCKED') && refusal.message).toMatch(/tab/);
 });
 
-test('a worker that dies in the middle loses nothing that was acknowledged', async () => {
+test('a worker crash loses no acknowledged write', async () => {
   const name = fresh();
   const db = await opening(name);
   for (let i = 0; i < 20; i++) await db.put(`key ${i}`, 'x');
@@ -154,7 +154,7 @@ test('a worker that dies in the middle loses nothing that was acknowledged', asy
   expect((await again.scan({ prefix: 'key' }).all()).length).toBe(20);
 });
 
-test('what was written before closing or flushing is there, though nobody waited for it', async () => {
+test('writes that were not awaited before a close or flush are preserved', async () => {
   const name = fresh();
   const db = await opening(name);
   const first = db.put('a', '1');
@@ -170,26 +170,26 @@ test('what was written before closing or flushing is there, though nobody waited
   ]);
 });
 
-test('a snapshot of a closed database can be let go of', async () => {
+test('a snapshot can be released after the database is closed', async () => {
   const db = await opening(fresh());
   const snapshot = await db.snapshot();
   await db.close();
   await snapshot.release();
 });
 
-test('what a worker cannot be told is a bad argument', async () => {
+test('an argument that cannot be sent to the worker is an invalid argument', async () => {
   const refusal = await opening(fresh(), { seed: () => 1 }).catch((error: unknown) => error);
   expect(isFerrisError(refusal, 'FERRIS_INVALID_ARGUMENT')).toBe(true);
 });
 
-test('a key that is a view of something large crosses as itself', async () => {
+test('a key that is a view of a large buffer is sent without the rest of the buffer', async () => {
   const db = await opening(fresh());
   const large = new Uint8Array(1 << 20).fill(97);
   await db.put(large.subarray(5, 8), 'x');
   expect(await db.get(large.subarray(9, 12))).toBe('x');
 });
 
-test('errors keep their code and their place across the messages', async () => {
+test('errors from the worker keep their code and location', async () => {
   const db = await opening(fresh());
   const refusal = await db.put('x'.repeat((1 << 20) + 1), 'y').catch((error: unknown) => error);
   expect(isFerrisError(refusal, 'FERRIS_TOO_LARGE')).toBe(true);
@@ -200,14 +200,14 @@ test('errors keep their code and their place across the messages', async () => {
   expect(isFerrisError(bad, 'FERRIS_INVALID_ARGUMENT')).toBe(true);
 });
 
-test('a trace in the page hears the events of the worker', async () => {
+test('a trace in the page receives the events of the worker', async () => {
   const events: EngineEvent[] = [];
   const db = await opening(fresh(), { trace: (event: EngineEvent) => events.push(event) });
   await db.put('a', '1');
   expect(events.map(({ type }) => type)).toContain('store.write.acknowledge');
 });
 
-test('on IndexedDB the store runs in the page, and what is put is there after reopening', async () => {
+test('on IndexedDB the store runs in the page, and writes survive reopening', async () => {
   const name = fresh();
   const db = await open({ files: idbFiles(name), encoding: 'utf8' });
   expect([db.kind, db.runsIn]).toEqual(['idb', 'this thread']);
@@ -223,7 +223,7 @@ test('on IndexedDB the store runs in the page, and what is put is there after re
   await again.close();
 });
 
-test('a crash on IndexedDB, at any moment of a flush, lets go of the database', async () => {
+test('a crash on IndexedDB at any point in a flush releases the database', async () => {
   const name = fresh();
   for (let round = 0; round < 12; round++) {
     const db = await open({ files: idbFiles(name), encoding: 'utf8' });
@@ -236,7 +236,7 @@ test('a crash on IndexedDB, at any moment of a flush, lets go of the database', 
   }
 });
 
-test('where OPFS is missing the database goes to IndexedDB and says so', async () => {
+test('without OPFS the database falls back to IndexedDB and reports it', async () => {
   vi.stubGlobal('navigator', { ...navigator, storage: undefined, locks: navigator.locks });
   const db = await opening(fresh());
   expect(db.kind).toBe('idb');
@@ -245,7 +245,7 @@ test('where OPFS is missing the database goes to IndexedDB and says so', async (
   expect(isFerrisError(refusal, 'FERRIS_UNSUPPORTED')).toBe(true);
 });
 
-test('a database on OPFS that can not be reached now is not begun anew elsewhere', async () => {
+test('a temporarily unreachable OPFS database is not recreated on another backend', async () => {
   const name = fresh();
   const db = await opening(name);
   await db.put('crab', 'orange');
@@ -259,7 +259,7 @@ test('a database on OPFS that can not be reached now is not begun anew elsewhere
   expect(await (await opening(name)).get('crab')).toBe('orange');
 });
 
-test('operations of every kind cross to the worker, and keep their order', async () => {
+test('operations of every kind reach the worker in order', async () => {
   const db = await opening(fresh());
   const writes = [
     db.put('a', '1'),
@@ -283,7 +283,7 @@ test('operations of every kind cross to the worker, and keep their order', async
   expect((await db.verify()).problems).toEqual([]);
 });
 
-test('a scan that is left early lets go of what the worker holds for it', async () => {
+test('a scan that is abandoned early releases its resources in the worker', async () => {
   const db = await opening(fresh());
   const value = 'v'.repeat(1000);
   await db.batch(
@@ -318,7 +318,7 @@ test('export, import, backup, restore and repair between databases on OPFS', asy
   expect(await (await opening(from)).scan().all()).toEqual(expected);
 });
 
-test('functions and other places that a worker can not have are refused', async () => {
+test('functions and storage backends that a worker cannot use are rejected', async () => {
   const merge = () => new Uint8Array(0);
   const filter = () => 'keep' as const;
   await expect(opening(fresh(), { merge })).rejects.toThrow('FERRIS_INVALID_ARGUMENT');

@@ -17,7 +17,7 @@ const codeOf = async (promise: Promise<unknown>) => {
   return isFerrisError(error) ? error.code : error;
 };
 
-test('what is put is there, as bytes or as text', async () => {
+test('a stored value can be read as bytes or as text', async () => {
   await using db = await open({ files: memoryFiles() });
   await db.put('crab', 'orange');
   await db.put(Uint8Array.of(0, 255), Uint8Array.of(1, 2, 3));
@@ -27,7 +27,7 @@ test('what is put is there, as bytes or as text', async () => {
   expect(await db.get('lobster')).toBeUndefined();
 });
 
-test('an empty key and an empty value are as good as any', async () => {
+test('empty keys and empty values are valid', async () => {
   await using db = await open({ files: memoryFiles(), encoding: 'utf8' });
   await db.put('', 'nothing');
   await db.put('nothing', '');
@@ -35,7 +35,7 @@ test('an empty key and an empty value are as good as any', async () => {
   expect(await db.get('nothing')).toBe('');
 });
 
-test('a batch is applied in order, the last write of a key counts', async () => {
+test('a batch is applied in order, and the last write to a key wins', async () => {
   await using db = await open({ files: memoryFiles(), encoding: 'utf8' });
   await db.put('b', 'old');
   await db.batch([
@@ -72,7 +72,7 @@ test('scans: every bound, both directions, limits and prefixes', async () => {
   expect(await keys({ gte: 'c', lt: 'a' })).toBe('');
 });
 
-test('a scan longer than a page sees one moment, whatever is written meanwhile', async () => {
+test('a scan of several pages sees one snapshot despite concurrent writes', async () => {
   await using db = await open({ files: memoryFiles(), encoding: 'utf8', memtableBytes: 1 << 14 });
   const keys = Array.from({ length: 3000 }, (_, i) => `key ${String(i).padStart(5, '0')}`);
   await db.batch(keys.map((key) => ({ type: 'put', key, value: 'v'.repeat(50) }) as const));
@@ -87,7 +87,7 @@ test('a scan longer than a page sees one moment, whatever is written meanwhile',
   }
 });
 
-test('leaving a scan early lets go of its snapshot', async () => {
+test('abandoning a scan releases its snapshot', async () => {
   await using db = await open({ files: memoryFiles(), encoding: 'utf8' });
   await db.put('a', '1');
   await db.put('b', '2');
@@ -97,7 +97,7 @@ test('leaving a scan early lets go of its snapshot', async () => {
   }
 });
 
-test('a snapshot shows its moment until it is released', async () => {
+test('a snapshot keeps its view until it is released', async () => {
   await using db = await open({ files: memoryFiles(), encoding: 'utf8' });
   await db.put('a', '1');
   const snapshot = await db.snapshot();
@@ -122,13 +122,13 @@ test('reopening finds everything, from the log and from tables', async () => {
   }
 });
 
-test('a second opener is told what to do', async () => {
+test('a second open fails with a remedy', async () => {
   const files = memoryFiles();
   await using _db = await open({ files });
   expect(await codeOf(open({ files }))).toBe('FERRIS_LOCKED');
 });
 
-test('a closed database refuses everything and closes again', async () => {
+test('a closed database rejects all calls, and close is idempotent', async () => {
   const db = await open({ files: memoryFiles() });
   await db.close();
   await db.close();
@@ -138,7 +138,7 @@ test('a closed database refuses everything and closes again', async () => {
   expect(await codeOf(db.flush())).toBe('FERRIS_CLOSED');
 });
 
-test('bad arguments are named', async () => {
+test('errors name the invalid argument', async () => {
   await using db = await open({ files: memoryFiles() });
   const bad = (run: () => unknown) => codeOf((async () => run())());
   const anything = 7 as unknown as string;
@@ -160,7 +160,7 @@ test('bad arguments are named', async () => {
   expect(await bad(() => db.put('x'.repeat((1 << 20) + 1), 'y'))).toBe('FERRIS_TOO_LARGE');
 });
 
-test('writes of one turn are one group: one append, one sync', async () => {
+test('writes in one tick are committed as one group, with one append and one sync', async () => {
   await using db = await open({ files: memoryFiles() });
   await Promise.all(Array.from({ length: 50 }, (_, i) => db.put(`key ${i}`, 'x')));
   const { writeGroups, writtenEntries, logSyncs } = await db.stats();
@@ -194,7 +194,7 @@ test('a synced write resolves when the watermark has passed it, not before', asy
   await db.close();
 });
 
-test('a crash of the process loses nothing that was written', async () => {
+test('a process crash loses no writes', async () => {
   const files = faultyFiles('crash');
   const db = await open({ files, encoding: 'utf8', sync: 'none' });
   await db.put('a', '1');
@@ -205,7 +205,7 @@ test('a crash of the process loses nothing that was written', async () => {
   expect(await again.get('a')).toBe('1');
 });
 
-test('a power cut takes what was not synced, and nothing else', async () => {
+test('a power failure loses only unsynced writes', async () => {
   const files = faultyFiles('power');
   const db = await open({ files, encoding: 'utf8' });
   await db.put('kept', '1', { sync: 'full' });

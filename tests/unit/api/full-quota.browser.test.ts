@@ -1,4 +1,4 @@
-// A database on a full quota, in a real browser: what helps, and that the messages name it.
+// Recovery from an exhausted storage quota in a real browser. The error message names the remedy.
 
 import { expect, test } from 'vitest';
 import { cdp } from 'vitest/browser';
@@ -41,7 +41,7 @@ async function fill(db: Database): Promise<{ count: number; said: string }> {
   throw new Error('everything fitted');
 }
 
-test('opfs: what helps is to delete something, close and open again', () =>
+test('opfs: deleting data and reopening recovers from a full quota', () =>
   withQuota(12 << 20, async () => {
     const files = opfsFiles('full');
     const db = await open({ files, fallback: false });
@@ -57,7 +57,7 @@ test('opfs: what helps is to delete something, close and open again', () =>
     await again.close();
   }));
 
-test('idb: what helps is to copy what is needed, destroy the files and write the data back', () =>
+test('idb: copying the data out, destroying the files and writing it back recovers from a full quota', () =>
   withQuota(12 << 20, async () => {
     const files = idbFiles('full');
     const db = await open({ files, fallback: false });

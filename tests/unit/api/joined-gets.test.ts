@@ -27,7 +27,7 @@ const ask = (gets: GetBatcher, keys: readonly string[], snapshot?: number) =>
     ),
   );
 
-test('gets of one turn are one call, and each has its answer', async () => {
+test('gets in one tick are batched into one call, and each gets its own result', async () => {
   const calls: string[] = [];
   const gets = new GetBatcher(echo(calls));
   expect(await ask(gets, ['a', 'none', '', 'a'])).toEqual(['a', undefined, '', 'a']);
@@ -36,26 +36,26 @@ test('gets of one turn are one call, and each has its answer', async () => {
   expect(calls).toEqual(['getJoined', 'get']);
 });
 
-test('another moment is another call', async () => {
+test('gets at different snapshots use separate calls', async () => {
   const calls: string[] = [];
   const gets = new GetBatcher(echo(calls));
   await Promise.all([ask(gets, ['a', 'b'], 1), ask(gets, ['a', 'b'], 2), ask(gets, ['a', 'b'])]);
   expect(calls).toEqual(['getJoined', 'getJoined', 'getJoined']);
 });
 
-test('a get that fails is no matter of the others', async () => {
+test('a failed get does not affect the others', async () => {
   const gets = new GetBatcher(echo([]));
   expect(await ask(gets, ['a', 'damaged', 'none'])).toEqual(['a', new Error('damaged'), undefined]);
 });
 
-test('when the worker is gone, nobody asks it again', async () => {
+test('gets are not retried after the worker has terminated', async () => {
   const calls: string[] = [];
   const gets = new GetBatcher(echo(calls, true));
   expect(await ask(gets, ['a', 'damaged'])).toEqual([new Error('damaged'), new Error('damaged')]);
   expect(calls).toEqual(['getJoined']);
 });
 
-test('a key is copied when it is given', async () => {
+test('a key is copied when get is called', async () => {
   const gets = new GetBatcher(echo([]));
   const key = utf8('abc');
   const asked = [gets.add(key, undefined), gets.add(key.subarray(1), undefined)];
@@ -63,7 +63,7 @@ test('a key is copied when it is given', async () => {
   expect((await Promise.all(asked)).map((value) => value && text(value))).toEqual(['abc', 'bc']);
 });
 
-test('joined values come back as they were', () => {
+test('batched values survive a round trip', () => {
   const values = [utf8('a'), undefined, new Uint8Array(0), undefined, new Uint8Array(300).fill(9)];
   expect(splitValues(joinValues(values))).toEqual(values);
   expect(splitValues(joinValues([]))).toEqual([]);

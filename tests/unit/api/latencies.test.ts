@@ -1,4 +1,4 @@
-// What a database says of how long things took.
+// The latency statistics that a database reports.
 
 import { expect, test } from 'vitest';
 import { Database } from '../../../engine/api/database.ts';
@@ -12,7 +12,7 @@ import { Store } from '../../../engine/lsm/store.ts';
 
 const pause = (ms: number) => new Promise((resolve) => setTimeout(resolve, ms));
 
-test('a report sums up what was added, in microseconds', () => {
+test('a report summarizes the recorded samples in microseconds', () => {
   const latencies = new Latencies();
   for (let ms = 1; ms <= 100; ms++) latencies.add('write', 1000, 1000 + ms / 100);
   const { write, get } = latencies.report();
@@ -25,7 +25,7 @@ test('a report sums up what was added, in microseconds', () => {
   expect(get).toMatchObject({ count: 0, p99Us: 0, maxUs: 0, buckets: [] });
 });
 
-test('what throws is not measured', () => {
+test('an operation that throws is not measured', () => {
   const latencies = new Latencies();
   const fails = () => {
     throw new Error('no');
@@ -34,7 +34,7 @@ test('what throws is not measured', () => {
   expect(latencies.report().scanPage.count).toBe(0);
 });
 
-test('each kind of work of a database is counted', async () => {
+test('each kind of database operation is counted', async () => {
   const db = await open({
     files: memoryFiles(),
     memtableBytes: 1024,
@@ -59,7 +59,7 @@ test('each kind of work of a database is counted', async () => {
   await db.close();
 });
 
-test('a write lasts until it is durable', async () => {
+test('write latency includes the time until the write is durable', async () => {
   const files = new FaultyFiles({ random: new Random(1), durability: 'manual' });
   const close = async () => files.shut();
   const upkeep = async () => {};

@@ -1,5 +1,6 @@
-// Everything that takes bytes copies what it keeps, and changes nothing: whoever calls may use the
-// memory again as soon as the call has returned. Node's programs hold Buffers, whose `slice` shares.
+// Every API that accepts bytes copies what it keeps and never modifies its input, so the caller may
+// reuse the memory as soon as the call returns. This matters in Node, where `Buffer.slice` shares
+// memory.
 
 import { expect, test } from 'vitest';
 import { open } from '../../../engine/api/open.ts';
@@ -28,7 +29,7 @@ async function filled() {
   return db;
 }
 
-test('a database: keys, values and bounds are read when it is called, and copied', async () => {
+test('a database copies keys, values and bounds at call time', async () => {
   await using db = await filled();
   expect(await db.scan().all()).toEqual(KEYS.map((key) => [key, key]));
   expect(await lender.during((l) => db.get(l.lend('ab')))).toBe('ab');
@@ -48,7 +49,7 @@ test('a database: keys, values and bounds are read when it is called, and copied
   expect((await db.scan().all()).map(([key]) => key).join(' ')).toBe('a b c n');
 });
 
-test('transactions and watches keep the keys that they were asked for', async () => {
+test('transactions and watches copy their keys', async () => {
   await using db = await filled();
   const found = await db.transact(async (tx) => {
     const reads = [
@@ -72,14 +73,14 @@ test('transactions and watches keep the keys that they were asked for', async ()
   await watch;
 });
 
-test('a prefix stays as it was', async () => {
+test('a prefix is not modified', async () => {
   await using db = await filled();
   expectUnchanged(utf8('ab'), (prefix) => db.scan({ prefix }));
   expectUnchanged(utf8('x'), (prefix) => db.deleteRange({ prefix }));
   expectUnchanged(utf8('ab'), (prefix) => db.export({ prefix }));
 });
 
-test('an export keeps its range, and an import takes pieces that are used again', async () => {
+test('an export copies its range, and an import accepts reused chunk buffers', async () => {
   await using db = await filled();
   await using copy = await open({ files: memoryFiles(), encoding: 'utf8' });
   const stream = lender.during((l) => db.export({ prefix: l.lend('ab') }));
@@ -99,7 +100,7 @@ test('an export keeps its range, and an import takes pieces that are used again'
   ]);
 });
 
-test("a merge function may return its operand's memory, or memory that it uses again", async () => {
+test("a merge function may return its operand's memory or a reused buffer", async () => {
   const scratch = Buffer.alloc(8);
   const merge = (key: Uint8Array, base: Uint8Array | undefined, operand: Uint8Array) => {
     if (text(key) === 'operand')
@@ -122,7 +123,7 @@ test("a merge function may return its operand's memory, or memory that it uses a
   expect(await db.getMany(['p', 'q'], { encoding: 'utf8' })).toEqual(['p21', 'q21']);
 });
 
-test("Level's interface: keys, values, bounds and targets are copied", async () => {
+test('the Level API copies keys, values, bounds and seek targets', async () => {
   await using db = new FerrisLevel<Buffer, Buffer>(memoryFiles(), {
     keyEncoding: 'buffer',
     valueEncoding: 'buffer',
@@ -150,7 +151,7 @@ test("Level's interface: keys, values, bounds and targets are copied", async () 
   expect(named(await db.iterator().all())).toBe('a b c');
 });
 
-test('a B-tree copies what it is given', () => {
+test('a B-tree copies its input', () => {
   const tree = BTree.open({ files: new MemoryFiles(), pageBytes: 256 });
   for (const key of KEYS) lender.during((l) => tree.write([[l.lend(key), l.lend(key)]]));
   expect(text(lender.during((l) => tree.get(l.lend('ab'))) as Uint8Array)).toBe('ab');
@@ -163,7 +164,7 @@ test('a B-tree copies what it is given', () => {
   tree.close();
 });
 
-test('a hash table copies what it is given, and so do its events', () => {
+test('a hash table copies its input, and so do its events', () => {
   const told: unknown[] = [];
   const table = new HashTable({ trace: (event) => told.push(event) });
   for (const key of KEYS) lender.during((l) => table.put(l.lend(key), l.lend(key)));

@@ -1,4 +1,4 @@
-// A database in a browser that opens only so many files, as Safari is said to: on an imitation.
+// A database on a simulated OPFS that limits the number of open files, as Safari reportedly does.
 
 import { afterEach, expect, test, vi } from 'vitest';
 import { Database } from '../../../engine/api/database.ts';
@@ -10,7 +10,7 @@ const SMALL = { memtableBytes: 1 << 14, tableBytes: 1 << 13, levelBytes: 1 << 16
 
 afterEach(() => vi.unstubAllGlobals());
 
-test('it says that there are too many files; opened again it can be read, and made smaller', async () => {
+test('the open-file limit is reported, and the reopened database can be read and shrunk', async () => {
   const disk = new Disk();
   disk.handlesMax = 40;
   const inside = (found: unknown) => ({ getDirectoryHandle: async () => found });

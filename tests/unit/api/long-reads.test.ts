@@ -1,4 +1,4 @@
-// Reads of a cluster that take longer than it remembers by itself: backups, exports, scans, snapshots.
+// Cluster reads that outlast the version window: backups, exports, scans and snapshots.
 
 import { expect, test, vi } from 'vitest';
 import {
@@ -134,7 +134,7 @@ test.each([
   expect(bank.metrics.map(({ versionsHeld }) => versionsHeld)).toEqual(Array(STORAGE).fill(0));
 });
 
-test('a loop over entries that is slow goes on with its version, and so does a snapshot', async () => {
+test('a slow scan keeps its version, and so does a snapshot', async () => {
   const bank = new Bank(10_000);
   await bank.fill();
   const before = await bank.db.scan().all();
@@ -151,7 +151,7 @@ test('a loop over entries that is slow goes on with its version, and so does a s
   await expect(snapshot.get(nameOf(7))).rejects.toMatchObject({ code: 'FERRIS_CLOSED' });
 });
 
-test('what expires does so at the same time, whichever page of a slow export it is on', async () => {
+test('expiry times are consistent across the pages of a slow export', async () => {
   const { db } = new Bank();
   const value = 'v'.repeat(1_000); // for several pages
   const keys = Array.from({ length: 1_500 }, (_, i) => `key ${i}`);
@@ -171,7 +171,7 @@ test('what expires does so at the same time, whichever page of a slow export it 
   expect(await copy.scan().all()).toEqual([]);
 });
 
-test('an export goes on after half a minute without any server', async () => {
+test('an export resumes after all servers were unreachable for 30 seconds', async () => {
   const bank = new Bank();
   await bank.fill();
   const before = await bank.db.scan().all();
@@ -187,7 +187,7 @@ test('an export goes on after half a minute without any server', async () => {
   expect(await (await imported(pieces)).scan().all()).toEqual(before);
 });
 
-test('when all servers that held a range have started anew, who reads it is told to begin again', async () => {
+test('a reader is told to start over when all replicas of its range have restarted', async () => {
   const bank = new Bank();
   await bank.fill();
   const reader = bank.db.export().getReader();
@@ -203,7 +203,7 @@ test('when all servers that held a range have started anew, who reads it is told
   expect((await bank.db.scan().all()).length).toBe(ACCOUNTS);
 });
 
-test('a transaction still ends after five seconds', async () => {
+test('a transaction still expires after five seconds', async () => {
   const bank = new Bank(10);
   await bank.fill();
   const slow = bank.db.transact(

@@ -30,7 +30,7 @@ async function filled(keys: string): Promise<Database<'utf8'>> {
   return db;
 }
 
-test('a range delete takes what its bounds say and nothing else', async () => {
+test('a range delete removes exactly the keys within its bounds', async () => {
   const left = async (range: Parameters<Database['deleteRange']>[0]) => {
     await using db = await filled('a aa ab b c ca');
     await db.deleteRange(range);
@@ -46,7 +46,7 @@ test('a range delete takes what its bounds say and nothing else', async () => {
   expect(await left({ gte: 'c', lt: 'a' })).toBe('a aa ab b c ca');
 });
 
-test('a range delete without an upper end comes after what was written before it', async () => {
+test('a range delete without an upper bound covers earlier writes', async () => {
   await using db = await openText();
   const writes = [
     db.put('a', '1'),
@@ -60,7 +60,7 @@ test('a range delete without an upper end comes after what was written before it
   expect(await keysOf(db)).toBe('a y zz');
 });
 
-test('in one batch an open-ended range delete takes what stands before it, not after', async () => {
+test('an open-ended range delete covers earlier writes in its batch, but not later ones', async () => {
   await using db = await openText();
   await db.put('b', 'old');
   await db.batch([
@@ -78,7 +78,7 @@ test('in one batch an open-ended range delete takes what stands before it, not a
   expect(await db.getNumber('n')).toBe(2n);
 });
 
-test('snapshots see through later range deletes, also after flush and compaction', async () => {
+test('snapshots are unaffected by later range deletes, even after flush and compaction', async () => {
   await using db = await filled('a b c d');
   await using snapshot = await db.snapshot();
   await db.deleteRange({ gte: 'b', lt: 'd' });
@@ -131,7 +131,7 @@ test('merges are folded through flushes, compaction and reopening', async () => 
   }
 });
 
-test('the user function merges, and what it does wrong is told', async () => {
+test('a custom merge function is applied, and its errors are reported', async () => {
   const merge = (_key: Uint8Array, base: Uint8Array | undefined, operand: Uint8Array) => {
     if (operand.length === 0) throw new Error('empty');
     return utf8(base === undefined ? text(operand) : `${text(base)},${text(operand)}`);
@@ -153,7 +153,7 @@ test('the user function merges, and what it does wrong is told', async () => {
   expect(await db.get('bad')).toBeUndefined();
 });
 
-test('a value that expires is there until its time, for snapshots too', async () => {
+test('a value is visible until its expiry time, in snapshots too', async () => {
   let nowMs = 1000;
   await using db = await openText({ clock: { nowMs: () => nowMs } });
   await db.put('session', 'x', { ttlMs: 500 });
@@ -173,7 +173,7 @@ test('a value that expires is there until its time, for snapshots too', async ()
   expect(await db.get('session')).toBe('z');
 });
 
-test('a scan that is aborted ends with the reason and lets go', async () => {
+test('an aborted scan fails with the abort reason and releases its resources', async () => {
   const volume = await memoryFiles().mount();
   const backend = new LocalBackend(volume, Store.open({ files: volume.files }));
   const db = new Database(backend, 'utf8');
@@ -213,7 +213,7 @@ test('a scan that is aborted ends with the reason and lets go', async () => {
   expect(await codeOf(rest())).toBe('FERRIS_CLOSED');
 });
 
-test('options change while it is open, and properties say what it holds', async () => {
+test('options can change while the database is open, and properties describe its contents', async () => {
   await using db = await openText({ sync: 'none' });
   expect((await db.setOptions({ memtableBytes: 4096, tableBytes: 1 << 16 })).memtableBytes).toBe(
     4096,
@@ -232,7 +232,7 @@ test('options change while it is open, and properties say what it holds', async 
   expect((await db.scan().all()).length).toBe(300);
 });
 
-test('bad arguments of the newer calls are named', async () => {
+test('errors name the invalid argument of an advanced operation', async () => {
   await using db = await openText();
   const bad = 'FERRIS_INVALID_ARGUMENT';
   expect(await codeOf(db.deleteRange({}))).toBe(bad);
@@ -255,7 +255,7 @@ test('bad arguments of the newer calls are named', async () => {
   expect((await db.stats()).lastSequence).toBe(0);
 });
 
-test('numbers and their eight bytes', () => {
+test('numbers convert to and from eight bytes', () => {
   fc.assert(
     fc.property(fc.bigInt({ min: 0n, max: (1n << 64n) - 1n }), (number) => {
       expect(numberOf(operandBytes('max', number))).toBe(number);
@@ -279,7 +279,7 @@ const step = fc.oneof(
   fc.record({ type: fc.constant('deleteRange' as const), gt: key }),
 );
 
-test('any batches of any operations leave what a map would hold', async () => {
+test('random batches of operations agree with a map', async () => {
   const lender = new Lender();
   const batches = fc.array(fc.array(step, { maxLength: 6 }), { maxLength: 8 });
   await fc.assert(

@@ -1,5 +1,5 @@
-// Options that don't exist have no effect, and say so; arguments that make no sense are refused with
-// a sentence. What people do type, against a database on its own.
+// Common mistakes in calls to a local database. Unknown options have no effect and print a warning;
+// invalid arguments are rejected with an explanation.
 
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { type Database, isFerrisError, memoryFiles, open } from '../../../engine/index.ts';
@@ -69,20 +69,20 @@ const MISSPELT: [name: string, call: (db: Loose) => unknown, sentence: string][]
   ],
 ];
 
-test.each(MISSPELT)('%s: it goes on, and is told once', async (_name, call, sentence) => {
+test.each(MISSPELT)('%s: the call succeeds and warns once', async (_name, call, sentence) => {
   await call(loose);
   await call(loose);
   expect(warn.mock.calls.map(([said]) => said)).toContain(`FerrisDB: ${sentence}`);
   expect(warn.mock.calls.filter(([said]) => said === `FerrisDB: ${sentence}`)).toHaveLength(1);
 });
 
-test('open tells of options that it does not have, and opens', async () => {
+test('open warns about unknown options and still opens', async () => {
   const options = { files: memoryFiles(), createIfMissing: true };
   await (await open(options)).close();
   expect(warn.mock.calls.join()).toContain('open has no option "createIfMissing"');
 });
 
-test('options that exist are not told of, nor is null in their place', async () => {
+test('valid options and null options cause no warning', async () => {
   await db.put('a', '1', { sync: 'none', ttlMs: 60_000 });
   await db.batch([{ type: 'deleteRange', prefix: 'x' }], { sync: 'full' });
   await db.scan({ prefix: 'a', reverse: true, limit: 1, encoding: 'bytes' }).all();
@@ -137,14 +137,14 @@ const REFUSED: [name: string, call: (db: Loose) => unknown, sentence: string][] 
   ],
 ];
 
-test.each(REFUSED)('%s: refused, and says why', async (_name, call, sentence) => {
+test.each(REFUSED)('%s: rejected with an explanation', async (_name, call, sentence) => {
   const error = await Promise.resolve(call(loose)).catch((error: unknown) => error);
   expect(isFerrisError(error, 'FERRIS_INVALID_ARGUMENT')).toBe(true);
   expect((error as Error).message).toBe(`FERRIS_INVALID_ARGUMENT: ${sentence}`);
   expect(await db.get('a')).toBe('1');
 });
 
-test.each([undefined, null, 'shop', {}])('open(%j) asks for a place for files', async (given) => {
+test.each([undefined, null, 'shop', {}])('open(%j) asks for a storage backend', async (given) => {
   const error = await open(given as never).catch((error: unknown) => error);
   expect(isFerrisError(error, 'FERRIS_INVALID_ARGUMENT')).toBe(true);
   expect((error as Error).message).toContain('open requires a storage backend');

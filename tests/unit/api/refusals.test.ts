@@ -1,5 +1,5 @@
-// What can't be read later is refused when it is written, and one write's error is no matter of the
-// others; and what may be written can be read, deleted and exported, however long it is.
+// Write validation. A write that could not be read back is rejected without affecting other writes.
+// Any accepted key or value can be read, deleted and exported, whatever its length.
 
 import { expect, test } from 'vitest';
 import { Database } from '../../../engine/api/database.ts';
@@ -25,7 +25,7 @@ const LONGEST = 1 << 20;
 const HALF = 'abc\u{1F600}'.slice(0, 4);
 const OTHER_HALF = 'abc\u{1F0A1}'.slice(0, 4);
 
-test('a merge by a function that was not given is refused, in a transaction too', async () => {
+test('a custom merge without a merge function is rejected, in a transaction too', async () => {
   await using db = await open({ files: memoryFiles(), encoding: 'utf8' });
   const innocent = codeOf(db.put('a', '1'));
   expect(await codeOf(db.merge('m', 'own', 'x'))).toBe('FERRIS_INVALID_ARGUMENT');
@@ -38,7 +38,7 @@ test('a merge by a function that was not given is refused, in a transaction too'
   expect(await db.scan().all()).toEqual([['a', '1']]);
 });
 
-test('keys of the longest length are in every range that they should be in', async () => {
+test('keys of the maximum length fall in the correct ranges', async () => {
   const long = new Uint8Array(LONGEST).fill(120);
   const last = new Uint8Array(LONGEST).fill(0xff); // no key is behind it
   const left = async (range: Parameters<Database['deleteRange']>[0]) => {
@@ -61,7 +61,7 @@ test('keys of the longest length are in every range that they should be in', asy
   expect(await left({ gt: 'y', lte: last })).toBe('a b long y');
 });
 
-test('a range delete that fails takes no other write with it', async () => {
+test('a failed range delete does not affect other writes', async () => {
   const files = new FaultyFiles({ random: new Random(1) });
   const first = Store.open({ files });
   first.write(new Batch().put(utf8('a'), utf8('1')));
@@ -84,7 +84,7 @@ test('a range delete that fails takes no other write with it', async () => {
   await db.close();
 });
 
-test('a value that merges have made longer than a put may be is scanned, exported, compacted', async () => {
+test('a value that merges grew beyond the put limit can be scanned, exported and compacted', async () => {
   const merge = (_key: Uint8Array, base: Uint8Array | undefined, operand: Uint8Array) =>
     concatBytes(base ?? new Uint8Array(0), operand);
   await using db = await open({ files: memoryFiles(), merge });
@@ -103,7 +103,7 @@ test('a value that merges have made longer than a put may be is scanned, exporte
   expect((await copy.verify()).sound).toBe(true);
 });
 
-test('keys with half a character in them are refused: in UTF-8 they would be one', async () => {
+test('keys with lone surrogates are rejected because they would collide in UTF-8', async () => {
   await using db = await open({ files: memoryFiles(), encoding: 'utf8' });
   for (const key of [HALF, OTHER_HALF]) {
     expect(await codeOf(db.put(key, '1'))).toBe('FERRIS_INVALID_ARGUMENT');
@@ -116,7 +116,7 @@ test('keys with half a character in them are refused: in UTF-8 they would be one
   expect(await db.has('abc\uFFFD')).toBe(true);
 });
 
-test("Level's interface refuses such keys, too", async () => {
+test('the Level API also rejects keys with lone surrogates', async () => {
   await using db = new FerrisLevel(memoryFiles());
   await db.open();
   expect(await codeOf(db.put(HALF, '1'))).toBe('FERRIS_INVALID_ARGUMENT');

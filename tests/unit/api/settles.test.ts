@@ -1,5 +1,5 @@
-// Promises of the database always settle, and with the truth: on files that are durable only
-// later, on disks that fail, while others write, and at the end.
+// Database promises always settle with the correct outcome: with delayed durability, on failing
+// disks, under concurrent writes, and on close.
 
 import { expect, test } from 'vitest';
 import { Database } from '../../../engine/api/database.ts';
@@ -49,7 +49,7 @@ function failForGood(files: FaultyFiles): void {
   files.onDurable?.();
 }
 
-test('writes and flushes that wait for files that have failed are rejected', async () => {
+test('pending writes and flushes are rejected when the file system fails', async () => {
   const { files, db } = onDisk({ durability: 'manual' });
   const put = codeOf(db.put('a', '1'));
   await pause();
@@ -64,7 +64,7 @@ test('writes and flushes that wait for files that have failed are rejected', asy
   expect(await codeOf(db.close())).toBe('FERRIS_NO_SPACE');
 });
 
-test('closing settles what still waits: it is durable by then', async () => {
+test('close makes pending writes durable and resolves them', async () => {
   const { db } = onDisk({ durability: 'manual' });
   const put = codeOf(db.put('a', '1'));
   const flush = codeOf(db.flush());
@@ -74,7 +74,7 @@ test('closing settles what still waits: it is durable by then', async () => {
   expect(await flush).toBe('FERRIS_CLOSED');
 });
 
-test('a write that waited when the power went is not acknowledged by closing', async () => {
+test('close does not acknowledge a write that was pending at a power failure', async () => {
   const { files, db } = onDisk({ durability: 'manual' });
   const put = codeOf(db.put('a', '1'));
   await pause();
@@ -83,7 +83,7 @@ test('a write that waited when the power went is not acknowledged by closing', a
   expect(await put).toBe('FERRIS_IO');
 });
 
-test('a crash rejects what waits, a flush too', async () => {
+test('a crash rejects pending writes and flushes', async () => {
   const { db } = onDisk({ durability: 'manual' });
   const put = codeOf(db.put('a', '1'));
   const flush = codeOf(db.flush());
@@ -92,7 +92,7 @@ test('a crash rejects what waits, a flush too', async () => {
   expect([await put, await flush]).toEqual(['FERRIS_CLOSED', 'FERRIS_CLOSED']);
 });
 
-test('after a crash nothing is deleted that became obsolete while it was happening', async () => {
+test('files that became obsolete during a crash are not deleted afterward', async () => {
   const { files, db } = onDisk({ durability: 'manual' });
   const flush = codeOf(db.put('a', '1').then(() => db.flush()));
   await pause();
@@ -106,7 +106,7 @@ test('after a crash nothing is deleted that became obsolete while it was happeni
   expect(files.calls.delete).toBe(before);
 });
 
-test('a flush ends although others go on writing', async () => {
+test('a flush finishes despite continuous writes', async () => {
   for (const durability of ['at-once', 'manual'] as const) {
     const { files, db } = onDisk({ durability });
     let writing = true;
@@ -124,7 +124,7 @@ test('a flush ends although others go on writing', async () => {
   }
 });
 
-test('closing tells of writes that a quiet sync has lost', async () => {
+test('close reports writes that a failed background sync lost', async () => {
   const { files, db } = onDisk();
   await db.put('a', '1', { sync: 'full' });
   await db.put('b', '2', { sync: 'normal' });
@@ -133,7 +133,7 @@ test('closing tells of writes that a quiet sync has lost', async () => {
   expect(await codeOf(db.close())).toBe('FERRIS_IO');
 });
 
-test('a full disk refuses a write, and the next one that fits is taken', async () => {
+test('a full disk rejects a write but accepts the next one that fits', async () => {
   const { files, db } = onDisk();
   await db.put('a', '1');
   files.failNext('append', 'FERRIS_NO_SPACE');
@@ -148,7 +148,7 @@ test('a full disk refuses a write, and the next one that fits is taken', async (
   await db.close();
 });
 
-test('an encoding that is refused leaves nothing open', async () => {
+test('an invalid encoding leaves nothing open', async () => {
   const files = memoryFiles();
   expect(await codeOf(open({ files, encoding: 'latin1' as 'utf8' }))).toBe(
     'FERRIS_INVALID_ARGUMENT',
@@ -156,7 +156,7 @@ test('an encoding that is refused leaves nothing open', async () => {
   await (await open({ files })).close();
 });
 
-test('a page of large values is given back, and the next page is right', async () => {
+test('a page of large values is released, and the next page is correct', async () => {
   const { db } = onDisk();
   await db.put('a', 'x'.repeat(1 << 20));
   await db.put('b', '2');
@@ -176,7 +176,7 @@ const answerOf = (promise: Promise<unknown>) =>
     pause(2000).then(() => 'no answer in 2 s'),
   ]);
 
-test('a synced write that holds nothing is answered behind one that was not synced', async () => {
+test('an empty synced write resolves after an unsynced write', async () => {
   for (const durability of ['at-once', 'manual'] as const) {
     const { files, db } = onDisk({ durability });
     const disk = setInterval(() => files.completeSync(), 1);
@@ -197,7 +197,7 @@ test('a synced write that holds nothing is answered behind one that was not sync
   }
 });
 
-test('a compaction whose files fail under it is rejected', async () => {
+test('a compaction is rejected when the file system fails', async () => {
   const { files, db } = onDisk({ durability: 'manual' });
   const disk = setInterval(() => files.completeSync(), 1);
   await db.put('a', '1');
@@ -211,7 +211,7 @@ test('a compaction whose files fail under it is rejected', async () => {
   expect(await answerOf(db.close())).toBe('FERRIS_NO_SPACE');
 });
 
-test('an import whose files fail under it is rejected, at its beginning and at its end', async () => {
+test('an import is rejected when the file system fails at its start or end', async () => {
   const { db: source } = onDisk();
   await source.put('a', '1');
   for (const syncs of [0, 1, 2]) {
@@ -244,7 +244,7 @@ async function closedInDebt() {
   return { options, tables };
 }
 
-test('closing gives a compaction up, and the next opening goes on with it', async () => {
+test('close abandons a compaction, and the next open restarts it', async () => {
   const { options, tables } = await closedInDebt();
   const again = await open(options);
   expect((await again.stats()).tables).toBe(tables);
@@ -254,7 +254,7 @@ test('closing gives a compaction up, and the next opening goes on with it', asyn
   await again.close();
 });
 
-test('what is read right after an opening comes before the work that was left', async () => {
+test('reads right after open run before leftover background work', async () => {
   const { options } = await closedInDebt();
   const compactions: string[] = [];
   const trace = ({ type }: EngineEvent) => {

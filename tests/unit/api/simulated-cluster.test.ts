@@ -1,5 +1,5 @@
-// A cluster as a database, beyond transactions (tests/conformance/transactions.ts): its data go in and
-// out as those of one machine do, and what makes no sense is refused.
+// The database API on a cluster, apart from transactions (see tests/conformance/transactions.ts).
+// Import, export and backup work as on a local database, and unsupported calls are rejected.
 
 import { expect, test, vi } from 'vitest';
 import { hex } from '../../../engine/base/bytes.ts';
@@ -15,7 +15,7 @@ import {
 const EMPTY = new Uint8Array(0);
 const start = () => new SimulatedCluster({ seed: 3, storage: 4 }).open('utf8');
 
-test('what one machine exports a cluster imports, and the other way round', async () => {
+test('a cluster imports the export of a local database, and vice versa', async () => {
   const machine = await open({ files: memoryFiles(), encoding: 'utf8' });
   const entries = Array.from({ length: 3000 }, (_, i) => [`key ${10_000 + i}`, `value ${i}`]);
   await machine.batch(entries.map(([key, value]) => ({ type: 'put', key: key!, value: value! })));
@@ -30,7 +30,7 @@ test('what one machine exports a cluster imports, and the other way round', asyn
   expect(await back.scan().all()).toEqual(entries);
 });
 
-test('a backup holds one version while others write, and one machine goes on from it', async () => {
+test('a backup captures one version under concurrent writes and restores to a local database', async () => {
   const cluster = start();
   const pairs = Array.from({ length: 2500 }, (_, i) => [`key ${10_000 + i}`, 'old'] as const);
   await cluster.batch(pairs.map(([key, value]) => ({ type: 'put', key, value })));
@@ -56,7 +56,7 @@ test('a backup holds one version while others write, and one machine goes on fro
   expect(stamps).toEqual(stamps.toSorted());
 });
 
-test('what expires in a minute does so wherever it is taken', async () => {
+test('a value keeps its remaining TTL when it is copied to another database', async () => {
   const cluster = start();
   await cluster.put('short', '1', { ttlMs: 60_000 });
   await cluster.put('long', '2');
@@ -72,7 +72,7 @@ test('what expires in a minute does so wherever it is taken', async () => {
     expect([await db.get('short'), await db.get('long')]).toEqual([undefined, '2']);
 });
 
-test('what expires is gone in time, and wakes who watches it, though nobody writes', async () => {
+test('a value expires on time and wakes its watchers on an idle cluster', async () => {
   const cluster = new SimulatedCluster({ seed: 3, storage: 4 });
   const db = cluster.open('utf8');
   const goOn = (ms: number) => cluster.act({ do: 'run', ticks: ms * TICKS_PER_MS });
@@ -95,7 +95,7 @@ test('what expires is gone in time, and wakes who watches it, though nobody writ
   expect(await version()).toEqual(before); // nothing is left to expire: the log stands still
 });
 
-test('a snapshot sees its moment while others write', async () => {
+test('a snapshot keeps its view under concurrent writes', async () => {
   const cluster = start();
   await cluster.put('a', '1');
   const before = await cluster.snapshot();
@@ -105,13 +105,13 @@ test('a snapshot sees its moment while others write', async () => {
   await before.release();
 });
 
-test('what is a matter of one store is refused with FERRIS_UNSUPPORTED', async () => {
+test('operations that need a local store fail with FERRIS_UNSUPPORTED', async () => {
   const cluster = start();
   for (const call of [() => cluster.flush(), () => cluster.compact(), () => cluster.verify()])
     await expect(call()).rejects.toMatchObject({ code: 'FERRIS_UNSUPPORTED' });
 });
 
-test('a watch that is aborted, or whose database is closed, leaves nothing behind that runs', async () => {
+test('aborting a watch or closing its database leaves no timers running', async () => {
   vi.useFakeTimers({ toFake: ['setTimeout'] });
   try {
     const cluster = start();
@@ -135,7 +135,7 @@ test('a watch that is aborted, or whose database is closed, leaves nothing behin
   }
 });
 
-test('a server forgets who watched before: one change is told once, or twice', async () => {
+test('a server drops old watches, so one change causes at most two notifications', async () => {
   let told = 0;
   const cluster = new SimulatedCluster({
     seed: 3,
@@ -154,7 +154,7 @@ test('a server forgets who watched before: one change is told once, or twice', a
   expect(told).toBeLessThanOrEqual(2);
 });
 
-test('a value of the largest size, and a commit that is too large', async () => {
+test('a value of the maximum size is accepted, and an oversized commit is rejected', async () => {
   const cluster = new SimulatedCluster({ seed: 3, storage: 3 }).open('bytes');
   const value = new Uint8Array(10 << 20).fill(7);
   await cluster.put('large', value);
@@ -163,7 +163,7 @@ test('a value of the largest size, and a commit that is too large', async () => 
   await expect(cluster.batch(both)).rejects.toMatchObject({ code: 'FERRIS_TOO_LARGE' });
 });
 
-test('what is asked at once is answered at once: 3,000 reads in less than a second of its time', async () => {
+test('3,000 concurrent reads finish in under a second of simulated time', async () => {
   const cluster = new SimulatedCluster({ seed: 3, storage: 3 });
   const db = cluster.open('utf8');
   await db.put('a', '1');
@@ -172,7 +172,7 @@ test('what is asked at once is answered at once: 3,000 reads in less than a seco
   expect(cluster.world.nowMs - beganMs).toBeLessThan(1000);
 });
 
-test('an encoding that isn’t one is refused', () => {
+test('an invalid encoding is rejected', () => {
   const cluster = new SimulatedCluster({ seed: 3, storage: 3 });
   expect(() => cluster.open('binary' as 'utf8')).toThrow("'bytes' or 'utf8'");
 });

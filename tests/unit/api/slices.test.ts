@@ -10,7 +10,7 @@ const tiny = {
   tableBytes: 1024,
 };
 
-test('writers that arrive faster than compaction works wait, and level 0 stays bounded', async () => {
+test('writers that outpace compaction are stalled, and level 0 stays bounded', async () => {
   const db = await open({ files: memoryFiles(), ...tiny });
   const value = 'x'.repeat(40);
   for (let round = 0; round < 150; round++) {
@@ -28,7 +28,7 @@ test('writers that arrive faster than compaction works wait, and level 0 stays b
   await db.close();
 });
 
-test('without writes the work goes on until nothing is due', async () => {
+test('background work continues without writes until none is due', async () => {
   const db = await open({ files: memoryFiles(), ...tiny, sync: 'none' });
   const puts = Array.from({ length: 300 }, (_, i) => db.put(`key ${i}`, 'x'.repeat(40)));
   await Promise.all(puts);

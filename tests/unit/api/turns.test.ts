@@ -1,5 +1,5 @@
-// A program that loops over calls without waiting for anything else lets others have their turn:
-// timers, requests, and who wants to end the loop.
+// A loop that awaits only database calls still yields to the event loop, so timers, requests and
+// abort signals are not starved.
 
 import { expect, test } from 'vitest';
 import { open } from '../../../engine/api/open.ts';
@@ -33,7 +33,7 @@ async function turnsOf(work: () => Promise<unknown>): Promise<number> {
   return turns;
 }
 
-test('loops over scans, look-ups and copies let others have their turn', async () => {
+test('loops over scans, lookups and copies yield to the event loop', async () => {
   await using db = await open({ files: memoryFiles() });
   await using copy = await open({ files: memoryFiles() });
   await fill((operations) => db.batch(operations));
@@ -53,7 +53,7 @@ test('loops over scans, look-ups and copies let others have their turn', async (
     expect(await turnsOf(loop), name).toBeGreaterThan(3);
 });
 
-test('a scan is ended by a signal that a timer gives', async () => {
+test('a signal from a timer aborts a scan', async () => {
   await using db = await open({ files: memoryFiles() });
   await fill((operations) => db.batch(operations));
   const aborter = new AbortController();
@@ -61,7 +61,7 @@ test('a scan is ended by a signal that a timer gives', async () => {
   await expect(drain(db.scan({ signal: aborter.signal }))).rejects.toThrow('aborted');
 });
 
-test("loops over Level's iterators and look-ups let others have their turn", async () => {
+test('loops over Level iterators and lookups yield to the event loop', async () => {
   await using db = new FerrisLevel(memoryFiles());
   await fill((operations) => db.batch(operations));
   expect(await turnsOf(() => drain(db.iterator())), 'iterator').toBeGreaterThan(3);
