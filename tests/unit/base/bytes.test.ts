@@ -15,7 +15,7 @@ import {
 
 const bytes = fc.uint8Array({ maxLength: 12 });
 
-test('bytes are ordered as Buffer.compare has them, shorter first', () => {
+test('bytes sort as in Buffer.compare, with a prefix first', () => {
   expect(compareBytes(Uint8Array.of(0x7f), Uint8Array.of(0x80))).toBeLessThan(0);
   expect(compareBytes(Uint8Array.of(1), Uint8Array.of(1, 0))).toBeLessThan(0);
   fc.assert(
@@ -26,18 +26,18 @@ test('bytes are ordered as Buffer.compare has them, shorter first', () => {
   );
 });
 
-test('a shared prefix is as long as both agree', () => {
+test('the shared prefix ends at the first difference', () => {
   expect(sharedPrefixBytes(utf8('apple'), utf8('apply'))).toBe(4);
   expect(sharedPrefixBytes(utf8('app'), utf8('apple'))).toBe(3);
   expect(sharedPrefixBytes(utf8(''), utf8('apple'))).toBe(0);
 });
 
-test('joined bytes are a new array in order', () => {
+test('concatenation returns a new array with the parts in order', () => {
   expect(concatBytes()).toEqual(new Uint8Array(0));
   expect(concatBytes(utf8('ab'), utf8(''), utf8('c'))).toEqual(utf8('abc'));
 });
 
-test('the end of a prefix is after all keys that start with it, and before all others', () => {
+test('the end of a prefix sorts after all keys with that prefix and before all later keys', () => {
   expect(prefixEnd(utf8('ab'))).toEqual(utf8('ac'));
   expect(prefixEnd(Uint8Array.of(1, 0xff, 0xff))).toEqual(Uint8Array.of(2));
   expect(prefixEnd(Uint8Array.of(0xff, 0xff))).toBeUndefined();
@@ -55,7 +55,7 @@ test('the end of a prefix is after all keys that start with it, and before all o
   );
 });
 
-test('text and UTF-8 are each other', () => {
+test('text survives a round trip through UTF-8', () => {
   fc.assert(
     fc.property(fc.string({ unit: 'binary' }), (s) => {
       expect(text(utf8(s))).toBe(s.toWellFormed());
@@ -64,7 +64,7 @@ test('text and UTF-8 are each other', () => {
   expect(text(Uint8Array.of(0x61, 0xff))).toBe('a\uFFFD');
 });
 
-test('a byte order mark is text like any other', () => {
+test('a byte order mark is preserved', () => {
   expect(text(utf8('\uFEFFa'))).toBe('\uFEFFa');
 });
 

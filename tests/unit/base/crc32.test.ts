@@ -12,7 +12,7 @@ test('known values', () => {
   expect(crc32(new Uint8Array(32).fill(0xff))).toBe(0xff6cab0b);
 });
 
-test('it is what zlib computes, for any range and any seed', () => {
+test('matches zlib for any range and seed', () => {
   const input = fc.tuple(fc.uint8Array({ maxLength: 200 }), fc.nat(200), fc.nat(200), fc.nat());
   fc.assert(
     fc.property(input, ([bytes, a, b, seed]) => {
@@ -24,13 +24,13 @@ test('it is what zlib computes, for any range and any seed', () => {
   );
 });
 
-test('so it is at every length, also where bytes are copied piece by piece', () => {
+test('matches zlib at every length, including those that are copied in chunks', () => {
   const bytes = new Uint8Array(8400).map((_, i) => (i * i) >> 3);
   for (let end = 3; end <= bytes.length; end++)
     expect(crc32(bytes, 3, end, 7)).toBe(zlibCrc32(bytes.subarray(3, end), 7));
 });
 
-test('a checksum goes on where another ended', () => {
+test('a checksum can be continued from an earlier one', () => {
   fc.assert(
     fc.property(fc.uint8Array(), fc.nat(), (bytes, at) => {
       const cut = at % (bytes.length + 1);
@@ -40,7 +40,7 @@ test('a checksum goes on where another ended', () => {
   );
 });
 
-test('every flipped bit of 64 bytes changes it', () => {
+test('flipping any bit of 64 bytes changes the checksum', () => {
   const bytes = utf8('a'.repeat(64));
   const whole = crc32(bytes);
   for (let bit = 0; bit < 512; bit++) {
@@ -50,7 +50,7 @@ test('every flipped bit of 64 bytes changes it', () => {
   }
 });
 
-test('lent out to the platform it is the same, for short and long ranges', () => {
+test('the native implementation gives the same result for short and long ranges', () => {
   const bytes = new Uint8Array(5000).map((_, i) => i * 31);
   const ranges = [0, 1, 100, 1023, 1024, 1025, 4096, 4900].map((size) => [17, 17 + size] as const);
   const own = ranges.map(([start, end]) => crc32(bytes, start, end, 99));

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { AssertionError, assert } from '../../../engine/base/assert.ts';
 import { FerrisError, isFerrisError } from '../../../engine/base/errors.ts';
 
-test('an error carries its code, its place and its cause', () => {
+test('an error carries its code, location and cause', () => {
   const cause = new Error('disk');
   const error = new FerrisError('FERRIS_IO', 'try later', { file: 'a', offsetBytes: 3 }, cause);
   expect(error.message).toBe('FERRIS_IO: try later');
@@ -12,7 +12,7 @@ test('an error carries its code, its place and its cause', () => {
   expect('cause' in new FerrisError('FERRIS_IO', 'x')).toBe(false);
 });
 
-test('errors of the world are told from all others', () => {
+test('operational errors are distinguished from all others', () => {
   const error: unknown = new FerrisError('FERRIS_IO', 'x');
   expect(isFerrisError(error)).toBe(true);
   expect(isFerrisError(error, 'FERRIS_IO')).toBe(true);
@@ -21,7 +21,7 @@ test('errors of the world are told from all others', () => {
   expect(isFerrisError(undefined)).toBe(false);
 });
 
-test('an assertion that fails is a bug, and no error of the world', () => {
+test('a failed assertion is a bug, not an operational error', () => {
   assert(true, 'nothing happens');
   expect(() => assert(false, 'one is two')).toThrow(AssertionError);
   expect(() => assert(false, 'one is two')).toThrow('assertion failed: one is two');

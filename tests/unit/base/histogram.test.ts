@@ -13,18 +13,18 @@ const anyValue = fc
   .tuple(fc.integer({ min: 0, max: 32 }), fc.nat())
   .map(([bits, noise]) => Math.floor((noise / 2 ** 31) * 2 ** bits));
 
-test('of nothing, everything is 0', () => {
+test('an empty histogram reports 0 for everything', () => {
   const { count, min, max, mean } = new Histogram();
   expect([count, min, max, mean, new Histogram().percentile(99)]).toEqual([0, 0, 0, 0, 0]);
   expect(new Histogram().buckets()).toEqual([]);
 });
 
-test('small numbers are known exactly', () => {
+test('small values are recorded exactly', () => {
   for (let value = 0; value < 64; value++)
     expect(of(value).buckets()).toEqual([{ lowest: value, highest: value, count: 1 }]);
 });
 
-test('the buckets of the picture', () => {
+test('buckets match the diagram in the source', () => {
   expect(of(64, 65, 66).buckets()).toEqual([
     { lowest: 64, highest: 65, count: 2 },
     { lowest: 66, highest: 67, count: 1 },
@@ -41,7 +41,7 @@ test('the buckets of the picture', () => {
   ).toBe(2 ** 32 - 1);
 });
 
-test('a bucket holds its number, and is no wider than a 32nd of it', () => {
+test('a bucket contains its value and is at most 1/32 of that value wide', () => {
   fc.assert(
     fc.property(anyValue, (value) => {
       const [bucket] = of(value).buckets();
@@ -52,7 +52,7 @@ test('a bucket holds its number, and is no wider than a 32nd of it', () => {
   );
 });
 
-test('percentiles are those of the sorted numbers, at most a 32nd too high', () => {
+test('percentiles exceed the exact ones by at most 1/32', () => {
   fc.assert(
     fc.property(
       fc.array(anyValue, { minLength: 1, maxLength: 300 }),
@@ -69,7 +69,7 @@ test('percentiles are those of the sorted numbers, at most a 32nd too high', () 
   );
 });
 
-test('sum, least and greatest are exact', () => {
+test('sum, minimum and maximum are exact', () => {
   const histogram = of(7, 1_000_003, 90);
   histogram.record(5, 3);
   const { count, min, max, mean } = histogram;
@@ -77,12 +77,12 @@ test('sum, least and greatest are exact', () => {
   expect(histogram.percentile(100)).toBe(1_000_003);
 });
 
-test('what is out of range counts at the end that it passed', () => {
+test('out-of-range values are clamped', () => {
   const histogram = of(-3, 1.9, 2 ** 40);
   expect([histogram.min, histogram.percentile(50), histogram.max]).toEqual([0, 1, 2 ** 32 - 1]);
 });
 
-test('merging is the same as counting everything in one', () => {
+test('merging equals recording all values in one histogram', () => {
   fc.assert(
     fc.property(fc.array(anyValue), fc.array(anyValue), (some, others) => {
       const merged = of(...some);
@@ -95,7 +95,7 @@ test('merging is the same as counting everything in one', () => {
   );
 });
 
-test('it can be emptied and used again', () => {
+test('a histogram can be reset and reused', () => {
   const histogram = of(1, 2, 3);
   histogram.clear();
   expect([histogram.count, histogram.min, histogram.buckets()]).toEqual([0, 0, []]);

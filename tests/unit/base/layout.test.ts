@@ -85,7 +85,7 @@ test('a u64 holds any safe integer', () => {
   expect(() => writeU64(view, 0, 2 ** 53)).toThrow('assertion failed');
 });
 
-test('a u64 of 2^53 or more is corruption to read, and a remark in a span', () => {
+test('a u64 of 2^53 or more is corruption when read, and is annotated in a span', () => {
   for (const big of [2n ** 53n, 2n ** 53n + 1n, 2n ** 54n - 1n, 2n ** 63n, 2n ** 64n - 1n]) {
     const { view } = written();
     view.setBigUint64(5 + Example.at.huge, big, true);
@@ -102,7 +102,7 @@ test('a view covers exactly its bytes', () => {
   expect(viewOf(bytes).getUint8(0)).toBe(2);
 });
 
-test('a magic of another length is a bug', () => {
+test('a magic value of the wrong length fails an assertion', () => {
   const view = viewOf(new Uint8Array(26));
   expect(() => Example.write(view, 0, { ...value, magic: 'FDB' })).toThrow('assertion failed');
 });

@@ -17,12 +17,12 @@ test('the first numbers never change: shared links and named seeds depend on the
   expect(hex(new Random(7).bytes(8))).toBe('0c2aeef365a34e1b');
 });
 
-test('only the low 32 bits of a seed count', () => {
+test('only the low 32 bits of a seed matter', () => {
   expect(draw(new Random(2 ** 32 + 1), 3)).toEqual(draw(new Random(1), 3));
   expect(draw(new Random(-1), 3)).toEqual(draw(new Random(0xffffffff), 3));
 });
 
-test('a fork depends on its name and on how often its parent was drawn from, and on nothing else', () => {
+test('a fork depends only on its name and the number of draws from its parent', () => {
   const named = (name: string) => draw(new Random(9).fork(name), 4);
   expect(named('disk')).toEqual(named('disk'));
   expect(named('disk')).not.toEqual(named('network'));

@@ -36,7 +36,7 @@ test('known encodings', () => {
   }
 });
 
-test('any u32 comes back, at any offset, and takes as many bytes as it says', () => {
+test('any u32 survives a round trip at any offset and has the predicted size', () => {
   const u32 = fc.oneof(fc.nat(300), fc.integer({ min: 0, max: 0xffffffff }));
   fc.assert(
     fc.property(u32, fc.nat(20), (value, offset) => {
@@ -50,7 +50,7 @@ test('any u32 comes back, at any offset, and takes as many bytes as it says', ()
   );
 });
 
-test('damage is corruption, and says where', () => {
+test('a malformed varint is reported as corruption with its location', () => {
   const bad = [
     [],
     [0x80],
@@ -66,7 +66,7 @@ test('damage is corruption, and says where', () => {
   }
 });
 
-test('any bytes are either the one encoding of a number or corruption', () => {
+test('any bytes are either the canonical encoding of a number or corruption', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 7 }), (bytes) => {
       try {
