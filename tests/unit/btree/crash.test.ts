@@ -1,7 +1,7 @@
-// A power cut at every file operation of random lives of a B-tree.
+// Injects a power failure at every file operation of random B-tree workloads, and checks that:
 //
-// 1. What is found is the tree after some commit, whole, and none that was durable is missing.
-// 2. Opening it again finds the same, and it goes on from there.
+// 1. Recovery yields the complete tree of some commit, and no durable commit is lost.
+// 2. Reopening yields the same tree, which accepts further writes.
 //
 //     BTREE_CRASH_POINTS=100000 npx vitest run --project node tests/unit/btree/crash
 
@@ -105,7 +105,7 @@ function goOn(disk: FaultyFiles, commits: number, model: Model): void {
 }
 
 for (const durability of ['at-once', 'manual'] as const) {
-  test(`every crash point finds a whole commit and all that was durable, syncs ${durability}`, () => {
+  test(`every crash point recovers a complete commit and all durable data, syncs ${durability}`, () => {
     let points = 0;
     for (let seed = 1; points < POINTS; seed++) {
       const whole = diskOf(seed, durability);

@@ -1,4 +1,4 @@
-// The B-tree: what it answers (against a map), its shape, what it says, what it refuses.
+// The B-tree: results compared with a map, structure, events and errors.
 
 import { describe, expect, test } from 'vitest';
 import { text, utf8 } from '../../../engine/base/bytes.ts';
@@ -47,8 +47,8 @@ function filled(count: number, options: Partial<BTreeOptions> = {}, perWrite = 8
   return { files, tree };
 }
 
-describe('answers', () => {
-  test('as a map does, whatever is done to it, also after opening again', () => {
+describe('results', () => {
+  test('agree with a map after random operations and after reopening', () => {
     for (let seed = 1; seed <= SEEDS; seed++) {
       const random = new Random(seed);
       const files = new MemoryFiles();
@@ -85,7 +85,7 @@ describe('answers', () => {
     }
   });
 
-  test('a scan reads the tree as it was when it began, through writes and a vacuum', () => {
+  test('a scan keeps its snapshot through writes and a vacuum', () => {
     const { files, tree } = filled(64);
     const scan = tree.scan();
     tree.write(
@@ -104,7 +104,7 @@ describe('answers', () => {
     expect(tree.get(utf8(keyOf(63)))).toEqual(utf8('newer'));
   });
 
-  test('a scan that is closed early lets go of the old file', () => {
+  test('closing a scan early releases the old file', () => {
     const { files, tree } = filled(64);
     const scan = tree.scan();
     scan.next();
@@ -116,7 +116,7 @@ describe('answers', () => {
 });
 
 describe('shape', () => {
-  test('keys that come in order fill their pages', () => {
+  test('sequential inserts fill their pages', () => {
     const { files, tree } = filled(1024);
     expectSound(files, tree);
     const { livePages, pageBytes } = tree.stats;
@@ -124,7 +124,7 @@ describe('shape', () => {
     expect((1024 * entryBytes) / (livePages * pageBytes)).toBeGreaterThan(0.8);
   });
 
-  test('keys in any order leave pages two thirds full or so', () => {
+  test('random inserts leave pages about two-thirds full', () => {
     const random = new Random(5);
     const files = new MemoryFiles();
     const tree = BTree.open({ files, pageBytes: 512 });
@@ -135,7 +135,7 @@ describe('shape', () => {
     expect(fill).toBeLessThan(0.8);
   });
 
-  test('a vacuum leaves no garbage, and the file of before is deleted', () => {
+  test('a vacuum leaves no garbage and deletes the old file', () => {
     const { files, tree } = filled(512);
     const { pages, livePages } = tree.stats;
     expect(pages).toBeGreaterThan(2 * livePages);
@@ -147,7 +147,7 @@ describe('shape', () => {
     expectSound(files, tree);
   });
 
-  test('long keys: every branch has two children at least', () => {
+  test('every branch has at least two children, even with long keys', () => {
     const random = new Random(9);
     const files = new MemoryFiles();
     const tree = BTree.open({ files, pageBytes: 256 });
@@ -176,7 +176,7 @@ describe('disk', () => {
     expect(again.stats).toMatchObject({ entries: 256, pageBytes: 256 });
   });
 
-  test('a write that is refused has changed nothing', () => {
+  test('a rejected write changes nothing', () => {
     const files = new FaultyFiles({ capacityBytes: 8192 });
     const tree = BTree.open({ files, pageBytes: 512 });
     let written = 0;
@@ -190,7 +190,7 @@ describe('disk', () => {
     expect(contents(tree)).toHaveLength(written);
   });
 
-  test('after a sync that failed nothing is written until it is opened again', () => {
+  test('after a failed sync, writes are rejected until the tree is reopened', () => {
     const files = new FaultyFiles();
     const tree = BTree.open({ files, pageBytes: 512 });
     tree.write(operationsOf([['a', '1']]));
@@ -200,7 +200,7 @@ describe('disk', () => {
     expect(contents(tree)).toEqual([['a', '1']]);
   });
 
-  test('a damaged page is corruption, wherever it is; a damaged header too', () => {
+  test('damage to any page or to the header is reported as corruption', () => {
     for (const [page, expected] of [
       [0, 'FERRIS_CORRUPTION'],
       [1, 'FERRIS_CORRUPTION'],
@@ -218,7 +218,7 @@ describe('disk', () => {
     }
   });
 
-  test('a page of another write that lay in the same place is no page of this commit', () => {
+  test('a stale page at the same offset is not accepted as part of the current commit', () => {
     // A power cut took commit 2, another one was written there; a sector of the old one comes back.
     const bytesOf = (value: string) => {
       const files = new MemoryFiles();
@@ -237,7 +237,7 @@ describe('disk', () => {
     expect(contents(BTree.open({ files }))).toEqual([['a', 'first']]);
   });
 
-  test('bad arguments are refused with a code', () => {
+  test('invalid arguments are rejected with an error code', () => {
     const files = new MemoryFiles();
     expect(code(() => BTree.open({ files, pageBytes: 100 }))).toBe('FERRIS_INVALID_ARGUMENT');
     const tree = BTree.open({ files, pageBytes: 256 });
@@ -248,7 +248,7 @@ describe('disk', () => {
   });
 });
 
-test('says what it does', () => {
+test('emits an event for each operation', () => {
   const events: EngineEvent[] = [];
   const files = new MemoryFiles();
   const trace = (event: EngineEvent) => events.push(event);
