@@ -1,4 +1,4 @@
-// The checker against a search through all orders, on thousands of small histories.
+// Compares the checker with a brute-force search of all orders on thousands of small histories.
 //
 //     CHECK_RUNS=100000 npx vitest run --project node tests/unit/check/brute-force
 
@@ -125,7 +125,7 @@ function expectContradiction(history: readonly Operation[], contradiction: Contr
 }
 
 describe('small histories', () => {
-  test('the verdict is that of a search through all orders, and its proof holds', () => {
+  test('the verdict matches a brute-force search, and its proof is valid', () => {
     const counts = { linearizable: 0, 'not linearizable': 0, unknown: 0 };
     let withUnknown = 0;
     for (let seed = 1; seed <= RUNS; seed++) {
@@ -145,7 +145,7 @@ describe('small histories', () => {
     expect(withUnknown).toBeGreaterThan(RUNS / 10);
   });
 
-  test('what is left after a removal can be explained if what there was can', () => {
+  test('a linearizable history stays linearizable after a removal', () => {
     for (let seed = 1; seed <= RUNS / 4; seed++) {
       const random = new Random(seed);
       const history = realHistory(random, { ...shapeOf(random), keys: 1 });
@@ -157,7 +157,7 @@ describe('small histories', () => {
   });
 
   // Found by chance: leaving out a later one made it possible to leave out an earlier one.
-  test.each([12394, 13373, 16574])('nothing more can be left out: seed %i', (seed) => {
+  test.each([12394, 13373, 16574])('the counterexample is minimal: seed %i', (seed) => {
     const random = new Random(seed);
     const shape = {
       operations: random.between(6, 40),
@@ -177,7 +177,7 @@ describe('small histories', () => {
       expect(isLinearizable(without(core, new Set([operation])))).toBe(true);
   });
 
-  test('a budget too small gives no verdict, and never another one', () => {
+  test('an insufficient budget gives no verdict rather than a wrong one', () => {
     const counts = { same: 0, unknown: 0 };
     for (let seed = 1; seed <= RUNS / 4; seed++) {
       const history = anyHistory(seed);

@@ -1,9 +1,10 @@
-// Where a search has been: who spent fewer unknown operations can do all that others can.
+// Pruning of visited search states. A visit that used fewer unknown operations dominates one that
+// used more.
 
 import { expect, test } from 'vitest';
 import { DeadEnds } from '../../../engine/check/dead-ends.ts';
 
-test('a visit that spent as much or more than one before is not worth it', () => {
+test('a visit that used the same unknown operations as an earlier one, or more, is pruned', () => {
   const ends = new DeadEnds();
   expect(ends.visit('here', 0b011n)).toBe(true);
   expect(ends.visit('here', 0b011n)).toBe(false);
@@ -11,7 +12,7 @@ test('a visit that spent as much or more than one before is not worth it', () =>
   expect(ends.visit('there', 0b111n)).toBe(true);
 });
 
-test('a visit that spent less, or something else, is', () => {
+test('a visit that used fewer or different unknown operations is not pruned', () => {
   const ends = new DeadEnds();
   expect(ends.visit('here', 0b011n)).toBe(true);
   expect(ends.visit('here', 0b110n)).toBe(true);

@@ -1,4 +1,4 @@
-// The picture of a history, as data and as characters.
+// Diagrams of histories, as data and as text.
 
 import { expect, test } from 'vitest';
 import { drawHistory } from '../../../engine/check/draw.ts';
@@ -16,7 +16,7 @@ const STALE = historyOf(`
     60 c get x
     80 c ok 1`);
 
-test('a fault is drawn by the few operations that show it', () => {
+test('a violation is drawn with only the operations that demonstrate it', () => {
   const verdict = checkLinearizable(STALE);
   const picture = drawHistory(STALE, verdict);
   expect(picture.lanes).toEqual(['a', 'b', 'c']);
@@ -32,7 +32,7 @@ test('a fault is drawn by the few operations that show it', () => {
   expect(all.bars.map(({ mark }) => mark)).toEqual(['core', 'none', 'core', 'stuck']);
 });
 
-test('a witness is drawn as a moment in each bar', () => {
+test('a witness is drawn as a linearization point in each bar', () => {
   const good = STALE.slice(0, 3);
   const { bars, caption } = drawHistory(good, checkLinearizable(good));
   expect(caption).toBe('linearizable');
@@ -43,13 +43,13 @@ test('a witness is drawn as a moment in each bar', () => {
   ]);
 });
 
-test('no verdict is drawn as none', () => {
+test('an undecided result is drawn as undecided', () => {
   const { caption, bars } = drawHistory(STALE, checkLinearizable(STALE, { stepsMax: 1 }));
   expect(caption).toBe('unknown: the budget was spent on x');
   expect(bars.every(({ mark, point }) => mark === 'none' && point === undefined)).toBe(true);
 });
 
-test('what is too wide for the page is cut into strips', () => {
+test('a diagram wider than the page is split into strips', () => {
   const history = historyOf(
     Array.from({ length: 6 }, (_, i) => `${2 * i} a put x ${i}\n${2 * i + 1} a ok`).join('\n'),
   );
@@ -61,6 +61,6 @@ test('what is too wide for the page is cut into strips', () => {
   expect(whole.match(/\[put x=\d\]/g)).toHaveLength(6);
 });
 
-test('nothing is drawn of nothing', () => {
+test('an empty history gives an empty diagram', () => {
   expect(printPicture(drawHistory([], checkLinearizable([])))).toBe('linearizable\n');
 });

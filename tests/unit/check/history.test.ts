@@ -1,4 +1,4 @@
-// A history that no client can have had is refused, with a sentence that says what to do.
+// Building histories. An impossible history is rejected with an error that names the remedy.
 
 import { describe, expect, test } from 'vitest';
 import { isFerrisError } from '../../../engine/base/errors.ts';
@@ -21,7 +21,7 @@ function expectRefused(act: () => unknown, sentence: RegExp): void {
 }
 
 describe('a history', () => {
-  test('tells what each operation was, and in which order things happened', () => {
+  test('records each operation and the order of events', () => {
     const builder = new HistoryBuilder();
     const put = builder.invoke('a', PUT, 3);
     const get = builder.invoke('b', GET, 3);
@@ -65,7 +65,7 @@ describe('a history', () => {
     ]);
   });
 
-  test('counts what is under way as unknown, and is not changed by what comes later', () => {
+  test('treats pending operations as unknown and is unaffected by later events', () => {
     const builder = new HistoryBuilder();
     const put = builder.invoke('a', PUT, 0);
     const before = builder.operations();
@@ -75,20 +75,20 @@ describe('a history', () => {
   });
 });
 
-describe('it is refused that', () => {
-  test('a client does two things at a time', () => {
+describe('an error is thrown when', () => {
+  test('a client has two operations in flight', () => {
     const builder = new HistoryBuilder();
     builder.invoke('a', PUT, 0);
     expectRefused(() => builder.invoke('a', GET, 1), /client a already has operation 0/);
   });
 
-  test('a client goes on after an unknown outcome', () => {
+  test('a client continues after an unknown outcome', () => {
     const builder = new HistoryBuilder();
     builder.unknown(builder.invoke('a', PUT, 0));
     expectRefused(() => builder.invoke('a', GET, 1), /client a .* unknown outcome/);
   });
 
-  test('an operation ends twice, or one that never began', () => {
+  test('an operation ends twice or ends without having begun', () => {
     const builder = new HistoryBuilder();
     const put = builder.invoke('a', PUT, 0);
     builder.ok(put, undefined, 1);
@@ -101,14 +101,14 @@ describe('it is refused that', () => {
     expectRefused(() => builder.ok(lost, undefined, 4), /operation 1 has already ended/);
   });
 
-  test('time goes back, or is no whole number', () => {
+  test('time decreases or is not an integer', () => {
     const builder = new HistoryBuilder();
     const put = builder.invoke('a', PUT, 5);
     expectRefused(() => builder.ok(put, undefined, 4), /tick 4 after tick 5/);
     expectRefused(() => builder.invoke('b', GET, 5.5), /tick 5\.5/);
   });
 
-  test('an answer is of another kind than the call', () => {
+  test('a response does not match the type of its call', () => {
     const builder = new HistoryBuilder();
     const put = builder.invoke('a', PUT, 0);
     const get = builder.invoke('b', GET, 0);

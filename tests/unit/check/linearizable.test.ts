@@ -1,5 +1,5 @@
-// The checker on histories that are known to be right or wrong, and what it draws of them.
-// `UPDATE_GOLDEN=1 npx vitest run --project node tests/unit/check` draws the pictures anew.
+// Verdicts and diagrams for histories with known results. To regenerate the diagrams, run
+// `UPDATE_GOLDEN=1 npx vitest run --project node tests/unit/check`.
 
 import { describe, expect, test } from 'vitest';
 import { drawHistory } from '../../../engine/check/draw.ts';
@@ -16,12 +16,12 @@ describe('a history', () => {
     expect(judged.verdict, printPicture(drawHistory(history, judged))).toBe(verdict);
   });
 
-  test('with nothing in it is linearizable', () => {
+  test('with no operations is linearizable', () => {
     expect(checkLinearizable([])).toEqual({ verdict: 'linearizable', witnesses: [], steps: 0 });
   });
 });
 
-test('the pictures, and the reasons', () => {
+test('has the expected diagram and explanation', () => {
   const pictures = CASES.map(({ name, transcript }) => {
     const history = historyOf(transcript);
     return `# ${name}\n\n${printPicture(drawHistory(history, checkLinearizable(history)))}`;

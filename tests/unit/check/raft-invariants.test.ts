@@ -1,4 +1,4 @@
-// Each invariant of Raft with a run that keeps it and one that breaks it, told in events.
+// Each Raft invariant, with one event sequence that satisfies it and one that violates it.
 
 import { expect, test } from 'vitest';
 import { RaftInvariants, type SentFact } from '../../../engine/check/raft-invariants.ts';
@@ -289,7 +289,7 @@ const CASES: Record<Invariant, Case> = {
 };
 
 for (const [name, { good, bad }] of Object.entries(CASES)) {
-  test(`${name}: a run that keeps it`, () => {
+  test(`${name}: a run that satisfies it`, () => {
     expect(watch(good).violation).toBeUndefined();
   });
   for (const [how, lines] of Object.entries(bad))
@@ -305,7 +305,7 @@ test('the first violation is the result', () => {
   expect(watch(lines).violation?.entries).toEqual([LED.indexOf(LED[7]!), LED.length]);
 });
 
-test('what a server forgot can be forgiven; two leaders that come of it are found', () => {
+test('lost server state can be tolerated, but two resulting leaders are still detected', () => {
   const voted = [...BOOT, vote(2, 1, 1), persisted(2, 1, 0, 1), role(1, 'leader', 1)];
   const forgot = [...voted, start(2), vote(2, 3, 1), persisted(2, 1, 0, 3), role(3, 'leader', 1)];
   expect(watch(forgot).violation?.invariant).toBe('what was persisted stays');

@@ -1,4 +1,4 @@
-// The search itself: other models than a register, budgets, and real registers at random.
+// The linearizability search: models other than a register, budgets, and random register histories.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -37,7 +37,7 @@ function interval(
 const ENOUGH = { stepsMax: 1000 };
 
 describe('a queue', () => {
-  test('may give first what was pushed at the same time', () => {
+  test('may dequeue concurrent pushes in either order', () => {
     const history = [
       interval({ push: 'a' }, 0, 3),
       interval({ push: 'b' }, 1, 2),
@@ -49,7 +49,7 @@ describe('a queue', () => {
     expect(result).toMatchObject({ found: 'order', order: [1, 0, 2, 3, 4] });
   });
 
-  test('must not give last what was pushed first', () => {
+  test('must not reorder sequential pushes', () => {
     const history = [
       interval({ push: 'a' }, 0, 1),
       interval({ push: 'b' }, 2, 3),
@@ -62,14 +62,14 @@ describe('a queue', () => {
     });
   });
 
-  test('may have been given what nobody knows to have been pushed', () => {
+  test('may contain a value from a push with an unknown outcome', () => {
     const history = [interval({ push: 'a' }, 2), interval('pop', 3, 4, 'a')];
     expect(search(QUEUE, history, ENOUGH)).toMatchObject({ found: 'order', order: [0, 1] });
     const early = [interval('pop', 0, 1, 'a'), interval({ push: 'a' }, 2)];
     expect(search(QUEUE, early, ENOUGH)).toMatchObject({ found: 'none' });
   });
 
-  test('may need several unknown operations one after the other', () => {
+  test('may require several unknown operations in sequence', () => {
     const history = [
       interval({ push: 'a' }, 0),
       interval('pop', 1),
@@ -94,7 +94,7 @@ describe('a budget', () => {
     });
   });
 
-  test('of the caller does too', () => {
+  test('set by the caller also ends the search', () => {
     const result = search(QUEUE, history, { ...ENOUGH, shouldStop: () => true });
     expect(result.found).toBe('unknown');
     const verdict = checkLinearizable(realHistory(new Random(1), SHAPE), {
@@ -154,8 +154,8 @@ function hopeless(count: number, one: (i: number) => RegisterCall): RegisterCall
   return [...many, { call: GET, invoked: 300, returned: 301, result: 'never' }];
 }
 
-describe('it takes few steps to find that there is no order', () => {
-  test('of many unknown writes that nobody reads', () => {
+describe('a non-linearizable history is rejected in few steps', () => {
+  test('with many unknown writes that are never read', () => {
     const history = hopeless(200, (i) => ({
       call: put(i),
       invoked: i,
@@ -167,7 +167,7 @@ describe('it takes few steps to find that there is no order', () => {
     expect(steps).toBeLessThan(300 * 200);
   });
 
-  test('of many writes at once: as many as there are sets of them, not orders', () => {
+  test('with many concurrent writes, by visiting subsets rather than orders', () => {
     const history = hopeless(9, (i) => ({
       call: put(i),
       invoked: i,
@@ -179,7 +179,7 @@ describe('it takes few steps to find that there is no order', () => {
     expect(steps).toBeLessThan(9 * 9 * 2 ** 9);
   });
 
-  test('of many reads at once: no more than there are', () => {
+  test('with many concurrent reads, in at most one step per read', () => {
     const history = hopeless(20, (i) => ({
       call: GET,
       invoked: i,

@@ -141,7 +141,7 @@ for (const [name, lines, verdict, anomaly, reason] of cases)
     if (reason !== undefined) expect(found.anomaly?.reasons).toContain(reason);
   });
 
-test('each arrow of a circle goes on where the one before it ended', () => {
+test('each edge of a cycle starts where the previous one ends', () => {
   const { anomaly } = checkSerializable(history('a 0-5 rx- wy1\n b 1-4 ry- wz1\n c 2-3 rz- wx1'));
   const cycle = anomaly?.cycle ?? [];
   expect(cycle.map(({ from }) => from.client).sort()).toEqual(['a', 'b', 'c']);
@@ -149,12 +149,12 @@ test('each arrow of a circle goes on where the one before it ended', () => {
     expect(edge.to).toBe(cycle[(i + 1) % cycle.length]?.from);
 });
 
-test('a history goes to JSON Lines and back', () => {
+test('a history survives a round trip through JSON Lines', () => {
   const records = history('a 0-3 sx-z:y1 wx1\n b 1-2 Rx12 ax3');
   expect(fromJsonLines(toJsonLines(records))).toEqual(records);
   expect(() => fromJsonLines('{"steps":[],"beganOrder":0}\nnonsense')).toThrow('line 2');
 });
 
-test('a value that is written twice is refused, since a read could not say which it saw', () => {
+test('a value that is written twice is rejected because reads of it would be ambiguous', () => {
   expect(() => checkSerializable(history('a 0-1 wx1\n b 2-3 wx1'))).toThrow('written twice');
 });
