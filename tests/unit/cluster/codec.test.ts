@@ -1,4 +1,5 @@
-// Messages as bytes: every message comes back, no damaged one does, every byte has a name.
+// The message codec: messages survive a round trip, corruption is detected, and every byte is
+// labeled.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -119,7 +120,7 @@ function expectTiled(span: Span, offset: number, size: number): void {
   expect(at, `the end of ${span.name}`).toBe(offset + size);
 }
 
-test('what goes in comes out, between the same two nodes only', () => {
+test('a message decodes only for its original sender and recipient', () => {
   fc.assert(
     fc.property(message, id, id, (sent, from, to) => {
       const wire = encodeMessage(from, to, sent);
@@ -131,7 +132,7 @@ test('what goes in comes out, between the same two nodes only', () => {
   );
 });
 
-test('every flipped bit and every cut is noticed', () => {
+test('every bit flip and truncation is detected', () => {
   fc.assert(
     fc.property(message, (sent) => {
       const wire = encodeMessage(1, 2, sent);
@@ -147,7 +148,7 @@ test('every flipped bit and every cut is noticed', () => {
   );
 });
 
-test('whatever comes, nothing is thrown, and every byte has a name', () => {
+test('arbitrary input never throws, and every byte is labeled', () => {
   const damaged = fc
     .tuple(message, fc.nat(), fc.nat(255), fc.nat(80))
     .map(([sent, at, mask, cut]) => {
@@ -167,7 +168,7 @@ test('whatever comes, nothing is thrown, and every byte has a name', () => {
   );
 });
 
-test('a table names what is written and read, field by field', () => {
+test('a layout table names each encoded and decoded field', () => {
   fc.assert(
     fc.property(message, (sent) => {
       const wire = encodeMessage(1, 2, sent);
@@ -237,7 +238,7 @@ test('golden: messages, byte by byte', () => {
   expectGolden('cluster/messages.dump.txt', dumps.join('\n'));
 });
 
-test('what a program sends is named without being decoded, and in the same words', () => {
+test('an outgoing message gets the same label without being decoded', () => {
   for (const example of Object.values(EXAMPLES)) {
     const wire = encodeMessage(1, 2, example);
     expect(nameSent(wire)).toEqual(nameMessage(wire));
@@ -263,7 +264,7 @@ test('what a program sends is named without being decoded, and in the same words
   expect(nameSent(new Uint8Array(3)).name).toBe('damaged');
 });
 
-test('a name that is remembered is given to no message with other numbers', () => {
+test('a cached label is not reused for a message with different numbers', () => {
   // Few numbers, 64 apart: names meet in one place, and differ in one number alone.
   const number = fc.constantFrom(1, 65);
   const named = fc.property(number, number, number, number, (term, first, more, commitIndex) => {

@@ -1,4 +1,4 @@
-// When a change of membership is answered: not before the new servers decide alone.
+// A membership change is acknowledged only when the new configuration decides on its own.
 
 import { expect, test } from 'vitest';
 import { World } from '../../../engine/sim/world.ts';
@@ -74,7 +74,7 @@ function story(entries: readonly Entry[]): Entry[] {
 const JOINT = { call: 'configure', voters: [4, 5, 6] };
 
 test.each([1, 2, 3, 4, 5])(
-  'all servers are replaced: answered when the joint majorities are over, seed %i',
+  'replacing all servers is acknowledged after joint consensus ends, seed %i',
   (seed) => {
     const entries = story(run(JOINT, seed));
     const end = entries.findIndex(({ event }) => event.type === 'client.return');
@@ -90,7 +90,7 @@ test.each([1, 2, 3, 4, 5])(
   },
 );
 
-test('a change that is left by hand is answered as soon as it is joint', () => {
+test('a change with an explicit leave is acknowledged on entering joint consensus', () => {
   const entries = story(run({ ...JOINT, how: 'joint' }, 1));
   const answered = entries.find(({ event }) => event.type === 'client.return');
   expect(answered?.event).toMatchObject({ outcome: 'ok' });

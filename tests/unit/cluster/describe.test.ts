@@ -1,4 +1,4 @@
-// Files of a server, named byte by byte, damaged or not.
+// Byte-level descriptions of a server's files, intact or corrupt.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -62,7 +62,7 @@ function expectTiled(span: Span, offset: number, size: number): void {
 const DISK = exampleDisk();
 const NAMES = DISK.list();
 
-test('every byte of every file has a name', () => {
+test('every byte of every file is labeled', () => {
   expect(NAMES.map((name) => name.replace(/^.*\./, '')).sort()).toContain('snp');
   for (const name of NAMES) {
     const bytes = DISK.bytesOf(name);
@@ -73,7 +73,7 @@ test('every byte of every file has a name', () => {
   }
 });
 
-test('so it has in damaged files, and nothing is thrown', () => {
+test('every byte of a corrupt file is labeled, and nothing throws', () => {
   fc.assert(
     fc.property(
       fc.nat(),
@@ -99,7 +99,7 @@ test('golden: a snapshot of a map, byte by byte', () => {
   expectGolden('cluster/map_snapshot.dump.txt', hexdump(bytes, describeServerFile('', bytes)));
 });
 
-test('a dump knows them', () => {
+test('dump recognizes the file types', () => {
   const dump = (name: string) => [...dumpLines(name, DISK.bytesOf(name), true, describeServerFile)];
   expect(dump('000001.rft').map((line) => line.slice(0, 40))).toEqual([
     'a Raft log, 238 bytes',

@@ -1,4 +1,4 @@
-// A disk that is full for a while: its server acknowledges nothing, and goes on when there is room.
+// A temporarily full disk: its server acknowledges nothing, and resumes when space is available.
 
 import { describe, expect, test } from 'vitest';
 import { RaftInvariants } from '../../../engine/check/raft-invariants.ts';
@@ -113,7 +113,7 @@ describe.each(Object.entries(MACHINES))('on a %s', (_name, machine) => {
   });
 
   test.each([5, 6])(
-    'all disks are full: nothing is answered until there is room, seed %i',
+    'when all disks are full, no request completes until space is available, seed %i',
     (seed) => {
       const cluster = new Cluster(seed, machine);
       cluster.run(1500);
@@ -126,7 +126,7 @@ describe.each(Object.entries(MACHINES))('on a %s', (_name, machine) => {
     },
   );
 
-  test('a disk is full again and again', () => {
+  test('a disk fills up repeatedly', () => {
     const cluster = new Cluster(7, machine);
     for (let round = 0; round < 8; round++) {
       const node = SERVERS[round % 3] as number;

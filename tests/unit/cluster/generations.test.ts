@@ -1,4 +1,4 @@
-// A store that is restored begins a new generation of files on a disk that held another one.
+// A restored store starts a new generation of files on a disk that held an older generation.
 
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
@@ -7,8 +7,8 @@ import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import { parseFileName } from '../../../engine/lsm/file-names.ts';
 import type { Entry } from '../../../engine/raft/message.ts';
 import { inGeneration } from '../../../engine/replication/file-names.ts';
-import type { StateMachine } from '../../../engine/teaching/raft-kv/state-machine.ts';
 import { encodeCommand } from '../../../engine/teaching/raft-kv/commands.ts';
+import type { StateMachine } from '../../../engine/teaching/raft-kv/state-machine.ts';
 import { storeMachine } from '../../../engine/teaching/raft-kv/store-machine.ts';
 
 const KIND = storeMachine({ memtableBytes: 1 << 20, logBytes: 1024 });
@@ -49,7 +49,7 @@ function logNumbers(files: FaultyFiles, generation: number): number[] {
   });
 }
 
-test('logs of a new generation have numbers that no log on this disk had', () => {
+test('a new generation never reuses a log number from this disk', () => {
   const files = new FaultyFiles();
   const used = new Set<number>();
   for (let generation = 0; generation < 4; generation++) {
@@ -66,7 +66,7 @@ test('logs of a new generation have numbers that no log on this disk had', () =>
   }
 });
 
-test('the numbers stay taken when the first log of a generation vanished in a power cut', () => {
+test('log numbers stay reserved when a power failure loses the first log of a generation', () => {
   let files = new FaultyFiles();
   apply(KIND.open({ files, generation: 0 }), 1, 60);
   const before = Math.max(...logNumbers(files, 0));
@@ -101,7 +101,7 @@ function flush(machine: StateMachine, files: FaultyFiles): void {
 // The sync of a new log or manifest was lost with the power, and where its bytes were to be the
 // disk shows an older generation's. The superblock that names the manifest was written.
 test.each([0, 1, 2, 3, 4])(
-  'stale files of an older generation count no more, %i restarts',
+  'stale files of an older generation are ignored, %i restarts',
   (restarts) => {
     const parts = snapshotAt(100);
     for (let syncs = 0; syncs < 12; syncs++) {

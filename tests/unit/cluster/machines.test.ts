@@ -8,9 +8,12 @@ import { MemoryFiles } from '../../../engine/env/files-memory.ts';
 import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import type { Entry } from '../../../engine/raft/message.ts';
 import { SnapshotFiles, SnapshotWriter } from '../../../engine/replication/snapshot-files.ts';
-import type { StateMachineKind, StateMachine } from '../../../engine/teaching/raft-kv/state-machine.ts';
 import { type CallName, encodeCommand } from '../../../engine/teaching/raft-kv/commands.ts';
 import { MAP_MACHINE } from '../../../engine/teaching/raft-kv/map-machine.ts';
+import type {
+  StateMachine,
+  StateMachineKind,
+} from '../../../engine/teaching/raft-kv/state-machine.ts';
 import { storeMachine } from '../../../engine/teaching/raft-kv/store-machine.ts';
 
 const KINDS: Record<string, StateMachineKind> = {
@@ -103,7 +106,7 @@ test('a snapshot that was replaced while it was being sent is not found', () => 
 });
 
 for (const [name, kind] of Object.entries(KINDS)) {
-  test(`${name}: what each command answers`, () => {
+  test(`${name}: each command returns the expected result`, () => {
     const machine = kind.open({ files: new MemoryFiles(), generation: 0 });
     const log = new Log();
     let request = 0;
@@ -128,7 +131,7 @@ for (const [name, kind] of Object.entries(KINDS)) {
     expect(stateOf(machine)).toMatch(/^16 \d+ b=new$/);
   });
 
-  test(`${name}: a command that comes twice is applied once`, () => {
+  test(`${name}: a duplicate command is applied once`, () => {
     const machine = kind.open({ files: new MemoryFiles(), generation: 0 });
     const log = new Log();
     expect(answerOf(machine, log.entry([100, 1], 'add', 'n', '1'))).toBe('ok 1');
@@ -150,7 +153,7 @@ for (const [name, kind] of Object.entries(KINDS)) {
     expect(stateOf(machine)).toBe(stateOf(model));
   });
 
-  test(`${name}: a snapshot has the state of its index, sessions too`, () => {
+  test(`${name}: a snapshot contains the state and sessions at its index`, () => {
     const files = new MemoryFiles();
     const machine = kind.open({ files, generation: 0 });
     const entries = randomEntries(200, 9);
@@ -173,7 +176,7 @@ for (const [name, kind] of Object.entries(KINDS)) {
     expect(stateOf(restored)).toBe(stateOf(machine));
   });
 
-  test(`${name}: a damaged snapshot is no snapshot`, () => {
+  test(`${name}: a corrupt snapshot is rejected`, () => {
     const disk = new FaultyFiles();
     const machine = kind.open({ files: disk, generation: 0 });
     for (const entry of randomEntries(40, 3)) machine.apply(entry);
@@ -191,7 +194,7 @@ for (const [name, kind] of Object.entries(KINDS)) {
     expect(() => snapshots.read(index, 0, 8), 'it is not sent').toThrow('FERRIS_CORRUPTION');
   });
 
-  test(`${name}: only its own generation stays`, () => {
+  test(`${name}: only the current generation is kept`, () => {
     const files = new MemoryFiles();
     const machine = kind.open({ files, generation: 4 });
     for (const entry of randomEntries(20, 5)) machine.apply(entry);

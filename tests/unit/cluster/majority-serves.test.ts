@@ -1,4 +1,5 @@
-// A majority that is well serves: whatever its leader's disk does, and whoever a person asks for.
+// A healthy majority stays available despite faults in the leader's disk and unsafe membership
+// changes.
 
 import { describe, expect, test } from 'vitest';
 import type { DiskFault } from '../../../engine/sim/actions.ts';
@@ -72,7 +73,7 @@ describe('the disk of the leader', () => {
   });
 });
 
-describe('a change of members without a majority is refused, and writes go on', () => {
+describe('a membership change without a majority is rejected, and writes continue', () => {
   test.each([
     ['one server, and another that does not run', 1, 1, [2], [1, 2]],
     ['a new server that does not run, while a member is down', 3, 1, [3, 4], [1, 2, 3, 4]],
@@ -88,7 +89,7 @@ describe('a change of members without a majority is refused, and writes go on', 
     expect(cluster.put('1')).toBe('ok');
   });
 
-  test('a member that answers and writes nothing is missing too: its disk hangs', () => {
+  test('a member that responds but whose disk hangs counts as unavailable', () => {
     const cluster = new Cluster(1, 3);
     const { leader, world } = cluster;
     const [hangs = 0] = [1, 2, 3].filter((id) => id !== leader);
@@ -99,7 +100,7 @@ describe('a change of members without a majority is refused, and writes go on', 
     expect(cluster.put('2')).toBe('ok');
   });
 
-  test('when the missing server runs, the same change is made', () => {
+  test('the same change succeeds once the missing server is running', () => {
     const cluster = new Cluster(1, 1, 1);
     cluster.world.act({ do: 'crash', node: 2 });
     expect(cluster.ask({ call: 'configure', voters: [1, 2] })?.outcome).toBe('failed');
@@ -109,7 +110,7 @@ describe('a change of members without a majority is refused, and writes go on', 
   });
 });
 
-test('a follower whose disk has forgotten what it acknowledged is heard of, and stops', () => {
+test('a follower whose disk lost acknowledged entries is reported and stops', () => {
   const cluster = new Cluster(7, 3);
   const { leader, world } = cluster;
   const follower = [1, 2, 3].find((id) => id !== leader) as number;

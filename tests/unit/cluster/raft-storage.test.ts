@@ -1,5 +1,5 @@
-// The Raft log on a disk that loses power inside any call: what comes back is what the requests
-// up to some point had made, with every request that was reported durable.
+// The Raft log on a disk that can lose power during any call. Recovery yields the result of a
+// prefix of the requests, including every request that was reported durable.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -111,7 +111,7 @@ function live(files: FaultyFiles, random: Random, steps: number, before: string)
 const NOTHING = stateOf(new RaftImage());
 
 for (const durability of ['at-once', 'manual'] as const) {
-  test(`a prefix with everything persisted survives any cut (${durability})`, () => {
+  test(`a prefix with all persisted requests survives any power failure (${durability})`, () => {
     fc.assert(
       fc.property(fc.nat(), (seed) => {
         const random = new Random(seed);
@@ -133,7 +133,7 @@ for (const durability of ['at-once', 'manual'] as const) {
   });
 }
 
-test('every call of a short life may be the last', () => {
+test('a short run survives a power failure at every call', () => {
   for (let call = 1; ; call++) {
     const files = new FaultyFiles({ random: new Random(call), durability: 'at-once' });
     files.cutAtCall(call);
@@ -165,7 +165,7 @@ test('nothing is reported persisted before it is', () => {
   expect(storage.persistedSequence).toBe(2);
 });
 
-test('what was read is durable before it counts', () => {
+test('recovered data is made durable before it is used', () => {
   const files = new FaultyFiles({ durability: 'manual' });
   const storage = RaftStorage.open(files);
   storage.persist({ sequence: 1, term: 1, vote: 2, entries: [] });
@@ -177,7 +177,7 @@ test('what was read is durable before it counts', () => {
   expect(recovered.ready).toBe(true);
 });
 
-test('damage that no crash explains stops the server', () => {
+test('corruption that a crash cannot explain stops the server', () => {
   const files = new FaultyFiles();
   const storage = RaftStorage.open(files);
   for (let i = 1; i < 5; i++) {
@@ -190,7 +190,7 @@ test('damage that no crash explains stops the server', () => {
   expect(open).toThrow(/FERRIS_CORRUPTION: 000001.rft is damaged.* a new node ID/);
 });
 
-test('a new file begins at a snapshot, and the old one goes when that is durable', () => {
+test('a snapshot starts a new file, and the old file is deleted once the new one is durable', () => {
   const files = new FaultyFiles({ durability: 'manual' });
   const storage = RaftStorage.open(files);
   const entries = Array.from({ length: 40 }, (_, i) => entry(i + 1, 1, 1000));
@@ -243,7 +243,7 @@ function grown(durability: 'at-once' | 'manual'): FaultyFiles {
 }
 
 test.each(['at-once', 'manual'] as const)(
-  'rot of the last durable record is refused, wherever it is (%s)',
+  'bit rot anywhere in the last durable record is detected (%s)',
   (durability) => {
     const size = grown(durability).bytesOf('000001.rft').length;
     let refused = 0;
@@ -263,7 +263,7 @@ test.each(['at-once', 'manual'] as const)(
   },
 );
 
-test('a log at rest asks for no sync, however often it is looked at', () => {
+test('an idle log requests no sync, however often it is polled', () => {
   const files = new FaultyFiles({ durability: 'manual' });
   const log = RaftStorage.open(files);
   log.persist({ sequence: 1, term: 1, vote: 1, entries: [] });

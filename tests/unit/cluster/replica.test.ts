@@ -1,5 +1,5 @@
-// Servers and clients in a simulated world: they elect, serve, crash, come back, catch up by
-// snapshot, change who takes part, and apply each command once.
+// Simulated servers and clients: elections, crashes, restarts, catch-up by snapshot, membership
+// changes and exactly-once commands.
 
 import { describe, expect, test } from 'vitest';
 import { text, utf8 } from '../../../engine/base/bytes.ts';
@@ -122,7 +122,7 @@ class Cluster {
 const MACHINES = { map: MAP_MACHINE, store: storeMachine() };
 
 for (const servers of [3, 5]) {
-  test(`${servers} servers elect a leader and answer`, () => {
+  test(`${servers} servers elect a leader and serve requests`, () => {
     const cluster = new Cluster({ servers });
     cluster.run(1000);
     expect(cluster.leader).toBeGreaterThan(0);
@@ -140,7 +140,7 @@ for (const servers of [3, 5]) {
 
 for (const [name, machine] of Object.entries(MACHINES))
   describe(`on a ${name}`, () => {
-    test('a leader crashes, another one serves, and it comes back', () => {
+    test('another server takes over from a crashed leader, which later rejoins', () => {
       const cluster = new Cluster({ machine, calls: 200, clients: 2, snapshotEntries: 30 });
       for (const survive of ['nothing', 'chance', 'everything'] as const) {
         cluster.run(1500);
@@ -158,7 +158,7 @@ for (const [name, machine] of Object.entries(MACHINES))
       expect(outcomes).not.toContain('unknown');
     });
 
-    test('everybody crashes, and everything acknowledged is there', () => {
+    test('acknowledged writes survive a crash of all servers', () => {
       const cluster = new Cluster({ machine, snapshotEntries: 4 });
       for (let i = 0; i < 10; i++)
         expect(cluster.ask({ call: 'put', key: `k${i}`, value: `${i}` })).toBe('ok');
@@ -172,7 +172,7 @@ for (const [name, machine] of Object.entries(MACHINES))
       cluster.expectAgreement();
     });
 
-    test('a server that was away long gets a snapshot', () => {
+    test('a server that was down for a long time receives a snapshot', () => {
       const options = { machine, snapshotEntries: 10 };
       const raft = {
         configuration: configurationOf([1, 2, 3]),
@@ -208,7 +208,7 @@ for (const [name, machine] of Object.entries(MACHINES))
       expect(generations.size).toBe(machine.keepsFiles ? 1 : 0);
     });
 
-    test('crashes inside any call of the disk, again and again', () => {
+    test('the cluster survives repeated crashes during any disk call', () => {
       for (let seed = 1; seed <= 6; seed++) {
         const cluster = new Cluster({ machine, seed, calls: 150, clients: 2, snapshotEntries: 8 });
         for (let round = 0; round < 12; round++) {
@@ -228,7 +228,7 @@ for (const [name, machine] of Object.entries(MACHINES))
     });
   });
 
-test('one server, a snapshot every three entries, and the power goes all the time', () => {
+test('a single server with a snapshot every three entries survives frequent power failures', () => {
   for (let seed = 1; seed <= 12; seed++) {
     const cluster = new Cluster({ servers: 1, seed, calls: 1000, snapshotEntries: 3 });
     // Slow, so that the power often goes while something is on its way to the disk.
@@ -264,7 +264,7 @@ test('a command whose reply is lost is applied once', () => {
   expect(cluster.ask({ call: 'get', key: 'n' })).toBe('ok 2');
 });
 
-test('a client that restarts is not taken for what it was', () => {
+test('a restarted client is not confused with its previous incarnation', () => {
   const cluster = new Cluster();
   expect(cluster.ask({ call: 'put', key: 'a', value: 'before' })).toBe('ok');
   cluster.world.act({ do: 'crash', node: CLIENT, survive: 'nothing' });
@@ -273,7 +273,7 @@ test('a client that restarts is not taken for what it was', () => {
   expect(cluster.ask({ call: 'get', key: 'a' })).toBe('ok after');
 });
 
-test('without a majority a call is given up as unknown', () => {
+test('without a majority, a call ends with an unknown outcome', () => {
   const cluster = new Cluster();
   cluster.run(1000);
   const others = cluster.servers.filter((id) => id !== cluster.leader);
@@ -284,7 +284,7 @@ test('without a majority a call is given up as unknown', () => {
   expect(cluster.ask({ call: 'get', key: 'a' })).toBe('ok 2');
 });
 
-test('followers send on what they are asked, if told to', () => {
+test('followers forward requests when configured to', () => {
   const cluster = new Cluster({ forward: true });
   cluster.run(1000);
   for (const server of cluster.servers) {
@@ -297,7 +297,7 @@ test('followers send on what they are asked, if told to', () => {
   expect(refused).toEqual([]);
 });
 
-test('reads may be entries of the log', () => {
+test('reads can go through the log', () => {
   const cluster = new Cluster({ reads: 'log' });
   expect(cluster.ask({ call: 'put', key: 'a', value: '1' })).toBe('ok');
   expect(cluster.ask({ call: 'get', key: 'a' })).toBe('ok 1');
@@ -305,7 +305,7 @@ test('reads may be entries of the log', () => {
   expect(cluster.events('replica.apply').some(({ call }) => call === 'get')).toBe(true);
 });
 
-test('members come and go, and leadership is handed over', () => {
+test('members are added and removed, and leadership is transferred', () => {
   const cluster = new Cluster({ servers: 3, spares: 2, snapshotEntries: 10 });
   for (let i = 0; i < 20; i++)
     expect(cluster.ask({ call: 'put', key: `k${i}`, value: `${i}` })).toBe('ok');
