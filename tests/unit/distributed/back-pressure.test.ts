@@ -1,5 +1,5 @@
-// When a storage server lags, the log can't be cut. Before it grows without end, new transactions are
-// turned away; those under way, and the database, go on when the server is back.
+// A lagging storage server prevents log truncation. New transactions are rejected before the log
+// grows without bound, and transactions in flight continue when the server returns.
 
 import { expect, test } from 'vitest';
 import {
@@ -14,7 +14,7 @@ import {
 
 const TAIL_BYTES_MAX = 20_000;
 
-test('a server that is paused holds the log back, but not for ever', () => {
+test('a paused server delays log truncation, but not indefinitely', () => {
   const ends: string[] = [];
   const world = databaseWorld({
     seed: 5,

@@ -1,4 +1,4 @@
-// Whether ranges are cut and joined without an operator, and reads spread over the copies.
+// Automatic range splits and merges, and the distribution of reads across replicas.
 
 import { expect, test } from 'vitest';
 import {
@@ -17,11 +17,11 @@ function rangesAfterSplit(balances: boolean): number {
   return (world.node(1).program as CoordinatorView).machine?.state.map.ranges.length ?? 0;
 }
 
-test('two small ranges are joined again, unless that is left to an operator', () => {
+test('two small ranges are merged unless automatic merging is off', () => {
   expect([rangesAfterSplit(true), rangesAfterSplit(false)]).toEqual([1, 2]);
 });
 
-test('a new leader joins no ranges before it has heard how large they are', () => {
+test('a new leader merges no ranges before it knows their sizes', () => {
   const { coordinators } = databaseNodes({});
   const merged: number[] = [];
   const world = databaseWorld({
@@ -50,7 +50,7 @@ test('a new leader joins no ranges before it has heard how large they are', () =
   expect(merged).toEqual([]);
 });
 
-test('reads spread over the copies, whoever had one before', () => {
+test('reads spread across replicas regardless of earlier placement', () => {
   const reads = new Map<number, number>();
   let at = 0;
   const world = databaseWorld({

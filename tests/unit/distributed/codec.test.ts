@@ -1,5 +1,5 @@
-// Messages and records of the distributed database as bytes: all come back, every byte has a name,
-// and nothing that is damaged is taken for one.
+// The codec for the distributed database's messages and records: all survive a round trip, every
+// byte is labeled, and corruption is detected.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -24,7 +24,7 @@ function expectTiled(span: Span, offset: number, size: number): void {
   if (span.children !== undefined) expect(at, `the end of ${span.name}`).toBe(offset + size);
 }
 
-test('messages come back as they were, and every byte of them has a name', () => {
+test('messages survive a round trip, and every byte is labeled', () => {
   fc.assert(
     fc.property(message, node, node, (sent, from, to) => {
       const wire = DATABASE_CODEC.encode(from, to, sent);
@@ -36,7 +36,7 @@ test('messages come back as they were, and every byte of them has a name', () =>
   );
 });
 
-test('a message with any bit flipped, or cut anywhere, is none', () => {
+test('a message with any bit flip or truncation is rejected', () => {
   fc.assert(
     fc.property(message, fc.nat(), (sent, place) => {
       const wire = DATABASE_CODEC.encode(1, 2, sent);
@@ -51,7 +51,7 @@ test('a message with any bit flipped, or cut anywhere, is none', () => {
   );
 });
 
-test('records of the log come back with the time that the leader put in', () => {
+test('log records survive a round trip with the timestamp that the leader added', () => {
   fc.assert(
     fc.property(record, number, (given, timeMs) => {
       const encoded = encodeRecord(given);
@@ -70,7 +70,7 @@ test('records of the log come back with the time that the leader put in', () => 
   );
 });
 
-test('bytes that are no record are refused with FERRIS_CORRUPTION, and nothing else', () => {
+test('invalid records fail only with FERRIS_CORRUPTION', () => {
   fc.assert(
     fc.property(record, fc.nat(), fc.nat(255), (given, place, value) => {
       const damaged = encodeRecord(given);

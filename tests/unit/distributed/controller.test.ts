@@ -1,4 +1,4 @@
-// The controller on maps that nobody else changes: it brings them into order, and then rests.
+// The controller as the only writer of the range map: it balances the map and then goes idle.
 
 import { expect, test } from 'vitest';
 import { equalBytes, utf8 } from '../../../engine/base/bytes.ts';
@@ -38,7 +38,8 @@ class Fleet {
     const heard = this.#heard();
     for (const [server, said] of heard)
       if (!told.includes(server)) heard.set(server, { ...said, loads: undefined });
-    return decide({ nowTicks: 50, sinceTicks: 0, reports: heard, state: this.state }, OPTIONS)?.type;
+    return decide({ nowTicks: 50, sinceTicks: 0, reports: heard, state: this.state }, OPTIONS)
+      ?.type;
   }
 
   /** Does what the controller wants until it wants nothing; copies are made at once. */
@@ -81,7 +82,7 @@ class Fleet {
   }
 }
 
-test('large ranges are cut, spread over all servers, and then it rests', () => {
+test('large ranges are split and spread over all servers, and then the controller goes idle', () => {
   const fleet = new Fleet(5, 400);
   fleet.settle();
   expect(fleet.state.map.ranges.length).toBeGreaterThanOrEqual(8);
@@ -93,7 +94,7 @@ test('large ranges are cut, spread over all servers, and then it rests', () => {
   expect(fleet.changes).toBe(0);
 });
 
-test('a new leader takes no server for idle, and no range for small, that it knows nothing of', () => {
+test('a new leader does not treat unreported servers as idle or unreported ranges as small', () => {
   const fleet = new Fleet(5, 400);
   fleet.settle();
   expect([[], [1], [1, 2, 3], [4, 5]].map((told) => fleet.firstWishOf(told))).toEqual(
@@ -101,7 +102,7 @@ test('a new leader takes no server for idle, and no range for small, that it kno
   );
 });
 
-test('a server that is silent is replaced; one that shall be empty becomes so', () => {
+test('an unresponsive server is replaced, and a draining server is emptied', () => {
   const fleet = new Fleet(6, 300);
   fleet.settle();
   fleet.silence(2);
@@ -115,7 +116,7 @@ test('a server that is silent is replaced; one that shall be empty becomes so', 
   }
 });
 
-test('without a server to spare it leaves the copies where they are', () => {
+test('replicas stay in place when there is no spare server', () => {
   const fleet = new Fleet(3, 100);
   fleet.settle();
   fleet.silence(1);
@@ -123,7 +124,7 @@ test('without a server to spare it leaves the copies where they are', () => {
   for (const { copies } of fleet.state.map.ranges) expect(copies).toHaveLength(3);
 });
 
-test('whatever servers say, the map stays whole', () => {
+test('the map stays valid whatever the servers report', () => {
   const random = new Random(3);
   for (let round = 0; round < 30; round++) {
     const fleet = new Fleet(random.between(3, 7), random.between(1, 300));

@@ -1,4 +1,4 @@
-// Who keeps the log may change while it grows.
+// Changes to the set of coordinators while the log is being written.
 
 import { expect, test } from 'vitest';
 import {
@@ -11,7 +11,7 @@ import {
 
 const none = { outgoing: [], learners: [], learnersNext: [], autoLeave: false };
 
-test('a coordinator that is lost for good is replaced by a new one, which then counts', () => {
+test('a permanently lost coordinator is replaced by a new one that counts toward the quorum', () => {
   const recorder = new Recorder<WorldEvent>();
   const world = databaseWorld({
     seed: 1,
@@ -41,7 +41,7 @@ test('a coordinator that is lost for good is replaced by a new one, which then c
   expect(ask({ run: 'put', key: 'a', value: '2' })).toBe('committed');
 });
 
-test('a change is done when those that leave are needed no more', () => {
+test('a change completes when the departing coordinators are no longer needed', () => {
   const recorder = new Recorder<WorldEvent>();
   let speaker = 0;
   let leader = 0;

@@ -1,4 +1,4 @@
-// Files of a coordinator, named byte by byte: its own records in a Raft log, and its snapshot.
+// Byte-level descriptions of a coordinator's files: its Raft log records and its snapshot.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -89,7 +89,7 @@ test('golden: the snapshot, byte by byte', () => {
   expectGolden('distributed/coordinator_snapshot.dump.txt', text);
 });
 
-test('every byte has a name, and damage is named where it is', () => {
+test('every byte is labeled, and corruption is reported at its location', () => {
   for (const name of [LOG, SNAPSHOT]) {
     const bytes = DISK.bytesOf(name);
     const whole = describeDatabaseFile(name, bytes);

@@ -6,7 +6,7 @@ import {
   TICKS_PER_MS,
 } from '../../../engine/index.ts';
 
-test('two servers found the database when that is enough, and a third joins them later', () => {
+test('two servers found the cluster when two suffice, and a third joins later', () => {
   const world = databaseWorld({ seed: 1, coordinator: { founders: 2 } });
   const late = FIRST_STORAGE + 2;
   const serving = () => {

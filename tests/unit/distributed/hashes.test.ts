@@ -1,4 +1,5 @@
-// The page computes what Node has written here: `UPDATE_HASHES=1` after a change of what servers do.
+// Checks the trace hashes that the browser test must reproduce. Run with `UPDATE_HASHES=1` after a
+// change in server behavior.
 
 import { readFileSync, writeFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

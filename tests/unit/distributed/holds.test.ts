@@ -1,4 +1,4 @@
-// Versions that storage servers hold for clients: what a hold sees, and when it ends.
+// Holds, which pin a version on storage servers for a client: what a hold sees, and when it ends.
 
 import { expect, test } from 'vitest';
 import {
@@ -30,7 +30,7 @@ function start({ server, ...setup }: DatabaseSetup = {}) {
   return { cluster, db: cluster.open('utf8'), run, metrics, held };
 }
 
-test('a hold sees its version through compactions, and nothing expires under it', async () => {
+test('a hold preserves its version through compactions and expiry', async () => {
   const { db, run, metrics } = start();
   await db.put('short', 'alive', { ttlMs: 8_000 });
   await db.add('count', 3);
@@ -52,7 +52,7 @@ test('a hold sees its version through compactions, and nothing expires under it'
   expect(versionHeldSeconds).toBeGreaterThan(25);
 });
 
-test('a client that is gone holds nothing for long, and one that lives holds it on', async () => {
+test('the hold of a dead client lapses, and a live client renews its hold', async () => {
   const { cluster, db, run, held } = start({ server: { holdTicks: 10_000 * TICKS_PER_MS } });
   await db.put('a', '1');
   await db.snapshot();
@@ -66,7 +66,7 @@ test('a client that is gone holds nothing for long, and one that lives holds it 
   expect(held()).toEqual([0, 0, 0]);
 });
 
-test('a disk that is full lets go of what is held, and the database goes on', async () => {
+test('a full disk releases holds, and the database continues', async () => {
   const { db, run, held, metrics } = start({
     disk: { capacityBytes: 14 << 20 },
     server: { store: {} },
@@ -85,7 +85,7 @@ test('a disk that is full lets go of what is held, and the database goes on', as
   for (const { storedBytes } of metrics()) expect(storedBytes).toBeLessThan(9 << 20);
 });
 
-test('what is left early is let go at once: a loop, a stream, a database', async () => {
+test('abandoning a loop, stream or database releases its hold immediately', async () => {
   const { db, run, held } = start();
   await db.batch(
     Array.from({ length: 3_000 }, (_, i) => ({ type: 'put', key: `${i}`, value: VALUE })),
@@ -109,7 +109,7 @@ test('what is left early is let go at once: a loop, a stream, a database', async
   expect(held()).toEqual([0, 0, 0]);
 });
 
-test('what nobody reads from for a day is let go', async () => {
+test('a hold that is not read for a day is released', async () => {
   const { db, run, held } = start({
     client: { heldIdleTicks: 20_000 * TICKS_PER_MS },
     server: { holdTicks: 10_000 * TICKS_PER_MS },
@@ -124,7 +124,7 @@ test('what nobody reads from for a day is let go', async () => {
   await expect(forgotten.get('a')).rejects.toMatchObject({ code: 'FERRIS_TOO_OLD' });
 });
 
-test('a server holds a thousand versions, and turns away who wants another', async () => {
+test('a server keeps up to 1,000 holds and rejects further ones', async () => {
   const { db, held } = start({ client: { patienceTicks: 1_000 * TICKS_PER_MS } });
   const snapshots = await Promise.all(Array.from({ length: 1_000 }, () => db.snapshot()));
   expect(held()).toEqual([1_000, 1_000, 1_000]);
@@ -133,7 +133,7 @@ test('a server holds a thousand versions, and turns away who wants another', asy
   await (await db.snapshot()).release();
 });
 
-test('a question that is repeated after the release takes no new hold', async () => {
+test('a request that is repeated after the release takes no new hold', async () => {
   const { cluster, db, run, held } = start();
   await db.batch(
     Array.from({ length: 3_000 }, (_, i) => ({ type: 'put', key: `${i}`, value: VALUE })),

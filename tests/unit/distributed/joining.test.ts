@@ -1,4 +1,4 @@
-// What the log keeps for a server that is making a copy.
+// Log retention for a server that is building a replica.
 
 import { expect, test } from 'vitest';
 import {
@@ -8,7 +8,7 @@ import {
   TICKS_PER_MS,
 } from '../../../engine/index.ts';
 
-test('the log is not cut before a server has what it needs to make its copy', () => {
+test('the log is not truncated until a server has the entries for its new replica', () => {
   const coordinator = { balances: false, silentTicks: 60_000 * TICKS_PER_MS };
   const world = databaseWorld({ seed: 1, storage: 4, coordinator });
   const act = (command: object) => world.act({ do: 'command', node: FIRST_CLIENT, command });

@@ -1,4 +1,4 @@
-// Where a storage server would cut a busy range.
+// The key at which a storage server would split a hot range.
 
 import { expect, test } from 'vitest';
 import { text, utf8 } from '../../../engine/base/bytes.ts';
@@ -23,11 +23,11 @@ test.each([
   ['bbbbbbbb', 'b'],
   ['aaaaaaaa', undefined],
   ['', undefined],
-])('%s is cut before %s', (reads, before) => {
+])('%s is split before %s', (reads, before) => {
   expect(cutOf(reads)).toBe(before);
 });
 
-test('what is known of them is said once a period, not with every question', () => {
+test('load statistics are reported once per period, not with every request', () => {
   const store = Store.open({ files: new MemoryFiles() });
   const loads = new Loads(store);
   const all = [{ start: utf8(''), end: undefined }];

@@ -1,4 +1,5 @@
-// A storage server answers for a range as of a version only if the map of that version lists it.
+// A storage server serves a range at a version only if the range map at that version lists the
+// server.
 
 import { expect, test } from 'vitest';
 import {
@@ -52,13 +53,13 @@ function readWithOldMap(checksMap: boolean | undefined) {
 }
 
 test.each([undefined, true])(
-  'a server whose range has moved sends its reader on (%s)',
+  'a server whose range has moved redirects the reader (%s)',
   (checks) => {
     expect(readWithOldMap(checks)).toEqual({ values: ['old', 'new'], wrong: [] });
   },
 );
 
-test('without the check, it answers with an old value', () => {
+test('without the check, the server returns a stale value', () => {
   const { values, wrong } = readWithOldMap(false);
   expect(values).toEqual(['old', 'old']);
   expect(wrong).toEqual([expect.stringMatching(/^an answer as of version \d+ is wrong: "crab"/)]);

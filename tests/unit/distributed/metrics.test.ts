@@ -1,4 +1,4 @@
-// Metrics are held against what happened: the events of the same run.
+// Compares metrics with the events of the same run.
 
 import { beforeEach, expect, test, vi } from 'vitest';
 import { hex } from '../../../engine/base/bytes.ts';
@@ -54,7 +54,7 @@ beforeEach(() => {
   run(100);
 });
 
-test('transactions and reads are counted by whoever answers them', () => {
+test('transactions and reads are counted by the server that handles them', () => {
   for (let i = 0; i < 60; i++) {
     ask({ run: 'transfer', from: i % 4, to: (i + 1) % 4, amount: 5 }, i % 2);
     run(2);
@@ -75,7 +75,7 @@ test('transactions and reads are counted by whoever answers them', () => {
   expect(sum(storage, 'readsAnswered')).toBeGreaterThan(60);
 });
 
-test('elections, and a controller only where somebody leads', () => {
+test('elections are counted, and only the leader reports controller metrics', () => {
   const before = look();
   expect(sum(before.coordinator, 'electionsWon')).toBe(
     count((event) => event.type === 'raft.role' && event.role === 'leader'),
@@ -91,7 +91,7 @@ test('elections, and a controller only where somebody leads', () => {
   expect(after.coordinator[next!]!.electionsWon).toBe(1);
 });
 
-test('a server that stands still is behind, and the log is kept for it', () => {
+test('a paused server shows lag, and the log is retained for it', () => {
   const slow = NODES.storage.find((node) => look().storage[node]!.copies > 0)!;
   const controller = () => Object.values(look().controller)[0]!;
   const coordinator = () => Object.values(look().coordinator).find((one) => one.role === 'leader')!;
@@ -119,7 +119,7 @@ test('a server that stands still is behind, and the log is kept for it', () => {
   expect(look().storage[slow]!.storedBytes).toBeGreaterThan(2000);
 });
 
-test('a copy that is being made', () => {
+test('a replica that is being built appears in the metrics', () => {
   const empty = NODES.storage.find((node) => look().storage[node]!.copies === 0)!;
   const from = NODES.storage.find((node) => node !== empty)!;
   const underWay = () => {
@@ -138,7 +138,7 @@ test('a copy that is being made', () => {
   expect([look().storage[empty]!.copies, look().storage[from]!.copies]).toEqual([1, 1]);
 });
 
-test('the same is in /system, and a server that is down is left out', async () => {
+test('/system reports the same metrics and omits a server that is down', async () => {
   vi.spyOn(console, 'table').mockReturnValue();
   const d = new DatabaseConsole({ storage: 3, seed: 7 }, 'https://example.org/');
   for (let i = 0; i < 5; i++) d.transfer(0, 1, 1);

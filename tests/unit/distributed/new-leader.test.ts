@@ -11,7 +11,7 @@ const SETUP = { coordinators: 3, storage: 4 };
 /** To notice, to elect another, and for a pull that was under way to be given up: about a second. */
 const IN_TIME_TICKS = 1_500 * TICKS_PER_MS;
 
-test('storage servers follow a new leader as soon as the old one has been silent once', () => {
+test('storage servers follow a new leader after one timeout of the old leader', () => {
   const { coordinators, storage } = databaseNodes(SETUP);
   for (let seed = 1; seed <= 12; seed++) {
     const world = databaseWorld({ ...SETUP, seed });

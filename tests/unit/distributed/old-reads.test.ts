@@ -1,9 +1,9 @@
-// Reads that come late: the right answer, or none.
+// A delayed read returns the correct result or fails.
 
 import { expect, test } from 'vitest';
 import { databaseNodes, SimulatedCluster, TICKS_PER_MS } from '../../../engine/index.ts';
 
-test('a value that was alive at the reader’s moment isn’t missing, though it has expired since', async () => {
+test('a value that was live at the read version is returned even if it has since expired', async () => {
   const setup = { seed: 4, storage: 3, server: { store: { memtableBytes: 1 << 11 } } };
   const cluster = new SimulatedCluster(setup);
   const db = cluster.open('utf8');

@@ -1,11 +1,11 @@
-// A client whose cluster says nothing.
+// Client timeouts when the cluster does not respond.
 
 import { expect, test } from 'vitest';
 import { Random } from '../../../engine/base/random.ts';
 import { DatabaseClient } from '../../../engine/distributed/client/database-client.ts';
 import { TICKS_PER_MS } from '../../../engine/env/program.ts';
 
-test('each transaction waits for a version as long as it would alone, whoever asked before it', () => {
+test('each transaction gets its full timeout for a read version, regardless of earlier requests', () => {
   const client = new DatabaseClient({ coordinators: [1, 2, 3] }, new Random(1), { send() {} });
   const waitedMs: number[] = [];
   for (let ms = 0; ms <= 30_000; ms += 50) {

@@ -1,4 +1,5 @@
-// The rules of the map: what an entry may change, and what comes of one that is late or wrong.
+// Range map transitions: the changes that an entry may make, and the handling of stale or invalid
+// entries.
 
 import { beforeEach, expect, test } from 'vitest';
 import { text, utf8 } from '../../../engine/base/bytes.ts';
@@ -21,7 +22,7 @@ const shown = () =>
   );
 const changedAt = (key: Uint8Array) => map.at(key)!.changed;
 
-test('a move: the new copy serves and the old one leaves in the same moment', () => {
+test('a move activates the new replica and removes the old one atomically', () => {
   const joins = { type: 'join', start: ALL, basedOn: 5, server: 4, replaces: 2 } as const;
   expect(map.change(joins, 6)).toEqual([{ server: 4, role: 'joins', start: ALL, end: undefined }]);
   expect(shown()).toEqual([': 1 2 3 (4)']);
@@ -33,7 +34,7 @@ test('a move: the new copy serves and the old one leaves in the same moment', ()
   expect(map.at(ALL)?.former).toEqual([]);
 });
 
-test('whoever knows old news changes nothing', () => {
+test('a record based on stale state changes nothing', () => {
   map.change({ type: 'split', at: utf8('m'), basedOn: 5 }, 6);
   expect(shown()).toEqual([': 1 2 3', 'm: 1 2 3']);
   for (const late of [
@@ -46,7 +47,7 @@ test('whoever knows old news changes nothing', () => {
   expect(shown()).toEqual([': 1 2 3', 'm: 1 2 3']);
 });
 
-test('a claim counts only for the join that it names', () => {
+test('a claim applies only to the join that it names', () => {
   map.change({ type: 'join', start: ALL, basedOn: 5, server: 4, replaces: 0 }, 6);
   map.change({ type: 'leave', start: ALL, basedOn: 6, server: 4 }, 7);
   map.change({ type: 'join', start: ALL, basedOn: 7, server: 4, replaces: 0 }, 8);
@@ -54,7 +55,7 @@ test('a claim counts only for the join that it names', () => {
   expect(shown()).toEqual([': 1 2 3 (4)']);
 });
 
-test('a copy that serves leaves a range only to two others', () => {
+test('a serving replica is removed only if two others remain', () => {
   let version = 5;
   for (const server of [1, 2, 3])
     map.change({ type: 'leave', start: ALL, basedOn: changedAt(ALL), server }, ++version);
@@ -67,7 +68,7 @@ test('a copy that serves leaves a range only to two others', () => {
   expect(shown()).toEqual([': 3 4']);
 });
 
-test('a range that is being copied is neither cut nor joined to another', () => {
+test('a range that is being copied is neither split nor merged', () => {
   map.change({ type: 'split', at: utf8('m'), basedOn: 5 }, 6);
   map.change({ type: 'join', start: utf8('m'), basedOn: 6, server: 4, replaces: 0 }, 7);
   expect(map.change({ type: 'split', at: utf8('t'), basedOn: 7 }, 8)).toEqual([]);
@@ -78,7 +79,7 @@ test('a range that is being copied is neither cut nor joined to another', () => 
   expect(shown()).toEqual([': 1 2 3']);
 });
 
-test('after any records, in any order, every key has one range, and that a copy that serves', () => {
+test('after any sequence of records, every key has one range with a serving replica', () => {
   const random = new Random(11);
   const keys = ['', 'c', 'g', 'm', 't'].map(utf8);
   for (let version = 6; version < 5000; version++) {

@@ -1,4 +1,4 @@
-// A coordinator that was restored from a snapshot decides as the others do.
+// A coordinator restored from a snapshot makes the same decisions as the others.
 
 import { expect, test } from 'vitest';
 import { concatBytes, utf8 } from '../../../engine/base/bytes.ts';
@@ -42,7 +42,7 @@ function drawRecord(random: Random, version: number): LogRecord {
   };
 }
 
-test('as many records as you like later, both have decided the same', () => {
+test('the original and the restored coordinator agree after any number of further records', () => {
   const random = new Random(17);
   const outcomes = new Set<string>();
   for (let round = 0; round < 100; round++) {

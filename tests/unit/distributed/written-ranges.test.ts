@@ -1,4 +1,4 @@
-// What was written when, beside a list of all writes.
+// Compares the index of written ranges with a plain list of all writes.
 
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
@@ -15,7 +15,7 @@ function drawSpan(random: Random): KeySpan {
   return { start, end };
 }
 
-test('a change is found exactly where somebody has written since', () => {
+test('a change is found exactly for the ranges written since a version', () => {
   const random = new Random(5);
   for (let round = 0; round < 200; round++) {
     let ranges = new WrittenRanges();
@@ -43,7 +43,7 @@ test('a change is found exactly where somebody has written since', () => {
   }
 });
 
-test('what is forgotten takes no room', () => {
+test('forgotten writes use no memory', () => {
   const ranges = new WrittenRanges();
   for (let i = 1; i <= 100; i++) ranges.add({ start: utf8(`${i}`), end: utf8(`${i}~`) }, i);
   expect(ranges.count).toBeGreaterThan(100);
