@@ -1,5 +1,5 @@
-// Programs on real channels and a real clock. What they do there is tested in engine/sim; here it
-// is whether they get what they are promised.
+// Programs on real channels and a real clock. These tests check the driver's guarantees to a
+// program; program behavior is tested in the simulator.
 
 import { expect, onTestFinished, test, vi } from 'vitest';
 import {
@@ -32,7 +32,7 @@ async function alone(program: Program, nowTicks?: () => number) {
   return drive(program, { id: 1, volume, channels: new Map(), nowTicks });
 }
 
-test('three nodes that gossip know all rumors in the end', async () => {
+test('three gossiping nodes eventually learn all rumors', async () => {
   const peers = [1, 2, 3];
   let knowing = 0;
   let tellAll: () => void = () => {};
@@ -61,7 +61,7 @@ test('three nodes that gossip know all rumors in the end', async () => {
   expect(knowing).toBe(3);
 });
 
-test('a wake comes by the clock of the node, not before its time', async () => {
+test('a wake follows the clock of the node and never fires early', async () => {
   const wakes: number[] = [];
   const program: Program = () => ({
     step(nowTicks, input) {
@@ -76,7 +76,7 @@ test('a wake comes by the clock of the node, not before its time', async () => {
   for (const [i, at] of wakes.entries()) expect(at).toBeGreaterThanOrEqual((i + 1) * 7000);
 });
 
-test('commands come in order; what is not bytes is not a message', async () => {
+test('commands arrive in order, and non-binary messages are ignored', async () => {
   const heard: NodeInput[] = [];
   const program: Program = () => ({
     step(_now, input) {
@@ -101,7 +101,7 @@ test('commands come in order; what is not bytes is not a message', async () => {
   ]);
 });
 
-test('a view is sent as the bytes that it shows, and stays with its sender', async () => {
+test('a view is sent as only the bytes that it covers, and the sender keeps it', async () => {
   const bytes = new Uint8Array(1000).subarray(10, 13).fill(4);
   const sender: Program = () => ({
     step: () => ({ send: [{ to: 2, bytes }], wakeAtTicks: undefined }),
@@ -117,7 +117,7 @@ test('a view is sent as the bytes that it shows, and stays with its sender', asy
   expect([got.length, got.buffer.byteLength, bytes.length]).toEqual([3, 3, 3]);
 });
 
-test('on a disk that is durable later, the program is told when it is', async () => {
+test('a program is notified when a delayed sync becomes durable', async () => {
   const files = new FaultyFiles({ durability: 'manual' });
   const heard: string[] = [];
   const program: Program = () => ({
@@ -143,7 +143,7 @@ test('on a disk that is durable later, the program is told when it is', async ()
   expect(heard).toEqual(['start', 'durable']);
 });
 
-test('a program that throws is not called again, and says why', async () => {
+test('a program that throws is not called again, and its error is reported', async () => {
   let steps = 0;
   const driven = await alone(() => ({
     step() {
@@ -157,7 +157,7 @@ test('a program that throws is not called again, and says why', async () => {
   expect(steps).toBe(2);
 });
 
-test('a program that listens to its files still hears that they are durable', async () => {
+test('a program with its own file listener still receives durability notifications', async () => {
   const volume = await memoryFiles().mount();
   let tell: () => void = () => {};
   const told = new Promise<void>((resolve) => (tell = resolve));

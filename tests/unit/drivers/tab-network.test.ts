@@ -1,4 +1,5 @@
-// The network between tabs, in Node, which has BroadcastChannels, too. Each `tabNetworks` is a tab.
+// The network between tabs, tested with Node's BroadcastChannel. Each `tabNetworks` call stands for
+// one tab.
 
 import { afterEach, expect, test } from 'vitest';
 import { type Network, type NodeId, tabNetworks } from '../../../engine/index.ts';
@@ -41,7 +42,7 @@ test('a message reaches its node and no other, in the same tab and in another on
   expect(stranger.heard).toEqual([]);
 });
 
-test('what arrives is the message alone, and stays what it was', async () => {
+test('a delivered message contains only its own bytes and does not change afterward', async () => {
   const received: Uint8Array[] = [];
   const [one, two] = [tabNetworks('bank'), tabNetworks('bank')];
   const { network } = nodeIn(one, 1);
@@ -65,7 +66,7 @@ test('what arrives is the message alone, and stays what it was', async () => {
   expect(received.map(({ buffer }) => buffer.byteLength)).toEqual([3, 3]);
 });
 
-test('a tab that was closed hears nothing, and one that comes in its place does', async () => {
+test('a closed tab receives nothing, and its replacement receives messages', async () => {
   const a = nodeIn(tabNetworks('bank'), 1);
   const gone = nodeIn(tabNetworks('bank'), 2);
   gone.network.close();
@@ -78,7 +79,7 @@ test('a tab that was closed hears nothing, and one that comes in its place does'
   expect([gone.heard, back.heard, a.heard]).toEqual([[], ['1: 3'], []]);
 });
 
-test('a tab that takes nothing is sent no more than so much, until it does', async () => {
+test('sends to a tab that stops reading are limited until it resumes', async () => {
   const a = nodeIn(tabNetworks('bank'), 1);
   const frozen = new BroadcastChannel('ferrisdb:bank:2');
   opened.push(frozen);
@@ -101,7 +102,7 @@ test('a tab that takes nothing is sent no more than so much, until it does', asy
   expect(gotBytes / MIB).toBe(16);
 });
 
-test('a tab that takes what it is sent gets all of it, however much that is', async () => {
+test('a tab that keeps reading receives all messages, whatever their volume', async () => {
   const a = nodeIn(tabNetworks('bank'), 1);
   const b = nodeIn(tabNetworks('bank'), 2);
   for (let i = 0; i < 20; i++) {
@@ -111,7 +112,7 @@ test('a tab that takes what it is sent gets all of it, however much that is', as
   expect(b.heard.length).toBe(20);
 });
 
-test('what else comes through a channel is ignored', async () => {
+test('unrelated messages on the channel are ignored', async () => {
   const a = nodeIn(tabNetworks('bank'), 1);
   const other = new BroadcastChannel('ferrisdb:bank:1');
   opened.push(other);
