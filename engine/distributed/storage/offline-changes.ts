@@ -17,7 +17,7 @@ export function assertUnchanged(store: Store): void {
  * `repair` writes all of its tables to the last level. Compaction reaches that level only after the
  * level above it has filled up, which takes hundreds of gigabytes.
  */
-export function wasRepaired(store: Store): boolean {
+function wasRepaired(store: Store): boolean {
   const { levels, deepestLevel } = store.parts().runs.current;
   return deepestLevel === LEVELS - 1 && levels[LEVELS - 2]?.length === 0;
 }
