@@ -197,6 +197,8 @@ class Listener {
   readonly #expectedCodes: RegExp;
   /** Servers with corrupted disks, which may stop with FERRIS_CORRUPTION. */
   readonly #corrupted = new Set<NodeId>();
+  /** Servers whose disk was replaced, possibly by an older copy. */
+  readonly #replaced = new Set<NodeId>();
   readonly #sentAtTicks = new Map<number, number>();
   readonly #healTicks: number;
   #isSaved: boolean;
@@ -232,6 +234,7 @@ class Listener {
     const wrong = this.#checkEvent(event) ?? this.history.see(entry) ?? this.watches.see(entry);
     if (wrong !== undefined) this.#fail(wrong, entry.index);
     if (event.type === 'disk.rot') this.#corrupted.add(this.#node);
+    if (event.type === 'node.disk.replace') this.#replaced.add(this.#node);
     const isRefusal =
       event.type === 'node.fail' &&
       event.code === 'FERRIS_CORRUPTION' &&
@@ -257,6 +260,7 @@ class Listener {
   #checkEvent(event: WorldEvent): string | undefined {
     if (event.type === 'coordinator.apply') return this.#oracle.apply(event);
     if (event.type === 'storage.read') return this.#oracle.check(event);
+    if (event.type === 'storage.corrupt') return this.#falseCorruption(event.reason);
     if (event.type === 'backup.end' && event.outcome === 'ok') {
       this.#isSaved ||= this.#timeTicks >= this.#healTicks;
       return checkTotal(event.sum, event.version);
@@ -265,6 +269,13 @@ class Listener {
     if (!isSum || event.outcome !== 'committed') return undefined;
     this.sums++;
     return checkTotal(Number(event.value), event.version);
+  }
+
+  /** A rebuild would otherwise hide a bug that damages a store on an intact disk. */
+  #falseCorruption(reason: string): string | undefined {
+    const node = this.#node;
+    if (this.#corrupted.has(node) || this.#replaced.has(node)) return undefined;
+    return `server ${node} reports corruption on an intact disk: ${reason}`;
   }
 
   #fail(message: string, index: number): void {

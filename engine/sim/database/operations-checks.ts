@@ -1,6 +1,7 @@
 // The checks of the operations scenarios. Each drives the cluster after the transient faults have
 // ended, and also verifies that the run reached the limit or the code path that it is meant to test.
 
+import { HEADER_BYTES } from '../../env/header.ts';
 import type { NodeId } from '../../env/program.ts';
 import { TRANSFER_LEADERSHIP } from '../../replication/leadership-transfer.ts';
 import type { SwarmVerdict } from '../run-swarm.ts';
@@ -10,6 +11,8 @@ import { LOG_BYTES_MAX, TAIL_BYTES_MAX } from './operations-plan.ts';
 
 const VALUE_BYTES = 2_000;
 const KEYS = 4;
+/** Damage to a table's header would go unnoticed for as long as the table stays open. */
+const FIRST_BLOCK_BYTE = HEADER_BYTES + 8;
 /** Shorter than both a request timeout and an election timeout. */
 const FAST_MS = 100;
 /** Long enough for a full disk to be retried and for a clock that jumped back to run again. */
@@ -153,7 +156,7 @@ export function checkCorruptionHeals(cluster: Deployment, server: NodeId, restar
       .disk.namesNow.filter((file) => file.endsWith('.sst') && !corrupted.has(file));
     for (const file of files) {
       corrupted.add(file);
-      world.act({ do: 'disk', node, fault: 'rot', file, offset: 40, bit: 0 });
+      world.act({ do: 'disk', node, fault: 'rot', file, offset: FIRST_BLOCK_BYTE, bit: 0 });
     }
     if (restarts && index === 2 * KEYS) {
       world.act({ do: 'crash', node });
