@@ -89,7 +89,7 @@ export class EntryScan<E extends Encoding> implements Entries<E> {
 /** @throws FERRIS_INVALID_ARGUMENT for anything but an AbortSignal */
 export function checkSignal(signal: AbortSignal | undefined): AbortSignal | undefined {
   if (signal === undefined || typeof signal?.throwIfAborted === 'function') return signal;
-  const message = 'signal must be an AbortSignal, such as new AbortController().signal';
+  const message = 'signal must be an AbortSignal';
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 

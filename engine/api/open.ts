@@ -144,6 +144,6 @@ function noOpfs(): FerrisError {
   const why = globalThis.isSecureContext
     ? 'this may be a private window'
     : 'it requires HTTPS or localhost';
-  const message = `the origin private file system (OPFS) is not available to this page; ${why}`;
+  const message = `OPFS is not available; ${why}`;
   return new FerrisError('FERRIS_UNSUPPORTED', message);
 }

@@ -230,7 +230,7 @@ function addOne(
  */
 export function checkOperator(operator: OperatorName, merge: UserMerge | undefined): void {
   if (operator !== 'own' || merge !== undefined) return;
-  throw invalid("the 'own' operator requires a merge function; pass the merge option to open");
+  throw invalid("the 'own' operator requires the merge option of open");
 }
 
 /** Adds a range delete to a batch, and records its index in `openEnded` if it is unbounded. */

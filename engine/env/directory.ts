@@ -92,10 +92,7 @@ export abstract class Directory<F extends StoredFile> implements Files {
   /** @throws FERRIS_CLOSED after `shut`. A backend may add its own checks. */
   usable(): void {
     if (this.#closed) {
-      throw new FerrisError(
-        'FERRIS_CLOSED',
-        'the file system was closed; mount it again to continue',
-      );
+      throw new FerrisError('FERRIS_CLOSED', 'the file system was closed; mount it again');
     }
   }
 
@@ -197,7 +194,7 @@ class Handle implements File {
   #usable(): void {
     this.#directory.usable();
     if (this.#onClose !== undefined) return;
-    const message = `"${this.name}" was closed or deleted; open it again to continue`;
+    const message = `"${this.name}" was closed or deleted; open it again`;
     throw new FerrisError('FERRIS_CLOSED', message, { file: this.name });
   }
 }

@@ -44,8 +44,7 @@ export class FerrisSnapshot extends Snapshot {
   /** Returns the snapshot's ID. @throws FERRIS_INVALID_ARGUMENT if it belongs to another backend */
   idFor(backend: Backend): PendingSnapshot {
     if (backend === this.#backend) return this.#pending;
-    const message =
-      'this snapshot belongs to another database; use a snapshot of the database being read';
+    const message = 'this snapshot belongs to another database';
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   }
 

@@ -34,7 +34,7 @@ export function tooLarge(sizeBytes: number): FerrisError {
 }
 
 export function closed(): FerrisError {
-  return new FerrisError('FERRIS_CLOSED', 'this database is closed; open it again to continue');
+  return new FerrisError('FERRIS_CLOSED', 'this database is closed; reopen it to continue');
 }
 
 export function noResponse(): FerrisError {

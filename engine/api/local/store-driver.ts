@@ -320,11 +320,11 @@ function isAllowed({ decide, resolve, reject }: QueuedWrite): boolean {
 
 /** Returns the error for a call on a closed database. */
 export function closed(): FerrisError {
-  return new FerrisError('FERRIS_CLOSED', 'this database is closed; open it again to continue');
+  return new FerrisError('FERRIS_CLOSED', 'this database is closed; reopen it to continue');
 }
 
 function notDurable(): FerrisError {
   const message =
-    'the database was closed before this write was durable; reopen it and check whether the write took effect';
+    'the database was closed before this write was durable; open it again to check the write';
   return new FerrisError('FERRIS_IO', message);
 }

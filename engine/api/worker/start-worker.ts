@@ -41,7 +41,7 @@ export function startWorker(): Worker {
 }
 
 export function notStarted(reason: string, cause?: unknown): FerrisError {
-  const message = `the database's worker could not be started from ${workerAddress()} (${reason}); serve the script at that URL and allow it in the page's Content Security Policy`;
+  const message = `the database's worker could not be started from ${workerAddress()} (${reason}); serve the file there and allow it in the page's CSP`;
   return new FerrisError('FERRIS_UNSUPPORTED', message, {}, cause);
 }
 

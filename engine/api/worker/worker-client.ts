@@ -40,7 +40,7 @@ export class WorkerClient {
       for (const response of data) this.#receive(response);
     };
     this.#worker.onerror = ({ message }) => this.#fail(message);
-    this.#worker.onmessageerror = () => this.#fail('a response could not be deserialized');
+    this.#worker.onmessageerror = () => this.#fail('a response could not be read');
   }
 
   /** True once the worker has been terminated. */
@@ -110,5 +110,5 @@ export class WorkerClient {
 }
 
 function closed(): FerrisError {
-  return new FerrisError('FERRIS_CLOSED', 'this database is closed; open it again to continue');
+  return new FerrisError('FERRIS_CLOSED', 'this database is closed; reopen it to continue');
 }

@@ -117,9 +117,7 @@ class OpenAttempt {
         // An upgrade is another opener trying to take the lock, so it has to wait.
         if (wanted !== null) return;
         (event.target as IDBDatabase).close();
-        this.#onTerminated(
-          new Error('the database was deleted by another tab or the browser’s developer tools'),
-        );
+        this.#onTerminated(new Error('the database was deleted by another tab or the browser'));
       },
       terminated: () =>
         this.#onTerminated(

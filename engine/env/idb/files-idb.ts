@@ -226,7 +226,7 @@ function idbError(what: string, error: unknown): FerrisError {
   if (isFerrisError(error)) return error;
   const { name, message } = error as Error;
   if (name === 'QuotaExceededError') {
-    const full = `could not ${what}: the site's storage quota is full, and deleting also needs space. Reads still work: copy the data you need with scan(), destroy() the files, reopen the database and write the data back`;
+    const full = `could not ${what}: the site's storage quota is full, and deleting also needs space; copy the data with scan(), destroy() the files, open the database again and write the data back`;
     return new FerrisError('FERRIS_NO_SPACE', full, {}, error);
   }
   return new FerrisError('FERRIS_IO', `could not ${what}: ${message}`, {}, error);

@@ -21,7 +21,7 @@ export function opfsError(what: string, place: ErrorPlace, error: unknown): Ferr
     return new FerrisError('FERRIS_NO_SPACE', full, place, error);
   }
   if (name === 'NotSupportedError') {
-    const missing = `this browser does not support synchronous access to OPFS (${message}); use idbFiles() or memoryFiles()`;
+    const missing = `synchronous access to OPFS is not supported (${message}); use idbFiles() or memoryFiles()`;
     return new FerrisError('FERRIS_UNSUPPORTED', missing, {}, error);
   }
   if (name === 'NoModificationAllowedError') {

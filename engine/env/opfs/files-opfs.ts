@@ -93,13 +93,13 @@ async function openRoot(
 ): Promise<FileSystemDirectoryHandle> {
   const storage = globalThis.navigator?.storage as StorageManager | undefined;
   if (storage?.getDirectory === undefined) {
-    throw unsupported(`this environment has no origin private file system; ${instead}`);
+    throw unsupported(`OPFS is not available; ${instead}`);
   }
   try {
     const origin = await storage.getDirectory();
     return await origin.getDirectoryHandle(ROOT, { create: true });
   } catch (error) {
-    const message = `the browser denied access to its private file system (${error}), as it does in private windows; ${instead}`;
+    const message = `the browser denied access to OPFS (${error}), as it does in a private window; ${instead}`;
     throw unsupported(message, error);
   }
 }

@@ -35,7 +35,7 @@ const PoolHeader = layout('pool file header', {
   crc: u32('CRC32 from version to the end of the name', 'checksum'),
   version: u16('version of the format', 'version'),
   nameBytes: u16('length of the name', 'length'),
-  sequence: u64('increases with each name assigned in this pool', 'sequence'),
+  sequence: u64('sequence number of the name', 'sequence'),
 });
 
 /** The deletion mark has its own sector, so writing it cannot tear the rest of the header. */
