@@ -1,6 +1,7 @@
 <script lang="ts">
-// How many times as good as the best of the others, for each workload: a dot on a logarithmic
-// ruler, where the line at 1 is the best other store. A table, so that it reads without the dots.
+// FerrisDB's performance relative to the best other store, for each workload. Each ratio is a dot
+// on a logarithmic axis with a line at 1. The markup is a table, so it is readable without the
+// dots.
 import { scaleLog } from 'd3';
 import { type RatioRow, times } from './views.ts';
 
@@ -21,7 +22,7 @@ const rules = $derived(
 </script>
 
 <figure class="ratios not-content" data-ratios>
-  <!-- Roles are said because the phone's layout takes a table's own away. -->
+  <!-- The roles are explicit because the phone layout removes a table's implicit roles. -->
   <!-- svelte-ignore a11y_no_redundant_roles -->
   <table role="table">
     <caption>{title}</caption>
@@ -237,7 +238,7 @@ const rules = $derived(
       padding: 0;
     }
 
-    /* The ruler's only number that a small screen has room for. */
+    /* On a small screen, only the axis label for 1 fits. */
     .rule[data-one='true']::before {
       position: absolute;
       top: -0.9em;

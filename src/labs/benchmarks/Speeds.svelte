@@ -1,5 +1,5 @@
 <script lang="ts">
-// Every store at every workload of one suite: a small table each, with bars that begin at zero.
+// The results of one suite: a small table per workload, with a zero-based bar for each store.
 import type { SuiteResult } from '../../../bench/measure.ts';
 import { bars } from './views.ts';
 

@@ -1,11 +1,11 @@
 <script lang="ts">
-// The benchmark in the reader's own browser, at the press of a button. Nothing of it is loaded
-// before that.
+// Runs the benchmark in the reader's browser. The benchmark code is loaded only when the reader
+// presses the button.
 import { onMount } from 'svelte';
 import type { Row } from './run.ts';
 
 interface Props {
-  /** How many times as fast FerrisDB was as IndexedDB in the kept run, by workload. */
+  /** FerrisDB's speedup over IndexedDB in the recorded run, by workload. */
   kept: Readonly<Record<string, number>>;
 }
 

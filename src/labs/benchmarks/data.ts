@@ -1,5 +1,5 @@
-// The run that is kept, as the benchmark wrote it. Only pages built ahead import this: what
-// runs in the reader's browser gets the few numbers that it needs.
+// The recorded benchmark results. Import this only at build time, and pass browser code just the
+// numbers that it needs.
 
 import recorded from '../../../bench/results/recorded.json';
 import type { Results } from '../../../bench/results.ts';

@@ -1,7 +1,7 @@
-// The panels of the long run's plot: each a quantity over the number of overwrites so far.
+// The panels of the long run's plot, each showing one metric against the number of overwrites.
 //
-// D3 gives scales, ticks and paths; the component draws them. A panel is drawn in a box of
-// 100 by 100 that is stretched to its place, so that lines keep their width and words are HTML.
+// D3 computes the scales, ticks and paths, and the component draws them. A panel is a 100 by 100
+// box that is stretched to fit, with constant line widths and HTML labels.
 
 import { line, max, scaleLinear, ticks } from 'd3';
 import type { LongResult, LongSample } from '../../../bench/long.ts';
@@ -9,7 +9,7 @@ import type { LongResult, LongSample } from '../../../bench/long.ts';
 export interface Line {
   readonly label: string;
   readonly path: string;
-  /** Where it ends, in percent from the top. */
+  /** The vertical position of the line's end, in percent from the top. */
   readonly endPercent: number;
   readonly last: string;
 }
@@ -80,7 +80,7 @@ export function xTicks({ samples }: LongResult): Tick[] {
   }));
 }
 
-/** The numbers behind the plot: ten rows of it. */
+/** Returns about ten evenly spaced samples for the plot's data table. */
 export function longRows({ samples }: LongResult): (string | number)[][] {
   const step = Math.max(1, Math.floor(samples.length / 10));
   return samples
@@ -106,7 +106,7 @@ export const LONG_HEAD = [
   'whole process',
 ];
 
-/** Slowest and fastest stretch after the first tenth, which warms up. */
+/** Returns the lowest and highest throughput, excluding the first tenth as warm-up. */
 export function steadiness({ samples }: LongResult): { slowest: number; fastest: number } {
   const rates = samples
     .slice(Math.ceil(samples.length / 10))

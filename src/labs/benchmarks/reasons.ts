@@ -1,4 +1,4 @@
-// What stands in the way of a mark that a run missed: measurements of that same run, in words.
+// Explains each missed benchmark target, using measurements from the same run.
 
 import { NO_STORE, OURS } from '../../../bench/compare.ts';
 import type { Mark } from '../../../bench/marks.ts';
@@ -11,7 +11,7 @@ type Reason = (results: Results, mark: Mark) => string;
 const batches: Reason = (results, mark) =>
   `${budget(results, mark, 'A record')} The rest is sorting it into the memtable, and writing and merging tables, which is done in the same thread.${cores(results, mark)}`;
 
-/** By workload. */
+/** Keyed by workload. */
 const REASONS: Readonly<Record<string, Reason>> = {
   'fillrandom-100': batches,
   'fillsync-1000': batches,
@@ -24,7 +24,7 @@ const REASONS: Readonly<Record<string, Reason>> = {
     `At a million keys an insert waits for memory, ${memoryWait(results, 256)} each time: for the block where the key belongs, and for the key after it. The memtable of a store never grows that large; at 4 MiB it is flushed.`,
 };
 
-/** The marks that were missed, each with what is known of it. */
+/** Returns the missed targets with their explanations. */
 export function reasons(results: Results): { mark: Mark; why: string }[] {
   return results.marks
     .filter(({ passed }) => !passed)
@@ -44,7 +44,7 @@ function peersAt({ suites }: Results, mark: Mark) {
     ?.workloads.find(({ name }) => name === workloadOf(mark))?.peers;
 }
 
-/** Where the other store has threads that help it. */
+/** Compares CPU usage if the other store used more cores. */
 function cores(results: Results, mark: Mark): string {
   const peers = peersAt(results, mark);
   const [ours, theirs] = [OURS, mark.peer ?? ''].map((store) => peers?.[store]?.cores);
@@ -52,7 +52,7 @@ function cores(results: Results, mark: Mark): string {
   return ` ${mark.peer} does that in another thread: it kept ${plain(theirs)} cores busy, and FerrisDB ${plain(ours)}. For the same processor time FerrisDB runs at ${times((mark.reached * theirs) / ours)}.`;
 }
 
-/** What one operation takes, what it may take, and what it takes without a store. */
+/** Compares an operation's time with the target's budget and with the time without a store. */
 function budget(results: Results, mark: Mark, one: string): string {
   const peers = peersAt(results, mark);
   const ns = (store: string) => 1e9 / measured(peers?.[store], store);
@@ -81,5 +81,5 @@ function partOf({ micro }: Results, part: string, row: string): number {
 
 function measured(figure: { value: number } | undefined, name: string): number {
   if (figure !== undefined) return figure.value;
-  throw new Error(`the kept run lacks "${name}"; make a whole one: npm run bench -- --record`);
+  throw new Error(`the recorded run lacks "${name}"; record a full run: npm run bench -- --record`);
 }

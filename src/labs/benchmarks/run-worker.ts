@@ -1,4 +1,4 @@
-// One store in a worker of its own, called like it, driven by the benchmark's own loops.
+// The worker that runs the benchmark loops on one store. The worker's name selects the store.
 
 import { type Answerer, answerer, type Request } from '../../../bench/answer.ts';
 import { opfsFootprint } from '../../../bench/footprint.ts';
@@ -18,7 +18,7 @@ let answer: Answerer | undefined;
 
 self.onmessage = async ({ data }: MessageEvent<Request>) => {
   const make = STORES[self.name];
-  if (!make) throw new Error(`there is no store ${self.name}`);
+  if (!make) throw new Error(`unknown store "${self.name}"`);
   answer ??= answerer(make(), () => ({}));
   self.postMessage(await answer(data));
 };

@@ -1,5 +1,5 @@
-// A small run in the reader's own browser: the loops, the rounds and the checks of the
-// benchmark, FerrisDB on OPFS against IndexedDB, each in a worker of its own.
+// A short benchmark for the reader's browser, with the same loops, rounds and checks as the full
+// benchmark. It compares FerrisDB on OPFS with IndexedDB, each in its own worker.
 
 import type { Answer, Request } from '../../../bench/answer.ts';
 import { comparisons } from '../../../bench/compare.ts';
@@ -30,20 +30,20 @@ export const RECORDS = PLAN.sizes.records;
 
 const STORES = ['ferrisdb', 'idb'];
 
-/** How many times a store runs a workload in one run: what progress counts. */
+/** The number of progress steps: one per store, workload and round. */
 export const STEPS = PLAN.workloads.length * ROUNDS * STORES.length;
 
 export interface Row {
   readonly name: string;
   readonly ours: number;
   readonly theirs: number;
-  /** How many times as fast FerrisDB was. */
+  /** FerrisDB's speedup over IndexedDB. */
   readonly ratio: number;
 }
 
 /**
- * Runs everything; `onStep` hears of each step before it begins.
- * @throws the reason of `signal` when it is aborted, and whatever a store throws
+ * Runs all workloads, and calls `onStep` before each step.
+ * @throws the reason of `signal` if it is aborted, and any error from a store
  */
 export async function run(onStep: (step: Step) => void, signal: AbortSignal): Promise<Row[]> {
   const host = workers(signal);
@@ -61,11 +61,11 @@ export async function run(onStep: (step: Step) => void, signal: AbortSignal): Pr
   }
 }
 
-/** A worker that was ended lets go of its files a moment later. */
+/** Cleanup is retried because a terminated worker takes a moment to release its files. */
 const TRIES_MAX = 50;
 const TRY_AGAIN_MS = 100;
 
-/** Removes what a run that was cut off has left behind. */
+/** Removes the data left by an interrupted run. */
 async function cleanUp(): Promise<void> {
   const host = workers(new AbortController().signal);
   for (const store of STORES) {

@@ -1,33 +1,33 @@
-// What the page shows of a run: rows of tables, and sentences. All of it is worked out from the
-// JSON of the run, so that no number on the page is typed.
+// The tables and sentences of the benchmark page. All are derived from the run's JSON, so the page
+// has no hard-coded numbers.
 
 import { comparisons, FORGETFUL, OURS } from '../../../bench/compare.ts';
 import type { Mark } from '../../../bench/marks.ts';
 import type { PeerResult, SuiteResult, WorkloadResult } from '../../../bench/measure.ts';
 import type { Results } from '../../../bench/results.ts';
 
-/** One workload, and how FerrisDB compares with the best of the other stores at it. */
+/** FerrisDB compared with the best other store on one workload. */
 export interface RatioRow {
   readonly name: string;
   readonly doc: string;
-  /** How many times as good as the best of the others. */
+  /** FerrisDB's result relative to the best other store. Above 1 is better. */
   readonly ratio: number;
   readonly peer: string;
-  /** What was to be reached, where there is a mark. */
+  /** The target ratio, if the workload has one. */
   readonly wanted: number | undefined;
   readonly passed: boolean | undefined;
 }
 
-/** One store at one workload. */
+/** One store's result on one workload. */
 export interface Bar {
   readonly store: string;
   readonly isOurs: boolean;
-  /** The best of the others. */
+  /** True for the best store other than FerrisDB. */
   readonly isBest: boolean;
-  /** What is shown; undefined where the store didn't run it. */
+  /** Undefined if the store did not run the workload. */
   readonly value: number | undefined;
   readonly text: string;
-  /** Length of the bar, 0 to 1. */
+  /** The length of the bar, from 0 to 1. */
   readonly share: number;
   readonly note: string;
 }
@@ -54,7 +54,7 @@ export function ratioRows(
   });
 }
 
-/** Every store at a workload, ours first and then from the best to the worst. */
+/** Returns a bar per store: FerrisDB first, and then the others from best to worst. */
 export function bars(workload: WorkloadResult): Bar[] {
   const { peers, unit, skipped = {} } = workload;
   const best = comparisons(workload)[0]?.peer;
@@ -95,7 +95,7 @@ function noteOf({ cut, ops, latencies }: PeerResult): string {
   return notes.filter(Boolean).join('; ');
 }
 
-/** A workload at which another store is ahead. */
+/** A workload on which another store beats FerrisDB. */
 export interface Behind {
   readonly where: string;
   readonly name: string;
@@ -104,7 +104,7 @@ export interface Behind {
   readonly ratio: number;
 }
 
-/** Wherever a store that keeps its data does better than ours, the widest gap first. */
+/** Lists the workloads on which a persistent store beats FerrisDB, largest gap first. */
 export function behind({ suites, marks }: Results): Behind[] {
   return suites
     .flatMap((suite) =>
@@ -115,7 +115,7 @@ export function behind({ suites, marks }: Results): Behind[] {
     .sort((a, b) => a.ratio - b.ratio);
 }
 
-/** Ours beside a store in memory alone, for each workload that both ran. */
+/** Compares FerrisDB with an in-memory store on each workload that both ran. */
 export function besideMemory({ workloads }: SuiteResult): { name: string; ratio: number }[] {
   return workloads.flatMap(({ name, unit, peers }) => {
     const ours = peers[OURS];
@@ -125,7 +125,7 @@ export function besideMemory({ workloads }: SuiteResult): { name: string; ratio:
   });
 }
 
-/** How many times as fast ours was as IndexedDB, by workload. */
+/** Returns FerrisDB's speedup over IndexedDB, by workload. */
 export function besideIndexedDb({ workloads }: SuiteResult): Record<string, number> {
   return Object.fromEntries(
     workloads.flatMap((workload) => {
@@ -156,10 +156,10 @@ export function markRow(mark: Mark): [string, string, string, string] {
   ];
 }
 
-/** `12.3x`; more digits where the ratio is small. */
+/** Formats a ratio, such as `12.3×`. Small ratios get more decimals. */
 export const times = (ratio: number): string => `${plain(ratio)}×`;
 
-/** Three digits, and no more than two after the point. */
+/** Formats a number with three digits and at most two decimals. */
 export function plain(value: number): string {
   if (value >= 100) return Math.round(value).toLocaleString('en');
   return value >= 10 ? value.toFixed(1) : value.toFixed(2);

@@ -1,5 +1,5 @@
 <script lang="ts">
-// All the money there is, counted at every version, and how transactions have ended so far.
+// Shows the total balance at the current version, and the transaction outcomes so far.
 import { type DatabaseState, moneyIn } from '../../figures/shared/database/state.ts';
 
 let { state: database }: { state: DatabaseState } = $props();

@@ -1,5 +1,6 @@
 <script lang="ts">
-// What clients did lately, and what a checker says of all of it. It is asked when time stands still.
+// Shows recent transactions, and the serializability checker's verdict on the whole history. The
+// checker runs only while playback is paused.
 
 import type { DatabaseScenario } from '../../figures/shared/database/scenario.ts';
 import ClientHistory from '../../marks/ClientHistory.svelte';

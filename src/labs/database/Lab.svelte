@@ -1,5 +1,5 @@
 <script lang="ts">
-// The database with as many storage servers as the reader likes, or a swarm run by its seed.
+// The database lab: a distributed database of a chosen size, or the swarm test run for a seed.
 import type { DatabaseScenario } from '../../figures/shared/database/scenario.ts';
 import Worlds from '../world/Worlds.svelte';
 import LabFigure from './LabFigure.svelte';

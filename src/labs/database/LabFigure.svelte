@@ -1,10 +1,10 @@
 <script lang="ts">
-// The whole database under several lenses: itself, the space-time diagram of its messages, the bytes
-// of the one that is picked or that the current event is about, and what its clients saw.
+// The figure of the database lab. Its views are the database itself, a space-time diagram, the
+// bytes of the selected or current message, and the client history.
 //
-// Keys, anywhere in the figure:
-//     c p o s g   the picked server: crash or restart, pause or resume, cut off, disk, drain
-//     d l u       the picked message: drop, delay, duplicate
+// Keyboard shortcuts, anywhere in the figure:
+//     c p o s g   the selected server: crash or restart, pause or resume, isolate, disk, drain
+//     d l u       the selected message: drop, delay, duplicate
 
 import Violation from '../../figures/shared/cluster/Violation.svelte';
 import type { DatabaseAction } from '../../figures/shared/database/actions.ts';
@@ -41,7 +41,7 @@ function onselect(selection: Selection | undefined): void {
   selected = selection;
 }
 
-/** Does it now, or, to a message that was sent before, right after it was sent. */
+/** Performs an action at the cursor. An action on a message is applied just after the send. */
 function act(action: DatabaseAction): void {
   const cursor = message && 'message' in action ? message.entry + 1 : player.cursor;
   if (cursor !== player.cursor) player.seek(cursor);

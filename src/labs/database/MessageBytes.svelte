@@ -1,5 +1,5 @@
 <script lang="ts">
-// What the picked message is made of, byte by byte.
+// An annotated hex view of the selected message.
 import { describeDatabaseMessage } from '../../../engine/index.ts';
 import type { DatabaseAction } from '../../figures/shared/database/actions.ts';
 import type { DatabaseScenario } from '../../figures/shared/database/scenario.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-// What the nodes of one part say of themselves: a row for each metric, a column for each node.
+// A table of the metrics of one node role, with a row per metric and a column per node.
 
 import type { DatabaseState } from '../../figures/shared/database/state.ts';
 import { letterOf } from '../../marks/nodes.ts';

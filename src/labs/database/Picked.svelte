@@ -1,5 +1,5 @@
 <script lang="ts">
-// The node or the message that is picked: what it is, and what may be done to it.
+// A panel that describes the selected node or message and offers its actions.
 import type { Snippet } from 'svelte';
 import Offers from '../../figures/shared/cluster/Offers.svelte';
 import type { DatabaseAction } from '../../figures/shared/database/actions.ts';
@@ -14,7 +14,7 @@ interface Props {
   selected: Selection | undefined;
   forTicks: number;
   act: (action: DatabaseAction) => void;
-  /** What else can be done, in a sentence. */
+  /** A one-sentence hint about the other available actions. */
   children: Snippet;
 }
 let { state: database, selected, forTicks, act, children }: Props = $props();

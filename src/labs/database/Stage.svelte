@@ -1,6 +1,6 @@
 <script lang="ts">
-// From top to bottom: the money, the coordinators, their log with whoever follows it, and the keys
-// with their copies. Whatever can be picked is a button.
+// The stage of the database lab. From top to bottom, it shows the total balance, the coordinators,
+// their log and its followers, and the range map. Everything selectable is a button.
 import type { Snippet } from 'svelte';
 import type { DatabaseAction } from '../../figures/shared/database/actions.ts';
 import KeyLine from '../../figures/shared/database/KeyLine.svelte';
@@ -21,7 +21,7 @@ interface Props {
   onselect: (selection: Selection | undefined) => void;
   forTicks: number;
   act: (action: DatabaseAction) => void;
-  /** What is done to the whole of it. */
+  /** Controls that apply to the whole database. */
   children: Snippet;
 }
 let { player, selected, onselect, forTicks, act, children }: Props = $props();
@@ -35,7 +35,7 @@ const servers = $derived(
 const tape = $derived(tapeOf(now, 2));
 const keys = $derived(Object.keys(now.accounts).sort());
 
-/** A copy that was pressed: the next place in its range is where it moves. */
+/** The selected replica. It moves to the next cell that is pressed in the same range. */
 let chosen: { readonly start: string; readonly node: number } | undefined = $state.raw();
 
 const accountOf = (key: string) => key.replace(/^account\/0*(?=\d)/, '');

@@ -1,4 +1,4 @@
-// What clients did, as bars along time, and whether it is as if one came after the other.
+// Converts the client history to timeline bars, and checks whether it is serializable.
 
 import {
   checkSerializable,
@@ -14,7 +14,7 @@ import { letterOf } from '../../marks/nodes.ts';
 
 export interface Judgment extends SerializableVerdict {
   readonly count: number;
-  /** What a client was told, and the log doesn't say. */
+  /** Describes a response to a client that contradicts the log. */
   readonly lie: string | undefined;
 }
 
@@ -32,7 +32,7 @@ const OUTCOMES = {
   open: 'open',
 } as const;
 
-/** The transactions of the last `windowTicks`. */
+/** Returns bars for the transactions of the last `windowTicks`. */
 export function barsOf(
   { transactions, cluster }: DatabaseState,
   nowTicks: number,
@@ -42,7 +42,7 @@ export function barsOf(
   const fromTicks = Math.max(0, nowTicks - windowTicks);
   const seen = transactions.filter(({ endedAtTicks = nowTicks }) => endedAtTicks >= fromTicks);
   const bars = seen.map((one): HistoryBar => {
-    // `transfer → transferred` says nothing.
+    // Omit a result that only repeats the call, such as `transfer → transferred`.
     const isNews = one.value !== '' && !one.value.startsWith(one.call.slice(0, 4));
     const told = isNews ? ` → ${one.value}` : '';
     return {

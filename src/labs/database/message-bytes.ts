@@ -1,4 +1,5 @@
-// The bytes of a message. Events don't carry them, so the run is made again up to where it is sent.
+// Recovers the bytes of a message by replaying the run up to its send, because events do not
+// contain them.
 
 import type { DatabaseAction } from '../../figures/shared/database/actions.ts';
 import type { DatabaseMachine } from '../../figures/shared/database/machine.ts';
@@ -7,7 +8,7 @@ import type { History } from '../../player/history.ts';
 
 class Sent extends Error {}
 
-/** Undefined: it was lost as it was sent. */
+/** Returns undefined if the message was dropped as it was sent. */
 export function bytesOfMessage(
   scenario: DatabaseScenario,
   { seed, actions }: History<DatabaseAction>,

@@ -1,4 +1,4 @@
-// The metrics of the database as a table.
+// Converts the database's metrics to table rows.
 
 import type { DatabaseMetrics } from '../../../engine/index.ts';
 
@@ -16,7 +16,10 @@ interface MetricTable {
   readonly rows: readonly { readonly name: string; readonly values: readonly string[] }[];
 }
 
-/** `readsAnswered` is `reads answered`; who plays several parts is in the table of each. */
+/**
+ * Builds the table for one role, turning `readsAnswered` into `reads answered`. A node with several
+ * roles appears in each role's table.
+ */
 export function metricRows(metrics: DatabaseMetrics | undefined, part: Part): MetricTable {
   const told = Object.entries(metrics?.[part] ?? {}) as [string, object][];
   const names = Object.keys(told[0]?.[1] ?? {});

@@ -1,4 +1,4 @@
-// What may be done to the node that is picked. Of messages, the cluster's figures know.
+// The actions available for the selected node. Message actions come from the cluster figures.
 
 import { VIOLATED } from '../../figures/shared/cluster/actions.ts';
 import { offersFor } from '../../figures/shared/cluster/picked.ts';
@@ -13,14 +13,14 @@ import type { NodeView } from '../../projections/cluster-node.ts';
 
 export interface PickedOffer extends Offer<DatabaseAction> {
   readonly label: string;
-  /** The key that does it. */
+  /** The keyboard shortcut. */
   readonly key: string;
 }
 
 const SLOW_TICKS = 60_000;
 const FAULT = { kind: 'fault' } as const;
 
-/** All that may be done to what is picked; nothing once the world stands still. */
+/** Lists the actions for the selection. There are none once a violation has stopped the world. */
 export function offersOf(
   state: DatabaseState,
   selected: Selection | undefined,
@@ -66,7 +66,7 @@ function nodeOffers(
   return [...offers, { key: 'g', label, action }];
 }
 
-/** The node in a sentence. */
+/** Describes a node in one sentence. */
 export function nodeSentence(state: DatabaseState, node: NodeView): string {
   const { id, machine, role, term, diskSlowTicks } = node;
   const followed = state.storage.find((one) => one.node === id);

@@ -1,4 +1,4 @@
-// The database to do anything with: what the page "A database to break" shows.
+// Free-play scenarios of the distributed database, for the database lab and for console links.
 
 import { DATABASE_CONSOLE_SETUP, FIRST_CLIENT, TICKS_PER_MS } from '../../../engine/index.ts';
 import type { DatabaseMachine } from '../../figures/shared/database/machine.ts';
@@ -9,7 +9,7 @@ import {
   opened,
 } from '../../figures/shared/database/scenario.ts';
 
-/** Numbers of storage servers. */
+/** The selectable numbers of storage servers. */
 export const SIZES = [3, 5, 8] as const;
 export const CONSOLE_SIZES = [3, 4, 5, 6, 7, 8] as const;
 const ACCOUNTS = 8;
@@ -25,14 +25,14 @@ export function labOf(storage: number): DatabaseScenario {
     clients: 3,
     metricsTicks: METRICS_TICKS,
     coordinator: {
-      balances: false, // else it would join again what the reader has cut
+      balances: false, // automatic balancing would merge the reader's splits
       silentTicks: 600 * TICKS_PER_MS,
       dutyTicks: 150 * TICKS_PER_MS,
       windowTicks: 1_000 * TICKS_PER_MS,
     },
     server: { windowTicks: 1_000 * TICKS_PER_MS, syncTicks: 20 * TICKS_PER_MS },
     stages: { spread },
-    // Under a load there are too many transactions to mark.
+    // A workload produces too many transactions to mark on the timeline.
     mark: (entry) => (entry.event.type === 'transaction.end' ? undefined : databaseMark(entry)),
     script: [
       ...opened(ACCOUNTS),
@@ -43,7 +43,7 @@ export function labOf(storage: number): DatabaseScenario {
   });
 }
 
-/** What `ferrisdb.distributed({ storage })` has, and its links open. */
+/** Returns the scenario that matches `ferrisdb.distributed({ storage })`, for its share links. */
 export function consoleOf(storage: number): DatabaseScenario {
   return databaseScenario({
     ...DATABASE_CONSOLE_SETUP,
@@ -56,7 +56,7 @@ export function consoleOf(storage: number): DatabaseScenario {
   });
 }
 
-/** Four ranges, each on three servers in a row. */
+/** Creates four ranges, each on three consecutive servers. */
 function spread(machine: DatabaseMachine): void {
   const { storage } = machine.nodes;
   const ask = (command: object, ticks: number) => {

@@ -1,6 +1,7 @@
-// A swarm run of the database to look at: its nodes, options and faults are drawn from the seed.
+// A scenario that replays a database swarm test, whose nodes, options and faults come from the
+// seed.
 //
-// It is the same world that `npm run sim -- --scenario database --from SEED --seeds 1` runs.
+// It runs the same world as `npm run sim -- --scenario database --from SEED --seeds 1`.
 
 import { databaseWorld, drawDatabase } from '../../../engine/index.ts';
 import type { DatabaseMachine } from '../../figures/shared/database/machine.ts';
@@ -9,7 +10,7 @@ import { METRICS_TICKS } from './scenario.ts';
 
 export const SWARM = 'swarm-database';
 
-/** As many storage servers as a seed may draw. */
+/** The most storage servers that a seed can generate. */
 const STORAGE_MAX = 6;
 
 export function databaseSwarm(): DatabaseScenario {
@@ -27,7 +28,7 @@ export function databaseSwarm(): DatabaseScenario {
   });
 }
 
-/** Does all that was drawn, each at its time, until all is well again. */
+/** Performs each planned action at its time, until the cluster has been healed. */
 function follow(machine: DatabaseMachine): void {
   const { world } = machine;
   const { actions, healTicks } = drawDatabase(world.seed);

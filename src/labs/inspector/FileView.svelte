@@ -1,6 +1,6 @@
 <script lang="ts">
-// One file: a window of its bytes with what they are, a way to go anywhere in it, and bytes that
-// can be changed, in a copy, to see which checksum notices.
+// The inspector's view of one file: an annotated window of bytes, with navigation. The reader can
+// corrupt bytes in a copy to see which checksum detects the change.
 import { describeBlockContents, type describeFile, fileKind } from '../../../engine/index.ts';
 import HexGrid from '../../marks/HexGrid.svelte';
 import { leafAt, leavesOf } from '../../marks/hex-grid.ts';
@@ -9,7 +9,7 @@ import { packedBlock, partAt, WINDOW_BYTES, windowAt, windowFor } from './view.t
 interface Props {
   name: string;
   original: Uint8Array;
-  /** What its bytes are, if the engine didn't write them. */
+  /** Annotates a file that is not in one of the engine's formats. */
   describe?: typeof describeFile;
 }
 let { name, original, describe }: Props = $props();
@@ -29,7 +29,7 @@ let changed: readonly number[] = $state.raw([]);
 let from = $state(0);
 let selected = $state(0);
 let widthPx = $state(1000);
-/** Where parts begin that have been seen: short cuts through a long log. */
+/** The start offsets of parts seen so far, which avoid rescanning a long log from the beginning. */
 const known = new Set<number>();
 
 const kind = $derived(fileKind(name, bytes));

@@ -1,4 +1,5 @@
-// A real database in the page, for its files: made when it is asked for, gone with the page.
+// A sample store that generates files for the inspector. It is created on demand and lasts as long
+// as the page.
 
 import { Batch, MemoryFiles, Random, Store, useDeflate, utf8 } from '../../../engine/index.ts';
 
@@ -31,7 +32,7 @@ export class OwnStore {
     this.#store.write(new Batch().delete(utf8(key)));
   }
 
-  /** Orders as a shop has them, one batch each. */
+  /** Writes sample shop orders, one batch per order. */
   putOrders(count: number): void {
     for (let i = 0; i < count; i++) {
       const number = String(++this.#orders).padStart(5, '0');
@@ -39,7 +40,7 @@ export class OwnStore {
     }
   }
 
-  /** Makes a table of what is in memory. */
+  /** Flushes the memtable to a table. */
   flush(codec: 'none' | 'deflate' = 'none'): void {
     this.#store.setOptions({ codec });
     this.#store.flush();

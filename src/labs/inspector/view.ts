@@ -1,7 +1,7 @@
-// What the inspector shows of a file: a window of its bytes, and what they are.
+// The inspector's view model: a window of a file's bytes, and their annotations.
 //
-// Files may be large. Whatever the size, only what touches the window is described
-// (`describeFile` with a window), and the fields that are drawn are cut off at its edges.
+// Files can be large, so only the parts that overlap the window are described (`describeFile` with
+// a window), and fields are clipped to its edges.
 
 import { describeFile, type Span, useDeflate } from '../../../engine/index.ts';
 import { leavesOf } from '../../marks/hex-grid.ts';
@@ -9,25 +9,24 @@ import { leavesOf } from '../../marks/hex-grid.ts';
 // Tables may be compressed.
 useDeflate();
 
-/** Bytes in a window. */
 export const WINDOW_BYTES = 1024;
-/** Largest file that is taken into the page. */
+/** The largest file that the page loads. */
 export const FILE_BYTES_MAX = 256 << 20;
 
 export interface WindowView {
   readonly from: number;
   readonly bytes: Uint8Array;
-  /** Fields of the window, named by their path; offsets count from its beginning. */
+  /** The fields in the window, named by path. Offsets are relative to the window. */
   readonly spans: readonly Span[];
-  /** Records, blocks and other parts that touch the window; offsets are those of the file. */
+  /** The records, blocks and other parts that overlap the window, with file offsets. */
   readonly parts: readonly Span[];
   /** The innermost damaged ranges of these parts. */
   readonly damage: readonly Span[];
 }
 
 /**
- * The window at `from`; `near` is where a part is known to begin, at or before it. `describedBy`: of a file
- * that isn't the engine's.
+ * Describes the window that starts at `from`. `near` is the known start of a part at or before
+ * `from`. `describedBy` annotates a file that is not in one of the engine's formats.
  */
 export function windowAt(
   name: string,
@@ -63,19 +62,19 @@ function damageIn(span: Span): readonly Span[] {
   return inner.length === 0 && span.kind === 'corrupt' ? [span] : inner;
 }
 
-/** The part that holds a byte of the file. */
+/** Returns the part that contains a file offset. */
 export function partAt(parts: readonly Span[], offset: number): Span | undefined {
   return parts.find((part) => part.offset <= offset && offset < part.offset + part.size);
 }
 
-/** Number of the data block that a part is, if it is a compressed one. */
+/** Returns the block number if the part is a compressed data block. */
 export function packedBlock(part: Span | undefined): number | undefined {
   const [, digits] = /^block (\d+)$/.exec(part?.name ?? '') ?? [];
   const isPacked = part?.children?.some(({ name }) => name === 'deflated') ?? false;
   return isPacked ? Number(digits) : undefined;
 }
 
-/** Where the window is to begin so that it shows `offset`: at a whole row. */
+/** Returns a row-aligned window start that makes `offset` visible. */
 export function windowFor(offset: number, sizeBytes: number): number {
   const last = Math.max(0, Math.ceil((sizeBytes - WINDOW_BYTES) / 16) * 16);
   const row = Math.floor(offset / 16) * 16;

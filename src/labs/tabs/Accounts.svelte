@@ -1,11 +1,11 @@
 <script lang="ts">
-// The accounts as of one version, and their sum, which never changes.
+// Shows the balances at one version, and their total, which never changes.
 import { ALL_MONEY, type Bank } from './bank.ts';
 
 let { bank }: { bank: Bank | undefined } = $props();
 
 const EMPTY = Array.from({ length: 8 }, () => undefined);
-/** A bar that is full. An account may have more: then all are drawn smaller. */
+/** The balance of a full bar. If an account has more, all bars are scaled down. */
 const FULL_MIN = 200;
 
 const accounts = $derived(bank?.accounts ?? EMPTY);

@@ -1,5 +1,5 @@
 <script lang="ts">
-// One tab as a server: its letter, its role, and how far its copy has come.
+// A card for one tab's server: its letter, its Raft role, and the progress of its replica.
 import { letterOf } from '../../marks/nodes.ts';
 import type { TabView } from './protocol.ts';
 import { isSilent } from './situation.ts';
@@ -8,13 +8,13 @@ import { isServer } from './slots.ts';
 interface Props {
   slot: number;
   isThis: boolean;
-  /** Its slot is taken. */
+  /** Whether a tab holds this slot. */
   isHere: boolean;
-  /** The next tab will have this slot. */
+  /** Whether the next tab will get this slot. */
   isNext: boolean;
-  /** What it has last said. */
+  /** The tab's latest status. */
   view: TabView | undefined;
-  /** The newest version that any copy has. */
+  /** The newest version on any replica. */
   newest: number;
 }
 let { slot, isThis, isHere, isNext, view, newest }: Props = $props();

@@ -1,6 +1,6 @@
 <script lang="ts">
-// Each open tab is a server: who is here, what each copy has, the accounts, and how long the
-// database was away when a tab was closed.
+// The browser tabs lab, in which each open tab is a server. It shows the tabs, their replicas, the
+// accounts, and how long the database was unavailable after a tab closed.
 import { onMount } from 'svelte';
 import { letterOf } from '../../marks/nodes.ts';
 import Accounts from './Accounts.svelte';
@@ -35,7 +35,7 @@ const isMoving = $derived(report?.bank?.isMoving ?? false);
 const newest = $derived(Math.max(0, ...(report?.tabs ?? []).map(({ version }) => version)));
 const slots = $derived([...new Set([...SERVERS, ...(report?.taken ?? [])])].sort((a, b) => a - b));
 
-/** Where the next tab comes. */
+/** The slot that the next tab will get. */
 const next = $derived(report && slots.find((slot) => !report.taken.includes(slot)));
 
 const SITUATIONS = {
@@ -52,7 +52,7 @@ const situation = $derived(
       : SITUATIONS.starts,
 );
 
-/** The second press of a double click is no answer to the question that the first one has raised. */
+/** Ignores the second click of a double click, which must not confirm the deletion. */
 async function remove({ detail: clicks }: MouseEvent): Promise<void> {
   if (clicks > 1) return;
   if (!deleting) {
@@ -175,7 +175,7 @@ const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
     text-decoration: none;
   }
 
-  /* What takes the place of a button that was pressed has its size: a second press goes no further. */
+  /* A button's replacement has the same size, so a second click cannot hit another control. */
   .first {
     justify-content: center;
     min-width: 13rem;

@@ -1,13 +1,13 @@
-// Eight accounts and what is always true of them: together they have what they had at first.
+// The bank workload of the tabs lab: eight accounts whose total never changes.
 
 import type { Database, Transaction } from '../../../engine/index.ts';
 
 export interface Bank {
-  /** What each account has, as of one version. */
+  /** The balances at one version. */
   readonly accounts: readonly number[];
-  /** Transfers that were ever made. */
+  /** The total number of transfers so far. */
   readonly transfers: number;
-  /** Whether money shall move. It is in the database, so all tabs know. */
+  /** Whether transfers are enabled. It is stored in the database, so all tabs share it. */
   readonly isMoving: boolean;
 }
 
@@ -20,7 +20,7 @@ const ACCOUNT = 'account/';
 const TRANSFERS = 'transfers';
 const MOVING = 'moving';
 
-/** The accounts, unless they are there already. */
+/** Creates the accounts unless they already exist. */
 export function openAccounts(db: Database<'utf8'>): Promise<void> {
   return db.transact(async (tx) => {
     if (await tx.has(ACCOUNT + 1)) return;
@@ -51,7 +51,7 @@ export async function setMoving(db: Database<'utf8'>, isMoving: boolean): Promis
   else await db.delete(MOVING);
 }
 
-/** Some money from one account to another, if there is any. */
+/** Transfers a random amount between two accounts, if the source has any money. */
 export function transfer(db: Database<'utf8'>): Promise<void> {
   const from = below(ACCOUNTS);
   const to = (from + 1 + below(ACCOUNTS - 1)) % ACCOUNTS;

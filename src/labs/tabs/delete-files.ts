@@ -1,6 +1,6 @@
-// Deletes the files of all slots, or none: coordinators that have forgotten their log must not meet
-// one that remembers it. So all slots are taken first, and a deletion that was interrupted (the tab
-// was closed meanwhile) is completed before any server starts again.
+// Deletes the files of all slots or of none, because coordinators that have lost their log must not
+// meet one that still has it. All slots are therefore acquired first, and a deletion that was
+// interrupted by closing the tab is completed before any server starts.
 
 import { opfsFiles } from '../../../engine/index.ts';
 import { letterOf } from '../../marks/nodes.ts';
@@ -11,7 +11,7 @@ const LETTING_GO_MS = 5_000;
 
 export const isDeletionInterrupted = () => localStorage.getItem(MARK) !== null;
 
-/** @param askOthers to give back their slots, once it is sure that they don't get them again */
+/** @param askOthers asks the other tabs to release their slots, once they cannot reacquire them */
 export async function deleteFiles(askOthers: () => void): Promise<void> {
   const slots = await takeAllSlots(AbortSignal.timeout(LETTING_GO_MS), askOthers);
   if (slots === undefined) {

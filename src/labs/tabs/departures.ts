@@ -1,12 +1,12 @@
-// How long service paused when a tab was closed: the longest that any question of this tab to the
-// database took, of those that were under way then or came in the seconds after.
+// Measures the outage after a tab closes, as the highest latency among this tab's requests that
+// were in flight at the time or started in the following seconds.
 
 export interface Departure {
   readonly slot: number;
-  /** It led the coordinators. */
+  /** Whether the closed tab was the leader. */
   readonly led: boolean;
   readonly longestMs: number;
-  /** False while it may still grow. */
+  /** False while `longestMs` can still grow. */
   readonly isOver: boolean;
 }
 
@@ -19,14 +19,14 @@ interface Watched {
 
 const WATCHED_MS = 3_000;
 const KEPT_MAX = 3;
-/** So many answers say what is usual. */
+/** The number of recent requests from which the median latency is computed. */
 const USUAL_COUNT = 31;
 
 export class Departures {
   #watched: readonly Watched[] = [];
-  /** When the questions that have no answer yet were asked. */
+  /** The start times of the requests in flight. */
   readonly #open = new Set<{ readonly sinceMs: number }>();
-  /** How long the last answers took. */
+  /** The latencies of the most recent requests. */
   #recentMs: readonly number[] = [];
 
   left(slot: number, led: boolean, nowMs: number): void {
@@ -34,7 +34,7 @@ export class Departures {
     this.#watched = [one, ...this.#watched].slice(0, KEPT_MAX);
   }
 
-  /** A question is asked; call what this returns when it is answered. */
+  /** Records the start of a request. Call the returned function when it completes. */
   asked(nowMs: number): (nowMs: number) => void {
     const question = { sinceMs: nowMs };
     this.#open.add(question);
@@ -45,13 +45,13 @@ export class Departures {
     };
   }
 
-  /** What half of the last answers took at most. */
+  /** The median latency of recent requests. */
   get usualMs(): number {
     const sorted = [...this.#recentMs].sort((a, b) => a - b);
     return sorted[sorted.length >> 1] ?? 0;
   }
 
-  /** The newest first. */
+  /** Returns the departures, newest first. */
   at(nowMs: number): readonly Departure[] {
     for (const { sinceMs } of this.#open) this.#took(sinceMs, nowMs);
     return this.#watched.map(({ slot, led, atMs, longestMs }) => {

@@ -1,8 +1,8 @@
-// What a tab's worker does all the time: it reads the accounts, moves money if that is wanted, and
-// tells its page and the other tabs how things are.
+// The main loops of a tab's worker: it reads the accounts, makes transfers if they are enabled, and
+// reports its status to its page and the other tabs.
 //
-// All of it is here and not on the page, because browsers slow down the timers of pages that can't
-// be seen, and hardly those of their workers.
+// The loops run in the worker because browsers throttle the timers of hidden pages, but hardly
+// throttle those of their workers.
 
 import { type Database, isFerrisError } from '../../../engine/index.ts';
 import { type Bank, openAccounts, readBank, setMoving, transfer } from './bank.ts';
@@ -14,7 +14,7 @@ import { takenSlots } from './slots.ts';
 const READ_MS = 200;
 const MOVE_MS = 150;
 const TELL_MS = 200;
-/** Money stands still when no tab was seen for so long. */
+/** Transfers stop when no tab has been visible for this long. */
 const UNSEEN_MS = 2_000;
 
 interface Heard {
@@ -32,7 +32,7 @@ export class Host {
   #taken: readonly number[] = [];
   #bank: Bank | undefined;
   #isSeen = true;
-  /** What the reader has asked for and no read has shown yet. */
+  /** The reader's requested setting, until a read confirms it. */
   #isMoving: boolean | undefined;
 
   constructor(slot: number, server: TabServer, send: (message: Message) => void) {
@@ -42,7 +42,7 @@ export class Host {
     this.#channel.onmessage = ({ data }: MessageEvent<News>) => this.#hear(data);
   }
 
-  /** Never ends, unless something fails that shouldn't. */
+  /** Runs until an unexpected error occurs. */
   async run(): Promise<void> {
     await Promise.race([
       forever(TELL_MS, async () => this.#tell()),
@@ -80,7 +80,10 @@ export class Host {
     if (this.#bank?.isMoving === true && isSeen) await this.#ask(transfer);
   }
 
-  /** Undefined when the cluster has given no answer: then it is asked again soon. */
+  /**
+   * Runs a request and records its latency. Returns undefined on a database error, and the caller
+   * retries shortly.
+   */
   async #ask<T>(question: (db: Database<'utf8'>) => Promise<T>): Promise<T | undefined> {
     const answered = this.#departures.asked(performance.now());
     try {

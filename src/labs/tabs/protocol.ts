@@ -1,20 +1,20 @@
-// What a page and its worker say to each other, and the workers of all tabs among themselves.
+// The messages between a page and its worker, and among the workers of all tabs.
 
 import type { ErrorCode, RaftRole } from '../../../engine/index.ts';
 import type { Bank } from './bank.ts';
 import type { Departure } from './departures.ts';
 
-/** To the worker; the first one says which slot it has. */
+/** A message from the page to its worker. The first one assigns the slot. */
 export type Order =
   | { readonly slot: number; readonly isSeen: boolean }
   | { readonly isMoving: boolean }
-  /** Whether the page can be seen. */
+  /** Whether the page is visible. */
   | { readonly isSeen: boolean };
 
-/** What a tab tells the others of itself, a few times a second. */
+/** The status that a tab broadcasts to the others several times a second. */
 export interface News {
   readonly slot: number;
-  /** Of its coordinator; absent in reserve, and until it has started. */
+  /** The coordinator's Raft state. Absent in a standby tab, and until the coordinator starts. */
   readonly raft: { readonly role: RaftRole; readonly term: number } | undefined;
   /** The newest version that its storage server has applied. */
   readonly version: number;
@@ -22,20 +22,20 @@ export interface News {
   readonly isSeen: boolean;
 }
 
-/** A tab as another one knows it. */
+/** A tab's status as another tab sees it. */
 export interface TabView extends News {
-  /** Since it was heard. */
+  /** The time since its last status arrived. */
   readonly silentMs: number;
 }
 
-/** To the page, a few times a second. */
+/** The status that the worker sends to its page several times a second. */
 export interface Report {
-  /** The slots of all open tabs, by their locks. */
+  /** The slots of all open tabs, according to their locks. */
   readonly taken: readonly number[];
   readonly tabs: readonly TabView[];
-  /** Absent until the database has answered once. */
+  /** Absent until the first successful read. */
   readonly bank: Bank | undefined;
-  /** How long the database takes to answer, as a rule. */
+  /** The median request latency. */
   readonly usualMs: number;
   readonly departures: readonly Departure[];
 }

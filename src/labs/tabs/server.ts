@@ -1,5 +1,5 @@
-// The servers of one tab and their client, in the tab's worker: the programs of the simulator, on
-// channels between tabs and on files in the private file system.
+// The servers and client of one tab, which run in its worker. They are the same programs as in the
+// simulator, with channels between tabs as the network and OPFS as the disk.
 
 import {
   type CoordinatorView,
@@ -23,8 +23,8 @@ import type { News } from './protocol.ts';
 import { clientOf, filesOf, isServer, SERVERS, storageOf } from './slots.ts';
 
 /**
- * A tab that can't be seen gets less of the processor, and some browsers wake its timers once a
- * second only. It shall not lose an election for that, so these are slower than a server's would be.
+ * Raft timing for tabs. A hidden tab gets less CPU time, and some browsers fire its timers only
+ * once a second. The timeouts are longer than a server's so that this does not cause an election.
  */
 const RAFT = {
   configuration: {
@@ -38,16 +38,16 @@ const RAFT = {
   electionTicksMax: 2_000 * TICKS_PER_MS,
   heartbeatTicks: 200 * TICKS_PER_MS,
 };
-/** Two tabs are enough to begin with; the third gets its copy when it comes. */
+/** Two tabs are enough to start. The third gets its replica when it joins. */
 const FOUNDERS = 2;
-/** The tab that had these files may have been closed a moment ago. Each try waits for a second. */
+/** The files may still be locked by a tab that just closed. Each attempt waits one second. */
 const MOUNT_TRIES = 10;
 
 export interface TabServer {
   readonly db: Database<'utf8'>;
-  /** What made one of its servers stop; of a tab in reserve it never comes. */
+  /** Resolves with the reason when one of the servers stops. Never settles in a standby tab. */
   readonly ended: Promise<unknown>;
-  /** How they are at this moment. */
+  /** Returns the current status of the servers. */
   state(): Pick<News, 'raft' | 'version' | 'copy'>;
 }
 
@@ -56,7 +56,7 @@ type Booting<V extends RunningProgram> = (environment: Parameters<Program>[0]) =
 export async function startServer(slot: number): Promise<TabServer> {
   const networkOf = tabNetworks('tabs');
   const ended: Promise<unknown>[] = [];
-  /** @returns the program, to look at */
+  /** Starts a program, and returns it for inspection. */
   const run = async <V extends RunningProgram>(id: NodeId, place: string, boot: Booting<V>) => {
     const volume = await mount(opfsFiles(place));
     let running: V | undefined;

@@ -1,11 +1,11 @@
-// How the database is, in one sentence, and what to do if it waits.
+// Summarizes the database's state in one sentence, with advice if it is unavailable.
 
 import { letterOf } from '../../marks/nodes.ts';
 import type { Report, TabView } from './protocol.ts';
 import { SERVERS } from './slots.ts';
 
 const MAJORITY = 2;
-/** After so long without a word a tab is taken for frozen. */
+/** A tab that is silent for this long is considered frozen. */
 const SILENT_MS = 3_000;
 
 export const isSilent = ({ silentMs }: TabView) => silentMs > SILENT_MS;

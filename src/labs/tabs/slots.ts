@@ -1,19 +1,19 @@
-// Each open tab has a slot, and with it the files that are kept there.
+// Slots: each open tab holds one, which determines its node IDs and its files.
 //
 //     slot             1    2    3  |  4    5    6    7
 //     coordinator      1    2    3  |                       one log, replicated with Raft
-//     storage server  11   12   13  |                       each follows it, with a copy of everything
-//     client         101  102  103  |104  105  106  107     moves the money, and reads it
+//     storage server  11   12   13  |                       each follows it, with a full replica
+//     client         101  102  103  |104  105  106  107     makes transfers and reads balances
 //
-// Tabs from the fourth on are in reserve: one takes over a server's slot as soon as that is free. They
-// keep no files, so any two tabs that are opened later find all that there is.
+// The fourth and later tabs are standbys, which take over a server slot when it becomes free.
+// Standbys have no files, so any two tabs that are opened later find all the data.
 //
-// A slot is a Web Lock, which the browser gives back when its tab is closed or crashes. The page
-// holds it, and not its worker: Chrome doesn't freeze a page that holds one.
+// A slot is a Web Lock, which the browser releases when its tab closes or crashes. The page holds
+// the lock instead of its worker, because Chrome does not freeze a page that holds one.
 
 import type { NodeId } from '../../../engine/index.ts';
 
-/** The slots of servers, and the numbers of their coordinators: nothing is decided without two. */
+/** The server slots, which are also the coordinators' node IDs. A quorum is two. */
 export const SERVERS: readonly NodeId[] = [1, 2, 3];
 export const SLOTS: readonly number[] = [...SERVERS, 4, 5, 6, 7];
 
@@ -21,7 +21,7 @@ export const isServer = (slot: number) => SERVERS.includes(slot);
 export const storageOf = (slot: number): NodeId => 10 + slot;
 export const clientOf = (slot: number): NodeId => 100 + slot;
 
-/** The databases of the private file system that belong to a server's slot. */
+/** Returns the names of the OPFS databases that belong to a server slot. */
 export const filesOf = (slot: number) => ({
   coordinator: `tab-${slot}-coordinator`,
   storage: `tab-${slot}-storage`,
@@ -35,7 +35,7 @@ export interface Slot {
 const LOCK = 'ferrisdb:tab:';
 const LOOK_AGAIN_MS = 500;
 
-/** The first free slot; waits while there is none, and says so by `onwait`. */
+/** Acquires the first free slot. If there is none, calls `onwait` and waits. */
 export async function takeSlot(onwait: () => void): Promise<Slot> {
   for (;;) {
     for (const number of SLOTS) {
@@ -48,8 +48,9 @@ export async function takeSlot(onwait: () => void): Promise<Slot> {
 }
 
 /**
- * All slots at once, as soon as the other tabs have let go of theirs; undefined if one doesn't in time.
- * @param askOthers is called when this tab is next in line everywhere
+ * Acquires all slots once the other tabs release them. Returns undefined if one is not released in
+ * time.
+ * @param askOthers called once this tab is queued for every slot
  */
 export async function takeAllSlots(
   signal: AbortSignal,
@@ -68,13 +69,13 @@ export async function takeAllSlots(
   return undefined;
 }
 
-/** The slots of all open tabs. */
+/** Returns the slots of all open tabs. */
 export async function takenSlots(): Promise<readonly number[]> {
   const { held = [] } = await navigator.locks.query();
   return SLOTS.filter((slot) => held.some(({ name }) => name === LOCK + slot));
 }
 
-/** Undefined when it isn't to be had at once, where that was asked for. */
+/** Acquires a slot's lock. Returns undefined if `ifAvailable` is set and the lock is held. */
 function take(slot: number, options: LockOptions): Promise<(() => void) | undefined> {
   return new Promise((resolve, reject) => {
     const hold = (lock: Lock | null) => {

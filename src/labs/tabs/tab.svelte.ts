@@ -1,34 +1,34 @@
-// This tab as its page sees it: whether it is a server, what the worker has told, and what the
-// reader can do.
+// The page's reactive state for the tabs lab: whether this tab is a server, the worker's latest
+// report, and the reader's commands.
 
 import { deleteFiles, isDeletionInterrupted } from './delete-files.ts';
 import type { Failure, Message, Order, Report } from './protocol.ts';
 import { isServer, SERVERS, type Slot, takeSlot } from './slots.ts';
 
-/** `waits`: all slots are taken. */
+/** The tab's lifecycle. `waits` means that all slots are taken. */
 export type Phase = 'out' | 'starts' | 'waits' | 'serves' | 'deletes';
 
-/** A page with this fragment begins by itself: another tab has opened it, or it was loaded again. */
+/** A page with this fragment starts automatically, when another tab opens it or it is reloaded. */
 export const SERVING = '#f=tabs.serve';
-/** A server's slot that is free for so long is taken over; a page that is loaded again is quicker. */
+/** A standby takes over a server slot that has been free this long. A reload is faster. */
 const TAKE_OVER_MS = 1_000;
 
 class Tab {
   phase: Phase = $state('out');
   slot = $state(0);
   report: Report | undefined = $state.raw();
-  /** What happened last, in a sentence. */
+  /** The latest status message. */
   said = $state('');
   failed = $state(false);
-  /** Counts starts and stops: what began before the last one of them is void. */
+  /** Incremented on every start and stop, to invalidate asynchronous work from before it. */
   #runs = 0;
   #lock: Slot | undefined;
   #worker: Worker | undefined;
   #channel: BroadcastChannel | undefined;
-  /** Since when a server's slot has been free. */
+  /** The time since which a server slot has been free. */
   #freeSinceMs: number | undefined;
 
-  /** Becomes a server, unless it is one already. */
+  /** Starts this tab's servers, unless they are already running. */
   async start(): Promise<void> {
     if (this.phase !== 'out') return;
     const missing = missingHere();
@@ -49,7 +49,10 @@ class Tab {
     }
   }
 
-  /** The page goes away. The browser may keep it to come back to, but not its servers. */
+  /**
+   * Stops the servers when the page is unloaded, even if the browser caches the page. Returns
+   * whether they were running.
+   */
   leave(): boolean {
     const isServing = this.phase !== 'out';
     this.#stop();
@@ -125,7 +128,7 @@ class Tab {
     this.phase = 'out';
   }
 
-  /** It is no server any more, and says why. */
+  /** Stops the servers and shows the reason. */
   #end(said: string, failed = false): void {
     this.#stop();
     this.report = undefined;
@@ -142,7 +145,7 @@ class Tab {
 
 export const tab = new Tab();
 
-/** What this browser, or this address, has not. */
+/** Describes a required feature that this browser or origin lacks. */
 function missingHere(): string | undefined {
   if (!globalThis.isSecureContext)
     return 'Browsers keep files only for pages that come over https or from this machine. Open the page at such an address.';
@@ -151,7 +154,7 @@ function missingHere(): string | undefined {
   return 'This browser can’t keep files for a page, or is too old. Open the page in another one.';
 }
 
-/** Of what the page itself has asked the browser for. */
+/** Explains the failure of one of the page's own browser API calls. */
 function refusalOf({ name, message }: Error): string {
   if (name !== 'SecurityError') return message;
   return 'The browser keeps no data for this site. Allow that in its settings, then load the page again.';

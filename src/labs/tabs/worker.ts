@@ -1,4 +1,4 @@
-// Entry of a tab's worker.
+// The entry point of a tab's worker.
 
 import { isFerrisError } from '../../../engine/index.ts';
 import { Host } from './host.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-// The numbers that one watches, as of the last reading.
+// The workbench's key metrics, from the latest reading.
 
 import type { Point } from './points.ts';
 import type { Reading } from './protocol.ts';

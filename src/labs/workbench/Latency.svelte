@@ -1,5 +1,5 @@
 <script lang="ts">
-// How long things took since the database was opened: as the load saw it, and as the engine did.
+// Latencies since the database was opened, as measured by the clients and by the engine.
 import type { LatencySummary, MeasuredKind } from '../../../engine/index.ts';
 import { latencyBars } from './latency-view.ts';
 import { OPERATIONS, type OperationName } from './load.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-// The memtable and the levels: how full, and where writers slow down.
+// Shows how full the memtable and each level are, and the thresholds for write stalls.
 import type { LevelBar } from './levels-view.ts';
 import { shortBytes } from './sizes.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-// What the last readings show. It is fetched when the first load starts.
+// The workbench's live charts. This component is loaded when the first workload starts.
 import { bench } from './bench.svelte.ts';
 import Facts from './Facts.svelte';
 import Latency from './Latency.svelte';

@@ -1,5 +1,5 @@
 <script lang="ts">
-// What the load does: a few loads to pick from, and every setting of them.
+// The workload controls: presets, and a field for every setting.
 import {
   KEY_ORDERS,
   type KeyOrder,
@@ -12,7 +12,7 @@ import {
 
 interface Props {
   load: LoadSettings;
-  /** Of the fields: what is chosen in one before its scripts are there would be forgotten. */
+  /** Disables the fields until hydration, because earlier input would be lost. */
   disabled: boolean;
   onload: (load: LoadSettings) => void;
 }

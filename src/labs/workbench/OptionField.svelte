@@ -1,15 +1,15 @@
 <script lang="ts">
-// One option: a choice, or a number with its unit and two buttons. What the engine refuses is
-// said below it, and the control goes back to what is in force.
+// The control for one option: a choice, or a number with a unit and step buttons. If the engine
+// rejects a value, the error appears below the control, which reverts to the current value.
 import type { ChoiceOption, NumberOption } from './options.ts';
 import { stepped } from './options.ts';
 import { editableBytes, parseBytes } from './sizes.ts';
 
 interface Props {
   control: NumberOption | ChoiceOption;
-  /** What is in force. */
+  /** The current value. */
   text: string;
-  /** @returns what is wrong with it, if anything is */
+  /** @returns an error message if the value is rejected */
   onset: (text: string) => Promise<string | undefined>;
 }
 const { control, text, onset }: Props = $props();

@@ -1,6 +1,6 @@
 <script lang="ts">
-// Every option of the store, changed while it is open. An island of its own: it is much to bring
-// to life, and nobody waits for it before the first press.
+// Controls for every store option, which can be changed while the store is open. This is a separate
+// island because it is expensive to hydrate and is not needed before the first click.
 import { onMount } from 'svelte';
 import type { TuningOptions } from '../../../engine/index.ts';
 import { bench } from './bench.svelte.ts';

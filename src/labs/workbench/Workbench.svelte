@@ -1,8 +1,8 @@
 <script lang="ts">
-// A real database under load, in the reader's own browser: what it does, and every knob of it.
+// The workbench: a real database under load in the reader's browser, with its metrics and options.
 //
-// Nothing runs before the first press. Then a worker has the database and the load, and tells
-// what it sees a few times a second; the page draws that and nothing else.
+// Nothing runs before the first click. A worker then runs the database and the workload and sends a
+// reading several times a second. The page only draws the readings.
 import { onMount } from 'svelte';
 import { bench } from './bench.svelte.ts';
 import type Live from './Live.svelte';

@@ -1,4 +1,4 @@
-// The workbench as the page sees it: what state it is in, the last reading, and what can be done.
+// The page's reactive state for the workbench: its phase, the latest reading, and its commands.
 
 import type { Tuning, TuningOptions, VerifyReport } from '../../../engine/index.ts';
 import { HostLink } from './link.ts';
@@ -8,7 +8,7 @@ import { type Point, pointOf, withPoint } from './points.ts';
 import type { CallName, Calls, Opened, OpeningOptions, Reading } from './protocol.ts';
 
 const NAME = 'workbench';
-/** Readings a second: enough to follow with the eyes, little to draw. */
+/** The interval between readings: frequent enough to follow, and cheap to draw. */
 const READING_MS = 250;
 const CALM_READING_MS = 1000;
 
@@ -23,15 +23,15 @@ class Bench {
   load: LoadSettings = $state.raw(LOAD_DEFAULT);
   tuning: Tuning = $state.raw({ ...defaultTuning(), ...START_TUNING } as Tuning);
   opening: OpeningOptions = $state.raw(START_OPENING);
-  /** What happened last, in a sentence. */
+  /** The latest status message. */
   said = $state('');
   failed = $state(false);
-  /** What is under way, for the buttons. */
+  /** The operation in progress, for the buttons. */
   doing = $state('');
   loadState: 'none' | 'running' | 'paused' = $state('none');
   #link: HostLink | undefined;
 
-  /** Opens the database if need be, and starts the load. */
+  /** Opens the database if necessary, and starts the workload. */
   async start(): Promise<void> {
     const fault = faultOf(this.load);
     if (fault !== undefined) return this.#say(fault, true);
@@ -66,7 +66,7 @@ class Bench {
     if (await this.#try('resumeLoad', undefined)) this.loadState = 'running';
   }
 
-  /** Ends the load and closes the database in order. */
+  /** Stops the workload and closes the database cleanly. */
   async stop(): Promise<void> {
     if (await this.#try('close', undefined)) this.#gone('Closed. What was written is kept.');
   }
@@ -87,7 +87,7 @@ class Bench {
     this.#say(`The store was killed. Opening it again took ${openMs.toFixed(1)} ms. ${counts}`);
   }
 
-  /** Closes and opens it, for the options that are read then. */
+  /** Reopens the database, to apply options that are read only when it opens. */
   async reopen(opening: OpeningOptions): Promise<string | undefined> {
     this.opening = opening;
     if (this.phase !== 'open') return undefined;
@@ -97,7 +97,7 @@ class Bench {
     return undefined;
   }
 
-  /** @returns what is wrong with it, if anything is */
+  /** @returns an error message if the options are rejected */
   async setOptions(options: TuningOptions): Promise<string | undefined> {
     if (this.phase !== 'open') {
       this.tuning = { ...this.tuning, ...options } as Tuning;
@@ -109,7 +109,7 @@ class Bench {
     return undefined;
   }
 
-  /** The load follows at once, if one is running. */
+  /** Changes the workload's settings. A running workload uses them immediately. */
   async setLoad(load: LoadSettings): Promise<void> {
     this.load = load;
     const fault = faultOf(load);
@@ -118,7 +118,7 @@ class Bench {
     if (fault === undefined && this.loadState !== 'none') await this.#try('changeLoad', load);
   }
 
-  /** Does something that takes a while, and says how long it took. */
+  /** Runs a flush or compaction and reports its duration. */
   async run(call: 'flush' | 'compact', doing: string, done: string): Promise<void> {
     const beganMs = performance.now();
     if (await this.#try(call, undefined, doing)) {
@@ -136,7 +136,7 @@ class Bench {
     if (verified !== undefined) this.#say(verdictOf(verified.body), !verified.body.sound);
   }
 
-  /** Has the file made, and hands it to the browser as a download. */
+  /** Creates a backup or export in the worker, and downloads it. */
   async download(call: 'backup' | 'export', fileName: string): Promise<void> {
     const made = await this.#try(call, undefined, 'copying');
     if (made === undefined) return;
@@ -147,12 +147,12 @@ class Bench {
     this.#say(`${fileName} has ${number(made.body.size)} bytes.`);
   }
 
-  /** While nobody can see it, nothing is done. */
+  /** Suspends all work while the page is hidden. */
   hide(hidden: boolean): void {
     if (this.phase === 'open') void this.#link?.call('hide', hidden);
   }
 
-  /** The page goes away. */
+  /** Terminates the worker when the page is unloaded. */
   end(): void {
     this.#link?.end();
   }
@@ -184,7 +184,7 @@ class Bench {
     this.failed = failed;
   }
 
-  /** @returns the answer, or undefined when it failed: then it is said why */
+  /** @returns the response, or undefined after showing the error */
   async #try<N extends CallName>(
     call: N,
     body: Calls[N]['request'],
@@ -203,7 +203,7 @@ class Bench {
   }
 }
 
-/** The one of this page: the figure and its options are islands of their own, and share it. */
+/** The page's single instance, shared by the figure's island and the options island. */
 export const bench = new Bench();
 
 function verdictOf({ sound, files, tables, entries, bytes, problems }: VerifyReport): string {

@@ -1,9 +1,9 @@
-// The load generator: clients that ask a database one thing after another.
+// The load generator: clients that each send one request at a time to a database.
 //
-// 1. Settings can change at any time; the next operation follows them.
-// 2. Reads in this thread are answered without a break, and would keep messages, timers and the
-//    store's own work waiting. So every few milliseconds all clients let others have a turn.
-// 3. The first error ends the load: it is told, and nothing more is asked.
+// 1. Settings can change at any time, and apply from the next operation.
+// 2. Reads on this thread complete without returning to the event loop, and would starve messages,
+//    timers and the store's background work. All clients therefore yield every few milliseconds.
+// 3. The first error is reported and stops the workload.
 
 import type { BatchOperation, Database } from '../../../engine/index.ts';
 import { Random } from '../../../engine/index.ts';
@@ -12,7 +12,7 @@ import type { Meters } from './meters.ts';
 import { Pace } from './pace.ts';
 import { isValueOf, keyOf, numberOfKey, pickerOf, Records } from './records.ts';
 
-/** How long clients go on before others have a turn. */
+/** The longest that clients run before yielding to the event loop. */
 const BREATH_MS = 4;
 
 export class LoadGenerator {
@@ -41,7 +41,7 @@ export class LoadGenerator {
     this.#startClients();
   }
 
-  /** Operations that the target rate asks for and that haven't begun. */
+  /** The number of operations that are due at the target rate but have not started. */
   get behind(): number {
     return this.#pause === undefined ? this.#pace.behind(performance.now()) : 0;
   }
@@ -54,7 +54,7 @@ export class LoadGenerator {
     this.#startClients();
   }
 
-  /** Nothing new is begun until `resume`. */
+  /** Starts no new operations until `resume` is called. */
   pause(): void {
     if (this.#pause !== undefined) return;
     let end = () => {};
@@ -70,7 +70,7 @@ export class LoadGenerator {
     this.#pause = undefined;
   }
 
-  /** Begins nothing more. What is under way may still fail, and nobody hears of it. */
+  /** Stops the workload. Errors from operations still in flight are ignored. */
   end(): void {
     this.#ended = true;
     this.resume();
@@ -103,7 +103,7 @@ export class LoadGenerator {
     this.#meters.add(name, performance.now() - beganMs);
   }
 
-  /** Waits until an operation may begin; says since when it waits. */
+  /** Waits until an operation can start. Returns the time from which its latency is measured. */
   async #turn(): Promise<number> {
     for (;;) {
       if (this.#ended) return 0;
@@ -173,7 +173,7 @@ export class LoadGenerator {
   }
 }
 
-/** Lets every task that waits by now have its turn; `setTimeout` would take four milliseconds. */
+/** Yields to all pending tasks, without the 4 ms minimum delay of `setTimeout`. */
 function breathe(): Promise<void> {
   return new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();

@@ -1,5 +1,5 @@
-// What the reader holds on to: snapshots, and scans that stand still after their first entry.
-// A snapshot makes compaction keep the versions that it sees; a scan keeps the files that it reads.
+// The snapshots and paused scans that the reader keeps open. A snapshot makes compaction retain the
+// versions that it sees, and a scan, paused after its first entry, pins the files that it reads.
 
 import type { Database, DatabaseSnapshot } from '../../../engine/index.ts';
 

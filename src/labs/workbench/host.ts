@@ -1,5 +1,5 @@
-// The worker's side of the workbench: a database, a load on it, and a look at both a few times a
-// second. The load runs in the thread of the store, as a program of your own in a worker would.
+// The worker's side of the workbench: a database, a workload, and readings of both several times a
+// second. The workload runs on the store's thread, as an application in a worker would.
 
 import {
   type Database,
@@ -15,7 +15,7 @@ import { Meters } from './meters.ts';
 import type { Calls, Crashed, Message, Opened, OpeningOptions, Reading } from './protocol.ts';
 import { blobOf } from './to-blob.ts';
 
-/** Where tables take more than this, the load is paused: it is the reader's own disk. */
+/** The workload pauses when the tables exceed this size, because it uses the reader's disk. */
 const TABLE_BYTES_MAX = 768 << 20;
 
 type Opening = Calls['open']['request'];
@@ -103,7 +103,7 @@ export class Host {
     await places.find((place) => place.kind === kind)?.destroy();
   }
 
-  /** What was under way fails with the crash; the load goes on with the database that comes back. */
+  /** Simulates a crash. Operations in flight fail, and the workload resumes after recovery. */
   async #crash(): Promise<Crashed> {
     const db = this.#use();
     const load = this.#load;
@@ -182,7 +182,7 @@ export class Host {
     const db = this.#db;
     if (this.#hidden || db === undefined) return;
     const properties = await db.properties().catch(() => undefined);
-    if (properties === undefined || this.#db !== db) return; // it was closed meanwhile
+    if (properties === undefined || this.#db !== db) return; // closed in the meantime
     const atMs = performance.now();
     const intervalMs = atMs - this.#readMs;
     this.#readMs = atMs;
@@ -225,7 +225,7 @@ async function done(work: Promise<void>): Promise<undefined> {
   await work;
 }
 
-/** Between two numbers that the clock shows; browsers make it coarse, by 5 to 100,000 us. */
+/** Measures the clock's resolution, which browsers coarsen to between 5 and 100,000 us. */
 function clockStepUs(): number {
   let least = Number.POSITIVE_INFINITY;
   let lastMs = performance.now();

@@ -1,20 +1,20 @@
-// Latencies as a histogram: bars over powers of two of a microsecond, from the buckets of one.
+// Converts latency histogram buckets to bars at powers of two microseconds.
 
 import type { Bucket } from '../../../engine/index.ts';
 import { shortTime } from './sizes.ts';
 
 export interface LatencyBar {
   readonly label: string;
-  /** 0 to 1, of the highest bar. */
+  /** Relative to the tallest bar, from 0 to 1. */
   readonly height: number;
   readonly share: number;
 }
 
-/** From under 16 microseconds, or what the clock can tell apart, to over half a second. */
+/** Exponents of the first and last bar: from 16 us (or the clock's resolution) to over 0.5 s. */
 const FIRST = 4;
 const LAST = 20;
 
-/** Each bar holds what took up to twice as long as the bar before; both ends hold the rest. */
+/** Each bar's upper bound is twice the previous one. The first and last bars include outliers. */
 export function latencyBars(buckets: readonly Bucket[], clockStepUs = 0): LatencyBar[] {
   const first = Math.min(Math.max(FIRST, powerOf(clockStepUs)), LAST - 1);
   const counts = new Array<number>(LAST - first + 1).fill(0);
@@ -31,7 +31,7 @@ export function latencyBars(buckets: readonly Bucket[], clockStepUs = 0): Latenc
   }));
 }
 
-/** The least power of two that is above `us`. */
+/** Returns the exponent of the smallest power of two above `us`. */
 const powerOf = (us: number) => Math.ceil(Math.log2(us + 1));
 
 function labelOf(power: number, isLast: boolean): string {

@@ -1,13 +1,13 @@
-// The memtable and the levels as bars: how full each is, and where something happens.
+// Converts the memtable and the levels to bars that show their fill and their thresholds.
 //
 //     level 0   counts tables:  due |   slow down |   stop |
-//     level 1.. counts bytes, up to what the level should hold (leveled alone knows that)
+//     level 1.. counts bytes, up to the level's target size (only leveled compaction has one)
 
 import type { Properties, Tuning } from '../../../engine/index.ts';
 import { shortBytes } from './sizes.ts';
 
 export interface Mark {
-  /** 0 to 1 of the bar. */
+  /** The position along the bar, from 0 to 1. */
   readonly at: number;
   readonly label: string;
 }
@@ -17,17 +17,17 @@ export interface LevelBar {
   readonly tables: number | undefined;
   readonly entries: number;
   readonly bytes: number;
-  /** How much of the bar is filled, 0 to 1. */
+  /** The filled fraction of the bar, from 0 to 1. */
   readonly filled: number;
-  /** What filled and marks are about: `3 of 4 tables`. */
+  /** The fill as text, such as `3 of 4 tables`. */
   readonly said: string;
   readonly marks: readonly Mark[];
   readonly volatile: boolean;
 }
 
-/** Room after the mark, so that one sees how far it is passed. */
+/** Extends the bar past its threshold, to show by how much the threshold is exceeded. */
 const HEADROOM = 1.5;
-/** Levels that are shown although they are empty. */
+/** Levels up to this one are shown even when they are empty. */
 const DEEPEST_SHOWN = 3;
 
 export function levelBars(properties: Properties, tuning: Tuning): LevelBar[] {

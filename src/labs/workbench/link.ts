@@ -1,4 +1,4 @@
-// The page's side of the worker: calls that are promises, and readings that come by themselves.
+// The page's connection to the workbench worker: promise-based calls, and pushed readings.
 
 import type { CallName, Calls, Message, Reading } from './protocol.ts';
 
@@ -28,7 +28,7 @@ export class HostLink {
     };
   }
 
-  /** @throws (rejects) with the message of whatever the call throws in the worker */
+  /** @throws (rejects) with the message of any error that the call throws in the worker */
   call<N extends CallName>(call: N, body: Calls[N]['request']): Promise<Calls[N]['answer']> {
     const id = this.#nextId++;
     return new Promise((resolve, reject) => {
@@ -37,7 +37,7 @@ export class HostLink {
     });
   }
 
-  /** Ends the worker at once. */
+  /** Terminates the worker immediately. */
   end(): void {
     this.#worker.terminate();
   }

@@ -1,30 +1,30 @@
-// What the load generator is told: which operations, on which keys, how many at once, how fast.
+// The load generator's settings: operation mix, key distribution, concurrency and rate.
 
-/** In which order keys are asked for. */
+/** The distribution from which keys are chosen. */
 export type KeyOrder = 'uniform' | 'zipfian' | 'sequential';
 export const KEY_ORDERS: readonly KeyOrder[] = ['uniform', 'zipfian', 'sequential'];
 
 export type OperationName = 'put' | 'get' | 'scan' | 'delete';
 export const OPERATIONS: readonly OperationName[] = ['put', 'get', 'scan', 'delete'];
 
-/** How often each operation comes, in proportion to the others. */
+/** The relative frequency of each operation. */
 export type Mix = Readonly<Record<OperationName, number>>;
 
 export interface LoadSettings {
   readonly mix: Mix;
-  /** How many different keys there are. */
+  /** The number of distinct keys. */
   readonly keys: number;
   readonly valueBytes: number;
-  /** How much of each value is the same byte over and over; the rest is random. */
+  /** The share of each value that is one repeated byte. The rest is random. */
   readonly compressiblePercent: number;
   readonly order: KeyOrder;
-  /** Puts, or deletes, in one batch. */
+  /** The number of puts or deletes per batch. */
   readonly batch: number;
-  /** Entries of one scan. */
+  /** The number of entries per scan. */
   readonly scanEntries: number;
-  /** Operations under way at once. */
+  /** The number of concurrent operations. */
   readonly clients: number;
-  /** Operations a second; 0 is as fast as it goes. */
+  /** The target rate in operations per second. 0 means unlimited. */
   readonly rate: number;
 }
 
@@ -40,7 +40,7 @@ export const LOAD_DEFAULT: LoadSettings = {
   rate: 0,
 };
 
-/** A number that can be set, as a form shows it. */
+/** Describes the form field of a numeric setting. */
 export interface Knob {
   readonly name: Exclude<keyof LoadSettings, 'mix' | 'order'>;
   readonly label: string;
@@ -70,7 +70,7 @@ function knob(
   return { name, label, low, high, unit, doc };
 }
 
-/** A few loads worth trying. */
+/** Preset workloads. */
 export const PRESETS: readonly { readonly name: string; readonly load: Partial<LoadSettings> }[] = [
   { name: 'Half reads', load: LOAD_DEFAULT },
   { name: 'Fill in order', load: preset([100, 0, 0, 0], { order: 'sequential', batch: 100 }) },
@@ -86,10 +86,10 @@ function preset(
   return { mix: { put, get, scan, delete: remove }, ...load };
 }
 
-/** What the keys and values of a load may take together: it is the reader's own disk. */
+/** The limit on a workload's total key and value size, because it uses the reader's disk. */
 export const LOGICAL_BYTES_MAX = 256 << 20;
 
-/** What is wrong with these settings, as a sentence; undefined when nothing is. */
+/** Validates the settings. Returns an error message, or undefined if they are valid. */
 export function faultOf(load: LoadSettings): string | undefined {
   for (const { name, label, low, high } of KNOBS) {
     const value = load[name];

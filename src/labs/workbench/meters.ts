@@ -1,4 +1,4 @@
-// What the clients of a load have measured: how many operations, and how long each took.
+// Client-side measurements of a workload: operation counts and latencies.
 
 import { type Bucket, Histogram } from '../../../engine/index.ts';
 import { OPERATIONS, type OperationName } from './load.ts';
@@ -15,7 +15,7 @@ export interface MeterReading extends Percentiles {
   readonly buckets: readonly Bucket[];
 }
 
-/** What happened since the last reading. */
+/** The measurements since the previous reading. */
 export interface Interval {
   readonly read: Percentiles;
   readonly write: Percentiles;
@@ -28,7 +28,7 @@ export class Meters {
   >;
   readonly #read = new Histogram();
   readonly #write = new Histogram();
-  /** Answers that can't be: a value of another key, a scan out of order. */
+  /** The number of incorrect results, such as another key's value or a scan out of order. */
   wrongAnswers = 0;
   found = 0;
   missing = 0;
@@ -39,7 +39,7 @@ export class Meters {
     (name === 'get' || name === 'scan' ? this.#read : this.#write).record(tookUs);
   }
 
-  /** Reads, and begins a new interval. */
+  /** Returns the current interval's measurements and starts a new interval. */
   interval(): Interval {
     const interval = { read: percentilesOf(this.#read), write: percentilesOf(this.#write) };
     this.#read.clear();

@@ -1,5 +1,5 @@
-// The options of a store, each with what a control of it needs. A test holds them against the
-// engine: every option is here, its default is the engine's, and its ends are those it takes.
+// Describes the control for each store option. A test verifies that every option is listed, with
+// the engine's default and limits.
 
 import type { Tuning, TuningOptions } from '../../../engine/index.ts';
 import type { OpeningOptions } from './protocol.ts';
@@ -12,7 +12,7 @@ interface OptionBase<N> {
   readonly doc: string;
 }
 
-/** A number, in a unit. Its buttons go one step, or double and halve. */
+/** A numeric option with a unit. Its buttons step by one, or double and halve. */
 export interface NumberOption<N = TuningName | keyof OpeningOptions> extends OptionBase<N> {
   readonly kind: 'bytes' | 'count';
   readonly unit: string;
@@ -21,7 +21,7 @@ export interface NumberOption<N = TuningName | keyof OpeningOptions> extends Opt
   readonly byDefault: number;
 }
 
-/** One of a few. Values are texts that `settingOf` turns into what the engine takes. */
+/** An option with fixed choices. `settingOf` converts their text to the engine's values. */
 export interface ChoiceOption extends OptionBase<TuningName> {
   readonly kind: 'choice';
   readonly choices: readonly { readonly value: string; readonly label: string }[];
@@ -150,7 +150,7 @@ export const GROUPS: readonly OptionGroup[] = [
   { title: 'Compaction', controls: COMPACTION },
 ];
 
-/** These are read when a database is opened. */
+/** The options that are read only when a database is opened. */
 export const OPENING_CONTROLS: readonly NumberOption<keyof OpeningOptions>[] = [
   bytes(
     'blockCacheBytes',
@@ -169,7 +169,7 @@ export const OPENING_CONTROLS: readonly NumberOption<keyof OpeningOptions>[] = [
   ),
 ];
 
-/** Smaller than the engine's defaults, so that several levels fill while one looks on. */
+/** Smaller than the engine's defaults, so that several levels fill while the reader watches. */
 export const START_TUNING: TuningOptions = {
   sync: 'normal',
   memtableBytes: MIB,
@@ -180,7 +180,7 @@ export const START_TUNING: TuningOptions = {
 
 export const START_OPENING: OpeningOptions = { blockCacheBytes: 4 * MIB, openTablesMax: 256 };
 
-/** The engine's own defaults, all of them. */
+/** Returns the engine's defaults for all options. */
 export function defaultTuning(): TuningOptions {
   const controls = GROUPS.flatMap((group) => group.controls);
   return Object.fromEntries(
@@ -188,19 +188,21 @@ export function defaultTuning(): TuningOptions {
   );
 }
 
-/** What the engine takes, from the text of a control. Numbers must be parsed by then. */
+/**
+ * Converts a control's text to the engine's value. Numbers must already be plain, without units.
+ */
 export function settingOf(control: TuningControl, text: string): unknown {
   if (control.kind !== 'choice') return Number(text);
   return control.name === 'codec' ? text.split(',') : text;
 }
 
-/** The text of a control, from what is in force. */
+/** Returns a control's text for the current setting. */
 export function textOf(control: TuningControl, tuning: Tuning): string {
   const value = tuning[control.name];
   return Array.isArray(value) ? value.join(',') : String(value);
 }
 
-/** One step up or down from `value`, within the range: sizes double and halve. */
+/** Steps a value up or down within its range. Sizes double and halve. */
 export function stepped({ kind, low, high }: NumberOption, value: number, up: boolean): number {
   const next = kind === 'bytes' ? (up ? value * 2 : Math.floor(value / 2)) : value + (up ? 1 : -1);
   return Math.min(Math.max(kind === 'bytes' && value === 0 && up ? MIB : next, low), high);

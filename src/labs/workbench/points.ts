@@ -1,4 +1,4 @@
-// The last two minutes: one point for each reading.
+// The workbench's time series: one point per reading, for the last two minutes.
 
 import type { Reading } from './protocol.ts';
 
@@ -11,7 +11,7 @@ export interface Point {
   readonly logBytesPerSecond: number;
   readonly flushBytesPerSecond: number;
   readonly compactionBytesPerSecond: number;
-  /** Share of block look-ups that the cache answered; undefined when there were none. */
+  /** The block cache hit ratio. Undefined if there were no lookups. */
   readonly hitShare: number | undefined;
   readonly level0Tables: number;
   readonly slowdowns: number;
@@ -20,12 +20,12 @@ export interface Point {
 
 export const WINDOW_MS = 120_000;
 
-/** What happened between two readings; the first one has nothing before it. */
+/** Computes a point from two consecutive readings. `before` is undefined for the first. */
 export function pointOf(reading: Reading, before: Reading | undefined): Point {
   const { properties: now, interval, intervalMs, atMs } = reading;
   const then = before?.properties;
   const perSecond = (amount: number) => (amount * 1000) / Math.max(intervalMs, 1);
-  /** A database that was opened again counts from 0. */
+  /** Returns a counter's increase, or 0 if reopening the database has reset the counter. */
   const grown = (current: number, earlier: number | undefined) =>
     earlier === undefined || current < earlier ? 0 : current - earlier;
   const hits = grown(now.blockCache.hits, then?.blockCache.hits);
@@ -46,7 +46,7 @@ export function pointOf(reading: Reading, before: Reading | undefined): Point {
   };
 }
 
-/** The points and a new one, without those that are too old. */
+/** Appends a point and drops those that have left the window. */
 export function withPoint(points: readonly Point[], point: Point): Point[] {
   return [...points.filter(({ atMs }) => point.atMs - atMs <= WINDOW_MS), point];
 }

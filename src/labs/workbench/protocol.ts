@@ -1,5 +1,5 @@
-// What the page and its worker say to each other. A request has a number and gets one answer
-// with it; readings come by themselves, a few times a second.
+// The messages between the workbench page and its worker. Each request has an ID and gets one
+// response with that ID. The worker also pushes readings several times a second.
 
 import type {
   LogReport,
@@ -11,26 +11,26 @@ import type {
 import type { LoadSettings, OperationName } from './load.ts';
 import type { Interval, MeterReading } from './meters.ts';
 
-/** Options that are read when a database is opened, and not after. */
+/** Options that are read only when a database is opened. */
 export interface OpeningOptions {
   readonly blockCacheBytes: number;
   readonly openTablesMax: number;
 }
 
-/** An open database, as it says of itself. */
+/** The properties of a newly opened database. */
 export interface Opened {
   readonly kind: string;
   readonly name: string;
-  /** Why it is somewhere else than was asked for. */
+  /** Explains why a different storage backend is used than the one requested. */
   readonly notice: string | undefined;
   readonly records: number;
   readonly openMs: number;
-  /** What is faster than this, the browser's clock can't tell. */
+  /** The resolution of the browser's clock. */
   readonly clockStepUs: number;
   readonly tuning: Tuning;
 }
 
-/** What a crash left, and how long it took to be back. Each put and each delete counts one. */
+/** The writes that survived a crash, and the recovery time. Each put or delete counts as one. */
 export interface Crashed extends Opened {
   readonly written: number;
   readonly recovered: number;
@@ -39,7 +39,7 @@ export interface Crashed extends Opened {
 
 export type LoadState = 'none' | 'running' | 'paused';
 
-/** One look at everything. Counters are those since the database was opened. */
+/** A sample of all metrics. Counters are cumulative since the database was opened. */
 export interface Reading {
   readonly atMs: number;
   readonly intervalMs: number;
@@ -47,7 +47,7 @@ export interface Reading {
   readonly interval: Interval;
   readonly totals: Readonly<Record<OperationName, MeterReading>>;
   readonly properties: Properties;
-  /** Operations that the target rate asks for and that haven't begun. */
+  /** The number of operations that are due at the target rate but have not started. */
   readonly behind: number;
   readonly found: number;
   readonly missing: number;
@@ -56,7 +56,7 @@ export interface Reading {
   readonly heldScans: number;
 }
 
-/** Each request and what answers it. */
+/** The request and response types of each call. */
 export interface Calls {
   open: {
     request: {
@@ -68,7 +68,7 @@ export interface Calls {
     answer: Opened;
   };
   close: { request: undefined; answer: undefined };
-  /** Closes, and deletes every file of it. */
+  /** Closes the database and deletes its files. */
   destroy: { request: undefined; answer: undefined };
   crash: { request: undefined; answer: Crashed };
   reopen: { request: OpeningOptions; answer: Opened };
@@ -77,7 +77,7 @@ export interface Calls {
   pauseLoad: { request: undefined; answer: undefined };
   resumeLoad: { request: undefined; answer: undefined };
   endLoad: { request: undefined; answer: undefined };
-  /** While the page can't be seen, nothing is done and nothing is read. */
+  /** Suspends the workload and the readings while the page is hidden. */
   hide: { request: boolean; answer: undefined };
   setOptions: { request: TuningOptions; answer: Tuning };
   flush: { request: undefined; answer: undefined };
@@ -93,15 +93,15 @@ export interface Calls {
 
 export type CallName = keyof Calls;
 
-/** From page to worker. */
+/** A message from the page to the worker. */
 export type Request = {
   [N in CallName]: { readonly id: number; readonly call: N; readonly body: Calls[N]['request'] };
 }[CallName];
 
-/** From worker to page. */
+/** A message from the worker to the page. */
 export type Message =
   | { readonly id: number; readonly ok: true; readonly body: unknown }
   | { readonly id: number; readonly ok: false; readonly error: string }
   | { readonly reading: Reading }
-  /** The load has ended by itself, and why. */
+  /** The reason that the workload stopped by itself. */
   | { readonly loadEnded: string };

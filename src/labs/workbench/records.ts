@@ -1,5 +1,5 @@
-// The records of a load: key number 17 is `0000000000000017`, and its value begins with its number,
-// so that every answer can be checked.
+// The keys and values of a workload. Key number 17 is `0000000000000017`, and its value starts with
+// that number, so every read can be verified.
 //
 //     value   +------------+------------------+---------------------+
 //             | number u32 | random bytes ... | one byte repeated   |
@@ -11,7 +11,7 @@ import { type Random, text } from '../../../engine/index.ts';
 import type { LoadSettings } from './load.ts';
 
 const KEY_BYTES = 16;
-/** Different values, so that no two in one block are alike. */
+/** The number of distinct values, so that no two values in a block are the same. */
 const VALUES = 64;
 
 export class Records {
@@ -26,7 +26,7 @@ export class Records {
     );
   }
 
-  /** A value for a key, to be copied before the next one is asked for. */
+  /** Returns a value for a key. The buffer is reused, so copy it before the next call. */
   value(number: number): Uint8Array {
     const value = this.#values[this.#next++ % VALUES] as Uint8Array;
     new DataView(value.buffer, value.byteOffset, 4).setUint32(0, number, true);
@@ -43,7 +43,7 @@ export function keyOf(number: number): Uint8Array {
   return key;
 }
 
-/** Whether a value is one that was put under this key. */
+/** Reports whether a value was written under this key number. */
 export function isValueOf(value: Uint8Array, number: number): boolean {
   return (
     value.length >= 4 && new DataView(value.buffer, value.byteOffset).getUint32(0, true) === number
@@ -52,7 +52,7 @@ export function isValueOf(value: Uint8Array, number: number): boolean {
 
 export const numberOfKey = (key: Uint8Array): number => Number(text(key));
 
-/** A function that draws key numbers in the order that the load asks for. */
+/** Returns a function that draws key numbers from the workload's distribution. */
 export function pickerOf({ keys, order }: LoadSettings, random: Random): () => number {
   if (order === 'zipfian' && keys > 2) return zipfian(keys, random);
   if (order !== 'sequential') return () => random.below(keys);

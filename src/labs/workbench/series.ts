@@ -1,8 +1,8 @@
-// The last two minutes as panels of lines.
+// Converts the last two minutes of readings to line chart panels.
 //
-// D3 gives scales, ticks and paths. A panel is drawn in a box of 100 by 100 that is stretched to
-// its place, so that lines keep their width and words are HTML. What wasn't read (the page was
-// hidden, the database closed) is a gap in the line.
+// D3 computes the scales, ticks and paths. A panel is a 100 by 100 box that is stretched to fit,
+// with constant line widths and HTML labels. A period without readings (the page was hidden, or the
+// database was closed) is a gap in the line.
 
 import { line, max, min, scaleLinear, scaleLog } from 'd3';
 import { type Point, WINDOW_MS } from './points.ts';
@@ -19,7 +19,7 @@ export interface Tick {
   readonly text: string;
 }
 
-/** A moment at which writers were held back. */
+/** A point in time at which writes were stalled. */
 export interface Stall {
   readonly percent: number;
   readonly kind: 'slowdown' | 'stop';
@@ -101,7 +101,10 @@ function panelOf(
   };
 }
 
-/** Powers of ten around the values; of none, 0.1 to 10 ms. What is 0 is drawn at the bottom. */
+/**
+ * Returns a log scale between the enclosing powers of ten, or from 0.1 to 10 ms without values.
+ * Zero is drawn at the bottom.
+ */
 function logScale(values: readonly number[]) {
   const low = 10 ** Math.floor(Math.log10(Math.max(10, min(values) ?? 100)));
   const high = 10 ** Math.ceil(Math.log10(Math.max(low * 100, max(values) ?? 0)));

@@ -1,5 +1,5 @@
-// A stream of bytes as a Blob, which browsers may keep on the disk: only a few MiB of it are in
-// memory while it is made.
+// Collects a byte stream into a Blob, which browsers can store on disk. Only a few MiB are buffered
+// at a time.
 
 const PART_BYTES = 8 << 20;
 

@@ -1,4 +1,4 @@
-// Entry of the workbench's worker.
+// The entry point of the workbench's worker.
 
 import { opfsFiles } from '../../../engine/index.ts';
 import { Host } from './host.ts';

@@ -1,5 +1,5 @@
 <script lang="ts">
-// A cluster of any size, or a swarm run by its seed.
+// The cluster lab: a Raft cluster of a chosen size, or the swarm test run for a seed.
 
 import ClusterFigure from '../../figures/shared/cluster/ClusterFigure.svelte';
 import type { ClusterScenario } from '../../figures/shared/cluster/world.ts';

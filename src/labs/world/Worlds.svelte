@@ -1,15 +1,16 @@
 <script lang="ts" generics="S extends AnyScenario">
-// One of several worlds, by its name and a seed: whichever a link names, or the reader picks.
+// A selector that shows one of several scenarios, chosen by ID and seed from a link or by the
+// reader.
 import { onMount, type Snippet } from 'svelte';
 import { figureOfLink } from '../../player/link-figure.ts';
 import type { AnyScenario } from '../../player/scenario.ts';
 
 interface Props {
-  /** What the page opens with. */
+  /** The initial scenario. */
   first: S;
-  /** Some are there for links alone. */
+  /** Scenarios that are not offered can be opened only by a link. */
   worlds: readonly { readonly id: string; readonly label: string; readonly isOffered: boolean }[];
-  /** The world of this name; undefined: there is none. */
+  /** Looks up a scenario by ID. Resolves to undefined if there is none. */
   find: (id: string) => Promise<S | undefined>;
   figure: Snippet<[scenario: S]>;
 }
@@ -23,7 +24,7 @@ let scenario: S = $state.raw(first);
 let seed = $state(first.seed);
 // svelte-ignore state_referenced_locally
 let what = $state(first.id);
-/** Goes up with each world that is asked for, so that a new one is begun. */
+/** Incremented on every selection, so that the figure is recreated. */
 let asked = $state(0);
 
 async function show(id: string, withSeed: number): Promise<void> {
@@ -35,7 +36,7 @@ async function show(id: string, withSeed: number): Promise<void> {
   asked++;
 }
 
-/** A link to another kind of world than the one that is there: the figure then opens it. */
+/** Switches to the scenario that the URL names, if it differs. The figure then opens the link. */
 async function openLink(): Promise<void> {
   const id = figureOfLink(location.hash);
   if (id === undefined || id === scenario.id) return;

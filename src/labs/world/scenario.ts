@@ -1,13 +1,13 @@
-// Clusters to do anything with: what the page "A world" shows, and what links of the console open.
+// Free-play cluster scenarios, for the cluster lab and for console links.
 
 import { TICKS_PER_MS } from '../../../engine/index.ts';
 import { type ClusterScenario, clusterScenario } from '../../figures/shared/cluster/world.ts';
 
 export const SIZES = [1, 2, 3, 4, 5, 6, 7] as const;
-/** Those that the page offers; a link may ask for any. */
+/** The sizes that the page offers. A link can request any size. */
 export const OFFERED_SIZES = [3, 5, 7] as const;
 
-/** So many servers and one client, as `ferrisdb.cluster({ nodes })` has them. */
+/** Returns a scenario with one client that matches `ferrisdb.cluster({ nodes })`. */
 export function worldOf(servers: number): ClusterScenario {
   return clusterScenario({
     id: `world-${servers}`,

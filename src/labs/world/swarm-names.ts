@@ -1,5 +1,5 @@
-// What swarm runs there are, for a page that offers them before anybody asks for one: swarm.ts
-// brings the whole store with it.
+// The names of the swarm scenarios. They are separate from swarm.ts, which imports the whole store,
+// so that a page can list them without loading it.
 
 import { SWARM_SCENARIOS } from '../../../engine/index.ts';
 
@@ -7,7 +7,7 @@ const PREFIX = 'swarm-';
 
 export const SWARM_NAMES: readonly string[] = [...SWARM_SCENARIOS.keys()];
 
-/** The figure of a swarm scenario. */
+/** Returns the figure ID of a swarm scenario. */
 export function swarmId(name: string): string {
   return PREFIX + name;
 }
@@ -16,7 +16,7 @@ export function isSwarm(id: string): boolean {
   return id.startsWith(PREFIX);
 }
 
-/** The scenario of a figure; undefined if it is none of a swarm. */
+/** Returns the swarm scenario name in a figure ID, or undefined for other figures. */
 export function swarmName(id: string): string | undefined {
   return isSwarm(id) ? id.slice(PREFIX.length) : undefined;
 }

@@ -1,8 +1,8 @@
-// A swarm run to look at: a seed, the plan that is drawn from it, and all that came of it.
+// A scenario that replays a Raft swarm test from its seed.
 //
 //     #f=swarm-raft-5.…      [1, version, seed, actions]: the stage `plan`, or a shrunk history
 //
-// It is the same world that `npm run sim -- --scenario raft-5 --from SEED --seeds 1` runs.
+// It runs the same world as `npm run sim -- --scenario raft-5 --from SEED --seeds 1`.
 
 import {
   drawSwarm,
@@ -14,7 +14,7 @@ import type { ClusterMachine } from '../../figures/shared/cluster/machine.ts';
 import { type ClusterScenario, clusterScenario } from '../../figures/shared/cluster/world.ts';
 import { swarmId, swarmName } from './swarm-names.ts';
 
-/** The figure of a swarm scenario; undefined if there is none of this id. */
+/** Returns the scenario for a swarm figure ID, or undefined if there is none. */
 export function swarmOf(id: string): ClusterScenario | undefined {
   const scenario = SWARM_SCENARIOS.get(swarmName(id) ?? '');
   return scenario && figureOf(scenario);
@@ -27,7 +27,7 @@ function figureOf(scenario: SwarmScenario): ClusterScenario {
     seed: 1,
     servers,
     spares,
-    clients: clients + 1, // the last one asks for progress at the end
+    clients: clients + 1, // the extra client checks for progress at the end
     make: (options) => swarmWorld(scenario, drawSwarm(options.seed, scenario), options),
     stages: { plan: (machine) => follow(machine, scenario) },
     script: [{ do: 'stage', stage: 'plan' }],
@@ -37,7 +37,7 @@ function figureOf(scenario: SwarmScenario): ClusterScenario {
   });
 }
 
-/** Does all that was drawn, each at its time, until the network heals. */
+/** Performs each planned action at its time, until the network heals. */
 function follow(machine: ClusterMachine, scenario: SwarmScenario): void {
   const { world } = machine;
   const { actions, healTicks } = drawSwarm(world.seed, scenario);
