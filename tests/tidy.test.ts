@@ -93,6 +93,15 @@ test('import rule: pages and figures use the engine through its public entry', (
   expectNone(problems, 'Import it from engine/index.ts; add it there if it is worth being public.');
 });
 
+test('import rule: the site imports nothing from tests/', () => {
+  // Matching the text also covers MDX pages and `import.meta.glob`.
+  const testImport = /\b(from|import|glob)[\s([]*['"](\.{0,2}\/)+tests\/[^'"]*['"]/g;
+  expectNone(
+    mentions(testImport, '{src,content}/**/*.{ts,mjs,svelte,astro,mdx}'),
+    'Move the shared code out of tests/, and import it from the test.',
+  );
+});
+
 // ------------------------------------------------------------------------------ the deterministic core
 
 /** The adapters to the world, and the asynchronous API: here alone are time, chance and promises. */

@@ -1,6 +1,5 @@
 // Numbers and link targets for the recovery page, computed at build time by running the scenarios.
 
-import crashTest from '../../../../tests/crash/store.test.ts?raw';
 import { run, scriptOf } from '../../../player/history.ts';
 import { crashAnywhere, recoverySteps } from './scenario.ts';
 import type { CrashAction, CrashEvent } from './world.ts';
@@ -11,11 +10,8 @@ const { entries } = run(crashAnywhere, scriptOf(crashAnywhere));
 export const POSITIONS = entries.length + 1;
 export const WRITES = entries.filter(({ event }) => event.type === 'client.write').length;
 
-/** The number of crash points that the extended test suite tries. */
-export const CRASH_POINTS = (/sampleSize\([\d_]+, ([\d_]+)/.exec(crashTest)?.[1] ?? '').replaceAll(
-  '_',
-  ',',
-);
+/** The number of crash points that the extended suite tries. A unit test keeps it current. */
+export const CRASH_POINTS = '10,000';
 
 /** Returns the cursor just after the first matching event. */
 function after(is: (event: CrashEvent) => boolean): number {
