@@ -4,6 +4,7 @@ import type { BadRecordReason, EventOf, Recorded, RecoveryMode } from '../../../
 import { equalBytes, hex, RecordFrame } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
 import type { Mark, Offer, Scenario } from '../../../player/scenario.ts';
+import { plural } from '../../shared/plural.ts';
 import { keptWrites, writeText } from './outcome.ts';
 import {
   type CaseState,
@@ -131,7 +132,7 @@ function changeCaption(
   const was = written.subarray(offset, offset + bytes.length);
   if (equalBytes(bytes, was)) {
     const are = bytes.length === 1 ? 'is' : 'are';
-    return [`${counted(bytes.length, 'byte')} at ${offset}`, ...of, ` ${are} back as written.`];
+    return [`${plural(bytes.length, 'byte')} at ${offset}`, ...of, ` ${are} back as written.`];
   }
   return [
     `Byte ${offset}`,
@@ -142,10 +143,6 @@ function changeCaption(
     { code: hex(was) },
     '.',
   ];
-}
-
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 const REASONS: Record<BadRecordReason, Caption> = {
@@ -178,7 +175,7 @@ function replayCaption(event: LogEvent, state: LogBytesState): Caption {
 function endCaption({ endBytes, records, verdict }: EventOf<'wal.replay.end'>): Caption {
   const judged = verdict === 'corrupt' ? { concept: 'corrupt' as const } : { code: verdict };
   return [
-    `${counted(records, 'record')} replayed, the last one ends at ${endBytes}. The log is judged: `,
+    `${plural(records, 'record')} replayed, the last one ends at ${endBytes}. The log is judged: `,
     judged,
     '.',
   ];

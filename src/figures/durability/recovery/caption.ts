@@ -3,6 +3,7 @@
 
 import { type EventOf, type Recorded, text } from '../../../../engine/index.ts';
 import type { Caption, CaptionPart } from '../../../player/caption.ts';
+import { plural } from '../../shared/plural.ts';
 import type { StoreFigureEvent } from '../../shared/store/world.ts';
 import type { CrashState } from './projection.ts';
 import type { CrashEvent, DiskChoice } from './world.ts';
@@ -28,7 +29,7 @@ const SENTENCES: Says = {
   ],
   'client.refused': ({ message }) => ['The store refuses. ', { code: message }],
   'client.map': ({ entries }) => [
-    `The client reads everything back: ${counted(entries.length, 'key')}.`,
+    `The client reads everything back: ${plural(entries.length, 'key')}.`,
   ],
   'client.read': ({ key, value }) => [
     'The client reads ',
@@ -38,7 +39,7 @@ const SENTENCES: Says = {
 
   'store.open.begin': () => ['The store is opened. First it lists its files.'],
   'store.open.end': ({ tables, records, lastSequence }) => [
-    `The store is open: ${counted(tables, 'table')}, ${counted(records, 'record')} replayed, `,
+    `The store is open: ${plural(tables, 'table')}, ${plural(records, 'record')} replayed, `,
     `last sequence number ${lastSequence}. Not a byte was written.`,
   ],
   'store.write.begin': ({ firstSequence, count }) => [
@@ -73,7 +74,7 @@ const SENTENCES: Says = {
       ? ['Now that the log has it, it goes into memory: ', entryCode(event), '.']
       : ['Into memory, as the first time: ', entryCode(event), '.'],
   'memtable.freeze': ({ entries }) => [
-    `The memtable is frozen with ${counted(entries, 'entry', 'entries')}; a new one and a new log begin.`,
+    `The memtable is frozen with ${plural(entries, 'entry', 'entries')}; a new one and a new log begin.`,
   ],
 
   'wal.create': ({ log, previousLog, previousEndBytes }) =>
@@ -105,13 +106,13 @@ const SENTENCES: Says = {
 
   'table.create': ({ table }) => [`Table ${table} is begun.`],
   'table.block.write': ({ entries }) => [
-    `${counted(entries, 'entry', 'entries')} make a block, in the order of their keys.`,
+    `${plural(entries, 'entry', 'entries')} make a block, in the order of their keys.`,
   ],
   'table.finish': ({ table, size }) => [
     `Table ${table} is complete and synced: ${size} bytes. It isn’t in the manifest yet.`,
   ],
   'table.open': ({ table, entries }) => [
-    `Table ${table} is opened: ${counted(entries, 'entry', 'entries')}. Its blocks are read when they are needed.`,
+    `Table ${table} is opened: ${plural(entries, 'entry', 'entries')}. Its blocks are read when they are needed.`,
   ],
   'table.bloom': ({ table, verdict }) => [`The filter of table ${table} says ${verdict}.`],
   'table.block.read': ({ table, offset }) => [`A block of table ${table} is read, at ${offset}.`],
@@ -145,7 +146,7 @@ const SENTENCES: Says = {
           `. This is the moment that counts: table ${added.join(', ')} is part of the database, and logs before ${logNumber} are not.`,
         ],
   'manifest.load': ({ manifest, edits, tables, logNumber }) => [
-    `Manifest ${manifest} is read: ${counted(edits, 'edit')}, ${counted(tables.length, 'table')}, `,
+    `Manifest ${manifest} is read: ${plural(edits, 'edit')}, ${plural(tables.length, 'table')}, `,
     logNumber === 0 ? 'and every log counts.' : `and logs count from ${logNumber} on.`,
   ],
 
@@ -233,7 +234,7 @@ function entryCode({ key, kind, value }: EventOf<'memtable.insert'>): CaptionPar
 }
 
 function verdictOnLog({ records, endBytes, verdict }: EventOf<'wal.replay.end'>): Caption {
-  const found = counted(records, 'record');
+  const found = plural(records, 'record');
   switch (verdict) {
     case 'whole':
       return [`The log is whole: ${found}, ${endBytes} bytes.`];
@@ -267,7 +268,7 @@ function ofPowerCut({ file, outcome, sectors }: EventOf<'power.file'>): Caption 
   return [
     'Of ',
     name,
-    `, ${counted(sectors.length, 'sector')} had something `,
+    `, ${plural(sectors.length, 'sector')} had something `,
     VOLATILE,
     `: ${count('kept')} kept, ${count('lost')} `,
     { concept: 'lost' },
@@ -283,8 +284,4 @@ function writeAt({ store }: CrashState, log: number, offset: number): string {
     ?.records.find((each) => each.offset === offset);
   const write = store.writes.find(({ id }) => id === record?.write);
   return write === undefined ? 'a record' : operationsText(write.operations);
-}
-
-function counted(count: number, one: string, many = `${one}s`): string {
-  return `${count} ${count === 1 ? one : many}`;
 }

@@ -2,6 +2,7 @@
 
 import type { EngineEvent, EventOf, Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
+import { plural } from '../../shared/plural.ts';
 import type { SideState, TreesState } from './projection.ts';
 import { type ClientEvent, POLICIES, type Setup, type TreesEvent, tableNumber } from './world.ts';
 
@@ -64,7 +65,7 @@ export function captionOfStore(event: EngineEvent, side?: SideState): Caption {
       return ['the store is opened.'];
     case 'manifest.load':
       return [
-        `the manifest names ${count(event.tables.length, 'table')}. Other files are garbage.`,
+        `the manifest names ${plural(event.tables.length, 'table')}. Other files are garbage.`,
       ];
     case 'store.flush.begin':
       return [
@@ -116,15 +117,15 @@ function finished({ table, entries, size }: EventOf<'table.finish'>, side?: Side
 
 function edited({ added, removed }: EventOf<'manifest.edit'>): Caption {
   if (removed.length === 0 && added.length === 0) return ['an edit of the manifest.'];
-  const out = removed.length > 0 ? `takes ${count(removed.length, 'table')} out and ` : '';
+  const out = removed.length > 0 ? `takes ${plural(removed.length, 'table')} out and ` : '';
   return [
-    `one edit of the manifest ${out}puts ${count(added.length, 'table')} in. This is the moment that counts.`,
+    `one edit of the manifest ${out}puts ${plural(added.length, 'table')} in. This is the moment that counts.`,
   ];
 }
 
 function begun({ inputs, outputLevel, reason, score }: EventOf<'compaction.begin'>): Caption {
   return [
-    `${reason}, a score of ${factor(score / 100)}. ${count(inputs.length, 'table')} ${inputs.length === 1 ? 'goes' : 'go'} to level ${outputLevel}: `,
+    `${reason}, a score of ${factor(score / 100)}. ${plural(inputs.length, 'table')} ${inputs.length === 1 ? 'goes' : 'go'} to level ${outputLevel}: `,
     { code: inputs.join(' ') },
     '.',
   ];
@@ -135,17 +136,13 @@ function stalled({ verdict, runs }: EventOf<'store.stall'>): Caption {
     verdict === 'stop'
       ? 'The writer works until there are fewer.'
       : 'The writer does a share of the work first.';
-  return [{ concept: 'current', text: verdict }, `: ${count(runs, 'run')} have piled up. ${what}`];
+  return [{ concept: 'current', text: verdict }, `: ${plural(runs, 'run')} have piled up. ${what}`];
 }
 
 function obsolete(file: string): Caption {
   const number = tableNumber(file);
   if (number === undefined) return [{ code: file }, ' is no longer needed, and is deleted.'];
   return ['table ', { code: String(number) }, ' is garbage, and its file is deleted.'];
-}
-
-function count(number: number, what: string): string {
-  return `${number} ${what}${number === 1 ? '' : 's'}`;
 }
 
 /** Formats an amplification factor such as `3.2`, or a dash if it is undefined. */

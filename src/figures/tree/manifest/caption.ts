@@ -3,6 +3,7 @@
 import type { EventOf, Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
 import { bytesOf } from '../../../projections/files.ts';
+import { plural } from '../../shared/plural.ts';
 import { editsIn } from './files.ts';
 import type { ManifestState } from './projection.ts';
 import { editText } from './view.ts';
@@ -17,7 +18,7 @@ export function captionOfManifest(
       return [`The client writes ${event.keys.length} keys, and asks for a flush.`];
     case 'client.scan':
       return [
-        `A scan begins. It holds on to ${count(event.tables.length, 'table')}, whatever happens to the version.`,
+        `A scan begins. It holds on to ${plural(event.tables.length, 'table')}, whatever happens to the version.`,
       ];
     case 'client.scan-end':
       return [`The scan has read ${event.keys} keys, and lets its tables go.`];
@@ -141,7 +142,7 @@ function ofStore(event: ManifestEvent, state: ManifestState): Caption {
         : [`Superblock ${event.slot} is not whole. It doesn’t count.`];
     case 'manifest.load':
       return [
-        `Manifest ${event.manifest} is read from its start: ${count(event.edits, 'edit')}, which come to ${count(event.tables.length, 'table')}.`,
+        `Manifest ${event.manifest} is read from its start: ${plural(event.edits, 'edit')}, which come to ${plural(event.tables.length, 'table')}.`,
       ];
     case 'store.open.end':
       return ['The store is open. It has deleted nothing: opening writes nothing.'];
@@ -191,8 +192,4 @@ function edited({ added, removed, logNumber }: EventOf<'manifest.edit'>): Captio
 function obsolete(file: string, { isScanning }: ManifestState): Caption {
   const scan = isScanning && file.endsWith('.sst') ? ', and no scan reads it' : '';
   return [{ code: file }, ` isn’t needed any more: the edit that says so is durable${scan}.`];
-}
-
-function count(number: number, what: string): string {
-  return `${number} ${what}${number === 1 ? '' : 's'}`;
 }
