@@ -1,7 +1,9 @@
 <script lang="ts">
-// Lines over one axis. The places stand at equal distances, whatever their values.
+// A line chart of a sweep over one axis. Points are evenly spaced, regardless of their x values.
+import ChartFrame from '../marks/ChartFrame.svelte';
+import ChartKey from '../marks/ChartKey.svelte';
 import { isMouse, type PlotProps } from './plot.ts';
-import { type Counting, scaleOf } from './scale.ts';
+import { axisTicks, type Counting, scaleOf } from './scale.ts';
 import type { Measure, Sweep } from './sweep.ts';
 
 interface Props extends PlotProps {
@@ -20,10 +22,10 @@ const numbers = $derived(
 const scale = $derived(scaleOf(numbers, counting));
 const unit = $derived(sweep.measures[0]!);
 
-/** Round numbers need no zeros behind the point. */
+/** Formats a tick without an all-zero fraction. */
 const tickText = (tick: number) => unit.show(tick).replace(/\.0+(?!\d)/, '');
 
-/** The line through all neighbors that are known. */
+/** Returns the path of a measure, with gaps where values are missing. */
 function pathOf({ id }: Measure): string {
   return run.values
     .map((values, at) => {
@@ -35,7 +37,7 @@ function pathOf({ id }: Measure): string {
     .join('');
 }
 
-function said(index: number): string {
+function describe(index: number): string {
   const values = run.values[index];
   const measured = sweep.measures.map(
     (measure) => `${measure.label} ${written(measure, values?.[measure.id])}`,
@@ -46,24 +48,17 @@ function said(index: number): string {
 
 <ul class="legend" aria-hidden="true">
   {#each sweep.measures as measure, line (measure.id)}
-    <li data-line={line}>{measure.label}</li>
+    <li><ChartKey {line}>{measure.label}</ChartKey></li>
   {/each}
 </ul>
 <div class="plot">
-  <div class="scale" aria-hidden="true">
-    {#each scale.ticks as tick (tick)}
-      <span style:bottom="{scale.place(tick) * 100}%">{tickText(tick)}</span>
-    {/each}
-  </div>
-  <div class="field" role="group" aria-label="{sweep.measures.map(({ label }) => label).join(', ')} over {sweep.x.label}">
-    <svg viewBox="0 0 {count} 1" preserveAspectRatio="none" aria-hidden="true">
-      {#each scale.ticks as tick (tick)}
-        <path class="grid" d="M0 {1 - scale.place(tick)}H{count}" />
-      {/each}
-      {#each sweep.measures as measure, line (measure.id)}
-        <path class="line" data-line={line} d={pathOf(measure)} />
-      {/each}
-    </svg>
+  <ChartFrame
+    ticks={axisTicks(scale, tickText)}
+    lines={sweep.measures.map(pathOf)}
+    width={count}
+    height={1}
+    label="{sweep.measures.map(({ label }) => label).join(', ')} over {sweep.x.label}"
+  >
     {#each sweep.x.values as value, index (value)}
       <a
         class="place"
@@ -73,7 +68,7 @@ function said(index: number): string {
         data-place={index}
         data-selected={index === selected ? '' : undefined}
         tabindex={index === selected ? 0 : -1}
-        aria-label={said(index)}
+        aria-label={describe(index)}
         onfocus={() => onselect(index)}
         onpointerenter={(event) => isMouse(event) && onselect(index)}
         onclick={(event) => onclick(event, index)}
@@ -87,7 +82,7 @@ function said(index: number): string {
         {/each}
       </a>
     {/each}
-  </div>
+  </ChartFrame>
   <div class="values" aria-hidden="true">
     {#each sweep.x.values as value, index (value)}
       <span data-selected={index === selected ? '' : undefined}>{written(sweep.x, value)}</span>
@@ -133,93 +128,22 @@ function said(index: number): string {
     margin: 0;
   }
 
-  .legend li::before {
-    display: inline-block;
-    width: 1.6rem;
-    margin-inline-end: 0.5em;
-    vertical-align: middle;
-    content: '';
-    border-top: 2.5px solid var(--tone);
-  }
-
-  [data-line] {
-    --tone: var(--c-durable);
-  }
-
-  [data-line='1'] {
-    --tone: var(--accent);
-  }
-
-  [data-line='2'] {
-    --tone: var(--ink-soft);
-  }
-
-  .legend [data-line='1']::before {
-    border-top-style: dashed;
-  }
-
-  .legend [data-line='2']::before {
-    border-top-style: dotted;
-  }
-
   .plot {
-    display: grid;
-    grid-template-columns: 4rem minmax(0, 1fr);
-    gap: 0 var(--space-2);
+    --chart-height: 13rem;
+    --scale-width: 4.5rem;
+
+    padding-top: var(--space-2);
     font-size: var(--text-min);
     color: var(--ink-soft);
   }
 
-  .scale,
-  .field {
-    position: relative;
-    height: 13rem;
-    margin-top: var(--space-2);
-  }
-
-  .scale span {
-    position: absolute;
-    right: 0;
-    translate: 0 50%;
-    font-family: var(--font-mono);
-    white-space: nowrap;
-  }
-
-  .field {
+  .plot > :global(.chart) {
     border-block-end: 1px solid var(--line-strong);
   }
 
-  svg {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
+  /* Draw the lines above the highlight of the selected column. */
+  .plot :global(svg) {
     z-index: 1;
-    overflow: visible;
-    pointer-events: none;
-  }
-
-  path {
-    fill: none;
-    vector-effect: non-scaling-stroke;
-  }
-
-  .grid {
-    stroke: var(--line);
-    stroke-width: 1px;
-  }
-
-  .line {
-    stroke: var(--tone);
-    stroke-width: 2px;
-  }
-
-  .line[data-line='1'] {
-    stroke-dasharray: 7 4;
-  }
-
-  .line[data-line='2'] {
-    stroke-dasharray: 2 4;
   }
 
   .place {
@@ -259,7 +183,7 @@ function said(index: number): string {
 
   .values {
     display: flex;
-    grid-column: 2;
+    margin-inline-start: var(--scale-width);
     font-family: var(--font-mono);
   }
 
@@ -277,7 +201,6 @@ function said(index: number): string {
   }
 
   .axis {
-    grid-column: 2;
     margin: 0;
     text-align: end;
   }
@@ -308,7 +231,7 @@ function said(index: number): string {
 
   @container figure (width < 40rem) {
     .plot {
-      grid-template-columns: 3rem minmax(0, 1fr);
+      --scale-width: 3.5rem;
     }
   }
 </style>

@@ -1,5 +1,5 @@
 <script lang="ts">
-// A map over two axes: a table whose cells are tinted, and lead to their runs.
+// A heat map of a sweep over two axes: a table whose shaded cells link to their runs.
 import { isMouse, type PlotProps } from './plot.ts';
 import { type Counting, scaleOf } from './scale.ts';
 import type { Axis, Measure, Sweep } from './sweep.ts';
@@ -27,10 +27,10 @@ let {
 const columns = $derived(sweep.x.values.length);
 const numbers = $derived(run.values.flatMap((values) => values?.[measure.id] ?? []));
 const scale = $derived(scaleOf(numbers, counting));
-/** Ink stays readable on the darkest tint. */
+/** Keeps text readable on the darkest shade. */
 const TINT_PERCENT_MAX = 42;
 
-/** Letters of the longest word in a cell: what a column needs where there is little room. */
+/** The length of the longest word in any cell, which sets the column width on narrow screens. */
 const lettersMax = $derived.by(() => {
   const texts = [
     ...sweep.x.values.map((value) => written(sweep.x, value)),

@@ -1,13 +1,14 @@
 <script lang="ts">
-// A sweep to look at: lines over one axis, or a map over two. Every place is a link to its run.
+// The figure for a sweep: a line chart over one axis, or a heat map over two. Every point links to
+// its run.
 //
-// 1. To point at a place, or to move the focus to it, is to select it: what was measured there
-//    stands below the plot. A click or Enter on the selected one follows the link: the figure of
-//    the scenario opens that run. (So on a touch screen the first tap reads, the second opens.)
-//    Before the scripts are there it is a link like any other, so `client:use` is enough.
-// 2. All places together are one tab stop; arrows, Home and End go from one to the next.
-// 3. A map is a table, and the lines have one below them: nothing is said by color or height
-//    alone.
+// 1. Hovering over or focusing a point selects it and shows its measurements below the plot. A
+//    click or Enter on the selected point opens its run in the scenario's figure, so on a touch
+//    screen the first tap selects and the second opens. Before hydration the points are ordinary
+//    links, so `client:use` is sufficient.
+// 2. The points share one tab stop. The arrow keys, Home and End move between them.
+// 3. A heat map is a table, and a line chart has a table below it, so no information is conveyed by
+//    color or position alone.
 import { onMount, tick } from 'svelte';
 import { EVENTS_MAX } from '../player/history.ts';
 import { encodeLink } from '../player/link.ts';
@@ -19,9 +20,9 @@ import { SweepRun } from './sweep-run.svelte.ts';
 
 interface Props {
   sweep: Sweep;
-  /** What the plot is to be asked. */
+  /** The figure's title. */
   question: string;
-  /** `measureAll(sweep)`, from the build. */
+  /** The result of `measureAll(sweep)` at build time. */
   known: readonly Values[];
   worker: () => Worker;
   /** The figure that opens a run; the scenario's id by default. */
@@ -72,7 +73,7 @@ onMount(() => {
   return () => run.destroy();
 });
 
-/** To the end of the run, where what was measured can be read. */
+/** Returns a link to the end of a point's run, where its measurements are visible. */
 function hrefOf(index: number): string {
   const history = historyAt(sweep, run.places[index] ?? {});
   return encodeLink(figure ?? sweep.scenario.id, { history, cursor: EVENTS_MAX });
@@ -85,7 +86,7 @@ async function select(index: number, focus = false): Promise<void> {
   root.querySelector<HTMLElement>(`[data-place="${selected}"]`)?.focus();
 }
 
-/** A place that wasn't selected yet is only selected by a click. */
+/** Selects an unselected point instead of following its link. */
 function onclick(event: MouseEvent, index: number): void {
   if (index === selected) return;
   event.preventDefault();

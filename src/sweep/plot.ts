@@ -1,13 +1,14 @@
-// What the two kinds of plots are given: the sweep's run, and what to do at a place.
+// The properties that LinePlot and MapPlot share: the sweep's state and the handlers for its
+// points.
 
 import type { Axis, Measure } from './sweep.ts';
 import type { SweepRun } from './sweep-run.svelte.ts';
 
 export interface PlotProps {
   readonly run: SweepRun;
-  /** Index of the place that is read out. */
+  /** The index of the selected point. */
   readonly selected: number;
-  /** The link that opens the run of a place. */
+  /** Returns the link that opens a point's run. */
   readonly hrefOf: (index: number) => string;
   readonly written: (axis: Axis | Measure, value: number | undefined) => string;
   readonly onselect: (index: number) => void;
@@ -15,7 +16,7 @@ export interface PlotProps {
   readonly onkeydown: (event: KeyboardEvent) => void;
 }
 
-/** A mouse reads by pointing; a finger has to tap. */
+/** Reports whether the pointer is a mouse, which selects by hovering; touch requires a tap. */
 export function isMouse({ pointerType }: PointerEvent): boolean {
   return pointerType === 'mouse';
 }

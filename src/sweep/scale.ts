@@ -1,9 +1,9 @@
-// From numbers to places on a plot, and the round numbers that are written beside it.
+// Scales that map values to positions on a chart, with round numbers for the axis ticks.
 
-/** Where a value stands between the two ends of a scale, 0 to 1. */
+/** Maps a value to its position on the scale, from 0 to 1. */
 export type Scale = (value: number) => number;
 
-/** How a scale counts: by adding or, for values over several powers of ten, by multiplying. */
+/** The kind of scale. Use `log` for values that span several orders of magnitude. */
 export type Counting = 'linear' | 'log';
 
 export interface ValueScale {
@@ -11,9 +11,17 @@ export interface ValueScale {
   readonly ticks: readonly number[];
 }
 
-/** A scale that holds all values; from zero where it is linear. Of no values, 0 to 1. */
+/** Returns a scale that covers all values. A linear scale starts at 0, and ends at 1 if empty. */
 export function scaleOf(values: readonly number[], counting: Counting = 'linear'): ValueScale {
   return counting === 'log' ? logScale(values.filter((value) => value > 0)) : linear(values);
+}
+
+/** Returns the labeled ticks of a y-axis, in the form that ChartFrame takes. */
+export function axisTicks(scale: ValueScale, format: (tick: number) => string) {
+  return scale.ticks.map((tick) => ({
+    percent: 100 - scale.place(tick) * 100,
+    text: format(tick),
+  }));
 }
 
 function linear(values: readonly number[]): ValueScale {
@@ -32,7 +40,7 @@ function logScale(values: readonly number[]): ValueScale {
   return { place, ticks };
 }
 
-/** 1, 2 or 5 times a power of ten, so that about four of them reach `top`. */
+/** Returns 1, 2 or 5 times a power of ten, such that at most four steps reach `top`. */
 function roundStep(top: number): number {
   const rough = top / 4;
   const power = 10 ** Math.floor(Math.log10(rough));

@@ -1,14 +1,14 @@
-// The worker's side of a sweep. A sweep's own worker is two lines:
+// The worker side of a sweep. A sweep's worker script needs only two lines:
 //
 //     import { serveSweep } from '../../sweep/serve.ts';
 //     serveSweep(latencyAgainstGroup);
 //
-// The page sends the places; the worker answers each as soon as it is measured, in their order,
-// and does nothing else. It is ended from outside.
+// The page sends a list of points. The worker measures them in order and posts each result as soon
+// as it is available. The page terminates the worker.
 
 import { type Coordinates, measureAt, type Sweep, type Values } from './sweep.ts';
 
-/** What the worker says. */
+/** A message from the worker to the page. */
 export type SweepMessage =
   | { readonly kind: 'measured'; readonly index: number; readonly values: Values }
   | { readonly kind: 'end' }
@@ -19,33 +19,33 @@ interface Port {
   onmessage: ((event: MessageEvent<SweepRequest>) => void) | null;
 }
 
-/** One worker may serve several sweeps; the request names the one. */
+/** A request to measure points. It names the sweep, because one worker can serve several. */
 export interface SweepRequest {
   readonly sweep: string;
   readonly places: readonly Coordinates[];
 }
 
-/** Waits for places, and measures them. */
+/** Handles measurement requests for the given sweeps. */
 export function serveSweep(...sweeps: readonly Sweep[]): void {
   const port = self as unknown as Port;
   port.onmessage = ({ data }) => {
     const sweep = sweeps.find(({ id }) => id === data.sweep);
     if (sweep) answer(sweep, data.places, (message) => port.postMessage(message));
-    else port.postMessage({ kind: 'failed', message: `there is no sweep ${data.sweep} here` });
+    else port.postMessage({ kind: 'failed', message: `unknown sweep ${data.sweep}` });
   };
 }
 
-/** Measures one place after the other. */
+/** Measures the points in order and reports each result. */
 export function answer(
   sweep: Sweep,
   places: readonly Coordinates[],
-  tell: (message: SweepMessage) => void,
+  report: (message: SweepMessage) => void,
 ): void {
   try {
     for (const [index, place] of places.entries())
-      tell({ kind: 'measured', index, values: measureAt(sweep, place) });
-    tell({ kind: 'end' });
+      report({ kind: 'measured', index, values: measureAt(sweep, place) });
+    report({ kind: 'end' });
   } catch (error) {
-    tell({ kind: 'failed', message: (error as Error).message });
+    report({ kind: 'failed', message: (error as Error).message });
   }
 }

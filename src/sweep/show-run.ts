@@ -1,10 +1,13 @@
-// Opens a run in a figure of this page, as a link in the address would.
+// Opens a run in a figure on the current page by setting the URL fragment to its share link.
 
 import { EVENTS_MAX, type History } from '../player/history.ts';
 import { encodeLink } from '../player/link.ts';
 import type { AnyAction } from '../player/scenario.ts';
 
-/** Stands so many events in, or at the end. A figure that has shown this very link before shows it again. */
+/**
+ * Shows the run at `cursor`, or at its end by default. The fragment is cleared first, so that
+ * opening the same link twice still triggers `hashchange`.
+ */
 export function showRun<A extends AnyAction>(
   figure: string,
   history: History<A>,

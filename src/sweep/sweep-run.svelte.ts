@@ -1,32 +1,36 @@
-// A sweep as the page sees it: which places are measured, by whom, and whether a worker is at it.
+// The page's state for a sweep: the measurements so far, their source, and the worker's status.
 //
 //     known (the build) --start--> running --end--> done (this browser)
 //                          ^          | cancel
-//                          +----------+  what is measured so far stays
+//                          +----------+  partial results are kept
 //
-// A worker belongs to one run: it is terminated at the end, on cancel, when the settings change
-// and when the page lets go. What an old worker still says is not listened to.
+// Each run has its own worker, which is terminated when the run ends or is canceled, when the
+// settings change, and when the component unmounts.
 
 import type { SweepMessage, SweepRequest } from './serve.ts';
 import { type Coordinates, initialSettings, placesOf, type Sweep, type Values } from './sweep.ts';
+import { WorkerJob } from './worker-job.ts';
 
 export type SweepPhase = 'known' | 'running' | 'done' | 'cancelled' | 'failed';
 
 export class SweepRun {
   readonly sweep: Sweep;
   readonly #known: readonly Values[];
-  readonly #start: () => Worker;
+  readonly #job: WorkerJob<SweepRequest, SweepMessage>;
   #settings: Coordinates = $state.raw({});
   #values: readonly (Values | undefined)[] = $state.raw([]);
   #phase: SweepPhase = $state('known');
   #failure = $state('');
-  #worker: Worker | undefined;
 
-  /** @param known of every place, with the settings as they are at first */
-  constructor(sweep: Sweep, known: readonly Values[], start: () => Worker) {
+  /** @param known the build-time measurements of every point, with the initial settings */
+  constructor(sweep: Sweep, known: readonly Values[], createWorker: () => Worker) {
     this.sweep = sweep;
     this.#known = known;
-    this.#start = start;
+    this.#job = new WorkerJob<SweepRequest, SweepMessage>(
+      createWorker,
+      (message) => this.#onMessage(message),
+      () => this.#fail('The worker could not be started.'),
+    );
     this.#settings = initialSettings(sweep);
     this.#values = known;
   }
@@ -35,7 +39,7 @@ export class SweepRun {
     return this.#settings;
   }
   readonly places: readonly Coordinates[] = $derived.by(() => placesOf(this.sweep, this.#settings));
-  /** Of each place, undefined where it isn't measured yet. */
+  /** The measurements of each point; undefined until it has been measured. */
   get values(): readonly (Values | undefined)[] {
     return this.#values;
   }
@@ -48,16 +52,16 @@ export class SweepRun {
   readonly measured: number = $derived.by(
     () => this.#values.filter((values) => values !== undefined).length,
   );
-  /** True where the build has measured these very places. */
+  /** True if the current settings are those that the build measured. */
   readonly comparable: boolean = $derived.by(() => this.#isInitial(this.#settings));
-  /** How many places have other numbers here than when the page was built. */
+  /** The number of points whose measurements differ from those of the build. */
   readonly differing: number = $derived.by(() =>
     this.comparable ? this.#values.filter((values, at) => values && !this.#agrees(at)).length : 0,
   );
 
-  /** Chooses, and measures what that makes necessary. */
+  /** Changes a setting, and measures again unless the build-time results apply. */
   choose(setting: string, value: number): void {
-    this.#end();
+    this.#job.stop();
     this.#settings = { ...this.#settings, [setting]: value };
     if (this.#isInitial(this.#settings)) this.#showKnown();
     else this.start();
@@ -68,42 +72,29 @@ export class SweepRun {
     this.#phase = 'known';
   }
 
-  /** Measures every place in a new worker. */
+  /** Measures every point in a new worker. */
   start(): void {
-    this.#end();
     this.#values = this.places.map(() => undefined);
     this.#phase = 'running';
     try {
-      this.#listen(this.#start());
+      const places = this.places.map((place) => ({ ...place }));
+      this.#job.start({ sweep: this.sweep.id, places });
     } catch (error) {
       this.#fail((error as Error).message);
     }
   }
 
   cancel(): void {
-    this.#end();
+    this.#job.stop();
     this.#phase = 'cancelled';
   }
 
-  /** Lets go of the worker. */
+  /** Terminates the worker. */
   destroy(): void {
-    this.#end();
+    this.#job.stop();
   }
 
-  #listen(worker: Worker): void {
-    this.#worker = worker;
-    worker.onmessage = ({ data }: MessageEvent<SweepMessage>) => {
-      if (worker === this.#worker) this.#hear(data);
-    };
-    worker.onerror = (event) => {
-      event.preventDefault();
-      if (worker === this.#worker) this.#fail('The worker could not be started.');
-    };
-    const places = this.places.map((place) => ({ ...place }));
-    worker.postMessage({ sweep: this.sweep.id, places } satisfies SweepRequest);
-  }
-
-  #hear(message: SweepMessage): void {
+  #onMessage(message: SweepMessage): void {
     switch (message.kind) {
       case 'measured':
         this.#values = this.#values.with(message.index, message.values);
@@ -112,20 +103,15 @@ export class SweepRun {
         this.#fail(message.message);
         break;
       case 'end':
-        this.#end();
+        this.#job.stop();
         this.#phase = 'done';
     }
   }
 
   #fail(message: string): void {
-    this.#end();
+    this.#job.stop();
     this.#failure = message;
     this.#phase = 'failed';
-  }
-
-  #end(): void {
-    this.#worker?.terminate();
-    this.#worker = undefined;
   }
 
   #isInitial(settings: Coordinates): boolean {

@@ -1,29 +1,30 @@
-// A sweep: the same scenario run many times, and one thing measured of each run.
+// Parameter sweeps: a scenario is run once for each point on one or two axes, and each run is
+// measured.
 //
 //     (scenario, axes, measures)
-//          |  one history for each place on the axes
+//          |  one history for each point on the axes
 //          v
 //     worker: run, measure ---> values ---> plot: every point links to its run
 //
-// A plot of a database is worth looking at only if you can ask of any point in it why it is
-// there. So a point is a history like any other (src/player/history.ts), and its place in the
-// plot is a share link that opens it in the figure of that scenario, event by event.
+// The reader should be able to find out why any point is where it is. Each point is therefore an
+// ordinary history (src/player/history.ts), and the plot links to that history in the scenario's
+// figure.
 //
-// 1. A place is named by its coordinates: a number for each axis and for each setting (what the
-//    reader chooses for the whole sweep). `actions` makes a history of them and nothing else;
-//    the seed is the scenario's. So a place has the same run in a worker, in Node, in the figure
-//    and behind a link.
-// 2. What is measured comes from the run's events alone. A measure is plain numbers: no NaN for
-//    "nothing there", leave it out.
-// 3. Histories are short (a few actions, see LINK_ACTIONS_MAX) and end within EVENTS_MAX events.
-//    A scenario for sweeps has one action that stands for a whole load, not one for each client.
-// 4. A worker runs the places one by one and tells each as it is known (`serve.ts`). To cancel is
-//    to terminate the worker: nobody has to look at a flag. It is loaded when the reader asks for
-//    a measurement, so a page weighs nothing more for it.
-// 5. What the page shows before that was measured by the same code when the page was built
-//    (`measureAll`), and a reader's own run is compared with it, number by number.
+// 1. A point (a `place` in the code) is identified by its coordinates: one number for each axis and
+//    for each setting. `actions` derives the history from the coordinates alone, and the seed is
+//    the scenario's, so a point has the same run in a worker, in Node, in the figure and behind a
+//    link.
+// 2. Measurements depend only on the run's events. They are plain numbers; omit a missing value
+//    instead of using NaN.
+// 3. Histories are short (see LINK_ACTIONS_MAX) and end within EVENTS_MAX events. A scenario for
+//    sweeps therefore has one action for a whole workload, not one per client.
+// 4. A worker runs the points in order and reports each result (`serve.ts`). Canceling terminates
+//    the worker, so there is no flag to poll. The worker is loaded only when the reader requests a
+//    measurement, so it adds nothing to the page's weight.
+// 5. Until then, the page shows the results of running the same code at build time (`measureAll`).
+//    The reader's results are compared with those, value by value.
 //
-// To make one: a `Sweep` in a file without Svelte, a worker of two lines, and on the page
+// To add a sweep, define a `Sweep` in a file without Svelte, add a two-line worker, and use it:
 //
 //     <XSweep client:use known={measureAll(x)} />      which is a SweepPlot with its worker
 
@@ -31,22 +32,22 @@ import type { EngineEvent, Recorded } from '../../engine/index.ts';
 import { type History, run, scriptOf } from '../player/history.ts';
 import type { AnyAction, AnyScenario } from '../player/scenario.ts';
 
-/** Something that differs from place to place. */
+/** A parameter that varies from point to point. */
 export interface Axis {
   /** The name of its coordinate. */
   readonly id: string;
   readonly label: string;
   readonly values: readonly number[];
-  /** How a value is written; as a number if absent. */
+  /** Formats a value. By default, it is shown as a plain number. */
   readonly show?: (value: number) => string;
 }
 
-/** What the reader chooses for all places at once. */
+/** A parameter that the reader sets for the whole sweep. */
 export interface Setting extends Axis {
   readonly initial: number;
 }
 
-/** What is read off a run. */
+/** A quantity measured in each run. */
 export interface Measure {
   readonly id: string;
   readonly label: string;
@@ -56,7 +57,7 @@ export interface Measure {
 /** A number for each axis and setting. */
 export type Coordinates = Readonly<Record<string, number>>;
 
-/** A number for each measure that the run has one for. */
+/** The measurements of one run, by measure ID. A measure without a value is absent. */
 export type Values = Readonly<Record<string, number>>;
 
 export interface Sweep {
@@ -64,43 +65,46 @@ export interface Sweep {
   readonly id: string;
   readonly scenario: AnyScenario;
   readonly x: Axis;
-  /** A second axis makes a map of it. */
+  /** A second axis, which turns the plot into a heat map. */
   readonly y?: Axis;
   readonly settings?: readonly Setting[];
-  /** Without `y` all of them are lines on one scale; with it, one at a time is shown. */
+  /** A line chart draws all measures on one scale; a heat map shows one at a time. */
   readonly measures: readonly Measure[];
-  /** Measured at each place, and shown beside the point that is looked at. */
+  /** Additional measures, shown only for the selected point. */
   readonly asides?: readonly Measure[];
   actions(at: Coordinates): readonly AnyAction[];
   // biome-ignore lint/suspicious/noExplicitAny: a scenario has events of its own
   measure(entries: readonly Recorded<EngineEvent | any>[], at: Coordinates): Values;
 }
 
-/** The settings as they are before the reader has chosen. */
+/** Returns the default value of each setting. */
 export function initialSettings({ settings = [] }: Sweep): Coordinates {
   return Object.fromEntries(settings.map(({ id, initial }) => [id, initial]));
 }
 
-/** Every place, row by row: `x` runs fastest. */
+/** Returns every point in row-major order: `x` varies fastest. */
 export function placesOf(sweep: Sweep, settings: Coordinates): Coordinates[] {
   const { x, y } = sweep;
   const rows = y ? y.values.map((value) => ({ ...settings, [y.id]: value })) : [settings];
   return rows.flatMap((row) => x.values.map((value) => ({ ...row, [x.id]: value })));
 }
 
-/** The run behind a place. */
+/** Returns the history of a point's run. */
 export function historyAt(sweep: Sweep, at: Coordinates): History<AnyAction> {
   return { ...scriptOf(sweep.scenario), actions: sweep.actions(at) };
 }
 
-/** Runs a place and measures it. @throws when the run does not come to its end */
+/**
+ * Runs a point's history and measures it.
+ * @throws if the run ends with an error
+ */
 export function measureAt(sweep: Sweep, at: Coordinates): Values {
   const { entries, error } = run(sweep.scenario, historyAt(sweep, at));
   if (error) throw new Error(`${sweep.id} at ${JSON.stringify(at)}: ${error.message}`);
   return sweep.measure(entries, at);
 }
 
-/** Every place with the settings as they are at first; for the build, and for tests. */
+/** Measures every point with the default settings. Used by the build and by tests. */
 export function measureAll(sweep: Sweep): Values[] {
   return placesOf(sweep, initialSettings(sweep)).map((at) => measureAt(sweep, at));
 }

@@ -1,7 +1,9 @@
 <script lang="ts">
-// The long run over time: four panels above one another, on one axis. The numbers are in the
-// table that follows it on the page.
+// Stacked charts of the long-running benchmark, with a shared x-axis. The page lists the
+// numbers in a table below.
 import type { LongResult } from '../../../bench/long.ts';
+import ChartFrame from '../../marks/ChartFrame.svelte';
+import ChartKey from '../../marks/ChartKey.svelte';
 import { panels, xTicks } from './long-views.ts';
 
 interface Props {
@@ -20,20 +22,10 @@ const across = $derived(xTicks(result));
   {#each drawn as { title: name, lines, ticks } (name)}
     <div class="panel" role="img" aria-label="{name}: {lines.map(({ label, last }) => `${label} ${last} at the end`).join(', ')}">
       <p class="name">{name}</p>
-      <div class="plot">
-        {#each ticks as { percent, text } (text)}
-          <span class="rule" style:top="{percent}%"></span>
-          <span class="tick" style:top="{percent}%">{text}</span>
-        {/each}
-        <svg viewBox="0 0 100 100" preserveAspectRatio="none" aria-hidden="true">
-          {#each lines as { label, path }, index (label)}
-            <path d={path} data-line={index} vector-effect="non-scaling-stroke" />
-          {/each}
-        </svg>
-      </div>
+      <ChartFrame {ticks} lines={lines.map(({ path }) => path)} />
       <p class="labels">
-        {#each lines as { label, last }, index (label)}
-          <span data-line={index}>{label} <b>{last}</b></span>
+        {#each lines as { label, last }, line (label)}
+          <ChartKey {line}>{label} <b>{last}</b></ChartKey>
         {/each}
       </p>
     </div>
@@ -46,6 +38,11 @@ const across = $derived(xTicks(result));
 
 <style>
   .long {
+    --chart-height: 6rem;
+    --scale-width: 3rem;
+    --line-0: var(--ink);
+    --line-1: var(--ink-soft);
+
     max-width: var(--figure-full);
     margin: var(--space-8) 0;
     padding: var(--space-4);
@@ -67,14 +64,12 @@ const across = $derived(xTicks(result));
   }
 
   .panel {
-    display: grid;
-    grid-template-columns: 3rem minmax(0, 1fr);
     margin-top: var(--space-4);
   }
 
   .name,
   .labels {
-    grid-column: 2;
+    margin-inline-start: var(--scale-width);
     color: var(--ink-soft);
   }
 
@@ -82,51 +77,6 @@ const across = $derived(xTicks(result));
     margin-bottom: var(--space-2);
     font-weight: 600;
     color: var(--ink);
-  }
-
-  .plot {
-    position: relative;
-    grid-column: 2;
-    height: 6rem;
-  }
-
-  svg {
-    position: absolute;
-    inset: 0;
-    width: 100%;
-    height: 100%;
-    overflow: visible;
-  }
-
-  path {
-    fill: none;
-    stroke: var(--ink);
-    stroke-width: 2;
-    stroke-linejoin: round;
-  }
-
-  path[data-line='1'] {
-    stroke: var(--ink-soft);
-    stroke-dasharray: 6 4;
-  }
-
-  path[data-line='2'] {
-    stroke: var(--ink-soft);
-    stroke-dasharray: 1.5 3;
-  }
-
-  .rule {
-    position: absolute;
-    inset-inline: 0;
-    border-top: 1px solid var(--line);
-  }
-
-  .tick {
-    position: absolute;
-    right: calc(100% + var(--space-2));
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    translate: 0 -50%;
   }
 
   .labels {
@@ -137,27 +87,10 @@ const across = $derived(xTicks(result));
     padding-top: var(--space-1);
   }
 
-  .labels span::before {
-    display: inline-block;
-    width: 1.5em;
-    margin-inline-end: var(--space-1);
-    border-top: 2px solid var(--ink);
-    content: '';
-    vertical-align: middle;
-  }
-
-  .labels [data-line='1']::before {
-    border-top: 2px dashed var(--ink-soft);
-  }
-
-  .labels [data-line='2']::before {
-    border-top: 2px dotted var(--ink-soft);
-  }
-
   .axis {
     position: relative;
     height: 1.5em;
-    margin: var(--space-2) 0 0 3rem;
+    margin: var(--space-2) 0 0 var(--scale-width);
     border-top: 1px solid var(--ink);
   }
 

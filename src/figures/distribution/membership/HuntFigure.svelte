@@ -1,8 +1,10 @@
 <script lang="ts">
-// The search for two leaders, in a worker: how far it is, and what it has found.
+// A figure that searches message orders for two leaders in one term. The search runs in a worker,
+// and the figure shows its progress and result.
 import { onMount } from 'svelte';
 import { scriptOf } from '../../../player/history.ts';
 import { showRun } from '../../../sweep/show-run.ts';
+import { WorkerJob } from '../../../sweep/worker-job.ts';
 import { STEPS, type StepName } from './founders.ts';
 import { DEPTH_MAX, type Hunt, type HuntReport } from './hunt.ts';
 import { moveLabel, moveName } from './moves.ts';
@@ -15,50 +17,39 @@ let step: StepName = $state('at once');
 let phase: 'ready' | 'running' | 'cancelled' | 'over' | 'failed' = $state('ready');
 let report: HuntReport | undefined = $state.raw();
 let ready = $state(false);
-let worker: Worker | undefined;
+const job = new WorkerJob<Hunt, HuntReport>(
+  () => new Worker(new URL('./hunt-worker.ts', import.meta.url), { type: 'module' }),
+  onReport,
+  () => {
+    phase = 'failed';
+  },
+);
 
 onMount(() => {
   ready = true;
-  return end;
+  return () => job.stop();
 });
 
-function end(): void {
-  worker?.terminate();
-  worker = undefined;
-}
-
 function search(): void {
-  end();
   report = undefined;
   phase = 'running';
-  const mine = new Worker(new URL('./hunt-worker.ts', import.meta.url), { type: 'module' });
-  worker = mine;
-  mine.onmessage = ({ data }: MessageEvent<HuntReport>) => {
-    if (mine === worker) hear(data);
-  };
-  mine.onerror = (event) => {
-    event.preventDefault();
-    if (mine !== worker) return;
-    end();
-    phase = 'failed';
-  };
-  mine.postMessage({ step } satisfies Hunt);
+  job.start({ step });
 }
 
-function hear(told: HuntReport): void {
-  report = told;
-  if (told.verdict === 'under way') return;
-  end();
+function onReport(latest: HuntReport): void {
+  report = latest;
+  if (latest.verdict === 'under way') return;
+  job.stop();
   phase = 'over';
 }
 
 function cancel(): void {
-  end();
+  job.stop();
   phase = 'cancelled';
 }
 
 function choose(name: StepName): void {
-  end();
+  job.stop();
   step = name;
   report = undefined;
   phase = 'ready';

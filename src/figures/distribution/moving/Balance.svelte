@@ -6,17 +6,17 @@ await prepare(balance);
 </script>
 
 <script lang="ts">
-// Three splits and two moves against a busy server; then keys that only grow.
+// An exercise in relieving a hot server by splitting and moving ranges, followed by a load of
+// sequential keys.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
-import Figure from '../../../player/Figure.svelte';
+import FigureExercise from '../../../exercise/FigureExercise.svelte';
 import { balances, LIMIT, SOLUTION } from './balance.ts';
 import MovingStage from './MovingStage.svelte';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<HistoryExercise
+<FigureExercise
   id="moving/balance"
   {label}
   title="Bring the busiest server below its limit"
@@ -31,21 +31,12 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
     actions: SOLUTION,
     say: 'Split before eel, dab and fly. Move the range of dab to one server, and that of fly to the other. Then let the load turn, and split the range of the new orders twice.',
   }}
+  question="Can three servers share the work, with {LIMIT} requests a second at most?"
+  stageLabel="Heat map"
+  stageHeight="34rem"
   {children}
 >
-  {#snippet arena(player)}
-    <Figure
-      scenario={player.scenario}
-      {player}
-      id={balance.id}
-      question="Can three servers share the work, with {LIMIT} requests a second at most?"
-      stageLabel="Heat map"
-      stageHeight="34rem"
-      source={false}
-    >
-      {#snippet stage(player)}
-        <MovingStage {player} keys={ROW_KEYS} limit={LIMIT} />
-      {/snippet}
-    </Figure>
+  {#snippet stage(player)}
+    <MovingStage {player} keys={ROW_KEYS} limit={LIMIT} />
   {/snippet}
-</HistoryExercise>
+</FigureExercise>

@@ -1,8 +1,7 @@
 <script lang="ts">
-// Servers that don't check: which moves make a client read an old value?
+// An exercise in causing a stale read when servers do not check that they own the range.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
-import Figure from '../../../player/Figure.svelte';
+import FigureExercise from '../../../exercise/FigureExercise.svelte';
 import { readsOldValue, SOLUTION } from './old-value.ts';
 import RangesStage from './RangesStage.svelte';
 import { unchecked } from './scenario.ts';
@@ -10,7 +9,7 @@ import { unchecked } from './scenario.ts';
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<HistoryExercise
+<FigureExercise
   id="ranges/old-value"
   {label}
   title="Read an old value"
@@ -25,21 +24,12 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
     actions: SOLUTION,
     say: 'Move the range, so that k’s map is wrong. Write, which only the new server hears of. Then let k read.',
   }}
+  question="What if servers didn’t check?"
+  stageLabel="Ranges"
+  stageHeight="19rem"
   {children}
 >
-  {#snippet arena(player)}
-    <Figure
-      scenario={player.scenario}
-      {player}
-      id={unchecked.id}
-      question="What if servers didn’t check?"
-      stageLabel="Ranges"
-      stageHeight="19rem"
-      source={false}
-    >
-      {#snippet stage(player)}
-        <RangesStage state={player.state} />
-      {/snippet}
-    </Figure>
+  {#snippet stage(player)}
+    <RangesStage state={player.state} />
   {/snippet}
-</HistoryExercise>
+</FigureExercise>

@@ -6,16 +6,15 @@ await prepare(burst);
 </script>
 
 <script lang="ts">
-// A burst of requests, and two limits to keep the answers quick.
+// An exercise in choosing connection and queue limits that keep latency low during a burst.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
-import Figure from '../../../player/Figure.svelte';
+import FigureExercise from '../../../exercise/FigureExercise.svelte';
 import BurstStage from './BurstStage.svelte';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<HistoryExercise
+<FigureExercise
   id="load/burst"
   {label}
   title="Keep the p99 under {LIMIT_MS} ms through a burst"
@@ -30,21 +29,13 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
     actions: SOLUTION,
     say: 'Let 5 requests wait for 8 connections. No accepted request has more than 12 before it. Without any queue, 8 or 16 connections will do, too.',
   }}
+  question="Five times the load, for half a second. Who has to wait?"
+  stageLabel="Burst"
+  stageHeight="25rem"
+  actions="none"
   {children}
 >
-  {#snippet arena(player)}
-    <Figure
-      scenario={player.scenario}
-      {player}
-      question="Five times the load, for half a second. Who has to wait?"
-      stageLabel="Burst"
-      stageHeight="25rem"
-      actions="none"
-      source={false}
-    >
-      {#snippet stage(player)}
-        <BurstStage {player} />
-      {/snippet}
-    </Figure>
+  {#snippet stage(player)}
+    <BurstStage {player} />
   {/snippet}
-</HistoryExercise>
+</FigureExercise>

@@ -1,7 +1,9 @@
 <script lang="ts">
-// Each answer is a dot, by when it came and how long it took; and the two limits.
+// The stage of the burst exercise: controls for the connection and queue limits, and a scatter plot
+// of each response by completion time and latency.
+import ChartFrame from '../../../marks/ChartFrame.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
-import { scaleOf } from '../../../sweep/scale.ts';
+import { axisTicks, scaleOf } from '../../../sweep/scale.ts';
 import { LIMIT_MS } from './burst.ts';
 import QueuePicture from './QueuePicture.svelte';
 import { BURST_MS, RUN_MS } from './requests.ts';
@@ -13,6 +15,7 @@ const uid = $props.id();
 const now = $derived(player.state);
 /** From 1 ms to 1 s. */
 const scale = scaleOf([1, 1000], 'log');
+const ticks = axisTicks(scale, (tick) => (tick < 1000 ? `${tick} ms` : '1 s'));
 const dots = $derived(
   now.answers
     .map(({ atMs, ms }) => `M${atMs.toFixed(1)} ${(1 - scale.place(ms)).toFixed(3)}h0`)
@@ -49,22 +52,14 @@ const queueText = (max: number | null) => (max === null ? 'any number' : String(
       </select></span>
     </div>
     <p class="name">Each answer, by how long it took</p>
-    <div class="plot" aria-hidden="true">
-      <div class="scale">
-        {#each scale.ticks as tick (tick)}
-          <span style:bottom="{scale.place(tick) * 100}%">{tick < 1000 ? `${tick} ms` : '1 s'}</span>
-        {/each}
-      </div>
-      <svg viewBox="0 0 {RUN_MS} 1" preserveAspectRatio="none">
-        <rect x={BURST_MS} width={BURST_MS} height="1" />
-        {#each scale.ticks as tick (tick)}
-          <path class="grid" d="M0 {1 - scale.place(tick)}H{RUN_MS}" />
-        {/each}
+    <ChartFrame {ticks} width={RUN_MS} height={1}>
+      {#snippet background()}<rect x={BURST_MS} width={BURST_MS} height="1" />{/snippet}
+      {#snippet marks()}
         <path class="limit" d="M0 {1 - scale.place(LIMIT_MS)}H{RUN_MS}" />
         <path class="dots" d={dots} />
-      </svg>
-      <span class="limit-name" style:bottom="{scale.place(LIMIT_MS) * 100}%">limit: {LIMIT_MS} ms</span>
-    </div>
+      {/snippet}
+      <span class="limit-name" style:bottom="{scale.place(LIMIT_MS) * 100}%" aria-hidden="true">limit: {LIMIT_MS} ms</span>
+    </ChartFrame>
     <p class="times" aria-hidden="true"><span>0 s</span><span>the burst</span><span></span><span>2 s</span></p>
   </div>
   <QueuePicture state={now} limitMs={LIMIT_MS} />
@@ -78,6 +73,7 @@ const queueText = (max: number | null) => (max === null ? 'any number' : String(
   }
 
   .answers {
+    --chart-height: 15rem;
     --scale-width: 3.5rem;
 
     min-width: 0;
@@ -117,51 +113,13 @@ const queueText = (max: number | null) => (max === null ? 'any number' : String(
 
   .limit-name {
     position: absolute;
-    left: calc(var(--scale-width) + 0.25rem);
+    left: 0.25rem;
     margin-block-end: 3px;
     font-size: var(--text-min);
   }
 
-  .plot {
-    position: relative;
-    display: grid;
-    grid-template-columns: var(--scale-width) minmax(0, 1fr);
-    height: 15rem;
-  }
-
-  .scale {
-    position: relative;
-  }
-
-  .scale span {
-    position: absolute;
-    right: 0.4rem;
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-    white-space: nowrap;
-    translate: 0 50%;
-  }
-
-  svg {
-    display: block;
-    width: 100%;
-    height: 100%;
-    overflow: visible;
-  }
-
   rect {
     fill: var(--band);
-  }
-
-  path {
-    fill: none;
-    vector-effect: non-scaling-stroke;
-  }
-
-  .grid {
-    stroke: var(--line);
-    stroke-width: 1px;
   }
 
   .limit {
@@ -193,11 +151,8 @@ const queueText = (max: number | null) => (max === null ? 'any number' : String(
     }
 
     .answers {
+      --chart-height: 9rem;
       --scale-width: 3.25rem;
-    }
-
-    .plot {
-      height: 9rem;
     }
   }
 </style>

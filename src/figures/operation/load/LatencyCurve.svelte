@@ -1,6 +1,8 @@
 <script lang="ts">
-// Latency over load, each point measured in a run of its own when the page was built.
-import { scaleOf } from '../../../sweep/scale.ts';
+// A chart of latency against load. Each point comes from a separate run at build time.
+import ChartFrame from '../../../marks/ChartFrame.svelte';
+import ChartKey from '../../../marks/ChartKey.svelte';
+import { axisTicks, scaleOf } from '../../../sweep/scale.ts';
 import type { CurvePoint } from './facts.ts';
 import { shortMs } from './scenario.ts';
 
@@ -19,120 +21,49 @@ const pathOf = (id: 'p50' | 'p99') =>
     .join('');
 </script>
 
-<p class="names">
-  {#each LINES as { id, name } (id)}
-    <span data-line={id}>{name} <b>{shortMs(curve[selected]?.[id] ?? 0)}</b></span>
-  {/each}
-</p>
-<div class="plot" aria-hidden="true">
-  <div class="scale">
-    {#each scale.ticks as tick (tick)}
-      <span style:bottom="{scale.place(tick) * 100}%">{tick} ms</span>
+<div class="curve">
+  <p class="names">
+    {#each LINES as { id, name }, line (id)}
+      <ChartKey {line}>{name} <b>{shortMs(curve[selected]?.[id] ?? 0)}</b></ChartKey>
     {/each}
-  </div>
-  <div class="field">
-    <svg viewBox="0 0 {curve.length} 1" preserveAspectRatio="none">
-      {#each scale.ticks as tick (tick)}
-        <path class="grid" d="M0 {1 - scale.place(tick)}H{curve.length}" />
-      {/each}
-      {#each LINES as { id } (id)}<path class="line" data-line={id} d={pathOf(id)} />{/each}
-    </svg>
+  </p>
+  <ChartFrame
+    ticks={axisTicks(scale, (tick) => `${tick} ms`)}
+    lines={LINES.map(({ id }) => pathOf(id))}
+    width={curve.length}
+    height={1}
+  >
     <span class="now" style:left={at(selected)}></span>
-    {#each LINES as { id } (id)}
+    {#each LINES as { id }, line (id)}
       <span
         class="point"
-        data-line={id}
+        data-line={line}
         style:left={at(selected)}
         style:bottom="{scale.place(curve[selected]?.[id] ?? 0) * 100}%"
       ></span>
     {/each}
-  </div>
+  </ChartFrame>
 </div>
 
 <style>
-  p {
-    margin: 0;
+  .curve {
+    --chart-height: 13rem;
+    --line-0: var(--accent);
+    --line-1: var(--c-durable);
+    --line-width: 2.5px;
   }
 
   .names {
     display: flex;
     flex-wrap: wrap;
     gap: 0 var(--space-6);
-  }
-
-  .names span::before {
-    display: inline-block;
-    width: 1.4rem;
-    margin-inline-end: 0.4em;
-    vertical-align: middle;
-    content: '';
-    border-top: 2.5px solid var(--tone);
-  }
-
-  .names [data-line='p50']::before {
-    border-top-style: dashed;
+    margin: 0 0 var(--space-3);
   }
 
   b {
     display: inline-block;
     min-width: 4.2em;
     font-family: var(--font-mono);
-  }
-
-  [data-line] {
-    --tone: var(--accent);
-  }
-
-  [data-line='p50'] {
-    --tone: var(--c-durable);
-  }
-
-  .plot {
-    display: grid;
-    grid-template-columns: var(--scale-width) minmax(0, 1fr);
-    margin-block-start: var(--space-3);
-  }
-
-  .scale,
-  .field {
-    position: relative;
-    height: 13rem;
-  }
-
-  .scale span {
-    position: absolute;
-    right: 0.4rem;
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
-    color: var(--ink-soft);
-    white-space: nowrap;
-    translate: 0 50%;
-  }
-
-  svg {
-    display: block;
-    width: 100%;
-    height: 100%;
-    overflow: visible;
-  }
-
-  path {
-    fill: none;
-    vector-effect: non-scaling-stroke;
-  }
-
-  .grid {
-    stroke: var(--line);
-    stroke-width: 1px;
-  }
-
-  .line {
-    stroke: var(--tone);
-    stroke-width: 2.5px;
-  }
-
-  .line[data-line='p50'] {
-    stroke-dasharray: 7 4;
   }
 
   .now {
@@ -161,9 +92,8 @@ const pathOf = (id: 'p50' | 'p99') =>
       min-width: 0;
     }
 
-    .scale,
-    .field {
-      height: 8rem;
+    .curve {
+      --chart-height: 8rem;
     }
   }
 </style>

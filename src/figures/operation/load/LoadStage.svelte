@@ -1,5 +1,6 @@
 <script lang="ts">
-// The curve of latency with the load below it, and beside it the run of that load: its queue.
+// The stage of the load figure: the latency curve with a load slider, next to the request queue of
+// the selected run.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import type { Curves } from './facts.ts';
 import LatencyCurve from './LatencyCurve.svelte';
@@ -11,7 +12,7 @@ let { player, curves }: { player: PlayerOf<LoadScenario>; curves: Curves } = $pr
 const uid = $props.id();
 const now = $derived(player.state);
 const isLimited = $derived(now.setup.queueMax !== null);
-/** Where the slider is while it is moved; the run follows when it is let go. */
+/** The slider's value during a drag. The run is replaced only when the slider is released. */
 let moved: number | undefined = $state();
 const perSecond = $derived(moved ?? now.setup.perSecond);
 

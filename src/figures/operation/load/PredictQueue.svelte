@@ -1,5 +1,5 @@
 <script lang="ts">
-// What a limit of the queue costs in answers, asked of the engine.
+// A prediction about how a queue limit affects throughput, checked by running the scenario.
 import { madeBy } from '../../../exercise/history.ts';
 import Prediction from '../../../exercise/Prediction.svelte';
 import { scriptOf } from '../../../player/history.ts';
@@ -12,7 +12,7 @@ const actions: readonly LoadAction[] = [
   { do: 'run', perSecond: 500, connections: 8, queueMax: QUEUE_LIMIT },
 ];
 
-/** Within a twentieth it is the same. */
+/** Treats a difference of less than 5% as no change. */
 function answer(): string {
   const { length } = madeBy(load, actions).state.answers;
   if (Math.abs(length - answered) < answered / 20) return 'same';

@@ -1,16 +1,16 @@
 <script lang="ts">
-// Every request without an answer is a square: on a connection, or waiting for one.
+// A picture of the pending requests, one square each: in flight, or waiting for a connection.
 import { RUN_MS, SLICE_MS } from './requests.ts';
 import { type LoadState, p99Of, shortMs } from './scenario.ts';
 
 interface Props {
   state: LoadState;
-  /** What the p99 should stay below. */
+  /** The target for p99 latency. */
   limitMs?: number;
 }
 let { state: now, limitMs }: Props = $props();
 
-/** More than find room. */
+/** More squares than fit in the picture. */
 const SQUARES_MAX = 420;
 const slices = RUN_MS / SLICE_MS;
 const squares = $derived(Math.min(now.sent + now.waiting, SQUARES_MAX));

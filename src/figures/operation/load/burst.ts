@@ -1,5 +1,5 @@
-// Whether a burst was survived: the requests that were accepted had their answers soon, and enough were
-// accepted. Limits are what the reader chooses; the run says what they do.
+// The scenario and check of the burst exercise. The reader chooses the limits, and passes if enough
+// requests complete and their p99 latency meets the target.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import type { HistoryMade } from '../../../exercise/history.ts';
@@ -13,7 +13,7 @@ import {
 } from './scenario.ts';
 
 export const LIMIT_MS = 50;
-/** Fewer would be easy: a database that refuses everything is quick. */
+/** The minimum number of responses. Without it, rejecting nearly everything would pass. */
 export const ANSWERED_MIN = 480;
 
 const SCRIPT: LoadAction = {

@@ -1,4 +1,4 @@
-// Numbers of the page, each from a run that its figures can open.
+// Numbers for the load page, each computed from a run that the page's figures can open.
 
 import { madeBy } from '../../../exercise/history.ts';
 import { burst } from './burst.ts';
@@ -17,7 +17,7 @@ export interface Curves {
   readonly limited: readonly CurvePoint[];
 }
 
-/** A monitoring system asks so often, say. */
+/** A plausible sampling interval for a monitoring system. */
 const WINDOW_MS = 100;
 export const OVERLOAD: LoadSetup = { perSecond: 500, connections: 8, queueMax: null };
 
@@ -31,12 +31,15 @@ function curveOf(queueMax: number | null): readonly CurvePoint[] {
   });
 }
 
-/** What the first figure shows under its slider. */
+/** Measures the latency curves of the first figure. */
 export function measureCurves(): Curves {
   return { unlimited: curveOf(null), limited: curveOf(QUEUE_LIMIT) };
 }
 
-/** Of half a second of overload that is refused nothing: what users waited, and what may be told of it. */
+/**
+ * Latency during a half-second burst with an unbounded queue: the true p99, and three statistics
+ * that could be reported in its place.
+ */
 export const TOLD = (() => {
   const { answers } = madeBy(burst, burst.script).state;
   const ms = answers.map((answer) => answer.ms);
@@ -54,7 +57,7 @@ export const TOLD = (() => {
   };
 })();
 
-/** Answers in the two seconds of an overload, with any queue and with a short one. */
+/** The number of responses in two seconds of overload, with an unbounded and a short queue. */
 export const ANSWERED = {
   unlimited: stateOf(OVERLOAD).answers.length,
   limited: stateOf({ ...OVERLOAD, queueMax: QUEUE_LIMIT }).answers.length,

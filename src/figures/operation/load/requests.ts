@@ -1,12 +1,13 @@
-// Requests that come at their own pace, whether the database keeps up or not.
+// An open-loop load generator: requests arrive at their own rate, even if the database falls
+// behind.
 //
-//     arrivals ──> queue ──> a free connection ──> leader ──> majority ──> answer
+//     arrivals ──> queue ──> a free connection ──> leader ──> majority ──> response
 //                    │ full
-//                    └──────> refused
+//                    └──────> rejected
 //
-// The database is the replicated store in the simulator: three servers, and a client for each connection,
-// which writes one key after the other. Each step of a server takes half a millisecond, so that a
-// second of overload is a few hundred requests.
+// The database is the simulated replicated store, with three servers and one client per connection.
+// Each client writes one key at a time. Each server step takes half a millisecond, so a few hundred
+// requests per second cause an overload.
 
 import {
   clusterWorld,
@@ -17,27 +18,27 @@ import {
 } from '../../../../engine/index.ts';
 
 export const RUN_MS = 2000;
-/** How long a burst lasts, and when it begins. */
+/** Both the start time and the duration of a burst. */
 export const BURST_MS = 500;
-/** Between two events of the figure. */
+/** The simulated time between two events of the figure. */
 export const SLICE_MS = 10;
 
 export interface LoadSetup {
   readonly perSecond: number;
-  /** In the middle of the run, for `BURST_MS`; absent: no burst. */
+  /** The arrival rate during the burst. If absent, there is no burst. */
   readonly burstPerSecond?: number;
   readonly connections: number;
-  /** Requests that may wait for a connection; null: as many as come. */
+  /** The maximum number of requests waiting for a connection, or null for no limit. */
   readonly queueMax: number | null;
 }
 
-/** An answered request, in milliseconds. */
+/** The timing of a completed request, in milliseconds. */
 export interface Answer {
-  /** When it was given. */
+  /** The completion time. */
   readonly atMs: number;
-  /** Since it came: what its user sees. */
+  /** The latency since arrival, which is what the user experiences. */
   readonly ms: number;
-  /** Since it was sent: what is measured by a client that only then looks at the clock. */
+  /** The latency since the request was sent, which excludes the time in the queue. */
   readonly sentMs: number;
 }
 
@@ -45,10 +46,10 @@ export interface Slice {
   readonly nowMs: number;
   readonly answers: readonly Answer[];
   readonly refused: number;
-  /** On a connection, and waiting for one. */
+  /** The number of requests in flight; `waiting` counts those in the queue. */
   readonly sent: number;
   readonly waiting: number;
-  /** How long the oldest request without an answer has been there. */
+  /** The age of the oldest pending request. */
   readonly oldestMs: number;
 }
 
@@ -62,13 +63,13 @@ const SERVERS = [1, 2, 3] as const;
 const STEP_TICKS = TICKS_PER_MS / 2;
 const NETWORK = { latency: [[1, 200, 400]] } as const;
 const DISK = { latency: [[1, 500, 1500]] } as const;
-/** By then there is a leader, and each client knows it. */
+/** Long enough for the cluster to elect a leader. */
 const ELECTION_TICKS = 600 * TICKS_PER_MS;
 const FIRST_WRITES_TICKS = 400 * TICKS_PER_MS;
-/** Clients never give up: here the queue is where a request is refused. */
+/** Clients never time out, so only the queue rejects requests. */
 const NEVER_TICKS = 60_000 * TICKS_PER_MS;
 const KEYS = 100;
-/** Requests come with a certain chance in each tenth of a millisecond. */
+/** In each tenth of a millisecond, a request arrives with a probability set by the rate. */
 const CHANCE_TICKS = TICKS_PER_MS / 10;
 const CHANCES_A_SECOND = (1000 * TICKS_PER_MS) / CHANCE_TICKS;
 
@@ -78,10 +79,10 @@ export class Requests {
   readonly #world: World;
   readonly #startTicks: number;
   readonly #waiting: Request[] = [];
-  /** By client. */
+  /** In-flight requests, by client. */
   readonly #sent = new Map<number, Request>();
   readonly #free: number[] = [];
-  /** Clients that have just had an answer. */
+  /** Clients that have just received a response. */
   readonly #answered: number[] = [];
   #answers: Answer[] = [];
   #refused = 0;
@@ -91,7 +92,7 @@ export class Requests {
   constructor(setup: LoadSetup, seed: number) {
     this.#setup = setup;
     this.#random = new Random(seed);
-    let speaker = 0;
+    let currentNode = 0;
     this.#world = clusterWorld({
       seed,
       servers: SERVERS.length,
@@ -101,19 +102,19 @@ export class Requests {
       clientTimeoutTicks: NEVER_TICKS,
       clientGiveUpTicks: NEVER_TICKS,
       stamp: (node) => {
-        speaker = node;
+        currentNode = node;
       },
       trace: ({ type }) => {
-        if (type === 'client.return') this.#answered.push(speaker);
+        if (type === 'client.return') this.#answered.push(currentNode);
       },
     });
-    this.#begin();
+    this.#warmUp();
     this.#startTicks = this.#world.nowTicks;
     this.#nextTicks = this.#drawNext(this.#startTicks);
   }
 
-  /** Each client writes once; then the servers are as slow as they will be. */
-  #begin(): void {
+  /** Warms up each client with one write, then slows the servers to `STEP_TICKS` per step. */
+  #warmUp(): void {
     const world = this.#world;
     world.run(ELECTION_TICKS);
     for (let i = 0; i < this.#setup.connections; i++) this.#write(FIRST_CLIENT + i, i);
@@ -122,29 +123,29 @@ export class Requests {
     for (const node of SERVERS) world.act({ do: 'slow', node, stepTicks: STEP_TICKS });
   }
 
-  /** Lets time go by until `ms` after the start, and tells what has happened since the last call. */
+  /** Advances to `ms` after the start, and returns what happened since the last call. */
   runUntil(ms: number): Slice {
     const world = this.#world;
     const endTicks = this.#startTicks + ms * TICKS_PER_MS;
     while (Math.min(world.nextTicks, this.#nextTicks) <= endTicks) {
       if (this.#nextTicks < world.nextTicks) this.#arrive();
       else world.step();
-      this.#take();
-      this.#give();
+      this.#complete();
+      this.#dispatch();
     }
     world.run(endTicks - world.nowTicks);
     const slice = {
       nowMs: ms,
       answers: this.#answers,
       refused: this.#refused,
-      ...this.#unanswered(),
+      ...this.#pending(),
     };
     this.#answers = [];
     this.#refused = 0;
     return slice;
   }
 
-  #unanswered(): Pick<Slice, 'sent' | 'waiting' | 'oldestMs'> {
+  #pending(): Pick<Slice, 'sent' | 'waiting' | 'oldestMs'> {
     const { nowTicks } = this.#world;
     const first = Math.min(
       this.#waiting[0]?.atTicks ?? nowTicks,
@@ -164,8 +165,8 @@ export class Requests {
     else this.#waiting.push({ number: this.#count++, atTicks, sentTicks: 0 });
   }
 
-  /** Answers free their connections. */
-  #take(): void {
+  /** Records completed requests and frees their connections. */
+  #complete(): void {
     const { nowTicks } = this.#world;
     for (const client of this.#answered.splice(0)) {
       const { atTicks, sentTicks } = this.#sent.get(client) as Request;
@@ -179,8 +180,8 @@ export class Requests {
     }
   }
 
-  /** Free connections take what has waited longest. */
-  #give(): void {
+  /** Assigns the oldest waiting requests to free connections. */
+  #dispatch(): void {
     while (this.#free.length > 0 && this.#waiting.length > 0) {
       const client = this.#free.shift() as number;
       const request = this.#waiting.shift() as Request;

@@ -1,4 +1,4 @@
-// Two seconds of load on the replicated store, in slices of ten milliseconds.
+// A scenario that applies two seconds of load to the replicated store, in slices of 10 ms.
 
 import { Histogram, type Recorded, TICKS_PER_MS } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
@@ -26,15 +26,15 @@ export interface LoadState {
 export const LOADS: readonly number[] = [50, 100, 150, 200, 250, 300, 350, 400, 450, 500];
 const BURSTS: readonly number[] = [1000];
 export const CONNECTIONS: readonly number[] = [1, 2, 4, 8, 16, 32, 64];
-/** Null: no limit. */
+/** The queue limits that the reader can choose; null means no limit. */
 export const QUEUES: readonly (number | null)[] = [0, 5, 10, 20, 50, 100, null];
 
-/** Of the checkbox in the first figure. */
+/** The queue limit that the first figure's checkbox applies. */
 export const QUEUE_LIMIT = 10;
 
 export type LoadScenario = Scenario<Context<LoadEvent>, LoadAction, LoadState, LoadEvent>;
 
-/** The same for the exercise, under another load. */
+/** Creates a load scenario. The first figure and the exercise use different loads. */
 export function loadScenario(id: string, script: LoadAction, opening: Caption): LoadScenario {
   return {
     id,
@@ -58,7 +58,7 @@ export function loadScenario(id: string, script: LoadAction, opening: Caption): 
     project,
     caption,
     label: ({ perSecond }) => `${perSecond} requests a second`,
-    offers: () => [], // the stage has its own
+    offers: () => [], // the stage has its own controls
     parse,
   };
 }
@@ -69,7 +69,7 @@ export const load = loadScenario(
   ['Requests are about to come, and each wants to write a key.'],
 );
 
-/** The time within which so many of a hundred were answered, in milliseconds. */
+/** Returns a percentile of latencies given in milliseconds. */
 export function percentileOf(values: readonly number[], percent: number): number {
   const histogram = new Histogram();
   for (const ms of values) histogram.record(ms * TICKS_PER_MS);
@@ -83,7 +83,7 @@ export function p99Of({ answers }: Pick<LoadState, 'answers'>): number {
   );
 }
 
-/** Milliseconds, as exactly as it matters. */
+/** Formats milliseconds, with one decimal place below 10 ms. */
 export function shortMs(ms: number): string {
   return `${ms < 10 ? ms.toFixed(1) : Math.round(ms)} ms`;
 }

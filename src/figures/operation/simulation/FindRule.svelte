@@ -1,11 +1,12 @@
 <script lang="ts">
-// An engine lacks a rule: a worker looks for a seed that shows it, and makes the run short; the reader
-// looks at the run, and names the rule.
+// An exercise on an engine that omits one Raft rule. A worker searches for a seed that exposes the
+// bug and shrinks the failing run; the reader inspects the run and names the missing rule.
 import { onMount, type Snippet } from 'svelte';
 import Exercise from '../../../exercise/Exercise.svelte';
 import { scriptOf } from '../../../player/history.ts';
 import { figureOfLink } from '../../../player/link-figure.ts';
 import { Player, type PlayerOf } from '../../../player/player.svelte.ts';
+import { WorkerJob } from '../../../sweep/worker-job.ts';
 import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
 import type { ClusterScenario } from '../../shared/cluster/world.ts';
 import { bugScenario } from './bug-scenario.ts';
@@ -35,7 +36,13 @@ let found: Found | undefined = $state.raw();
 let named: RuleId | undefined = $state();
 let shown: { readonly make: MakeSwarm; readonly player: PlayerOf<ClusterScenario> } | undefined =
   $state.raw();
-let worker: Worker | undefined;
+const job = new WorkerJob<Work, Report>(
+  () => new Worker(new URL('./search-worker.ts', import.meta.url), { type: 'module' }),
+  onReport,
+  () => {
+    phase = 'failed';
+  },
+);
 
 onMount(() => {
   const linked = BUGS.find(({ id }) => id === figureOfLink(location.hash));
@@ -44,47 +51,37 @@ onMount(() => {
 });
 
 function end(): void {
-  worker?.terminate();
-  worker = undefined;
+  job.stop();
   phase = 'ready';
 }
 
-/** Everything that is there is about another engine. */
+/** Switches to another engine and discards the results for the previous one. */
 function choose(id: string, changed: () => void): void {
   end();
   bug = BUGS.find((one) => one.id === id) ?? bug;
-  [report, found, shown, named] = [undefined, undefined, undefined, undefined];
+  report = undefined;
+  found = undefined;
+  shown = undefined;
+  named = undefined;
   changed();
 }
 
 function start(what: Work['do'], seed: number): void {
-  end();
   report = undefined;
   phase = 'working';
-  const mine = new Worker(new URL('./search-worker.ts', import.meta.url), { type: 'module' });
-  worker = mine;
-  mine.onmessage = ({ data }: MessageEvent<Report>) => {
-    if (mine === worker) hear(data);
-  };
-  mine.onerror = (event) => {
-    event.preventDefault();
-    if (mine !== worker) return;
-    end();
-    phase = 'failed';
-  };
-  mine.postMessage({ do: what, bug: bug.id, faults, seed } satisfies Work);
+  job.start({ do: what, bug: bug.id, faults, seed });
 }
 
-function hear(told: Report): void {
-  report = told;
-  if (told.kind === 'searching' || told.kind === 'shrinking') return;
+function onReport(latest: Report): void {
+  report = latest;
+  if (latest.kind === 'searching' || latest.kind === 'shrinking') return;
   end();
-  if (told.kind !== 'found') return;
-  found = told.found;
+  if (latest.kind !== 'found') return;
+  found = latest.found;
   void open(bug, found);
 }
 
-/** Shows what was found, or leaves it to the link in the address. */
+/** Opens the figure on the given run. Without one, the figure loads the link in the URL. */
 async function open(which: Bug, run?: Found): Promise<void> {
   const { swarmWorld: make } = await which.load();
   bug = which;

@@ -1,8 +1,8 @@
 <script lang="ts">
-// Mark what no reader can find any more; the engine's own compaction says whether that is so.
+// An exercise in marking the versions that no reader can see. The engine's compaction checks the
+// answer.
 import type { Snippet } from 'svelte';
-import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
-import Figure from '../../../player/Figure.svelte';
+import FigureExercise from '../../../exercise/FigureExercise.svelte';
 import ReadersStage from './ReadersStage.svelte';
 import { readers } from './readers.ts';
 import { knowsWhatMayGo, SOLUTION } from './readers-check.ts';
@@ -10,7 +10,7 @@ import { knowsWhatMayGo, SOLUTION } from './readers-check.ts';
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 </script>
 
-<HistoryExercise
+<FigureExercise
   id="mvcc/what-may-go"
   {label}
   title="Drop what no reader can find"
@@ -25,21 +25,12 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
     actions: SOLUTION,
     say: 'Versions 1, 4 and 8 of crab: each was replaced before the next reader came. Closing one of two readers of 3 frees nothing.',
   }}
+  question="Which versions can no reader find?"
+  stageLabel="Versions"
+  stageHeight="18rem"
   {children}
 >
-  {#snippet arena(player)}
-    <Figure
-      scenario={player.scenario}
-      {player}
-      id={readers.id}
-      question="Which versions can no reader find?"
-      stageLabel="Versions"
-      stageHeight="18rem"
-      source={false}
-    >
-      {#snippet stage(player)}
-        <ReadersStage {player} />
-      {/snippet}
-    </Figure>
+  {#snippet stage(player)}
+    <ReadersStage {player} />
   {/snippet}
-</HistoryExercise>
+</FigureExercise>
