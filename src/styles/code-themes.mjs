@@ -1,13 +1,13 @@
 /**
- * The colors of code, one theme a side, from the same inks as the page.
+ * The light and dark syntax highlighting themes, which use the same colors as the page.
  *
- * Code is mostly ink. Keywords are heavier, not brighter; strings and numbers
- * take the inks of a value and a key; comments step back. Expressive Code reads
- * these at build time, so they can't be CSS variables: keep them in step with
- * tokens.css (tests/unit/site/contrast.test.ts compares them).
+ * Most code uses the text color. Keywords are bold, strings and numbers use the colors of values
+ * and keys, and comments are muted. Expressive Code reads these colors at build time, so they
+ * cannot be CSS variables. Keep them consistent with tokens.css (tests/unit/site/contrast.test.ts
+ * compares them).
  */
 
-/** The inks of each side. `ground` is the token --surface. */
+/** The colors of each theme. `ground` is the `--surface` token. */
 export const inks = {
   light: {
     ground: '#fcfdfa',
@@ -63,11 +63,13 @@ function theme(type) {
   };
 }
 
-/** What `expressiveCode` in astro.config.mjs takes: our two themes and the frame around code. */
+/**
+ * The `expressiveCode` options for astro.config.mjs: the two themes and the code frame's styles.
+ */
 export const codeBlocks = {
   themes: [theme('light'), theme('dark')],
   useStarlightUiThemeColors: false,
-  defaultProps: { wrap: true }, // nothing scrolls sideways but the hex grid
+  defaultProps: { wrap: true }, // only the hex grid may scroll horizontally
   styleOverrides: {
     borderRadius: '0',
     borderWidth: '0',

@@ -1,9 +1,9 @@
-// The site's fonts, cut to the characters that its sources contain: 78 kB in place of 129.
+// An Astro integration that subsets the fonts to the characters in the sources (129 kB to 78 kB).
 //
 //     src/styles/fonts.css  @fontsource-variable/.../x.woff2  ─alias─>  node_modules/.cache/fonts/x.woff2
 //
-// 1. Only a build cuts them. What a reader types and the site never says is shown in the system's font.
-// 2. After the build the pages are read again: a character that was missed ends it.
+// 1. Only a build subsets the fonts. Other characters that a reader types use the system font.
+// 2. After the build, the generated pages are checked, and a missing character fails the build.
 
 import { globSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -13,13 +13,16 @@ import subsetFont from 'subset-font';
 const CSS = 'src/styles/fonts.css';
 const SOURCES = '{content,src,engine}/**/*.{md,mdx,ts,mjs,svelte,astro,css,json}';
 const FOLDER = 'node_modules/.cache/fonts';
-/** JetBrains Mono joins `=>` and the like; the site has that switched off. */
+/** JetBrains Mono has ligatures such as `=>`, which the site disables. */
 const WITHOUT_LIGATURES = /jetbrains/;
 
-/** What these fonts have beside ASCII; all else is the system's in any case. */
+/** The non-ASCII characters that these fonts contain. All others use the system font anyway. */
 const IN_FONTS = /[\u00a1-\u00ac\u00ae-\u00ff\u2013-\u2044\u20ac\u2122\u2191\u2193\u2212]/;
 
-/** Printable ASCII, and what else occurs in the texts. @param {Iterable<string>} texts */
+/**
+ * Returns printable ASCII plus every character in the texts.
+ * @param {Iterable<string>} texts
+ */
 function charactersIn(texts) {
   const found = new Set(Array.from({ length: 95 }, (_, index) => String.fromCharCode(32 + index)));
   for (const text of texts) for (const character of text) found.add(character);
@@ -47,7 +50,7 @@ export function cutFonts() {
         const missed = [...shown].filter((one) => !characters.has(one) && IN_FONTS.test(one));
         if (missed.length > 0)
           throw new Error(
-            `The fonts lack ${missed.join(' ')}: write them in a source as they are.`,
+            `The font subsets lack ${missed.join(' ')}; write these characters literally in a source file.`,
           );
       },
     },
@@ -64,7 +67,7 @@ async function cut(root, text) {
       const small = await subsetFont(font, text, { targetFormat: 'woff2', noLayoutClosure });
       const replacement = join(root, FOLDER, basename(path));
       writeFileSync(replacement, small);
-      // Not a string: that wouldn't match `...woff2?url`.
+      // Use a regular expression, because a string would not match `...woff2?url`.
       return { find: new RegExp(`^${path.replaceAll('.', '\\.')}`), replacement };
     }),
   );

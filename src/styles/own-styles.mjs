@@ -1,10 +1,12 @@
-// Every page is built with the styles of all figures of the site. Here each one keeps those that it can
-// show: of components that are in its HTML, or in a script that it can ever load.
+// An Astro integration that removes unused component styles. Every page is built with the styles of
+// all figures; this pass keeps only those of components in the page's HTML or in a script that the
+// page can load.
 //
 //     .lane.svelte-1k2j3x { ... }     kept where `svelte-1k2j3x` occurs in the page or in its scripts
 //
-// 1. Rules without such a name stay, whatever they are for.
-// 2. Linked files aren't changed, because pages share them. A link goes when no rule of its file is left.
+// 1. Rules without a component hash are always kept.
+// 2. Linked style sheets are not modified, because pages share them. A link is removed if the page
+//    needs none of its rules.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
@@ -31,7 +33,7 @@ export function ownStyles() {
 }
 
 class Site {
-  /** What each script names: components, and further scripts. */
+  /** The component hashes and other scripts that each script references. */
   #scripts = new Map();
   #sheets = new Map();
 
@@ -87,7 +89,10 @@ class Site {
   }
 }
 
-/** The CSS without the rules that are only for components which are not shown. @param {Set<string>} shown */
+/**
+ * Removes the rules that apply only to components not in `shown`.
+ * @param {Set<string>} shown
+ */
 export function rulesFor(css, shown) {
   return rulesOf(css)
     .filter((rule) => {
@@ -97,7 +102,10 @@ export function rulesFor(css, shown) {
     .join('');
 }
 
-/** The outermost rules of minified CSS, each with what is in it. @returns {string[]} */
+/**
+ * Splits minified CSS into its top-level rules.
+ * @returns {string[]}
+ */
 function rulesOf(css) {
   const rules = [];
   let [from, depth, quote] = [0, 0, ''];
