@@ -1,4 +1,5 @@
-// Whatever happens on a disk, a power cut leaves what the file contract says it leaves.
+// After any sequence of disk operations, the state that a power failure leaves satisfies the file
+// contract.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -95,7 +96,7 @@ test.each(['random', 'lose-all', 'keep-all'] as const)(
   },
 );
 
-test('lose-all leaves exactly the durable state, keep-all exactly the present one', () => {
+test('lose-all leaves exactly the durable state, and keep-all exactly the current state', () => {
   fc.assert(
     fc.property(steps, fc.nat(), (list, seed) => {
       const { disk, model } = run(list, seed);
@@ -130,7 +131,7 @@ test('the same seed gives the same disk and the same events', () => {
   );
 });
 
-test('events say what survived: sectors tile the volatile bytes, the tail is the rest of the file', () => {
+test('events describe what survived: sectors cover the volatile bytes, and the tail is the rest of the file', () => {
   fc.assert(
     fc.property(steps, fc.nat(), (list, seed) => {
       const events: EngineEvent[] = [];
@@ -163,7 +164,7 @@ test('events say what survived: sectors tile the volatile bytes, the tail is the
   );
 });
 
-test('chance reaches every fate, every kind of size and every kind of filling', () => {
+test('random crashes produce every sector outcome, size class and fill pattern', () => {
   const seen = new Set<string>();
   for (let seed = 0; seed < 200; seed++) {
     const events: EngineEvent[] = [];

@@ -1,4 +1,4 @@
-// Who may open a directory, asked with real processes, threads and containers.
+// The directory lock, tested with real processes, threads and containers.
 
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
@@ -77,7 +77,7 @@ async function expectFree(): Promise<void> {
   expect(locks()).toEqual([]);
 }
 
-test('another process is told whose lock it is; a killed one holds it no longer', async () => {
+test('a second process is told which process holds the lock, and killing the owner releases it', async () => {
   const { child, said } = await opener();
   expect(said).toBe('opened');
   await expect(nodeFiles(directory).mount()).rejects.toThrow(
@@ -89,20 +89,17 @@ test('another process is told whose lock it is; a killed one holds it no longer'
   await expectFree();
 });
 
-test.runIf(existsSync('/proc/self/stat'))(
-  'a killed process holds nothing, though nobody has waited for it',
-  async () => {
-    // A shell that becomes another program never asks how its children have ended.
-    const script = '"$@" & exec sleep 1000';
-    const { said } = await opener('sh', '-c', script, 'sh');
-    expect(said).toBe('opened');
-    const pid = Number(/^=lock\.(\d+)/.exec(locks()[0]!)![1]);
-    process.kill(pid, 'SIGKILL');
-    const state = () => readFileSync(`/proc/${pid}/stat`, 'latin1').split(') ')[1]![0];
-    while (state() !== 'Z') await new Promise((resolve) => setTimeout(resolve, 10));
-    await expectFree();
-  },
-);
+test.runIf(existsSync('/proc/self/stat'))('a zombie process does not hold the lock', async () => {
+  // A shell that becomes another program never asks how its children have ended.
+  const script = '"$@" & exec sleep 1000';
+  const { said } = await opener('sh', '-c', script, 'sh');
+  expect(said).toBe('opened');
+  const pid = Number(/^=lock\.(\d+)/.exec(locks()[0]!)![1]);
+  process.kill(pid, 'SIGKILL');
+  const state = () => readFileSync(`/proc/${pid}/stat`, 'latin1').split(') ')[1]![0];
+  while (state() !== 'Z') await new Promise((resolve) => setTimeout(resolve, 10));
+  await expectFree();
+});
 
 describe('worker threads', () => {
   async function workerThatOpens(then = ''): Promise<{ worker: Worker; said: string }> {
@@ -120,7 +117,7 @@ describe('worker threads', () => {
     return { worker, said };
   }
 
-  test('one thread at a time has it open', async () => {
+  test('only one thread at a time can open the directory', async () => {
     const volume = await nodeFiles(directory).mount();
     await expect(nodeFiles(directory).mount()).rejects.toThrow('open in this process');
     const refused = await workerThatOpens();
@@ -133,13 +130,13 @@ describe('worker threads', () => {
     await Promise.all([worker.terminate(), refused.worker.terminate()]);
   });
 
-  test('one that is terminated holds it no longer', async () => {
+  test('a terminated thread releases the lock', async () => {
     const { worker } = await workerThatOpens();
     await worker.terminate();
     await expectFree();
   });
 
-  test('one that died of an error holds it no longer, for another process either', async () => {
+  test('a thread that died of an error releases the lock, for other processes too', async () => {
     const { worker } = await workerThatOpens("setTimeout(() => { throw new Error('a bug') });");
     await new Promise((resolve) => worker.on('exit', resolve));
     expect((await opener()).said).toBe('opened');
@@ -177,7 +174,7 @@ test('containers that share a directory exclude each other, until one is killed'
   await volume.close();
 });
 
-test('what an opener leaves that ended too soon is tidied up', async () => {
+test('files left by an interrupted open are cleaned up', async () => {
   mkdirSync(directory);
   writeFileSync(join(directory, '=opening.x'), '');
   const volume = await nodeFiles(directory).mount();
@@ -187,7 +184,7 @@ test('what an opener leaves that ended too soon is tidied up', async () => {
 
 describe('lock files of version 0.1.0', () => {
   test.runIf(existsSync('/proc/self/stat'))(
-    'a process id that now belongs to another process locks nobody out',
+    'a reused process ID does not keep the directory locked',
     async () => {
       mkdirSync(directory);
       writeFileSync(join(directory, `=lock.${process.pid}.1.x`), '');
@@ -196,7 +193,7 @@ describe('lock files of version 0.1.0', () => {
     },
   );
 
-  test('a living process whose start is not known keeps its lock', async () => {
+  test('a live process with an unknown start time keeps its lock', async () => {
     mkdirSync(directory);
     writeFileSync(join(directory, `=lock.${process.ppid}.0.x`), '');
     await expect(nodeFiles(directory).mount()).rejects.toThrow(
@@ -204,7 +201,7 @@ describe('lock files of version 0.1.0', () => {
     );
   });
 
-  test('it can read ours', async () => {
+  test('version 0.1.0 can read the current lock files', async () => {
     const volume = await nodeFiles(directory).mount();
     const [, pid, startTicks] = /^=lock\.(\d+)\.(\d+)\.\w+$/.exec(locks()[0]!) ?? [];
     expect(Number(pid)).toBe(process.pid);

@@ -17,7 +17,7 @@ function diskWithTail(events: EngineEvent[] = []): FaultyFiles {
   return disk;
 }
 
-test('a dead disk stays dead, handles too, and closing a handle is still fine', () => {
+test('a dead disk and its handles reject all calls, but closing a handle still succeeds', () => {
   const disk = diskWithTail();
   const a = disk.open('a');
   disk.powerCut();
@@ -46,7 +46,7 @@ test('lose-all keeps what is durable, to the byte', () => {
   expect(after.open('a').durableBytes, 'nothing is known to a new program').toBe(0);
 });
 
-test('keep-all keeps everything, and it is durable then', () => {
+test('keep-all keeps everything and makes it durable', () => {
   const disk = diskWithTail();
   disk.create('b').append(ones(3));
   disk.powerCut();
@@ -57,7 +57,7 @@ test('keep-all keeps everything, and it is durable then', () => {
   expect(after.restart({ policy: 'lose-all' }).bytesOf('b')).toEqual(ones(3));
 });
 
-test('an explicit policy poses an exact case, and events tell it sector by sector', () => {
+test('an explicit policy sets an exact outcome, and events report it sector by sector', () => {
   const events: EngineEvent[] = [];
   const disk = diskWithTail(events);
   disk.powerCut();
@@ -87,7 +87,7 @@ test('an explicit policy poses an exact case, and events tell it sector by secto
   expect(after.bytesOf('a')).toEqual(Uint8Array.from([...ones(700), ...tail]));
 });
 
-test('a size that cuts a kept sector tears it, and loses those beyond', () => {
+test('truncation inside a kept sector tears it and loses the later sectors', () => {
   const events: EngineEvent[] = [];
   const disk = diskWithTail(events);
   disk.powerCut();
@@ -97,7 +97,7 @@ test('a size that cuts a kept sector tears it, and loses those beyond', () => {
   expect(fates.map(({ fate }) => fate)).toEqual(['kept', 'torn', 'lost']);
 });
 
-test('names: a creation vanishes and a deletion is undone, until the directory is synced', () => {
+test('creations and deletions can be lost until the directory is synced', () => {
   const events: EngineEvent[] = [];
   const disk = diskWithTail(events);
   disk.delete('a');
@@ -113,7 +113,7 @@ test('names: a creation vanishes and a deletion is undone, until the directory i
   expect(disk.restart({ policy: 'keep-all' }).list()).toEqual(['b']);
 });
 
-test('a name deleted and created again may lead to either file', () => {
+test('a name that was deleted and recreated may refer to either file', () => {
   const disk = diskWithTail();
   disk.delete('a');
   const again = disk.create('a');
@@ -135,7 +135,7 @@ test('a synced directory keeps its names', () => {
   expect(disk.durableNames).toEqual(['a']);
 });
 
-test('manual durability: in order, on request, and the watermark says what is so', () => {
+test('manual durability completes syncs in order, on request, and advances the watermark', () => {
   const disk = new FaultyFiles({ durability: 'manual' });
   let told = 0;
   disk.onDurable = () => told++;
@@ -154,7 +154,7 @@ test('manual durability: in order, on request, and the watermark says what is so
   expect(disk.durableNames).toEqual(['a']);
 });
 
-test('a lying disk reports what it does not have', () => {
+test('a lying disk reports data as durable when it is not', () => {
   const disk = new FaultyFiles({ syncLies: true });
   const a = disk.create('a');
   a.append(ones(10));
@@ -165,7 +165,7 @@ test('a lying disk reports what it does not have', () => {
   expect(disk.restart({ policy: 'lose-all' }).list()).toEqual([]);
 });
 
-test('a disk may begin to lie, goes on lying after a power cut, and may stop', () => {
+test('a disk can start lying, keeps lying after a power failure, and can stop', () => {
   const disk = new FaultyFiles();
   const a = disk.create('a');
   disk.syncDirectory();
@@ -186,7 +186,7 @@ test('a disk may begin to lie, goes on lying after a power cut, and may stop', (
   expect(after.durableBytesOf('a')).toBe(15);
 });
 
-test('cutAtCall cuts inside the n-th changing call; reads do not count', () => {
+test('cutAtCall fails the power inside the nth mutating call and ignores reads', () => {
   const disk = new FaultyFiles({ random: new Random(3) });
   disk.cutAtCall(3);
   const a = disk.create('a');
@@ -199,7 +199,7 @@ test('cutAtCall cuts inside the n-th changing call; reads do not count', () => {
   expect(size).toBeLessThan(1004);
 });
 
-test('a call cut in two has or has not been done, by seed', () => {
+test('the seed decides whether an interrupted call takes effect', () => {
   const outcomes = new Set<string>();
   for (let seed = 0; seed < 80; seed++) {
     const disk = new FaultyFiles({ random: new Random(seed) });
@@ -232,7 +232,7 @@ test('a call cut in two has or has not been done, by seed', () => {
   ]);
 });
 
-test('failNext fails once, after skipping, and says so', () => {
+test('failNext fails one call after skipping the given number, and reports it', () => {
   const events: EngineEvent[] = [];
   const disk = diskWithTail(events);
   disk.failNext('append', 'FERRIS_IO', 1);
@@ -257,7 +257,7 @@ test('failNext fails once, after skipping, and says so', () => {
   });
 });
 
-test('a failed sync of a file is never made good by a later one', () => {
+test('a later sync never makes up for a failed sync of the same file', () => {
   const disk = diskWithTail();
   const a = disk.open('a');
   disk.failNext('sync', 'FERRIS_IO');
@@ -267,7 +267,7 @@ test('a failed sync of a file is never made good by a later one', () => {
   disk.create('b').sync();
 });
 
-test('rot flips one bit, durable or not, and says where', () => {
+test('rot flips one bit, durable or not, and reports its location', () => {
   const events: EngineEvent[] = [];
   const disk = diskWithTail(events);
   disk.rot('a', 3, 7);
@@ -276,7 +276,7 @@ test('rot flips one bit, durable or not, and says where', () => {
   expect(() => disk.rot('a', 2000, 0)).toThrow('FERRIS_INVALID_ARGUMENT');
 });
 
-test('a process that ends loses nothing, and makes nothing durable', () => {
+test('a process exit loses nothing and makes nothing durable', () => {
   const disk = diskWithTail();
   const next = disk.reopen();
   expect(() => disk.list()).toThrow('FERRIS_CLOSED');
@@ -299,7 +299,7 @@ test('a source outlives its power cuts', async () => {
   expect(volume.files.open('a').size).toBe(0);
 });
 
-test('a sync cut half way never overtakes one that was asked for before it', () => {
+test('an interrupted sync never overtakes an earlier sync', () => {
   for (let seed = 0; seed < 20; seed++) {
     const disk = new FaultyFiles({ random: new Random(seed), durability: 'manual' });
     const a = disk.create('a');

@@ -1,4 +1,4 @@
-// Transactions of the write-behind, when one fails that another was begun behind.
+// Write-behind transactions when one fails after the next has started.
 
 import { expect, test } from 'vitest';
 import { connect } from '../../../engine/env/idb/connection.ts';
@@ -16,7 +16,7 @@ function appending(from: number, to: number): Job {
   return { created: from === 0 ? written : [], deleted: [], written, strict: true };
 }
 
-test('a job fails if the one before it does, though it was begun before that was known', async () => {
+test('a job fails if the previous one fails, even if it had already started', async () => {
   const name = `records ${Date.now()}`;
   const database = await connect(name, true, () => {});
   for (const from of [0, 2]) {

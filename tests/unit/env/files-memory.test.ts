@@ -29,7 +29,7 @@ test('bytes outlive a mount, not the source', async () => {
   expect(other.files.list()).toEqual([]);
 });
 
-test('deleting gives space back', () => {
+test('deleting a file frees its space', () => {
   const files = new MemoryFiles({ capacityBytes: 4 });
   files.create('a').append(new Uint8Array(4));
   const b = files.create('b');

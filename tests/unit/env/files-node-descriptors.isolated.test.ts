@@ -1,5 +1,5 @@
-// A process that has too many files open: node:fs fails when told to. Nothing has happened then, so
-// the store goes on when there are descriptors again.
+// File descriptor exhaustion, injected into node:fs. The failed call has no effect, so the store
+// resumes when descriptors are available again.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-// An append that the system cut in two, on a real file: node:fs fails when told to.
+// Partial appends to a real file, injected into node:fs.
 
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -35,7 +35,7 @@ test.each([
   ['EDQUOT', 'FERRIS_NO_SPACE'],
   ['EIO', 'FERRIS_IO'],
 ])(
-  '%s after a part was written: nothing was appended, and the next append lies where it should',
+  '%s after a partial write: the append has no effect, and the next one lands at the right offset',
   async (code, error) => {
     const directory = mkdtempSync(join(tmpdir(), 'ferrisdb-'));
     const volume = await nodeFiles(directory).mount();

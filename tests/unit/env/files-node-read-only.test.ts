@@ -1,4 +1,4 @@
-// A database that may only be read: what others gave, a mounted backup, an archive.
+// Read-only databases, such as a mounted backup or an archive.
 
 import { chmodSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -25,7 +25,7 @@ afterEach(() => {
 const contents = () =>
   readdirSync(directory).map((name) => [name, readFileSync(join(directory, name), 'hex')]);
 
-test('is read, copied and closed without a byte being written', async () => {
+test('a read-only database is read, copied and closed without any write', async () => {
   const before = contents();
   const db = await open({ files: nodeFiles(directory, { readOnly: true }), encoding: 'utf8' });
   expect(await db.get('in a table')).toBe('1');
@@ -38,7 +38,7 @@ test('is read, copied and closed without a byte being written', async () => {
   expect(contents()).toEqual(before);
 });
 
-test('takes no lock, and respects that of others', async () => {
+test('a read-only open takes no lock but respects an existing one', async () => {
   const files = nodeFiles(directory, { readOnly: true });
   const [one, other] = [await open({ files }), await open({ files })];
   const writer = await open({ files: nodeFiles(directory) });
@@ -46,7 +46,7 @@ test('takes no lock, and respects that of others', async () => {
   await Promise.all([one.close(), other.close(), writer.close()]);
 });
 
-test('its files refuse each change by themselves', async () => {
+test('the read-only file system itself rejects every modification', async () => {
   const { files, close } = await nodeFiles(directory, { readOnly: true }).mount();
   const [name] = files.list();
   const file = files.open(name!);
@@ -56,7 +56,7 @@ test('its files refuse each change by themselves', async () => {
   await close();
 });
 
-test('a directory that is not there is not made', async () => {
+test('a missing directory is not created', async () => {
   const files = nodeFiles(join(directory, 'typo'), { readOnly: true });
   await expect(open({ files })).rejects.toThrow('FERRIS_NOT_FOUND');
   expect(readdirSync(directory)).not.toContain('typo');

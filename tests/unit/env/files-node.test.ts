@@ -1,4 +1,4 @@
-// What only a real disk and real processes can show.
+// Behavior that requires a real disk and real processes.
 
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';

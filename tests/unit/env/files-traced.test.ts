@@ -14,7 +14,7 @@ function notes(events: readonly EngineEvent[]): string[] {
   });
 }
 
-test('a transcript on a disk that is durable at once', () => {
+test('transcript on a disk with immediate durability', () => {
   const events: EngineEvent[] = [];
   const files = tracedFiles(new MemoryFiles(), (event) => events.push(event));
   const a = files.create('a');
@@ -42,7 +42,7 @@ test('a transcript on a disk that is durable at once', () => {
   ]);
 });
 
-test('a transcript on a disk that is durable later, and the callback passes through', () => {
+test('transcript on a disk with delayed durability, whose callback is forwarded', () => {
   const events: EngineEvent[] = [];
   const disk = new FaultyFiles({ durability: 'manual' });
   const files = tracedFiles(disk, (event) => events.push(event));
@@ -63,7 +63,7 @@ test('a transcript on a disk that is durable later, and the callback passes thro
   expect(told).toBe(3);
 });
 
-test('a sync that fails was asked for and is not durable; other calls that fail say nothing', () => {
+test('a failed sync is traced as requested but not durable, and other failed calls emit no file event', () => {
   const events: EngineEvent[] = [];
   const trace = (event: EngineEvent) => events.push(event);
   const disk = new FaultyFiles({ trace });
@@ -83,7 +83,7 @@ test('a sync that fails was asked for and is not durable; other calls that fail 
   ]);
 });
 
-test('a file that is deleted and created again starts its watermark anew', () => {
+test('a file that is deleted and recreated gets a new watermark', () => {
   const events: EngineEvent[] = [];
   const files = tracedFiles(new MemoryFiles(), (event) => events.push(event));
   for (let round = 0; round < 2; round++) {
@@ -95,7 +95,7 @@ test('a file that is deleted and created again starts its watermark anew', () =>
   expect(events.filter(({ type }) => type === 'file.durable')).toHaveLength(2);
 });
 
-test('a listener that throws, as a power cut does, leaves the disk as the events tell it', () => {
+test('the disk matches the events even if a listener throws to simulate a power failure', () => {
   const disk = new FaultyFiles();
   const files = tracedFiles(disk, ({ type }) => {
     if (type === 'file.sync') throw new Error('cut');

@@ -11,25 +11,25 @@ const anyName = fc
   )
   .filter((name) => name !== '' && name.isWellFormed() && utf8(name).length <= FILE_NAME_BYTES_MAX);
 
-test('a name that every file system takes stays as it is', () => {
+test('a portable name is unchanged', () => {
   for (const name of ['000001.wal', 'superblock-0', 'a', '_', 'console.log'])
     expect(escapeName(name)).toBe(name);
 });
 
-test('anything else becomes hexadecimal', () => {
+test('other characters are escaped as hexadecimal', () => {
   expect(escapeName('A')).toBe('=41');
   expect(escapeName('nul.txt')).toBe('=6e756c2e747874');
   for (const name of ['.', '..', 'a.', 'A', 'a/b', '', 'é', '=61'])
     expect(escapeName(name).startsWith('=')).toBe(true);
 });
 
-test('what no name escapes to is nobody’s name', () => {
+test('a string that is not a valid escape decodes to no name', () => {
   for (const entry of ['=', '=lock.1.2.x', '=6', '=61', '=4G', 'LOCK', '.DS_Store', 'a.', 'nul']) {
     expect(unescapeName(entry), entry).toBeUndefined();
   }
 });
 
-test('every name comes back, is short enough, and has no capital letters', () => {
+test('every escaped name survives a round trip, fits the length limit and has no capital letters', () => {
   fc.assert(
     fc.property(anyName, (name) => {
       const escaped = escapeName(name);

@@ -1,5 +1,5 @@
-// One opener of a database in IndexedDB, with Web Locks and without, as on pages that came over
-// plain http from another machine.
+// Exclusive access to an IndexedDB database, with and without Web Locks. Pages served over plain
+// HTTP from another machine have no Web Locks.
 
 import { afterEach, describe, expect, test, vi } from 'vitest';
 import { idbFiles } from '../../../engine/env/idb/files-idb.ts';
@@ -29,7 +29,7 @@ describe.each(['with Web Locks', 'without Web Locks'])('%s', (locks) => {
     return idbFiles(name).mount();
   };
 
-  test('one opens it, the second and the third are refused, and the next gets in', async () => {
+  test('further opens are refused until the first one is closed', async () => {
     const name = fresh();
     const first = await open(name);
     first.files.create('a').append(Uint8Array.of(1, 2, 3));
@@ -46,7 +46,7 @@ describe.each(['with Web Locks', 'without Web Locks'])('%s', (locks) => {
     await empty.close();
   });
 
-  test('of many who open it at once one gets it', async () => {
+  test('exactly one of many concurrent opens succeeds', async () => {
     const name = fresh();
     const openings = await Promise.allSettled(Array.from({ length: 5 }, () => open(name)));
     const opened = openings.flatMap((one) => (one.status === 'fulfilled' ? [one.value] : []));
@@ -55,7 +55,7 @@ describe.each(['with Web Locks', 'without Web Locks'])('%s', (locks) => {
     await (await open(name)).close();
   });
 
-  test('a database that is deleted under its opener says so, and the deletion is done', async () => {
+  test('deleting an open database succeeds, and the open handle reports it', async () => {
     const name = fresh();
     const volume = await open(name);
     const file = volume.files.create('a');
@@ -74,7 +74,7 @@ describe.each(['with Web Locks', 'without Web Locks'])('%s', (locks) => {
   });
 });
 
-test('without Web Locks the first release is kept out, and keeps out', async () => {
+test('without Web Locks, this release and the first release exclude each other', async () => {
   vi.stubGlobal('navigator', {});
   const name = fresh();
   const old = await connectAtVersion1(name);
@@ -86,7 +86,7 @@ test('without Web Locks the first release is kept out, and keeps out', async () 
   await volume.close();
 });
 
-test('what was opened without Web Locks opens with them, and the other way round', async () => {
+test('a database opened without Web Locks also opens with them, and vice versa', async () => {
   const name = fresh();
   for (const navigator of [{}, globalThis.navigator, {}, globalThis.navigator]) {
     vi.stubGlobal('navigator', navigator);
@@ -95,7 +95,7 @@ test('what was opened without Web Locks opens with them, and the other way round
   }
 });
 
-test('a deletion that somebody else holds up is said to be late', async () => {
+test('a deletion that another connection blocks is reported as delayed', async () => {
   const name = fresh();
   const old = await connectAtVersion1(name);
   await rejects('FERRIS_LOCKED', idbFiles(name).destroy());

@@ -1,5 +1,5 @@
-// Looking at the files of a database that is at work: a `File` whose bytes have changed since it was
-// taken can't be read any more.
+// Browsing the files of a database that is in use. A `File` becomes unreadable once its contents
+// change.
 
 import { afterEach, expect, test, vi } from 'vitest';
 import { browseOpfs } from '../../../engine/env/opfs/files-opfs.ts';
@@ -30,7 +30,7 @@ function directoryOf(name: string, entries: readonly unknown[]) {
   return { kind: 'directory', name, values, getDirectoryHandle: async () => entries[0] };
 }
 
-test('a file that changes while it is read is taken anew, and one that never rests is left out', async () => {
+test('a file that changes during a read is fetched again, and one that keeps changing is skipped', async () => {
   const log = fileThatChanges('log', 2);
   const never = fileThatChanges('never', Number.POSITIVE_INFINITY);
   const root = directoryOf('ferrisdb', [directoryOf('shop', [never, log])]);

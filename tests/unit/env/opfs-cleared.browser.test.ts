@@ -1,11 +1,11 @@
-// Somebody clears the site's data while a database in OPFS is open.
+// Clearing the site's data while an OPFS database is open.
 
 import { expect, test } from 'vitest';
 import { cdp } from 'vitest/browser';
 import { open } from '../../../engine/api/open.ts';
 import { opfsFiles } from '../../../engine/env/opfs/files-opfs.ts';
 
-test('site data that are cleared under an open database are named as the reason', async () => {
+test('the error names cleared site data as the cause', async () => {
   const files = opfsFiles(`cleared ${Date.now()}`);
   const db = await open({ files, fallback: false });
   await db.put('a', '1');

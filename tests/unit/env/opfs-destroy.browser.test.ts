@@ -1,4 +1,4 @@
-// Deleting a database from the page that used it: no synchronous handle is needed for that.
+// Deleting a database from the page that used it, which needs no sync access handle.
 
 import { expect, test } from 'vitest';
 import { open } from '../../../engine/api/open.ts';

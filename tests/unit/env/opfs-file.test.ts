@@ -1,4 +1,4 @@
-// What waits to be written, on an imitation of a sync access handle that can be full.
+// Write buffering, on a simulated sync access handle that can run out of space.
 
 import { expect, test } from 'vitest';
 import { OpfsFile } from '../../../engine/env/opfs/file.ts';
@@ -46,7 +46,7 @@ function content(file: OpfsFile): number[] {
 
 const written = (disk: Disk) => disk.bytes.slice(POOL_HEADER_BYTES);
 
-test('lazy appends of a task are one write when it ends; others are written at once', async () => {
+test('lazy appends are combined into one write at the end of the task, and others are written immediately', async () => {
   const { disk, file } = fresh();
   for (let i = 0; i < 9; i++) file.append(Uint8Array.of(i), true);
   expect([disk.writes, file.size]).toEqual([0, 9]);
@@ -58,7 +58,7 @@ test('lazy appends of a task are one write when it ends; others are written at o
   expect([disk.writes, content(file)]).toEqual([2, [0, 1, 2, 3, 4, 5, 6, 7, 8, 9]]);
 });
 
-test('no more waits than the buffer holds, and what is larger is not copied', () => {
+test('pending data never exceeds the buffer, and larger appends are not copied', () => {
   const { disk, file } = fresh();
   for (let i = 0; i < 100; i++) file.append(new Uint8Array(1000).fill(i), true);
   expect([disk.writes, written(disk).length]).toEqual([1, 65_000]);
@@ -66,7 +66,7 @@ test('no more waits than the buffer holds, and what is larger is not copied', ()
   expect([disk.writes, written(disk).length]).toEqual([3, 165_536]);
 });
 
-test('the order is kept when an append that is not lazy comes between', () => {
+test('order is preserved when lazy and immediate appends are interleaved', () => {
   const { disk, file } = fresh();
   file.append(Uint8Array.of(1), true);
   file.append(Uint8Array.of(2));
@@ -79,7 +79,7 @@ test('the order is kept when an append that is not lazy comes between', () => {
   expect([written(disk), file.durableBytes]).toEqual([[1, 2, 3], 3]);
 });
 
-test('on a full disk what waits goes on waiting; the next append is refused until there is room', async () => {
+test('a full disk keeps buffered data pending and rejects appends until space is available', async () => {
   const { disk, file } = fresh();
   file.append(Uint8Array.of(1), true);
   disk.full = true;
@@ -110,7 +110,7 @@ function grown(syncs: number) {
   return { disk, file };
 }
 
-test('a file that goes on growing gets zeros ahead, and later syncs need no new length', () => {
+test('a growing file is preallocated with zeros, so later syncs do not change its length', () => {
   expect(written(grown(3).disk)).toHaveLength(30);
   const { disk, file } = grown(4);
   expect([written(disk).length, file.size]).toEqual([80 + 65_536, 40]);
@@ -127,7 +127,7 @@ test('a file that goes on growing gets zeros ahead, and later syncs need no new 
   expect(written(disk)).toHaveLength(41);
 });
 
-test('the reserve grows with its file up to 1 MiB, and is not for large syncs', () => {
+test('the reserve grows with its file up to 1 MiB and is skipped for large syncs', () => {
   const { disk, file } = grown(4);
   for (const [size, reserved] of [
     [200_000, 400_080 + 65_536],
@@ -145,7 +145,7 @@ test('the reserve grows with its file up to 1 MiB, and is not for large syncs', 
   }
 });
 
-test('a disk that refuses the zeros, or takes half of them, has none; the sync is as good', () => {
+test('failed or partial preallocation leaves no reserve and does not affect the sync', () => {
   const { disk, file } = grown(3);
   const { write } = disk;
   disk.write = (bytes, place) => {
@@ -160,7 +160,7 @@ test('a disk that refuses the zeros, or takes half of them, has none; the sync i
   expect([written(disk).length, file.durableBytes]).toEqual([39, 39]);
 });
 
-test('a refused append takes the zeros along; those of a deleted file are not looked for', () => {
+test('a rejected append discards the reserve, and the reserve of a deleted file is ignored', () => {
   const { disk, file } = grown(5);
   disk.full = true;
   expect(() => file.append(Uint8Array.of(1))).toThrow('FERRIS_NO_SPACE');
@@ -173,7 +173,7 @@ test('a refused append takes the zeros along; those of a deleted file are not lo
   expect(other.disk.bytes).toHaveLength(POOL_HEADER_BYTES);
 });
 
-test('a write that is refused leaves nothing behind, and what is dropped is not written', async () => {
+test('a rejected write leaves no data, and discarded data is not written', async () => {
   const { disk, file } = fresh();
   disk.write = (bytes, { at }) => {
     disk.bytes[at] = bytes[0] as number;

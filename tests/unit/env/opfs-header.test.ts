@@ -21,7 +21,7 @@ function expectTiled({ offset, size, children }: Span): void {
   expect(at).toBe(offset + size);
 }
 
-test('a header comes back, and its spans tile it', () => {
+test('a header survives a round trip, and its spans cover it', () => {
   const bytes = encodePoolHeader(entry);
   expect(bytes).toHaveLength(POOL_HEADER_BYTES);
   expect(decodePoolHeader(bytes, 0)).toEqual(entry);
@@ -32,12 +32,12 @@ test('a header comes back, and its spans tile it', () => {
   expectTiled(describePoolHeader(new Uint8Array(POOL_HEADER_BYTES)));
 });
 
-test('the longest name leaves the mark alone', () => {
+test('the longest name does not overwrite the marker', () => {
   const longest = { name: '\u{1F980}'.repeat(30), sequence: 2 ** 50 };
   expect(decodePoolHeader(encodePoolHeader(longest), 5)).toEqual(longest);
 });
 
-test('one byte deletes a file, whatever else the header says', () => {
+test('one byte marks a file as deleted, regardless of the rest of the header', () => {
   const bytes = encodePoolHeader(entry);
   bytes[POOL_MARK_AT] = 1;
   expect(decodePoolHeader(bytes, 1000)).toBe('deleted');
@@ -45,7 +45,7 @@ test('one byte deletes a file, whatever else the header says', () => {
   expect(decodePoolHeader(bytes, 1000)).toBe('deleted');
 });
 
-test('every flipped bit is seen: blank without content, damaged with', () => {
+test('every bit flip is detected: the file is blank if it has no content, and damaged otherwise', () => {
   const end = 24 + 18;
   for (let bit = 0; bit < end * 8; bit++) {
     const bytes = encodePoolHeader(entry);
@@ -55,7 +55,7 @@ test('every flipped bit is seen: blank without content, damaged with', () => {
   }
 });
 
-test('a header cut short, or torn between sectors, is blank', () => {
+test('a truncated or torn header is treated as blank', () => {
   const bytes = encodePoolHeader(entry);
   for (const length of [0, 1, 23, 30, 512, 4095]) {
     expect(decodePoolHeader(bytes.subarray(0, length), 0), `${length} bytes`).toBe('blank');

@@ -1,4 +1,4 @@
-// The pool on an imitation of OPFS that loses power: what a browser can't be made to show.
+// The file pool on a simulated OPFS that can lose power, which a real browser cannot be made to do.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -92,7 +92,7 @@ test('a power cut at any call leaves every file whole, or as it was before or af
   expect(cuts, 'most runs are cut').toBeGreaterThan(1000);
 });
 
-test('an empty pool says what to do, and upkeep fills it; one that is too full gives files back', async () => {
+test('an empty pool reports the remedy, and upkeep refills an empty pool and trims an oversized one', async () => {
   const disk = new Disk();
   const pool = new OpfsPool(disk.directory);
   await pool.open();
@@ -118,7 +118,7 @@ test('an empty pool says what to do, and upkeep fills it; one that is too full g
   expect(disk.files.size).toBe(8); // the next opening need not wait for more
 });
 
-test('a damaged file with content is kept aside: not listed, not used, not deleted', async () => {
+test('a damaged file with content is quarantined: not listed, reused or deleted', async () => {
   const disk = new Disk();
   const pool = new OpfsPool(disk.directory);
   await pool.open();
@@ -133,7 +133,7 @@ test('a damaged file with content is kept aside: not listed, not used, not delet
   expect([...bytes.now.subarray(POOL_HEADER_BYTES)]).toEqual([1, 2, 3]);
 });
 
-test('of two files with one name the later one counts', async () => {
+test('of two files with the same name, the later one wins', async () => {
   const disk = new Disk();
   const pool = new OpfsPool(disk.directory);
   await pool.open();
@@ -149,7 +149,7 @@ test('of two files with one name the later one counts', async () => {
   }
 });
 
-test('a count of written bytes is believed only when it can be true', () => {
+test('an implausible count of written bytes is rejected', () => {
   const handle = (count: number) => ({ write: () => count }) as unknown as SyncHandle;
   expect(() => writeAll(handle(2 ** 32 - 8), new Uint8Array(10), 0)).toThrow(
     expect.objectContaining({ name: 'QuotaExceededError' }),
@@ -186,7 +186,7 @@ test('a name is flushed with the first sync of its file, or else of the director
   expect(() => files.open('c').sync(), 'nobody knows what is on the disk').toThrow('FERRIS_IO');
 });
 
-test('a pool that the browser lets grow no further says so, and keeps some files for the next opening', async () => {
+test("a pool at the browser's file limit reports it and reserves files for the next open", async () => {
   const disk = new Disk();
   disk.handlesMax = 40;
   const pool = new OpfsPool(disk.directory);
@@ -208,7 +208,7 @@ test('a pool that the browser lets grow no further says so, and keeps some files
   await again.close();
 });
 
-test('a directory with more files than the browser opens is opened, if those with names are few enough', async () => {
+test("a directory over the browser's file limit opens if its named files fit the limit", async () => {
   const disk = new Disk();
   const pool = new OpfsPool(disk.directory);
   await pool.open();

@@ -1,4 +1,4 @@
-// Two file systems in one: names apart, durability together.
+// Prefixed views of one file system, with separate namespaces and shared durability.
 
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
@@ -7,7 +7,7 @@ import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import { Batch } from '../../../engine/lsm/batch.ts';
 import { Store } from '../../../engine/lsm/store.ts';
 
-test('each sees its own files, under the rest of their names', () => {
+test('each view sees only its own files, without the prefix', () => {
   const disk = new FaultyFiles();
   const [a, b] = [prefixedFiles(disk, 'a-'), prefixedFiles(disk, 'b-')];
   a.create('one').append(utf8('1'));
@@ -25,7 +25,7 @@ test('each sees its own files, under the rest of their names', () => {
   expect(() => b.create('two')).toThrow('FERRIS_EXISTS');
 });
 
-test('durability is told to all of them, and to who listened before', () => {
+test('durability is reported to every view and to the existing listener', () => {
   const disk = new FaultyFiles({ durability: 'manual' });
   const told: string[] = [];
   disk.onDurable = () => told.push('disk');
@@ -42,7 +42,7 @@ test('durability is told to all of them, and to who listened before', () => {
   expect(told).toEqual(['disk', 'a', 'b']);
 });
 
-test('two stores live in one directory, and come back', () => {
+test('two stores share one directory and can be reopened', () => {
   const disk = new FaultyFiles();
   const open = (files: FaultyFiles) =>
     ['a-', 'b-'].map((prefix) => Store.open({ files: prefixedFiles(files, prefix) }));

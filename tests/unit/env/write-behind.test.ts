@@ -30,7 +30,7 @@ function held() {
   return { queue, jobs };
 }
 
-test('syncs of one turn share a transaction; those that come meanwhile share the next', async () => {
+test('syncs in one tick share a transaction, and syncs that arrive during it share the next', async () => {
   const { queue, jobs } = held();
   const [a, b] = [fileOf(1, 10), fileOf(2, 20)];
   queue.sync(a);
@@ -52,7 +52,7 @@ test('syncs of one turn share a transaction; those that come meanwhile share the
   expect([a.durableBytes, queue.directoryDurable]).toEqual([11, true]);
 });
 
-test('what nobody waits for is written soon, and not strictly', async () => {
+test('unsynced data is written soon, without strict durability', async () => {
   const { queue, jobs } = held();
   const a = fileOf(1, 10);
   queue.create(a);
@@ -73,7 +73,7 @@ test('a file created and deleted between two transactions is in neither', async 
   expect(jobs[0]?.job).toEqual({ created: [], written: [], deleted: [2], strict: false });
 });
 
-test('a sync asked for by whoever waited for the last one is not forgotten', async () => {
+test('a sync requested by a waiter of the previous sync is not lost', async () => {
   const queue = new WriteBehind(async () => {}, toError);
   const a = fileOf(1, 10);
   const rounds = 50;
@@ -88,7 +88,7 @@ test('a sync asked for by whoever waited for the last one is not forgotten', asy
   }
 });
 
-test('a transaction that fails stops the queue, moves no watermark, and is told once', async () => {
+test('a failed transaction stops the queue, advances no watermark, and is reported once', async () => {
   const { queue, jobs } = held();
   const a = fileOf(1, 10);
   let told = 0;
@@ -105,7 +105,7 @@ test('a transaction that fails stops the queue, moves no watermark, and is told 
   expect(queue.failure).toMatchObject({ code: 'FERRIS_IO' });
 });
 
-test('drain waits for everything, the unsynced too', async () => {
+test('drain waits for all data, including unsynced data', async () => {
   const written: Job[] = [];
   const queue = new WriteBehind(async (job) => {
     await settled();
@@ -118,7 +118,7 @@ test('drain waits for everything, the unsynced too', async () => {
   expect(written.flatMap((job) => job.written)).toHaveLength(2);
 });
 
-test('in a hurry what waits is written at once, even beside a transaction', async () => {
+test('an urgent write starts immediately, even while a transaction is in flight', async () => {
   const { queue, jobs } = held();
   const [a, b] = [fileOf(1, 10), fileOf(2, 20)];
   queue.append(a);
