@@ -1,4 +1,4 @@
-// A hash table: what it answers (against a JavaScript Map), where it puts things, what it says.
+// The hash table: results compared with a JavaScript Map, bucket placement, and events.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -44,8 +44,8 @@ function expectSound(table: HashTable, model: ReadonlyMap<string, Uint8Array>): 
   expect(entries.map(({ key }) => table.bucketOf(key))).toEqual(buckets);
 }
 
-describe('answers', () => {
-  test('as a map does, whatever is done to it', () => {
+describe('contents', () => {
+  test('agree with a Map after random operations', () => {
     fc.assert(
       fc.property(fc.array(operation, { maxLength: 120 }), options, (operations, given) => {
         const table = new HashTable(given);
@@ -66,7 +66,7 @@ describe('answers', () => {
     );
   });
 
-  test('its events alone tell what it holds', () => {
+  test('can be reconstructed from the events alone', () => {
     fc.assert(
       fc.property(fc.array(operation, { maxLength: 60 }), options, (operations, given) => {
         const events: EngineEvent[] = [];
@@ -108,7 +108,7 @@ function replay(events: readonly EngineEvent[]): Map<string, number> {
 }
 
 describe('growth', () => {
-  test('each put pays for fewer than two moves', () => {
+  test('growth costs fewer than two moves per put, amortized', () => {
     let moves = 0;
     const trace = (event: EngineEvent) => {
       if (event.type === 'hash.move') moves++;
@@ -120,7 +120,7 @@ describe('growth', () => {
     expect(moves).toBeLessThan(10_000);
   });
 
-  test('an entry stays, or goes as many buckets on as there were', () => {
+  test('an entry stays in its bucket or moves up by the old bucket count', () => {
     const trace = (event: EngineEvent) => {
       if (event.type === 'hash.grow') from = event.from;
       if (event.type === 'hash.move') expect([event.from, event.from + from]).toContain(event.to);
@@ -131,7 +131,7 @@ describe('growth', () => {
     expect(from).toBe(256);
   });
 
-  test('chains stay short: ten thousand keys, in none more than ten', () => {
+  test('no chain exceeds ten entries with 10,000 keys', () => {
     let longest = 0;
     const trace = (event: EngineEvent) => {
       if (event.type === 'hash.visit') longest = Math.max(longest, event.entries);
@@ -148,11 +148,11 @@ describe('misuse', () => {
     expect(() => new HashTable({ buckets })).toThrow(/FERRIS_INVALID_ARGUMENT.*power of two/);
   });
 
-  test.each([0, -1, Number.NaN])('a load of %d is refused', (loadMax) => {
+  test.each([0, -1, Number.NaN])('a load factor of %d is refused', (loadMax) => {
     expect(() => new HashTable({ loadMax })).toThrow(/FERRIS_INVALID_ARGUMENT/);
   });
 
-  test('a table that changes under a walk is told of, and one that does not is walked to its end', () => {
+  test('modification during iteration is detected, and an unmodified table is iterated to the end', () => {
     const table = new HashTable();
     for (const name of ['a', 'b', 'c']) table.put(utf8(name), utf8(name));
     expect(() => {
