@@ -1,5 +1,5 @@
-// What abstract-level's own suite doesn't ask: ranges of many pages, what a read holds on to,
-// how writes are acknowledged, and what errors say. The suite itself is in tests/conformance.
+// Level API behavior that the abstract-level suite does not cover: multi-page ranges, resources
+// held by reads, write acknowledgment and error messages. That suite runs in tests/conformance.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -73,7 +73,7 @@ test('random walks over ranges of many pages agree with an array', async () => {
   await expectNothingHeld(db);
 });
 
-test('an iterator reads as of its beginning, over all of its pages', async () => {
+test('an iterator reads all pages from the snapshot taken at its creation', async () => {
   const db = await filled();
   const iterator = db.iterator();
   await db.clear();
@@ -82,7 +82,7 @@ test('an iterator reads as of its beginning, over all of its pages', async () =>
   expect(await db.keys().all()).toEqual(['later']);
 });
 
-test('an iterator that is left early holds nothing any more', async () => {
+test('an iterator that is abandoned early releases its resources', async () => {
   const db = await filled();
   for await (const [key] of db.iterator()) if (key === KEYS[1000]) break;
   const seeking = db.values();
@@ -93,7 +93,7 @@ test('an iterator that is left early holds nothing any more', async () => {
   await expectNothingHeld(db);
 });
 
-test('a signal between two pages ends the read, and all that it held', async () => {
+test('an abort between two pages ends the read and releases its resources', async () => {
   const db = await filled();
   const controller = new AbortController();
   let seen = 0;
@@ -121,7 +121,7 @@ test.each([
   expect(await db.keys().all()).toEqual(expected);
 });
 
-test('clear deletes a range with one entry, and key by key only if it is limited', async () => {
+test('clear uses a single range delete, and deletes key by key only with a limit', async () => {
   const db = await filled();
   const before = (await db.stats()).lastSequence;
   await db.clear({ gte: keyAt(10), limit: 1500 });
@@ -132,7 +132,7 @@ test('clear deletes a range with one entry, and key by key only if it is limited
   await expectNothingHeld(db);
 });
 
-test('a write is synced as the database or the call says', async () => {
+test('a write follows the sync option of the database or of the call', async () => {
   const db = fresh();
   await db.open();
   const syncsOf = async (options: object = {}) => {
@@ -151,7 +151,7 @@ test('a write is synced as the database or the call says', async () => {
   await expect(syncsOf({ sync: 'later' })).rejects.toThrow(/FERRIS_INVALID_ARGUMENT.*sync must be/);
 });
 
-test('a batch is written as it was when its operations were added', async () => {
+test('a batch captures its operations when they are added', async () => {
   const db = fresh();
   await db.open();
   const bytes = Uint8Array.of(1, 2, 3);
@@ -172,7 +172,7 @@ test('bytes that were read belong to the reader', async () => {
   await db.close();
 });
 
-test('a string is a directory in Node, and its second opener is told that it is locked', async () => {
+test('a string location is a directory in Node, and a second open reports that it is locked', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'ferrisdb-level-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const first = new FerrisLevel<string, { n: number }>(directory, { valueEncoding: 'json' });
@@ -190,7 +190,7 @@ test('a string is a directory in Node, and its second opener is told that it is 
   await third.close();
 });
 
-test('a place that is none, and a snapshot of another database, are told so', async () => {
+test('an invalid location and a snapshot of another database are rejected', async () => {
   expect(() => new FerrisLevel('')).toThrow(/FERRIS_INVALID_ARGUMENT.*location must be/);
   expect(() => new FerrisLevel({} as FilesSource)).toThrow('FERRIS_INVALID_ARGUMENT');
   const [one, other] = [fresh(), fresh()];
@@ -201,7 +201,7 @@ test('a place that is none, and a snapshot of another database, are told so', as
   expect(() => one.getSync('key', { snapshot })).toThrow(/another database/);
 });
 
-test('the store can be spoken to only while it is open', async () => {
+test('the store is accessible only while it is open', async () => {
   const db = fresh();
   await db.open();
   await db.close();
