@@ -61,7 +61,7 @@ function write(store: Store, random: Random, batches: number): void {
 
 const SMALL = { memtableBytes: 2048, tableBytes: 4096, levelBytes: 8192, level0Tables: 2 };
 
-test('a checkpoint is the store of that moment, and a second one takes what is new', () => {
+test('a checkpoint captures the current state, and a second checkpoint copies only new files', () => {
   let kept = 0;
   for (let seed = 1; seed <= 20; seed++) {
     const random = new Random(seed);
@@ -85,7 +85,7 @@ test('a checkpoint is the store of that moment, and a second one takes what is n
   expect(kept).toBeGreaterThan(0);
 });
 
-test('a copy goes on while the store is written to and compacted', () => {
+test('a copy continues while the store is written to and compacted', () => {
   const random = new Random(3);
   const store = Store.open({ files: new MemoryFiles(), ...SMALL });
   write(store, random, 200);
@@ -105,7 +105,7 @@ test('a copy goes on while the store is written to and compacted', () => {
   store.close();
 });
 
-test('a place that holds something else is refused and left alone', () => {
+test('a destination that holds other data is rejected and left unchanged', () => {
   const store = Store.open({ files: new MemoryFiles() });
   store.write(new Batch().put(utf8('a'), utf8('1')));
   const strange = new MemoryFiles();
@@ -125,7 +125,7 @@ test('a place that holds something else is refused and left alone', () => {
   store.close();
 });
 
-test('power cuts at every call of a checkpoint leave the copy before it, the new one, or none', () => {
+test('a power failure at any call of a checkpoint leaves the previous copy, the new one, or none', () => {
   for (const hasOlder of [false, true]) {
     const random = new Random(11);
     const store = Store.open({ files: new MemoryFiles(), ...SMALL });
@@ -192,7 +192,7 @@ function outcomeOf(
   return 'before';
 }
 
-test('verify finds each damage', () => {
+test('verify detects every kind of corruption', () => {
   const random = new Random(5);
   const files = new MemoryFiles();
   const store = Store.open({ files, ...SMALL, compaction: 'none' });

@@ -85,7 +85,7 @@ const plain = (operations: readonly Operation[]) =>
     value: 'value' in one ? [...one.value] : undefined,
   }));
 
-test('a batch of every kind is read as it was written', () => {
+test('a batch with every kind of operation survives a round trip', () => {
   fc.assert(
     fc.property(operations, fc.nat(), (written, sequence) => {
       const { bytes, count } = batchOf(written);
@@ -113,7 +113,7 @@ test('sequence numbers up to the highest safe one are kept', () => {
   expect(outcome(() => checkBatch(bytes))).toBe('FERRIS_CORRUPTION');
 });
 
-test('checking and reading agree on damaged bytes', () => {
+test('validation and decoding agree on corrupt input', () => {
   fc.assert(
     fc.property(operations, fc.nat(), fc.nat(255), fc.nat(), (written, where, byte, cut) => {
       const whole = batchOf(written).bytes;
@@ -144,7 +144,7 @@ test('spans of a batch tile it, down to the parts of values', () => {
   );
 });
 
-test('an empty range deletes nothing, and one upside down is refused', () => {
+test('an empty range deletes nothing, and an inverted range is rejected', () => {
   const batch = new Batch().deleteRange(utf8('a'), utf8('a'));
   expect(batch.count).toBe(0);
   expect(outcome(() => batch.deleteRange(utf8('b'), utf8('a')))).toBe('FERRIS_INVALID_ARGUMENT');
@@ -153,7 +153,7 @@ test('an empty range deletes nothing, and one upside down is refused', () => {
   expect(checkBatch(batch.bytes).count).toBe(0);
 });
 
-test('bad operators and times are refused, and leave the batch as it was', () => {
+test('invalid operators and expiry times are rejected and leave the batch unchanged', () => {
   const batch = new Batch().put(utf8('a'), utf8('1'));
   const { size } = batch;
   const bad = 'multiply' as OperatorName;
@@ -164,7 +164,7 @@ test('bad operators and times are refused, and leave the batch as it was', () =>
   expect([batch.size, batch.count]).toEqual([size, 1]);
 });
 
-test('what no writer of ours makes is corruption', () => {
+test('encodings that the writer never produces are corruption', () => {
   const entry = (kind: number, key: number[], value: number[]) =>
     Uint8Array.of(
       ...[0, 0, 0, 0, 0, 0, 0, 0, 1, 0, 0, 0],
@@ -181,7 +181,7 @@ test('what no writer of ours makes is corruption', () => {
   for (const bytes of damaged) expect(outcome(() => checkBatch(bytes))).toBe('FERRIS_CORRUPTION');
 });
 
-test('what is too large is refused, and leaves the batch as it was', () => {
+test('oversized input is rejected and leaves the batch unchanged', () => {
   const batch = new Batch().put(new Uint8Array(KEY_BYTES_MAX), new Uint8Array(VALUE_BYTES_MAX));
   const { size, count } = batch;
   const key = Uint8Array.of(1);

@@ -12,7 +12,7 @@ function finish(db: Store): void {
   while (db.workDue) db.work();
 }
 
-test('a key has changed when it was put, deleted, merged or lay in a deleted range since', () => {
+test('a key counts as changed after a put, delete, merge or covering range delete', () => {
   const db = store();
   for (let n = 0; n < 6; n++) db.write(new Batch().put(key(n), utf8('old')));
   const snapshot = db.snapshot();
@@ -29,7 +29,7 @@ test('a key has changed when it was put, deleted, merged or lay in a deleted ran
   }
 });
 
-test('a key that was not there and is written is a change of the gap around it', () => {
+test('inserting a new key changes the gap that contains it', () => {
   const db = store();
   db.write(new Batch().put(key(1), utf8('1')).put(key(9), utf8('9')));
   const snapshot = db.snapshot();
@@ -38,7 +38,7 @@ test('a key that was not there and is written is a change of the gap around it',
   expect(snapshot.changeIn({ start: key(6), end: key(8) })).toBeUndefined();
 });
 
-test('random writes, flushes and compactions: what differs from the snapshot has changed', () => {
+test('every difference from a snapshot is reported after random writes, flushes and compactions', () => {
   for (let seed = 1; seed <= 60; seed++) {
     const random = new Random(seed);
     const db = store();

@@ -74,7 +74,7 @@ test('leveled: nothing is due below the thresholds', () => {
   expect(scoreOf(levels, 1, sizes)).toBeCloseTo(0.3);
 });
 
-test('leveled: level 0 goes down whole, with what it overlaps', () => {
+test('leveled: all of level 0 is compacted with the tables that it overlaps', () => {
   const flushed = [4, 5, 6, 7].map((number) => table(number, 0, 'f', 'm'));
   const levels = version(...flushed, table(1, 1, 'a', 'e'), table(2, 1, 'g', 'h'));
   const choice = leveled.choose(levels, sizes);
@@ -82,12 +82,12 @@ test('leveled: level 0 goes down whole, with what it overlaps', () => {
   expect(choice).toMatchObject({ outputLevel: 1, score: 100 });
 });
 
-test('leveled: the oldest flushed table goes alone when it is in nobody’s way', () => {
+test('leveled: the oldest flushed table moves down alone when it overlaps nothing', () => {
   const flushed = [4, 5, 6, 7].map((number) => table(number, 0, `k${number}0`, `k${number}9`));
   expect(numbers(leveled.choose(version(...flushed), sizes)?.inputs)).toEqual([4]);
 });
 
-test('leveled: of a deeper level goes the table that rewrites least for its size', () => {
+test('leveled: a deeper level picks the table with the smallest overlap for its size', () => {
   const levels = version(
     table(10, 1, 'a', 'f', 600),
     table(11, 1, 'g', 'p', 600),
@@ -100,14 +100,14 @@ test('leveled: of a deeper level goes the table that rewrites least for its size
   expect(choice).toMatchObject({ outputLevel: 2, score: 120 });
 });
 
-test('tiered: runs of like size are merged, newest first, and stand where they stood', () => {
+test('tiered: runs of similar size are merged, newest first, and keep their position', () => {
   const flushed = [6, 7, 8, 9].map((number) => table(number, 0, 'a', 'z', 100));
   const choice = tiered.choose(version(...flushed, table(1, 6, 'a', 'z', 5000)), sizes);
   expect(numbers(choice?.inputs)).toEqual([6, 7, 8, 9]);
   expect(choice?.outputLevel).toBe(5);
 });
 
-test('tiered: when the newest run has outgrown the others, older ones that are alike go first', () => {
+test('tiered: when the newest run has outgrown the others, similar older runs are merged first', () => {
   const levels = version(
     table(9, 0, 'a', 'z', 100),
     ...[6, 7, 8].map((number) => table(number, 0, 'a', 'z', 900)),
@@ -118,7 +118,7 @@ test('tiered: when the newest run has outgrown the others, older ones that are a
   expect(choice?.outputLevel).toBe(5);
 });
 
-test('tiered: when newer runs weigh as much as the oldest, everything becomes one', () => {
+test('tiered: all runs are merged when the newer runs are as large as the oldest', () => {
   const levels = version(
     ...[7, 8, 9].map((number) => table(number, 0, 'a', 'z', 100)),
     table(5, 5, 'a', 'z', 900),
@@ -129,7 +129,7 @@ test('tiered: when newer runs weigh as much as the oldest, everything becomes on
   expect(choice?.outputLevel).toBe(6);
 });
 
-test('tiered: a merge of some flushed tables stays among them, as one table', () => {
+test('tiered: merging some flushed tables gives one table that stays among them', () => {
   const { store, put, get } = storeOf({ compaction: 'tiered', level0Tables: 2 });
   for (let round = 0; round < 12; round++) {
     for (let i = 0; i < 20; i++) put(`key ${(i * 7) % 20}`, `${round} ${'x'.repeat(30)}`);
@@ -140,7 +140,7 @@ test('tiered: a merge of some flushed tables stays among them, as one table', ()
   expect(store.stats().levels.filter(({ tables }) => tables > 0).length).toBeLessThan(5);
 });
 
-test('data written in order moves down and is never written again', () => {
+test('data written in key order moves down without being rewritten', () => {
   const { store, events, put } = storeOf({
     compaction: 'leveled',
     levelBytes: 4096,
@@ -157,7 +157,7 @@ test('data written in order moves down and is never written again', () => {
   expect(events.filter(({ type }) => type === 'compaction.begin')).toHaveLength(moves);
 });
 
-test('a delete goes when nothing older can be left, and not before', () => {
+test('a tombstone is dropped only when no older version can remain', () => {
   const { store, put, get } = storeOf();
   put('a', '1');
   put('b', '1');
@@ -176,7 +176,7 @@ test('a delete goes when nothing older can be left, and not before', () => {
   expect([get('a'), get('b')]).toEqual([undefined, '1']);
 });
 
-test('a range delete goes with what it hides, and is cut where tables are cut', () => {
+test('a range delete is dropped with the entries that it hides, and is split at table boundaries', () => {
   const { store, put, get } = storeOf({ tableBytes: 600 });
   for (let i = 0; i < 60; i++) put(`key ${i + 10}`, 'x'.repeat(50));
   store.flush();
@@ -213,7 +213,7 @@ test('a scan keeps the files that it reads until it is closed', () => {
   expect(tables()).toHaveLength(1);
 });
 
-test('a writer that compaction can’t follow does a share of it, and then all of it', () => {
+test('a writer that outpaces compaction does part of the work, and eventually all of it', () => {
   const { store, events, put } = storeOf({
     compaction: 'leveled',
     level0Tables: 2,
@@ -228,7 +228,7 @@ test('a writer that compaction can’t follow does a share of it, and then all o
   expect(store.stats().slowdowns).toBeGreaterThan(0);
 });
 
-test('tables are compacted as they are named, if that keeps newer above older', () => {
+test('a manual compaction is accepted only if it keeps newer data above older data', () => {
   const { store, put, get, events } = storeOf();
   for (const value of ['1', '2', '3']) {
     put('a', value);
@@ -252,7 +252,7 @@ test('tables are compacted as they are named, if that keeps newer above older', 
   expect(store.stats().levels.map(({ tables }) => tables)).toEqual([1, 0, 0, 1, 0, 0, 0]);
 });
 
-test('options change while it is open, and wrong ones change nothing', () => {
+test('options can change while the store is open, and invalid options change nothing', () => {
   const { store } = storeOf();
   store.setOptions({ memtableBytes: 4096, compaction: 'tiered' });
   expect(store.options).toMatchObject({

@@ -1,5 +1,5 @@
-// Scans over long stretches that range deletes hide: the same answers as a sorted map, and no walk
-// through what is gone.
+// Scans over long runs of keys hidden by range deletes. Results match a sorted map, and the scan
+// skips the deleted keys without reading them.
 
 import { expect, test } from 'vitest';
 import { text, utf8 } from '../../../engine/base/bytes.ts';
@@ -72,7 +72,7 @@ test('random range deletes, over all runs and as of any snapshot', () => {
   }
 });
 
-test.each([false, true])('a scan reads no block of what is deleted (reverse: %s)', (reverse) => {
+test.each([false, true])('a scan skips the blocks of a deleted range (reverse: %s)', (reverse) => {
   const store = Store.open({
     files: new MemoryFiles(),
     memtableBytes: 1 << 15,

@@ -1,5 +1,5 @@
-// Any file, whole or damaged, is described to its end, window by window as well as at once, and
-// the command prints what the description says.
+// File dumps. Any file, intact or corrupt, is described completely, either in windows or all at
+// once, and the command prints that description.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -69,7 +69,7 @@ function byWindows(name: string, bytes: Uint8Array, step: number): Span[] {
   return [...seen.values()].sort((a, b) => a.offset - b.offset);
 }
 
-test('a file is known by its first bytes, or else by its name', () => {
+test('a file type is detected from the first bytes, or else from the name', () => {
   expect([...all.keys()].sort()).toContain('superblock-0');
   for (const [name, bytes] of all) {
     expect(fileKind('found.bin', bytes)).toBe(fileKind(name, bytes));
@@ -82,13 +82,13 @@ test('a file is known by its first bytes, or else by its name', () => {
 });
 
 describe('windows', () => {
-  test('show together what is shown at once', () => {
+  test('together match the full description', () => {
     for (const [name, bytes] of all)
       for (const step of [1, 50, 300, 1000])
         expect(byWindows(name, bytes, step)).toEqual(describeFile(name, bytes).children ?? []);
   });
 
-  test(`of ${RUNS} files with flipped bits and cut ends, too`, () => {
+  test(`also match for ${RUNS} files with bit flips and truncation`, () => {
     const random = new Random(3);
     for (let run = 0; run < RUNS; run++) {
       const [name, whole] = random.pick([...all]);
@@ -151,7 +151,7 @@ describe('the command', () => {
     expect(run(join(folder, 'rotten')).stdout).toMatch(/1 damaged place: /);
   });
 
-  test('as JSON, a part a line; and no more lines than asked for', () => {
+  test('prints one JSON line per part and respects the line limit', () => {
     const lines = run('--json', path).stdout.trim().split('\n');
     const parts = lines.map((line) => JSON.parse(line));
     expect(parts.map(({ name }) => name)).toEqual(
@@ -163,7 +163,7 @@ describe('the command', () => {
     expect(short.stderr).toContain('Stopped after 3 lines');
   });
 
-  test('says what to do when it is called wrongly', () => {
+  test('explains its usage after invalid arguments', () => {
     for (const args of [[], ['a', 'b'], ['--max', 'x', path], ['--what', path]]) {
       const { status, stderr } = run(...args);
       expect(status).toBe(2);

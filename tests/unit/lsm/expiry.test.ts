@@ -18,7 +18,7 @@ function stored(expiresMs: number, value: Uint8Array): Uint8Array {
   return concatBytes(header, value);
 }
 
-test('a value and its time come back, and the layout table reads the same bytes', () => {
+test('a value and its expiry time survive a round trip and match the layout table', () => {
   expect(ExpiryHeader.size).toBe(EXPIRY_BYTES);
   fc.assert(
     fc.property(fc.maxSafeNat(), fc.uint8Array(), (expiresMs, value) => {
@@ -30,14 +30,14 @@ test('a value and its time come back, and the layout table reads the same bytes'
   );
 });
 
-test('it is gone from its time on, not before', () => {
+test('a value expires exactly at its expiry time', () => {
   const bytes = stored(1000, Uint8Array.of(1));
   expect(isExpired(bytes, 999)).toBe(false);
   expect(isExpired(bytes, 1000)).toBe(true);
   expect(isExpired(bytes, Number.MAX_SAFE_INTEGER)).toBe(true);
 });
 
-test('damaged values and bad times have codes', () => {
+test('corrupt values and invalid times fail with an error code', () => {
   expect(() => expiresMsOf(new Uint8Array(7))).toThrow('FERRIS_CORRUPTION');
   expect(() => expiresMsOf(new Uint8Array(8).fill(255))).toThrow('FERRIS_CORRUPTION');
   for (const bad of [-1, 0.5, Number.NaN, Number.POSITIVE_INFINITY, '5' as unknown as number]) {

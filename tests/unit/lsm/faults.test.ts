@@ -1,4 +1,4 @@
-// Faults that the store once took badly, one by one. tests/crash/faults.test.ts looks for more.
+// Regression tests for individual storage faults. tests/crash/faults.test.ts searches for more.
 
 import { expect, test } from 'vitest';
 import { text, utf8 } from '../../../engine/base/bytes.ts';
@@ -41,7 +41,7 @@ const namesOnly: Partial<CrashPolicy> = {
   sector: () => 'lost',
 };
 
-test('logs that have never had a durable manifest are a database all the same', () => {
+test('logs are recovered even if no manifest ever became durable', () => {
   const files = new MemoryFiles();
   const store = Store.open({ files, logBytes: 256 });
   for (let i = 0; i < 9; i++) store.write(put(`key ${i}`, 'x'.repeat(60)));
@@ -53,7 +53,7 @@ test('logs that have never had a durable manifest are a database all the same', 
   for (let i = 0; i < 9; i++) expect(read(again, `key ${i}`)).toBe('x'.repeat(60));
 });
 
-test('an edit that recovery found in a cache is durable before the log that it retired is deleted', () => {
+test('an edit recovered from the page cache is durable before the log that it retired is deleted', () => {
   const first = disk();
   const store = Store.open({ files: first });
   store.write(put('a', '1'));
@@ -72,7 +72,7 @@ test('an edit that recovery found in a cache is durable before the log that it r
   expect([read(last, 'a'), read(last, 'b')]).toEqual(['1', '2']);
 });
 
-test('a superblock that recovery found in a cache is durable before the old manifest is deleted', () => {
+test('a superblock recovered from the page cache is durable before the old manifest is deleted', () => {
   const first = disk();
   const before = Store.open({ files: first });
   before.write(put('a', '1'));
@@ -89,7 +89,7 @@ test('a superblock that recovery found in a cache is durable before the old mani
 });
 
 for (const call of ['sync', 'syncDirectory'] as const) {
-  test(`a full disk at the ${call} of a new log: the old one takes nothing that recovery would leave out`, () => {
+  test(`a full disk at the ${call} of a new log: the old log accepts no write that recovery would drop`, () => {
     const files = disk();
     const store = Store.open({ files, logBytes: 256 });
     store.write(put('a', 'x'.repeat(300)));
@@ -102,7 +102,7 @@ for (const call of ['sync', 'syncDirectory'] as const) {
   });
 }
 
-test('a log or a manifest that found no room leaves no file behind', () => {
+test('a log or manifest that hits a full disk leaves no file behind', () => {
   const files = disk();
   const store = Store.open({ files, logBytes: 256 });
   for (const [skip, left] of [
@@ -124,7 +124,7 @@ test('a log or a manifest that found no room leaves no file behind', () => {
   expect(Store.open({ files, recovery: 'absolute' }).lastSequence).toBe(1);
 });
 
-test('a file that could not be deleted is no error, and is deleted later', () => {
+test('a failed file deletion is not an error and is retried later', () => {
   const files = disk();
   const store = Store.open({ files });
   store.write(put('a', '1'));
@@ -137,7 +137,7 @@ test('a file that could not be deleted is no error, and is deleted later', () =>
 });
 
 for (const code of ['FERRIS_IO', 'FERRIS_NO_SPACE'] as const) {
-  test(`a table that could not be written (${code}) or read back is made again, and writing goes on`, () => {
+  test(`a table that could not be written (${code}) or read back is rebuilt, and writes continue`, () => {
     const files = disk();
     const store = Store.open({ files });
     store.write(put('a', '1'));
@@ -154,7 +154,7 @@ for (const code of ['FERRIS_IO', 'FERRIS_NO_SPACE'] as const) {
   });
 }
 
-test('a store that is closed in the middle of a flush, or never opened, holds no file', () => {
+test('a store that is closed during a flush or fails to open leaks no file handles', () => {
   let inner = disk();
   const files = new CountedFiles(inner);
   const store = Store.open({ files, memtableBytes: 1 << 10 });
@@ -173,7 +173,7 @@ test('a store that is closed in the middle of a flush, or never opened, holds no
   }
 });
 
-test('an edit that found no room, tried again and again, holds one table open at most', () => {
+test('repeated retries of an edit on a full disk keep at most one table open', () => {
   const inner = disk();
   const files = new CountedFiles(inner);
   const store = Store.open({ files });
@@ -188,7 +188,7 @@ test('an edit that found no room, tried again and again, holds one table open at
   expect(read(store, 'a')).toBe('1');
 });
 
-test('closing says so when writes that were acknowledged could not be made durable', () => {
+test('close reports acknowledged writes that could not be made durable', () => {
   const files = disk();
   const store = Store.open({ files });
   store.write(put('a', '1'), 'none');
@@ -198,7 +198,7 @@ test('closing says so when writes that were acknowledged could not be made durab
   expect(codeOf(() => store.close())).toBeUndefined();
 });
 
-test('what is recovered after a crash of the process counts as durable when it is', () => {
+test('data recovered after a process crash counts as durable only once it is', () => {
   const first = disk({ durability: 'manual' });
   Store.open({ files: first }).write(put('a', '1'), 'none');
   const second = first.reopen();
@@ -208,7 +208,7 @@ test('what is recovered after a crash of the process counts as durable when it i
   expect(store.durableSequence).toBe(1);
 });
 
-test('a flush asks for no more than was written when it began', () => {
+test('a flush waits only for writes made before it began', () => {
   const files = disk({ durability: 'manual' });
   const store = Store.open({ files });
   const upTo = store.write(put('a', '1'));
@@ -220,7 +220,7 @@ test('a flush asks for no more than was written when it began', () => {
   expect(store.flush()).toBe(false);
 });
 
-test('files that have failed for good end the waiting', () => {
+test('a permanent file system failure ends the wait', () => {
   const files = disk({ durability: 'manual' });
   const store = Store.open({ files });
   store.write(put('a', '1'));
@@ -233,7 +233,7 @@ test('files that have failed for good end the waiting', () => {
 });
 
 for (const reverse of [false, true]) {
-  test(`a scan that met an error shows nothing older in its place, reverse ${reverse}`, () => {
+  test(`a scan that hits an error does not expose an older version, reverse ${reverse}`, () => {
     const files = disk();
     const store = Store.open({ files, blockBytes: 128, blockCacheBytes: 0 });
     for (const round of ['old', 'new']) {
@@ -256,7 +256,7 @@ for (const reverse of [false, true]) {
   });
 }
 
-test('a compaction that meets damage where its inputs begin is given up until something changes', () => {
+test('a compaction that finds corruption at the start of its inputs is suspended until something changes', () => {
   const files = disk();
   const store = Store.open({
     files,
@@ -287,7 +287,7 @@ test('a compaction that meets damage where its inputs begin is given up until so
   expect([read(store, 'a'), read(store, 'b')]).toEqual(['2', '1']);
 });
 
-test('a compaction that is named while another waits for the disk may find its tables gone', () => {
+test('a manual compaction requested while another waits for the disk may find its tables gone', () => {
   const files = disk({ durability: 'manual' });
   const store = Store.open({ files, compaction: 'none' });
   for (const value of ['1', '2', '3']) {
@@ -316,7 +316,7 @@ test('a compaction that is named while another waits for the disk may find its t
   expect([read(store, 'a'), read(store, 'b')]).toEqual(['3', '1']);
 });
 
-test('a range that no table concerns holds up no compaction', () => {
+test('a range that overlaps no table blocks no compaction', () => {
   const store = Store.open({ files: new MemoryFiles(), level0Tables: 2, memtableBytes: 256 });
   store.compactRange(utf8('x'), utf8('y'));
   for (let i = 0; i < 200; i++) store.write(put(`a${i % 9}`, 'x'.repeat(40)), 'none');
@@ -324,7 +324,7 @@ test('a range that no table concerns holds up no compaction', () => {
   expect(store.stats().levels[0]?.tables).toBeLessThan(17);
 });
 
-test('writers whom a compaction should hold back are let through when it meets damage', () => {
+test('stalled writers are released when the compaction hits corruption', () => {
   const files = disk();
   const sizes = { level0Tables: 2, slowdownTables: 2, stopTables: 3, memtableBytes: 1 << 9 };
   const store = Store.open({ files, compaction: 'leveled', ...sizes });
@@ -337,7 +337,7 @@ test('writers whom a compaction should hold back are let through when it meets d
   expect(codeOf(() => store.get(utf8('a0')))).toBe('FERRIS_CORRUPTION');
 });
 
-test('a compacted table that can not be read back does not take the place of its inputs', () => {
+test('a compaction output that cannot be read back does not replace its inputs', () => {
   const files = disk({ durability: 'manual' });
   const store = Store.open({ files, compaction: 'none' });
   const tables = () => files.list().filter((name) => name.endsWith('.sst'));

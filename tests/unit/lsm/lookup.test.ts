@@ -31,7 +31,7 @@ function traced() {
 
 const one = (value: number) => Uint8Array.of(value, 0, 0, 0);
 
-test('a lookup says which runs it has asked, and what ended it', () => {
+test('a lookup reports which runs it searched and why it stopped', () => {
   const { write, asked } = traced();
   write(
     (batch) => batch.put(utf8('a'), one(1)).put(utf8('m'), one(1)).put(utf8('z'), one(1)),
@@ -47,7 +47,7 @@ test('a lookup says which runs it has asked, and what ended it', () => {
   expect(asked('zz')).toEqual(['memtable nothing']);
 });
 
-test('a table is not asked for keys outside of it, however alike its own keys are', () => {
+test('a table is not searched for keys outside its range, however similar its own keys are', () => {
   const { write, asked } = traced();
   write((batch) => batch.put(utf8('key3'), one(1)).put(utf8('key5'), one(1)), true);
   for (const key of ['', 'k', 'key', 'key2', 'key6', 'kez4', 'a', 'z', 'key55', 'kex4'])
@@ -56,7 +56,7 @@ test('a table is not asked for keys outside of it, however alike its own keys ar
   expect(asked('key3')).toEqual(['memtable nothing', 'table put, ends']);
 });
 
-test('a range delete ends a lookup, unless something newer than it is there', () => {
+test('a range delete ends a lookup unless a newer entry exists', () => {
   const { write, asked } = traced();
   write((batch) => batch.put(utf8('a'), one(1)).put(utf8('b'), one(1)), true);
   write((batch) => batch.deleteRange(utf8('a'), utf8('c')), true);

@@ -45,7 +45,7 @@ const refusal = (run: () => unknown) => {
   return undefined;
 };
 
-test('an edit is read as it was written', () => {
+test('an edit survives a round trip', () => {
   fc.assert(
     fc.property(edit, (written) => {
       expect(decodeEdit(encodeEdit(written))).toEqual(written);
@@ -73,7 +73,7 @@ test('spans of an edit tile it', () => {
   );
 });
 
-test('damaged edits are refused or are other edits, never anything else', () => {
+test('a corrupt edit is either rejected or decodes as another valid edit', () => {
   fc.assert(
     fc.property(edit, fc.nat(), fc.nat(255), fc.nat(), (written, where, byte, cut) => {
       const bytes = encodeEdit(written);
@@ -84,7 +84,7 @@ test('damaged edits are refused or are other edits, never anything else', () => 
   );
 });
 
-test('a version is made again by its own snapshot edit', () => {
+test('a version can be rebuilt from its snapshot edit', () => {
   const first = { ...EMPTY_VERSION, nextFileNumber: 9 };
   const added = [3, 5].map((number) => ({
     level: 0,
@@ -110,7 +110,7 @@ test('a version is made again by its own snapshot edit', () => {
   );
 });
 
-test('superblocks take turns, and a damaged one leaves the other', () => {
+test('superblocks alternate, and one survives the corruption of the other', () => {
   const files = new MemoryFiles();
   const one = writeSuperblock(files, undefined, 7, 0).superblock;
   const two = writeSuperblock(files, one, 9, 0).superblock;
@@ -124,7 +124,7 @@ test('superblocks take turns, and a damaged one leaves the other', () => {
   expect(damagedSlots).toEqual([0]);
 });
 
-test('each session begins a manifest of its own, which opens with everything', () => {
+test('each session starts a new manifest that begins with the full state', () => {
   const files = new MemoryFiles();
   const options = { files, clock: fixedClock(0) };
   for (let session = 1; session <= 3; session++) {

@@ -42,7 +42,7 @@ const codeOf = (run: () => unknown) => {
   return 'nothing thrown';
 };
 
-test('each operator does to bytes what its definition does to whole numbers', () => {
+test('each operator matches its definition on big integers', () => {
   fc.assert(
     fc.property(fc.constantFrom(...BUILT_IN), fc.option(bytes), bytes, (name, base, operand) => {
       const width = operand.length;
@@ -59,7 +59,7 @@ test('each operator does to bytes what its definition does to whole numbers', ()
   );
 });
 
-test('combining neighbors changes no result', () => {
+test('combining adjacent operands does not change the result', () => {
   const operands = fc
     .integer({ min: 0, max: 4 })
     .chain((width) =>
@@ -88,7 +88,7 @@ test('combining neighbors changes no result', () => {
   );
 });
 
-test('what may not be combined: other widths, other operators, the user function', () => {
+test('operands of different widths, different operators or a custom function are not combined', () => {
   const one = Uint8Array.of(1);
   expect(combine(merge('add', one), merge('add', Uint8Array.of(1, 0)))).toBeUndefined();
   expect(combine(merge('add', one), merge('or', one))).toBeUndefined();
@@ -104,11 +104,11 @@ test('the user function sees key, base and operand, oldest first', () => {
   expect(fold(KEY, undefined, [...chain, merge('max', utf8('d'))], append)).toEqual(utf8('d'));
 });
 
-test('no chain is no change', () => {
+test('an empty operand chain changes nothing', () => {
   expect(fold(KEY, utf8('a'), [], undefined)).toEqual(utf8('a'));
 });
 
-test('what can go wrong has a code', () => {
+test('every failure has an error code', () => {
   const own = [merge('own', utf8('x'))];
   const thrower: UserMerge = () => {
     throw new RangeError('no');

@@ -18,7 +18,7 @@ function naive(list: readonly RangeDelete[], asked: Uint8Array, upTo: number): n
   return Math.max(0, ...covering.map(({ sequence }) => sequence));
 }
 
-test('covering is what looking at every range delete finds', () => {
+test('coverage matches a linear search of all range deletes', () => {
   fc.assert(
     fc.property(ranges, fc.array(fc.tuple(key, fc.nat(13))), (list, questions) => {
       const built = new RangeDeletes(list);
@@ -46,7 +46,7 @@ test('range deletes may be added in any order, between lookups', () => {
   );
 });
 
-test('pieces are disjoint, in order, not empty, and joined where they are alike', () => {
+test('fragments are disjoint, sorted, nonempty, and merged where they are equal', () => {
   fc.assert(
     fc.property(ranges, (list) => {
       const pieces = new Map<string, RangeDelete[]>();
@@ -71,7 +71,7 @@ test('pieces are disjoint, in order, not empty, and joined where they are alike'
   );
 });
 
-test('clipping at a border and putting both sides together again loses nothing', () => {
+test('clipping at a boundary and recombining both sides loses nothing', () => {
   fc.assert(
     fc.property(ranges, key, (list, border) => {
       const left = clip(list, undefined, border);
@@ -91,7 +91,7 @@ test('clipping keeps what lies between two keys', () => {
   expect(clip(list, utf8('m'), utf8('z'))).toEqual([]);
 });
 
-test('pieces that become one are found where they are then', () => {
+test('lookups find fragments after they are merged', () => {
   const range = (start: string, end: string, sequence: number) => ({
     start: utf8(start),
     end: utf8(end),
@@ -104,13 +104,13 @@ test('pieces that become one are found where they are then', () => {
   expect(built.covering(utf8('b'), SEQUENCE_MAX)).toBe(9);
 });
 
-test('nothing covers anything in the empty set', () => {
+test('the empty set covers nothing', () => {
   expect(RangeDeletes.EMPTY.covering(utf8('a'), SEQUENCE_MAX)).toBe(0);
   expect([...RangeDeletes.EMPTY]).toEqual([]);
   expect(RangeDeletes.EMPTY.pieceCount).toBe(0);
 });
 
-test('one range delete over very many pieces', () => {
+test('one range delete can span a very large number of fragments', () => {
   const list = Array.from({ length: 3000 }, (_, i) => ({
     start: Uint8Array.of(i >> 8, i & 0xff),
     end: Uint8Array.of(i >> 8, i & 0xff, 1),

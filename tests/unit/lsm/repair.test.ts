@@ -1,4 +1,5 @@
-// Repair: whatever is damaged or missing, what comes out opens, and nothing in it was not written.
+// Repair. Whatever is corrupt or missing, the repaired database opens and contains only data that
+// was written.
 
 import { expect, test } from 'vitest';
 import { text, utf8 } from '../../../engine/base/bytes.ts';
@@ -100,7 +101,7 @@ function expectOnlyWritten(found: Map<string, string>, { ever }: Written): void 
 
 const sorted = (map: Map<string, string>) => [...map].sort();
 
-test('a sound database is the same after a repair', () => {
+test('repair does not change an intact database', () => {
   for (let seed = 1; seed <= 10; seed++) {
     const written = write(seed);
     const copy = copyOf(written.files, new MemoryFiles());
@@ -110,13 +111,13 @@ test('a sound database is the same after a repair', () => {
   }
 });
 
-test('nothing becomes an empty database', () => {
+test('repairing an empty directory gives an empty database', () => {
   const files = new MemoryFiles();
   expect(fix(files)).toMatchObject({ whole: true, manifest: 'none', entries: 0 });
   expect(contents(files).size).toBe(0);
 });
 
-test('without manifest and superblocks all is found again', () => {
+test('all data is recovered without the manifest and superblocks', () => {
   for (let seed = 1; seed <= 10; seed++) {
     const written = write(seed);
     const lost = (name: string) =>
@@ -128,7 +129,7 @@ test('without manifest and superblocks all is found again', () => {
   }
 });
 
-test('without a manifest, a log that was flushed and deleted is not called missing', () => {
+test('without a manifest, a log that was flushed and deleted is not reported missing', () => {
   for (let seed = 1; seed <= 10; seed++) {
     const { files } = write(seed, { logBytes: 512 });
     const lost = (name: string) => (name.endsWith('.man') ? undefined : bytesOf(files, name));
@@ -138,7 +139,7 @@ test('without a manifest, a log that was flushed and deleted is not called missi
   }
 });
 
-test('without a manifest, a log whose entries are in no table is called missing', () => {
+test('without a manifest, a log whose entries are in no table is reported missing', () => {
   const files = new MemoryFiles();
   const store = Store.open({ files, logBytes: 256 });
   for (let i = 0; i < 20; i++) store.write(new Batch().put(utf8(`key ${i}`), new Uint8Array(50)));
@@ -151,7 +152,7 @@ test('without a manifest, a log whose entries are in no table is called missing'
   expect(report.whole).toBe(false);
 });
 
-test('with any file gone it opens, and says what is missing', () => {
+test('with any file deleted, the repaired database opens and the loss is reported', () => {
   const written = write(3);
   for (const gone of written.files.list()) {
     const copy = copyOf(written.files, new MemoryFiles(), (name) =>
@@ -170,7 +171,7 @@ test('with any file gone it opens, and says what is missing', () => {
   }
 });
 
-test('with any file damaged it opens, holds nothing that was not written, and reports the loss', () => {
+test('with any file corrupt, the repaired database opens, holds only written data, and the loss is reported', () => {
   for (let seed = 1; seed <= 6; seed++) {
     const written = write(seed, { blockBytes: 256 });
     const random = new Random(seed);
@@ -199,7 +200,7 @@ test('with any file damaged it opens, holds nothing that was not written, and re
   }
 });
 
-test('what a log and its table both hold counts once', () => {
+test('entries in both a log and its table are applied once', () => {
   const files = new MemoryFiles();
   const store = Store.open({ files, compaction: 'none' });
   store.write(new Batch().put(utf8('n'), Uint8Array.of(10)));
@@ -220,7 +221,7 @@ test('what a log and its table both hold counts once', () => {
   expect(contents(copy).get('n')).toBe(text(Uint8Array.of(13)));
 });
 
-test('of a table whose ends are gone the blocks in front are saved', () => {
+test('the leading blocks of a truncated table are salvaged', () => {
   const files = new MemoryFiles();
   const store = Store.open({ files, blockBytes: 256 });
   const batch = new Batch();
@@ -240,7 +241,7 @@ test('of a table whose ends are gone the blocks in front are saved', () => {
   }
 });
 
-test('a repair that loses power is begun again', () => {
+test('a repair can be rerun after a power failure', () => {
   const written = write(4);
   const lost = (name: string) =>
     /\.man$|^superblock/.test(name) ? undefined : bytesOf(written.files, name);
@@ -260,7 +261,7 @@ test('a repair that loses power is begun again', () => {
   }
 });
 
-test('a full disk leaves what was there', () => {
+test('a full disk leaves the existing data intact', () => {
   const written = write(5);
   const used = written.files
     .list()

@@ -1,4 +1,5 @@
-// A whole database on a disk that leaves zeros behind every log: the write-ahead log, the manifest.
+// A complete database on a disk that leaves preallocated zeros after the write-ahead log and the
+// manifest.
 
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
@@ -33,7 +34,7 @@ function afterPowerCut(): FaultyFiles {
 const sizeOf = (disk: FaultyFiles, name: string) => disk.bytesOf(name).length;
 const logsOf = (disk: FaultyFiles) => disk.namesNow.filter((name) => /wal|man$/.test(name));
 
-test('each log has its zeros, and a dump shows them', () => {
+test('each log ends in preallocated zeros, and a dump shows them', () => {
   const disk = afterPowerCut();
   expect(logsOf(disk)).toHaveLength(2);
   for (const name of logsOf(disk)) {
@@ -44,7 +45,7 @@ test('each log has its zeros, and a dump shows them', () => {
   }
 });
 
-test.each(RECOVERY_MODE_NAMES)('%s: nothing is missing, and the database goes on', (recovery) => {
+test.each(RECOVERY_MODE_NAMES)('%s: nothing is lost, and the database stays usable', (recovery) => {
   const disk = afterPowerCut();
   const store = Store.open({ files: disk, recovery });
   expect(store.lastSequence).toBe(WRITES);

@@ -3,7 +3,7 @@ import { compareBytes } from '../../../engine/base/bytes.ts';
 import { Random } from '../../../engine/base/random.ts';
 import { type KeyBounds, overlaps, SortedTables } from '../../../engine/lsm/levels.ts';
 
-test('the tables that cover a key are asked, and no others', () => {
+test('only the tables that cover a key are searched', () => {
   for (let seed = 1; seed <= 200; seed++) {
     const random = new Random(seed);
     const stem = random.pick([[], [0], [5, 5, 5]]);

@@ -61,7 +61,7 @@ test('flushing an empty memtable makes no table', () => {
   expect(store.stats().tables).toBe(0);
 });
 
-test('work done in slices ends in the same table, and reads see everything in between', () => {
+test('an incremental flush produces the same table, and reads see all data throughout', () => {
   const store = Store.open({ files: new MemoryFiles(), memtableBytes: 1 << 10 });
   let sequence = 0;
   while (!store.workDue) sequence = store.write(put(`key ${sequence}`, 'x'.repeat(20)));
@@ -84,7 +84,7 @@ test('a tombstone in a newer table hides a value in an older one', () => {
   expect(store.scan({ reverse: true }).next()).toBe(false);
 });
 
-test('a full disk refuses the write, keeps the database whole, and takes it when there is room', () => {
+test('a full disk rejects a write without damage, and the write succeeds once space is available', () => {
   const files = disk({ capacityBytes: 4000 });
   const store = Store.open({ files });
   let written = 0;
@@ -95,7 +95,7 @@ test('a full disk refuses the write, keeps the database whole, and takes it when
   expect(read(store, 's')).toBe('');
 });
 
-test('a flush that fills the disk fails, loses nothing, and is done when there is room', () => {
+test('a flush that fills the disk fails without loss and completes once space is available', () => {
   const files = disk();
   const store = Store.open({ files });
   for (let i = 0; i < 20; i++) store.write(put(`key ${i}`, 'x'.repeat(50)));
@@ -108,7 +108,7 @@ test('a flush that fills the disk fails, loses nothing, and is done when there i
   for (let i = 0; i < 20; i++) expect(read(store, `key ${i}`)).toBe('x'.repeat(50));
 });
 
-test('after a failed sync nothing more is written, reads go on, and opening again recovers', () => {
+test('after a failed sync, writes stop, reads continue, and reopening recovers', () => {
   const files = disk();
   const store = Store.open({ files });
   store.write(put('a', '1'));
@@ -123,7 +123,7 @@ test('after a failed sync nothing more is written, reads go on, and opening agai
   again.write(put('c', '3'));
 });
 
-test('a superblock that rots away is noticed, not taken for an empty database', () => {
+test('a corrupt superblock is detected rather than treated as an empty database', () => {
   const files = disk();
   const store = Store.open({ files });
   store.write(put('a', '1'));
@@ -133,7 +133,7 @@ test('a superblock that rots away is noticed, not taken for an empty database', 
   expect(codeOf(() => Store.open({ files }))).toBe('FERRIS_CORRUPTION');
 });
 
-test('a payload that is no batch is refused before anything is logged', () => {
+test('a payload that is not a batch is rejected before anything is logged', () => {
   const store = Store.open({ files: new MemoryFiles() });
   expect(codeOf(() => store.writeGroup([Uint8Array.of(1, 2, 3)]))).toBe('FERRIS_CORRUPTION');
   expect(store.lastSequence).toBe(0);

@@ -1,4 +1,4 @@
-// Exports and backups as bytes: what was written comes back, and no damage goes unnoticed.
+// The export and backup stream formats: data survives a round trip, and all corruption is detected.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -48,7 +48,7 @@ const small = () =>
     new Batch().put(utf8('c'), utf8('')),
   ]);
 
-test('an export comes back, however the wire has cut it', () => {
+test('an export survives a round trip however the stream is split', () => {
   const entries = fc.array(
     fc.tuple(fc.uint8Array({ maxLength: 4 }), fc.uint8Array(), fc.option(fc.nat())),
     { maxLength: 30 },
@@ -79,7 +79,7 @@ test('an export comes back, however the wire has cut it', () => {
   );
 });
 
-test('every flipped bit and every missing tail of an export is noticed', () => {
+test('every bit flip and truncation of an export is detected', () => {
   const whole = small();
   expect(readExport([whole]).entries).toBe(3);
   for (let bit = 0; bit < whole.length * 8; bit++) {
@@ -95,7 +95,7 @@ test('every flipped bit and every missing tail of an export is noticed', () => {
   expect(codeOf(() => readExport([whole, Uint8Array.of(0)]))).toBe('FERRIS_CORRUPTION');
 });
 
-test('an export with doubled keys, keys out of order, or other entries is refused', () => {
+test('an export with duplicate keys, unsorted keys or unexpected entries is rejected', () => {
   const put = (key: string) => new Batch().put(utf8(key), utf8('x'));
   expect(codeOf(() => readExport([exportOf([put('b'), put('a')])]))).toBe('FERRIS_CORRUPTION');
   expect(codeOf(() => readExport([exportOf([put('a'), put('a')])]))).toBe('FERRIS_CORRUPTION');
@@ -103,7 +103,7 @@ test('an export with doubled keys, keys out of order, or other entries is refuse
   expect(codeOf(() => readExport([exportOf([other])]))).toBe('FERRIS_CORRUPTION');
 });
 
-test('chunks that change places are noticed', () => {
+test('reordered chunks are detected', () => {
   const one = new ExportWriter();
   const parts = [one.header(0), one.batch(new Batch().put(utf8('a'), utf8('1')).bytes)];
   const second = one.batch(new Batch().put(utf8('b'), utf8('1')).bytes);
@@ -149,7 +149,7 @@ const contents = (store: Store) => {
   return found;
 };
 
-test('a backup is restored, whatever its cuts; every damage of it is noticed, and leaves nothing', () => {
+test('a backup restores however the stream is split, and any corruption is detected and leaves no files', () => {
   const store = Store.open({ files: new MemoryFiles() });
   store.write(new Batch().put(utf8('a'), utf8('1')).merge(utf8('n'), 'add', Uint8Array.of(5)));
   store.flush();
@@ -183,7 +183,7 @@ test('a backup is restored, whatever its cuts; every damage of it is noticed, an
   store.close();
 });
 
-test('a backup whose files are not what it says is refused', () => {
+test('a backup whose files do not match its metadata is rejected', () => {
   const made = (write: (writer: BackupWriter) => Uint8Array[]) => {
     const writer = new BackupWriter();
     return [writer.header(0), ...write(writer), writer.trailer()];
@@ -203,7 +203,7 @@ test('a backup whose files are not what it says is refused', () => {
   expect(restored(right).list()).toEqual(['superblock-0']);
 });
 
-test('a place that is not empty is refused that is not empty is refused', () => {
+test('a destination that is not empty is rejected', () => {
   const files = new MemoryFiles();
   files.create('000001.wal').close();
   expect(codeOf(() => new Restorer(files))).toBe('FERRIS_EXISTS');

@@ -3,7 +3,7 @@ import { text, utf8 } from '../../../engine/base/bytes.ts';
 import { FerrisError } from '../../../engine/base/errors.ts';
 import { Random } from '../../../engine/base/random.ts';
 import { MemoryFiles } from '../../../engine/env/files-memory.ts';
-import { LookupResult, KIND_PUT, SEQUENCE_MAX } from '../../../engine/lsm/entry.ts';
+import { KIND_PUT, LookupResult, SEQUENCE_MAX } from '../../../engine/lsm/entry.ts';
 import { tableName } from '../../../engine/lsm/file-names.ts';
 import { BlockCache } from '../../../engine/lsm/table/block-cache.ts';
 import { Table } from '../../../engine/lsm/table/table.ts';
@@ -55,7 +55,7 @@ function count(type: EngineEvent['type']): number {
   return events.filter((event) => event.type === type).length;
 }
 
-test('opening a handle reads nothing, and the first use wakes its table', () => {
+test('creating a handle reads nothing, and its first use opens the table', () => {
   const cache = cacheOf(2);
   const handle = cache.open(1);
   cache.open(99); // does not even exist
@@ -67,7 +67,7 @@ test('opening a handle reads nothing, and the first use wakes its table', () => 
   expect(() => cache.open(99).touch()).toThrow(/FERRIS_NOT_FOUND/);
 });
 
-test('a table has one handle until it is forgotten', () => {
+test('a table has one handle until it is removed from the cache', () => {
   const cache = cacheOf(2);
   const handle = cache.open(1);
   expect(cache.open(1)).toBe(handle);
@@ -75,7 +75,7 @@ test('a table has one handle until it is forgotten', () => {
   expect(cache.open(1)).not.toBe(handle);
 });
 
-test('no more than `maxOpen` are awake; the longest unused falls asleep', () => {
+test('at most `maxOpen` tables are open, and the least recently used one is closed', () => {
   const cache = cacheOf(2);
   const [one, two, three] = [cache.open(1), cache.open(2), cache.open(3)];
   valueIn(one, keyOf(0));
@@ -89,7 +89,7 @@ test('no more than `maxOpen` are awake; the longest unused falls asleep', () => 
   expect(cache.stats).toEqual({ open: 3, awake: 2, wakes: 4, sleeps: 2 });
 });
 
-test('blocks stay in the cache while their table sleeps', () => {
+test('blocks stay cached while their table is closed', () => {
   const cache = cacheOf(1);
   valueIn(cache.open(1), keyOf(0));
   valueIn(cache.open(2), keyOf(0));
@@ -99,7 +99,7 @@ test('blocks stay in the cache while their table sleeps', () => {
   expect(count('table.block.read')).toBe(reads);
 });
 
-test('range deletes, once asked for, wake nobody', () => {
+test('range deletes, once loaded, do not reopen their table', () => {
   const cache = cacheOf(1);
   const handle = cache.open(1);
   expect(handle.rangeDeletes).toHaveLength(1);
@@ -109,7 +109,7 @@ test('range deletes, once asked for, wake nobody', () => {
 });
 
 describe('a cursor', () => {
-  test('goes on when its table has fallen asleep meanwhile', () => {
+  test('continues after the cache has closed its table', () => {
     const cache = cacheOf(1);
     const cursor = cache.open(1).cursor();
     let seen = 0;
@@ -122,7 +122,7 @@ describe('a cursor', () => {
     expect(cache.stats.awake).toBe(1);
   });
 
-  test('that is not to be cached leaves no block in the cache, and uses those that are there', () => {
+  test('that bypasses the cache adds no blocks to it but uses those already cached', () => {
     const cache = cacheOf(2);
     const handle = cache.open(1);
     valueIn(handle, keyOf(0));
@@ -135,7 +135,7 @@ describe('a cursor', () => {
   });
 });
 
-describe('a walk through a whole table', () => {
+describe('a full table scan', () => {
   /** Reads of table 1 from now on; those that touch `badAt` fail. */
   function watched(badAt = -1): { reads: number } {
     const seen = { reads: 0 };
@@ -154,7 +154,7 @@ describe('a walk through a whole table', () => {
     return seen;
   }
 
-  test('takes many blocks from the file at once', () => {
+  test('reads many blocks from the file at once', () => {
     const seen = watched();
     const handle = cacheOf(1).open(1);
     expect(handle.index.count).toBeGreaterThan(2);
@@ -166,7 +166,7 @@ describe('a walk through a whole table', () => {
     expect(seen.reads - before).toBe(1);
   });
 
-  test('loses one block, and not those around it, where the disk has one bad sector', () => {
+  test('loses only the block that contains a bad sector', () => {
     const { index } = cacheOf(1).open(1);
     const bad = Math.floor(index.count / 2);
     watched(index.block(bad).offset);
@@ -179,12 +179,12 @@ describe('a walk through a whole table', () => {
   });
 });
 
-test('verify reads all, past the cache', () => {
+test('verify reads everything, bypassing the cache', () => {
   verifyTable(Table.open(files, tableName(1), 1, undefined, blockCache.part(1)));
   expect(blockCache.stats).toMatchObject({ blocks: 0, misses: 0 });
 });
 
-test('a forgotten table is closed, its blocks are gone, and its file can be deleted', () => {
+test('a removed table is closed, its blocks are evicted, and its file can be deleted', () => {
   const cache = cacheOf(2);
   const handle = cache.open(1);
   const cursor = handle.cursor();
@@ -202,7 +202,7 @@ test('a forgotten table is closed, its blocks are gone, and its file can be dele
   }).toThrow(/FERRIS_CLOSED/);
 });
 
-test('close lets go of every handle', () => {
+test('close releases every handle', () => {
   let open = 0;
   const opener = files.open.bind(files);
   files.open = (name) => {
@@ -223,7 +223,7 @@ test('close lets go of every handle', () => {
   expect(blockCache.stats).toMatchObject({ blocks: 0, bytes: 0 });
 });
 
-test('a table that can not be opened throws at every use, and keeps no place', () => {
+test('a table that cannot be opened throws on every use and occupies no slot', () => {
   files.delete(tableName(1));
   files.create(tableName(1)).append(new Uint8Array(500));
   const cache = cacheOf(1);
@@ -232,7 +232,7 @@ test('a table that can not be opened throws at every use, and keeps no place', (
   expect(valueIn(cache.open(2), keyOf(1))).toBe('2');
 });
 
-test('whatever is used in whatever order, answers are right and the bound holds', () => {
+test('random use returns correct results and stays within the limit', () => {
   for (let seed = 1; seed <= 20; seed++) {
     const random = new Random(seed);
     const maxOpen = random.between(1, 4);

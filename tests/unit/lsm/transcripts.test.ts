@@ -1,4 +1,4 @@
-// What a store does, event by event, one golden transcript a behavior.
+// Golden transcripts of the store's events, one per behavior.
 
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';
