@@ -2,11 +2,11 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { compareBytes, EMPTY_BYTES, text, utf8 } from '../../../engine/base/bytes.ts';
 import { Random } from '../../../engine/base/random.ts';
 import {
-  LookupResult,
   KIND_DELETE,
   KIND_EXPIRING,
   KIND_MERGE,
   KIND_PUT,
+  LookupResult,
   type PointKind,
   SEQUENCE_MAX,
 } from '../../../engine/lsm/entry.ts';
@@ -126,7 +126,7 @@ describe.each(Object.keys(LISTS))('%s', (name) => {
     expect(cursor.valid).toBe(false);
   });
 
-  test('a key of no bytes and a value of no bytes are entries like others', () => {
+  test('empty keys and empty values are valid entries', () => {
     const memtable = memtableOf([
       { key: EMPTY_BYTES, sequence: 1, kind: KIND_PUT, value: utf8('of nothing') },
       { key: utf8('a'), sequence: 2, kind: KIND_PUT, value: EMPTY_BYTES },
@@ -136,7 +136,7 @@ describe.each(Object.keys(LISTS))('%s', (name) => {
     expect(find(memtable, utf8('a'), 1)).toBeUndefined();
   });
 
-  test('a key that ends in zero bytes is not the shorter key', () => {
+  test('a key with trailing zero bytes differs from the key without them', () => {
     const memtable = memtableOf([
       { key: Uint8Array.of(97, 0, 0), sequence: 1, kind: KIND_PUT, value: utf8('long') },
       { key: Uint8Array.of(97), sequence: 2, kind: KIND_PUT, value: utf8('short') },
@@ -158,7 +158,7 @@ describe.each(Object.keys(LISTS))('%s', (name) => {
     expect(allEntries(memtable).map((entry) => entry?.sequence)).toEqual([...sequences].reverse());
   });
 
-  test('a reader finds the newest version that it may see, a tombstone too', () => {
+  test('a reader finds the newest visible version, including a tombstone', () => {
     const key = utf8('k');
     const memtable = memtableOf([
       { key, sequence: 1, kind: KIND_PUT, value: utf8('v') },
@@ -168,7 +168,7 @@ describe.each(Object.keys(LISTS))('%s', (name) => {
     expect(textAt(memtable, key, 1)).toBe('v');
   });
 
-  test('keys and values far larger than the memory it begins with', () => {
+  test('keys and values can be far larger than the initial memory', () => {
     const random = new Random(3);
     const entries = [1, 2, 3].map(
       (sequence): Entry => ({
@@ -183,7 +183,7 @@ describe.each(Object.keys(LISTS))('%s', (name) => {
       expect(Buffer.compare(find(memtable, key, 9)?.value as Uint8Array, value)).toBe(0);
   });
 
-  test('a value found earlier stays as it is while the memtable grows', () => {
+  test('a value found earlier stays valid while the memtable grows', () => {
     const memtable = memtableOf([
       { key: utf8('k'), sequence: 1, kind: KIND_PUT, value: utf8('held') },
     ]);
@@ -194,7 +194,7 @@ describe.each(Object.keys(LISTS))('%s', (name) => {
     expect(text(held)).toBe('held');
   });
 
-  test('what is inserted is copied', () => {
+  test('inserted keys and values are copied', () => {
     const key = utf8('k');
     const value = utf8('v');
     const memtable = memtableOf([{ key, sequence: 1, kind: KIND_PUT, value }]);
@@ -211,14 +211,14 @@ describe.each(Object.keys(LISTS))('%s', (name) => {
     expect(entryAt(cursor)).toEqual(before);
   });
 
-  test('the same version twice is a bug in the caller', () => {
+  test('inserting the same version twice is a bug in the caller', () => {
     const memtable = memtableOf([
       { key: utf8('k'), sequence: 1, kind: KIND_PUT, value: EMPTY_BYTES },
     ]);
     expect(() => memtable.insert(1, KIND_DELETE, utf8('k'), EMPTY_BYTES)).toThrow(/inserted once/);
   });
 
-  test('a frozen memtable is read, not written', () => {
+  test('a frozen memtable is read-only', () => {
     const memtable = memtableOf([
       { key: utf8('k'), sequence: 1, kind: KIND_PUT, value: utf8('v') },
     ]);
@@ -228,7 +228,7 @@ describe.each(Object.keys(LISTS))('%s', (name) => {
     expect(textAt(memtable, utf8('k'), 2)).toBe('v');
   });
 
-  test('what is not found leaves what was found before as it is', () => {
+  test('a failed lookup leaves the previous result unchanged', () => {
     const memtable = memtableOf([
       { key: utf8('k'), sequence: 3, kind: KIND_PUT, value: utf8('v') },
     ]);
@@ -239,7 +239,7 @@ describe.each(Object.keys(LISTS))('%s', (name) => {
     expect(found).toMatchObject({ sequence: 3, kind: KIND_PUT, value: utf8('v') });
   });
 
-  test('range deletes lie beside the entries, and count as memory', () => {
+  test('range deletes are stored separately from entries and count toward memory use', () => {
     const events: EngineEvent[] = [];
     const memtable = new Memtable({ number: 2, trace: (event) => events.push(event) });
     const bytes = memtable.approximateBytes;
@@ -257,7 +257,7 @@ describe.each(Object.keys(LISTS))('%s', (name) => {
     expect(() => memtable.insertRangeDelete(8, start, end)).toThrow(/frozen/);
   });
 
-  test('it says what it does, in copies', () => {
+  test('emits events that contain copies of the data', () => {
     const events: EngineEvent[] = [];
     const memtable = new Memtable({ number: 4, trace: (event) => events.push(event) });
     const key = utf8('k');

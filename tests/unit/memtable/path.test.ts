@@ -1,4 +1,5 @@
-// The path of a search: enough to know the place, and no more than a skip list promises.
+// The search path of a skip list: it determines the key's position and stays within the expected
+// length.
 
 import { expect, test } from 'vitest';
 import { compareBytes, EMPTY_BYTES, text, utf8 } from '../../../engine/base/bytes.ts';
@@ -13,7 +14,7 @@ function memtableOf(keys: readonly string[]): Memtable {
   return memtable;
 }
 
-test('both neighbors of the place are in it, and no key twice', () => {
+test('the path contains both neighbors of the position and no duplicate keys', () => {
   const random = new Random(3);
   const sorted = Array.from({ length: 400 }, (_, i) => String(i * 2).padStart(4, '0'));
   const memtable = memtableOf(sorted.toSorted(() => (random.chance(1, 2) ? 1 : -1)));
@@ -42,7 +43,7 @@ test('a hundred times as many keys cost a few times as many comparisons', () => 
   expect(meanOf(20_000)).toBeLessThan(100);
 });
 
-test('asking for it changes nothing', () => {
+test('requesting the path changes nothing', () => {
   const memtable = memtableOf(['b', 'd', 'f']);
   pathOf(memtable, utf8('e'), SEQUENCE_MAX);
   memtable.insert(9, KIND_PUT, utf8('a'), EMPTY_BYTES);

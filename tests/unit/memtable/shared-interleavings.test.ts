@@ -1,8 +1,8 @@
-// Every order in which the atomic steps of several inserts can happen, one after the other.
+// Exhaustive tests of all interleavings of the atomic steps of concurrent inserts.
 
 import { expect, test, vi } from 'vitest';
 import { EMPTY_BYTES, text, utf8 } from '../../../engine/base/bytes.ts';
-import { LookupResult, KIND_PUT, SEQUENCE_MAX } from '../../../engine/lsm/entry.ts';
+import { KIND_PUT, LookupResult, SEQUENCE_MAX } from '../../../engine/lsm/entry.ts';
 import type { SharedInsert } from '../../../engine/lsm/memtable/shared-insert.ts';
 import { SharedSkipList } from '../../../engine/lsm/memtable/shared-skip-list.ts';
 
@@ -88,7 +88,7 @@ function nextSchedule(schedule: number[]): boolean {
   return false;
 }
 
-test('two inserts side by side on one level', () => {
+test('two adjacent inserts on one level', () => {
   const seen = explore(
     1,
     [{ key: 'a', height: 1 }],
@@ -100,7 +100,7 @@ test('two inserts side by side on one level', () => {
   expect(seen).toEqual({ schedules: 70, retried: 60 });
 });
 
-test('two inserts at one place on two levels', () => {
+test('two inserts at the same position on two levels', () => {
   const seen = explore(
     2,
     [],
@@ -112,7 +112,7 @@ test('two inserts at one place on two levels', () => {
   expect(seen).toEqual({ schedules: 2350, retried: 2348 });
 });
 
-test('a high one and a low one between others', () => {
+test('a tall node and a short node between existing nodes', () => {
   const there = [
     { key: 'a', height: 2 },
     { key: 'e', height: 1 },
@@ -124,7 +124,7 @@ test('a high one and a low one between others', () => {
   expect(seen).toEqual({ schedules: 2934, retried: 2555 });
 });
 
-test('three inserts at one place', () => {
+test('three inserts at the same position', () => {
   const seen = explore(
     1,
     [],
@@ -137,7 +137,7 @@ test('three inserts at one place', () => {
   expect(seen).toEqual({ schedules: 114_155, retried: 114_108 });
 });
 
-test('a step tells what it did', () => {
+test('each step reports its operation', () => {
   const { list, inserts } = begin(
     1,
     [],
@@ -187,7 +187,7 @@ test('a step tells what it did', () => {
   expect(keysOf(list)).toEqual([['a', 'b']]);
 });
 
-test('an insert that does not fit takes no memory, not for a moment', () => {
+test('an insert that does not fit allocates no memory, even temporarily', () => {
   const list = SharedSkipList.create(1024, { shared: false });
   const used: number[] = [];
   const atomics = Atomics as unknown as Record<string, (...given: unknown[]) => unknown>;

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { EMPTY_BYTES, utf8 } from '../../../engine/base/bytes.ts';
 import { Random } from '../../../engine/base/random.ts';
-import { compareEntries, LookupResult, KIND_PUT, SEQUENCE_MAX } from '../../../engine/lsm/entry.ts';
+import { compareEntries, KIND_PUT, LookupResult, SEQUENCE_MAX } from '../../../engine/lsm/entry.ts';
 import { Memtable } from '../../../engine/lsm/memtable/memtable.ts';
 import { headOf, nodesOf, stepsOf } from '../../../engine/lsm/memtable/picture.ts';
 import { HEIGHT_MAX } from '../../../engine/lsm/memtable/skip-list.ts';
@@ -70,7 +70,7 @@ function sorted(keys: readonly Uint8Array[]) {
     .sort((a, b) => compareEntries(a.key, a.sequence, b.key, b.sequence));
 }
 
-test('keys that codes cannot tell apart come out sorted, and are found', () => {
+test('keys with identical codes are sorted and found correctly', () => {
   const heights = fc.array(fc.integer({ min: 1, max: 4 }), { minLength: 1 });
   fc.assert(
     fc.property(hardEntries, heights, fc.array(hardKey), (keys, dictated, probes) => {
@@ -93,7 +93,7 @@ test('keys that codes cannot tell apart come out sorted, and are found', () => {
   );
 });
 
-test('zeros after a common beginning are told from the end of a key', () => {
+test('zero bytes after a common prefix are distinguished from the end of a key', () => {
   const keys = [[], [0], [0, 128, 98], [0, 0, 5], [0, 0], [7], [7, 0, 5], [7, 0], [7, 0, 0, 1]];
   for (const order of [keys, keys.toReversed()]) {
     const memtable = new Memtable({ number: 1 });
@@ -104,7 +104,7 @@ test('zeros after a common beginning are told from the end of a key', () => {
   }
 });
 
-test('runs of neighbors, up and down, between what is there', () => {
+test('ascending and descending runs are inserted between existing keys', () => {
   const run = fc.record({
     from: fc.integer({ min: 0, max: 5000 }),
     step: fc.constantFrom(1, 3, -1, -2),
@@ -124,7 +124,7 @@ test('runs of neighbors, up and down, between what is there', () => {
   );
 });
 
-test('heights can be dictated, and the path of a search is told', () => {
+test('heights can be specified, and the search path is reported', () => {
   const heights = [1, 3, 1, 2, 1];
   const memtable = new Memtable({ number: 1, heights: (nth) => heights[nth] as number });
   for (const [i, key] of ['a', 'b', 'c', 'd', 'e'].entries())
