@@ -1,4 +1,4 @@
-// Transcripts of elections, named after what they show. See tests/golden/raft.
+// Transcripts of elections. The golden files are in tests/golden/raft.
 
 import { expect, test } from 'vitest';
 import { expectGolden } from '../../golden.ts';
@@ -212,7 +212,7 @@ test('leadership transfer aborted: the target is down, so commands are taken aga
   expectGolden('raft/transfer_aborted.txt', cluster.transcript());
 });
 
-test('a transfer to the leader itself takes back the one under way', () => {
+test('a transfer to the leader itself cancels the transfer in progress', () => {
   const cluster = new Cluster();
   cluster.elect(1);
   cluster.lines.length = 0;
@@ -250,7 +250,7 @@ test('a leader whose disk hangs: the others commit without it, and one of them t
   expectGolden('raft/leader_whose_disk_hangs.txt', cluster.transcript());
 });
 
-test('a leader whose disk is as slow as the others’ stays', () => {
+test('a leader whose disk is as slow as the other disks stays leader', () => {
   const cluster = new Cluster({ heartbeatTicks: 500 });
   cluster.elect(1);
   for (const id of [1, 2, 3]) cluster.slowDisks.add(id);

@@ -1,4 +1,4 @@
-// Transcripts of changes of membership. See tests/golden/raft.
+// Transcripts of membership changes. The golden files are in tests/golden/raft.
 
 import { expect, test } from 'vitest';
 import { isFerrisError } from '../../../engine/base/errors.ts';
@@ -163,7 +163,7 @@ test('a change before the first commit of a term is refused', () => {
   expectGolden('raft/change_refused_before_own_commit.txt', cluster.transcript());
 });
 
-test('a change that is cut off takes its configuration back', () => {
+test('a configuration change is reverted when its entry is truncated', () => {
   const cluster = started({ others: [4], checkQuorum: false });
   cluster.note('1 is cut off and changes in vain');
   cluster.isolate(1);
@@ -227,7 +227,7 @@ function wait(cluster: Cluster, ticks: number): void {
   cluster.run(HEARTBEAT_TICKS);
 }
 
-test('a change that can get no majority is refused, and the cluster goes on', () => {
+test('a change that cannot reach a majority is rejected, and the cluster continues', () => {
   const cluster = started({ others: [4], checkQuorum: false });
   cluster.note('3 is down, 4 never ran: 1 and 2 are no majority of four');
   cluster.crash(3);
@@ -260,7 +260,7 @@ test('a change waits for a newcomer that it needs, and is made when that has ans
   expectGolden('raft/change_waits_for_a_newcomer.txt', cluster.transcript());
 });
 
-test('changes and transfers that make no sense are errors with a code', () => {
+test('invalid changes and transfers fail with an error code', () => {
   const cluster = started();
   const wrong: ConfigurationChange[] = [
     { voters: [] },

@@ -1,5 +1,5 @@
-// The parts of the core by themselves: log, progress, window, persistence, configurations,
-// options.
+// The components of the Raft core in isolation: log, progress, in-flight window, persistence,
+// configurations and options.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -17,7 +17,7 @@ import { RaftLog } from '../../../engine/raft/log.ts';
 import type { Configuration } from '../../../engine/raft/message.ts';
 import { settingsOf } from '../../../engine/raft/options.ts';
 import { Persistence } from '../../../engine/raft/persistence.ts';
-import { Progress, Inflights } from '../../../engine/raft/progress.ts';
+import { Inflights, Progress } from '../../../engine/raft/progress.ts';
 import { Raft } from '../../../engine/raft/raft.ts';
 import { entryOf } from './disk.ts';
 
@@ -69,7 +69,7 @@ describe('log', () => {
     expect(log.isUpToDate(1, 2)).toBe(false);
   });
 
-  test('compaction keeps the term of the last entry that is gone', () => {
+  test('compaction keeps the term of the last discarded entry', () => {
     const log = logOf([1, 2, 2, 3], 10, 1);
     log.compact(12);
     expect([log.startIndex, log.termAt(12), log.termAt(11), log.lastIndex]).toEqual([
@@ -86,7 +86,7 @@ describe('log', () => {
     expect(log.batch(5, 1000).length).toBe(0);
   });
 
-  test('a gap, a falling term and a cut into the snapshot are assertions', () => {
+  test('a gap, a decreasing term and truncation into the snapshot fail assertions', () => {
     expect(() => logOf([1]).append([entryOf(3, 1)])).toThrow('assertion failed: entry 3 follows 1');
     expect(() => logOf([2]).append([entryOf(2, 1)])).toThrow('lower term');
     expect(() => logOf([2], 4, 1).truncate(3)).toThrow('cannot truncate');
@@ -104,7 +104,7 @@ describe('progress', () => {
     expect([peer.state, peer.matchIndex, peer.nextIndex]).toEqual(['replicate', 2, 3]);
   });
 
-  test('late answers change nothing', () => {
+  test('stale responses change nothing', () => {
     const peer = made();
     expect(peer.reject(7, 1)).toBe(false); // it isn't what was probed
     peer.accept(4, 1);
@@ -113,13 +113,13 @@ describe('progress', () => {
     expect([peer.state, peer.matchIndex, peer.nextIndex]).toEqual(['replicate', 4, 5]);
   });
 
-  test('a heartbeat that is accepted far below does not end a probe', () => {
+  test('a heartbeat accepted at a much lower index does not end a probe', () => {
     const peer = made();
     expect(peer.accept(0, 1)).toBe(false);
     expect(peer.state).toBe('probe');
   });
 
-  test('what was sent ahead is taken back when it is rejected', () => {
+  test('a rejection rolls back pipelined appends', () => {
     const peer = made();
     peer.accept(4, 1);
     peer.window.add(6, 10);
@@ -128,7 +128,7 @@ describe('progress', () => {
     expect([peer.state, peer.nextIndex, peer.window.count]).toEqual(['probe', 6, 0]);
   });
 
-  test('a window is full by count or by bytes, and frees from its oldest', () => {
+  test('a window fills by count or by bytes and frees its oldest entries first', () => {
     const window = new Inflights(2, 100);
     window.add(3, 10);
     expect(window.isFull).toBe(false);
@@ -145,14 +145,12 @@ describe('progress', () => {
 });
 
 describe('persistence', () => {
-  test('random appends, cuts and syncs: durable is what the disk has, and no more', () => {
+  test('the durable index never exceeds the disk under random appends, truncations and syncs', () => {
     for (let seed = 1; seed <= 300; seed++) persistAtRandom(new Random(seed));
   });
 
-  test('never requested becomes durable', () => {
-    expect(() => new Persistence(0, { term: 0, vote: 0 }).complete(1)).toThrow(
-      'never requested',
-    );
+  test('an entry never becomes durable without a request', () => {
+    expect(() => new Persistence(0, { term: 0, vote: 0 }).complete(1)).toThrow('never requested');
   });
 });
 
@@ -199,7 +197,7 @@ function persistAtRandom(random: Random): void {
 describe('configuration', () => {
   const ids = fc.uniqueArray(fc.integer({ min: 1, max: 0xffffffff }));
 
-  test('what is encoded is decoded', () => {
+  test('survives a round trip through its encoding', () => {
     fc.assert(
       fc.property(
         ids,
@@ -215,7 +213,7 @@ describe('configuration', () => {
     );
   });
 
-  test('a single step if one voter differs, jointly if more do', () => {
+  test('a change of one voter takes a single step, and a larger change uses joint consensus', () => {
     expect(applyChange(plain([1, 2, 3]), { voters: [3, 2, 1, 4] })).toEqual(plain([1, 2, 3, 4]));
     expect(applyChange(plain([1, 2, 3]), { voters: [1, 2, 4] })).toEqual(
       plain([1, 2, 4], { outgoing: [1, 2, 3], autoLeave: true }),
@@ -231,7 +229,7 @@ describe('configuration', () => {
     expect(applyChange(before, { voters: [1, 2], learners: [] })).toEqual(plain([1, 2]));
   });
 
-  test('any two configurations that follow each other have overlapping quorums', () => {
+  test('any two consecutive configurations have overlapping quorums', () => {
     const some = fc.uniqueArray(fc.integer({ min: 1, max: 6 }), { minLength: 1 });
     fc.assert(
       fc.property(some, some, (voters, wanted) => {
@@ -287,12 +285,12 @@ describe('options', () => {
     }
   });
 
-  test('no configuration at all waits to be added', () => {
+  test('a server without a configuration waits to be added', () => {
     expect(settingsOf({ ...base, configuration: plain([]) }).preVote).toBe(true);
     expect(() => checkConfiguration(plain([]))).toThrow('name at least one');
   });
 
-  test('what was recovered must make sense: else it is an assertion, not an error', () => {
+  test('inconsistent recovered state fails an assertion rather than returning an error', () => {
     const recover = (recovered: object) =>
       new Raft(
         base,
@@ -304,6 +302,8 @@ describe('options', () => {
       'assertion failed: entry 2 follows 0',
     );
     expect(() => recover({ entries: [entryOf(1, 4)] })).toThrow('beyond the current term');
-    expect(() => recover({ appliedIndex: 1 })).toThrow('applied index is beyond the end of the log');
+    expect(() => recover({ appliedIndex: 1 })).toThrow(
+      'applied index is beyond the end of the log',
+    );
   });
 });

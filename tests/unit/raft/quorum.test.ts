@@ -1,4 +1,5 @@
-// Majorities against their definition: for every number there is, count who has reached it.
+// Compares quorum calculations with a brute-force count of the servers that have reached each
+// value.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -20,7 +21,7 @@ function bruteForce(values: readonly number[]): number {
   return Math.max(...reachedByMajority);
 }
 
-test('what a majority has reached is the largest number that more than half have reached', () => {
+test('the majority value is the largest one that more than half of the servers have reached', () => {
   fc.assert(
     fc.property(numbers, (values) => {
       expect(majorityReached(values, self)).toBe(bruteForce(values));
@@ -28,7 +29,7 @@ test('what a majority has reached is the largest number that more than half have
   );
 });
 
-test('a quorum of a joint configuration has reached what both majorities have', () => {
+test('the quorum value of a joint configuration is one that both majorities have reached', () => {
   fc.assert(
     fc.property(numbers, numbers, (voters, outgoing) => {
       const both = Math.min(bruteForce(voters), bruteForce(outgoing));
@@ -38,7 +39,7 @@ test('a quorum of a joint configuration has reached what both majorities have', 
   );
 });
 
-test('nobody has no majority, and a configuration is never empty', () => {
+test('an empty set has no majority, and a configuration is never empty', () => {
   expect(majorityReached([], self)).toBe(Number.POSITIVE_INFINITY);
   expect(() => quorumReached([], [1], self)).toThrow('configuration has no voters');
   expect([1, 2, 3, 4, 5].map(majority)).toEqual([1, 2, 2, 3, 3]);
@@ -59,7 +60,7 @@ function outcomes(half: readonly number[], votes: readonly (boolean | undefined)
   return { isWon: granted >= needed, canBeWon: granted + open >= needed };
 }
 
-test('an election is won or lost when nothing can change it any more', () => {
+test('an election is decided when the remaining votes cannot change the result', () => {
   fc.assert(
     fc.property(election, ({ votes, voters, outgoing }) => {
       const configuration: Configuration = {

@@ -1,6 +1,6 @@
-// Servers whose messages are lost, doubled and late, whose disks are slow, and which
-// crash; some hundred seeds. What must hold is checked in every step, and in the end
-// all faults stop and there must be progress.
+// Randomized Raft runs with lost, duplicated and delayed messages, slow disks and crashes.
+// Invariants are checked at every step. Each run ends by stopping all faults and requiring
+// progress.
 
 import { expect, test } from 'vitest';
 import { Random } from '../../../engine/base/random.ts';
@@ -157,7 +157,7 @@ class Life {
   }
 }
 
-test(`${SEEDS} random lives keep every promise, and come to rest`, () => {
+test(`${SEEDS} random runs satisfy all invariants and converge`, () => {
   for (let seed = FIRST; seed < FIRST + SEEDS; seed++) {
     const life = new Life(seed);
     try {

@@ -150,7 +150,7 @@ test('no vote within a lease that the voter has helped to give and then forgot',
   expectGolden('raft/no_vote_within_a_forgotten_lease.txt', cluster.transcript());
 });
 
-test('a late answer to a read of the last boot is no answer to one of this boot', () => {
+test('a late response to a read from before a restart does not complete a new read', () => {
   const cluster = started();
   cluster.step(2, { type: 'read', context: 1 });
   cluster.settle(({ message }) => message.type !== 'read-index-reply');
@@ -169,7 +169,7 @@ test('a late answer to a read of the last boot is no answer to one of this boot'
   expectGolden('raft/read_of_the_last_boot.txt', cluster.transcript());
 });
 
-test('a read sent on to a leader that vanishes is refused in the end', () => {
+test('a read forwarded to a leader that disappears is eventually rejected', () => {
   const cluster = started();
   cluster.step(2, { type: 'read', context: 1 });
   cluster.crash(1);

@@ -1,4 +1,4 @@
-// Transcripts of replication, named after what they show. See tests/golden/raft.
+// Transcripts of log replication. The golden files are in tests/golden/raft.
 
 import { expect, test } from 'vitest';
 import { utf8 } from '../../../engine/base/bytes.ts';

@@ -48,7 +48,7 @@ test('slow follower after compaction: a snapshot in chunks, then the log', () =>
   expectGolden('raft/slow_follower_after_compaction.txt', cluster.transcript());
 });
 
-test('snapshot succeeds although its last answer is lost: the leader asks again', () => {
+test('a snapshot transfer succeeds although its last response is lost, because the leader retries', () => {
   const cluster = slowFollower();
   cluster.timeout(1);
   cluster.timeout(1);
@@ -63,7 +63,7 @@ test('snapshot succeeds although its last answer is lost: the leader asks again'
   expectGolden('raft/snapshot_answer_lost.txt', cluster.transcript());
 });
 
-test('snapshot succeeds by the log: the follower has caught up meanwhile', () => {
+test('a snapshot transfer ends when the follower has caught up from the log', () => {
   const cluster = new Cluster({ chunkBytes: 8, keptEntriesMax: 0, checkQuorum: false });
   cluster.elect(1);
   cluster.lines.length = 0;
@@ -136,7 +136,7 @@ test('snapshot of a deposed leader: the new one begins anew', () => {
   expectGolden('raft/snapshot_of_a_deposed_leader.txt', cluster.transcript());
 });
 
-test('a snapshot that the log agrees with only moves the commit index', () => {
+test('a snapshot that matches the log only advances the commit index', () => {
   const cluster = new Cluster({ chunkBytes: 100, checkQuorum: false });
   cluster.elect(1);
   cluster.propose(1, 'a = 1');
@@ -164,7 +164,7 @@ test('a snapshot that the log agrees with only moves the commit index', () => {
   expectGolden('raft/snapshot_that_the_log_has.txt', cluster.transcript());
 });
 
-test('a snapshot brings the configuration that counted at its index, not the newest', () => {
+test('a snapshot carries the configuration in effect at its index, not the newest', () => {
   const cluster = new Cluster({ others: [4], keptEntriesMax: 0, checkQuorum: false });
   cluster.elect(1);
   cluster.isolate(3);
@@ -231,7 +231,7 @@ test('a snapshot is outdated when it is installed: a newer one follows (random l
   expectGolden('raft/outdated_snapshot.txt', cluster.transcript());
 });
 
-test('a snapshot of nothing has no bytes, and is installed all the same (random life 240)', () => {
+test('an empty snapshot is still installed (random run 240)', () => {
   const cluster = new Cluster({ keptEntriesMax: 0, checkQuorum: false });
   cluster.isolate(3);
   cluster.elect(1);
