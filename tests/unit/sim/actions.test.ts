@@ -33,7 +33,7 @@ const SOUND: WorldAction[] = [
   { do: 'disk', node: 1, fault: 'empty' },
 ];
 
-test('every action comes through as it is, and what it says besides is left out', () => {
+test('parsing preserves every action and drops unknown fields', () => {
   for (const action of SOUND) {
     expect(parseWorldAction(JSON.parse(JSON.stringify(action)))).toEqual(action);
     expect(parseWorldAction({ ...action, more: 1 })).toEqual(action);
@@ -68,12 +68,12 @@ const UNSOUND: readonly unknown[] = [
   { do: 'disk', node: 1, fault: 'decay', place: 1 },
 ];
 
-test('what is not an action is refused', () => {
+test('invalid actions are rejected', () => {
   for (const value of UNSOUND)
     expect(parseWorldAction(value), JSON.stringify(value)).toBeUndefined();
 });
 
-test('whatever is parsed can be done, in any order, and the world goes on', () => {
+test('any parsed actions can be applied in any order without stopping the simulation', () => {
   const node = fc.integer({ min: 1, max: 5 });
   const any = fc.oneof(
     fc.constantFrom(...SOUND),

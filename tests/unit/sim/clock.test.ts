@@ -2,19 +2,19 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { NodeClock, RATE_PPM_MAX } from '../../../engine/sim/clock.ts';
 
-test('a clock that is neither fast nor moved says what the world says', () => {
+test('a clock without drift or offset shows simulation time', () => {
   const clock = new NodeClock();
   expect([clock.read(0), clock.read(12345)]).toEqual([0, 12345]);
   expect(clock.worldTicksAt(777)).toBe(777);
 });
 
-test('a fast clock gains so many ticks in a million', () => {
+test('a fast clock gains the configured parts per million', () => {
   const clock = new NodeClock({ ratePpm: 200 });
   expect(clock.read(1_000_000)).toBe(1_000_200);
   expect(clock.read(5_000)).toBe(5_001);
 });
 
-test('moved back it stands still until time has caught up; after a boot it does not', () => {
+test('a clock that is set back stalls until time catches up, except after a boot', () => {
   const clock = new NodeClock();
   clock.set(1000, 0, -300);
   expect([clock.read(1000), clock.read(1299), clock.read(1300), clock.read(1301)]).toEqual([
@@ -34,7 +34,7 @@ const changes = fc.array(
   { maxLength: 6 },
 );
 
-test('it never goes back, whatever is done to it', () => {
+test('a clock never goes backward under any sequence of changes', () => {
   fc.assert(
     fc.property(rate, changes, (ratePpm, list) => {
       const clock = new NodeClock({ ratePpm });
@@ -55,7 +55,7 @@ test('it never goes back, whatever is done to it', () => {
   );
 });
 
-test('the tick of the world at which it says something is the first such tick, years from now too', () => {
+test('converting a clock reading gives the first simulation tick with that reading, even years ahead', () => {
   fc.assert(
     fc.property(
       rate,

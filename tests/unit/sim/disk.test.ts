@@ -1,4 +1,4 @@
-// The disks of nodes: what is durable when, what hurts them, and what a crash takes away.
+// Simulated node disks: durability timing, disk faults and data loss in a crash.
 
 import { expect, test } from 'vitest';
 import { durableCounter, eventsOf, type Heard, listener, recorded } from './programs.ts';
@@ -20,7 +20,7 @@ function counter(seed = 1) {
   return { ...made, count, told };
 }
 
-test('a sync is durable a flush later, and the program is told', () => {
+test('a sync becomes durable after one flush, and the program is notified', () => {
   const { world, count, told } = counter();
   world.run(700); // the directory and the empty file
   count();
@@ -32,7 +32,7 @@ test('a sync is durable a flush later, and the program is told', () => {
   expect(told()).toEqual([1]);
 });
 
-test('what is asked for while a flush runs waits for the next one, and shares it', () => {
+test('syncs requested during a flush wait for the next flush and share it', () => {
   const { world, count, told } = counter();
   world.run(700);
   count();
@@ -47,7 +47,7 @@ test('what is asked for while a flush runs waits for the next one, and shares it
   expect(told()).toEqual([1, 2, 3]);
 });
 
-test('a disk that is stuck flushes nothing until it is well; a slow one takes its time', () => {
+test('a stuck disk flushes nothing until it recovers, and a slow disk takes longer', () => {
   const { world, count, recorder } = counter();
   world.run(700);
   count();
@@ -71,7 +71,7 @@ test('a disk that is stuck flushes nothing until it is well; a slow one takes it
   ]);
 });
 
-test('a full disk refuses an append, a failing one a sync, and a rotten one has another bit', () => {
+test('a full disk rejects an append, a failing disk rejects a sync, and bit rot flips a bit', () => {
   for (const [fault, code] of [
     ['full', 'FERRIS_NO_SPACE'],
     ['fail', 'FERRIS_IO'],
@@ -93,7 +93,7 @@ test('a full disk refuses an append, a failing one a sync, and a rotten one has 
   expect([...world.node(1).disk.bytesOf('log')]).toEqual([0x81]);
 });
 
-test('decay flips a bit of what is durable, wherever it is, but for spared files and dead disks', () => {
+test('decay flips a bit anywhere in durable data, except in exempt files and on dead disks', () => {
   const rotten = (place: number, spares: string, crashes = false) => {
     const { world, count } = counter();
     count();
@@ -145,7 +145,7 @@ test('a node that is down gets an empty disk, or an older copy of its own', () =
   expect(eventsOf(recorder, 'node.disk.replace').map(({ files }) => files)).toEqual([1, 0]);
 });
 
-test('a disk that lies tells of what a crash takes away', () => {
+test('a lying disk reports data as durable that a crash then loses', () => {
   const { world, count, told } = counter();
   world.run(700);
   world.act({ do: 'disk', node: 1, fault: 'lie' });
@@ -157,7 +157,7 @@ test('a disk that lies tells of what a crash takes away', () => {
   expect(world.node(1).disk.bytesOf('log')).toHaveLength(0);
 });
 
-test('survive says what a crash leaves: nothing, everything, or a torn half', () => {
+test('survive selects what a crash leaves: nothing, everything, or a torn half', () => {
   for (const [survive, left] of [
     ['nothing', 1],
     ['everything', 5],
@@ -173,7 +173,7 @@ test('survive says what a crash leaves: nothing, everything, or a torn half', ()
   }
 });
 
-test('a crash at any step, or inside any call on the disk, loses nothing that was told to be durable', () => {
+test('a crash at any step or inside any disk call loses nothing that was reported durable', () => {
   let lost = 0;
   for (let at = 0; at < 60; at++) {
     for (const atCall of [0, 1, 2, 3]) {

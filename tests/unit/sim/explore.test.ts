@@ -1,5 +1,5 @@
-// The search finds the one bad order among many, with the fewest choices, and knows when
-// there is none.
+// Exhaustive exploration finds the failing order with the fewest choices, and reports when no order
+// fails.
 
 import { expect, test } from 'vitest';
 import type { NodeId, Program } from '../../../engine/env/program.ts';
@@ -54,7 +54,7 @@ function options(isPolite: boolean): Pick<ExploreOptions, 'make'> {
   };
 }
 
-test('finds the shortest order that breaks it', () => {
+test('finds the shortest order that violates the invariant', () => {
   const explorer = new Explorer({ ...options(false), depthMax: 12 });
   while (explorer.work(50));
   expect(explorer.verdict).toBe('found');
@@ -65,7 +65,7 @@ test('finds the shortest order that breaks it', () => {
   expect(world.violation?.invariant).toBe('one owner');
 });
 
-test('knows when all orders are tried, and when the budget is spent', () => {
+test('reports whether it tried all orders or ran out of budget', () => {
   const all = new Explorer({ ...options(true), depthMax: 20 });
   while (all.work(50));
   expect(all.verdict).toBe('all tried');
@@ -76,7 +76,7 @@ test('knows when all orders are tried, and when the budget is spent', () => {
   expect(some.verdict).toBe('out of budget');
 });
 
-test('faults are choices within their budget', () => {
+test('injects faults up to the fault budget', () => {
   const crash = () => [{ do: 'crash', node: 1 }] as const;
   const count = (faultsMax: number) => {
     const explorer = new Explorer({ ...options(true), depthMax: 20, faults: crash, faultsMax });

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Heap } from '../../../engine/sim/heap.ts';
 
-test('what comes first is taken first, and among equals what was pushed first', () => {
+test('events are popped in time order, with ties in insertion order', () => {
   const heap = new Heap();
   for (const [time, subject] of [
     [5, 1],
@@ -22,7 +22,7 @@ test('what comes first is taken first, and among equals what was pushed first', 
   expect(heap.nextTicks).toBe(Number.POSITIVE_INFINITY);
 });
 
-test('a slot that was freed is used again, and names its new event', () => {
+test('a freed slot is reused and refers to its new event', () => {
   const heap = new Heap();
   const first = heap.push(1, 0, 1);
   heap.cancel(first);
@@ -47,7 +47,7 @@ interface Entry {
   order: number;
 }
 
-test('it does what a sorted list does, whatever is pushed, taken, moved and canceled', () => {
+test('the heap agrees with a sorted list under random pushes, pops, moves and cancellations', () => {
   fc.assert(
     fc.property(fc.array(operation, { maxLength: 300 }), (operations) => {
       const heap = new Heap();

@@ -1,4 +1,4 @@
-// The links: what becomes of a message that nobody touches by hand.
+// Simulated network links: latency, ordering, loss, bandwidth and partitions.
 
 import { expect, test } from 'vitest';
 import type { NetworkOptions, WorldAction } from '../../../engine/index.ts';
@@ -21,7 +21,7 @@ function three(network: NetworkOptions = SLOW, seed = 1) {
   return { world, recorder, send, messages, heard };
 }
 
-test('a message takes the latency of its table, and says before when it will arrive', () => {
+test('a message has the configured latency, and its arrival time is reported when it is sent', () => {
   const { world, recorder, send, heard } = three();
   send(1, 2);
   expect(eventsOf(recorder, 'net.send')).toMatchObject([
@@ -38,7 +38,7 @@ test('a message takes the latency of its table, and says before when it will arr
   });
 });
 
-test('a link keeps its order, unless messages are let loose', () => {
+test('a link preserves order unless reordering is enabled', () => {
   const wide: NetworkOptions = { latency: [[1, 0, 5000]] };
   const sent = Array.from({ length: 50 }, (_, i) => `${i}`);
   for (const reorderPpm of [0, MILLION]) {
@@ -51,7 +51,7 @@ test('a link keeps its order, unless messages are let loose', () => {
   }
 });
 
-test('loss, duplication and corruption come as often as they are asked for', () => {
+test('loss, duplication and corruption occur at the configured rates', () => {
   const count = 4000;
   const options = { lossPpm: 100_000, duplicatePpm: 50_000, corruptPpm: 20_000 };
   const { world, recorder, send, messages } = three({ ...SLOW, ...options });
@@ -75,7 +75,7 @@ test('loss, duplication and corruption come as often as they are asked for', () 
   }
 });
 
-test('a bandwidth makes messages wait for each other, headers included', () => {
+test('a bandwidth limit queues messages and counts their headers', () => {
   const { world, send, heard } = three({ ...SLOW, bandwidthBytesPerMs: 100 });
   for (let i = 0; i < 3; i++) send(1, 2, Array(160).fill(i)); // 200 bytes on the wire: 2 ms
   world.run(20_000);
@@ -83,7 +83,7 @@ test('a bandwidth makes messages wait for each other, headers included', () => {
   expect(arrivals).toEqual([3000, 5000, 7000]);
 });
 
-test('a queue is bounded: what does not fit is dropped, and there is room again later', () => {
+test('a full queue drops messages and accepts more once it drains', () => {
   const { world, recorder, send, messages } = three({ ...SLOW, queueBytesMax: 300 });
   for (let i = 0; i < 3; i++) send(1, 2, Array(100).fill(i)); // 140 bytes each
   send(1, 3);
@@ -95,7 +95,7 @@ test('a queue is bounded: what does not fit is dropped, and there is room again 
   expect(messages(3)).toHaveLength(1);
 });
 
-test('a partition cuts between groups, both ways, and spares whom it does not name', () => {
+test('a partition separates groups in both directions and leaves unlisted nodes connected', () => {
   const { world, recorder, send, messages } = three();
   world.act({ do: 'partition', groups: [[1], [2]] });
   expect(eventsOf(recorder, 'net.links')).toEqual([
@@ -136,7 +136,7 @@ test('a node in two groups is a bridge between them', () => {
   ]);
 });
 
-test('a one-way cut lets answers through; what is under way when it comes is lost', () => {
+test('a one-way cut lets responses through and drops messages in flight', () => {
   const { world, recorder, send, messages } = three();
   send(1, 2);
   world.run(500);
@@ -151,7 +151,7 @@ test('a one-way cut lets answers through; what is under way when it comes is los
   expect(messages(2)).toHaveLength(1);
 });
 
-test('what was sent before a cut and arrives after it is heard', () => {
+test('a message sent before a cut is delivered if the cut has ended by its arrival', () => {
   const { world, send, messages } = three();
   send(1, 2);
   world.act({ do: 'sever', from: 1, to: 2 });
@@ -177,7 +177,7 @@ test('a flapping partition comes and goes, until all is healed', () => {
   expect(eventsOf(recorder, 'net.links').length).toBe(7);
 });
 
-test('a network that is changed is as new again when it is healed', () => {
+test('healing resets all changes to the network', () => {
   const { world, send, messages } = three();
   world.act({ do: 'network', options: { lossPpm: MILLION } });
   send(1, 2);
@@ -189,7 +189,7 @@ test('a network that is changed is as new again when it is healed', () => {
   expect(messages(2)).toHaveLength(1);
 });
 
-test('by hand a message is dropped, delayed, doubled, or one bit of it flipped; once it has arrived nothing happens', () => {
+test('a message can be dropped, delayed, duplicated or corrupted manually until it is delivered', () => {
   const { world, recorder, send, messages } = three();
   for (let i = 1; i <= 4; i++) send(1, 2, [i * 16, 0]);
   expect(world.inFlight().map(({ message }) => message)).toEqual([1, 2, 3, 4]);
@@ -210,7 +210,7 @@ test('by hand a message is dropped, delayed, doubled, or one bit of it flipped; 
   expect(recorder.entries).toHaveLength(before);
 });
 
-test('corrupting a message leaves the bytes of its sender and of its copy alone', () => {
+test("corrupting a message does not affect the sender's buffer or a duplicate", () => {
   const { world, send, messages } = three();
   send(1, 2, [8]);
   world.act({ do: 'duplicate', message: 1 });
@@ -231,7 +231,7 @@ test('a message to a node that is down or unknown is dropped', () => {
   ]);
 });
 
-test('one more draw in one component shifts nothing in the others', () => {
+test('an extra random draw in one component does not affect the others', () => {
   const peers = [1, 2, 3];
   const nodes = peers.map((id) => ({ id, program: gossip(peers) }));
   const arrivals = (options: NetworkOptions) => {

@@ -7,7 +7,7 @@ const crash = (node: number, atTicks: number): TimedAction => ({
   action: { do: 'crash', node },
 });
 
-test('minimize: a list from which nothing can be taken', () => {
+test('minimize returns a list from which no element can be removed', () => {
   const items = Array.from({ length: 100 }, (_, i) => i);
   let asked = 0;
   const needs = (...needed: number[]) =>
@@ -21,7 +21,7 @@ test('minimize: a list from which nothing can be taken', () => {
   expect(needs(0)).toEqual([0]);
 });
 
-test('a run loses its end, its needless actions, its waits and its messages', () => {
+test('shrinking removes the tail of a run and its unnecessary actions, waits and messages', () => {
   const nodes = [1, 2, 3, 4, 5, 6, 7, 8];
   const run = { actions: nodes.map((node) => crash(node, node * 100_000)), endTicks: 2_000_000 };
   // Fails when 3 and 5 have crashed in this order; messages 1 and 3 of four must arrive.

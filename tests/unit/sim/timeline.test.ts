@@ -40,7 +40,7 @@ const stateAt = (timeline: Timeline, events: number) => {
   return `${world.stateHash()} ${world.nowTicks}`;
 };
 
-test('every moment of a run is as it was, in whatever order they are looked at', () => {
+test('every moment of a run is reproduced exactly, in any order of access', () => {
   const timeline = new Timeline(make, ACTIONS);
   const random = new Random(1);
   const expected = Array.from({ length: timeline.length + 1 }, (_, i) => plain(timeline, i));
@@ -54,7 +54,7 @@ test('every moment of a run is as it was, in whatever order they are looked at',
   }
 });
 
-test('the same history has the same hash, and a fork the same past', () => {
+test('the same history has the same hash, and a fork shares its past', () => {
   const timeline = new Timeline(make, ACTIONS);
   expect(new Timeline(make, ACTIONS).hash).toBe(timeline.hash);
   for (const at of [5, 20, 33, timeline.length]) {
@@ -67,7 +67,7 @@ test('the same history has the same hash, and a fork the same past', () => {
   }
 });
 
-test('worlds are parked where searching would take longest, and no more than a few', () => {
+test('a few worlds are cached at the points where seeking would take longest', () => {
   const timeline = new Timeline(make, ACTIONS);
   let prepared = 0;
   while (timeline.prepare()) prepared++;

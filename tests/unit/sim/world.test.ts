@@ -1,4 +1,4 @@
-// Nodes and time: what each action does, and what it leaves alone.
+// Simulated nodes and time: the effects of each action.
 
 import { expect, test } from 'vitest';
 import { FerrisError, type Program, World, type WorldAction } from '../../../engine/index.ts';
@@ -17,7 +17,7 @@ function two() {
   return { ...made, heard, tell, types };
 }
 
-test('all nodes boot when the world is made, in order, each with a stream of its own', () => {
+test('all nodes boot in order when the world is created, each with its own random stream', () => {
   const drawn: number[] = [];
   const program: Program = ({ random }) => {
     drawn.push(random.u32());
@@ -34,7 +34,7 @@ test('all nodes boot when the world is made, in order, each with a stream of its
   expect(new Set(drawn).size).toBe(3);
 });
 
-test('a wake comes when it was asked for; asking again replaces it, and so does asking for none', () => {
+test('a wake fires at the requested time, and a later request replaces or cancels it', () => {
   const { world, tell, heard } = two();
   tell(1, { wakeAtTicks: 500 });
   tell(1, { wakeAtTicks: 300 });
@@ -63,7 +63,7 @@ test('a clock that runs fast wakes early, and a jump moves the wake', () => {
   expect(heard[1]?.at(-1)).toEqual({ nowTicks: 4500, input: { type: 'wake' } });
 });
 
-test('a paused node does nothing; what came meanwhile it gets in order when it goes on', () => {
+test('a paused node does nothing, and receives its queued inputs in order when it resumes', () => {
   const { world, recorder, tell, types, heard } = two();
   tell(2, { wakeAtTicks: 1500 });
   world.act({ do: 'pause', node: 2 });
@@ -79,7 +79,7 @@ test('a paused node does nothing; what came meanwhile it gets in order when it g
   expect(heard[2]?.at(-1)?.nowTicks).toBe(2000);
 });
 
-test('what comes right after a node goes on does not overtake what waited', () => {
+test('an input right after a node resumes does not overtake queued inputs', () => {
   const { world, tell, heard } = two();
   world.act({ do: 'pause', node: 2 });
   tell(2, { wakeAtTicks: 8001 });
@@ -92,7 +92,7 @@ test('what comes right after a node goes on does not overtake what waited', () =
   expect(commands).toEqual([{ wakeAtTicks: 8001 }, { wakeAtTicks: 8002 }]);
 });
 
-test('a wake that is no longer wanted when its turn comes is not told', () => {
+test('a wake that is canceled while queued is not delivered', () => {
   const { world, tell, types } = two();
   tell(2, { wakeAtTicks: 1500 });
   world.act({ do: 'pause', node: 2 });
@@ -104,7 +104,7 @@ test('a wake that is no longer wanted when its turn comes is not told', () => {
   expect(types(2)).toEqual(['start', 'command', 'command']);
 });
 
-test('a slow node needs its time for each step', () => {
+test('a slow node takes the configured time for each step', () => {
   const { world, tell, heard } = two();
   world.act({ do: 'slow', node: 2, stepTicks: 400 });
   for (let i = 0; i < 3; i++) tell(1, { to: 2 });
@@ -112,7 +112,7 @@ test('a slow node needs its time for each step', () => {
   expect(heard[2]?.slice(1).map(({ nowTicks }) => nowTicks)).toEqual([1400, 1800, 2200]);
 });
 
-test('a crash drops what waits at the door, and a restart begins anew', () => {
+test('a crash drops queued inputs, and a restart starts a fresh program', () => {
   const { world, recorder, tell, types } = two();
   world.act({ do: 'pause', node: 2 });
   tell(1, { to: 2 });
@@ -126,7 +126,7 @@ test('a crash drops what waits at the door, and a restart begins anew', () => {
   expect(world.node(2)).toMatchObject({ state: 'up', boots: 2 });
 });
 
-test('an action that makes no sense now does nothing and says nothing', () => {
+test('an inapplicable action has no effect and emits no event', () => {
   const { world, recorder } = two();
   world.act({ do: 'crash', node: 2 });
   const before = recorder.entries.length;
@@ -165,7 +165,7 @@ test('a program that throws takes its node down, and keeps what it had written',
   expect([...world.node(1).disk.bytesOf('a')]).toEqual([7]);
 });
 
-test('what the listener throws is not taken for an error of the program', () => {
+test('an exception from the listener is not treated as an error of the program', () => {
   class Enough extends Error {}
   const trace = () => {
     throw new Enough();
@@ -185,7 +185,7 @@ test('what the listener throws is not taken for an error of the program', () => 
   expect(world.node(1).state).toBe('up');
 });
 
-test('the same when it is thrown while the program speaks', () => {
+test('the same holds when the listener throws while the program emits an event', () => {
   class Enough extends Error {}
   const program: Program = ({ trace }) => ({
     step(_now, input) {
@@ -201,7 +201,7 @@ test('the same when it is thrown while the program speaks', () => {
   expect(() => world.act({ do: 'command', node: 1, command: 0 })).toThrow(Enough);
 });
 
-test('a program that swallows the loss of its power is down all the same, and says nothing more', () => {
+test('a program that swallows the power failure error is still down and emits no more events', () => {
   const program: Program = ({ files }) => ({
     step(_now, input) {
       if (input.type !== 'command') return NOTHING;
@@ -219,7 +219,7 @@ test('a program that swallows the loss of its power is down all the same, and sa
   expect(eventsOf(recorder, 'node.crash', 'node.fail')).toEqual([{ type: 'node.crash' }]);
 });
 
-test('nothing is left pending of a node that is down', () => {
+test('a node that is down has no pending events', () => {
   const { world, tell } = two();
   tell(1, { wakeAtTicks: 500 });
   world.act({ do: 'slow', node: 1, stepTicks: 50 });
@@ -231,7 +231,7 @@ test('nothing is left pending of a node that is down', () => {
 
 // Time, and choosing what comes next.
 
-test('run stops at the very step that makes so many events', () => {
+test('run stops at the step that reaches the event limit', () => {
   const nodes = [1, 2].map((id) => ({ id, program: pingPong }));
   const { world, recorder } = recorded({ seed: 3, nodes });
   const whole = recorded({ seed: 3, nodes });
@@ -248,7 +248,7 @@ test('run stops at the very step that makes so many events', () => {
   expect(() => new World({ seed: 1, nodes }).run(1, 1)).toThrow('FERRIS_INVALID_ARGUMENT');
 });
 
-test('the same seed and actions give the same trace; another seed another one; nobody listening, the same world', () => {
+test('the trace depends only on the seed and actions, and a listener does not affect the run', () => {
   const peers = [1, 2, 3, 4];
   const nodes = peers.map((id) => ({ id, program: gossip(peers) }));
   const network = {
@@ -276,7 +276,7 @@ test('the same seed and actions give the same trace; another seed another one; n
   expect(live(new World({ seed: 1, nodes, network, hashes: true }))).toBe(once(1)[0]);
 });
 
-test('a violation stops the world, and is said once', () => {
+test('a violation stops the world and is reported once', () => {
   const nodes = [1, 2].map((id) => ({ id, program: pingPong }));
   const steps: number[] = [];
   const { world, recorder } = recorded({
@@ -295,7 +295,7 @@ test('a violation stops the world, and is said once', () => {
   expect(eventsOf(recorder, 'sim.violation')).toHaveLength(1);
 });
 
-test('pending events can be done in any order; a message does not move time, a wake does', () => {
+test('pending events can run in any order, and a wake advances time but a message does not', () => {
   const { world, tell, types } = two();
   tell(1, { to: 2, bytes: [1] });
   tell(1, { to: 2, bytes: [2], wakeAtTicks: 300 });
@@ -317,7 +317,7 @@ test('pending events can be done in any order; a message does not move time, a w
   ]);
 });
 
-test('equal worlds have equal hashes, by whatever order they were reached; others differ', () => {
+test('equal states have equal hashes regardless of event order, and different states differ', () => {
   const nodes = [1, 2, 3, 4].map((id) => ({ id, program: listener([]) }));
   const make = (...actions: WorldAction[]) => {
     const world = new World({ seed: 1, nodes, network: NETWORK, hashes: true });
@@ -357,7 +357,7 @@ test('equal worlds have equal hashes, by whatever order they were reached; other
   expect(delayed.stateHash({ timeless: true })).toBe(make().stateHash({ timeless: true }));
 });
 
-test('what is on a disk, and what a program was told, are part of the state', () => {
+test('disk contents and the inputs that a program received are part of the state', () => {
   const forgetful: Program = ({ files }) => ({
     step(_now, input) {
       if (input.type === 'command') files.create(`${input.command}`);
@@ -385,7 +385,7 @@ test('what is on a disk, and what a program was told, are part of the state', ()
   expect(told(1)).not.toBe(told(2));
 });
 
-test('a world refuses nodes that share a number, and a look at one that it does not have', () => {
+test('a world rejects duplicate node IDs and lookups of unknown nodes', () => {
   const node = { id: 1, program: pingPong };
   expect(() => new World({ seed: 1, nodes: [node, node] })).toThrow('FERRIS_INVALID_ARGUMENT');
   expect(() => new World({ seed: 1, nodes: [node] }).node(2)).toThrow('there is no node 2');
