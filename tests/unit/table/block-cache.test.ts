@@ -29,7 +29,7 @@ function use(part: CachedBlocks, index: number, size = 100): boolean {
 
 const COST = costOf(100);
 
-test('a block is there after it was put, and the same one', () => {
+test('get returns the same block that was put', () => {
   const cache = new BlockCache(10 * COST);
   const part = cache.part(1);
   const block = blockOf(100);
@@ -48,7 +48,7 @@ test('a block is there after it was put, and the same one', () => {
   });
 });
 
-test('a block bigger than the bound passes by', () => {
+test('a block larger than the capacity is not cached', () => {
   const cache = new BlockCache(10 * COST);
   const part = cache.part(1);
   use(part, 0);
@@ -59,7 +59,7 @@ test('a block bigger than the bound passes by', () => {
   for (let i = 0; i < 3; i++) expect(use(none, 7)).toBe(false);
 });
 
-test('who is asked for twice while it is in the small queue stays; the others leave in order', () => {
+test('a block hit twice in the small queue stays, and the others are evicted in order', () => {
   const cache = new BlockCache(10 * COST);
   const part = cache.part(1);
   for (let i = 0; i < 10; i++) use(part, i);
@@ -70,7 +70,7 @@ test('who is asked for twice while it is in the small queue stays; the others le
   expect(held).toEqual([4, 10, 11, 12, 13, 14, 15, 16, 17, 18]);
 });
 
-test('who is read again soon after it left goes to the main queue', () => {
+test('a block that is read again soon after eviction enters the main queue', () => {
   const cache = new BlockCache(10 * COST);
   const part = cache.part(1);
   for (let i = 0; i < 14; i++) use(part, i);
@@ -80,7 +80,7 @@ test('who is read again soon after it left goes to the main queue', () => {
   expect(part.peek(1)).toBeUndefined();
 });
 
-test('what is not asked for any more leaves the main queue too', () => {
+test('a block that is no longer read is evicted from the main queue too', () => {
   const cache = new BlockCache(10 * COST);
   const part = cache.part(1);
   const warm = (from: number) => {
@@ -98,7 +98,7 @@ test('what is not asked for any more leaves the main queue too', () => {
   expect(held(0)).toBe(1); // for which there is room
 });
 
-test('clear drops the blocks of one table, wherever they stand, and what is remembered', () => {
+test("clear drops one table's blocks from every queue, including the ghost queue", () => {
   const cache = new BlockCache(20 * COST);
   const [one, two] = [cache.part(1), cache.part(2)];
   const random = new Random(1);
@@ -113,7 +113,7 @@ test('clear drops the blocks of one table, wherever they stand, and what is reme
   expect(cache.stats).toMatchObject({ blocks: 0, bytes: 0 });
 });
 
-test('it says what it does', () => {
+test('emits an event for each operation', () => {
   const events: EngineEvent[] = [];
   const cache = new BlockCache(2 * COST, (event) => events.push(event));
   const part = cache.part(7);
@@ -215,7 +215,7 @@ const actions = fc.array(
 const namesOf = (queue: readonly CachedBlock[]) =>
   queue.map(({ table, block }) => `${table} ${block}`);
 
-test('it does what the model does, says all of it, and stays within its bound', () => {
+test('matches the model in contents and events, and stays within its capacity', () => {
   const sizeOf = (block: number) => SIZES[block % SIZES.length] as number;
   const costs = new Map(SIZES.map((size) => [size, costOf(size)]));
   const cost = (name: string) => costs.get(sizeOf(Number(name.slice(2)))) as number;
@@ -275,7 +275,7 @@ function accesses(seed: number): { readonly block: number; readonly scan: boolea
   return all;
 }
 
-test('scans do not empty it, as they empty an LRU cache', () => {
+test('scans do not flush the cache as they flush an LRU cache', () => {
   const hitsOf = (look: (block: number) => boolean) => {
     let hits = 0;
     for (const { block, scan } of accesses(1)) if (look(block) && !scan) hits++;

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { compareBytes } from '../../../engine/base/bytes.ts';
 import { Random } from '../../../engine/base/random.ts';
-import { compareEntries, LookupResult, KIND_PUT } from '../../../engine/lsm/entry.ts';
+import { compareEntries, KIND_PUT, LookupResult } from '../../../engine/lsm/entry.ts';
 import { Block } from '../../../engine/lsm/table/block.ts';
 import { BlockBuilder } from '../../../engine/lsm/table/block-builder.ts';
 import { BlockCursor } from '../../../engine/lsm/table/block-cursor.ts';
@@ -37,7 +37,7 @@ function keysOf(random: Random, prefixBytes: number, count: number): Uint8Array[
 }
 
 test.each([0, 3, 14, 63, 64, 90])(
-  'what is looked for is found behind %i shared bytes',
+  'lookups succeed for keys with a shared prefix of %i bytes',
   (prefix) => {
     const random = new Random(prefix + 1);
     for (let round = 0; round < 20; round++) {

@@ -30,7 +30,7 @@ test('the hash is MurmurHash3: published values for both seeds', () => {
   expect(of(fox)).toEqual([0x2e4ff723, 0x2fa826cd]);
 });
 
-test('no key that was added is denied', () => {
+test('there are no false negatives', () => {
   const random = new Random(1);
   for (const count of [1, 2, 10, 1000, 20_000]) {
     const keys = Array.from({ length: count }, () => random.bytes(random.below(20)));
@@ -41,7 +41,7 @@ test('no key that was added is denied', () => {
   }
 });
 
-test('mistakes are as rare as the theory says', () => {
+test('the false positive rate matches the theory', () => {
   const keys = Array.from({ length: 20_000 }, (_, i) => utf8(`key ${i}`));
   const missing = (i: number) => utf8(`key ${i + 20_000}`);
   for (const bits of [5, 8, 10, 16]) {
@@ -53,13 +53,13 @@ test('mistakes are as rare as the theory says', () => {
   expect(filterOf(keys, 10).probes).toBe(7);
 });
 
-test('short counting keys, as bytes, spread just as well', () => {
+test('short sequential binary keys are distributed equally well', () => {
   const key = (i: number) => Uint8Array.of(i & 0xff, (i >>> 8) & 0xff, i >>> 16);
   const keys = Array.from({ length: 20_000 }, (_, i) => key(i));
   expect(mistakes(filterOf(keys, 10), (i) => key(i + 20_000))).toBeLessThan(0.0125);
 });
 
-test('the places of a key are the bits that are set', () => {
+test('the reported positions of a key are the bits that it sets', () => {
   const key = utf8('apple');
   const builder = new BloomBuilder();
   builder.add(key);

@@ -59,7 +59,7 @@ function entriesOf(table: Table): (Entry | undefined)[] {
   return seen;
 }
 
-test('what is encoded comes back, and never takes more than seven eighths', () => {
+test('compressed data survives a round trip and takes at most 7/8 of its original size', () => {
   const words = fc.array(fc.constantFrom('ab', 'abc', 'x'.repeat(90)), { maxLength: 300 });
   const contents = fc.oneof(
     fc.uint8Array({ maxLength: 5000 }),
@@ -79,7 +79,7 @@ test('what is encoded comes back, and never takes more than seven eighths', () =
   expect(encodeContents(utf8('a'.repeat(1000)), 'deflate').codec).toBe(1);
 });
 
-test('a size that is not what the bytes become is damage, and takes no memory', () => {
+test('an incorrect uncompressed size is corruption and allocates no memory', () => {
   const { stored } = encodeContents(utf8('a'.repeat(1000)), 'deflate');
   for (const size of [0, 1, 999, 1001, 2000, 2 ** 31, 2 ** 32 - 1]) {
     const lying = stored.slice();
@@ -93,7 +93,7 @@ test('a size that is not what the bytes become is damage, and takes no memory', 
   }
 });
 
-test('whatever bytes are unpacked, nothing is thrown', () => {
+test('decompressing arbitrary bytes never throws', () => {
   fc.assert(
     fc.property(fc.uint8Array({ maxLength: 200 }), fc.nat(5000), (bytes, size) => {
       if (bytes.length >= 4) viewOf(bytes).setUint32(0, size, true);
@@ -151,7 +151,7 @@ test('spans tile a compressed table and the contents of its blocks', () => {
   expect(describeBlockContents(flipped(bytes, 70), 0)).toBeUndefined();
 });
 
-test('a compressed block whose bytes make no sense is damage, though its checksum is right', () => {
+test('a compressed block that does not decode is corrupt even if its checksum is valid', () => {
   const whole = exampleTable();
   const { offset, size } = openBytes(whole).index.block(0);
   const trailerAt = offset + size - BlockTrailer.size;
@@ -184,7 +184,7 @@ test('a half compressible table takes at most 0.65 of its bytes', () => {
   expect(plain.sizeBytes / (entries.length * 116)).toBeLessThanOrEqual(1.05);
 });
 
-test('the writer leaves blocks that do not shrink as they are', () => {
+test('the writer stores incompressible blocks uncompressed', () => {
   const random = new Random(2);
   const entries = Array.from(
     { length: 50 },

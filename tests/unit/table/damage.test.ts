@@ -1,6 +1,6 @@
-// Every byte of a small table is damaged, and every length cut to. Opening, lookups and
-// scans give the right answer or a typed error that names the place: never a wrong
-// value, a hang or any other exception.
+// Corrupts every byte of a small table and truncates it to every length. Opening, lookups and scans
+// return the correct result or a typed error with the location: never a wrong value, a hang or any
+// other exception.
 
 import { describe, expect, test } from 'vitest';
 import { equalBytes } from '../../../engine/base/bytes.ts';
@@ -111,12 +111,12 @@ function seekBoth(table: Table, key: Uint8Array, sequence: number): number {
   return damaged;
 }
 
-test('the table that is damaged has every kind of part', () => {
+test('the test table contains every kind of section', () => {
   expect(readAll(whole)).toBe(0);
   expect(openBytes(whole).index.count).toBeGreaterThan(3);
 });
 
-test('every byte flipped', () => {
+test('flipping any byte never gives a wrong result', () => {
   for (let at = 0; at < whole.length; at++) {
     for (const mask of [0x01, 0x80, 0xff]) {
       expect(readAll(flipped(whole, at, mask)), `byte ${at} ^ ${mask}`).toBeGreaterThan(0);
@@ -124,7 +124,7 @@ test('every byte flipped', () => {
   }
 });
 
-test('every length cut to, and bytes too many', () => {
+test('truncation to any length and trailing bytes are detected', () => {
   for (let length = 0; length < whole.length; length++) {
     expect(readAll(whole.subarray(0, length)), `length ${length}`).toBe(1);
   }
@@ -133,7 +133,7 @@ test('every length cut to, and bytes too many', () => {
   expect(readAll(longer)).toBe(1);
 });
 
-test('spans tile whatever the bytes are, and show where the damage is', () => {
+test('spans cover any bytes and show the location of corruption', () => {
   for (let at = 0; at < whole.length; at++) {
     const bytes = flipped(whole, at);
     const span = describeTable(bytes);
@@ -147,7 +147,7 @@ test('spans tile whatever the bytes are, and show where the damage is', () => {
   expect(describeTable(new Uint8Array(0))).toMatchObject({ size: 0, children: [] });
 });
 
-test('a block moved to another place is no block', () => {
+test('a block moved to another offset is rejected', () => {
   const [first, second] = (describeTable(whole).children ?? []).slice(1);
   const moved = whole.slice();
   moved.copyWithin(second?.offset ?? 0, first?.offset ?? 0, (first?.offset ?? 0) + 60);
@@ -168,7 +168,7 @@ test('a codec of a later version is FERRIS_UNSUPPORTED', () => {
   expect(describeTable(bytes).children?.[1]?.kind).toBe('corrupt');
 });
 
-test('a cursor that met damage is nowhere, and can go elsewhere', () => {
+test('a cursor that hits corruption becomes invalid and can seek elsewhere', () => {
   const [first, last] = [sorted[0] as Entry, sorted[sorted.length - 1] as Entry];
   const table = openBytes(flipped(whole, (describeTable(whole).children?.[2]?.offset ?? 0) + 9));
   const cursor = table.cursor();
@@ -193,7 +193,7 @@ function firstOfBlock(table: Table, block: number): number {
   return sorted.findIndex(({ key, sequence }) => table.index.find(key, sequence) === block);
 }
 
-describe('damage that its checksum vouches for', () => {
+describe('corruption with a valid checksum', () => {
   /** Replaces bytes of a block and makes its checksum right again. */
   function forged(index: number, change: (contents: Uint8Array) => void): Uint8Array {
     const { offset, size } = describeTable(whole).children?.[index] ?? { offset: 0, size: 0 };
@@ -227,7 +227,7 @@ describe('damage that its checksum vouches for', () => {
     expect(() => verifyTable(table)).toThrow(/FERRIS_CORRUPTION.*filter that is missing/);
   });
 
-  test('the first look-ups do without the filter, and a damaged one is met later', () => {
+  test('the first lookups skip the filter, so a corrupt filter is detected later', () => {
     const { offset } = (describeTable(whole).children ?? [])[part('filter')] as Span;
     const table = openBytes(flipped(whole, offset, 1));
     const found = Array.from({ length: 20 }, () =>
@@ -239,7 +239,7 @@ describe('damage that its checksum vouches for', () => {
     expect(orDamage(() => verifyTable(table))).toBe('damaged');
   });
 
-  test('verify finds properties that count something else', () => {
+  test('verify finds properties with incorrect counts', () => {
     const properties = part('properties');
     for (let field = 0; field < 8; field++) {
       const add = (contents: Uint8Array) => {
@@ -271,7 +271,7 @@ describe('damage that its checksum vouches for', () => {
     }
   });
 
-  test('a key that shares bytes with no key before it', () => {
+  test('a first key that claims a shared prefix', () => {
     const bytes = forged(1, (contents) => {
       contents[0] = 1;
     });
@@ -282,7 +282,7 @@ describe('damage that its checksum vouches for', () => {
     expect(first?.kind).toBe('corrupt');
   });
 
-  test('an entry of a kind that has no place among the others', () => {
+  test('an entry of a kind that does not belong in a data block', () => {
     const bytes = forged(1, (contents) => {
       contents[3] = ((contents[3] as number) & ~7) | KIND_DELETE_RANGE;
     });
@@ -292,7 +292,7 @@ describe('damage that its checksum vouches for', () => {
     expect(describeTable(bytes).children?.[1]?.children?.[0]?.kind).toBe('corrupt');
   });
 
-  test('leads no reader out of its block, into a loop or to an exception', () => {
+  test('never causes an out-of-bounds read, an infinite loop or an untyped exception', () => {
     const random = new Random(5);
     const blocks = (describeTable(whole).children ?? []).length - 1;
     for (let index = 1; index < blocks; index++) {

@@ -1,4 +1,4 @@
-// The bytes themselves: golden dumps, a fixture that must stay readable, spans that tile.
+// The on-disk table format: golden dumps, a compatibility fixture and span coverage.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -77,13 +77,13 @@ test('the worked example at the head of block-builder.ts', () => {
   expect(hex(block.finish())).toBe('000501116170706c6531' + '0401001979' + '0000000001000000');
 });
 
-test('a separator is the shortest that divides', () => {
+test('a separator is the shortest key that divides two blocks', () => {
   const index = tableOf(example(), OPTIONS).index;
   expect(index.count).toBe(2);
   expect([text(index.separatorKey(0)), text(index.separatorKey(1))]).toEqual(['', 'marm']);
 });
 
-test('tags take one to eight bytes and come back', () => {
+test('tags take one to eight bytes and survive a round trip', () => {
   const into = new Uint8Array(16);
   const random = new Random(1);
   const sequences = [0, 1, 15, 16, 2047, 2048, 2 ** 31, 2 ** 32, 2 ** 52, SEQUENCE_MAX];
@@ -100,7 +100,7 @@ test('tags take one to eight bytes and come back', () => {
   expect(hex(into.subarray(0, 2))).toBe('e112'); // as the head of tag.ts has it
 });
 
-test('spans tile a table, and say what the reader says', () => {
+test('spans cover a table and agree with the reader', () => {
   for (let seed = 1; seed <= 20; seed++) {
     const sorted = sortEntries(randomEntries(new Random(seed), 60));
     const bytes = bytesOf(writeTable(sorted, { blockBytes: 256, restartInterval: 4 }).files);

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { compareBytes, concatBytes, hex, utf8 } from '../../../engine/base/bytes.ts';
 import { Random } from '../../../engine/base/random.ts';
 import { MemoryFiles } from '../../../engine/env/files-memory.ts';
-import { LookupResult, KIND_PUT, SEQUENCE_MAX } from '../../../engine/lsm/entry.ts';
+import { KIND_PUT, LookupResult, SEQUENCE_MAX } from '../../../engine/lsm/entry.ts';
 import { BlockCache } from '../../../engine/lsm/table/block-cache.ts';
 import { useDeflate } from '../../../engine/lsm/table/deflate.ts';
 import { Table } from '../../../engine/lsm/table/table.ts';
@@ -56,7 +56,7 @@ function outlined(options = {}) {
 
 const SEEDS = Array.from({ length: sampleSize(3, 6) }, (_, i) => i + 1);
 
-test.each(SEEDS)('sections answer as the entries say, seed %i', (seed) => {
+test.each(SEEDS)('lookups by sub-block agree with the entries, seed %i', (seed) => {
   const random = new Random(seed);
   // Zeros look like the end of a key in a head, and long stems make heads alike.
   const stems = [[], [0], [1, 0, 0, 0, 0, 0], [255, 255], Array(70).fill(7)];
@@ -89,7 +89,7 @@ test.each(SEEDS)('sections answer as the entries say, seed %i', (seed) => {
   expect(cache.stats.bytes).toBeLessThanOrEqual(CACHE_BYTES);
 });
 
-test('a block that was read once is read by sections, and nothing leaves the cache for it', () => {
+test('a block that was read once is then read by sub-block, without evicting anything', () => {
   const { get, disk, cache } = outlined();
   const { evictions } = cache.stats;
   for (let i = 10_000; i < 20_000; i += 100)
@@ -99,7 +99,7 @@ test('a block that was read once is read by sections, and nothing leaves the cac
   expect(cache.stats.evictions).toBe(evictions);
 });
 
-test('blocks that are asked for again and again come into a full cache', () => {
+test('frequently read blocks are admitted to a full cache', () => {
   const { get, disk } = outlined();
   for (let round = 0; round < 60; round++) {
     disk.reads = [];
@@ -108,13 +108,13 @@ test('blocks that are asked for again and again come into a full cache', () => {
   expect(disk.reads).toEqual([]);
 });
 
-test('a block that is asked for twice in a row comes in at once', () => {
+test('a block that is read twice in a row is admitted immediately', () => {
   const { get, disk } = outlined();
   for (let i = 0; i < 5; i++) get(numbered(15_000));
   expect(disk.reads.map((size) => size < SECTION_BYTES_MAX)).toEqual([true, false]);
 });
 
-test('damage in a section is never an answer', () => {
+test('a corrupt sub-block never produces a result', () => {
   const { get, disk } = outlined();
   disk.readsToDamage = 1;
   expect(get(numbered(15_000))).toEqual(valueFor(numbered(15_000), 1));
@@ -123,7 +123,7 @@ test('damage in a section is never an answer', () => {
   expect(() => get(numbered(16_000))).toThrow(/FERRIS_CORRUPTION.*checksum/);
 });
 
-test('outlines count in the bound, and go with their table', () => {
+test('sub-block indexes count toward the cache capacity and are dropped with their table', () => {
   const { cache, part } = outlined();
   expect(cache.subBlockIndexBytes).toBeGreaterThan(0);
   expect(cache.stats.blocks * 4096 + cache.subBlockIndexBytes).toBeLessThan(cache.stats.bytes);
@@ -132,18 +132,18 @@ test('outlines count in the bound, and go with their table', () => {
   expect(cache.stats.bytes).toBe(0);
 });
 
-test('compressed blocks have no outlines', () => {
+test('compressed blocks have no sub-block index', () => {
   useDeflate();
   expect(outlined({ codec: 'deflate', blockBytes: 1 << 16 }).cache.subBlockIndexBytes).toBe(0);
 });
 
-test('blocks whose sections are large are read whole', () => {
+test('blocks with large sub-blocks are read whole', () => {
   const { get, disk } = outlined({ blockBytes: 1 << 18 });
   expect(get(numbered(15_000))).toEqual(valueFor(numbered(15_000), 1));
   expect(disk.reads.map((size) => size > 1 << 17)).toEqual([true]);
 });
 
-test('after many keys that were found, missing ones cost one read until the filter is asked again', () => {
+test('after many hits, a missing key costs one read until the filter is used again', () => {
   const { get, disk } = outlined({ bloomBitsPerKey: 30 });
   for (let i = 0; i < 10; i++) get(utf8('nobody')); // the first look-ups do without it
   for (const key of keys.slice(0, 200)) get(key);

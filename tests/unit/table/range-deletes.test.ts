@@ -40,7 +40,7 @@ test('the worked example at the head of range-delete-block.ts', () => {
   expect(hex(encodeRangeDeletes([rangeDelete('b', 'd', 5)]))).toBe('01012c6264' + '01000000');
 });
 
-test('range deletes come back, sorted, from a table that has entries too', () => {
+test('range deletes are read back sorted from a table that also has entries', () => {
   for (let seed = 1; seed <= 40; seed++) {
     const random = new Random(seed);
     const entries = sortEntries(randomEntries(random, random.below(60)));
@@ -60,7 +60,7 @@ test('range deletes come back, sorted, from a table that has entries too', () =>
   }
 });
 
-test('facts cover entries and range deletes', () => {
+test('table metadata covers entries and range deletes', () => {
   const outer = open(
     [put('m', 5)],
     [rangeDelete('c', 'e', 9), rangeDelete('d', 'x', 2)],
@@ -89,12 +89,12 @@ test('a table may consist of range deletes alone', () => {
   expect(table.rangeDeletes).toHaveLength(2);
 });
 
-test('a table without any has no block for them', () => {
+test('a table without range deletes has no range delete block', () => {
   const table = open([put('a', 1)], []);
   expect(table.rangeDeletes).toEqual([]);
 });
 
-test('a range without a key, or a table without anything, is a bug in the caller', () => {
+test('an empty range or an empty table is a bug in the caller', () => {
   const writer = new TableWriter(new MemoryFiles(), NAME, NUMBER);
   expect(() => writer.addRangeDelete(utf8('b'), utf8('b'), 1)).toThrow(/is not empty/);
   expect(() => writer.addRangeDelete(utf8('b'), utf8('a'), 1)).toThrow(/is not empty/);
@@ -112,7 +112,7 @@ test('the writer copies the keys', () => {
   expect(Table.open(files, NAME, NUMBER).rangeDeletes).toEqual([rangeDelete('b', 'd', 3)]);
 });
 
-test('range deletes out of order or without a key are damage', () => {
+test('unsorted or empty range deletes are corruption', () => {
   const refused = (...all: RangeDelete[]) =>
     expect(() => decodeRangeDeletes(encodeRangeDeletes(all), NAME, 0)).toThrow(/FERRIS_CORRUPTION/);
   refused(rangeDelete('b', 'c', 1), rangeDelete('a', 'c', 1));
@@ -121,7 +121,7 @@ test('range deletes out of order or without a key are damage', () => {
   expect(() => decodeRangeDeletes(EMPTY_BYTES, NAME, 0)).toThrow(/FERRIS_CORRUPTION/);
 });
 
-test('whatever the bytes, they are range deletes or damage', () => {
+test('arbitrary bytes either decode as range deletes or are reported as corruption', () => {
   const valid = encodeRangeDeletes(
     [rangeDelete('a', 'c', 3), rangeDelete('a', 'd', 300)].reverse(),
   );

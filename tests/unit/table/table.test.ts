@@ -121,7 +121,7 @@ test('one lookup reads one block at most, and none for a block that is in the ca
   expect(reads()).toBe(table.index.count);
 });
 
-test('what is not in the filter costs no read', () => {
+test('a key that the filter rejects costs no read', () => {
   const events: EngineEvent[] = [];
   const table = tableOf([{ key: utf8('a'), sequence: 1, kind: KIND_PUT, value: EMPTY_BYTES }], {
     trace: (event) => events.push(event),
@@ -131,7 +131,7 @@ test('what is not in the filter costs no read', () => {
   expect(events).toEqual([{ type: 'table.bloom', table: NUMBER, key: utf8('b'), verdict: 'no' }]);
 });
 
-test('blocks keep to their size with their trailer, unless one entry is bigger', () => {
+test('blocks, including the trailer, stay within the block size unless one entry exceeds it', () => {
   for (const blockBytes of [128, 512, 4096]) {
     const random = new Random(blockBytes);
     const sorted = sortEntries(randomEntries(random, 600, 300));
@@ -163,7 +163,7 @@ test('the largest key and the largest value', () => {
   verifyTable(table);
 });
 
-test('a tombstone is an answer', () => {
+test('a lookup returns a tombstone', () => {
   const key = utf8('k');
   const table = tableOf([
     { key, sequence: 5, kind: KIND_DELETE, value: EMPTY_BYTES },
@@ -193,7 +193,7 @@ test('sequence numbers go up to 2^53 - 1', () => {
   verifyTable(table);
 });
 
-test('its facts are the same from the writer and from the file', () => {
+test('the writer and the file report the same metadata', () => {
   const sorted = sortEntries(randomEntries(new Random(6), 300));
   const { files, info } = writeTable(sorted);
   const table = Table.open(files, NAME, NUMBER);
@@ -231,7 +231,7 @@ test('entries out of order are a bug in the caller', () => {
   expect(() => new TableWriter(new MemoryFiles(), NAME, NUMBER).finish()).toThrow(/has an entry/);
 });
 
-test('a value found earlier stays as it is while other blocks are read', () => {
+test('a value found earlier stays valid while other blocks are read', () => {
   const sorted = sortEntries(randomEntries(new Random(9), 400)).filter(({ value }) => value.length);
   const table = tableOf(sorted, { blockBytes: 128 });
   const cursor = table.cursor();
@@ -240,7 +240,7 @@ test('a value found earlier stays as it is while other blocks are read', () => {
   expect(held).toEqual(sorted.map(({ value }) => value));
 });
 
-test('a closed table reads no more', () => {
+test('a closed table rejects reads', () => {
   const table = tableOf([{ key: utf8('a'), sequence: 1, kind: KIND_PUT, value: EMPTY_BYTES }]);
   lookup(table, utf8('a'), 1);
   const cursor = table.cursor();
@@ -250,17 +250,19 @@ test('a closed table reads no more', () => {
   expect(cursor.valid).toBe(false);
 });
 
-test('a table of another number, or a file of another kind, is not opened', () => {
+test('opening fails for a table with the wrong number or a file of another type', () => {
   const { files } = writeTable([
     { key: utf8('a'), sequence: 1, kind: KIND_PUT, value: EMPTY_BYTES },
   ]);
-  expect(() => Table.open(files, NAME, NUMBER + 1)).toThrow(/FERRIS_CORRUPTION.*instead of table 8/);
+  expect(() => Table.open(files, NAME, NUMBER + 1)).toThrow(
+    /FERRIS_CORRUPTION.*instead of table 8/,
+  );
   expect(() => Table.open(files, 'nowhere', NUMBER)).toThrow(/FERRIS_NOT_FOUND/);
   expect(() => openBytes(new Uint8Array(0))).toThrow(/FERRIS_CORRUPTION.*too short/);
   expect(() => openBytes(new Uint8Array(500))).toThrow(/FERRIS_CORRUPTION/);
 });
 
-test('a full disk is an error, and the writer can be given up', () => {
+test('a full disk is an error, and the writer can be abandoned', () => {
   const files = new MemoryFiles({ capacityBytes: 1000 });
   const writer = new TableWriter(files, NAME, NUMBER);
   const write = () => {
@@ -273,7 +275,7 @@ test('a full disk is an error, and the writer can be given up', () => {
   expect(files.list()).toEqual([]);
 });
 
-test('few appends, one sync', () => {
+test('writing a table takes few appends and one sync', () => {
   let appends = 0;
   const files = new MemoryFiles();
   const create = files.create.bind(files);
@@ -294,7 +296,7 @@ test('few appends, one sync', () => {
   expect(appends).toBeLessThan(10);
 });
 
-test('it says what it does', () => {
+test('emits an event for each operation', () => {
   const events: EngineEvent[] = [];
   const trace = (event: EngineEvent) => events.push(event);
   const a: Entry = { key: utf8('a'), sequence: 2, kind: KIND_PUT, value: utf8('1') };
@@ -324,7 +326,7 @@ test('it says what it does', () => {
   ]);
 });
 
-test('errors that are met while opening leave no handle behind', () => {
+test('a failed open leaks no file handle', () => {
   const files = new MemoryFiles();
   files.create(NAME).append(new Uint8Array(500));
   const open = files.open.bind(files);
@@ -346,7 +348,7 @@ test('errors that are met while opening leave no handle behind', () => {
   expect(closed).toBe(1);
 });
 
-test('a key that was found spares the next one the filter, but never the reading of a block', () => {
+test('after a hit, the next lookup skips the filter unless it would have to read a block', () => {
   const entries = Array.from({ length: 200 }, (_, i): Entry => {
     const key = utf8(String(2 * i).padStart(6, '0'));
     return { key, sequence: i, kind: KIND_PUT, value: new Uint8Array(50) };
