@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Span } from '../../../engine/base/layout.ts';
 import { hexdump } from '../../../engine/trace/hexdump.ts';
 
-test('sixteen bytes a line, four lines, and then how many more', () => {
+test('prints four lines of 16 bytes, then the number of remaining bytes', () => {
   const bytes = Uint8Array.from({ length: 70 }, (_, i) => i);
   const span: Span = { name: 'x', kind: 'value', offset: 0, size: 70, doc: 'd' };
   const lines = hexdump(bytes, span).split('\n');

@@ -24,7 +24,7 @@ const insert = (kind: 'put' | 'delete', value: string): EngineEvent => ({
   height: 1,
 });
 
-test('records a sync: what group commit wins', () => {
+test('records per sync measures the benefit of group commit', () => {
   const metrics = fold(append, sync, append, append, append, sync, append);
   expect(metrics).toMatchObject({ walRecords: 5, walBytes: 200, walSyncs: 2 });
   expect(metrics).toMatchObject({ walGroupRecordsMax: 3, walUnsyncedRecords: 1 });
@@ -32,7 +32,7 @@ test('records a sync: what group commit wins', () => {
   expect(recordsPerSync(METRICS_ZERO)).toBe(0);
 });
 
-test('a new log is asked to sync only its own records', () => {
+test("a sync of a new log counts only that log's records", () => {
   const metrics = fold(append, append, { type: 'power.cut' }, create, append, sync);
   expect(metrics).toMatchObject({ powerCuts: 1, walSyncedRecords: 1, walGroupRecordsMax: 1 });
 });
@@ -49,7 +49,7 @@ test('bytes by kind of file', () => {
   expect(metrics).toMatchObject({ fileAppends: 5, fileSyncs: 1, fileReads: 1, fileReadBytes: 5 });
 });
 
-test('bytes written for each byte of keys and values', () => {
+test('write amplification is bytes written per byte of keys and values', () => {
   const finish: EngineEvent = {
     type: 'table.finish',
     table: 4,
@@ -66,7 +66,7 @@ test('bytes written for each byte of keys and values', () => {
   expect(writeAmplification(METRICS_ZERO)).toBe(0);
 });
 
-test('replayed entries were counted when they were new', () => {
+test('replayed entries are not counted again', () => {
   const metrics = fold(
     insert('put', 'a'),
     { type: 'wal.replay.begin', log: 3, size: 104, mode: 'absolute' },
@@ -84,7 +84,7 @@ test('a power cut inside recovery ends the replay', () => {
   expect(fold(begin, { type: 'power.cut' }, insert('put', 'a')).puts).toBe(1);
 });
 
-test('reads, and what bloom filters spared', () => {
+test('counts reads and the reads that Bloom filters avoided', () => {
   const key = utf8('k');
   const metrics = fold(
     { type: 'store.get', key, found: 'memtable' },
@@ -101,7 +101,7 @@ test('reads, and what bloom filters spared', () => {
   expect(metrics).toMatchObject({ writes: 1, acknowledgements: 1 });
 });
 
-test('it is pure: the metrics before stay what they were', () => {
+test('updating metrics does not modify the previous value', () => {
   const before = fold(append);
   const copy = structuredClone(before);
   countEvent(before, append);

@@ -158,7 +158,7 @@ test('golden: every event as a line', () => {
   expectGolden('trace/events.txt', `${EVENTS.map(printEvent).join('\n')}\n`);
 });
 
-test('a line is one line, and begins with the type', () => {
+test('each event prints as one line that begins with its type', () => {
   for (const event of EVENTS) {
     const line = printEvent(event);
     expect(line.split('  ')[0]).toBe(event.type);

@@ -19,7 +19,7 @@ test('the recorder stamps and keeps every event', () => {
   ]);
 });
 
-test('the hash stands for all events, in order, with where and when', () => {
+test('the hash covers all events, their order, their source and their time', () => {
   const hashOf = (...sizes: number[]) => {
     const recorder = new Recorder();
     for (const size of sizes) recorder.trace(sync(size));
@@ -45,7 +45,7 @@ test('bytes are hexadecimal in the canonical text', () => {
   expect(canonical({ a: utf8('hi'), b: [1, 'x'] })).toBe('{"a":"0x6869","b":[1,"x"]}');
 });
 
-test('a listener that throws leaves the event kept', () => {
+test('an event is recorded even if a listener throws', () => {
   const recorder = new Recorder();
   recorder.onEntry = () => {
     throw new Error('cut');
@@ -54,7 +54,7 @@ test('a listener that throws leaves the event kept', () => {
   expect(recorder.entries).toHaveLength(1);
 });
 
-test('a fold gives the same state from wherever it comes', () => {
+test('a fold gives the same state from any starting position', () => {
   const entries: number[] = [];
   const fold = new Fold<readonly number[], number>(
     [],
@@ -70,7 +70,7 @@ test('a fold gives the same state from wherever it comes', () => {
   );
 });
 
-test('a step back costs at most the way from one checkpoint', () => {
+test('a step back replays at most one checkpoint interval', () => {
   let steps = 0;
   const count = (state: number) => {
     steps++;
@@ -85,7 +85,7 @@ test('a step back costs at most the way from one checkpoint', () => {
   }
 });
 
-test('a fold goes on when entries are added, and remembers where it was', () => {
+test('a fold resumes from its last position when entries are added', () => {
   const entries = [1, 2, 3];
   let steps = 0;
   const add = (state: number, entry: number) => {
