@@ -19,7 +19,7 @@ const read = (found: Uint8Array | undefined) => (found === undefined ? undefined
 const list = (entries: Iterable<readonly [Uint8Array, Uint8Array]>) =>
   Array.from(entries, ([key, value]) => `${text(key)}=${text(value)}`).join(' ');
 
-test('who changes what another transaction has read comes first: the other is sent back', () => {
+test('a transaction aborts if another one commits a change to a key that it read', () => {
   const { store, transaction } = begin();
   store.write(new Batch().put(utf8('n'), utf8('1')));
   const [a, b] = [transaction(), transaction()];
@@ -29,7 +29,7 @@ test('who changes what another transaction has read comes first: the other is se
   expect(read(store.get(utf8('n')))).toBe('1+1');
 });
 
-test('write skew: serializable refuses it, snapshot lets it pass', () => {
+test('write skew aborts under serializable isolation and commits under snapshot isolation', () => {
   for (const isolation of ['serializable', 'snapshot'] as const) {
     const { store, transaction } = begin();
     store.write(new Batch().put(utf8('ann'), utf8('on')).put(utf8('bob'), utf8('on')));
@@ -42,7 +42,7 @@ test('write skew: serializable refuses it, snapshot lets it pass', () => {
   }
 });
 
-test('what only reads is never refused', () => {
+test('a read-only transaction never aborts', () => {
   const { store, transaction } = begin();
   const one = transaction();
   expect(list(one.scan())).toBe('');
@@ -50,7 +50,7 @@ test('what only reads is never refused', () => {
   expect(one.commit()).toBeUndefined();
 });
 
-test('a phantom: a key that was not there when the range was read', () => {
+test('a phantom, a key inserted into a range that was read, causes a conflict', () => {
   const { transaction } = begin();
   const [a, b] = [transaction(), transaction()];
   for (const [one, name] of [
@@ -64,7 +64,7 @@ test('a phantom: a key that was not there when the range was read', () => {
   expect(read(b.commit())).toBe('x1');
 });
 
-test('a scan that stopped early has read no further than it went', () => {
+test('a scan that stops early conflicts only on the range that it read', () => {
   const { store, transaction } = begin();
   for (const key of 'abcdef') store.write(new Batch().put(utf8(key), utf8('1')));
   for (const reverse of [false, true]) {
@@ -84,7 +84,7 @@ test('a scan that stopped early has read no further than it went', () => {
   }
 });
 
-test('own writes are seen over the snapshot, in scans of both directions', () => {
+test('a transaction sees its own writes over the snapshot, in scans of both directions', () => {
   const { store, transaction } = begin();
   for (const key of 'abcde') store.write(new Batch().put(utf8(key), utf8('1')));
   const one = transaction();
@@ -100,7 +100,7 @@ test('own writes are seen over the snapshot, in scans of both directions', () =>
   expect(store.stats().snapshots).toBe(0);
 });
 
-test('random transactions read what a map with their writes in it would say', () => {
+test('reads in random transactions agree with a map that contains their writes', () => {
   for (let seed = 1; seed <= 200; seed++) {
     const random = new Random(seed);
     const { store, transaction } = begin();

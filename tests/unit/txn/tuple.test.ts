@@ -47,7 +47,7 @@ function draw(random: Random, depth = 0): TupleItem {
   return Array.from({ length: random.below(3) }, () => draw(random, depth + 1));
 }
 
-test('what is packed is unpacked, and a tuple sorts right before those that it begins', () => {
+test('tuples survive a round trip, and a tuple sorts directly before its extensions', () => {
   const random = new Random(7);
   for (let n = 0; n < 3000; n++) {
     const items = Array.from({ length: random.below(4) }, () => draw(random));
@@ -85,7 +85,7 @@ test('numbers sort as numbers, text as text', () => {
   expect(sorted(['b', 'a\0', 'a', 'a\x01', ''])).toEqual(['', 'a', 'a\0', 'a\x01', 'b']);
 });
 
-test('a new versionstamp leaves room for the stamp, and its own order behind it', () => {
+test('an incomplete versionstamp reserves space for the stamp, followed by its user order', () => {
   const stamped = packStamped(['log', new Versionstamp(undefined, 258)]);
   expect(hex(stamped.before)).toBe(bytes(2, 'log', 0, 0x33));
   expect(hex(stamped.after)).toBe('0102');
@@ -104,7 +104,7 @@ test('keys of a subspace begin with its prefix', () => {
   expect(orders.range([2026])).toEqual(range(['shop', 'orders', 2026]));
 });
 
-test('what no tuple can hold, and keys that are none, are refused with a reason', () => {
+test('unsupported values and malformed keys are rejected with a reason', () => {
   expect(() => pack([undefined as never])).toThrow('cannot contain undefined');
   expect(() => pack('user' as never)).toThrow('must be an array');
   expect(() => unpack(Uint8Array.of(2, 0x61))).toThrow('unexpected end at byte 2');
