@@ -1,5 +1,5 @@
-// Random logs on a disk that loses power: what recovery keeps is a prefix of what was
-// written, with everything that was durable; and then life goes on, until the next cut.
+// Random logs under repeated power failures. Recovery yields a prefix of the written records that
+// includes every durable record, and writing then continues.
 
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
@@ -142,7 +142,7 @@ class Machine {
 }
 
 for (const durability of ['at-once', 'manual'] as const) {
-  test(`a prefix with everything durable survives any cut (${durability})`, () => {
+  test(`a prefix with all durable records survives any power failure (${durability})`, () => {
     fc.assert(
       fc.property(fc.nat(), (seed) => {
         const machine = new Machine(seed, durability);

@@ -1,5 +1,5 @@
-// Every byte of a small set of logs is damaged, and every length cut to, in every mode:
-// the answer is a typed error or a reported loss, never a wrong payload, never a crash.
+// Corrupts every byte of a small set of logs and truncates them to every length, in every recovery
+// mode. The result is a typed error or a reported loss, never a wrong payload or a crash.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -67,13 +67,13 @@ function isSubsequence(part: readonly string[], whole: readonly string[]): boole
 }
 
 describe.each(MODES)('%s', (mode) => {
-  test('whole logs are recovered whole', () => {
+  test('intact logs are recovered completely', () => {
     const { payloads, report } = recoverDamaged(IMAGE, mode);
     expect(payloads).toEqual(ALL);
     expect(report).toMatchObject({ lossy: false, vouchedLoss: false, lastLog: 4 });
   });
 
-  test('no flipped byte is believed, and none goes unnoticed', () => {
+  test('every flipped byte is detected and never returned as data', () => {
     for (const name of FILES) {
       const bytes = IMAGE.get(name) as Uint8Array;
       for (let offset = 0; offset < bytes.length; offset++) {
@@ -89,7 +89,7 @@ describe.each(MODES)('%s', (mode) => {
     }
   });
 
-  test('no length that a log is cut to goes unnoticed, except between two of its last records', () => {
+  test('every truncation is detected, except at a boundary between the last records', () => {
     for (const name of FILES) {
       const bytes = IMAGE.get(name) as Uint8Array;
       for (let size = 0; size < bytes.length; size++) {
@@ -107,7 +107,7 @@ describe.each(MODES)('%s', (mode) => {
     }
   });
 
-  test('bytes after the end are debris', () => {
+  test('trailing bytes are treated as debris', () => {
     fc.assert(
       fc.property(fc.uint8Array({ minLength: 1, maxLength: 200 }), (debris) => {
         fc.pre(debris.some((byte) => byte !== 0)); // zeros alone are no debris: reserve.test.ts
@@ -122,7 +122,7 @@ describe.each(MODES)('%s', (mode) => {
     );
   });
 
-  test('any damage at many places at once', () => {
+  test('random corruption at many offsets never gives a wrong payload', () => {
     fc.assert(
       fc.property(fc.nat(), (seed) => {
         const random = new Random(seed);
@@ -158,7 +158,7 @@ describe.each(MODES)('%s', (mode) => {
   });
 });
 
-test('damage to durable bytes is an error by default, and says where', () => {
+test('corruption of durable bytes is an error by default and reports its location', () => {
   const bytes = IMAGE.get(walName(3)) as Uint8Array;
   for (let offset = 64; offset < bytes.length; offset++) {
     const { error } = recover(
@@ -169,7 +169,7 @@ test('damage to durable bytes is an error by default, and says where', () => {
   }
 });
 
-test('every file that is opened is closed, whatever comes of it', () => {
+test('every opened file is closed, whatever the outcome', () => {
   const newer = (IMAGE.get(walName(4)) as Uint8Array).slice();
   newer[8] = 2; // the version; with its checksum right it is a later engine's file
   viewOf(newer).setUint32(60, crc32(newer, 0, 60), true);

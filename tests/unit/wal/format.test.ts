@@ -1,4 +1,4 @@
-// The bytes themselves: golden dumps, a fixture that must stay readable, spans that tile.
+// The on-disk log format: golden dumps, a compatibility fixture and span coverage.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -68,7 +68,7 @@ function expectTiled(span: Span, offset: number, size: number): void {
   expect(at, `the end of ${span.name}`).toBe(offset + size);
 }
 
-test('the frame is sixteen bytes, as the picture has it', () => {
+test('the frame is 16 bytes, as in the diagram', () => {
   expect(RecordFrame.size).toBe(FRAME_BYTES);
   expect(RecordFrame.at).toEqual({ headerCrc: 0, length: 4, payloadCrc: 8, durableBytes: 12 });
 });
@@ -118,7 +118,7 @@ test('format version 1 stays readable', () => {
   expect(exampleLog(), 'and is what is written today').toEqual(bytes);
 });
 
-test('spans tile a log, and say what the reader says', () => {
+test('spans cover a log and agree with the reader', () => {
   const bytes = exampleLog();
   const span = describeLog(WAL_FORMAT, bytes, describeBatch);
   expectTiled(span, 0, bytes.length);
@@ -140,7 +140,7 @@ function readFrom(bytes: Uint8Array) {
   };
 }
 
-test('spans tile any bytes at all', () => {
+test('spans cover arbitrary bytes', () => {
   const log = exampleLog();
   const cut = fc.nat(log.length).map((size) => log.slice(0, size));
   const damaged = fc
@@ -165,7 +165,7 @@ test('a payload that its reader refuses is shown as damaged', () => {
   expect(record?.children?.at(-1)).toMatchObject({ ...payload, value: 'payload refused' });
 });
 
-test('a damaged header hides no record when the number is known otherwise', () => {
+test('records after a corrupt header are still shown when the log number is known', () => {
   const bytes = flipped(exampleLog(), 17);
   const kinds = (span: Span) => span.children?.map((child) => child.kind);
   expect(kinds(describeLog(WAL_FORMAT, bytes))).toEqual(['corrupt', 'corrupt']);

@@ -38,7 +38,7 @@ function manyRecords(): Uint8Array {
   return bytesOf(files, '000003.wal');
 }
 
-test('it reads in windows, each byte about once', () => {
+test('the reader reads in windows, each byte about once', () => {
   const source = new CountingSource(manyRecords());
   const reader = new LogReader(source, 3);
   let records = 0;
@@ -52,7 +52,7 @@ test('it reads in windows, each byte about once', () => {
   expect(source.requests).toBeLessThanOrEqual(Math.ceil(source.size / 65000) + 1);
 });
 
-test('it finds the next record after any damage, also across the edge of a window', () => {
+test('the reader finds the next record after any corruption, even across a window boundary', () => {
   const bytes = manyRecords();
   const reader = new LogReader(new CountingSource(bytes), 3);
   const frames: number[] = [];
@@ -66,7 +66,7 @@ test('it finds the next record after any damage, also across the edge of a windo
   expect(reader.survey(64, frames[10])).toEqual({ promisedBytes: 64, records: 10 });
 });
 
-test('a record may end anywhere about the edge of a window', () => {
+test('a record may end at any offset near a window boundary', () => {
   const edge = 64 + 65536; // the first window begins with the first record
   for (let end = edge - 20; end <= edge + 20; end++) {
     const files = new MemoryFiles();
@@ -123,13 +123,13 @@ function read(files: MemoryFiles) {
   return { ...readLog(files, LOG, (bytes) => seen.push(bytes.length)), seen };
 }
 
-test('a log that stands alone: another format, with links of its own', () => {
+test('a standalone log has its own format and links', () => {
   const header = { fileNumber: 9, createdMs: 5, linkA: 17, linkB: 3 };
   const found = read(single());
   expect(found).toEqual({ header, sizeBytes: 123, endBytes: 123, records: 3, seen: [3, 3, 5] });
 });
 
-test('a log that stands alone: its damage is judged by its own records', () => {
+test('corruption in a standalone log is classified by its own records', () => {
   const bytes = bytesOf(single(), 'm');
   const judge = (damaged: Uint8Array) => {
     const { header, endBytes, records, bad } = read(filesOf(new Map([['m', damaged]])));
@@ -153,7 +153,7 @@ test('a log that stands alone: its damage is judged by its own records', () => {
   expect(judge(torn)).toEqual([true, 102, 2, 'header checksum', false]);
 });
 
-test('a log that stands alone: another log of that name has none of its records', () => {
+test('a standalone log accepts no records from another log of the same name', () => {
   const files = single();
   expect(readLog(files, { ...LOG, fileNumber: 8 }, () => {}).bad).toMatchObject({
     reason: 'file header',
@@ -161,7 +161,7 @@ test('a log that stands alone: another log of that name has none of its records'
   });
 });
 
-test('a log that stands alone: what its reader refuses is corruption', () => {
+test('a payload that the reader of a standalone log rejects is corruption', () => {
   const found = readLog(single(), LOG, (bytes) => {
     if (bytes.length === 5) throw new FerrisError('FERRIS_CORRUPTION', 'no edit');
   });
@@ -170,7 +170,7 @@ test('a log that stands alone: what its reader refuses is corruption', () => {
   expect(found.bad?.cause?.message).toContain('no edit');
 });
 
-test('a later version of the format is named as what it is', () => {
+test('a newer format version is reported as such', () => {
   const later = { ...FORMAT, version: 2 };
   const files = new MemoryFiles();
   const links = { createdMs: 0, previousLog: 0, previousEndBytes: 0 };

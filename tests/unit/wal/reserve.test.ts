@@ -1,5 +1,5 @@
-// Logs that end in zeros, as a file system leaves them that kept zeros ready (env/files.ts, rule 9):
-// a clean end in every mode, and never an excuse for a record that is torn.
+// Logs that end in zeros preallocated by the file system (env/files.ts, rule 9). The zeros are a
+// clean end in every recovery mode, but they never hide a torn record.
 
 import { describe, expect, test } from 'vitest';
 import { concatBytes } from '../../../engine/base/bytes.ts';
@@ -50,7 +50,7 @@ const withTail = (image: Image, name: string, count: number) =>
   withFile(image, name, concatBytes(image.get(name) as Uint8Array, zeros(count)));
 
 describe.each(MODES)('%s', (mode) => {
-  test('zeros to the end of a log are its clean end, however many', () => {
+  test('any number of trailing zeros is a clean end of the log', () => {
     for (const count of [1, 15, 16, 17, 600, 65_536, 200_000]) {
       const both = withTail(withTail(IMAGE, FIRST, count), SECOND, count);
       for (const image of [withTail(IMAGE, SECOND, count), withTail(IMAGE, FIRST, count), both]) {
@@ -75,7 +75,7 @@ describe.each(MODES)('%s', (mode) => {
     expect(report).toMatchObject({ lossy: false, lastEndBytes: RECORDS_AT });
   });
 
-  test('a record that is torn in front of zeros is torn, wherever it is', () => {
+  test('a torn record before the zeros is detected at any offset', () => {
     const whole = bytesIn(SECOND);
     for (let kept = 1; kept < LAST_BYTES; kept++) {
       const head = concatBytes(whole.subarray(0, LAST_AT + kept), zeros(LAST_BYTES - kept + 700));
@@ -98,7 +98,7 @@ describe.each(MODES)('%s', (mode) => {
     }
   });
 
-  test('zeros in place of what had been durable are a loss', () => {
+  test('zeros in place of durable data count as data loss', () => {
     const first = bytesIn(FIRST);
     for (let from = RECORDS_AT; from < first.length; from++) {
       const bytes = concatBytes(first.subarray(0, from), zeros(first.length - from + 300));
@@ -110,7 +110,7 @@ describe.each(MODES)('%s', (mode) => {
   });
 });
 
-test('megabytes of zeros are read once, and searched for records never', () => {
+test('megabytes of zeros are read once and never searched for records', () => {
   let read = 0;
   const bytes = concatBytes(bytesIn(SECOND).subarray(0, -3), zeros(16 << 20));
   const source = {
@@ -131,7 +131,7 @@ test('megabytes of zeros are read once, and searched for records never', () => {
 const childrenOf = (bytes: Uint8Array, window?: { from: number; to: number }) =>
   (describeLog(WAL_FORMAT, bytes, undefined, 4, window).children ?? []) as Span[];
 
-test('a description shows the reserve as such, behind whole records and behind a torn one', () => {
+test('a description labels the reserve after both complete and torn records', () => {
   const whole = bytesIn(SECOND);
   const names = (bytes: Uint8Array) => childrenOf(bytes).map(({ name }) => name);
   expect(names(concatBytes(whole, zeros(5)))).toEqual(['header', 'record', 'record', 'reserve']);
@@ -143,7 +143,7 @@ test('a description shows the reserve as such, behind whole records and behind a
   expect(far.map(({ name }) => name)).toContain('reserve');
 });
 
-test('the files of the other logs are as they were', () => {
+test('the fixture logs do not end in a zero byte', () => {
   // What the cases above take for granted: neither log ends in a zero.
   for (const name of [FIRST, SECOND]) expect(bytesOf(filesOf(IMAGE), name).at(-1)).not.toBe(0);
 });

@@ -273,7 +273,7 @@ test('payload_refused', () => {
   s.expect('payload_refused');
 });
 
-test('an error of the visitor that is not about the bytes stops recovery as it is', () => {
+test('a visitor error other than corruption stops recovery and propagates unchanged', () => {
   const s = new Scenario();
   s.create(3).append(payload('one'));
   s.recover('skip-corrupt', () => {
@@ -282,7 +282,7 @@ test('an error of the visitor that is not about the bytes stops recovery as it i
   s.expect('visitor_throws');
 });
 
-test('a half-made log is left behind by an error, and is in nobodys way', () => {
+test('a partially created log left by an error does no harm', () => {
   const s = new Scenario();
   s.files.failNext('sync', 'FERRIS_IO');
   const log = { format: WAL_FORMAT, fileNumber: 3, createdMs: 0, previousLog: 0 };

@@ -6,7 +6,7 @@ import { FaultyFiles } from '../../../engine/env/simulated/files-faulty.ts';
 import type { EngineEvent } from '../../../engine/trace/events.ts';
 import { createLog, payload, recover } from './logs.ts';
 
-test('it says where the log ends, what a sync asked for, and what is durable', () => {
+test('the writer reports its end offset, requested sync offset and durable offset', () => {
   const files = new FaultyFiles({ durability: 'manual' });
   const log = createLog(files, 3);
   expect(log).toMatchObject({ fileNumber: 3, fileName: '000003.wal', size: 64 });
@@ -31,7 +31,7 @@ test('a group is one append of the file, and an empty group appends nothing', ()
   expect(recover(files, 'absolute').payloads).toEqual(['one', 'two', 'three']);
 });
 
-test('a sync with nothing new asks the file for nothing', () => {
+test('a sync with no new data does not sync the file', () => {
   const files = new FaultyFiles();
   const log = createLog(files, 3);
   log.sync();
@@ -50,7 +50,7 @@ test('the payload is copied: the caller may use its buffer again', () => {
   expect(recover(files, 'absolute').payloads).toEqual(['one']);
 });
 
-test('records of any size, larger than its buffer and than the window of the reader', () => {
+test('records can be larger than the write buffer and the read window', () => {
   const files = new MemoryFiles();
   const log = createLog(files, 3);
   const sizes = [0, 1, 16_000, 20_000, 70_000, 3_000_000, 5, 65_536 - 16, 65_536];
@@ -62,7 +62,7 @@ test('records of any size, larger than its buffer and than the window of the rea
 });
 
 for (const code of ['FERRIS_NO_SPACE', 'FERRIS_IO'] as const) {
-  test(`an append that failed with ${code} has not happened, and may be tried again`, () => {
+  test(`an append that failed with ${code} has no effect and can be retried`, () => {
     const files = new FaultyFiles();
     const log = createLog(files, 3);
     log.append(payload('one'));
@@ -75,7 +75,7 @@ for (const code of ['FERRIS_NO_SPACE', 'FERRIS_IO'] as const) {
   });
 }
 
-test('after a sync that failed nothing is accepted, though the file would', () => {
+test('after a failed sync, the writer rejects all writes even if the file would accept them', () => {
   const files = new FaultyFiles();
   const log = createLog(files, 3);
   log.append(payload('one'));
@@ -113,7 +113,7 @@ function filesWith(file: File): Files {
   return files;
 }
 
-test('after an append that failed and left debris nothing is accepted', () => {
+test('after a failed append that left debris, the writer rejects all writes', () => {
   const file = new OddFile();
   const log = createLog(filesWith(file), 3);
   file.isBroken = true;
@@ -123,7 +123,7 @@ test('after an append that failed and left debris nothing is accepted', () => {
   expect(() => log.sync()).toThrow('FERRIS_IO');
 });
 
-test('a log ends before its offsets leave 32 bits', () => {
+test('a log is full before its offsets exceed 32 bits', () => {
   const file = new OddFile();
   file.size = 2 ** 32 - 64 - 20;
   const log = createLog(filesWith(file), 3);
@@ -131,7 +131,7 @@ test('a log ends before its offsets leave 32 bits', () => {
   expect(() => log.append(payload('two'))).toThrow(/FERRIS_TOO_LARGE.*begin a new log/);
 });
 
-test('a power cut told by the trace comes through as it is', () => {
+test('a power failure thrown by the trace propagates unchanged', () => {
   class Cut extends Error {}
   const files = new MemoryFiles();
   let cutAt = '';
@@ -149,7 +149,7 @@ test('a power cut told by the trace comes through as it is', () => {
   }
 });
 
-test('creating over an existing file fails, and its handle is given back', () => {
+test('creating a log over an existing file fails and releases the handle', () => {
   const files = new MemoryFiles();
   createLog(files, 3).close();
   expect(() => createLog(files, 3)).toThrow('FERRIS_EXISTS');
