@@ -116,7 +116,7 @@ export function behind({ suites, marks }: Results): Behind[] {
 }
 
 /** Compares FerrisDB with an in-memory store on each workload that both ran. */
-export function besideMemory({ workloads }: SuiteResult): { name: string; ratio: number }[] {
+export function ratiosToMemory({ workloads }: SuiteResult): { name: string; ratio: number }[] {
   return workloads.flatMap(({ name, unit, peers }) => {
     const ours = peers[OURS];
     const theirs = peers[FORGETFUL];
@@ -126,7 +126,7 @@ export function besideMemory({ workloads }: SuiteResult): { name: string; ratio:
 }
 
 /** Returns FerrisDB's speedup over IndexedDB, by workload. */
-export function besideIndexedDb({ workloads }: SuiteResult): Record<string, number> {
+export function ratiosToIndexedDb({ workloads }: SuiteResult): Record<string, number> {
   return Object.fromEntries(
     workloads.flatMap((workload) => {
       const found = comparisons(workload).find(({ peer }) => peer === 'idb');

@@ -4,7 +4,7 @@
 import { describeBlockContents, type describeFile, fileKind } from '../../../engine/index.ts';
 import HexGrid from '../../marks/HexGrid.svelte';
 import { leafAt, leavesOf } from '../../marks/hex-grid.ts';
-import { packedBlock, partAt, WINDOW_BYTES, windowAt, windowFor } from './view.ts';
+import { compressedBlock, partAt, WINDOW_BYTES, windowAt, windowFor } from './view.ts';
 
 interface Props {
   name: string;
@@ -47,7 +47,7 @@ const leaves = $derived(leavesOf(view.spans));
 const at = $derived(Math.min(selected, Math.max(view.bytes.length - 1, 0)));
 const field = $derived(leaves[leafAt(leaves, at)]);
 const part = $derived(partAt(view.parts, from + at));
-const packed = $derived(packedBlock(part));
+const packed = $derived(compressedBlock(part));
 const inside = $derived(packed === undefined ? undefined : describeBlockContents(bytes, packed));
 const last = $derived(windowFor(bytes.length, bytes.length));
 const rowsMax = $derived(widthPx < 640 ? NARROW_ROWS : ROWS);

@@ -68,7 +68,7 @@ export function partAt(parts: readonly Span[], offset: number): Span | undefined
 }
 
 /** Returns the block number if the part is a compressed data block. */
-export function packedBlock(part: Span | undefined): number | undefined {
+export function compressedBlock(part: Span | undefined): number | undefined {
   const [, digits] = /^block (\d+)$/.exec(part?.name ?? '') ?? [];
   const isPacked = part?.children?.some(({ name }) => name === 'deflated') ?? false;
   return isPacked ? Number(digits) : undefined;

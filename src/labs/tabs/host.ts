@@ -7,18 +7,18 @@
 import { type Database, isFerrisError } from '../../../engine/index.ts';
 import { type Bank, openAccounts, readBank, setMoving, transfer } from './bank.ts';
 import { Departures } from './departures.ts';
-import type { Message, News } from './protocol.ts';
+import type { Message, TabStatus } from './protocol.ts';
 import type { TabServer } from './server.ts';
 import { takenSlots } from './slots.ts';
 
 const READ_MS = 200;
 const MOVE_MS = 150;
-const TELL_MS = 200;
+const BROADCAST_MS = 200;
 /** Transfers stop when no tab has been visible for this long. */
 const UNSEEN_MS = 2_000;
 
-interface Heard {
-  readonly news: News;
+interface ReceivedStatus {
+  readonly status: TabStatus;
   readonly atMs: number;
 }
 
@@ -27,7 +27,7 @@ export class Host {
   readonly #server: TabServer;
   readonly #send: (message: Message) => void;
   readonly #channel = new BroadcastChannel('ferrisdb:tabs:news');
-  readonly #heard = new Map<number, Heard>();
+  readonly #statuses = new Map<number, ReceivedStatus>();
   readonly #departures = new Departures();
   #taken: readonly number[] = [];
   #bank: Bank | undefined;
@@ -39,14 +39,14 @@ export class Host {
     this.#slot = slot;
     this.#server = server;
     this.#send = send;
-    this.#channel.onmessage = ({ data }: MessageEvent<News>) => this.#hear(data);
+    this.#channel.onmessage = ({ data }: MessageEvent<TabStatus>) => this.#onStatus(data);
   }
 
   /** Runs until an unexpected error occurs. */
   async run(): Promise<void> {
     await Promise.race([
-      forever(TELL_MS, async () => this.#tell()),
-      forever(TELL_MS, async () => this.#notice(await takenSlots())),
+      forever(BROADCAST_MS, async () => this.#broadcast()),
+      forever(BROADCAST_MS, async () => this.#notice(await takenSlots())),
       forever(READ_MS, () => this.#read()),
       forever(MOVE_MS, () => this.#move()),
     ]);
@@ -65,29 +65,29 @@ export class Host {
     const isMoving = this.#isMoving;
     const isSet =
       isMoving !== undefined &&
-      (await this.#ask((db) => setMoving(db, isMoving).then(() => true))) === true;
-    const bank = await this.#ask(readBank);
-    if (bank?.accounts.length === 0) await this.#ask(openAccounts);
+      (await this.#request((db) => setMoving(db, isMoving).then(() => true))) === true;
+    const bank = await this.#request(readBank);
+    if (bank?.accounts.length === 0) await this.#request(openAccounts);
     else if (bank !== undefined) this.#bank = bank;
     if (isSet && this.#isMoving === isMoving) this.#isMoving = undefined;
   }
 
   async #move(): Promise<void> {
     const nowMs = performance.now();
-    const isSeen = [...this.#heard.values()].some(
-      ({ news, atMs }) => news.isSeen && nowMs - atMs < UNSEEN_MS,
+    const isSeen = [...this.#statuses.values()].some(
+      ({ status, atMs }) => status.isSeen && nowMs - atMs < UNSEEN_MS,
     );
-    if (this.#bank?.isMoving === true && isSeen) await this.#ask(transfer);
+    if (this.#bank?.isMoving === true && isSeen) await this.#request(transfer);
   }
 
   /**
    * Runs a request and records its latency. Returns undefined on a database error, and the caller
    * retries shortly.
    */
-  async #ask<T>(question: (db: Database<'utf8'>) => Promise<T>): Promise<T | undefined> {
+  async #request<T>(operation: (db: Database<'utf8'>) => Promise<T>): Promise<T | undefined> {
     const answered = this.#departures.asked(performance.now());
     try {
-      return await question(this.#server.db);
+      return await operation(this.#server.db);
     } catch (error) {
       if (!isFerrisError(error)) throw error;
       return undefined;
@@ -96,31 +96,31 @@ export class Host {
     }
   }
 
-  #tell(): void {
-    const news = { slot: this.#slot, isSeen: this.#isSeen, ...this.#server.state() };
-    this.#channel.postMessage(news);
-    this.#hear(news);
+  #broadcast(): void {
+    const status = { slot: this.#slot, isSeen: this.#isSeen, ...this.#server.state() };
+    this.#channel.postMessage(status);
+    this.#onStatus(status);
     this.#report();
   }
 
-  #hear(news: News): void {
-    this.#heard.set(news.slot, { news, atMs: performance.now() });
+  #onStatus(status: TabStatus): void {
+    this.#statuses.set(status.slot, { status, atMs: performance.now() });
   }
 
   #notice(taken: readonly number[]): void {
     for (const slot of this.#taken) {
       if (taken.includes(slot)) continue;
-      const led = this.#heard.get(slot)?.news.raft?.role === 'leader';
+      const led = this.#statuses.get(slot)?.status.raft?.role === 'leader';
       this.#departures.left(slot, led, performance.now());
-      this.#heard.delete(slot);
+      this.#statuses.delete(slot);
     }
     this.#taken = taken;
   }
 
   #report(): void {
     const nowMs = performance.now();
-    const tabs = [...this.#heard.values()].map(({ news, atMs }) => ({
-      ...news,
+    const tabs = [...this.#statuses.values()].map(({ status, atMs }) => ({
+      ...status,
       silentMs: nowMs - atMs,
     }));
     const bank = this.#bank && { ...this.#bank, isMoving: this.#isMoving ?? this.#bank.isMoving };

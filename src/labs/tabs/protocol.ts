@@ -5,14 +5,14 @@ import type { Bank } from './bank.ts';
 import type { Departure } from './departures.ts';
 
 /** A message from the page to its worker. The first one assigns the slot. */
-export type Order =
+export type WorkerCommand =
   | { readonly slot: number; readonly isSeen: boolean }
   | { readonly isMoving: boolean }
   /** Whether the page is visible. */
   | { readonly isSeen: boolean };
 
 /** The status that a tab broadcasts to the others several times a second. */
-export interface News {
+export interface TabStatus {
   readonly slot: number;
   /** The coordinator's Raft state. Absent in a standby tab, and until the coordinator starts. */
   readonly raft: { readonly role: RaftRole; readonly term: number } | undefined;
@@ -23,7 +23,7 @@ export interface News {
 }
 
 /** A tab's status as another tab sees it. */
-export interface TabView extends News {
+export interface TabView extends TabStatus {
   /** The time since its last status arrived. */
   readonly silentMs: number;
 }

@@ -19,7 +19,7 @@ import {
   tabNetworks,
   type Volume,
 } from '../../../engine/index.ts';
-import type { News } from './protocol.ts';
+import type { TabStatus } from './protocol.ts';
 import { clientOf, filesOf, isServer, SERVERS, storageOf } from './slots.ts';
 
 /**
@@ -48,7 +48,7 @@ export interface TabServer {
   /** Resolves with the reason when one of the servers stops. Never settles in a standby tab. */
   readonly ended: Promise<unknown>;
   /** Returns the current status of the servers. */
-  state(): Pick<News, 'raft' | 'version' | 'copy'>;
+  state(): Pick<TabStatus, 'raft' | 'version' | 'copy'>;
 }
 
 type Booting<V extends RunningProgram> = (environment: Parameters<Program>[0]) => V;

@@ -2,7 +2,7 @@
 // report, and the reader's commands.
 
 import { deleteFiles, isDeletionInterrupted } from './delete-files.ts';
-import type { Failure, Message, Order, Report } from './protocol.ts';
+import type { Failure, Message, Report, WorkerCommand } from './protocol.ts';
 import { isServer, SERVERS, type Slot, takeSlot } from './slots.ts';
 
 /** The tab's lifecycle. `waits` means that all slots are taken. */
@@ -95,18 +95,18 @@ class Tab {
     this.#worker = worker;
     worker.onmessage = ({ data }: MessageEvent<Message>) => {
       if (worker !== this.#worker) return;
-      if ('report' in data) this.#hear(data.report);
+      if ('report' in data) this.#onMessage(data.report);
       else this.#end(sentenceOf(data.failed), true);
     };
     worker.onerror = () => this.#end('The server could not be loaded. Load the page again.', true);
     this.#order({ slot: lock.number, isSeen: !document.hidden });
   }
 
-  #order(order: Order): void {
+  #order(order: WorkerCommand): void {
     this.#worker?.postMessage(order);
   }
 
-  #hear(report: Report): void {
+  #onMessage(report: Report): void {
     this.report = report;
     this.phase = 'serves';
     const isNeeded = !isServer(this.slot) && !SERVERS.every((slot) => report.taken.includes(slot));

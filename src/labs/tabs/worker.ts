@@ -2,13 +2,13 @@
 
 import { isFerrisError } from '../../../engine/index.ts';
 import { Host } from './host.ts';
-import type { Message, Order } from './protocol.ts';
+import type { Message, WorkerCommand } from './protocol.ts';
 import { startServer } from './server.ts';
 
 const send = (message: Message) => self.postMessage(message);
 let host: Host | undefined;
 
-self.onmessage = ({ data }: MessageEvent<Order>) => {
+self.onmessage = ({ data }: MessageEvent<WorkerCommand>) => {
   if ('slot' in data) void serve(data.slot, data.isSeen);
   else if ('isSeen' in data) host?.setSeen(data.isSeen);
   else host?.setMoving(data.isMoving);

@@ -2,7 +2,7 @@
 
 import type { Tuning, TuningOptions, VerifyReport } from '../../../engine/index.ts';
 import { HostLink } from './link.ts';
-import { faultOf, LOAD_DEFAULT, type LoadSettings } from './load.ts';
+import { LOAD_DEFAULT, type LoadSettings, validateLoad } from './load.ts';
 import { defaultTuning, START_OPENING, START_TUNING } from './options.ts';
 import { type Point, pointOf, withPoint } from './points.ts';
 import type { CallName, Calls, Opened, OpeningOptions, Reading } from './protocol.ts';
@@ -33,7 +33,7 @@ class Bench {
 
   /** Opens the database if necessary, and starts the workload. */
   async start(): Promise<void> {
-    const fault = faultOf(this.load);
+    const fault = validateLoad(this.load);
     if (fault !== undefined) return this.#say(fault, true);
     if (this.phase !== 'open') await this.open();
     if (this.phase === 'open' && (await this.#try('startLoad', this.load)))
@@ -112,7 +112,7 @@ class Bench {
   /** Changes the workload's settings. A running workload uses them immediately. */
   async setLoad(load: LoadSettings): Promise<void> {
     this.load = load;
-    const fault = faultOf(load);
+    const fault = validateLoad(load);
     if (fault !== undefined) this.#say(fault, true);
     else if (this.failed) this.#say('');
     if (fault === undefined && this.loadState !== 'none') await this.#try('changeLoad', load);

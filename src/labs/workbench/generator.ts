@@ -13,7 +13,7 @@ import { Pace } from './pace.ts';
 import { isValueOf, keyOf, numberOfKey, pickerOf, Records } from './records.ts';
 
 /** The longest that clients run before yielding to the event loop. */
-const BREATH_MS = 4;
+const YIELD_INTERVAL_MS = 4;
 
 export class LoadGenerator {
   readonly #db: Database;
@@ -27,8 +27,8 @@ export class LoadGenerator {
   readonly #clients = new Set<number>();
   #ended = false;
   #pause: { readonly over: Promise<void>; readonly end: () => void } | undefined;
-  #breath: Promise<void> | undefined;
-  #breathedMs = 0;
+  #yielding: Promise<void> | undefined;
+  #yieldedMs = 0;
 
   constructor(db: Database, load: LoadSettings, meters: Meters, onError: (error: unknown) => void) {
     this.#db = db;
@@ -109,7 +109,7 @@ export class LoadGenerator {
       if (this.#ended) return 0;
       const nowMs = performance.now();
       if (this.#pause !== undefined) await this.#pause.over;
-      else if (nowMs - this.#breathedMs > BREATH_MS) await this.#breathe();
+      else if (nowMs - this.#yieldedMs > YIELD_INTERVAL_MS) await this.#yieldTogether();
       else {
         const waitMs = this.#pace.waitMs(nowMs);
         if (waitMs === 0) return this.#pace.take(nowMs);
@@ -119,12 +119,12 @@ export class LoadGenerator {
     }
   }
 
-  #breathe(): Promise<void> {
-    this.#breath ??= breathe().then(() => {
-      this.#breath = undefined;
-      this.#breathedMs = performance.now();
+  #yieldTogether(): Promise<void> {
+    this.#yielding ??= yieldToEventLoop().then(() => {
+      this.#yielding = undefined;
+      this.#yieldedMs = performance.now();
     });
-    return this.#breath;
+    return this.#yielding;
   }
 
   #nextOperation(): OperationName {
@@ -174,7 +174,7 @@ export class LoadGenerator {
 }
 
 /** Yields to all pending tasks, without the 4 ms minimum delay of `setTimeout`. */
-function breathe(): Promise<void> {
+function yieldToEventLoop(): Promise<void> {
   return new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = () => {

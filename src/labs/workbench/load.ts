@@ -90,7 +90,7 @@ function preset(
 export const LOGICAL_BYTES_MAX = 256 << 20;
 
 /** Validates the settings. Returns an error message, or undefined if they are valid. */
-export function faultOf(load: LoadSettings): string | undefined {
+export function validateLoad(load: LoadSettings): string | undefined {
   for (const { name, label, low, high } of KNOBS) {
     const value = load[name];
     if (!Number.isInteger(value) || value < low || value > high)

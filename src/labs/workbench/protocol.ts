@@ -30,7 +30,7 @@ export interface Opened {
   readonly tuning: Tuning;
 }
 
-/** The writes that survived a crash, and the recovery time. Each put or delete counts as one. */
+/** The result of a crash and recovery. `written` and `recovered` count puts and deletes. */
 export interface Crashed extends Opened {
   readonly written: number;
   readonly recovered: number;

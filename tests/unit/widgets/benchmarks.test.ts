@@ -8,8 +8,8 @@ import { reasons } from '../../../src/labs/benchmarks/reasons.ts';
 import {
   bars,
   behind,
-  besideIndexedDb,
-  besideMemory,
+  ratiosToIndexedDb,
+  ratiosToMemory,
   figure,
   markRow,
   plain,
@@ -57,12 +57,12 @@ test('where we are behind is said, the widest gap first', () => {
 });
 
 test('beside IndexedDB, and beside memory', () => {
-  expect(besideIndexedDb(suite('browser', 20_000, fill, read))).toEqual({
+  expect(ratiosToIndexedDb(suite('browser', 20_000, fill, read))).toEqual({
     fillrandom: 6,
     readrandom: 0.5,
   });
   const node = suite('node', 100_000, workload('seek', { ferrisdb: [5], 'memory-level': [10] }));
-  expect(besideMemory(node)).toEqual([{ name: 'seek', ratio: 0.5 }]);
+  expect(ratiosToMemory(node)).toEqual([{ name: 'seek', ratio: 0.5 }]);
 });
 
 test('marks in words', () => {
@@ -92,7 +92,7 @@ test('a reason is made of what its run measured, or there is none', () => {
   expect(why({ ferrisdb: [5e5], lmdb: [1e6], 'no store': [4e6] })).toContain(
     'A record takes 2,000 ns, and the target allows 909. With no store it takes 250.',
   );
-  expect(() => why({ ferrisdb: [5e5], lmdb: [1e6] })).toThrow('the kept run lacks "no store"');
+  expect(() => why({ ferrisdb: [5e5], lmdb: [1e6] })).toThrow('the recorded run lacks "no store"');
 });
 
 test('numbers have three digits and a unit', () => {

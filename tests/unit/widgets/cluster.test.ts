@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import {
   type ClusterAction,
   parseClusterAction,
-  TELLING_STATES,
+  PRESET_STATES,
 } from '../../../src/figures/shared/cluster/actions.ts';
 import { clusterScenario } from '../../../src/figures/shared/cluster/world.ts';
 import { captionText } from '../../../src/player/caption.ts';
@@ -70,7 +70,7 @@ describe('a cluster in a figure', () => {
     expect(after.nodes[1] && lastIndex(after.nodes[1].log)).toBe(3);
   });
 
-  test.each(TELLING_STATES)('%s comes about', (state) => {
+  test.each(PRESET_STATES)('%s comes about', (state) => {
     const after = stateAfter([{ do: 'tell', state }]);
     if (state === 'split vote') {
       const split = after.terms.at(-1);

@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from 'vitest';
 import { MemoryFiles, Random, TableWriter, utf8, WAL_FORMAT } from '../../../engine/index.ts';
 import { OwnStore } from '../../../src/labs/inspector/own-store.ts';
 import {
-  packedBlock,
+  compressedBlock,
   partAt,
   WINDOW_BYTES,
   windowAt,
@@ -66,7 +66,7 @@ describe('a window of a file', () => {
   test('compressed blocks are known', () => {
     const tables = [...files].filter(([name]) => name.endsWith('.sst'));
     const packed = tables.flatMap(([name, bytes]) =>
-      windowAt(name, bytes, 64).parts.map((part) => packedBlock(part)),
+      windowAt(name, bytes, 64).parts.map((part) => compressedBlock(part)),
     );
     expect(packed).toContain(0);
   });

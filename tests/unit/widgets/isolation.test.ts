@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { circleOf } from '../../../src/figures/transactions/isolation/circle.ts';
+import { layOutCycle } from '../../../src/figures/transactions/isolation/cycle.ts';
 import { allBroken } from '../../../src/figures/transactions/isolation/facts.ts';
 import {
   anomalies,
@@ -112,7 +112,7 @@ test('who is refused, and why, is told by the level', () => {
 test('the circle is drawn within its box, each arrow from a box to the next', () => {
   for (const story of ['Write skew', 'Read-only anomaly'] as const) {
     const { verdict } = stateOf(story, 'snapshot', STORIES[story].order);
-    const { width, height, nodes, arrows } = circleOf(verdict?.anomaly?.cycle ?? []);
+    const { width, height, nodes, arrows } = layOutCycle(verdict?.anomaly?.cycle ?? []);
     expect(arrows).toHaveLength(nodes.length);
     for (const [i, arrow] of arrows.entries())
       expect(arrow.to).toBe(arrows[(i + 1) % arrows.length]?.from);
@@ -122,5 +122,5 @@ test('the circle is drawn within its box, each arrow from a box to the next', ()
       expect(number).toBeLessThanOrEqual(i % 2 === 0 ? width : height);
     }
   }
-  expect(circleOf([]).arrows).toEqual([]);
+  expect(layOutCycle([]).arrows).toEqual([]);
 });

@@ -9,7 +9,7 @@ import {
   turnedTo,
 } from '../../../src/figures/distribution/moving/facts.ts';
 import { PER_SECOND, VALUE } from '../../../src/figures/distribution/moving/load.ts';
-import { balance, busyness, moving } from '../../../src/figures/distribution/moving/scenario.ts';
+import { balance, requestRates, moving } from '../../../src/figures/distribution/moving/scenario.ts';
 import { captionText } from '../../../src/player/caption.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
 import { scriptOf } from '../../../src/player/history.ts';
@@ -33,7 +33,7 @@ test('a split sends nothing, a move the half that moves', () => {
 describe('what servers tell of their load', () => {
   test('adds up to what clients ask for, before and after', () => {
     const total = (actions: typeof BALANCED) =>
-      busyness(madeBy(balance, actions).state).reduce((sum, one) => sum + one, 0);
+      requestRates(madeBy(balance, actions).state).reduce((sum, one) => sum + one, 0);
     for (const actions of [balance.script, BALANCED])
       expect(Math.abs(total(actions) - PER_SECOND)).toBeLessThanOrEqual(2);
   });

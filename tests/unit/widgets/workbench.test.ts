@@ -17,7 +17,7 @@ import { Host } from '../../../src/labs/workbench/host.ts';
 import { latencyBars } from '../../../src/labs/workbench/latency-view.ts';
 import { levelBars } from '../../../src/labs/workbench/levels-view.ts';
 import {
-  faultOf,
+  validateLoad,
   KNOBS,
   LOAD_DEFAULT,
   type LoadSettings,
@@ -160,15 +160,15 @@ test('sizes, counts and times are read and written', () => {
 });
 
 test('every preset is a load, and what is out of range is said', () => {
-  for (const { load } of PRESETS) expect(faultOf({ ...LOAD_DEFAULT, ...load })).toBeUndefined();
+  for (const { load } of PRESETS) expect(validateLoad({ ...LOAD_DEFAULT, ...load })).toBeUndefined();
   for (const { name, high } of KNOBS)
-    expect(faultOf({ ...LOAD_DEFAULT, keys: 1, valueBytes: 8, [name]: high + 1 })).toContain(
+    expect(validateLoad({ ...LOAD_DEFAULT, keys: 1, valueBytes: 8, [name]: high + 1 })).toContain(
       'whole number',
     );
-  expect(faultOf({ ...LOAD_DEFAULT, mix: { put: 0, get: 0, scan: 0, delete: 0 } })).toContain(
+  expect(validateLoad({ ...LOAD_DEFAULT, mix: { put: 0, get: 0, scan: 0, delete: 0 } })).toContain(
     'empty',
   );
-  expect(faultOf({ ...LOAD_DEFAULT, keys: 1_000_000, valueBytes: 4096 })).toContain('256 MiB');
+  expect(validateLoad({ ...LOAD_DEFAULT, keys: 1_000_000, valueBytes: 4096 })).toContain('256 MiB');
 });
 
 test('records know their key, and shrink as they were told to', () => {

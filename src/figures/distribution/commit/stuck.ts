@@ -64,8 +64,8 @@ function outcomeOf({ transactions }: TwoPhaseState): string {
 }
 
 /** Enough time to elect a new leader and for the other nodes to find it. */
-const PATIENCE = ms(2_500);
-const TRY: DatabaseAction = { ...PAY, forTicks: PATIENCE };
+const FAILOVER_TICKS = ms(2_500);
+const TRY: DatabaseAction = { ...PAY, forTicks: FAILOVER_TICKS };
 const crash = (node: number): DatabaseAction => ({ do: 'crash', node, forTicks: ms(20) });
 
 /** The transfer scenario, with servers that crash one at a time and stay down. */

@@ -1,8 +1,8 @@
 // Scenario: the leader of three servers is partitioned while its clock runs slow. One client
 // switches to the other servers, and one keeps using the old leader.
 //
-//     k     put x=1        put x=2, of the new leader
-//     l            get x                          get x, of the old one: 1 or 2?
+//     k     put x=1        put x=2, to the new leader
+//     l            get x                          get x, from the old one: 1 or 2?
 //
 // For comparison, a second cluster confirms leadership with a majority before serving a read.
 

@@ -26,7 +26,7 @@ export const STILL = {
 
 /** The duration of a move: one sync plus a margin. */
 export const MOVE_TICKS = ms(8);
-const PATIENCE_TICKS = ms(30_000);
+const CLOCK_JUMP_TICKS = ms(30_000);
 
 export type Move = { readonly patience: number } | { readonly from: number; readonly to: number };
 
@@ -44,7 +44,7 @@ export function moveLabel(name: string): string {
 /** Performs a move. Returns false if its message is not in flight. */
 export function doMove(world: World, move: Move): boolean {
   if ('patience' in move) {
-    world.act({ do: 'clock', node: move.patience, jumpTicks: PATIENCE_TICKS });
+    world.act({ do: 'clock', node: move.patience, jumpTicks: CLOCK_JUMP_TICKS });
     world.run(MOVE_TICKS);
     return true;
   }

@@ -2,7 +2,7 @@
 // Exercise: make a server suspect a peer that is up.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
-import { SOLUTION, suspectsTheLiving } from './check.ts';
+import { SOLUTION, suspectsLiveServer } from './check.ts';
 import Messages from './Messages.svelte';
 import { falseSuspicion } from './scenario.ts';
 
@@ -14,7 +14,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   {label}
   title="Suspect the living"
   scenario={falseSuspicion}
-  check={suspectsTheLiving}
+  check={suspectsLiveServer}
   hints={[
     'A server is suspected when nothing of it has come for longer than the timeout. What keeps it from sending, and what keeps it from being heard?',
     'One message isn’t enough: the next heartbeat follows before the timeout. Whatever you do has to last.',

@@ -13,7 +13,7 @@ import { FOR_TICKS, falseSuspicion } from './scenario.ts';
 type Made = HistoryMade<MessagesAction, MessagesState, MessagesEvent>;
 
 /** Passes if a server that never crashed was suspected, with the timeout unchanged. */
-export function suspectsTheLiving({ entries, state }: Made): Verdict {
+export function suspectsLiveServer({ entries, state }: Made): Verdict {
   const crash = entries.find(({ event }) => event.type === 'node.crash');
   if (crash)
     return {

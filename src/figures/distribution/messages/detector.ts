@@ -3,7 +3,7 @@
 //
 //     B  ──●──────●──────●──────●──────        one heartbeat each period
 //           \      \      \      ╳
-//     A  ────○──────○──────○───────────?       one timeout after the last that came: B is suspected
+//     A  ────○──────○──────○───────────?       one timeout after the last arrival: A suspects B
 //                          |── timeout ──|
 //
 // 1. A server knows only its own clock and the messages it has received, so a suspicion can be
@@ -53,16 +53,16 @@ interface Peer {
 /** @param all all servers, including this one */
 export function detector(all: readonly NodeId[]): Program {
   return ({ id, random, trace }) => {
-    const tell = trace as ((event: DetectorEvent) => void) | undefined;
+    const emit = trace as ((event: DetectorEvent) => void) | undefined;
     const others = all.filter((other) => other !== id);
-    return new Detector(id, others, random.below(PERIOD_TICKS), tell);
+    return new Detector(id, others, random.below(PERIOD_TICKS), emit);
   };
 }
 
 class Detector implements RunningProgram {
   readonly #id: NodeId;
   readonly #peers: readonly Peer[];
-  readonly #tell: ((event: DetectorEvent) => void) | undefined;
+  readonly #trace: ((event: DetectorEvent) => void) | undefined;
   #timeoutTicks = TIMEOUT_TICKS;
   /**
    * The number of heartbeats sent, and the time of the next. Servers start at different offsets.
@@ -74,12 +74,12 @@ class Detector implements RunningProgram {
     id: NodeId,
     others: readonly NodeId[],
     firstTicks: number,
-    tell: ((event: DetectorEvent) => void) | undefined,
+    trace: ((event: DetectorEvent) => void) | undefined,
   ) {
     this.#id = id;
     this.#peers = others.map((peer) => ({ id: peer, heardTicks: 0, suspectedTicks: undefined }));
     this.#beatAtTicks = firstTicks;
-    this.#tell = tell;
+    this.#trace = trace;
   }
 
   step(nowTicks: number, input: NodeInput): NodeEffects {
@@ -100,19 +100,19 @@ class Detector implements RunningProgram {
     const sender = decodeHeartbeat(bytes)?.sender;
     const peer = this.#peers.find((one) => one.id === sender);
     if (peer === undefined) {
-      this.#tell?.({ type: 'heartbeat.refused', from });
+      this.#trace?.({ type: 'heartbeat.refused', from });
       return;
     }
     peer.heardTicks = nowTicks;
     if (peer.suspectedTicks === undefined) return;
     const suspectedTicks = nowTicks - peer.suspectedTicks;
     peer.suspectedTicks = undefined;
-    this.#tell?.({ type: 'peer.trust', peer: peer.id, suspectedTicks });
+    this.#trace?.({ type: 'peer.trust', peer: peer.id, suspectedTicks });
   }
 
   #configure({ timeoutTicks }: DetectorCommand): void {
     this.#timeoutTicks = timeoutTicks;
-    this.#tell?.({ type: 'detector.timeout', timeoutTicks });
+    this.#trace?.({ type: 'detector.timeout', timeoutTicks });
   }
 
   #suspect(nowTicks: number): void {
@@ -120,7 +120,7 @@ class Detector implements RunningProgram {
       const silentTicks = nowTicks - peer.heardTicks;
       if (peer.suspectedTicks !== undefined || silentTicks < this.#timeoutTicks) continue;
       peer.suspectedTicks = nowTicks;
-      this.#tell?.({ type: 'peer.suspect', peer: peer.id, silentTicks });
+      this.#trace?.({ type: 'peer.suspect', peer: peer.id, silentTicks });
     }
   }
 

@@ -8,7 +8,7 @@ import { measureAll, measureAt } from '../../../sweep/sweep.ts';
 import type { MessagesAction } from './actions.ts';
 import { PERIOD_TICKS, TIMEOUT_TICKS } from './detector.ts';
 import { encodeHeartbeat } from './heartbeat.ts';
-import { crossing, type Sending, sendings } from './lamport.ts';
+import { crossing, type SendEvent, sendEvents } from './lamport.ts';
 import { CYCLE_TICKS, NETWORK } from './machine.ts';
 import { FOR_TICKS, messages } from './scenario.ts';
 import { CRASHES, detectionTime, falseSuspicions } from './sweeps.ts';
@@ -89,8 +89,8 @@ export function at(timeoutMs: number, lossPercent: number) {
 }
 
 /** Two heartbeats whose Lamport timestamps are in the opposite order to their send times. */
-const crossed = crossing(sendings(script.entries));
-const words = (one: Sending | undefined) =>
+const crossed = crossing(sendEvents(script.entries));
+const words = (one: SendEvent | undefined) =>
   one && {
     who: letterOf(one.from),
     whom: letterOf(one.to),

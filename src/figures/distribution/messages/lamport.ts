@@ -3,7 +3,7 @@
 //
 //     A  1 ────── 2 ──────────── 5
 //          \                    /
-//     B     2 ── 3 ────────── 4            2 of A and 3 of B: neither can have caused the other
+//     B     2 ── 3 ────────── 4            A's 2 and B's 3 are concurrent
 //
 // If one event happened before another, its timestamp is smaller. The converse is false, as
 // `crossing` shows: it finds two events whose timestamps contradict their real-time order.
@@ -13,7 +13,7 @@ import type { Recorded } from '../../../../engine/index.ts';
 import type { MessagesEvent } from './machine.ts';
 
 /** A send event. */
-export interface Sending {
+export interface SendEvent {
   readonly from: number;
   readonly to: number;
   readonly note: string;
@@ -22,10 +22,10 @@ export interface Sending {
 }
 
 /** Returns a run's send events in time order, with their Lamport timestamps. */
-export function sendings(entries: readonly Recorded<MessagesEvent>[]): Sending[] {
+export function sendEvents(entries: readonly Recorded<MessagesEvent>[]): SendEvent[] {
   const clocks = new Map<number, number>();
   const sentAt = new Map<number, number>();
-  const found: Sending[] = [];
+  const found: SendEvent[] = [];
   for (const { event, timeTicks } of entries) {
     if (event.type === 'net.send') {
       const count = (clocks.get(event.from) ?? 0) + 1;
@@ -41,7 +41,7 @@ export function sendings(entries: readonly Recorded<MessagesEvent>[]): Sending[]
 }
 
 /** Finds the first two sends by different servers whose timestamps and times disagree. */
-export function crossing(all: readonly Sending[]): readonly [Sending, Sending] | undefined {
+export function crossing(all: readonly SendEvent[]): readonly [SendEvent, SendEvent] | undefined {
   for (const later of all) {
     const earlier = all.find(
       (one) =>

@@ -34,8 +34,8 @@ export class MessagesMachine {
   readonly world: World;
   /** Acts like a setting in a configuration file: a restarted server reads it again. */
   #timeoutTicks = TIMEOUT_TICKS;
-  #heard = 0;
-  #heardMax = Number.POSITIVE_INFINITY;
+  #eventCount = 0;
+  #eventCountMax = Number.POSITIVE_INFINITY;
 
   constructor({ seed, trace, stamp }: Context<MessagesEvent>) {
     const program = detector(SERVERS);
@@ -46,15 +46,15 @@ export class MessagesMachine {
       describe: nameHeartbeat,
       stamp,
       trace: (event) => {
-        this.#heard++;
+        this.#eventCount++;
         trace(event);
       },
     });
   }
 
   apply({ forTicks = 0, events, ...action }: MessagesAction): void {
-    this.#heard = 0;
-    this.#heardMax = events ?? Number.POSITIVE_INFINITY;
+    this.#eventCount = 0;
+    this.#eventCountMax = events ?? Number.POSITIVE_INFINITY;
     this.#do(action as MessagesAction);
     if (forTicks > 0) this.#run(forTicks);
   }
@@ -90,12 +90,12 @@ export class MessagesMachine {
   }
 
   #act(action: WorldAction): void {
-    if (this.#heard < this.#heardMax) this.world.act(action);
+    if (this.#eventCount < this.#eventCountMax) this.world.act(action);
   }
 
   #run(ticks: number): void {
     const { world } = this;
-    const left = this.#heardMax - this.#heard;
+    const left = this.#eventCountMax - this.#eventCount;
     if (left > 0) world.run(ticks, left);
   }
 }

@@ -7,7 +7,7 @@ import { rangeAt } from '../../shared/database/key-line.ts';
 import { STORAGE } from '../../shared/database/small-world.ts';
 import HeatMap from './HeatMap.svelte';
 import { PER_SECOND } from './load.ts';
-import { busyness, type MovingScenario } from './scenario.ts';
+import { type MovingScenario, requestRates } from './scenario.ts';
 
 interface Props {
   player: PlayerOf<MovingScenario>;
@@ -21,7 +21,7 @@ const uid = $props.id();
 let wanted = $state('eel');
 
 const now = $derived(player.state);
-const busy = $derived(busyness(now));
+const busy = $derived(requestRates(now));
 const range = $derived(rangeAt(now.seconds.at(-1) ?? [], wanted));
 const isStart = $derived(range?.start === wanted || wanted === keys[0]);
 const others = $derived(STORAGE.filter((node) => node !== range?.node));

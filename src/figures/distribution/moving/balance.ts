@@ -4,7 +4,7 @@
 import type { Verdict } from '../../../exercise/check.ts';
 import type { HistoryMade } from '../../../exercise/history.ts';
 import { PER_SECOND } from './load.ts';
-import { balance, busyness, type MovingState } from './scenario.ts';
+import { balance, type MovingState, requestRates } from './scenario.ts';
 import type { MovingAction, MovingEvent } from './world.ts';
 
 /** In requests per second. */
@@ -73,7 +73,7 @@ function isBalanced(state: MovingState): boolean {
 }
 
 function busiest(state: MovingState): number {
-  return Math.max(...busyness(state));
+  return Math.max(...requestRates(state));
 }
 
 /** A solution that splits at the keys that the servers propose. */

@@ -3,7 +3,7 @@
 import { madeBy } from '../../../exercise/history.ts';
 import { BALANCED } from './balance.ts';
 import type { LoadName } from './load.ts';
-import { busyness, moving } from './scenario.ts';
+import { moving, requestRates } from './scenario.ts';
 import type { MovingAction, Sent } from './world.ts';
 
 /** Splits a range and moves one half to another server. */
@@ -30,4 +30,4 @@ export const turnedTo = (load: LoadName): readonly MovingAction[] => [
 
 /** Returns the busiest server's requests per second under that workload. */
 export const busiestWith = (load: LoadName): number =>
-  Math.max(...busyness(madeBy(moving, turnedTo(load)).state));
+  Math.max(...requestRates(madeBy(moving, turnedTo(load)).state));

@@ -21,9 +21,9 @@ export type MovingScenario = Scenario<MovingWorld, MovingAction, MovingState, Mo
 /** The keys at which a range can be split, which are also the rows of the figure. */
 export const ROW_KEYS: readonly string[] = [...PRODUCT_KEYS, ...ORDER_KEYS];
 
-type Told = Pick<MovingScenario, 'id' | 'opening' | 'script' | 'offers'>;
+type Variant = Pick<MovingScenario, 'id' | 'opening' | 'script' | 'offers'>;
 
-const movingScenario = (told: Told) =>
+const movingScenario = (told: Variant) =>
   ({
     ...told,
     version: 1,
@@ -61,7 +61,7 @@ export const balance: MovingScenario = movingScenario({
 });
 
 /** Returns each storage server's requests in the last second. */
-export function busyness({ seconds }: Pick<MovingState, 'seconds'>): readonly number[] {
+export function requestRates({ seconds }: Pick<MovingState, 'seconds'>): readonly number[] {
   const ranges = seconds.at(-1) ?? [];
   return STORAGE.map((node) =>
     ranges.reduce((sum, range) => sum + (range.node === node ? (range.perSecond ?? 0) : 0), 0),
@@ -93,7 +93,7 @@ function caption({ event }: Recorded<MovingEvent>, state: MovingState): Caption 
     case 'load.begin':
       return [`The load: ${LOAD_NAMES[event.load]}.`];
     case 'load.second': {
-      const busy = busyness(state);
+      const busy = requestRates(state);
       const most = Math.max(...busy);
       const who = letterOf(STORAGE[busy.indexOf(most)] as number);
       return [`A second later. The busiest server is ${who}, with ${most} requests.`];

@@ -66,7 +66,7 @@ export class MovingWorld {
 
   constructor({ seed, trace }: Context<MovingEvent>) {
     this.#trace = trace;
-    const hear = (event: WorldEvent) => this.#hear(event);
+    const hear = (event: WorldEvent) => this.#onEvent(event);
     this.#small = new SmallWorld({ seed, clients: CLIENTS, hear });
     const [first = 0] = STORAGE;
     this.#small.move('', first);
@@ -117,7 +117,7 @@ export class MovingWorld {
     this.#trace({ type: 'load.second', ranges });
   }
 
-  #hear(event: WorldEvent): void {
+  #onEvent(event: WorldEvent): void {
     const { bytes, versions } = this.#sent;
     if (event.type === 'net.send' && STORAGE.includes(event.from) && STORAGE.includes(event.to))
       this.#sent = { bytes: bytes + event.sizeBytes, versions };

@@ -65,7 +65,7 @@ export class RangesWorld {
 
   /** @param checksMap if false, servers keep serving ranges that have moved away */
   constructor({ seed, trace }: Context<RangesEvent>, checksMap: boolean) {
-    const hear = (event: WorldEvent) => this.#hear(event);
+    const hear = (event: WorldEvent) => this.#onEvent(event);
     this.#small = new SmallWorld({ seed, clients: 2, server: { checksMap }, hear });
     this.#small.layOut(STARTS);
     this.#write();
@@ -89,19 +89,19 @@ export class RangesWorld {
     this.#small.ask(WRITER, { run: 'put', key: KEY, value: String(this.#value) });
   }
 
-  #hear(event: WorldEvent): void {
+  #onEvent(event: WorldEvent): void {
     if (event.type === 'coordinator.apply') {
       this.#truth.apply(event);
       const { record: change } = event;
       if (change === 'join' || change === 'serve')
         this.#trace?.({ type: 'map.change', change, ranges: this.#small.ranges });
     } else if (event.type === 'storage.read') this.#isOld = this.#truth.check(event) !== undefined;
-    else if (event.type === 'net.send') this.#hearMessage(event);
+    else if (event.type === 'net.send') this.#onMessage(event);
     else if (event.type === 'transaction.end' && event.call === 'get')
       this.#trace?.({ type: 'client.read', value: Number(event.value), isOld: this.#isOld });
   }
 
-  #hearMessage({ from, to, name, note }: Sent): void {
+  #onMessage({ from, to, name, note }: Sent): void {
     if (to === READER && name === 'page' && note === 'moved')
       this.#trace?.({ type: 'client.moved', node: from });
     if (from !== READER) return;

@@ -11,14 +11,14 @@ const ms = (count: number) => count * TICKS_PER_MS;
 export const [A, B, C] = [1, 2, 3] as const;
 
 /** Longer than any election timeout, so a clock jump of this size starts an election. */
-const PATIENCE_TICKS = ms(300);
+const CLOCK_JUMP_TICKS = ms(300);
 /** Enough time for vote requests, replies and syncs, but less than an election timeout. */
 const CAMPAIGN_TICKS = ms(140);
 
 const hurry = (node: number): ClusterAction => ({
   do: 'clock',
   node,
-  jumpTicks: PATIENCE_TICKS,
+  jumpTicks: CLOCK_JUMP_TICKS,
   forTicks: CAMPAIGN_TICKS,
 });
 const put = (value: string, forTicks: number): ClusterAction => ({

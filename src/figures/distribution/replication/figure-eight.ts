@@ -22,7 +22,7 @@ import type { ClusterMachine } from '../../shared/cluster/machine.ts';
 const [A, B, C, D, E] = [1, 2, 3, 4, 5] as const;
 const ALL = [A, B, C, D, E];
 
-const PATIENCE_TICKS = 300 * TICKS_PER_MS;
+const CLOCK_JUMP_TICKS = 300 * TICKS_PER_MS;
 /** Enough time for one round of vote requests and replies. */
 const CAMPAIGN_TICKS = 50 * TICKS_PER_MS;
 const TRIES_MAX = 4;
@@ -84,7 +84,7 @@ function hurry(machine: ClusterMachine, node: number): void {
   until(machine, () => machine.logOf(node) !== undefined);
   const leads = () => machine.leaders()[0] === node;
   for (let tries = 0; tries < TRIES_MAX && !leads(); tries++) {
-    machine.act({ do: 'clock', node, jumpTicks: PATIENCE_TICKS });
+    machine.act({ do: 'clock', node, jumpTicks: CLOCK_JUMP_TICKS });
     machine.run(CAMPAIGN_TICKS, leads);
   }
 }

@@ -14,7 +14,7 @@ import { keepOne } from './scenario.ts';
 type Made = HistoryMade<ClusterAction, ClusterState, WorldEvent>;
 
 /** The number of crashes or link cuts required between the write and the read. */
-export const BLOWS = 3;
+export const FAULTS_WANTED = 3;
 
 export function keepsOne({ entries, state }: Made): Verdict {
   const answered = state.operations.filter(({ outcome }) => outcome === 'ok');
@@ -25,13 +25,13 @@ export function keepsOne({ entries, state }: Made): Verdict {
       verdict: 'wrong',
       say: `The read returned ${stale.result}, although a newer value had been acknowledged. You have found a bug: please report this link.`,
     };
-  const blowTicks = blowsOf(entries);
+  const blowTicks = faultTimes(entries);
   const blowsBetween = (fromTicks = 0, toTicks = Number.POSITIVE_INFINITY) =>
     blowTicks.filter((ticks) => ticks >= fromTicks && ticks <= toTicks).length;
   for (const read of reads) {
     const written = answered.find((put) => isWriteOf(put, read));
     const blows = written ? blowsBetween(written.returnedAtTicks, read.invokedAtTicks) : 0;
-    if (blows >= BLOWS)
+    if (blows >= FAULTS_WANTED)
       return {
         verdict: 'right',
         say: `${blows} failures, and the key still reads ${read.result}. Every leader had the votes of a majority, and at least one of these servers had the entry.`,
@@ -42,14 +42,14 @@ export function keepsOne({ entries, state }: Made): Verdict {
     return { verdict: 'open', say: 'Write something first, and wait for its answer.' };
   const blows = blowsBetween(written.returnedAtTicks);
   const say =
-    blows < BLOWS
-      ? `${written.key} = ${written.value} is acknowledged. Failures since then: ${blows} of ${BLOWS}. Crash servers and cut links.`
+    blows < FAULTS_WANTED
+      ? `${written.key} = ${written.value} is acknowledged. Failures since then: ${blows} of ${FAULTS_WANTED}. Crash servers and cut links.`
       : 'Now let a majority of the servers talk to each other, and read the key.';
   return { verdict: 'open', say };
 }
 
 /** Returns the times at which a server crashed or a working link was cut. */
-function blowsOf(entries: Made['entries']): number[] {
+function faultTimes(entries: Made['entries']): number[] {
   let severed = new Set<string>();
   const ticks: number[] = [];
   for (const { event, timeTicks } of entries) {

@@ -25,8 +25,8 @@ export function clientOf(coordinator: number): number {
 
 export class TwoPhaseMachine {
   readonly world: World;
-  #heard = 0;
-  #heardMax = Number.POSITIVE_INFINITY;
+  #eventCount = 0;
+  #eventCountMax = Number.POSITIVE_INFINITY;
 
   constructor({ seed, trace, stamp }: Context<WorldEvent>) {
     this.world = twoPhaseWorld({
@@ -34,15 +34,15 @@ export class TwoPhaseMachine {
       seed,
       stamp,
       trace: (event) => {
-        this.#heard++;
+        this.#eventCount++;
         trace(event);
       },
     });
   }
 
   apply({ forTicks = 0, events, ...action }: TwoPhaseAction): void {
-    this.#heard = 0;
-    this.#heardMax = events ?? Number.POSITIVE_INFINITY;
+    this.#eventCount = 0;
+    this.#eventCountMax = events ?? Number.POSITIVE_INFINITY;
     if (action.do === 'run') this.#run(action.ticks);
     else if (action.do === 'pay') {
       const { coordinator, ...command } = action;
@@ -52,11 +52,11 @@ export class TwoPhaseMachine {
   }
 
   #act(action: WorldAction): void {
-    if (this.#heard < this.#heardMax) this.world.act(action);
+    if (this.#eventCount < this.#eventCountMax) this.world.act(action);
   }
 
   #run(ticks: number): void {
-    const left = this.#heardMax - this.#heard;
+    const left = this.#eventCountMax - this.#eventCount;
     if (left > 0) this.world.run(ticks, left);
   }
 }

@@ -1,7 +1,7 @@
 // Follows one `put` through the distributed database, down to the bytes on disk. The simulator's
 // events are filtered to those that concern this put.
 //
-//     client k ──> coordinators A, B, C ──> k is answered
+//     client k ──> coordinators A, B, C ──> k gets a response
 //                        └──> storage servers S1, S2, S3: log, memtable, table, compaction
 //
 // 1. The put is recognized by its value, which ends in a unique number. Searching for the key would
@@ -98,7 +98,7 @@ export class PutWorld {
       stamp: (node) => {
         this.#node = node;
       },
-      trace: (event) => this.#hear(event),
+      trace: (event) => this.#onEvent(event),
     });
     this.world.run(ms(500));
     // Open each client's session first, so that the put takes a single message.
@@ -116,7 +116,7 @@ export class PutWorld {
       this.world.run(OTHERS.everyTicks);
     }
     this.world.run(this.#beganTicks + LIFE_TICKS - this.world.nowTicks);
-    this.#tell({ type: 'put.count', files: this.filesWithIt() }, 0);
+    this.#emit({ type: 'put.count', files: this.filesWithIt() }, 0);
   }
 
   /**
@@ -129,10 +129,10 @@ export class PutWorld {
     const endTicks = world.nowTicks + LIFE_TICKS;
     while (!this.#seen.has(piece) && world.nowTicks < endTicks)
       world.run(endTicks - world.nowTicks, 1);
-    this.#tell({ type: 'flag.answer', piece }, WRITER);
+    this.#emit({ type: 'flag.answer', piece }, WRITER);
     // The client has its acknowledgment, so it will not retry.
     for (const node of [WRITER, ...SERVERS]) world.act({ do: 'crash', node, survive: 'nothing' });
-    this.#tell({ type: 'flag.disaster', leader: this.#leader }, 0);
+    this.#emit({ type: 'flag.disaster', leader: this.#leader }, 0);
     world.run(ms(10)); // the leader's messages in flight reach no live server
     for (const node of SERVERS) if (node !== this.#leader) world.act({ do: 'restart', node });
     world.run(ms(1_500));
@@ -169,7 +169,7 @@ export class PutWorld {
     return files;
   }
 
-  #tell(event: PutEvent, node = this.#node): void {
+  #emit(event: PutEvent, node = this.#node): void {
     const piece = pieceOf(event);
     if (piece) this.#seen.add(piece);
     this.#context.stamp(node, this.world.nowTicks);
@@ -188,16 +188,16 @@ export class PutWorld {
     return false;
   }
 
-  #hear(event: WorldEvent): void {
+  #onEvent(event: WorldEvent): void {
     const key = this.#key;
     if (key === undefined) return;
     const node = this.#node;
     if (event.type === 'transaction.begin' && node === WRITER) {
       this.#mark = utf8(`#${WRITER}.${event.id}`);
-      this.#tell({ type: 'put.begin', key });
+      this.#emit({ type: 'put.begin', key });
     }
     if (this.#mark === undefined) return;
-    if (event.type === 'net.send') this.#hearMessage(event);
+    if (event.type === 'net.send') this.#onMessage(event);
     if (event.type === 'file.append' && this.#isIn(event.bytes)) {
       const place = { file: event.file, use: USES[event.file.split('.').at(-1) ?? ''] ?? 'other' };
       const endBytes = event.offset + event.bytes.length;
@@ -205,9 +205,9 @@ export class PutWorld {
         ([id, one]) => id.startsWith(`${node} `) && one.place.use === 'table',
       );
       this.#found.set(`${node} ${event.file}`, { place, endBytes, durable: false });
-      this.#tell({ type: 'put.write', ...place, isMerge, sizeBytes: event.bytes.length });
+      this.#emit({ type: 'put.write', ...place, isMerge, sizeBytes: event.bytes.length });
     }
-    if (event.type === 'file.durable' || event.type === 'file.delete') this.#hearFile(event);
+    if (event.type === 'file.durable' || event.type === 'file.delete') this.#onFileEvent(event);
     if (
       event.type === 'coordinator.apply' &&
       this.#version === 0 &&
@@ -215,38 +215,38 @@ export class PutWorld {
       this.#isIn(event.writes.batch)
     ) {
       this.#version = event.version;
-      this.#tell({ type: 'put.commit', version: event.version });
+      this.#emit({ type: 'put.commit', version: event.version });
     }
     if (
       event.type === 'storage.apply' &&
       this.#version > event.after &&
       this.#version <= event.upTo
     )
-      this.#tell({ type: 'put.apply', version: this.#version });
+      this.#emit({ type: 'put.apply', version: this.#version });
     if (event.type !== 'transaction.end') return;
-    if (node === WRITER) this.#tell({ type: 'put.answer', version: event.version });
-    if (event.call === 'get') this.#tell({ type: 'flag.read', value: event.value });
+    if (node === WRITER) this.#emit({ type: 'put.answer', version: event.version });
+    if (event.call === 'get') this.#emit({ type: 'flag.read', value: event.value });
   }
 
   /**
    * Records messages that carry the put: from the client, and from the leader before the commit.
    */
-  #hearMessage({ name, from, to, sizeBytes }: Extract<WorldEvent, { type: 'net.send' }>): void {
+  #onMessage({ name, from, to, sizeBytes }: Extract<WorldEvent, { type: 'net.send' }>): void {
     const isOnItsWay =
       this.#version === 0 && (from === WRITER || (name === 'append' && this.#found.size > 0));
     if (from === WRITER) this.#leader = to;
-    if (isOnItsWay) this.#tell({ type: 'put.send', name, from, to, sizeBytes });
+    if (isOnItsWay) this.#emit({ type: 'put.send', name, from, to, sizeBytes });
   }
 
-  #hearFile(event: Extract<WorldEvent, { type: 'file.durable' | 'file.delete' }>): void {
+  #onFileEvent(event: Extract<WorldEvent, { type: 'file.durable' | 'file.delete' }>): void {
     const known = this.#found.get(`${this.#node} ${event.file}`);
     if (known === undefined) return;
     if (event.type === 'file.delete') {
       this.#found.delete(`${this.#node} ${event.file}`);
-      this.#tell({ type: 'put.delete', ...known.place });
+      this.#emit({ type: 'put.delete', ...known.place });
     } else if (!known.durable && event.durableBytes >= known.endBytes) {
       known.durable = true;
-      this.#tell({ type: 'put.durable', ...known.place });
+      this.#emit({ type: 'put.durable', ...known.place });
     }
   }
 }

@@ -74,12 +74,12 @@ export function wholeRun(
   return { actions: actions.filter(({ atTicks }) => atTicks <= ticks), endTicks: ticks };
 }
 
-/** Returns the shortest run found that fails in the same way. Reports progress to `tell`. */
+/** Returns the shortest run found that fails in the same way. */
 export function shrink(
   make: MakeSwarm,
   faults: Faults,
   seed: number,
-  tell: (runs: number, actions: number) => void,
+  onProgress: (runs: number, actions: number) => void,
 ): TimedRun {
   const outcome = runSeed(make, faults, seed);
   let runs = 0;
@@ -88,7 +88,7 @@ export function shrink(
     const { violation, ticks } = runSeed(make, faults, seed, candidate);
     const isSame = violation?.invariant === outcome.violation?.invariant;
     if (isSame) least = Math.min(least, candidate.actions.length);
-    tell(++runs, least);
+    onProgress(++runs, least);
     return isSame ? { atTicks: ticks, delivered: [] } : undefined;
   };
   return shrinkRun(wholeRun(faults, seed, outcome), fails, { runsMax: SHRINK_RUNS_MAX }).run;

@@ -17,9 +17,9 @@ export type ClientCall =
   | { readonly do: 'put'; readonly client: number; readonly key: string; readonly value: string }
   | { readonly do: 'get'; readonly client: number; readonly key: string };
 
-/** The preset states. See tell.ts. */
-export const TELLING_STATES = ['split vote', 'stale leader', 'divergent logs'] as const;
-export type TellingState = (typeof TELLING_STATES)[number];
+/** The preset states. See presets.ts. */
+export const PRESET_STATES = ['split vote', 'stale leader', 'divergent logs'] as const;
+export type PresetState = (typeof PRESET_STATES)[number];
 
 export type ClusterAction = (
   | Exclude<WorldAction, { do: 'run' }>
@@ -27,7 +27,7 @@ export type ClusterAction = (
   /** Partitions a server from all other servers. Clients can still reach it. */
   | { readonly do: 'isolate'; readonly node: number }
   | ClientCall
-  | { readonly do: 'tell'; readonly state: TellingState }
+  | { readonly do: 'tell'; readonly state: PresetState }
   /** Runs a figure's custom action by name. See `stages` in machine.ts. */
   | { readonly do: 'stage'; readonly stage: string }
 ) &
@@ -78,7 +78,7 @@ function parseVerb(fields: Fields): ClusterAction | undefined {
     case 'stage':
       return isWord(stage) ? { do: verb, stage } : undefined;
     case 'tell': {
-      const known = TELLING_STATES.find((one) => one === state);
+      const known = PRESET_STATES.find((one) => one === state);
       return known && { do: verb, state: known };
     }
     default:
@@ -100,8 +100,8 @@ export function shortenCluster(action: ClusterAction, events: number): ClusterAc
 }
 
 /**
- * Reports whether an action takes effect at the cursor, as crashes, partitions and client calls do.
- * Running time and multistep actions are appended to the run instead.
+ * Reports whether an action interrupts one that is still playing, as crashes, partitions and client
+ * calls do. Running time and multistep actions wait for it to finish.
  */
 export function isAtOnce({ do: verb }: ClusterAction): boolean {
   return verb !== 'run' && verb !== 'tell' && verb !== 'stage';

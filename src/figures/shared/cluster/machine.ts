@@ -19,7 +19,7 @@ import {
 } from '../../../../engine/index.ts';
 import type { Context } from '../../../player/scenario.ts';
 import type { ClusterAction } from './actions.ts';
-import { tell } from './tell.ts';
+import { producePreset } from './presets.ts';
 
 export { clientsOf, serversOf };
 
@@ -37,7 +37,7 @@ export interface ClusterSetup extends WorldSetup {
 export type Watch = (event: WorldEvent, node: number, timeTicks: number) => Violation | undefined;
 
 /** The cluster operations needed to produce a preset state. */
-export interface ClusterHands {
+export interface ClusterControls {
   readonly servers: readonly number[];
   readonly clients: readonly number[];
   /** Returns the live servers that claim leadership, highest term first. */
@@ -56,7 +56,7 @@ type LogView = Pick<
   'lastIndex' | 'termAt'
 >;
 
-export class ClusterMachine implements ClusterHands {
+export class ClusterMachine implements ClusterControls {
   readonly world: World;
   readonly servers: readonly number[];
   readonly clients: readonly number[];
@@ -65,8 +65,8 @@ export class ClusterMachine implements ClusterHands {
   readonly #stages: NonNullable<ClusterSetup['stages']>;
   readonly #watch: Watch | undefined;
   #found: Violation | undefined;
-  #heard = 0;
-  #heardMax = Number.POSITIVE_INFINITY;
+  #eventCount = 0;
+  #eventCountMax = Number.POSITIVE_INFINITY;
   #speaker = 0;
   #speakerTicks = 0;
 
@@ -80,7 +80,7 @@ export class ClusterMachine implements ClusterHands {
     this.world = make({
       ...world,
       seed,
-      trace: (event) => this.#hear(event),
+      trace: (event) => this.#onEvent(event),
       stamp: (node, timeTicks) => {
         this.#speaker = node;
         this.#speakerTicks = timeTicks;
@@ -92,8 +92,8 @@ export class ClusterMachine implements ClusterHands {
 
   apply(action: ClusterAction): void {
     const { forTicks = 0, events, ...plain } = action;
-    this.#heard = 0;
-    this.#heardMax = events ?? Number.POSITIVE_INFINITY;
+    this.#eventCount = 0;
+    this.#eventCountMax = events ?? Number.POSITIVE_INFINITY;
     this.#do(plain as ClusterAction);
     if (forTicks > 0) this.run(forTicks);
   }
@@ -113,7 +113,7 @@ export class ClusterMachine implements ClusterHands {
         this.call(action.client, 'get', action.key);
         break;
       case 'tell':
-        tell(this, action.state);
+        producePreset(this, action.state);
         break;
       case 'stage':
         this.#stages[action.stage]?.(this);
@@ -124,7 +124,7 @@ export class ClusterMachine implements ClusterHands {
   }
 
   get isOver(): boolean {
-    return this.#heard >= this.#heardMax;
+    return this.#eventCount >= this.#eventCountMax;
   }
 
   act(action: WorldAction): void {
@@ -179,8 +179,8 @@ export class ClusterMachine implements ClusterHands {
     if (this.#found) this.world.violate(this.#found);
   }
 
-  #hear(event: WorldEvent): void {
-    this.#heard++;
+  #onEvent(event: WorldEvent): void {
+    this.#eventCount++;
     const node = this.#speaker;
     const { type } = event;
     if (type === 'raft.role') this.#roles.set(node, { role: event.role, term: event.term });

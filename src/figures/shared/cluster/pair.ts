@@ -115,12 +115,12 @@ export function pairScenario(options: PairOptions): PairScenario {
 /** Advances both worlds in lockstep. */
 class PairMachine {
   readonly #machines: readonly [ClusterMachine, ClusterMachine];
-  #heard = 0;
+  #eventCount = 0;
 
   constructor({ seed, trace, stamp }: Context<PairEvent>, sides: PairOptions['sides']) {
     const make = (side: Side) => {
       const heard = (event: WorldEvent) => {
-        this.#heard++;
+        this.#eventCount++;
         trace({ type: event.type, side, event });
       };
       return new ClusterMachine({ seed, trace: heard, stamp }, sides[side]);
@@ -130,26 +130,27 @@ class PairMachine {
 
   apply(action: ClusterAction): void {
     const { forTicks = 0, events = Number.POSITIVE_INFINITY, ...plain } = action;
-    this.#heard = 0;
+    this.#eventCount = 0;
     const ticks = plain.do === 'run' ? plain.ticks : forTicks;
     if (plain.do !== 'run') this.#act(plain as ClusterAction, events);
     this.#run(ticks, events);
   }
 
   #act(action: ClusterAction, eventsMax: number): void {
-    for (const machine of this.#machines) if (this.#heard < eventsMax) machine.apply(action);
+    for (const machine of this.#machines) if (this.#eventCount < eventsMax) machine.apply(action);
   }
 
   /** Runs the pending events of both worlds one at a time, earliest first. */
   #run(ticks: number, eventsMax: number): void {
     const [left, right] = this.#machines.map(({ world }) => world) as [World, World];
     const endTicks = Math.max(left.nowTicks, right.nowTicks) + ticks;
-    while (this.#heard < eventsMax) {
+    while (this.#eventCount < eventsMax) {
       const next = left.nextTicks <= right.nextTicks ? left : right;
       if (next.nextTicks > endTicks || next.violation) break;
       next.step();
     }
-    const nowTicks = this.#heard < eventsMax ? endTicks : Math.max(left.nowTicks, right.nowTicks);
+    const nowTicks =
+      this.#eventCount < eventsMax ? endTicks : Math.max(left.nowTicks, right.nowTicks);
     for (const world of [left, right]) if (!world.violation) world.run(nowTicks - world.nowTicks);
   }
 }

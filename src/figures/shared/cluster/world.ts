@@ -8,9 +8,9 @@
 //       script: [{ do: 'run', ticks: 900_000 }], // microseconds of virtual time
 //       opening: ['Five servers are about to be switched on.'],
 //       servers: 5, clients: 0,
-//       raft: { preVote: false },                // any option of Raft's
-//       offers: ['run', 'split vote', 'heal'],   // buttons below; those of a server and of a
-//     });                                        //   message come with what they act on
+//       raft: { preVote: false },                // any Raft option
+//       offers: ['run', 'split vote', 'heal'],   // buttons below the figure; server and message
+//     });                                        //   actions appear with the selection
 //
 //     // Election.svelte
 //     <ClusterFigure scenario={election} question="Who leads, and who says so?" />
@@ -46,9 +46,9 @@ import {
   type ClusterAction,
   clusterLabel,
   isAtOnce,
+  type PresetState,
   parseClusterAction,
   shortenCluster,
-  type TellingState,
   VIOLATED,
 } from './actions.ts';
 import { clusterCaption } from './captions.ts';
@@ -57,7 +57,7 @@ import { ClusterMachine, type ClusterSetup } from './machine.ts';
 export type ClusterScenario = Scenario<ClusterMachine, ClusterAction, ClusterState, WorldEvent>;
 
 /** The name of a standard button. A figure can also offer its own actions. */
-export type OfferName = 'run' | 'put' | 'get' | 'heal' | 'isolate leader' | TellingState;
+export type OfferName = 'run' | 'put' | 'get' | 'heal' | 'isolate leader' | PresetState;
 
 export interface ClusterOptions extends ClusterSetup {
   readonly id: string;

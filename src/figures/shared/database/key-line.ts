@@ -3,8 +3,8 @@
 //
 //     key        a  b  c  d  e  f          columns: the keys, and wherever a range begins
 //     server 1   [███████][██████]
-//     server 2   [███████]                 filled: it serves
-//     server 3            [██░░░░]         filled as far as it is copied
+//     server 2   [███████]                 filled: the replica is serving
+//     server 3            [██░░░░]         partly filled: still being copied
 
 /** One server's replica of a range. */
 export interface KeyCopy {

@@ -104,8 +104,8 @@ export class DatabaseMachine {
   readonly #truth = new DatabaseOracle();
   readonly #random: Random;
   #wrong: string | undefined;
-  #heard = 0;
-  #heardMax = Number.POSITIVE_INFINITY;
+  #eventCount = 0;
+  #eventCountMax = Number.POSITIVE_INFINITY;
 
   // The node state that was last reported.
   #map: readonly RangeView[] = [];
@@ -120,14 +120,14 @@ export class DatabaseMachine {
   #accounts = 0;
   #perSecond = 0;
   #loadAtTicks = Number.POSITIVE_INFINITY;
-  #asked = 0;
+  #transactionCount = 0;
 
   constructor({ seed, trace, stamp }: Context<DatabaseWorldEvent>, options: DatabaseOptions) {
     const { stages = {}, make = databaseWorld, metricsTicks, ...setup } = options;
     this.#metricsTicks = metricsTicks;
     this.#stages = stages;
     this.#trace = (event) => {
-      this.#heard++;
+      this.#eventCount++;
       trace(event);
     };
     this.#stamp = stamp;
@@ -137,7 +137,7 @@ export class DatabaseMachine {
     this.world = make({
       ...setup,
       seed,
-      trace: (event) => this.#hear(event, speaker),
+      trace: (event) => this.#onEvent(event, speaker),
       stamp: (node, timeTicks) => {
         speaker = node;
         stamp(node, timeTicks);
@@ -147,8 +147,8 @@ export class DatabaseMachine {
   }
 
   apply({ forTicks = 0, events, ...action }: DatabaseAction): void {
-    this.#heard = 0;
-    this.#heardMax = events ?? Number.POSITIVE_INFINITY;
+    this.#eventCount = 0;
+    this.#eventCountMax = events ?? Number.POSITIVE_INFINITY;
     if (action.do === 'run') this.run(action.ticks);
     else if (action.do === 'load') this.#load(action.perSecond);
     else if (action.do === 'link') this.#link(action.between, action.isCut);
@@ -159,7 +159,7 @@ export class DatabaseMachine {
   }
 
   get isOver(): boolean {
-    return this.#heard >= this.#heardMax || this.world.violation !== undefined;
+    return this.#eventCount >= this.#eventCountMax || this.world.violation !== undefined;
   }
 
   act(action: WorldAction): void {
@@ -175,7 +175,7 @@ export class DatabaseMachine {
     while (!this.isOver && world.nowTicks < endTicks) {
       const untilTicks = Math.min(endTicks, this.#loadAtTicks);
       if (world.nowTicks < untilTicks) world.run(untilTicks - world.nowTicks, 1);
-      else this.#ask();
+      else this.#startTransaction();
     }
   }
 
@@ -212,17 +212,17 @@ export class DatabaseMachine {
   }
 
   /** Starts one transaction, using the clients in round-robin order. */
-  #ask(): void {
+  #startTransaction(): void {
     const { clients } = this.nodes;
     const random = this.#random;
     const accounts = this.#accounts;
-    const node = clients[this.#asked++ % clients.length] as number;
+    const node = clients[this.#transactionCount++ % clients.length] as number;
     this.#plan();
     if (accounts < 2) return;
     const from = random.below(accounts);
     const to = (from + 1 + random.below(accounts - 1)) % accounts;
     const command =
-      this.#asked % SUM_EVERY === 0
+      this.#transactionCount % SUM_EVERY === 0
         ? { run: 'sum', accounts }
         : { run: 'transfer', from, to, amount: random.between(1, 20) };
     this.world.act({ do: 'command', node, command });
@@ -230,7 +230,7 @@ export class DatabaseMachine {
 
   // Observation.
 
-  #hear(event: WorldEvent, node: number): void {
+  #onEvent(event: WorldEvent, node: number): void {
     if (event.type === 'coordinator.apply') this.#wrong ??= this.#truth.apply(event);
     else if (event.type === 'storage.read') this.#wrong ??= this.#truth.check(event);
     else if (event.type === 'storage.apply') this.#storedOn(node).applied = event.upTo;

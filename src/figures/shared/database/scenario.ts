@@ -12,7 +12,7 @@
 //     });
 //
 //     player.state                              a DatabaseState: see state.ts
-//     player.act({ do: 'crash', node: 11 })     anything of actions.ts
+//     player.act({ do: 'crash', node: 11 })     any action in actions.ts
 //
 // Coordinators are 1, 2, 3 (A, B, C), storage servers 11, 12, ... (S1, S2), clients 100, ... (k, l).
 // Test the scenario with `checkRewind(readAsOf)`.

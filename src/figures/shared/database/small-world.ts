@@ -4,8 +4,8 @@
 //
 //     const small = new SmallWorld({ seed: 1, hear: (event, node) => ... });
 //     small.layOut(['', 'm']);                                    a range on S1, one on S2
-//     small.ask(FIRST_CLIENT, { run: 'get', key: 'crab' });       until it is answered
-//     small.move('crab', 12);                                     until that server serves it
+//     small.ask(FIRST_CLIENT, { run: 'get', key: 'crab' });       runs until the response arrives
+//     small.move('crab', 12);                                     runs until S2 serves the key
 
 import {
   type AdminCall,
@@ -25,7 +25,7 @@ import { type KeyRange, rangeAt } from './key-line.ts';
 export const STORAGE: readonly number[] = [0, 1, 2].map((index) => FIRST_STORAGE + index);
 const COORDINATOR = 1;
 /** A timeout that no operation here reaches. */
-const PATIENCE_TICKS = 5_000 * TICKS_PER_MS;
+const TIMEOUT_TICKS = 5_000 * TICKS_PER_MS;
 /** Retains old versions for longer than any figure runs. */
 const WINDOW_TICKS = 3_600_000 * TICKS_PER_MS;
 const SILENT_TICKS = 400 * TICKS_PER_MS;
@@ -46,7 +46,7 @@ export class SmallWorld {
   /** A separate client for admin commands, so that its lookups do not fill the others' caches. */
   readonly #operator: number;
   /** The client that is waiting for a response, or 0. */
-  #asking = 0;
+  #waitingClient = 0;
   #load: Load | undefined;
   #loadAtTicks = 0;
 
@@ -68,7 +68,7 @@ export class SmallWorld {
       server: { windowTicks: WINDOW_TICKS, ...server },
       trace: (event) => {
         const isAnswer = event.type === 'transaction.end' || event.type === 'database.change';
-        if (isAnswer && speaker === this.#asking) this.#asking = 0;
+        if (isAnswer && speaker === this.#waitingClient) this.#waitingClient = 0;
         hear(event, speaker);
       },
       stamp: (node) => {
@@ -106,9 +106,9 @@ export class SmallWorld {
 
   /** Sends a command from a client and runs until it completes. */
   ask(client: number, command: ProgramCall | AdminCall): void {
-    this.#asking = client;
+    this.#waitingClient = client;
     this.world.act({ do: 'command', node: client, command });
-    this.#until(() => this.#asking === 0);
+    this.#until(() => this.#waitingClient === 0);
   }
 
   /** Splits a range in two, before `key`. */
@@ -138,7 +138,7 @@ export class SmallWorld {
     this.#until(() => false, ticks);
   }
 
-  #until(isDone: () => boolean, ticks = PATIENCE_TICKS): void {
+  #until(isDone: () => boolean, ticks = TIMEOUT_TICKS): void {
     const { world } = this;
     const endTicks = world.nowTicks + ticks;
     while (!isDone() && world.nowTicks < endTicks) {

@@ -4,7 +4,7 @@
 
 import { type Database, memoryFiles, open } from '../../../../engine/index.ts';
 import type { Answer, Case, Harness } from '../../../runner/harness.ts';
-import { inEveryOrder, type Ran } from './every-order.ts';
+import { type InterleavingResult, inEveryOrder } from './every-order.ts';
 
 const PREFIX = 'room/';
 const HOUR = 60;
@@ -47,7 +47,7 @@ function inTurn(title: string, starts: readonly number[], right: readonly number
 function atOnce(
   title: string,
   starts: readonly [number, number],
-  judge: (found: readonly number[], ran: Ran) => string | undefined,
+  judge: (found: readonly number[], ran: InterleavingResult) => string | undefined,
 ): Case {
   const run = (book: Answer) =>
     withDatabase((db) =>
@@ -69,7 +69,7 @@ function atOnce(
   return { title, run };
 }
 
-const oneOfThem = (found: readonly number[], { told }: Ran) =>
+const oneOfThem = (found: readonly number[], { told }: InterleavingResult) =>
   found.length === 1
     ? undefined
     : `Booked: ${found.map(clock).join(' and ') || 'none'}. The order was: ${told}.`;

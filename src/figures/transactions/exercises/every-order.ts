@@ -1,8 +1,8 @@
 // Runs a function in several concurrent transactions, in every interleaving of their reads and
 // commits.
 //
-//     ann   get   commit            choices 0 0 1 1      and again with the last choice changed,
-//     bob               get   commit                     until all of them have been made
+//     ann   get   commit            choices 0 0 1 1      then again with the last choice changed,
+//     bob               get   commit                     until every sequence has been tried
 //
 // 1. Each read and commit waits for its turn, and a turn completes before the next begins. The
 //    interleaving therefore does not depend on the speed of the reader's function.
@@ -22,7 +22,7 @@ export interface Callers {
 }
 
 /** The result of one interleaving. */
-export interface Ran {
+export interface InterleavingResult {
   /** The operations in order: `ann get bob, bob get ann, …`. */
   readonly told: string;
   /** The total number of attempts by all callers. */
@@ -41,7 +41,7 @@ const ORDERS_MAX = 400;
 export async function inEveryOrder(
   callers: Callers,
   before: () => Promise<void>,
-  judge: (ran: Ran) => Promise<string | undefined>,
+  judge: (ran: InterleavingResult) => Promise<string | undefined>,
 ): Promise<string | undefined> {
   let choices: number[] | undefined = [];
   for (let n = 0; choices !== undefined && n < ORDERS_MAX; n++) {
@@ -65,7 +65,7 @@ class Order {
     this.#choices = choices;
   }
 
-  async run(): Promise<Ran> {
+  async run(): Promise<InterleavingResult> {
     const told: string[] = [];
     for (;;) {
       for (const caller of this.#callers) await caller.stands();

@@ -3,7 +3,7 @@
 
 import { type Database, memoryFiles, open } from '../../../../engine/index.ts';
 import type { Answer, Case, Harness } from '../../../runner/harness.ts';
-import { inEveryOrder, type Ran } from './every-order.ts';
+import { type InterleavingResult, inEveryOrder } from './every-order.ts';
 
 const DOCTORS = ['ann', 'bob'] as const;
 
@@ -47,7 +47,7 @@ const atOnce: Case = {
   title: 'at the same time, in any order: one leaves, and one stays',
   run: (leave: Answer) =>
     withDatabase((db) => {
-      const judge = async ({ told }: Ran) => {
+      const judge = async ({ told }: InterleavingResult) => {
         const left = await onCall(db);
         return left.length === 1
           ? undefined

@@ -2,19 +2,19 @@
 // The serializability checker's verdict, and the dependency cycle that proves an anomaly.
 import type { SerializableVerdict } from '../../../../engine/index.ts';
 import Stamp from '../../../marks/Stamp.svelte';
-import { circleOf } from './circle.ts';
+import { layOutCycle } from './cycle.ts';
 
 let { verdict }: { verdict: SerializableVerdict | undefined } = $props();
 
 const isWrong = $derived(verdict?.verdict === 'not serializable');
-const circle = $derived(circleOf(isWrong ? (verdict?.anomaly?.cycle ?? []) : []));
+const layout = $derived(layOutCycle(isWrong ? (verdict?.anomaly?.cycle ?? []) : []));
 /** Long labels for the dependency types. A cycle of three has room only for the abbreviations. */
 const WORDS: Readonly<Record<string, string>> = {
   rw: 'rw: read, then replaced',
   wr: 'wr: written, then read',
   ww: 'ww: overwritten',
 };
-const wordsOf = (kind: string) => (circle.nodes.length < 3 && WORDS[kind]) || kind;
+const wordsOf = (kind: string) => (layout.nodes.length < 3 && WORDS[kind]) || kind;
 const word = $derived(
   isWrong
     ? (verdict?.anomaly?.name ?? 'not serializable')
@@ -26,22 +26,22 @@ const uid = $props.id();
 </script>
 
 <Stamp verdict={isWrong ? 'wrong' : verdict ? 'right' : 'open'} {word} />
-{#if circle.arrows.length > 0}
+{#if layout.arrows.length > 0}
   <svg
-    viewBox="0 0 {circle.width} {circle.height}"
+    viewBox="0 0 {layout.width} {layout.height}"
     role="img"
-    aria-label={circle.arrows.map(({ from, to, kind }) => `${from} before ${to} (${kind})`).join(', ')}
+    aria-label={layout.arrows.map(({ from, to, kind }) => `${from} before ${to} (${kind})`).join(', ')}
   >
     <defs>
       <marker id="{uid}-tip" viewBox="0 0 8 8" refX="7" refY="4" markerWidth="8" markerHeight="8" orient="auto">
         <path d="M0 0L8 4L0 8Z" fill="var(--c-corrupt)" />
       </marker>
     </defs>
-    {#each circle.arrows as { path, kind, labelX, labelY } (path)}
+    {#each layout.arrows as { path, kind, labelX, labelY } (path)}
       <path class="arrow" d={path} marker-end="url(#{uid}-tip)" />
       <text x={labelX} y={labelY + 4} text-anchor="middle">{wordsOf(kind)}</text>
     {/each}
-    {#each circle.nodes as { name, x, y } (name)}
+    {#each layout.nodes as { name, x, y } (name)}
       <rect x={x - 22} y={y - 14} width="44" height="28" />
       <text {x} y={y + 4} text-anchor="middle">{name}</text>
     {/each}

@@ -69,7 +69,7 @@ export class IsolationWorld {
     this.#stamp(0, 0);
     this.#trace({ type: 'schedule.begin', plan });
     const store = Store.open({ files: new MemoryFiles() });
-    const committer = new Committer(store, (event) => this.#hear(event));
+    const committer = new Committer(store, (event) => this.#onEvent(event));
     const before = prepare(store, story);
     const running = story.clients.map(
       (client): Running => ({
@@ -117,7 +117,7 @@ export class IsolationWorld {
     this.#trace({ type: 'check.verdict', verdict: checkSerializable(records) });
   }
 
-  #hear(event: EngineEvent): void {
+  #onEvent(event: EngineEvent): void {
     if (event.type === 'transaction.commit' || event.type === 'transaction.conflict')
       this.#trace(event);
   }

@@ -4,7 +4,7 @@
 //     client   rest ─── read ─── think ─── commit ───> committed, rest
 //                         ^                  └───────> conflict, pause
 //                         └──────────────────────────────────┘
-//     store    serves one request after the other, and each takes a while
+//     store    serves one request at a time, each with a fixed service time
 //
 // An aborted attempt therefore wastes two requests, during which the other clients wait.
 

@@ -57,7 +57,7 @@ export class ValidationWorld {
   run(plan: ValidationAction): void {
     const { read, others } = plan;
     const store = calendar();
-    const transaction = new StoreTransaction(store, new Committer(store, this.#hear));
+    const transaction = new StoreTransaction(store, new Committer(store, this.#onEvent));
     this.#trace({ type: 'client.begin', plan, since: transaction.since });
     const found = READS[read](transaction);
     this.#trace({ type: 'client.read', found, spans: spansOf(read) });
@@ -73,7 +73,7 @@ export class ValidationWorld {
     store.close();
   }
 
-  readonly #hear = (event: EngineEvent): void => {
+  readonly #onEvent = (event: EngineEvent): void => {
     if (event.type.startsWith('transaction.')) this.#trace(event as Decision);
   };
 }

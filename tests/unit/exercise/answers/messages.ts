@@ -5,7 +5,7 @@ import {
   disagree,
   SOLUTION,
   SOLUTION_DISAGREE,
-  suspectsTheLiving,
+  suspectsLiveServer,
 } from '../../../../src/figures/distribution/messages/check.ts';
 import {
   falseSuspicion,
@@ -23,7 +23,7 @@ const sever = (from: number, to: number, forMs = 300): MessagesAction => ({
 });
 const [A, B, C] = [1, 2, 3] as const;
 
-const suspecting = byRun(falseSuspicion, suspectsTheLiving);
+const suspecting = byRun(falseSuspicion, suspectsLiveServer);
 
 export const suspects = answers<readonly MessagesAction[]>({
   id: 'messages/false-suspicion',

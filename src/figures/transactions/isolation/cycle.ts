@@ -18,7 +18,7 @@ interface Arrow {
   readonly labelY: number;
 }
 
-export interface Circle {
+export interface CycleLayout {
   readonly width: number;
   readonly height: number;
   readonly nodes: readonly Place[];
@@ -32,7 +32,7 @@ const GAP = 28;
 /** The outward curvature of an arrow. */
 const BEND = 26;
 
-export function circleOf(cycle: Anomaly['cycle']): Circle {
+export function layOutCycle(cycle: Anomaly['cycle']): CycleLayout {
   const names = [...new Set(cycle.map(({ from }) => from.client))];
   const isPair = names.length < 3;
   const height = isPair ? 96 : 180;
