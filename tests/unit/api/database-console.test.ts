@@ -49,7 +49,7 @@ test('custom transactions work as on a local database, but cannot be shared as a
   expect(() => d.link()).toThrow('cannot replay');
 });
 
-test('a link that would be too long is refused, and nothing is retained for it', () => {
+test('a link that would be too long is refused', () => {
   for (let i = 0; i < 700; i++) {
     d.act({ do: 'pause', node: 11 });
     d.act({ do: 'resume', node: 11 });

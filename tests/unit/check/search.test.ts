@@ -179,7 +179,7 @@ describe('a non-linearizable history is rejected in few steps', () => {
     expect(steps).toBeLessThan(9 * 9 * 2 ** 9);
   });
 
-  test('with many concurrent reads, in at most one step per read', () => {
+  test('with many concurrent reads, in a linear number of steps', () => {
     const history = hopeless(20, (i) => ({
       call: GET,
       invoked: i,

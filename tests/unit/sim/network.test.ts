@@ -136,7 +136,7 @@ test('a node in two groups is a bridge between them', () => {
   ]);
 });
 
-test('a one-way cut lets responses through and drops messages in flight', () => {
+test('a one-way cut drops messages in flight but lets responses through', () => {
   const { world, recorder, send, messages } = three();
   send(1, 2);
   world.run(500);

@@ -56,7 +56,7 @@ function outlined(options = {}) {
 
 const SEEDS = Array.from({ length: sampleSize(3, 6) }, (_, i) => i + 1);
 
-test.each(SEEDS)('lookups by sub-block agree with the entries, seed %i', (seed) => {
+test.each(SEEDS)('lookups by section agree with the entries, seed %i', (seed) => {
   const random = new Random(seed);
   // Zeros look like the end of a key in a head, and long stems make heads alike.
   const stems = [[], [0], [1, 0, 0, 0, 0, 0], [255, 255], Array(70).fill(7)];
@@ -89,7 +89,7 @@ test.each(SEEDS)('lookups by sub-block agree with the entries, seed %i', (seed) 
   expect(cache.stats.bytes).toBeLessThanOrEqual(CACHE_BYTES);
 });
 
-test('a block that was read once is then read by sub-block, without evicting anything', () => {
+test('a block that was read once is then read by section, without evicting anything', () => {
   const { get, disk, cache } = outlined();
   const { evictions } = cache.stats;
   for (let i = 10_000; i < 20_000; i += 100)
@@ -114,7 +114,7 @@ test('a block that is read twice in a row is admitted immediately', () => {
   expect(disk.reads.map((size) => size < SECTION_BYTES_MAX)).toEqual([true, false]);
 });
 
-test('a corrupt sub-block never produces a result', () => {
+test('a corrupt section never produces a result', () => {
   const { get, disk } = outlined();
   disk.readsToDamage = 1;
   expect(get(numbered(15_000))).toEqual(valueFor(numbered(15_000), 1));
@@ -137,7 +137,7 @@ test('compressed blocks have no sub-block index', () => {
   expect(outlined({ codec: 'deflate', blockBytes: 1 << 16 }).cache.subBlockIndexBytes).toBe(0);
 });
 
-test('blocks with large sub-blocks are read whole', () => {
+test('blocks with large sections are read whole', () => {
   const { get, disk } = outlined({ blockBytes: 1 << 18 });
   expect(get(numbered(15_000))).toEqual(valueFor(numbered(15_000), 1));
   expect(disk.reads.map((size) => size > 1 << 17)).toEqual([true]);

@@ -85,7 +85,7 @@ test('numbers sort as numbers, text as text', () => {
   expect(sorted(['b', 'a\0', 'a', 'a\x01', ''])).toEqual(['', 'a', 'a\0', 'a\x01', 'b']);
 });
 
-test('an incomplete versionstamp reserves space for the stamp, followed by its user order', () => {
+test('an incomplete versionstamp reserves space for the stamp, followed by its user version', () => {
   const stamped = packStamped(['log', new Versionstamp(undefined, 258)]);
   expect(hex(stamped.before)).toBe(bytes(2, 'log', 0, 0x33));
   expect(hex(stamped.after)).toBe('0102');

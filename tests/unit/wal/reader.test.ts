@@ -85,7 +85,7 @@ test('a record may end at any offset near a window boundary', () => {
   }
 });
 
-test('a log never shrinks while it is read: its file system would have said so', () => {
+test('a log that shrinks while it is read fails an assertion', () => {
   let isShrunk = false;
   const bytes = manyRecords();
   const source = {
