@@ -23,7 +23,7 @@ afterEach(async () => {
 
 const MISSPELT: [name: string, call: (db: Loose) => unknown, sentence: string][] = [
   [
-    'a time to live by another name',
+    'a misnamed TTL option',
     (db) => db['put']!('a', '1', { ttl: 5 }),
     'put has no option "ttl", so it has no effect; valid options include ttlMs',
   ],
@@ -38,7 +38,7 @@ const MISSPELT: [name: string, call: (db: Loose) => unknown, sentence: string][]
     'batch has no option "ttlMs", so it has no effect; valid options include sync',
   ],
   [
-    'a time instead of options',
+    'a duration instead of options',
     (db) => db['put']!('a', '1', 5000),
     'put expects options like { sync: ... }; the number argument has no effect',
   ],
@@ -48,22 +48,22 @@ const MISSPELT: [name: string, call: (db: Loose) => unknown, sentence: string][]
     'delete expects options like { sync: ... }; the function argument has no effect',
   ],
   [
-    'the bounds of another database',
+    'bound names from another database API',
     (db) => db['scan']!({ start: 'a', end: 'b' }),
     'scan has no option "start", so it has no effect; valid options include gte, gt, lte, lt, prefix, reverse, limit, encoding, signal',
   ],
   [
-    'a limit, where all go',
+    'a limit on deleteRange',
     (db) => db['deleteRange']!({ prefix: 'x', limit: 1 }),
     'deleteRange has no option "limit", so it has no effect; valid options include gte, gt, lte, lt, prefix',
   ],
   [
-    'an encoding by another name',
+    'a misnamed encoding option',
     (db) => db['get']!('a', { enc: 'utf8' }),
     'get has no option "enc", so it has no effect; valid options include encoding',
   ],
   [
-    'a size by another name',
+    'a misnamed size option',
     (db) => db['setOptions']!({ memtableSize: 5 }),
     'setOptions has no option "memtableSize", so it has no effect; valid options include memtableBytes',
   ],
@@ -111,12 +111,12 @@ const REFUSED: [name: string, call: (db: Loose) => unknown, sentence: string][] 
     "a batch must be an array like [{ type: 'delete', key }], not undefined",
   ],
   [
-    'one operation, without its list',
+    'one operation instead of an array',
     (db) => db['batch']!({ type: 'delete', key: 'a' }),
     "a batch must be an array like [{ type: 'delete', key }], not object",
   ],
   [
-    'pairs, of an object or a Map',
+    'entry pairs instead of operations',
     (db) => db['batch']!(new Map([['a', '1']])),
     "a batch operation must be an object like { type: 'delete', key }, not Array",
   ],

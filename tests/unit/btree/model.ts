@@ -1,4 +1,4 @@
-// What the tests of the B-tree share: a model, a way to read everything, a check of its shape.
+// Shared helpers for the B-tree tests: a reference model, a full scan and a structural check.
 
 import { expect } from 'vitest';
 import { compareBytes, text, utf8 } from '../../../engine/base/bytes.ts';

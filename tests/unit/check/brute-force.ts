@@ -1,7 +1,7 @@
-// The checker's answers, found in the simplest way there is: try all orders.
+// A reference linearizability checker that tries all orders.
 //
-// It shares no code with the checker but the shape of an operation. It remembers nothing,
-// and leaves out nothing but orders that real time forbids or that give a wrong answer.
+// It shares only the operation type with the real checker. It uses no memoization, and prunes only
+// the orders that violate real time or give a wrong response.
 
 import type { Operation, Value } from '../../../engine/check/history.ts';
 

@@ -1,4 +1,4 @@
-// Histories that are known to be right or wrong, each named after what happened.
+// Histories with known verdicts, each named after its scenario.
 
 export interface Case {
   readonly name: string;

@@ -1,8 +1,8 @@
 // Random histories of a real register, some of them tampered with.
 //
-// Clients call a register that does one thing at a time, at a random moment between call and
-// answer; so what they see is linearizable by construction. An operation whose client gives
-// up may still take place much later. Tampering then changes an answer.
+// The register executes one operation at a time, at a random point between invocation and response,
+// so the history is linearizable by construction. An operation whose client times out may still
+// take effect much later. Tampering then changes one response.
 
 import type { Random } from '../../../engine/base/random.ts';
 import {

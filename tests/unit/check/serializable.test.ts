@@ -52,7 +52,7 @@ const cases: [name: string, lines: string, verdict: string, anomaly?: string, re
   ['one after another', 'a 0-1 rx- wx1\n b 2-3 rx1 wx2', 'strictly serializable'],
   ['at once, and one order fits', 'a 0-3 wx1\n b 1-2 rx-', 'strictly serializable'],
   [
-    'an old read after the write had ended',
+    'a stale read after the write completed',
     'a 0-1 wx1\n b 2-3 rx-',
     'serializable',
     'stale order',
@@ -90,7 +90,7 @@ const cases: [name: string, lines: string, verdict: string, anomaly?: string, re
   ['aborted read', 'a 0-2! wx1\n b 1-3 rx1', 'not serializable', 'aborted read'],
   ['intermediate read', 'a 0-2 wx1 wx2\n b 1-3 rx1', 'not serializable', 'intermediate read'],
   [
-    'a value from nowhere',
+    'a value that was never written',
     'a 0-1 rx9',
     'not serializable',
     'impossible read',
@@ -110,7 +110,7 @@ const cases: [name: string, lines: string, verdict: string, anomaly?: string, re
     'dirty write',
   ],
   [
-    'unknown, and seen: it counts',
+    'an unknown transaction whose write was read counts as committed',
     'a 0-? wx1\n b 1-2 rx1\n c 3-4 rx-',
     'serializable',
     'stale order',
@@ -122,11 +122,7 @@ const cases: [name: string, lines: string, verdict: string, anomaly?: string, re
     'not serializable',
     'read-only anomaly',
   ],
-  [
-    'deleted, and nothing read before or after',
-    'a 0-1 wx1\n b 2-3 wx-\n c 4-5 rx-',
-    'strictly serializable',
-  ],
+  ['an empty read after a delete', 'a 0-1 wx1\n b 2-3 wx-\n c 4-5 rx-', 'strictly serializable'],
   [
     'blind writes in any order',
     'a 0-5 wx1 wy1\n b 1-4 wx2 wy2\n c 6-7 rx1 ry1',

@@ -1,4 +1,4 @@
-// Histories as text, so that a test reads as what happened: one event a line.
+// A text notation for histories, with one event per line.
 //
 //     1 a put x 1      tick, client, call
 //     3 a ok           tick, client, answer: ok [value], fail, or unknown

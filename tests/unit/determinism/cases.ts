@@ -1,8 +1,7 @@
-// The same seed gives the same trace hash in Node and in every browser: a store on a
-// simulated disk lives, loses power, recovers and goes on, and every event of it, bytes
-// included, goes into one number. The numbers are frozen here; a change of the engine
-// that changes what it does changes them, and `npx vitest run tests/unit/determinism`
-// prints the new ones.
+// Cases that check that a seed gives the same trace hash in Node and in every browser. A store on a
+// simulated disk runs, loses power, recovers and continues, and all its events are hashed, bytes
+// included. The expected hashes are frozen here. After a change in engine behavior, `npx vitest run
+// tests/unit/determinism` prints the new ones.
 
 import { Random } from '../../../engine/base/random.ts';
 import { tracedFiles } from '../../../engine/env/files-traced.ts';

@@ -46,22 +46,27 @@ const GROW = (directory: string, end: string) => `
 test.each([
   ['ends without closing its files', 'process.exit()', 800 + 65_536],
   ['closes them', 'await volume.close()', 900],
-])('a log has zeros behind its end when its process %s, or not', async (_, end, size) => {
-  const code = GROW(directory, end);
-  const child = spawn(process.execPath, ['--input-type=module', '-e', code], { stdio: 'inherit' });
-  await once(child, 'exit');
-  const volume = await nodeFiles(directory).mount();
-  const log = volume.files.open('000001.wal');
-  const bytes = new Uint8Array(log.size);
-  log.read(0, bytes);
-  expect(bytes.length).toBe(size);
-  expect(bytes.subarray(0, 900).every((byte) => byte === 9)).toBe(true);
-  expect(bytes.subarray(900).every((byte) => byte === 0)).toBe(true);
-  await volume.close();
-});
+])(
+  'a log keeps its preallocated zeros only if it was not closed: the process %s',
+  async (_, end, size) => {
+    const code = GROW(directory, end);
+    const child = spawn(process.execPath, ['--input-type=module', '-e', code], {
+      stdio: 'inherit',
+    });
+    await once(child, 'exit');
+    const volume = await nodeFiles(directory).mount();
+    const log = volume.files.open('000001.wal');
+    const bytes = new Uint8Array(log.size);
+    log.read(0, bytes);
+    expect(bytes.length).toBe(size);
+    expect(bytes.subarray(0, 900).every((byte) => byte === 9)).toBe(true);
+    expect(bytes.subarray(900).every((byte) => byte === 0)).toBe(true);
+    await volume.close();
+  },
+);
 
 test.runIf(existsSync('/dev/full'))(
-  'a full disk is FERRIS_NO_SPACE, with the size as it was',
+  'a full disk fails with FERRIS_NO_SPACE and leaves the size unchanged',
   async () => {
     const { files } = await nodeFiles(directory).mount();
     files.create('a').close();
@@ -73,7 +78,7 @@ test.runIf(existsSync('/dev/full'))(
   },
 );
 
-test('what the system refuses is FERRIS_IO, and says why', async () => {
+test('a system error is reported as FERRIS_IO with its cause', async () => {
   const { files } = await nodeFiles(directory).mount();
   files.create('a').close();
   unlinkSync(join(directory, 'a'));
@@ -84,7 +89,7 @@ test('what the system refuses is FERRIS_IO, and says why', async () => {
   await expect(nodeFiles(join(directory, '..', 'file', 'db')).mount()).rejects.toThrow('FERRIS_IO');
 });
 
-test('a file that was cut from outside is not taken for whole', async () => {
+test('truncation by another program is detected', async () => {
   const { files } = await nodeFiles(directory).mount();
   const a = files.create('a');
   a.append(new Uint8Array(10));
@@ -94,7 +99,7 @@ test('a file that was cut from outside is not taken for whole', async () => {
   );
 });
 
-test('what is not ours is neither listed nor destroyed', async () => {
+test('unrelated files are neither listed nor destroyed', async () => {
   const source = nodeFiles(directory);
   const volume = await source.mount();
   volume.files.create('a');
@@ -108,7 +113,7 @@ test('what is not ours is neither listed nor destroyed', async () => {
   expect(readdirSync(directory).sort()).toEqual(['README', 'folder']);
 });
 
-test('more open handles than closed ones leave no descriptor behind', async () => {
+test('closing a volume releases the descriptors of handles that are still open', async () => {
   const open = () => readdirSync('/proc/self/fd').length;
   if (!existsSync('/proc/self/fd')) return;
   const unmounted = open();

@@ -1,4 +1,4 @@
-// An imitation of OPFS that loses power, or opens only so many files.
+// A simulated OPFS that can lose power or limit the number of open files.
 
 import type { Random } from '../../../engine/base/random.ts';
 import type { SyncHandle } from '../../../engine/env/opfs/pool.ts';

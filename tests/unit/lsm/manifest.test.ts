@@ -140,7 +140,7 @@ test('each session starts a new manifest that begins with the full state', () =>
   });
 });
 
-test('every file of a database, and none, can be described', () => {
+test('database files, truncated files and unrelated files can all be described', () => {
   const files = new MemoryFiles();
   const manifest = Manifest.open({ files, clock: fixedClock(0) }, false);
   manifest.apply({});

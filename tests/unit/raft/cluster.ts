@@ -1,8 +1,7 @@
-// Some Raft servers without a simulator: a script fires their timers, delivers or drops
-// their messages and completes their syncs, one by one or all that there are. What they
-// say is gathered as a transcript.
+// A scripted Raft cluster that needs no simulator. A test fires timers, delivers or drops messages
+// and completes syncs, individually or all at once. Events are collected in a transcript.
 //
-// Time stands still but for `advance` and `timeout`; no timer fires by itself.
+// Time passes only in `advance` and `timeout`; no timer fires by itself.
 
 import { text, utf8 } from '../../../engine/base/bytes.ts';
 import { Random } from '../../../engine/base/random.ts';

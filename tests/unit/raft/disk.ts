@@ -1,4 +1,4 @@
-// What a server of a test keeps when it crashes, and how requests to persist change that.
+// The durable state of a test server, and the effect of persistence requests on it.
 
 import { utf8 } from '../../../engine/base/bytes.ts';
 import { FerrisError } from '../../../engine/base/errors.ts';

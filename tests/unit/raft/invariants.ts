@@ -1,4 +1,4 @@
-// What must hold in every step, whatever happens. Paper, figure 3.
+// The safety properties from figure 3 of the Raft paper, checked at every step.
 
 import { text } from '../../../engine/base/bytes.ts';
 import type { Message } from '../../../engine/raft/message.ts';

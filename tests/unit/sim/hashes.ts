@@ -1,6 +1,6 @@
-// The same seed gives the same trace hash in Node and in every browser: nodes that gossip and
-// count through every kind of fault, files included. `npx vitest run tests/unit/sim/hashes`
-// prints the numbers when they have changed.
+// Cases that check that a seed gives the same trace hash in Node and in every browser. Gossip and
+// counter programs run under every kind of fault, including disk faults. When the hashes change,
+// `npx vitest run tests/unit/sim/hashes` prints the new ones.
 
 import { Random, Timeline, World, type WorldAction } from '../../../engine/index.ts';
 import { durableCounter, gossip, listener } from './programs.ts';

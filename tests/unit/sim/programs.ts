@@ -1,4 +1,4 @@
-// Tiny programs to try a world with, and a world that is listened to.
+// Small programs for testing the simulator, and a world whose events are recorded.
 
 import type { WorldEvent } from '../../../engine/index.ts';
 import {

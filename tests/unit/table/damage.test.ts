@@ -111,7 +111,7 @@ function seekBoth(table: Table, key: Uint8Array, sequence: number): number {
   return damaged;
 }
 
-test('the test table contains every kind of block', () => {
+test('the test table is intact and has several blocks', () => {
   expect(readAll(whole)).toBe(0);
   expect(openBytes(whole).index.count).toBeGreaterThan(3);
 });

@@ -1,4 +1,4 @@
-// A transcript: what a test does, in words, and every event that it causes.
+// A helper that records a test's steps and the events that they cause as a transcript.
 
 import { text } from '../../../engine/base/bytes.ts';
 import { isFerrisError } from '../../../engine/base/errors.ts';
