@@ -1,6 +1,7 @@
 // Restoring a backup into a cluster, from the command line and from a program.
 
-import { createReadStream, existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { createReadStream, existsSync, readFileSync } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { interrupt } from '../../cli/interrupt.ts';
@@ -30,7 +31,7 @@ async function backupOf(
   const db = await open({ files: memoryFiles(), ...options });
   await fill(db);
   const path = join(scratch(), 'all.backup');
-  writeFileSync(path, Buffer.concat(await Array.fromAsync(db.backup())));
+  await writeFile(path, db.backup());
   await db.close();
   return path;
 }

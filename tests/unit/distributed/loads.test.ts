@@ -9,7 +9,7 @@ import { MemoryFiles, Store } from '../../../engine/index.ts';
 /** The range begins with `a`; each letter is a read. */
 function cutOf(reads: string): string | undefined {
   const store = Store.open({ files: new MemoryFiles() });
-  const loads = new Loads(store);
+  const loads = new Loads(store, () => {});
   for (const key of reads) loads.read(utf8(key));
   const [load] = loads.take([{ start: utf8('a'), end: undefined }], 1_000 * TICKS_PER_MS) ?? [];
   store.close();
@@ -29,7 +29,7 @@ test.each([
 
 test('load statistics are reported once per period, not with every request', () => {
   const store = Store.open({ files: new MemoryFiles() });
-  const loads = new Loads(store);
+  const loads = new Loads(store, () => {});
   const all = [{ start: utf8(''), end: undefined }];
   const said = [1_000, 1_001, 1_999, 2_000].map((ms) => loads.take(all, ms * TICKS_PER_MS)?.length);
   store.close();
