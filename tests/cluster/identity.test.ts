@@ -2,6 +2,7 @@
 
 import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
+import { nodeFiles, repair } from '../../engine/node.ts';
 import { refusalOf, Servers } from './servers.ts';
 
 afterEach(() => void vi.useRealTimers());
@@ -113,4 +114,16 @@ test('a second start of a running server does not change its directory', async (
   await servers.stop('a');
   writeFileSync(servers.path('a/server.json'), '{"version":1,"cluster":""}');
   await expect(servers.start('a')).rejects.toThrow('FERRIS_CORRUPTION');
+});
+
+test('a one-server cluster still serves a store that an earlier release has repaired', async () => {
+  const servers = await Servers.create();
+  await servers.start('a', { listen: servers.ports[0] });
+  const db = await servers.connect();
+  await db.put('k', 'v');
+  await db.get('k'); // waits until the storage server has applied the write
+  await servers.stop('a');
+  await repair(nodeFiles(servers.path('a/storage')));
+  await servers.start('a');
+  expect(await db.get('k')).toBe('v');
 });

@@ -173,7 +173,7 @@ class Storage implements SupervisedServer {
       ...this.#options.store,
     });
     this.#store = store;
-    assertUnchanged(store);
+    if (!this.#options.isOnlyServer) assertUnchanged(store);
     const progress = decodeNumbers(store.get(PROGRESS_KEY));
     const [version = 0, timeMs = 0] = progress;
     this.#timeMs = timeMs;

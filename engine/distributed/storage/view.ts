@@ -24,6 +24,11 @@ export interface StorageOptions extends DatabaseClientOptions {
    * only to demonstrate the result: clients with an old range map read stale values. Default true.
    */
   readonly checksMap?: boolean;
+  /**
+   * True if the cluster has no other storage server. A store that was repaired or changed offline is
+   * then served, because there is no other replica to contradict or replace it. Default false.
+   */
+  readonly isOnlyServer?: boolean;
 }
 
 /** A read-only view of a storage server. */

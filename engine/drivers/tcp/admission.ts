@@ -62,11 +62,10 @@ export class Admission {
 
   /** Includes this server's previous address, where the original of a copy would be running. */
   #peers(): string[] {
-    const { gate, endpoint, address, seeds } = this.#options;
+    const { endpoint, address, seeds } = this.#options;
     const { book } = endpoint.metadata;
     // A copy of a one-server cluster is independent of its original.
-    if (Object.keys(book).length <= 2 && `${endpoint.coordinators}` === `${gate.identity.node}`)
-      return [];
+    if (endpoint.isOnlyServer) return [];
     const addresses = new Set([...Object.values(book).map((entry) => entry.address), ...seeds]);
     addresses.delete(address);
     return [...addresses];

@@ -100,6 +100,11 @@ export class Endpoint {
     return { coordinators, book: this.#book.all };
   }
 
+  /** True if no other server has ever been a member of the cluster. */
+  get isOnlyServer(): boolean {
+    return Object.keys(this.#book.whole).every((id) => this.#options.nodes.includes(Number(id)));
+  }
+
   addressOf(node: NodeId): string | undefined {
     return this.#book.addressOf(node);
   }

@@ -160,7 +160,8 @@ export class ServerProcess {
         log?.(`coordinator ${id} is not a voter; to add it: ${command}`);
     }
     const store = { ...PRODUCTION_STORAGE.store, blockCacheBytes: cacheBytes };
-    const program = storageServer({ ...PRODUCTION_STORAGE, store, coordinators });
+    const { isOnlyServer } = this.#endpoint;
+    const program = storageServer({ ...PRODUCTION_STORAGE, store, coordinators, isOnlyServer });
     this.#run('storage', storage, this.#monitor.watchStorage(storage, program));
   }
 
