@@ -102,7 +102,7 @@ export class Endpoint {
 
   /** True if no other server has ever been a member of the cluster. */
   get isOnlyServer(): boolean {
-    return Object.keys(this.#book.whole).every((id) => this.#options.nodes.includes(Number(id)));
+    return Object.keys(this.#book.all).every((id) => this.#options.nodes.includes(Number(id)));
   }
 
   addressOf(node: NodeId): string | undefined {
