@@ -35,7 +35,7 @@ describe('the figure of both trees', () => {
     });
   });
 
-  test('what it draws is what the tree says of itself', () => {
+  test('the drawing matches the statistics of the tree', () => {
     const { state, entries, error } = madeBy(both, [
       OPEN,
       loadOf('inserts', 320),
@@ -57,7 +57,7 @@ describe('the figure of both trees', () => {
     expect(btree?.spaceBytes).toBe(state.tree.pages * SIZES.pageBytes);
   });
 
-  test('both find every key that was written, and scans find as many', () => {
+  test('both trees find every written key, and their scans return equal counts', () => {
     const workload = new Workload(3);
     const lsm = new LsmSide(SIZES, () => {});
     const btree = new BTreeSide(SIZES, () => {});
@@ -74,7 +74,7 @@ describe('the figure of both trees', () => {
     expect([lsm.scan('', 1000), btree.scan('', 1000)]).toEqual([keys.size, keys.size]);
   });
 
-  test('links hold known loads only', () => {
+  test('links accept only known workloads', () => {
     for (const action of [
       { do: 'open', memtableBytes: 1, pageBytes: 512, memoryBytes: 16384 },
       { do: 'load', kind: 'bulk', operations: 8, batch: 8, reads: 0 },
@@ -84,7 +84,7 @@ describe('the figure of both trees', () => {
     for (const kind of KINDS) expect(both.parse(loadOf(kind, 16))).toEqual(loadOf(kind, 16));
   });
 
-  test('the page says true things', () => {
+  test('the claims on the page hold', () => {
     expect(INSERTED.operations).toBe(320);
     expect(RATIO).toBeGreaterThan(3);
     expect(RATIO).toBeLessThan(12);
@@ -108,7 +108,7 @@ describe('the figure of both trees', () => {
 });
 
 describe('the sweep', () => {
-  test('every place is a run that ends, whose link the figure takes, and measures alike', () => {
+  test('every point terminates, has a valid link, and is reproducible', () => {
     const values = measureAll(readShare);
     expect(values).toEqual(measureAll(readShare));
     for (const { lsm, btree, lsmWritten = 0, lsmRead = 0 } of values) {
@@ -126,7 +126,7 @@ describe('the sweep', () => {
       expect(both.parse(action)).toBeDefined();
   });
 
-  test('writing favors one, reading the other', () => {
+  test('writes favor one tree and reads favor the other', () => {
     const [first, ...rest] = measureAll(readShare);
     expect(first?.['lsm'] ?? 0).toBeLessThan((first?.['btree'] ?? 0) / 2);
     const last = rest.at(-1);
@@ -143,12 +143,12 @@ describe('the exercise: choose by workload', () => {
       }),
     ).verdict;
 
-  test('the solution is right; a missing choice is none', () => {
+  test('the solution is accepted, and an incomplete answer is not', () => {
     expect(verdictOf(SOLUTION)).toBe('right');
     expect(verdictOf({ ...SOLUTION, reports: undefined })).toBe('open');
   });
 
-  test('each job has one choice that keeps within its bounds, and no one choice does for all', () => {
+  test('each job has one choice within its limits, and no choice suits every job', () => {
     for (const job of JOBS) {
       const fitting = CHOICES.filter((choice) => resultOf(job, choice).fits);
       expect(fitting, job.id).toEqual([SOLUTION[job.id]]);

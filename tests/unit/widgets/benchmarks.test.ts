@@ -1,4 +1,4 @@
-// What the page of benchmarks makes of a run.
+// Tests how the Benchmarks page presents a run.
 
 import { expect, test } from 'vitest';
 import { judge } from '../../../bench/marks.ts';
@@ -8,26 +8,26 @@ import { reasons } from '../../../src/labs/benchmarks/reasons.ts';
 import {
   bars,
   behind,
-  ratiosToIndexedDb,
-  ratiosToMemory,
   figure,
   markRow,
   plain,
   ratioRows,
+  ratiosToIndexedDb,
+  ratiosToMemory,
 } from '../../../src/labs/benchmarks/views.ts';
 import { results, suite, workload } from '../bench/samples.ts';
 
 const fill = workload('fillrandom', { ferrisdb: [600], idb: [100], 'sqlite-wasm': [200] });
 const read = workload('readrandom', { ferrisdb: [50], idb: [100], 'sqlite-wasm': [200] });
 
-test('a row names the best of the others and the mark', () => {
+test('a row names the best competitor and the target', () => {
   const browser = suite('browser', 20_000, fill, read);
   const [first, second] = ratioRows(browser, judge([browser], [], []));
   expect(first).toMatchObject({ peer: 'sqlite-wasm', ratio: 3, wanted: 5, passed: false });
   expect(second).toMatchObject({ peer: 'sqlite-wasm', ratio: 0.25, passed: false });
 });
 
-test('bars: ours first, then from the best to the worst, then who did not run', () => {
+test('bars are ordered FerrisDB first, then best to worst, then skipped stores', () => {
   const rows = bars({ ...fill, skipped: { pglite: 'it can not' } });
   expect(rows.map(({ store }) => store)).toEqual(['ferrisdb', 'sqlite-wasm', 'idb', 'pglite']);
   expect(rows.map(({ share }) => share)).toEqual([1, 200 / 600, 100 / 600, 0]);
@@ -35,7 +35,7 @@ test('bars: ours first, then from the best to the worst, then who did not run', 
   expect(rows[3]).toMatchObject({ text: 'not run', note: 'it can not' });
 });
 
-test('bars say what was cut off, and the slow ones', () => {
+test('bars report timeouts and tail latency', () => {
   const cut = workload('fillsync', { ferrisdb: [10] });
   cut.peers.ferrisdb = {
     ...cut.peers.ferrisdb!,
@@ -47,7 +47,7 @@ test('bars say what was cut off, and the slow ones', () => {
   );
 });
 
-test('where we are behind is said, the widest gap first', () => {
+test('workloads where FerrisDB is behind are listed, widest gap first', () => {
   const close = workload('seek', { ferrisdb: [90], idb: [100] });
   const gaps = behind(results(suite('browser', 20_000, fill, close, read)));
   expect(gaps.map(({ name, ratio }) => [name, ratio])).toEqual([
@@ -56,7 +56,7 @@ test('where we are behind is said, the widest gap first', () => {
   ]);
 });
 
-test('beside IndexedDB, and beside memory', () => {
+test('comparisons with IndexedDB and with memory', () => {
   expect(ratiosToIndexedDb(suite('browser', 20_000, fill, read))).toEqual({
     fillrandom: 6,
     readrandom: 0.5,
@@ -65,7 +65,7 @@ test('beside IndexedDB, and beside memory', () => {
   expect(ratiosToMemory(node)).toEqual([{ name: 'seek', ratio: 0.5 }]);
 });
 
-test('marks in words', () => {
+test('targets are described in words', () => {
   const browser = suite('browser', 20_000, fill);
   const [mark] = judge([browser], [], []);
   expect(markRow(mark!)).toEqual([
@@ -76,7 +76,7 @@ test('marks in words', () => {
   ]);
 });
 
-test('each mark that the kept run missed has a reason, and no other', () => {
+test('the recorded run has an explanation for each missed target and for no other', () => {
   const missed = kept.marks.filter(({ passed }) => !passed);
   expect(reasons(kept).map(({ mark }) => mark)).toEqual(missed);
   const browser = suite('browser', 20_000, fill);
@@ -84,7 +84,7 @@ test('each mark that the kept run missed has a reason, and no other', () => {
   expect(unexplained?.why).toBe('It is missed by 40 %. No limit was measured for it.');
 });
 
-test('a reason is made of what its run measured, or there is none', () => {
+test('an explanation uses the measurements of its run, or is omitted', () => {
   const why = (rounds: Record<string, number[]>) => {
     const node = suite('node', 100_000, workload('fillrandom-100', rounds));
     return reasons({ ...results(node), marks: judge([node], [], []) })[0]?.why;

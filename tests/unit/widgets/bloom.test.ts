@@ -22,14 +22,14 @@ const stateOf = (actions: readonly FilterAction[]) => madeBy(bloom, actions).sta
 describe('the figure of a filter', () => {
   test('rewinds', () => checkRewind(bloom));
 
-  test('rewinds a large filter, many questions, and typed keys', () => {
+  test('rewinds a large filter, many queries, and typed keys', () => {
     checkRewind(
       bloom,
       history([...filterAsked(300, 3, 200), { do: 'ask', key: 'crab' }, { do: 'ask', key: '' }]),
     );
   });
 
-  test('the bits shown key by key are together those of the real filter', () => {
+  test('the bits shown for each key add up to the real filter', () => {
     for (const keys of [1, 16, 64]) {
       const { entries } = run(bloom, history([{ do: 'build', keys, bitsPerKey: 9 }]));
       const built = entries[0]?.event;
@@ -39,7 +39,7 @@ describe('the figure of a filter', () => {
     }
   });
 
-  test('a filter is never wrong about what is there', () => {
+  test('a filter has no false negatives', () => {
     const { entries } = run(
       bloom,
       history([
@@ -52,7 +52,7 @@ describe('the figure of a filter', () => {
     expect(entries).toHaveLength(2);
   });
 
-  test('of many questions the wrong answers are told, and the sums are the same as one by one', () => {
+  test('a batch of queries reports false positives, with the same totals as single queries', () => {
     const build: FilterAction = { do: 'build', keys: 16, bitsPerKey: 4 };
     const many = stateOf([build, { do: 'ask-many', there: false, count: 120 }]);
     const few: FilterAction = { do: 'ask-many', there: false, count: 60 };
@@ -62,7 +62,7 @@ describe('the figure of a filter', () => {
     expect(many.falsePositives).toBe(single.falsePositives);
   });
 
-  test('in the middle of many questions the share of wrong answers is that of all asked so far', () => {
+  test('partway through a batch, the false positive rate covers all queries so far', () => {
     const { entries } = run(bloom, history(filterAsked(1000, 4, 10_000)));
     const middle = entries.slice(0, entries.length / 2).reduce(bloom.project, bloom.initial);
     expect(middle.missingAsked).toBeGreaterThan(4000);
@@ -86,7 +86,7 @@ describe('the figure of a filter', () => {
     expect(entries[poster - 1]?.event).toMatchObject({ verdict: 'maybe', there: false });
   });
 
-  test('the key whose places are one is still such a key', () => {
+  test('the example key still has probes that all hit the same bit', () => {
     const { shown } = stateOf(ONE_PLACE);
     expect(new Set(shown?.places).size).toBe(1);
     expect(shown).toMatchObject({ verdict: 'maybe', there: false });
@@ -99,7 +99,7 @@ describe('the figure of a filter', () => {
     expect(bloom.parse({ do: 'ask-many', there: false, count: 1e9 })).toBeUndefined();
   });
 
-  test('percents are written with two digits that count', () => {
+  test('percentages have two significant digits', () => {
     expect([percentText(1, 0), percentText(0, 9), percentText(82, 10_000)]).toEqual([
       '–',
       '0 %',
@@ -109,7 +109,7 @@ describe('the figure of a filter', () => {
 });
 
 describe('the sweeps of false positives', () => {
-  test('what is measured lies where the formula says, within what chance allows', () => {
+  test('measured rates match the formula within sampling error', () => {
     const known = measureAll(falsePositives);
     for (const [index, { measured = -1, formula = -1 }] of known.entries()) {
       // Five standard deviations of a count of ASKED tries, and of the bits that happen to be set.
@@ -119,7 +119,7 @@ describe('the sweeps of false positives', () => {
     }
   });
 
-  test('every place has a run that ends, and a link that says it all', () => {
+  test('every point has a run that terminates and a link that reproduces it', () => {
     for (const place of placesOf(falsePositiveMap, {})) {
       const opened = historyAt(falsePositiveMap, place);
       for (const action of opened.actions) expect(bloom.parse(action)).toEqual(action);
@@ -127,7 +127,7 @@ describe('the sweeps of false positives', () => {
     expect(measureAll(falsePositiveMap).every(({ measured }) => measured !== undefined)).toBe(true);
   });
 
-  test('the formula is that of the textbook at ten bits', () => {
+  test('the formula gives the textbook value at ten bits per key', () => {
     expect(expectedPercent(1000, 7, 10_000)).toBeCloseTo(0.82, 1);
   });
 });
@@ -136,7 +136,7 @@ describe('the exercise "reach 1 %"', () => {
   const judged = (bits: number, keys = 1000, asked = 10_000) =>
     reachesOnePercent(madeBy(bloom, filterAsked(keys, bits, asked))).verdict;
 
-  test('ten bits for each key are right, and nothing else is', () => {
+  test('only ten bits per key is accepted', () => {
     expect(reachesOnePercent(madeBy(bloom, SOLUTION)).verdict).toBe('right');
     for (const bits of [1, 2, 4, 6, 7, 8, 9]) expect(judged(bits), `${bits} bits`).toBe('wrong');
     for (const bits of [11, 12, 16, 20]) expect(judged(bits), `${bits} bits`).toBe('wrong');

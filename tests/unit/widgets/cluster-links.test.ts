@@ -18,7 +18,7 @@ const CRASH_HASH = 'a9065d2d';
 const HANGS =
   '#f=world-3.WzEsMSw5LFt7ImRvIjoicnVuIiwidGlja3MiOjUwMDAwMH0seyJkbyI6ImRpc2siLCJub2RlIjozLCJmYXVsdCI6InN0dWNrIn0seyJkbyI6InB1dCIsImNsaWVudCI6MTAwLCJrZXkiOiJhIiwidmFsdWUiOiIxIiwiZm9yVGlja3MiOjE1MDAwMDB9LHsiZG8iOiJydW4iLCJ0aWNrcyI6MTAwMDAwMH1dLDg2N10';
 
-test('a run that is the same today opens', () => {
+test('a link whose run is unchanged opens', () => {
   const world = worldOf(3);
   const opened = decodeLink(CRASH, world);
   if (!opened.ok) throw new Error(opened.refusal.message);
@@ -26,7 +26,7 @@ test('a run that is the same today opens', () => {
   expect(run(world, opened.shared.history).hash).toBe(CRASH_HASH);
 });
 
-test('a run in which servers do something else today is refused, and the reader is told', () => {
+test('a link whose run has changed is refused with an explanation', () => {
   const opened = decodeLink(HANGS, worldOf(3));
   expect(opened).toMatchObject({ ok: false, refusal: { kind: 'other version' } });
 });

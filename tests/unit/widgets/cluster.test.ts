@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import {
   type ClusterAction,
-  parseClusterAction,
   PRESET_STATES,
+  parseClusterAction,
 } from '../../../src/figures/shared/cluster/actions.ts';
 import { clusterScenario } from '../../../src/figures/shared/cluster/world.ts';
 import { captionText } from '../../../src/player/caption.ts';
@@ -44,7 +44,7 @@ describe('a cluster in a figure', () => {
     }
   });
 
-  test('an action in the middle of a run ends it at that very step', () => {
+  test('an action in the middle of a run ends the run at that step', () => {
     const whole = run(scenario, scriptOf(scenario));
     const at = whole.entries.findIndex(
       ({ event }) => event.type === 'raft.role' && event.role === 'leader',
@@ -56,7 +56,7 @@ describe('a cluster in a figure', () => {
     expect(down?.timeTicks).toBe(whole.entries[at - 1]?.timeTicks);
   });
 
-  test('after a crash only what was durable is there; the rest is a ghost or gone', () => {
+  test('only durable entries survive a crash; the rest become ghosts or disappear', () => {
     const actions: ClusterAction[] = [
       ...script,
       { do: 'crash', node: 2, survive: 'nothing', forTicks: 100_000 },
@@ -85,7 +85,7 @@ describe('a cluster in a figure', () => {
     }
   });
 
-  test('everything that it offers can be undone, shared and put into words', () => {
+  test('every offered action can be undone, shared and captioned', () => {
     const telling = clusterScenario({
       id: 'cluster-tell',
       seed: 3,
@@ -105,8 +105,8 @@ describe('a cluster in a figure', () => {
   });
 });
 
-describe('actions out of a link', () => {
-  test('are taken when they are sound', () => {
+describe('actions from a link', () => {
+  test('are accepted when valid', () => {
     for (const action of [
       { do: 'run', ticks: 5000, events: 3 },
       { do: 'put', client: 100, key: 'x', value: '1', forTicks: 400_000 },
@@ -117,7 +117,7 @@ describe('actions out of a link', () => {
       expect(parseClusterAction({ ...action, more: 1 })).toEqual(action);
   });
 
-  test('are refused when they are not', () => {
+  test('are refused when invalid', () => {
     for (const action of [
       null,
       {},

@@ -29,7 +29,7 @@ test('the figures rewind', () => {
   checkRewind(stopTheLog);
 });
 
-test.each(VICTIMS)('kill %i after any message: the money is all there', (victim) => {
+test.each(VICTIMS)('killing node %i after any message preserves the total balance', (victim) => {
   const asked = MOMENTS.findLastIndex(({ node }) => node === PAYER);
   for (const [index, moment] of MOMENTS.entries()) {
     const actions = killed(victim, moment);
@@ -48,7 +48,7 @@ function stateAt({ actions, cursor }: Place) {
   return entries.slice(0, cursor).reduce(transfer.project, transfer.initial);
 }
 
-test('it is committed before any storage server knows, and then one knows before the others', () => {
+test('a transaction commits before any storage server learns of it, and one learns first', () => {
   const balances = (place: Place) =>
     [ANN, BOB].flatMap((key) => balancesOf(stateAt(place), key).map(({ balance }) => balance));
   expect(moneyIn(stateAt(committed))).toBe(SUM);

@@ -1,9 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { Random } from '../../../engine/index.ts';
 import { madeBy } from '../../../src/exercise/history.ts';
-import { RETENTION_KEYS, keeper } from '../../../src/figures/tree/compaction/retention-scenario.ts';
-import { judge } from '../../../src/figures/tree/compaction/retention-model.ts';
-import type { RetentionAction } from '../../../src/figures/tree/compaction/retention-world.ts';
 import { oneTree } from '../../../src/figures/tree/compaction/one-tree.ts';
 import {
   beatsThePicker,
@@ -18,6 +15,9 @@ import {
 } from '../../../src/figures/tree/compaction/picker-scenario.ts';
 import { type PickerAction, WRITES } from '../../../src/figures/tree/compaction/picker-world.ts';
 import { entriesIn, garbageOf } from '../../../src/figures/tree/compaction/projection.ts';
+import { judge } from '../../../src/figures/tree/compaction/retention-model.ts';
+import { keeper, RETENTION_KEYS } from '../../../src/figures/tree/compaction/retention-scenario.ts';
+import type { RetentionAction } from '../../../src/figures/tree/compaction/retention-world.ts';
 import {
   BURST_BATCHES,
   compaction,
@@ -42,7 +42,7 @@ const small = treesAfter({ keys: 256, levelBytes: 4096 }, BURST_BATCHES);
 describe('the figure of one tree', () => {
   test('rewinds', () => checkRewind(oneTree));
 
-  test('tells of one store, which is merged at its poster', () => {
+  test('shows one store, which is compacting at the poster frame', () => {
     const { entries } = run(oneTree, scriptOf(oneTree));
     expect(new Set(entries.map(({ node }) => node))).toEqual(new Set([0, 1]));
     expect(entries[(oneTree.poster?.(entries) ?? 0) - 1]?.event.type).toBe('compaction.begin');
@@ -50,7 +50,7 @@ describe('the figure of one tree', () => {
 });
 
 describe('the figure of two trees', () => {
-  test('rewinds, through snapshots, range deletes, haste and a power cut', () => {
+  test('rewinds through snapshots, range deletes, fast writes and a power cut', () => {
     const actions: TreesAction[] = [
       ...small,
       { do: 'snapshot' },
@@ -64,7 +64,7 @@ describe('the figure of two trees', () => {
     checkRewind(compaction, history(actions));
   });
 
-  test('both stores get the same, and each costs something else', () => {
+  test('both stores receive the same writes at different costs', () => {
     const { state } = madeBy(compaction, compaction.script);
     expect(state.points).toHaveLength(3 * BURST_BATCHES);
     for (const policy of POLICIES) {
@@ -74,7 +74,7 @@ describe('the figure of two trees', () => {
     expect(state.points.at(-1)?.leveled).not.toEqual(state.points.at(-1)?.tiered);
   });
 
-  test('the poster shows outputs that wait, and inputs that still count', () => {
+  test('the poster shows pending outputs and inputs that are still live', () => {
     const { entries } = run(compaction, scriptOf(compaction));
     const shown = entries.slice(0, compaction.poster?.(entries));
     const { tree } = shown.reduce(compaction.project, compaction.initial).leveled;
@@ -83,7 +83,7 @@ describe('the figure of two trees', () => {
     expect(live).toEqual(expect.arrayContaining([...(tree.compaction?.inputs ?? [0])]));
   });
 
-  test('a power cut at any moment loses nothing, and both stores go on', () => {
+  test('a power cut at any moment loses nothing, and both stores continue', () => {
     const whole = run(compaction, history(small));
     for (let cursor = 1; cursor < whole.entries.length; cursor += 11) {
       for (const survive of ['nothing', 'everything'] as const) {
@@ -99,7 +99,7 @@ describe('the figure of two trees', () => {
     }
   });
 
-  test('a snapshot keeps entries alive, and its release lets them go', () => {
+  test('a snapshot retains entries until it is released', () => {
     const more = [BURST, BURST, BURST] as const;
     const free = madeBy(compaction, [...small, ...more, ...more]).state;
     const held = madeBy(compaction, [...small, { do: 'snapshot' }, ...more, ...more]).state;
@@ -116,7 +116,7 @@ describe('the figure of two trees', () => {
     }
   });
 
-  test('keys in order move in the leveled tree, and are rewritten in the tiered one', () => {
+  test('sequential keys are moved by leveled compaction and rewritten by tiered compaction', () => {
     const ordered = treesAfter({ workload: 'sequential' }, 3 * BURST_BATCHES);
     const { state, entries } = madeBy(compaction, ordered);
     const values = measureTrees(entries);
@@ -124,13 +124,13 @@ describe('the figure of two trees', () => {
     expect(values['tiered.write']).toBeGreaterThan(2 * (values['leveled.write'] ?? 0));
   });
 
-  test('a client in a hurry is held back', () => {
+  test('a fast client is throttled', () => {
     const hurry = { ...BURST, hurried: true };
     const { entries } = run(compaction, history([...small, hurry, hurry]));
     expect(entries.some(({ event }) => event.type === 'store.stall')).toBe(true);
   });
 
-  test('a link with sizes that no menu comes near is refused', () => {
+  test('a link with sizes far beyond the menus is refused', () => {
     const [open] = compaction.script;
     expect(compaction.parse(open)).toEqual(open);
     expect(compaction.parse({ ...open, keys: 1e9 })).toBeUndefined();
@@ -142,7 +142,7 @@ describe('the figure of two trees', () => {
 });
 
 describe('the sweeps', () => {
-  test('every place has a link, which the figure opens', () => {
+  test('every point has a link that the figure opens', () => {
     for (const sweep of [againstRuns, againstFanout]) {
       for (const place of placesOf(sweep, initialSettings(sweep))) {
         const opened = historyAt(sweep, place);
@@ -166,7 +166,7 @@ describe('the sweeps', () => {
 describe('the keeper', () => {
   test('rewinds', () => void checkRewind(keeper));
 
-  test('a tombstone stays where an older run may hold its key, and goes where none may', () => {
+  test('a tombstone is kept only if an older run may hold its key', () => {
     const { entries } = run(keeper, scriptOf(keeper));
     const judged = entries.flatMap(({ event }) =>
       event.type === 'keeper.ran' && event.outputLevel === 1 ? event.judged : [],
@@ -178,7 +178,7 @@ describe('the keeper', () => {
     ]);
   });
 
-  test('the reasons agree with the engine, whatever is done (the world throws where not)', () => {
+  test('the stated reasons agree with the engine for any actions (the world throws otherwise)', () => {
     for (let seed = 1; seed <= 60; seed++) {
       const { error } = madeBy(keeper, anything(new Random(seed)));
       expect(error, `seed ${seed}`).toBeUndefined();
@@ -190,7 +190,7 @@ describe('the keeper', () => {
     expect(judge(entries, [0], () => false)[0]?.isKept).toBe(false);
   });
 
-  test('of each stratum the newest entry is kept', () => {
+  test('the newest entry of each stratum is kept', () => {
     const entries = [2, 4, 5, 7].map((sequence) => ({ key: 'k', sequence, isDelete: false }));
     const kept = judge(entries, [4], () => false).filter(({ isKept }) => isKept);
     expect(kept.map(({ sequence }) => sequence)).toEqual([4, 7]);
@@ -241,20 +241,20 @@ describe('beat the picker', () => {
     expect(made.state.tree.compactedBytes * 3).toBeLessThan(PICKER.bytes);
   });
 
-  test('to merge nothing leaves too many runs', () => {
+  test('never merging leaves too many runs', () => {
     expect(verdictOf(NEXTS)).toMatchObject({ verdict: 'wrong' });
   });
 
-  test('to merge everything, whenever the limit is reached, rewrites too much', () => {
+  test('merging everything whenever the limit is reached rewrites too much', () => {
     const actions = played((state) => (state.runs >= RUNS_MAX ? numbers(state) : []));
     expect(verdictOf(actions)).toMatchObject({ verdict: 'wrong' });
   });
 
-  test('to merge everything after each write rewrites too much', () => {
+  test('merging everything after each write rewrites too much', () => {
     expect(verdictOf(played(numbers))).toMatchObject({ verdict: 'wrong' });
   });
 
-  test('to merge level 0 whole, as the picker does, rewrites too much', () => {
+  test('merging all of level 0, as the picker does, rewrites too much', () => {
     const actions = played(({ tree }) => {
       const level0 = (tree.levels[0] ?? []).map(({ number }) => number);
       if (level0.length < 4) return [];
@@ -264,11 +264,11 @@ describe('beat the picker', () => {
     expect(verdictOf(actions)).toMatchObject({ verdict: 'wrong' });
   });
 
-  test('too early to tell is no attempt', () => {
+  test('an unfinished run does not count as an attempt', () => {
     expect(verdictOf(NEXTS.slice(0, 3))).toMatchObject({ verdict: 'open' });
   });
 
-  test('an illegal choice is refused with a sentence, and changes nothing', () => {
+  test('an illegal choice is refused with an explanation and changes nothing', () => {
     const three = NEXTS.slice(0, 3);
     const { tree } = madeBy(beatThePicker, [...three, NEXT]).state;
     const newestHot = tree.levels[0]?.[0]?.number as number;
@@ -282,7 +282,7 @@ describe('beat the picker', () => {
     expect(withOverlapping(tree, [newestHot])).toHaveLength(2);
   });
 
-  test('a merge of some tables stays among those of level 0, where it stood', () => {
+  test('the output of a partial merge keeps its position in level 0', () => {
     const all = [...NEXTS.slice(0, 4)];
     const { tree } = madeBy(beatThePicker, all).state;
     const [newest, , third, oldest] = tree.levels[0] ?? [];

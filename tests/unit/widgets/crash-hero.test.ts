@@ -17,11 +17,11 @@ function play(actions: readonly CrashAction[], seed = script.seed) {
 
 const sold = (state: CrashState) => state.orders.filter(({ inMemory }) => inMemory).length;
 
-describe('the figure of a crash survived', () => {
+describe('the figure of surviving a crash', () => {
   test('rewinds', () => checkRewind(crashHero));
   test('survives a power cut anywhere', () => checkCuts(crashHero));
 
-  test('the poster poses the question: three promises, and a fourth order in the log', () => {
+  test('the poster shows three acknowledged orders and a fourth in the log', () => {
     const { entries } = run(crashHero, script);
     const shown = entries.slice(0, crashHero.poster?.(entries));
     const state = shown.reduce(crashHero.project, crashHero.initial);
@@ -33,7 +33,7 @@ describe('the figure of a crash survived', () => {
     ]);
   });
 
-  test('a cut at the poster tears the fourth record, and every promise is kept', () => {
+  test('a power cut at the poster tears the fourth record and keeps every acknowledged order', () => {
     const before = script.actions.slice(0, 4);
     const { state, said } = play([...before, { do: 'cut', after: 2 }, { do: 'restart' }]);
     expect(state.orders.map(({ place }) => place)).toEqual([
@@ -47,7 +47,7 @@ describe('the figure of a crash survived', () => {
     );
   });
 
-  test('whatever is confirmed survives: cuts at every event of every order, with 6 seeds', () => {
+  test('acknowledged orders survive a power cut at every event, with 6 seeds', () => {
     const fates = new Set<string>();
     for (let seed = 1; seed <= 6; seed++) {
       for (let orders = 1; orders <= 5; orders++) {

@@ -18,7 +18,7 @@ import { checkRewind } from '../../../src/player/check-scenario.ts';
 import { run, scriptOf } from '../../../src/player/history.ts';
 import { decodeLink } from '../../../src/player/link.ts';
 
-describe('a database to break', () => {
+describe('a database with fault injection', () => {
   test('rewinds', () => {
     checkRewind(labOf(3));
   });
@@ -53,7 +53,7 @@ describe('a database to break', () => {
       });
   });
 
-  test('metrics are looked at while time goes by, and say what had happened by then', () => {
+  test('metrics are sampled as time passes and reflect the state at each sample', () => {
     const scenario = labOf(3);
     const { entries } = run(scenario, scriptOf(scenario));
     const last = entries.findLastIndex(({ event }) => event.type === 'look.metrics');
@@ -83,7 +83,7 @@ describe('a database to break', () => {
   });
 });
 
-test('a link of the console opens the very run', () => {
+test('a link from the console opens the same run', () => {
   vi.spyOn(console, 'table').mockReturnValue();
   const d = new DatabaseConsole({ storage: 4, seed: 11 }, 'https://example.org/');
   d.transfer(0, 1, 30);

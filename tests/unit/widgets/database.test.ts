@@ -39,7 +39,7 @@ describe('the database as a scenario', () => {
     checkRewind(bank, { ...scriptOf(bank), actions: [...bank.script, load, crash] });
   });
 
-  test('tells who leads, who has followed, and what each version was', () => {
+  test('reports the leader, the progress of followers, and the contents of each version', () => {
     const state = after({ do: 'run', ticks: SECOND / 2 });
     expect(coordinatorsIn(state).filter(({ role }) => role === 'leader')).toHaveLength(1);
     expect(storageIn(state).map(({ machine }) => machine)).toEqual(Array(4).fill('up'));
@@ -53,7 +53,7 @@ describe('the database as a scenario', () => {
     expect(state.ranges[0]?.copies).toHaveLength(3);
   });
 
-  test('money is counted through load, a crash and a move', () => {
+  test('the total balance is preserved through load, a crash and a move', () => {
     const state = after(
       { do: 'load', perSecond: 20 },
       { do: 'run', ticks: SECOND / 2 },
@@ -84,7 +84,7 @@ describe('the database as a scenario', () => {
   });
 });
 
-describe('actions out of a link', () => {
+describe('actions from a link', () => {
   test.each<DatabaseAction>([
     { do: 'load', perSecond: 20, forTicks: 1000 },
     { do: 'command', node: 100, command: { run: 'transfer', from: 0, to: 2, amount: 5 } },
@@ -93,7 +93,7 @@ describe('actions out of a link', () => {
     { do: 'command', node: 100, command: { admin: 'drain', node: 12, isWanted: true } },
     { do: 'disk', node: 11, fault: 'slow', syncTicks: 50_000 },
     { do: 'sever', from: 1, to: 11, events: 7 },
-  ])('%j is kept as it is', (action) => {
+  ])('%j is accepted unchanged', (action) => {
     expect(parseDatabaseAction({ ...action, more: 1 })).toEqual(action);
   });
 
@@ -108,7 +108,7 @@ describe('actions out of a link', () => {
     { do: 'command', node: 100 },
     { do: 'put', client: 100, key: 'a', value: '1' },
     'run',
-  ])('%j is none', (given) => {
+  ])('%j is rejected', (given) => {
     expect(parseDatabaseAction(given)).toBeUndefined();
   });
 });

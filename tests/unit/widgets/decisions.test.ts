@@ -13,7 +13,7 @@ import { checkRewind } from '../../../src/player/check-scenario.ts';
 describe('seven decisions', () => {
   test('rewinds', () => checkRewind(decisions));
 
-  test('every product has made all of them, and says where that is written', () => {
+  test('every product has a choice and a source for each decision', () => {
     for (const { name, choices, docs } of PRODUCTS) {
       for (const { id, options } of DECISIONS) expect(options, name).toHaveProperty(choices[id]);
       expect(docs.length, name).toBeGreaterThan(0);
@@ -29,7 +29,7 @@ describe('seven decisions', () => {
     expect(state.choices).toEqual(FERRIS.choices);
   });
 
-  test('the engine says what a decision does', () => {
+  test('the effect of a decision comes from the engine', () => {
     expect(tryOut('log', 'synced')).toContain('200 are left');
     expect(tryOut('log', 'later')).toContain(': 0 are left');
     expect(tryOut('isolation', 'serializable')).toContain('one of them is on call');

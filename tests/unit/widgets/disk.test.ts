@@ -22,7 +22,7 @@ describe('the figure of one file on one disk', () => {
     ]);
   });
 
-  test('the last sentence says what is there after a power cut', () => {
+  test('the last caption describes what survives a power cut', () => {
     const said = (actions: readonly DiskAction[]) => {
       const { entries, state } = madeBy(disk, actions);
       return captionText(disk.caption(entries.at(-1) as Recorded<EngineEvent>, state));

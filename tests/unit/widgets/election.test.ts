@@ -29,7 +29,7 @@ describe('the figures of the page on elections', () => {
     expect(leadersOf(after)[0]?.id).not.toBe(FIRST_LEADER);
   });
 
-  test('the poster is where somebody asks for votes, before anybody leads', () => {
+  test('the poster shows a vote request before any leader is elected', () => {
     const { entries } = run(election, scriptOf(election));
     const cursor = election.poster?.(entries) ?? 0;
     const before = entries.slice(0, cursor).map(({ event }) => event);
@@ -39,7 +39,7 @@ describe('the figures of the page on elections', () => {
     expect(entries.slice(0, cursor).some(({ event }) => event.type === 'raft.commit')).toBe(false);
   });
 
-  test('one server asks alone for votes, and leads; so it is again when that one is gone', () => {
+  test('a single candidate wins, both initially and after the leader fails', () => {
     const { entries } = run(election, scriptOf(election));
     const asked = entries.flatMap(({ event, node }) =>
       event.type === 'raft.role' && event.role !== 'follower' ? [`${event.role} ${node}`] : [],
@@ -58,7 +58,7 @@ describe('the figures of the page on elections', () => {
     expect(FACTS.splits).toBeGreaterThanOrEqual(3);
   });
 
-  test('who comes back deposes the leader, unless it asked before', () => {
+  test('a rejoining server deposes the leader unless it uses pre-vote', () => {
     expect(FACTS.without.leaders).toBeGreaterThan(1);
     expect(FACTS.without.term).toBeGreaterThan(3);
     expect(FACTS.withIt).toEqual({ term: 1, leaders: 1 });
@@ -66,7 +66,7 @@ describe('the figures of the page on elections', () => {
 });
 
 describe('two clusters on one timeline', () => {
-  test('events come in the order of time, of both sides', () => {
+  test('events of both clusters are ordered by time', () => {
     const { entries, error } = run(preVote, scriptOf(preVote));
     expect(error).toBeUndefined();
     const times = entries.map(({ timeTicks }) => timeTicks);
@@ -74,7 +74,7 @@ describe('two clusters on one timeline', () => {
     expect(new Set(entries.map(({ event }) => event.side))).toEqual(new Set([0, 1]));
   });
 
-  test('an action in the middle of a run ends the run at that very event', () => {
+  test('an action in the middle of a run ends the run at that event', () => {
     const whole = run(preVote, scriptOf(preVote));
     for (const cursor of [7, 150, 400]) {
       const actions = actionsAt(whole, cursor, { do: 'crash', node: 3 }, preVote.shorten);
@@ -88,7 +88,7 @@ describe('two clusters on one timeline', () => {
 });
 
 describe('the exercise: elect nobody, three times running', () => {
-  test('only terms in a row count', () => {
+  test('only consecutive terms count', () => {
     const term = { fromTicks: 0, leaderFromTicks: undefined, rivals: [], votes: [] };
     const split = { ...term, term: 1, leader: 0, candidates: [1, 2] };
     const led = { ...term, term: 2, leader: 1, candidates: [1] };

@@ -7,7 +7,7 @@ import { checkRewind } from '../../../src/player/check-scenario.ts';
 
 describe('bugs that were found', () => {
   test.each([hangingDisk, mistypedMember])(
-    '$id leaves a client without an answer, though two of three are up',
+    '$id leaves a client without a response although two of three servers are up',
     (scenario) => {
       checkRewind(scenario);
       const { state } = madeBy(scenario, scenario.script);
@@ -15,7 +15,7 @@ describe('bugs that were found', () => {
     },
   );
 
-  test('a prefix is changed if it is a Buffer', () => {
+  test('a prefix is mutated if it is a Buffer', () => {
     expect(PREFIXES).toEqual([
       ['Uint8Array', '6b3031', '6b3032', '6b3031'],
       ['Buffer', '6b3031', '6b3032', '6b3032'],

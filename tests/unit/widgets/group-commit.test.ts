@@ -15,8 +15,8 @@ import {
   loadUnder,
 } from '../../../src/figures/durability/group-commit/scenario.ts';
 import {
-  latencyAgainstGroup,
   commitDelaySweep,
+  latencyAgainstGroup,
 } from '../../../src/figures/durability/group-commit/sweeps.ts';
 import {
   clientBars,
@@ -37,7 +37,7 @@ import {
 const history = (actions: readonly GroupAction[]) => ({ ...scriptOf(groupCommit), actions });
 const stateOf = (actions: readonly GroupAction[]) => madeBy(groupCommit, actions).state;
 
-describe('the figure of groups', () => {
+describe('the figure of group commit', () => {
   test('rewinds', () => checkRewind(groupCommit));
 
   test('rewinds bursts, waiting, and rotations', () => {
@@ -47,7 +47,7 @@ describe('the figure of groups', () => {
     checkRewind(groupCommit, history(loadUnder({ logBytes: 512 }, {})));
   });
 
-  test('everybody is answered, after one sync at least, in the order in which they came', () => {
+  test('every write is acknowledged in arrival order, after at least one sync', () => {
     const { clients, rules } = stateOf(groupCommit.script);
     expect(clients.every(({ answeredTicks }) => answeredTicks !== NOT_YET)).toBe(true);
     for (const { writtenTicks, answeredTicks } of clients)
@@ -56,13 +56,13 @@ describe('the figure of groups', () => {
     expect(answers).toEqual([...answers].sort((a, b) => a - b));
   });
 
-  test('a client who comes to an idle disk waits for one sync, the next for the rest of it too', () => {
+  test('a write to an idle disk waits for one sync; the next also waits for the sync in flight', () => {
     const state = stateOf(loadUnder({}, { clients: 3, everyTicks: 5, even: true }));
     expect(latenciesOf(state)).toEqual([20, 30, 35]);
     expect(syncsDone(state)).toBe(2);
   });
 
-  test('nobody is answered before the store calls the write durable, at a rotation neither', () => {
+  test('no write is acknowledged before it is durable, even during a rotation', () => {
     for (const rules of [{}, { logBytes: 256 }]) {
       const { entries } = run(groupCommit, history(loadUnder(rules, {})));
       let durable = 0;
@@ -75,7 +75,7 @@ describe('the figure of groups', () => {
     }
   });
 
-  test('a group is never larger than its limit, and goes early when it is full', () => {
+  test('a group never exceeds its limit and is flushed early when full', () => {
     const { entries } = run(groupCommit, history(loadUnder({ groupMax: 3, waitTicks: 500 }, {})));
     const sizes = entries.flatMap(({ event }) =>
       event.type === 'store.write.begin' ? [event.count] : [],
@@ -84,14 +84,14 @@ describe('the figure of groups', () => {
     expect(sizes.slice(0, -1).every((size) => size === 3)).toBe(true);
   });
 
-  test('the first in line waits for company no longer than it is told to', () => {
+  test('the first write of a group waits no longer than the configured delay', () => {
     const state = stateOf(
       loadUnder({ waitTicks: 30 }, { clients: 2, everyTicks: 100, even: true }),
     );
     expect(latenciesOf(state)).toEqual([50, 50]);
   });
 
-  test('a write that comes at a rotation waits for three syncs', () => {
+  test('a write that arrives during a rotation waits for three syncs', () => {
     const rules = { logBytes: 256, groupMax: 1 };
     const state = stateOf(loadUnder(rules, { clients: 8, everyTicks: 200, even: true }));
     expect(state.rotations).toBeGreaterThan(0);
@@ -116,7 +116,7 @@ describe('the figure of groups', () => {
     }
   });
 
-  test('a link with numbers that no disk has is refused', () => {
+  test('a link with unrealistic disk parameters is refused', () => {
     const rules = loadUnder({}, {})[0] as GroupAction;
     expect(groupCommit.parse({ ...rules, syncTicks: 0 })).toBeUndefined();
     expect(groupCommit.parse({ ...rules, groupMax: 1e9 })).toBeUndefined();
@@ -140,7 +140,7 @@ describe('percentiles', () => {
 });
 
 describe('the sweeps', () => {
-  test('every place has a link, and the figure that opens it comes to the same numbers', () => {
+  test('every point has a link that reproduces its numbers in the figure', () => {
     for (const sweep of [latencyAgainstGroup, commitDelaySweep]) {
       for (const place of placesOf(sweep, initialSettings(sweep))) {
         const opened = historyAt(sweep, place);
@@ -159,7 +159,7 @@ describe('the sweeps', () => {
     );
   });
 
-  test('larger groups never make the p99 worse, and one write in a group is far from enough', () => {
+  test('larger groups never worsen the p99, and a group size of one is far too small', () => {
     const p99 = measureAll(latencyAgainstGroup).map((values) => values['p99'] as number);
     expect(p99).toEqual([...p99].sort((a, b) => b - a));
     expect(p99[0]).toBeGreaterThan(20 * (p99.at(-1) as number));

@@ -33,9 +33,9 @@ const keysOf = ({ table }: HashFigureState) =>
 
 describe('the figure of a hash table', () => {
   test('rewinds', () => checkRewind(hashTable));
-  test('is reloaded anywhere, and goes on', () => checkCuts(hashTable));
+  test('continues after a reload at any event', () => checkCuts(hashTable));
 
-  test('a full one rewinds too, and lists its keys as the table gives them', () => {
+  test('a full table rewinds and lists its keys in iteration order', () => {
     const names = Array.from({ length: KEYS_MAX }, (_, i) => `key-${i}`);
     const actions: HashAction[] = [...names.map((name) => put(name)), { do: 'list' }];
     checkRewind(hashTable, { ...scriptOf(hashTable), actions });
@@ -47,7 +47,7 @@ describe('the figure of a hash table', () => {
     expect(hashTable.offers(last)[0]?.unavailable).toBeDefined();
   });
 
-  test('what is lit is the entry that the event is about', () => {
+  test('the highlighted entry is the subject of the event', () => {
     const names = ['ann', 'bob', 'cy', 'dee', 'eve', 'flo', 'gus', 'hal', 'ida'];
     const gets = names.map((key): HashAction => ({ do: 'get', key }));
     const { entries } = run(hashTable, {
@@ -66,7 +66,7 @@ describe('the figure of a hash table', () => {
     expect(hashCount(state.table)).toBe(names.length);
   });
 
-  test('growth waits for every entry, and is over when the last one has moved', () => {
+  test('a resize covers every entry and ends when the last one has moved', () => {
     const { states } = lived(['a', 'b', 'c', 'd', 'e'].map((name) => put(name)));
     const growing = states.filter(({ table }) => table.growingFrom !== undefined);
     expect(growing).toHaveLength(4);
@@ -82,7 +82,7 @@ describe('the figure of a hash table', () => {
     expect(states.at(-1)?.calls.at(-1)?.answer).toBe('undefined');
   });
 
-  test('what a link brings is looked at closely', () => {
+  test('actions from a link are validated', () => {
     expect(hashTable.parse({ do: 'put', key: 'a'.repeat(13), value: '' })).toBeUndefined();
     expect(hashTable.parse({ do: 'put', key: 'a' })).toBeUndefined();
     expect(hashTable.parse({ do: 'get', key: 1 })).toBeUndefined();

@@ -39,7 +39,7 @@ describe('a window of a file', () => {
     }
   });
 
-  test('finds every part by itself, without a short cut and with one', () => {
+  test('finds every part, both with and without a shortcut', () => {
     const [name, bytes] = [...files].find(([each]) => each.endsWith('.wal')) ?? [
       '',
       new Uint8Array(),
@@ -63,7 +63,7 @@ describe('a window of a file', () => {
     }
   });
 
-  test('compressed blocks are known', () => {
+  test('recognizes compressed blocks', () => {
     const tables = [...files].filter(([name]) => name.endsWith('.sst'));
     const packed = tables.flatMap(([name, bytes]) =>
       windowAt(name, bytes, 64).parts.map((part) => compressedBlock(part)),
@@ -94,7 +94,7 @@ describe('a file of 64 MiB', () => {
     expect(readBytes).toBeLessThan(SIZE / 8);
   }
 
-  test('of a table is not read as a whole', () => {
+  test('is not read in full if it is a table', () => {
     const memory = new MemoryFiles();
     const writer = new TableWriter(memory, '000001.sst', 1);
     const value = new Uint8Array(4000);
@@ -107,7 +107,7 @@ describe('a file of 64 MiB', () => {
     expectPartialRead('000001.sst', bytes);
   });
 
-  test('of noise that begins as a log does is not walked in vain', () => {
+  test('is not scanned needlessly if it is noise with a log header', () => {
     const random = new Random(1);
     const bytes = new Uint8Array(SIZE);
     for (let at = 0; at < SIZE; at += 4096) bytes[at] = random.below(256);

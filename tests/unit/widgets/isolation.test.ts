@@ -32,7 +32,7 @@ test('rewinds, with every story at every level', () => {
   checkRewind(anomalies, { ...scriptOf(anomalies), actions });
 });
 
-test('the doctors: the script keeps the rule, and one move breaks it', () => {
+test('the doctors: the script preserves the invariant, and one move breaks it', () => {
   const { state } = madeBy(isolation, isolation.script);
   expect(state.finding?.holds).toBe(true);
   const order = moved(state.plan.order, 3, 2);
@@ -60,7 +60,7 @@ describe('each story, in every order at every level', () => {
     }
   });
 
-  test.each(STORY_NAMES)('%s: the order it opens with shows it', (story) => {
+  test.each(STORY_NAMES)('%s: the initial order shows the anomaly', (story) => {
     for (const [i, level] of LEVELS.entries()) {
       const { finding, verdict } = stateOf(story, level, STORIES[story].order);
       const isBroken = i < prevented[story];
@@ -71,7 +71,7 @@ describe('each story, in every order at every level', () => {
   });
 });
 
-test('a moved step pushes those of its own program, and every order stays one', () => {
+test('moving a step pushes other steps of its transaction, so every order stays valid', () => {
   expect(moved('aaabbb', 3, 2)).toBe('aababb');
   expect(moved('aaabbb', 0, 5)).toBe('aabbba');
   expect(moved('aaabbb', 5, -3)).toBe('baaabb');
@@ -86,7 +86,7 @@ test('a moved step pushes those of its own program, and every order stays one', 
     expect(isOrderOf(STORIES['Write skew'], order)).toBe(false);
 });
 
-test('a link brings nothing else', () => {
+test('invalid actions in a link are rejected', () => {
   const { story, order } = BOTH_LEAVE;
   for (const bad of [
     null,
@@ -99,7 +99,7 @@ test('a link brings nothing else', () => {
   expect(isolation.parse({ ...BOTH_LEAVE, more: 1 })).toEqual(BOTH_LEAVE);
 });
 
-test('who is refused, and why, is told by the level', () => {
+test('the isolation level determines which transaction aborts, and why', () => {
   const said = (level: 'snapshot' | 'serializable') => {
     const action = { ...BOTH_LEAVE, story: 'Lost update', isolation: level } as const;
     const { entries, state } = madeBy(isolation, [action]);
@@ -109,7 +109,7 @@ test('who is refused, and why, is told by the level', () => {
   expect(said('serializable')).toContain('bob may not commit: balance, which it has read,');
 });
 
-test('the circle is drawn within its box, each arrow from a box to the next', () => {
+test('the cycle is drawn within its bounds, with each arrow from one box to the next', () => {
   for (const story of ['Write skew', 'Read-only anomaly'] as const) {
     const { verdict } = stateOf(story, 'snapshot', STORIES[story].order);
     const { width, height, nodes, arrows } = layOutCycle(verdict?.anomaly?.cycle ?? []);

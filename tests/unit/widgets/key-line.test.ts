@@ -10,7 +10,7 @@ import {
 const range = (start: string, end?: string): KeyRange => ({ start, end, copies: [] });
 const joining = (copiedTo?: string) => ({ node: 11, serves: false, copiedTo });
 
-test('a column for each key, and for a range without any', () => {
+test('each key and each empty range has a column', () => {
   expect(columnsOf(['b', 'd'], [range('', 'd'), range('d')])).toEqual(['b', 'd']);
   expect(columnsOf(['b', 'd'], [range('', 'b'), range('b', 'c'), range('c', 'd')])).toEqual([
     '',
@@ -20,14 +20,14 @@ test('a column for each key, and for a range without any', () => {
   ]);
 });
 
-test('a range reaches from its first key to the one behind its last', () => {
+test('a range extends from its first key to the key after its last', () => {
   const columns = ['b', 'd', 'f'];
   expect([columnAt(columns, ''), columnAt(columns, 'c'), columnAt(columns, undefined)]).toEqual([
     0, 1, 3,
   ]);
 });
 
-test('a copy is as full as it has come', () => {
+test('a replica is filled in proportion to its progress', () => {
   const columns = ['a', 'b', 'c', 'd'];
   const whole = range('a');
   expect(partOf(columns, whole, joining('a'))).toBe(0);

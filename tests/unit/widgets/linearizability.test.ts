@@ -45,7 +45,7 @@ describe('the bench', () => {
     });
   });
 
-  test('the named histories are what they are said to be', () => {
+  test('the named histories have the expected verdicts', () => {
     const expected: Record<HistoryName, string> = {
       'New, then old': 'not linearizable',
       'A stale read': 'not linearizable',
@@ -56,12 +56,12 @@ describe('the bench', () => {
     for (const name of NAMES) expect(verdictAfter({ do: 'pick', name }), name).toBe(expected[name]);
   });
 
-  test('the script ends well: two calls that touch overlap', () => {
+  test('the script ends with a linearizable history: two calls that touch overlap', () => {
     expect(verdictAfter(...bench.script)).toBe('linearizable');
     expect(verdictAfter(...bench.script.slice(0, 1))).toBe('not linearizable');
   });
 
-  test('each history has a change that turns the verdict around', () => {
+  test('each history has a change that reverses the verdict', () => {
     for (const name of NAMES) {
       const before = verdictAfter({ do: 'pick', name });
       const calls = NAMED[name];
@@ -80,7 +80,7 @@ describe('the bench', () => {
     }
   });
 
-  test('ends stay within their ranges, and a history in range is one that clients can have had', () => {
+  test('endpoints stay within their ranges, and every history in range is well formed', () => {
     for (const name of NAMES) {
       const calls = NAMED[name];
       for (const index of calls.keys())
@@ -97,7 +97,7 @@ describe('the bench', () => {
     }
   });
 
-  test('a link brings nothing else', () => {
+  test('invalid actions in a link are rejected', () => {
     for (const bad of [
       null,
       { do: 'pick', name: 'constructor' },
@@ -109,7 +109,7 @@ describe('the bench', () => {
       expect(bench.parse(bad)).toBeUndefined();
   });
 
-  test('reasons are told in milliseconds', () => {
+  test('explanations give times in milliseconds', () => {
     expect(inMs('c read x = 1 (ticks 5000 to 6500) after all')).toBe(
       'c read x = 1 (5.0 ms to 6.5 ms) after all',
     );
@@ -118,17 +118,17 @@ describe('the bench', () => {
   });
 });
 
-describe('leases beside ReadIndex', () => {
+describe('leases compared with ReadIndex', () => {
   test('rewinds', () => checkRewind(leases));
 
-  test('a slow clock makes a lease lie, and ReadIndex does not', () => {
+  test('a slow clock causes a stale read with a lease, but not with ReadIndex', () => {
     expect(verdictOf(leases.script, 0)).toBe('not linearizable');
     expect(verdictOf(leases.script, 1)).toBe('linearizable');
   });
 
-  test('with right clocks both are right', () => expect(BOTH_RIGHT).toBe(true));
+  test('both are correct with accurate clocks', () => expect(BOTH_RIGHT).toBe(true));
 
-  test('the server that is cut off is the leader, and it answers from its lease', () => {
+  test('the partitioned server is the leader, and it serves reads from its lease', () => {
     const { entries } = run(leases, scriptOf(leases));
     const reads = entries.filter(
       ({ event: { side, event } }) => side === 0 && event.type === 'raft.read',
@@ -149,7 +149,7 @@ describe('the exercise "break a lease"', () => {
     checkRewind(breakLease, { ...scriptOf(breakLease), actions: SOLUTION });
   });
 
-  test('the server that is slowed leads', () => {
+  test('the slowed server is the leader', () => {
     const { state } = madeBy(breakLease, breakLease.script);
     expect(state.nodes.find(({ role }) => role === 'leader')?.id).toBe(LEADER_THERE);
   });

@@ -16,7 +16,7 @@ const stateOf = (part: Partial<LoadAction>) =>
 describe('two seconds of load', () => {
   test('rewinds', () => void checkRewind(load));
 
-  test('each request is answered, refused, or still there', () => {
+  test('each request is answered, refused, or still pending', () => {
     const free = stateOf({ ...OVERLOAD });
     const short = stateOf({ ...OVERLOAD, queueMax: 10 });
     const all = ({ answers, refused, sent, waiting }: typeof free) =>
@@ -27,7 +27,7 @@ describe('two seconds of load', () => {
     expect(short.sent).toBe(8);
   });
 
-  test('captions tell what is left without an answer', () => {
+  test('captions report unanswered requests', () => {
     const { entries, state } = madeBy(load, [{ do: 'run', ...OVERLOAD }]);
     const last = entries.at(-1)!;
     expect(captionText(load.caption(last, state))).toMatch(
@@ -44,7 +44,7 @@ describe('two seconds of load', () => {
 });
 
 describe('what the page says', () => {
-  test('latency is flat, then a wall; a short queue keeps it low', () => {
+  test('latency is flat, then rises sharply; a short queue keeps it low', () => {
     const { unlimited, limited } = measureCurves();
     const at = (perSecond: number) => unlimited.find((point) => point.perSecond === perSecond)!.p99;
     expect(at(300)).toBeLessThan(50);
@@ -53,18 +53,18 @@ describe('what the page says', () => {
     for (const { p99 } of limited) expect(p99).toBeLessThan(60);
   });
 
-  test('a longer queue answers no more requests', () => {
+  test('a longer queue does not increase throughput', () => {
     expect(Math.abs(ANSWERED.limited - ANSWERED.unlimited)).toBeLessThan(ANSWERED.unlimited / 20);
   });
 
-  test('averages and late clocks hide the wait', () => {
+  test('averages and timers that start late hide the queueing delay', () => {
     const { p99, mean, meanOfP99s, sentP99 } = TOLD;
     expect(mean).toBeLessThan(p99 / 2);
     expect(meanOfP99s).toBeLessThan(p99 / 2);
     expect(sentP99).toBeLessThan(p99 / 20);
   });
 
-  test('in a run twice as long an overload would wait longer still', () => {
+  test('under overload, a run twice as long has longer waits', () => {
     const { answers } = stateOf({ ...OVERLOAD });
     const half = answers.filter(({ atMs }) => atMs < 1000);
     expect(p99Of({ answers: half })).toBeLessThan(0.65 * p99Of({ answers }));

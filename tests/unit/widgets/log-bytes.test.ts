@@ -62,7 +62,7 @@ describe('the figure of the log’s bytes', () => {
     checkRewind(sameFlip, { ...scriptOf(sameFlip), actions: actions as LogAction[] });
   });
 
-  test('the log is as long as the page says, and fields tile it whatever becomes of it', () => {
+  test('the log has the length that the page states, and fields tile it after any change', () => {
     expect(log.records.map(({ offset }) => offset)).toEqual([64, 102, 137, 176, 209]);
     expect(log.bytes.length).toBe(245);
     for (const change of [flipped(70), flipped(200), copyOfSecond, lastPlace]) {
@@ -77,7 +77,7 @@ describe('the figure of the log’s bytes', () => {
     }
   });
 
-  test('a change of another byte is another event, and one back to what was written says so', () => {
+  test('each changed byte is a separate event, and restoring a byte is reported', () => {
     const { entries, state } = withChanges(flipped(120), { do: 'set', offset: 120, value: 0 });
     const said = entries
       .filter(({ event }) => event.type === 'log.change')
@@ -88,7 +88,7 @@ describe('the figure of the log’s bytes', () => {
     ]);
   });
 
-  test('links that ask for what the figure can’t do are refused', () => {
+  test('links with unsupported actions are refused', () => {
     for (const bad of [
       { do: 'set', offset: -1, value: 0 },
       { do: 'set', offset: 3, value: 256 },
@@ -101,7 +101,7 @@ describe('the figure of the log’s bytes', () => {
     }
   });
 
-  test('copies can’t fill a page', () => {
+  test('copying cannot grow the log without bound', () => {
     const many = Array.from({ length: 40 }, () => ({ do: 'copy', offset: 0, size: 245 }) as const);
     expect(logOf(withChanges(...many).state, 'full').bytes.length).toBe(512);
   });
@@ -125,7 +125,7 @@ describe('what the page says of recovery', () => {
     }
   });
 
-  test('without syncs the same flip is a torn tail everywhere, but for the header', () => {
+  test('without syncs the same flip is a torn tail everywhere except in the header', () => {
     const { state: before } = madeBy(sameFlip, SCRIPT);
     for (let write = 0; write < 5; write++) {
       const { state } = madeBy(sameFlip, [...SCRIPT, flipOf(before, write, 'payload')]);
@@ -136,7 +136,7 @@ describe('what the page says of recovery', () => {
     expect(summary(state, 'sync none')).toBe('refuses corrupt');
   });
 
-  test('a record elsewhere is no record', () => {
+  test('a record at another offset is invalid', () => {
     const { state } = withChanges(copyOfSecond);
     expect(summary(state, USUAL)).toBe('opens 5 torn tail');
     expect(caseOf(state, 'skip-corrupt').replayed).toHaveLength(5);
@@ -144,7 +144,7 @@ describe('what the page says of recovery', () => {
     expect(fateOf(caseOf(state, USUAL), logOf(state, 'full'), rows.at(-1) as never)).toBe('bad');
   });
 
-  test('cut off between two records, a log looks whole', () => {
+  test('a log truncated between two records looks complete', () => {
     expect(summary(withChanges({ do: 'truncate', size: 209 }).state, 'absolute')).toBe(
       'opens 4 whole',
     );
@@ -165,7 +165,7 @@ describe('what the page says of recovery', () => {
     expect(remarks(flipped(208))).toEqual(['eel 7 deleted, and back again']);
   });
 
-  test('whoever vouches beyond the bad place convicts it, unless its own frame is damaged', () => {
+  test('a later record that vouches for the damaged bytes proves corruption if its frame is intact', () => {
     const convicts = (...changes: LogAction[]) => {
       const { state } = withChanges(...changes);
       return vouchPicture(logOf(state, 'full'), caseOf(state, USUAL))
@@ -179,7 +179,7 @@ describe('what the page says of recovery', () => {
     expect(convicts(flipped(244))).toEqual([]);
   });
 
-  test('the picture convicts exactly where recovery judges a log corrupt', () => {
+  test('the figure shows corruption exactly where recovery reports it', () => {
     const { state: before } = madeBy(sameFlip, SCRIPT);
     for (const part of ['frame', 'payload'] as const) {
       for (let write = 0; write < 5; write++) {
@@ -196,7 +196,7 @@ describe('what the page says of recovery', () => {
     }
   });
 
-  test('each part of the log has its fate in each mode', () => {
+  test('each part of the log has the expected outcome in each recovery mode', () => {
     const { state } = withChanges(flipped(140));
     const damaged = logOf(state, 'full');
     const fates = (id: string) =>
@@ -211,7 +211,7 @@ describe('the exercises', () => {
   const checks = { losesNothing, raisesTheDead, losesTheLastTwo };
 
   for (const [name, check] of Object.entries(checks)) {
-    test(`${name}: its solution is right, the script is no attempt`, () => {
+    test(`${name}: the solution is accepted, and the script does not count as an attempt`, () => {
       expect(check(madeBy(logBytes, SCRIPT)).verdict).toBe('open');
       expect(check(withChanges(...SOLUTIONS[name as keyof typeof SOLUTIONS])).verdict).toBe(
         'right',
@@ -224,7 +224,7 @@ describe('the exercises', () => {
     });
   }
 
-  test('likely mistakes are found out', () => {
+  test('likely mistakes are detected', () => {
     expect(losesNothing(withChanges(flipped(244))).verdict).toBe('wrong');
     expect(losesNothing(withChanges(copyOfSecond)).verdict).toBe('wrong');
     expect(raisesTheDead(withChanges(flipped(175))).verdict).toBe('wrong');

@@ -23,7 +23,7 @@ describe('the figure of the manifest', () => {
   test('rewinds after a power cut at any event of a compaction', () =>
     checkCuts({ ...manifest, script: [{ do: 'open' }, { do: 'fill' }, { do: 'compact' }] }));
 
-  test('after a cut at any event, both ways, all that was acknowledged is there, and what is left is named', () => {
+  test('a power cut at any event keeps all acknowledged writes in both modes, and leftover files are identified', () => {
     const whole = run(manifest, scriptOf(manifest));
     for (let cursor = 0; cursor <= whole.entries.length; cursor++) {
       for (const survive of ['nothing', 'everything'] as const) {
@@ -41,7 +41,7 @@ describe('the figure of the manifest', () => {
     }
   });
 
-  test('a table is drawn once, also between its edit and the word of the store', () => {
+  test('a table is drawn once, even between its edit and the store’s event', () => {
     const { entries } = run(manifest, scriptOf(manifest));
     let state = manifest.initial;
     let between = 0;
@@ -57,7 +57,7 @@ describe('the figure of the manifest', () => {
     expect(between, 'the moment occurs').toBeGreaterThan(0);
   });
 
-  test('the picture is what the bytes say: each edit makes the version that the store had', () => {
+  test('the figure matches the bytes: each edit produces the version that the store had', () => {
     const { entries } = run(manifest, scriptOf(manifest));
     let state = manifest.initial;
     let tables: readonly number[] = [];
@@ -77,7 +77,7 @@ describe('the figure of the manifest', () => {
     }
   });
 
-  test('superblocks take turns, one session each', () => {
+  test('superblocks alternate, one per session', () => {
     const session: ManifestAction[] = [{ do: 'fill' }, { do: 'reopen' }];
     const slots = [1, 2, 3].map((count) => {
       const actions: ManifestAction[] = [
@@ -105,7 +105,7 @@ describe('the figure of the manifest', () => {
     });
   });
 
-  test('links hold known actions only', () => {
+  test('links accept only known actions', () => {
     for (const action of [
       { do: 'burn' },
       { do: 'restart', survive: 'some' },
@@ -115,7 +115,7 @@ describe('the figure of the manifest', () => {
     expect(damage.parse({ do: 'rot', file: '../x' })).toBeUndefined();
   });
 
-  test('the page says true things', () => {
+  test('the claims on the page hold', () => {
     expect(afterCut('nothing')).toEqual({ tables: [8, 6, 4], wrong: 0 });
     expect(afterCut('everything')).toEqual({ tables: [9], wrong: 0 });
     expect(cutBeforeSync().after).toBeGreaterThan(1);
@@ -131,14 +131,14 @@ describe('the exercise: a crash between two steps', () => {
   const KEPT: ManifestAction = { do: 'restart', survive: 'everything' };
   const { script } = betweenSteps;
 
-  test('the solution is right, whatever got through', () => {
+  test('the solution is accepted, whichever writes reached the disk', () => {
     expect(judged(SOLUTION)).toBe('right');
     expect(judged(SOLUTION.map((action) => (action.do === 'restart' ? KEPT : action)))).toBe(
       'right',
     );
   });
 
-  test('one cut is not enough, wherever it is; nor are cuts in the wrong places', () => {
+  test('a single power cut is rejected, as are cuts in the wrong places', () => {
     const { spans } = run(betweenSteps, scriptOf(betweenSteps));
     const { first = 0, end = 0 } = spans.at(-1) ?? {};
     expect(judged(script)).toBe('open');
@@ -163,7 +163,7 @@ describe('the figure of damage', () => {
   const damaged = (...actions: DamageAction[]) =>
     madeBy(damage, [{ do: 'begin' }, ...actions]).state;
 
-  test('verify names each file that was deleted or rotted and is needed, and nothing else', () => {
+  test('verify names exactly the required files that are deleted or corrupt', () => {
     const names = damaged().here.map(({ name }) => name);
     for (const file of names)
       for (const how of ['rot', 'delete'] as const) {
@@ -176,7 +176,7 @@ describe('the figure of damage', () => {
       }
   });
 
-  test('nothing is called missing that is not, and what nobody can notice is explained', () => {
+  test('no file is falsely reported missing, and undetectable damage is explained', () => {
     const captions = (...actions: DamageAction[]) => {
       const { entries, state } = madeBy(damage, [{ do: 'begin' }, ...actions]);
       const caption = damage.caption(entries.at(-1)!, state);
@@ -194,7 +194,7 @@ describe('the figure of damage', () => {
     expect(captions({ do: 'rot', file: log }, { do: 'verify' })).toMatch('a power cut leaves such');
   });
 
-  test('repair gives a database that opens, whatever is broken, with no wrong value for a right one', () => {
+  test('after any damage, repair produces a database that opens and has no wrong values', () => {
     for (const file of damaged().here.map(({ name }) => name)) {
       const { reading, here } = damaged({ do: 'rot', file }, { do: 'repair' }, { do: 'read' });
       expect(reading?.refused, file).toBe(0);
@@ -202,7 +202,7 @@ describe('the figure of damage', () => {
     }
   });
 
-  test('a second checkpoint copies what is new; restoring gives what the copy has', () => {
+  test('a second checkpoint copies only new files, and a restore matches the checkpoint', () => {
     const { entries } = madeBy(damage, [
       { do: 'begin' },
       { do: 'checkpoint' },

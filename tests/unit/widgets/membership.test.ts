@@ -36,7 +36,7 @@ describe('the live cluster', () => {
     checkRewind(membership, { ...scriptOf(membership), actions });
   });
 
-  test('its poster is a joint configuration, and its end is the new one', () => {
+  test('the poster shows a joint configuration, and the script ends in the new one', () => {
     const { entries, state } = grown();
     const poster = madeBy(membership, membership.script).entries[membership.poster!(entries) - 1];
     expect(poster?.event).toMatchObject({
@@ -47,7 +47,7 @@ describe('the live cluster', () => {
       expect(configuration).toMatchObject({ voters: [1, 2, 3, 4, 5], outgoing: [] });
   });
 
-  test('one server less needs no joint configuration', () => {
+  test('removing one server needs no joint configuration', () => {
     const before = grown().entries.length;
     const { entries, state } = grown(configure({ voters: [1, 2, 3, 4], learners: [] }));
     expect(currentOf(state).voters).toEqual([1, 2, 3, 4]);
@@ -80,7 +80,7 @@ describe('the live cluster', () => {
     expect(last(4)).toBe(last(leadersOf(state)[0]!.id));
   });
 
-  test('its buttons are all different, and none asks for what is', () => {
+  test('the buttons are distinct, and none requests the current configuration', () => {
     for (const actions of [[], [remove], [configure({ voters: [1, 2, 3], learners: [5] })]]) {
       const { state } = grown(...actions);
       const steps = nextSteps(currentOf(state)).map((one) => JSON.stringify(one));
@@ -94,7 +94,7 @@ describe('the live cluster', () => {
 describe('majorities', () => {
   const old = { voters: [1, 2, 3] };
 
-  test('are those of the engine', () => {
+  test('match the engine’s quorums', () => {
     expect(quorumsOf(old)).toEqual([
       [1, 2],
       [1, 3],
@@ -103,7 +103,7 @@ describe('majorities', () => {
     expect(quorumsOf({ voters: [1, 2, 3, 4, 5] })).toHaveLength(10);
   });
 
-  test('at once they can be apart; one at a time and jointly they can’t', () => {
+  test('can be disjoint in a direct change, but not in a single-server or joint change', () => {
     const [three, four, five] = [3, 4, 5].map((n) => ({
       voters: Array.from({ length: n }, (_, i) => i + 1),
     }));
@@ -115,7 +115,7 @@ describe('majorities', () => {
     expect(overlapOf(joint, five!).disjoint).toBe(0);
   });
 
-  test('two leaders at most, where servers don’t agree on who they are', () => {
+  test('at most two leaders exist when servers disagree about the membership', () => {
     const five = [1, 2, 3, 4, 5];
     expect(leadersMax(five, foundersOf(STEPS['at once']))).toBe(2);
     expect(leadersMax(five, foundersOf(STEPS.joint))).toBe(1);
@@ -123,7 +123,7 @@ describe('majorities', () => {
   });
 });
 
-describe('the change at once', () => {
+describe('the direct membership change', () => {
   test('rewinds', () => {
     checkRewind(naive);
     checkRewind(byHand, { ...scriptOf(byHand), actions: SOLUTION });

@@ -37,7 +37,7 @@ describe('the figure of three lanes', () => {
 
   test('survives a power cut anywhere', () => checkCuts(memtable));
 
-  test('every event has a sentence of its own', () => {
+  test('every event has its own caption', () => {
     const cut: MemtableAction[] = [...RANGE_DELETED, { do: 'put', key: 'tuna' }];
     for (const actions of [memtable.script, WITH_SNAPSHOT, cut]) {
       const { entries } = madeBy(memtable, [
@@ -74,7 +74,7 @@ describe('the figure of three lanes', () => {
     }
   });
 
-  test('the deleted key is answered by its tombstone, in the newer table', () => {
+  test('a lookup of the deleted key ends at its tombstone in the newer table', () => {
     const { lookup } = stateAfter(memtable.script);
     expect(lookup).toMatchObject({ key: DELETED_KEY, value: null });
     expect(lookup?.asked.at(-1)).toEqual({
@@ -84,7 +84,7 @@ describe('the figure of three lanes', () => {
     });
   });
 
-  test('links hold nothing but what can be pressed', () => {
+  test('links accept only actions that the buttons offer', () => {
     expect(memtable.parse({ do: 'put', key: 'whale' })).toBeUndefined();
     expect(memtable.parse({ do: 'get', key: 'crab', old: 'yes' })).toBeUndefined();
     expect(memtable.parse({ do: 'restart', survive: 'most' })).toBeUndefined();
@@ -103,7 +103,7 @@ function valueIn(state: ReturnType<typeof stateAfter>, key: string): string | nu
 }
 
 describe('what the page says', () => {
-  test('the flush leaves behind what nobody can see', () => {
+  test('the flush drops entries that no reader can see', () => {
     expect(FLUSHED).toMatchObject({ entries: 6, kept: 5, left: 1 });
   });
 
@@ -118,10 +118,10 @@ describe('what the page says', () => {
     expect(versions(lastTable(without), 'crab')).toEqual([5]);
   });
 
-  test('a tombstone that can hide nothing is not even written', () =>
+  test('a tombstone that shadows nothing is not written', () =>
     expect(lastTable(ONLY_DELETE).map(({ key }) => key)).toEqual(['crab']));
 
-  test('a range delete is one entry of a table, and an answer', () => {
+  test('a range delete is one table entry and can end a lookup', () => {
     expect(lastTable(RANGE_DELETED)).toEqual([
       { key: 'krill', end: 'shrimp', sequence: 7, value: null },
     ]);
@@ -148,9 +148,10 @@ describe('the exercise: name the probe order', () => {
     expect(new Set(SOUGHT.map((key) => askedFor(key).length)).size).toBe(3);
   });
 
-  test('what the engine asks is right', () => expect(checkOrders(right).verdict).toBe('right'));
+  test('the engine’s probe order is accepted', () =>
+    expect(checkOrders(right).verdict).toBe('right'));
 
-  test('nothing named is too early to tell', () => {
+  test('an empty answer is not judged yet', () => {
     expect(checkOrders({}).verdict).toBe('open');
     expect(checkOrders({ ...right, ray: [] }).verdict).toBe('open');
   });

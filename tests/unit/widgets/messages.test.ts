@@ -40,7 +40,7 @@ const quiet: MessagesAction = { do: 'run', ticks: 300 * MS };
 describe('the bytes of a heartbeat', () => {
   const bytes = encodeHeartbeat({ sender: 3, number: 70_000 });
 
-  test('are read as they were written, and named without a gap', () => {
+  test('round-trip, and every byte is labeled', () => {
     expect(decodeHeartbeat(bytes)).toEqual({ sender: 3, number: 70_000 });
     let at = 0;
     for (const { offset, size } of describeHeartbeat(bytes)) {
@@ -50,7 +50,7 @@ describe('the bytes of a heartbeat', () => {
     expect(at).toBe(bytes.length);
   });
 
-  test('are refused if any bit of them is another', () => {
+  test('are rejected if any bit is flipped', () => {
     for (let bit = 0; bit < bytes.length * 8; bit++) {
       const other = bytes.slice();
       other[bit >> 3] = (other[bit >> 3] as number) ^ (1 << (bit & 7));
@@ -63,7 +63,7 @@ describe('the bytes of a heartbeat', () => {
 describe('the figure of three servers', () => {
   test('rewinds', () => checkRewind(messages));
 
-  test('rewinds whatever is done to it', () => {
+  test('rewinds after any action', () => {
     checkRewind(messages, history(SLOW));
     checkRewind(messages, history(JUMP));
     checkRewind(messages, history(ONE_WAY));
@@ -80,7 +80,7 @@ describe('the figure of three servers', () => {
     );
   });
 
-  test('nobody is suspected while nothing is done', () => {
+  test('no server is suspected without faults', () => {
     expect(suspicionsIn([{ do: 'run', ticks: 5000 * MS }])).toEqual([]);
   });
 
@@ -95,24 +95,24 @@ describe('the figure of three servers', () => {
     for (const { silentTicks } of state.suspicions) expect(silentTicks).toBe(TIMEOUT_TICKS);
   });
 
-  test('a server that was paused suspects the others when it goes on, and takes it back', () => {
+  test('a paused server suspects the others when it resumes, then clears the suspicion', () => {
     expect(C_SUSPECTS).toBeGreaterThan(0);
     expect(C_RECALLS).toBe(true);
   });
 
-  test('the slow one suspects the others', () => {
+  test('the slow server suspects the others', () => {
     expect(suspicionsIn(SLOW)[0]).toMatch(/^C suspects/);
   });
 
-  test('a clock that jumps makes everybody else a suspect', () => {
+  test('a server whose clock jumps suspects all the others', () => {
     expect(suspicionsIn(JUMP)).toEqual(['A suspects B', 'A suspects C']);
   });
 
-  test('a link that is cut one way is a matter of opinion', () => {
+  test('servers disagree when a link is cut in one direction', () => {
     expect(suspicionsIn(ONE_WAY)).toEqual(['A suspects C']);
   });
 
-  test('a flipped bit is no heartbeat', () => {
+  test('a heartbeat with a flipped bit is ignored', () => {
     const { entries } = run(messages, history([{ do: 'run', ticks: 240 * MS }]));
     const sent = entries.findLastIndex(({ event }) => event.type === 'net.send');
     const event = entries[sent]?.event;
@@ -123,12 +123,12 @@ describe('the figure of three servers', () => {
     expect(found.some((entry) => entry.event.type === 'heartbeat.refused')).toBe(true);
   });
 
-  test('Lamport’s numbers and the world’s time may disagree', () => {
+  test('Lamport timestamps and real time may disagree', () => {
     expect(EARLIER?.who).not.toBe(LATER?.who);
     expect(EARLIER?.count).toBeGreaterThan(LATER?.count ?? Number.NaN);
   });
 
-  test('a link can’t ask for more than buttons do', () => {
+  test('a link accepts only actions that the buttons offer', () => {
     expect(parseMessages({ do: 'timeout', timeoutTicks: 5 })).toEqual({
       do: 'timeout',
       timeoutTicks: 5,
@@ -150,13 +150,13 @@ describe('the sweeps', () => {
   const lossless = (timeoutMs: number) =>
     measureAt(detectionTime, { timeoutTicks: timeoutMs * MS, lossPpm: 0 });
 
-  test('a longer timeout notices a crash later, by as much', () => {
+  test('a longer timeout delays crash detection by the same amount', () => {
     const [short, long] = [lossless(120), lossless(300)];
     expect((long['usual'] ?? 0) - (short['usual'] ?? 0)).toBe(180 * MS);
     expect(short['longest']).toBeLessThanOrEqual(120 * MS + 30 * MS);
   });
 
-  test('loss makes false suspicions, and patience takes them away', () => {
+  test('message loss causes false suspicions, and a longer timeout removes them', () => {
     const at = (timeoutMs: number) =>
       measureAt(falseSuspicions, { timeoutTicks: timeoutMs * MS, lossPpm: 100_000 })['false'] ?? 0;
     expect(at(60)).toBeGreaterThan(at(120));

@@ -9,7 +9,11 @@ import {
   turnedTo,
 } from '../../../src/figures/distribution/moving/facts.ts';
 import { PER_SECOND, VALUE } from '../../../src/figures/distribution/moving/load.ts';
-import { balance, requestRates, moving } from '../../../src/figures/distribution/moving/scenario.ts';
+import {
+  balance,
+  moving,
+  requestRates,
+} from '../../../src/figures/distribution/moving/scenario.ts';
 import { captionText } from '../../../src/player/caption.ts';
 import { checkRewind } from '../../../src/player/check-scenario.ts';
 import { scriptOf } from '../../../src/player/history.ts';
@@ -18,7 +22,7 @@ test('rewinds', () => {
   checkRewind(moving, { ...scriptOf(moving), actions: SPLIT_AND_MOVE });
 });
 
-test('a split sends nothing, a move the half that moves', () => {
+test('a split transfers no data, and a move transfers the moved half', () => {
   expect(SPLIT.bytes).toBe(0);
   // eel, fly, gnu, hen and jay
   expect(MOVE.bytes).toBeGreaterThan(5 * VALUE.length);
@@ -30,15 +34,15 @@ test('a split sends nothing, a move the half that moves', () => {
   );
 });
 
-describe('what servers tell of their load', () => {
-  test('adds up to what clients ask for, before and after', () => {
+describe('the load that servers report', () => {
+  test('adds up to the client requests, before and after', () => {
     const total = (actions: typeof BALANCED) =>
       requestRates(madeBy(balance, actions).state).reduce((sum, one) => sum + one, 0);
     for (const actions of [balance.script, BALANCED])
       expect(Math.abs(total(actions) - PER_SECOND)).toBeLessThanOrEqual(2);
   });
 
-  test('splits help against busy neighbors, and not against growing keys or one key', () => {
+  test('splits help with adjacent hot keys, but not with increasing keys or a single hot key', () => {
     expect(busiestWith('products')).toBeLessThanOrEqual(LIMIT);
     expect(busiestWith('hashed orders')).toBeLessThan(0.6 * PER_SECOND);
     for (const load of ['orders', 'one key'] as const)

@@ -22,7 +22,7 @@ test.each([asOf, readers, bloat])('$id rewinds', (scenario) => {
 });
 
 describe('readers of every version', () => {
-  test('each finds the one bar of a key that its column meets', () => {
+  test('each reader sees the one bar of a key that its column crosses', () => {
     const { versions, found } = madeBy(asOf, asOf.script).state;
     expect(found).toHaveLength(versions.length);
     for (const [index, its] of found.entries()) {
@@ -37,7 +37,7 @@ describe('readers of every version', () => {
     }
   });
 
-  test('old answers stay as they were, whatever is written', () => {
+  test('later writes do not change what old readers see', () => {
     const more: AsOfAction[] = [
       { do: 'put', key: 'crab' },
       { do: 'delete', key: 'eel' },
@@ -48,7 +48,7 @@ describe('readers of every version', () => {
     expect(after.slice(0, before.length)).toEqual(before);
   });
 
-  test('offers end when the grid is full, and a key is deleted once', () => {
+  test('no writes are offered when the grid is full, and a key can be deleted only once', () => {
     const { state } = madeBy(asOf, [...asOf.script, { do: 'delete', key: 'eel' }]);
     expect(asOf.offers(state).map(({ unavailable }) => unavailable)).toEqual([
       undefined,
@@ -68,7 +68,7 @@ describe('readers and compaction', () => {
     checkRewind(readers, { ...scriptOf(readers), actions: SOLUTION });
   });
 
-  test('a compaction says what it has dropped', () => {
+  test('a compaction reports what it dropped', () => {
     const { entries, state } = madeBy(readers, SOLUTION);
     expect(state.dropped).toEqual([1, 4, 8]);
     const said = entries.map((entry) => captionText(readers.caption(entry, state)));
@@ -85,7 +85,7 @@ describe('readers and compaction', () => {
 describe('a forgotten reader', () => {
   const { rounds } = madeBy(bloat, bloat.script).state;
 
-  test('costs a version a key, or all that are newer than it', () => {
+  test('retains one version per key, or every version newer than the reader', () => {
     const held = rounds.filter(({ isHeld }) => isHeld);
     for (const [index, { versions, bytes }] of held.entries()) {
       expect(versions.none).toBe(KEYS_WRITTEN);
@@ -95,13 +95,13 @@ describe('a forgotten reader', () => {
     }
   });
 
-  test('costs nothing once it is closed and a compaction was there', () => {
+  test('retains nothing once it is closed and a compaction has run', () => {
     const [first, last] = [rounds[0], rounds.at(-1)];
     expect(last?.bytes).toEqual(first?.bytes);
   });
 });
 
-test('of two who add one, a plain write is lost and a transaction is refused', () => {
+test('with two concurrent increments, a plain write is lost and a transaction aborts', () => {
   expect(withoutTransactions()).toBe(6);
   expect(committedOfTwo()).toBe(1);
 });

@@ -26,17 +26,20 @@ const SCENARIOS: readonly AnyScenario[] = [
 describe('one put', () => {
   test('rewinds', () => checkRewind(onePut));
 
-  test.each(['crab', 'a', 'other', '00000000'])('%s goes through all pieces in order', (key) => {
-    const { entries, state } = madeBy(onePut, [{ do: 'put', key }]);
-    const began = PIECES.map(({ id }) => state.began[id] ?? -1);
-    expect(began).toEqual(began.toSorted((a, b) => a - b));
-    expect(began[0]).toBe(0);
-    expect(state.began.done).toBeLessThan(10_000);
-    // What the disks hold is what the events say of it.
-    const counted = entries.findLast(({ event }) => event.type === 'put.count')?.event;
-    expect(counted).toEqual({ type: 'put.count', files: state.files });
-    expect(state).toMatchObject({ files: 6, written: 12 });
-  });
+  test.each(['crab', 'a', 'other', '00000000'])(
+    '%s passes through all components in order',
+    (key) => {
+      const { entries, state } = madeBy(onePut, [{ do: 'put', key }]);
+      const began = PIECES.map(({ id }) => state.began[id] ?? -1);
+      expect(began).toEqual(began.toSorted((a, b) => a - b));
+      expect(began[0]).toBe(0);
+      expect(state.began.done).toBeLessThan(10_000);
+      // What the disks hold is what the events say of it.
+      const counted = entries.findLast(({ event }) => event.type === 'put.count')?.event;
+      expect(counted).toEqual({ type: 'put.count', files: state.files });
+      expect(state).toMatchObject({ files: 6, written: 12 });
+    },
+  );
 
   test.each(PIECES)('$id leads to a moment of its figure', ({ id }) => {
     const link = keyedLink(LINKS[id], 'shrimp');

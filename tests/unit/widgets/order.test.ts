@@ -17,15 +17,15 @@ function stateAfter(...actions: readonly OrderAction[]): OrderState {
 const tonesOf = (state: OrderState, side: 'hash' | 'sorted') =>
   [...state.efforts[side].tones].filter(([, tone]) => tone === 'taken').map(([key]) => key);
 
-describe('hash beside sorted', () => {
+describe('a hash table compared with a sorted list', () => {
   test('rewinds', () => checkRewind(order));
 
-  test('whatever is asked next rewinds too', () => {
+  test('rewinds after any further action', () => {
     for (const { action } of order.offers(stateAfter(...PUTS)))
       checkRewind(order, { ...scriptOf(order), actions: [...order.script, action, action] });
   });
 
-  test('a range: the hash looks at every bucket and entry, the sorted list at the range and one more', () => {
+  test('a range scan visits every bucket and entry of the hash table, but only the range and one more entry of the list', () => {
     const { efforts } = stateAfter(...PUTS, { do: 'scan', from: 'd', to: 'h' });
     expect(efforts.hash.buckets.size).toBe(16);
     expect(efforts.hash.looked).toBe(NAMES.length);
@@ -35,7 +35,7 @@ describe('hash beside sorted', () => {
     expect(efforts.sorted.compared).toBeLessThan(8);
   });
 
-  test('backwards it is the same range, and one search as well', () => {
+  test('a reverse scan returns the same range and also needs one search', () => {
     const { efforts } = stateAfter(...PUTS, { do: 'back', from: 'd', to: 'h' });
     expect(efforts.sorted.answer).toEqual(['gus', 'flo', 'eve', 'dee']);
     expect(efforts.hash.answer).toEqual(efforts.sorted.answer);
@@ -49,13 +49,16 @@ describe('hash beside sorted', () => {
     ['h', 'd', 0],
     ['dee', 'deer', 1],
     ['ann', 'ann', 0],
-  ])('from %j up to %j there are %d, both ways and on both sides', (from, to, count) => {
-    for (const name of ['scan', 'back'] as const) {
-      const { efforts } = stateAfter(...PUTS, { do: name, from, to });
-      expect(efforts.hash.answer).toHaveLength(count);
-      expect(efforts.sorted.answer).toEqual(efforts.hash.answer);
-    }
-  });
+  ])(
+    'the range from %j to %j has %d keys, in both directions and both structures',
+    (from, to, count) => {
+      for (const name of ['scan', 'back'] as const) {
+        const { efforts } = stateAfter(...PUTS, { do: name, from, to });
+        expect(efforts.hash.answer).toHaveLength(count);
+        expect(efforts.sorted.answer).toEqual(efforts.hash.answer);
+      }
+    },
+  );
 
   test('a key put twice is found once', () => {
     const twice: OrderAction[] = [...PUTS, { do: 'put', key: 'eve' }];
@@ -74,7 +77,7 @@ describe('hash beside sorted', () => {
     expect([none.efforts.hash.answer, none.efforts.sorted.answer]).toEqual([[], []]);
   });
 
-  test('it opens on the question, and takes no more keys than it has room for', () => {
+  test('opens on the scan request, and accepts no more keys than fit', () => {
     const { entries } = run(order, scriptOf(order));
     const cursor = order.poster?.(entries) ?? 0;
     const asked = entries.slice(0, cursor).reduce(order.project, order.initial);
@@ -90,7 +93,7 @@ describe('hash beside sorted', () => {
     expect(order.offers(full)[0]?.unavailable).toBeDefined();
   });
 
-  test('what a link brings is looked at closely', () => {
+  test('actions from a link are validated', () => {
     expect(order.parse({ do: 'scan', from: 'a' })).toBeUndefined();
     expect(order.parse({ do: 'put', key: 'a'.repeat(9) })).toBeUndefined();
     expect(order.parse({ do: 'back', from: '', to: 'z', x: 1 })).toEqual({

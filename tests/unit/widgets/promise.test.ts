@@ -2,13 +2,13 @@ import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
 import { layoutPromises } from '../../../src/figures/durability/acknowledged-writes/layout.ts';
 import {
-  LIE_DETECTED,
   KEPT_UNACKNOWLEDGED,
+  LIE_DETECTED,
 } from '../../../src/figures/durability/acknowledged-writes/moments.ts';
 import {
+  acknowledgmentOf,
   clientWrites,
   type PromiseState,
-  acknowledgmentOf,
   verdictOf,
 } from '../../../src/figures/durability/acknowledged-writes/projection.ts';
 import { type Proof, prove } from '../../../src/figures/durability/acknowledged-writes/prove.ts';
@@ -43,18 +43,18 @@ const told = ({ store }: PromiseState) => clientWrites(store).map(acknowledgment
 const verdicts = ({ store }: PromiseState) =>
   clientWrites(store).map((write) => verdictOf(write, store));
 
-describe('the figure of promises', () => {
+describe('the figure of durability guarantees', () => {
   test('rewinds', () => checkRewind(promise));
 
   test('survives a power cut anywhere', () => checkCuts({ ...promise, script: [none, full] }));
 
-  test('rewinds a second life, a failed sync and a lying disk', () => {
+  test('rewinds a restart, a failed sync and a lying disk', () => {
     const actions = [none, cut, restart('torn'), full, { do: 'fail-sync' } as const, full, full];
     checkRewind(promise, { ...scriptOf(promise), actions });
     checkRewind(promise, { ...scriptOf(promise), actions: [lie, full, cut, restart('chance')] });
   });
 
-  test('a full write makes earlier ones durable, but nobody tells their client', () => {
+  test('a write with full durability makes earlier writes durable without notifying their clients', () => {
     const state = stateOf(none, full);
     expect(told(state)).toEqual(['written', 'durable']);
     expect(verdicts(stateOf(none, full, none, cut, restart('nothing')))).toEqual([
@@ -64,22 +64,22 @@ describe('the figure of promises', () => {
     ]);
   });
 
-  test('normal syncs by itself, once enough is unsynced', () => {
+  test('normal durability syncs automatically once enough data is unsynced', () => {
     expect(told(stateOf(normal, normal, normal))).toEqual(['written', 'written', 'durable']);
   });
 
-  test('what was kept by chance is kept, whoever was told what', () => {
+  test('a write that survives by chance is shown as kept, whatever was acknowledged', () => {
     expect(verdicts(stateOf(none, none, cut, restart('everything')))).toEqual(['kept', 'kept']);
   });
 
-  test('a write cut before it was answered wrongs nobody, kept or gone', () => {
+  test('an unacknowledged write may be kept or lost without breaking a guarantee', () => {
     const midway: PromiseAction[] = [full, { do: 'cut', after: 3 }];
     expect(told(stateOf(...midway))).toEqual(['nothing']);
     expect(verdicts(stateOf(...midway, restart('nothing')))).toEqual(['gone']);
     expect(verdicts(stateOf(...midway, restart('everything')))).toEqual(['kept']);
   });
 
-  test('after a failed sync the store refuses, and an error may be kept all the same', () => {
+  test('after a failed sync the store rejects writes, and a failed write may still survive', () => {
     const actions: PromiseAction[] = [full, { do: 'fail-sync' }, full, full];
     expect(told(stateOf(...actions))).toEqual(['durable', 'error', 'error']);
     expect(verdicts(stateOf(...actions, cut, restart('everything')))).toEqual([
@@ -89,7 +89,7 @@ describe('the figure of promises', () => {
     ]);
   });
 
-  test('a lie is broken promises, and sometimes the store sees through it', () => {
+  test('a lying disk breaks guarantees, and the store sometimes detects it', () => {
     expect(verdicts(stateOf(full, lie, full, cut, restart('nothing')))).toEqual(['kept', 'broken']);
     const refusals = Array.from({ length: 60 }, (_, seed) => {
       const actions = [lie, full, full, full, full, full, cut, restart('chance')];
@@ -112,14 +112,14 @@ describe('the figure of promises', () => {
     expect(ticks[0]?.x).toBeCloseTo((1 + (512 - 502) / 219) / WRITES_MAX);
   });
 
-  test('the watermark goes on in the next log, past what the last one lost', () => {
+  test('the watermark continues in the next log, past the writes that the previous log lost', () => {
     const { store } = stateOf(none, cut, restart('nothing'), full, none);
     expect(layoutPromises(store, WRITES_MAX).watermark.x).toBeCloseTo(2 / WRITES_MAX);
     const refused = stateOf(none, cut, restart('nothing'), { do: 'fail-sync' }, full, full).store;
     expect(layoutPromises(refused, WRITES_MAX).watermark.x).toBeCloseTo(1 / WRITES_MAX);
   });
 
-  test('the moments that the page links to are what it says they are', () => {
+  test('the moments that the page links to match their descriptions', () => {
     expect(told(stateOf(...KEPT_UNACKNOWLEDGED))).toEqual(['durable', 'nothing']);
     expect(verdicts(stateOf(...KEPT_UNACKNOWLEDGED))).toEqual(['kept', 'kept']);
     const { entries } = run(promise, { ...scriptOf(promise), ...LIE_DETECTED });
@@ -147,7 +147,7 @@ describe('the exercises', () => {
     expect(unsynced(lie, none, cut, restart('nothing'))).toBe('wrong');
   });
 
-  test('second fault: only a lie does it', () => {
+  test('second fault: only a lying disk solves it', () => {
     expect(promised(...LIED_TO)).toBe('right');
     expect(promised(none, cut, restart('nothing'))).toBe('wrong');
     expect(promised(full, lie, cut, restart('nothing'))).toBe('wrong');
@@ -155,7 +155,7 @@ describe('the exercises', () => {
     expect(promised({ do: 'fail-sync' }, full, cut, restart('nothing'))).toBe('wrong');
   });
 
-  test('no fault: every cut of full writes is safe, and a weaker history is found out', () => {
+  test('no fault: fully durable writes survive every power cut, and a weaker history is detected', () => {
     const proof = proofOf(SAFE);
     expect(proof.runs).toBe(proof.runsInAll);
     expect(proof.acknowledged).toBeGreaterThan(0);
@@ -170,7 +170,7 @@ describe('the exercises', () => {
       expect(losesNothing(proofOf(actions)).verdict).toBe('wrong');
   });
 
-  test('the loss that is shown is a run that loses', () => {
+  test('the example run does lose a write', () => {
     const { loss } = proofOf([full, full, none]);
     const { entries } = run(promise, loss?.history ?? scriptOf(promise));
     const state = entries.reduce(promise.project, promise.initial);

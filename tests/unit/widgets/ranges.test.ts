@@ -17,8 +17,8 @@ test('rewinds', () => {
   checkRewind(unchecked, { ...scriptOf(unchecked), actions: SOLUTION });
 });
 
-describe('a client with an old map', () => {
-  test('is sent on, and remembers what it learns', () => {
+describe('a client with a stale range map', () => {
+  test('is redirected and caches the new location', () => {
     const { entries, state } = madeBy(ranges, CORRECTED);
     expect(state.asked).toEqual([
       { node: 11, answer: 'moved' },
@@ -32,7 +32,7 @@ describe('a client with an old map', () => {
     expect(QUESTIONS).toEqual({ corrected: 3, again: 1 });
   });
 
-  test('reads an old value where servers don’t check', () => {
+  test('reads a stale value if servers don’t check range ownership', () => {
     const { state } = madeBy(unchecked, SOLUTION);
     expect(state.read).toEqual({ value: 11, isOld: true });
     expect(madeBy(ranges, SOLUTION).state.read).toEqual({ value: 12, isOld: false });

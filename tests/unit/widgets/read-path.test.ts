@@ -18,15 +18,15 @@ import {
   TURN,
   turnSeeks,
 } from '../../../src/figures/tree/read-path/facts.ts';
+import { layoutLevels, placeOfKey } from '../../../src/figures/tree/read-path/layout.ts';
 import { runOf, verdictOn } from '../../../src/figures/tree/read-path/merge-projection.ts';
 import { race } from '../../../src/figures/tree/read-path/merge-scenario.ts';
 import {
-  NEWEST,
   MERGE_KEYS,
   type MergeAction,
+  NEWEST,
   RUNS,
 } from '../../../src/figures/tree/read-path/merge-world.ts';
-import { layoutLevels, placeOfKey } from '../../../src/figures/tree/read-path/layout.ts';
 import { blockCache, KEYS, readPath } from '../../../src/figures/tree/read-path/scenario.ts';
 import { readsByBits, readsByCache } from '../../../src/figures/tree/read-path/sweeps.ts';
 import {
@@ -56,7 +56,7 @@ function checkSentences(scenario: AnyScenario, actions: readonly AnyAction[]): v
   }
 }
 
-describe('the figure of a get on its way down', () => {
+describe('the figure of the read path of a get', () => {
   test('rewinds', () => {
     checkRewind(readPath);
     checkRewind(readPath, {
@@ -70,7 +70,7 @@ describe('the figure of a get on its way down', () => {
     });
   });
 
-  test('every event has a sentence of its own', () => {
+  test('every event has its own caption', () => {
     const many: ReadAction = { do: 'gets', count: 60, asking: 'there', scanEvery: 20 };
     const counter: ReadAction = { do: 'get', key: COUNTER };
     checkSentences(readPath, [...readPath.script, many, counter]);
@@ -91,7 +91,7 @@ describe('the figure of a get on its way down', () => {
     expect(read({ do: 'get', key: COUNTER }).state.reading?.value).toBe('48');
   });
 
-  test('the memtables are the places that the figure draws, and a scan sees all orders', () => {
+  test('the memtables match the figure, and a scan sees all orders', () => {
     const { state } = read({ do: 'get', key: KEYS.missing });
     const { memtable, frozen } = state.floors;
     const names = state.reading?.asked.slice(0, 2).map(({ place }) => place);
@@ -99,7 +99,7 @@ describe('the figure of a get on its way down', () => {
     expect(read({ do: 'scan' }).state.reading?.keys).toBe(THERE.length + 1);
   });
 
-  test('there is something on every floor, and each block that is read is one of them', () => {
+  test('every level has data, and each block that is read appears in the figure', () => {
     const { state } = read({ do: 'scan' });
     const rows = layoutLevels(state);
     expect(rows.map(({ boxes, ticks }) => boxes.length + ticks.length > 0)).not.toContain(false);
@@ -110,13 +110,13 @@ describe('the figure of a get on its way down', () => {
       for (const { x, width } of boxes) expect(x + width).toBeLessThanOrEqual(1);
   });
 
-  test('keys stand in their order', () => {
+  test('keys are sorted', () => {
     const keys = [COUNTER, ...Array.from({ length: ORDERS }, (_, n) => orderKey(n)), 'z'];
     const places = keys.map(placeOfKey);
     expect(places).toEqual([...places].sort((a, b) => a - b));
   });
 
-  test('what it counts is what the cache counts', () => {
+  test('the figure’s counters match those of the cache', () => {
     const { state } = read({ do: 'gets', count: 100, asking: 'hot', scanEvery: 0 });
     expect(state.totals.hits).toBe(state.cache.hits);
     expect(state.totals.reads).toBe(state.cache.misses);
@@ -124,7 +124,7 @@ describe('the figure of a get on its way down', () => {
     expect(cachedKeys(state.cache).size).toBeLessThanOrEqual(10);
   });
 
-  test('a cached block counts for about what the figure says', () => {
+  test('a cached block is charged about the size that the figure states', () => {
     const { cache } = read({ do: 'open', cacheBlocks: 32, bitsPerKey: 10 }, { do: 'scan' }).state;
     const costs = cache.small.map(({ bytes }) => bytes);
     expect(costs).toHaveLength(STORE.blocks);
@@ -132,7 +132,7 @@ describe('the figure of a get on its way down', () => {
     expect(Math.max(...costs)).toBeGreaterThan(0.75 * CACHED_BLOCK_BYTES);
   });
 
-  test('links hold nothing but what can be done', () => {
+  test('links accept only valid actions', () => {
     expect(readPath.parse({ do: 'open', cacheBlocks: 99, bitsPerKey: 10 })).toBeUndefined();
     expect(readPath.parse({ do: 'gets', count: 1e9, asking: 'hot', scanEvery: 0 })).toBeUndefined();
     expect(readPath.parse({ do: 'gets', count: 9, asking: 'hot', scanEvery: 1 })).toBeUndefined();
@@ -145,8 +145,7 @@ describe('the figure of a get on its way down', () => {
 describe('the figure of the block cache', () => {
   test('rewinds', () => checkRewind(blockCache));
 
-  test('every event has a sentence of its own', () =>
-    checkSentences(blockCache, blockCache.script));
+  test('every event has its own caption', () => checkSentences(blockCache, blockCache.script));
 
   test('the hot blocks outlive a scan, as they would not in an LRU list', () => {
     const { hot, room, scanned, kept, keptByLru, hitsAfter, lruHitsAfter } = keptByScan();
@@ -171,9 +170,9 @@ describe('the race of cursors', () => {
     checkRewind(race, { ...scriptOf(race), actions: [...TURN, scanOf(9, true)] });
   });
 
-  test('every event has a sentence of its own', () => checkSentences(race, TURN));
+  test('every event has its own caption', () => checkSentences(race, TURN));
 
-  test('what the figure says of each entry is what the engine shows, as of any moment, both ways', () => {
+  test('the figure agrees with the engine on each entry, at any snapshot and in both directions', () => {
     const all = RUNS.flatMap(({ tables }) => tables.flat());
     for (let snapshot = 0; snapshot <= NEWEST; snapshot++) {
       const expected = all
@@ -200,7 +199,7 @@ describe('the race of cursors', () => {
         if (a.key === b.key && runOf(a) < runOf(b)) expect(a.sequence).toBeGreaterThan(b.sequence);
   });
 
-  test('by hand: a turn costs a seek in every other run', () => {
+  test('manual stepping: changing direction costs a seek in every other run', () => {
     expect(turnSeeks()).toBe(RUNS.length - 1);
     const { state } = madeBy(race, TURN);
     expect(state.current?.key).toBe('lobster');
@@ -210,7 +209,7 @@ describe('the race of cursors', () => {
     expect(off.state.current).toBeNull();
   });
 
-  test('as of an earlier moment other things are shown', () => {
+  test('an earlier snapshot shows different entries', () => {
     const { shown } = madeBy(race, AS_OF_EARLIER).state;
     expect(shown.find(({ key }) => key === 'crab')?.value).not.toBe('9');
     expect(shown.some(({ key }) => key === 'lobster')).toBe(true);
@@ -225,7 +224,7 @@ describe('what the page says', () => {
     expect(COUNTER_READS).toBe(3);
   });
 
-  test('the sweeps are measured the same again', () => {
+  test('the sweep measurements are reproducible', () => {
     expect(measureAll(readsByCache)).toEqual(KNOWN_CACHE);
     expect(measureAll(readsByBits)).toEqual(KNOWN_BITS);
   });
@@ -245,7 +244,7 @@ describe('the exercise: count block reads', () => {
 
   test('rewinds', () => checkRewind(countReads));
 
-  test('the counts of the engine are right, and no filter was wrong', () => {
+  test('the engine’s counts are accepted, and no filter had a false positive', () => {
     expect(checkCounts(right).verdict).toBe('right');
     expect(Object.values(right)).toEqual([0, 1, 0, 1, 0, 3, expect.any(Number)]);
     expect(right['scan']).toBeGreaterThan(1);

@@ -37,7 +37,7 @@ describe('the figures of the page on the real log', () => {
     checkRewind(forgetful);
   }, 60_000);
 
-  test('the poster is where B has asked its disk for its vote, and has said nothing', () => {
+  test('the poster shows B persisting its vote before it responds', () => {
     const { entries } = run(realLog, scriptOf(realLog));
     const cursor = realLog.poster?.(entries) ?? 0;
     const before = entries.slice(0, cursor).filter(({ node }) => node === B);
@@ -46,7 +46,7 @@ describe('the figures of the page on the real log', () => {
     expect(before.some(({ event }) => event.type === 'raft.persisted')).toBe(false);
   });
 
-  test('the files of a server whose lying disk lost them can be looked at', () => {
+  test('the files of a server can be inspected after its lying disk lost them', () => {
     const player = new Player(realLog);
     for (const button of ['The disk of B lies', 'Run 400 ms', 'Crash B', 'Restart B']) {
       const offer = player.offers.find(({ action }) => realLog.label(action) === button);
@@ -61,7 +61,7 @@ describe('the figures of the page on the real log', () => {
     for (const file of files) expect(bytesOf(file)).toHaveLength(file.size);
   });
 
-  test('the bytes that events tell are those on the simulated disk', () => {
+  test('the bytes in events match those on the simulated disk', () => {
     const { state } = madeBy(realLog, realLog.script);
     let machine: ClusterMachine | undefined;
     run(
@@ -90,13 +90,13 @@ describe('the figures of the page on the real log', () => {
     }
   });
 
-  test('before the vote leaves, term and vote are durable', () => {
+  test('the term and vote are durable before the vote is sent', () => {
     expect(FACTS.persisted).toMatchObject({ term: 1, vote: A });
     expect(FACTS.waitMs).toBeGreaterThan(0);
     expect(FACTS.headerBytes).toBe(64);
   });
 
-  test('a lying disk is found out when its server comes back, and the run stands still', () => {
+  test('a lying disk is detected when its server restarts, and the run stops', () => {
     const lied = [lie, ...realLog.script];
     const { state, entries } = madeBy(realLog, lied);
     expect(state.violation?.invariant).toBe('what was persisted stays');
@@ -109,7 +109,7 @@ describe('the figures of the page on the real log', () => {
     expect(madeBy(realLog, realLog.script).state.violation).toBeUndefined();
   });
 
-  test('a lie told where the figure stands at first is about the vote', () => {
+  test('a disk that lies at the initial position loses the vote', () => {
     const whole = run(realLog, scriptOf(realLog));
     const cursor = realLog.poster?.(whole.entries) ?? 0;
     const actions = [
@@ -123,7 +123,7 @@ describe('the figures of the page on the real log', () => {
     expect(violation?.entries).toHaveLength(2);
   });
 
-  test('a disk that begins to lie says so', () => {
+  test('a disk that starts to lie is reported', () => {
     const events = madeBy(realLog, [lie]).entries.map(({ event }) => event as EngineEvent);
     expect(events).toContainEqual({ type: 'node.disk', syncTicks: 0, stuck: false, lies: true });
     expect(madeBy(realLog, [lie]).state.nodes[1]?.diskLies).toBe(true);
@@ -131,7 +131,7 @@ describe('the figures of the page on the real log', () => {
     expect(madeBy(realLog, [lie, well]).state.nodes[1]?.diskLies).toBe(false);
   });
 
-  test('the same actions: one leader a term on honest disks, two on those that lie', () => {
+  test('the same actions elect one leader per term on honest disks and two on lying disks', () => {
     expect(FACTS.honest.violation).toBeUndefined();
     expect(FACTS.honest.leaders.map(({ term }) => term)).toEqual([1, 2]);
     expect(FACTS.lying.violation?.invariant).toBe('election safety');
@@ -142,7 +142,7 @@ describe('the figures of the page on the real log', () => {
   });
 });
 
-test('a violation is told with the letters of the servers', () => {
+test('a violation names servers by letter', () => {
   expect(withLetters('server 1 and 3 became leader of term 1')).toBe(
     'servers A and C became leader of term 1',
   );

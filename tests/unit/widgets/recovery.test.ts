@@ -50,7 +50,7 @@ const cursorAfter = (count: number, type: string) =>
 describe('crash anywhere', () => {
   test('rewinds', () => checkRewind(crashAnywhere));
 
-  test('what the client may add rewinds too', () => {
+  test('rewinds after further client actions', () => {
     for (const { action } of crashAnywhere.offers(states.at(-1) as CrashState))
       checkRewind(crashAnywhere, {
         ...whole.history,
@@ -64,7 +64,7 @@ describe('crash anywhere', () => {
     expect(whole.entries.filter(({ event }) => event.type === 'store.obsolete')).toHaveLength(1);
   });
 
-  test('at every event and for every disk, a prefix with every promise is recovered', () => {
+  test('recovery yields a prefix with every durable write, at every event and for every disk', () => {
     const disks: Partial<DiskChoice>[] = [
       { keeps: 'nothing' },
       { keeps: 'torn' },
@@ -83,14 +83,14 @@ describe('crash anywhere', () => {
     }
   });
 
-  test('the worst disk keeps what is durable by the picture, neither more nor less', () => {
+  test('the worst-case disk keeps exactly what the figure shows as durable', () => {
     for (const [cursor, state] of states.entries())
       expect(crash(cursor, { keeps: 'nothing' }).survived, `event ${cursor}`).toBe(
         durableCount(state),
       );
   });
 
-  test('the staircase: every write becomes durable once, and before anybody is told so', () => {
+  test('the staircase: every write becomes durable once, before it is acknowledged as durable', () => {
     const { asked, promised, durable } = stepsOf(states);
     expect(durable.flatMap(({ writes }) => writes)).toEqual([1, 2, 3, 4, 5, 6, 7]);
     for (const [at, count] of promised.entries()) {
@@ -99,7 +99,7 @@ describe('crash anywhere', () => {
     }
   });
 
-  test('other rolls are other disks', () => {
+  test('different random draws give different disk states', () => {
     const survivors = (roll: number) => states.map((_, at) => crash(at, { roll }).survived).join();
     expect(new Set([1, 2, 3, 4].map(survivors)).size).toBe(4);
   });
@@ -114,7 +114,7 @@ describe('crash anywhere', () => {
     expect(outcome.survived).toBe(6);
   });
 
-  test('before the edit, the table is there and nobody names it', () => {
+  test('before the edit, the table exists but is unreferenced', () => {
     const cursor = cursorAfter(1, 'table.finish');
     const outcome = crash(cursor, { keeps: 'everything' });
     const rows = diskRows(stateAfter(states[cursor] as CrashState, outcome), names);
@@ -134,7 +134,7 @@ describe('crash anywhere', () => {
     ]);
   });
 
-  test('the poster shows a write that was told "written" and is gone', () => {
+  test('the poster shows a write that was acknowledged as "written" and then lost', () => {
     const cursor = crashAnywhere.poster?.(whole.entries) ?? 0;
     const state = states[cursor] as CrashState;
     const outcome = crashAt(crashAnywhere, whole, cursor, state);
@@ -145,7 +145,7 @@ describe('crash anywhere', () => {
     );
   });
 
-  test('a disk that lies makes the store break its promises', () => {
+  test('a lying disk makes the store break its guarantees', () => {
     const disk = { do: 'disk', keeps: 'nothing', roll: 1, lies: true } as const;
     const lying = lived([disk, ...crashAnywhere.script.slice(1)]);
     const last = lying.states.at(-1) as CrashState;
@@ -155,7 +155,7 @@ describe('crash anywhere', () => {
     expect(verdictOf(outcome, last).verdict).toBe('wrong');
   });
 
-  test('on a disk that lies nothing throws, wherever the power goes', () => {
+  test('nothing throws on a lying disk, wherever the power is cut', () => {
     for (let roll = 0; roll < 5; roll++) {
       const disk = { do: 'disk', keeps: 'chance', roll, lies: true } as const;
       const lying = lived([disk, ...crashAnywhere.script.slice(1)]);
@@ -173,7 +173,7 @@ describe('crash anywhere', () => {
     }
   });
 
-  test('any outcome can be looked into, step by step', () => {
+  test('any outcome can be inspected step by step', () => {
     const { actions } = crash(80);
     const link = encodeLink(recoverySteps.id, {
       history: { ...whole.history, actions },
@@ -244,7 +244,7 @@ describe('recovery, step by step', () => {
     expect(new Set(seen).size).toBe(STEPS.length - 1); // the last one is the event of being open
   });
 
-  test('cut at any of its events, recovery does the same when it is tried again', () => {
+  test('recovery interrupted at any event gives the same result when retried', () => {
     const { entries, spans } = run(recoverySteps, script);
     const end = entries.length;
     const last = entries.reduce(recoverySteps.project, recoverySteps.initial);
@@ -259,7 +259,7 @@ describe('recovery, step by step', () => {
     }
   });
 
-  test('the next log decrees where the torn one ended', () => {
+  test('the next log records where the torn log ended', () => {
     const more: CrashAction[] = [
       { do: 'write', operations: [['flo', '60']], sync: 'full' },
       { do: 'cut' },

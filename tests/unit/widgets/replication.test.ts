@@ -38,7 +38,7 @@ describe('the figures of the page on replication', () => {
     expect(termsAfter(4)).toEqual(['1 1 3', '1 2 4', '1 2 4', '1 2 4', '1 2 4']);
   });
 
-  test('in (c) the entry is on a majority, and nobody calls it committed', () => {
+  test('in (c) the entry is on a majority but is not committed', () => {
     for (const { commitIndex } of logsAfter(figureEight.script.slice(0, 3)))
       expect(commitIndex).toBeLessThan(2);
   });
@@ -55,12 +55,12 @@ describe('the figures of the page on replication', () => {
     }
   });
 
-  test('a stage that nobody knows does nothing', () => {
+  test('an unknown stage does nothing', () => {
     const actions: ClusterAction[] = [{ do: 'stage', stage: 'no such' }];
     expect(madeBy(figureEight, actions).error).toBeUndefined();
   });
 
-  test('numbers of the prose', () => {
+  test('the numbers in the prose are correct', () => {
     expect(ANSWER_MS).toBeGreaterThan(20);
     expect(ANSWER_MS).toBeLessThan(120);
     expect(STAGE_ENDS).toEqual(STAGE_ENDS.toSorted((a, b) => a - b));

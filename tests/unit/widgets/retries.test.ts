@@ -18,7 +18,7 @@ import { checkRewind } from '../../../src/player/check-scenario.ts';
 import { scriptOf } from '../../../src/player/history.ts';
 import { type Coordinates, historyAt, measureAt, placesOf } from '../../../src/sweep/sweep.ts';
 
-test('the agenda goes by time, and keeps the order of what is planned for the same moment', () => {
+test('the agenda is ordered by time and preserves insertion order on ties', () => {
   const agenda = new Agenda();
   const done: string[] = [];
   const plan = (atMs: number, name: string) => agenda.at(atMs, () => done.push(name));
@@ -34,7 +34,7 @@ test('the agenda goes by time, and keeps the order of what is planned for the sa
   expect(done).toEqual(['a', 'b', 'b too', 'c', 'd']);
 });
 
-describe('a second of twenty clients', () => {
+describe('twenty clients for one second', () => {
   test('rewinds', () => void checkRewind(crowd));
 
   test.each(PROGRAMS)('each commit is counted once: %s', (program) => {
@@ -44,7 +44,7 @@ describe('a second of twenty clients', () => {
     expect(state.counter).toBe(state.committed);
   });
 
-  test('on one key, commits are a thinking time apart', () => {
+  test('commits on one key are one think time apart', () => {
     const actions: CrowdAction[] = [{ do: 'run', thinkMs: 20, program: 'at-once' }];
     const committedMs = madeBy(crowd, actions).entries.flatMap(({ event }) =>
       event.type === 'client.try' && event.isCommitted ? [event.endedMs] : [],
@@ -53,7 +53,7 @@ describe('a second of twenty clients', () => {
       if (index > 0) expect(ms - (committedMs[index - 1] ?? 0)).toBeGreaterThanOrEqual(20);
   });
 
-  test('captions tell a try and the sum', () => {
+  test('captions describe an attempt and the total', () => {
     const { entries, state } = madeBy(crowd, crowd.script);
     const said = (at: number) => {
       const entry = entries.at(at);
@@ -76,7 +76,7 @@ describe('what the page says', () => {
   const row = (settings: Coordinates) =>
     placesOf(againstThinking, settings).map((at) => measureAt(againstThinking, at));
 
-  test('increments fall with thinking, while tries are thrown away', () => {
+  test('throughput falls as think time grows, and attempts are wasted', () => {
     const values = row({ program: 0, requestMs: 0.5 });
     const committed = values.map((value) => value['committed'] ?? 0);
     expect(committed).toEqual(committed.toSorted((a, b) => b - a));
@@ -84,7 +84,7 @@ describe('what the page says', () => {
     expect(second(10).committed).toBeLessThan(second(0).committed / 2);
   });
 
-  test('without pauses the store works for nothing, and a slow one does worse', () => {
+  test('without backoff the store wastes work, and a slow store does worse', () => {
     expect(second(10, 'at-once').busy).toBeGreaterThan(90);
     expect(slowSecond(2, 'at-once').committed).toBeLessThan(slowSecond(2, 'pauses').committed / 2);
   });
@@ -94,14 +94,14 @@ describe('what the page says', () => {
     expect(second(10, 'add').committed).toBeGreaterThan(2 * second(10).committed);
   });
 
-  test('a long transaction among short ones never gets through', () => {
+  test('a long transaction among short ones starves', () => {
     const { tries, made, committed } = longAmongShort();
     expect(tries).toBeGreaterThan(5);
     expect(made).toBe(0);
     expect(committed).toBeGreaterThan(5 * CLIENTS);
   });
 
-  test('every place of the plot is a link that is understood', () => {
+  test('every point of the plot has a valid link', () => {
     for (const program of PROGRAMS.keys())
       for (const at of placesOf(againstThinking, { program, requestMs: 1 })) {
         const { actions } = historyAt(againstThinking, at);

@@ -26,7 +26,7 @@ describe('the same seed twice', () => {
     expect(entries.filter((entry) => twins.mark?.(entry)?.kind === 'sync')).toHaveLength(1);
   });
 
-  test('a clock parts them where server C draws its timeout, and a link keeps what it said', () => {
+  test('a real clock makes the runs diverge at C’s timeout, and a link preserves the clock reading', () => {
     const actions: TwinsAction[] = [
       { do: 'run', number: 3, clocks: [1_767_000_000_000, 1_767_000_000_033] },
     ];
@@ -63,7 +63,7 @@ describe('an engine without one of its rules', () => {
     expect(runSeed(swarmWorld, 'everything', 3).violation).toBeUndefined();
   });
 
-  test('a seed that goes wrong is found, made short, and looks the same in the figure', async () => {
+  test('a failing seed is found, shrunk, and reproduced in the figure', async () => {
     const bug = BUGS[1]!;
     const { swarmWorld: make } = await bug.load();
     const outcome = runSeed(make, 'everything', 3);

@@ -25,7 +25,7 @@ const history = (actions: readonly ListAction[]) => ({ ...scriptOf(skipList), ac
 describe('the figure of a skip list', () => {
   test('rewinds', () => checkRewind(skipList));
 
-  test('rewinds inserts, one that is there, and other coins', () => {
+  test('rewinds inserts, a duplicate key, and different coin flips', () => {
     const insert = { do: 'insert', key: 'm', height: 3 } as const;
     checkRewind(skipList, history([build, insert, insert, { do: 'search', key: 'z' }]));
     for (let seed = 1; seed < 9; seed++)
@@ -38,7 +38,7 @@ describe('the figure of a skip list', () => {
       );
   });
 
-  test('every key is found, and none between them, whatever the coins', () => {
+  test('every key is found, and no absent key, for any coin flips', () => {
     for (const heights of [HEIGHTS, flipCoins(3), KEYS.map(() => 1), KEYS.map(() => LEVELS)]) {
       for (const key of 'abcdefghijklmnopqrstuvwxyz') {
         const { state } = madeBy(skipList, [
@@ -50,7 +50,7 @@ describe('the figure of a skip list', () => {
     }
   });
 
-  test('heights all 1 are a list; all the greatest are one too, looked at on every level', () => {
+  test('the structure degenerates to a list if all heights are 1 or all are the maximum', () => {
     const nth = KEYS.indexOf('p') + 1;
     expect(COMPARED.lowest).toBe(nth);
     expect(COMPARED.highest).toBe(nth + LEVELS - 1);
@@ -81,7 +81,7 @@ describe('the figure of a skip list', () => {
     }
   });
 
-  test('an insert links from level 0 up and touches no more levels than it is high', () => {
+  test('an insert links from level 0 up and touches no level above its height', () => {
     const { entries, state } = madeBy(skipList, [build, { do: 'insert', key: 'm', height: 3 }]);
     const linked = entries.flatMap(({ event }) => (event.type === 'list.link' ? [event] : []));
     expect(linked.map(({ level, from, to }) => [level, from, to])).toEqual([
@@ -93,7 +93,7 @@ describe('the figure of a skip list', () => {
     expect(comparisons(state)).toBe(7);
   });
 
-  test('links that ask for nonsense are refused', () => {
+  test('invalid links are refused', () => {
     const bad = [
       { do: 'build', heights: [1] },
       { do: 'build', heights: KEYS.map(() => 9) },
@@ -107,7 +107,7 @@ describe('the figure of a skip list', () => {
 });
 
 describe('the exercise "insert by hand"', () => {
-  test('the new node comes in on as many levels as it is high', () => {
+  test('the new node is linked on as many levels as its height', () => {
     expect(realAnswers().filter(({ from }) => from !== 'none')).toHaveLength(COMING.height);
   });
 });
@@ -116,7 +116,8 @@ describe('the figure of two threads', () => {
   const begin = (swap: 'compare' | 'store'): ThreadsAction => ({ do: 'begin', swap });
 
   test('rewinds', () => checkRewind(threads));
-  test('rewinds broken', () => checkRewind(threads, { ...scriptOf(threads), actions: BROKEN }));
+  test('rewinds the broken variant', () =>
+    checkRewind(threads, { ...scriptOf(threads), actions: BROKEN }));
 
   test('the poster is the swap that comes too late', () => {
     const { entries } = run(threads, scriptOf(threads));
@@ -124,12 +125,12 @@ describe('the figure of two threads', () => {
     expect(entries[poster - 1]?.event).toMatchObject({ op: 'cas', succeeded: false });
   });
 
-  test('the same turns lose nothing with compare-and-swap, and a key with plain stores', () => {
+  test('the same interleaving loses nothing with compare-and-swap, and a key with plain stores', () => {
     expect(madeBy(threads, threads.script).state).toMatchObject({ lost: [], retries: 1 });
     expect(madeBy(threads, BROKEN).state).toMatchObject({ lost: ['d'], retries: 0 });
   });
 
-  test('no order of turns loses anything, and many lose something when it is broken', () => {
+  test('no interleaving loses a key, but many do in the broken variant', () => {
     const outcomes = { compare: 0, store: 0 };
     for (const swap of ['compare', 'store'] as const) {
       for (let order = 0; order < 1 << 8; order++) {
@@ -153,7 +154,7 @@ describe('the figure of two threads', () => {
 describe('the sweep of large lists', () => {
   test('rewinds', () => checkRewind(cost, { ...scriptOf(cost), actions: withAllOdds(64) }));
 
-  test('coins cost about the logarithm; without them a search walks half of the list', () => {
+  test('random heights give logarithmic searches; without them a search walks half the list', () => {
     for (const [i, { half = 0, quarter = 0, none = 0 }] of KNOWN_COST.entries()) {
       const keys = costSweep.x.values[i] ?? 0;
       const levels = Math.log2(keys);
@@ -171,7 +172,7 @@ describe('the sweep of large lists', () => {
   });
 });
 
-test('the codes in the prose say what the prose says', () => {
+test('the codes in the prose match their descriptions', () => {
   const bandit = CODES.find(({ key }) => key === 'bandit');
   expect(PROBE.offset).toBe(bandit?.offset);
   expect(Number.parseInt(bandit?.code ?? '', 16)).toBeLessThan(Number.parseInt(PROBE.code, 16));

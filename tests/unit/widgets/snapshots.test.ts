@@ -19,7 +19,7 @@ describe('the figures of the page on snapshots', () => {
     checkRewind(catchUp);
   }, 60_000);
 
-  test('the poster is where the network is whole again, and what C needs is gone', () => {
+  test('the poster shows the healed network, with the entries that C needs already discarded', () => {
     const { entries } = run(snapshots, scriptOf(snapshots));
     const cursor = snapshots.poster?.(entries) ?? 0;
     const healing = snapshots.script.slice(0, -1);
@@ -32,7 +32,7 @@ describe('the figures of the page on snapshots', () => {
     expect(c?.log.base).toBe(0);
   });
 
-  test('C is caught up in several chunks, and goes on with entries', () => {
+  test('C catches up in several chunks and then receives entries', () => {
     const { state, entries } = madeBy(snapshots, snapshots.script);
     expect(isCaughtUp(state)).toBe(true);
     expect(state.violation).toBeUndefined();
@@ -44,7 +44,7 @@ describe('the figures of the page on snapshots', () => {
     expect(filesOn(state, C).map(({ name }) => name.slice(-4))).toContain('.snp');
   });
 
-  test('a lost chunk is sent again, from where it stopped', () => {
+  test('the transfer resumes from a lost chunk', () => {
     const { state } = madeBy(snapshots, LOSE_A_CHUNK);
     expect(FACTS.lost).toBe(CHUNK_BYTES);
     expect(FACTS.next).toBe(FACTS.lost);

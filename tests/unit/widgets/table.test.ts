@@ -36,7 +36,7 @@ describe('the figure of a table and its tree', () => {
     }
   });
 
-  test('does not find what is not there, wherever it would be', () => {
+  test('does not find absent keys, wherever they would sort', () => {
     const neighbors = STOCK.flatMap(([key]) => [`${key}a`, key.slice(0, -1), `${key} `]);
     for (const key of ['!', 'zebra', ...OFFERED.slice(-1), ...neighbors]) {
       const { played, state } = lookUp(key);
@@ -47,17 +47,17 @@ describe('the figure of a table and its tree', () => {
     expect(lookUp(OFFERED.at(-1) ?? '').state.answer?.byFilter).toBe(true);
   });
 
-  test('one lookup does not remember the one before', () => {
+  test('lookups are independent of each other', () => {
     expect(lookUp('squid:giant', 'crab:blue').state).toEqual(lookUp('crab:blue').state);
   });
 
-  test('opening reads both ends, and says so', () => {
+  test('opening reads both ends of the file and reports it', () => {
     const { state } = lookUp();
     const ends = STOCK_SHAPE.regions.filter(({ id }) => !id.startsWith('block'));
     expect(state.openBytes).toBe(ends.reduce((sum, { span }) => sum + span.size, 0));
   });
 
-  test('the end of a lookup says what it cost', () => {
+  test('the last caption of a lookup reports its cost', () => {
     const { played, state } = lookUp('eel:moray');
     const last = played.entries.at(-1);
     if (!last) throw new Error('nothing happened');
@@ -66,7 +66,7 @@ describe('the figure of a table and its tree', () => {
     );
   });
 
-  test('links ask for keys that can be typed', () => {
+  test('links accept only keys that can be typed', () => {
     for (const key of ['', 'ä', 'x'.repeat(25), 7, undefined])
       expect(tableLookup.parse({ do: 'get', key })).toBeUndefined();
     expect(tableLookup.parse({ do: 'get', key: 'eel' })).toEqual({ do: 'get', key: 'eel' });
@@ -74,7 +74,7 @@ describe('the figure of a table and its tree', () => {
 });
 
 describe('the shape of a table', () => {
-  test('is what was written', () => {
+  test('matches what was written', () => {
     const entries = STOCK_SHAPE.blocks.flatMap((block) => block.entries);
     expect(entries.map(({ key, value }) => [key, value])).toEqual(STOCK);
     for (const { entries: inBlock, restarts } of STOCK_SHAPE.blocks)
@@ -82,7 +82,7 @@ describe('the shape of a table', () => {
         if (restarts.includes(at)) expect(entry.shared).toBe(0);
   });
 
-  test('every byte belongs to something, and that thing has the byte', () => {
+  test('every byte maps to a part that contains it', () => {
     for (let offset = 0; offset < STOCK_SHAPE.bytes.length; offset++) {
       const { from = -1, to = -1 } = bytesOfId(STOCK_SHAPE, idAt(STOCK_SHAPE, offset) ?? '') ?? {};
       expect(offset).toBeGreaterThanOrEqual(from);
@@ -99,7 +99,7 @@ describe('the shape of a table', () => {
     }
   });
 
-  test('searches halve what is left', () => {
+  test('each search step halves the remaining range', () => {
     for (const [key] of STOCK) {
       const { probes, found } = searchIndex(STOCK_SHAPE, key);
       expect(probes.length).toBeLessThanOrEqual(Math.ceil(Math.log2(STOCK_SHAPE.blocks.length)));
@@ -109,7 +109,7 @@ describe('the shape of a table', () => {
     }
   });
 
-  test('the page says true things of it', () => {
+  test('matches the claims on the page', () => {
     expect(FACTS).toMatchObject({ entries: STOCK.length, blocks: 5, footerBytes: 64 });
     expect(FACTS.storedKeyBytes).toBeLessThan(FACTS.keyBytes);
     expect(readsOf()).toMatchObject({ blocks: 1 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Departures } from '../../../src/labs/tabs/departures.ts';
 
-test('the pause is the longest answer around the moment when a tab was closed', () => {
+test('the pause is the slowest response around the time that a tab was closed', () => {
   const departures = new Departures();
   departures.asked(0)(900); // long before
   const blocked = departures.asked(1_000);
@@ -14,7 +14,7 @@ test('the pause is the longest answer around the moment when a tab was closed', 
   expect(departures.usualMs).toBe(999);
 });
 
-test('a pause goes on until there is an answer, however long that takes', () => {
+test('a pause lasts until a response arrives, however long that takes', () => {
   const departures = new Departures();
   departures.left(1, false, 0);
   const answered = departures.asked(100);

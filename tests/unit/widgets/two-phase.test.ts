@@ -22,7 +22,7 @@ const start: TwoPhaseAction = { do: 'run', ticks: 10 * TICKS_PER_MS };
 const wait: TwoPhaseAction = { do: 'run', ticks: 400 * TICKS_PER_MS };
 
 describe('the figure of two-phase commit', () => {
-  test('rewinds, and so it does when the coordinator comes back', () => {
+  test('rewinds, including after the coordinator restarts', () => {
     checkRewind(twoPhase);
     const back = [...BLOCKED, switchOf(coordinator, true).action, wait];
     checkRewind(twoPhase, { ...scriptOf(twoPhase), actions: back });
@@ -38,7 +38,7 @@ describe('the figure of two-phase commit', () => {
     expect(state.requests.map(({ outcome }) => outcome)).toEqual(['no answer yet', 'aborted']);
   });
 
-  test('without a crash the money goes over, and for a while it is on its way', () => {
+  test('without a crash the transfer completes, and the money is briefly in flight', () => {
     const { entries, state } = madeBy(twoPhase, [start, ours, others]);
     expect(state.accounts.map(({ balance }) => balance)).toEqual([60, 100, 130, 110]);
     const ways = new Set<number>();
@@ -50,7 +50,7 @@ describe('the figure of two-phase commit', () => {
     expect(ways.size).toBeGreaterThan(1);
   });
 
-  test('crash any server after any message: the sum is always the same, and nobody stays in doubt', () => {
+  test('a crash of any server after any message preserves the total and leaves no participant in doubt', () => {
     const { entries } = madeBy(twoPhase, [start, ours]);
     const sent = entries.filter(({ event }) => event.type === 'net.send');
     expect(sent.length).toBeGreaterThan(8);
@@ -69,7 +69,7 @@ describe('the figure of two-phase commit', () => {
       }
   });
 
-  test('links hold what can be done here, and nothing else', () => {
+  test('links accept only valid actions', () => {
     for (const action of [start, ours, others, switchOf(coordinator, false).action])
       expect(parseTwoPhase(action)).toEqual(action);
     for (const other of [

@@ -34,7 +34,7 @@ describe('one function in five languages', () => {
     expect(ENGINE.lines[state.line ?? -1]).toMatch(/return|throw/);
   });
 
-  test.each(PORTS)('each line of $name has a twin', ({ lines, twins }) => {
+  test.each(PORTS)('each line of $name has a counterpart', ({ lines, twins }) => {
     expect(lines).toHaveLength(twins.length);
     expect(Math.max(...twins.flat())).toBeLessThan(ENGINE.lines.length);
     // What is compared, added and said stands in twins alike.
@@ -62,7 +62,7 @@ test.each<[TrapName, string]>([
   expect(outputOf(name)).toBe(output);
 });
 
-test('the engine uses a small language', () => {
+test('the engine uses a small subset of the language', () => {
   expect(UNUSED).toContain('enum');
   expect(UNUSED).toContain('any');
   expect(USED.every(({ count }) => count > 100)).toBe(true);

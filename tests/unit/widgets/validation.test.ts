@@ -21,14 +21,14 @@ test('rewinds, with every way to read', () => {
   checkRewind(validation, { ...scriptOf(validation), actions });
 });
 
-test('the poster asks, and the script answers', () => {
+test('the poster poses the question, and the script answers it', () => {
   const { entries, state } = madeBy(validation, validation.script);
   const poster = validation.poster?.(entries) ?? 0;
   expect(entries[poster - 1]?.event.type).toBe('client.ask');
   expect(state).toMatchObject({ result: 'refused', conflictHour: 11 });
 });
 
-test('a commit is refused where another one falls into what was read, and nowhere else', () => {
+test('a transaction aborts exactly when another commit writes to a range that it read', () => {
   for (const { read, hours } of refusals()) {
     const { spans } = stateOf(read);
     const inside = HOURS.filter((hour) => spans.some(({ from, to }) => hour >= from && hour < to));
@@ -38,7 +38,7 @@ test('a commit is refused where another one falls into what was read, and nowher
   expect(stateOf('nothing', ...HOURS).result).toBe('committed');
 });
 
-test('what was read ends where the scan did', () => {
+test('the read range ends where the scan ended', () => {
   expect(stateOf('get 10:00').spans).toEqual([{ from: 10, to: 11 }]);
   expect(stateOf('scan to the first booking').spans).toEqual([{ from: 9, to: 15 }]);
   expect(stateOf('scan the whole day').spans).toEqual([{ from: 9, to: 17 }]);
@@ -51,7 +51,7 @@ test('the reason names the hour that was written', () => {
   expect(said.at(-1)).toContain('Refused: what it has seen of 11:00 is no longer true.');
 });
 
-test('a link brings nothing else', () => {
+test('invalid actions in a link are rejected', () => {
   for (const bad of [
     null,
     { do: 'run', read: 'everything', others: [] },

@@ -1,5 +1,5 @@
-// The workbench: its controls are the engine's options, its load asks what it was told to, and its
-// worker's side does what the buttons say, here over memory.
+// Tests the workbench: its controls match the engine's options, its load generator follows its
+// settings, and its worker carries out the button commands, here on in-memory storage.
 
 import { expect, test } from 'vitest';
 import {
@@ -17,11 +17,11 @@ import { Host } from '../../../src/labs/workbench/host.ts';
 import { latencyBars } from '../../../src/labs/workbench/latency-view.ts';
 import { levelBars } from '../../../src/labs/workbench/levels-view.ts';
 import {
-  validateLoad,
   KNOBS,
   LOAD_DEFAULT,
   type LoadSettings,
   PRESETS,
+  validateLoad,
 } from '../../../src/labs/workbench/load.ts';
 import {
   defaultTuning,
@@ -92,7 +92,7 @@ test('every option that can be changed has a control, with the default of the en
   expect(store.options).toEqual(before);
 });
 
-test('the ranges of the controls are those of the engine', async () => {
+test('the ranges of the controls match those of the engine', async () => {
   const ascending = { level0Tables: 1, slowdownTables: 1, stopTables: 65_536 };
   for (const control of controls) {
     if (control.kind === 'choice') {
@@ -111,7 +111,7 @@ test('the ranges of the controls are those of the engine', async () => {
   }
 });
 
-test('the options of opening, too', async () => {
+test('the controls for open options also match the engine', async () => {
   for (const { name, low, high } of OPENING_CONTROLS) {
     for (const value of [low, high]) {
       const { files } = await memoryFiles().mount();
@@ -135,7 +135,7 @@ test('buttons double and halve sizes, count by one, and stay within the range', 
   expect([stepped(bloom, 10, true), stepped(bloom, 1, false)]).toEqual([11, 1]);
 });
 
-test('sizes, counts and times are read and written', () => {
+test('sizes, counts and times are parsed and formatted', () => {
   for (const bytes of [0, 1, 4096, 5000, 2 ** 20, 3 * 2 ** 30])
     expect(parseBytes(editableBytes(bytes))).toBe(bytes);
   expect([parseBytes('4m'), parseBytes('1.5 KiB'), parseBytes(' 12 ')]).toEqual([
@@ -159,8 +159,9 @@ test('sizes, counts and times are read and written', () => {
   expect(shortTime(5, 100)).toBe('< 0.1 ms');
 });
 
-test('every preset is a load, and what is out of range is said', () => {
-  for (const { load } of PRESETS) expect(validateLoad({ ...LOAD_DEFAULT, ...load })).toBeUndefined();
+test('every preset is a valid workload, and out-of-range values are reported', () => {
+  for (const { load } of PRESETS)
+    expect(validateLoad({ ...LOAD_DEFAULT, ...load })).toBeUndefined();
   for (const { name, high } of KNOBS)
     expect(validateLoad({ ...LOAD_DEFAULT, keys: 1, valueBytes: 8, [name]: high + 1 })).toContain(
       'whole number',
@@ -171,7 +172,7 @@ test('every preset is a load, and what is out of range is said', () => {
   expect(validateLoad({ ...LOAD_DEFAULT, keys: 1_000_000, valueBytes: 4096 })).toContain('256 MiB');
 });
 
-test('records know their key, and shrink as they were told to', () => {
+test('records identify their key and compress by the configured ratio', () => {
   const load: LoadSettings = { ...LOAD_DEFAULT, valueBytes: 200, compressiblePercent: 75 };
   const value = new Records(load, new Random(1)).value(1234);
   expect(value).toHaveLength(200);
@@ -182,7 +183,7 @@ test('records know their key, and shrink as they were told to', () => {
   expect(numberOfKey(keyOf(987_654))).toBe(987_654);
 });
 
-test('key numbers come in the order that was asked for', () => {
+test('key numbers follow the requested order', () => {
   const draw = (order: LoadSettings['order']) => {
     const pick = pickerOf({ ...LOAD_DEFAULT, keys: 100, order }, new Random(1));
     const counts = new Array<number>(100).fill(0);
@@ -194,7 +195,7 @@ test('key numbers come in the order that was asked for', () => {
   expect(Math.max(...draw('zipfian'))).toBeGreaterThan(1000);
 });
 
-test('a stall counts for what it kept waiting, a late timer does not', () => {
+test('a stall counts toward the latency of delayed operations, but a late timer does not', () => {
   const pace = new Pace(1000, 0); // one every millisecond
   expect(pace.take(0)).toBe(0);
   expect(pace.waitMs(0.25)).toBeCloseTo(0.75);
@@ -209,7 +210,7 @@ test('a stall counts for what it kept waiting, a late timer does not', () => {
   expect([flatOut.waitMs(3), flatOut.take(3), flatOut.behind(9)]).toEqual([0, 3, 0]);
 });
 
-test('latencies fall into bars that hold them all, from what the clock can tell on', () => {
+test('histogram bars cover all latencies, starting at the clock resolution', () => {
   const histogram = new Histogram();
   for (const us of [0, 15, 16, 31, 32, 5_000_000]) histogram.record(us);
   const bars = latencyBars(histogram.buckets());
@@ -259,7 +260,7 @@ async function bench(tuning: TuningOptions = { ...START_TUNING, ...SMALL }): Pro
 const doneIn = ({ totals }: Reading) =>
   Object.values(totals).reduce((sum, { count }) => sum + count, 0);
 
-test('a load runs, every answer is right, and it is seen in the levels and the lines', async () => {
+test('a workload runs with correct results and appears in the levels and charts', async () => {
   const { host, readings, ended } = await bench();
   await host.calls.startLoad(LOAD);
   await until(() => (readings.at(-1)?.properties.compactions ?? 0) > 1);
@@ -323,7 +324,7 @@ test('a target rate is kept', async () => {
   await host.calls.close(undefined);
 });
 
-test('a crash under load loses no acknowledged write, and the load goes on', async () => {
+test('a crash under load loses no acknowledged write, and the workload continues', async () => {
   const { host, readings, ended } = await bench();
   await host.calls.startLoad(LOAD);
   await until(() => (readings.at(-1)?.properties.flushes ?? 0) > 0);
@@ -339,7 +340,7 @@ test('a crash under load loses no acknowledged write, and the load goes on', asy
   await host.calls.close(undefined);
 });
 
-test('what the other buttons do', async () => {
+test('the remaining buttons work', async () => {
   const { host, readings } = await bench();
   await host.calls.startLoad({ ...LOAD, rate: 2000 });
   await until(() => (readings.at(-1)?.properties.flushes ?? 0) > 0);
@@ -373,7 +374,7 @@ test('an option out of range is refused, with its code, and nothing changes', as
   await host.calls.close(undefined);
 });
 
-test('a load that fails says why, once, and stops', async () => {
+test('a failing workload reports the reason once and stops', async () => {
   const source = memoryFiles('full', { capacityBytes: 300_000 });
   const ended: string[] = [];
   const host = new Host(

@@ -14,7 +14,7 @@ describe('a world of any size', () => {
     checkRewind(worldOf(size));
   });
 
-  test.each(SIZES)('of %i servers: a link of the console opens the very run', (nodes) => {
+  test.each(SIZES)('of %i servers: a link from the console opens the same run', (nodes) => {
     const cluster = new ClusterConsole({ nodes, seed: 11 }, 'https://example.org/');
     cluster.run(700);
     cluster.put('a', '1');
@@ -62,7 +62,7 @@ describe('a swarm run', () => {
     expect(shown.length).toBeGreaterThan(1000);
   });
 
-  test('there is none of another name', () => {
+  test('an unknown name is rejected', () => {
     expect(swarmOf('swarm-raft-99')).toBeUndefined();
     expect(swarmOf('raft-5')).toBeUndefined();
   });
