@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { answerer } from '../../../bench/answer.ts';
 import type { Peer } from '../../../bench/peer.ts';
 
-test('an error is answered with its message: only in Chromium does a stack begin with it', async () => {
+test('an error response includes the message, because only Chromium puts it in the stack', async () => {
   const error = new Error('there is no place for files');
   error.stack = 'p@http://localhost/run-worker.js:1:1135';
   const fail = () => Promise.reject(error);

@@ -1,4 +1,4 @@
-// Who is the best of the others, and how many times as good we are.
+// Tests the choice of the best competitor, FerrisDB's ratio to it, and the benchmark targets.
 
 import { expect, test } from 'vitest';
 import { best, comparisons, median, ratio } from '../../../bench/compare.ts';
@@ -13,7 +13,7 @@ test('the ratio is the median of the ratios of each round, not the ratio of medi
   expect(median([3, 1, 2, 10])).toBe(2.5);
 });
 
-test('where less is better, the ratio is above 1 for the smaller one', () => {
+test('when lower is better, the smaller value has a ratio above 1', () => {
   const reopen = workload('reopen', { ferrisdb: [2], lmdb: [1], rocksdb: [10] }, 'ms');
   expect(comparisons(reopen)).toEqual([
     { peer: 'lmdb', ratio: 0.5 },
@@ -21,7 +21,7 @@ test('where less is better, the ratio is above 1 for the smaller one', () => {
   ]);
 });
 
-test('a store in memory alone, and our own behind another interface, are nobody to beat', () => {
+test('in-memory stores and FerrisDB behind another interface are not competitors', () => {
   const fill = workload('fillrandom', {
     ferrisdb: [10],
     'memory-level': [1000],
@@ -31,12 +31,12 @@ test('a store in memory alone, and our own behind another interface, are nobody 
   expect(best(fill)).toEqual({ peer: 'lmdb', ratio: 2 });
 });
 
-test('without us, or with nobody else, there is nothing to compare', () => {
+test('there is no comparison without FerrisDB or without a competitor', () => {
   expect(comparisons(workload('seek', { idb: [1] }))).toEqual([]);
   expect(best(workload('seek', { ferrisdb: [1] }))).toBeUndefined();
 });
 
-test('marks: each suite has its own, and the large one in the browser others', () => {
+test('targets: each suite has its own, and the large browser suite has different ones', () => {
   const fill = workload('fillrandom-100', { ferrisdb: [9], idb: [1] });
   const marks = judge(
     [suite('browser', 20_000, fill), suite('browser', 200_000, fill), suite('node', 100_000, fill)],
@@ -51,7 +51,7 @@ test('marks: each suite has its own, and the large one in the browser others', (
   expect(judge([suite('browser', 500, fill)], [], [])).toEqual([]);
 });
 
-test('marks in bytes and milliseconds are upper bounds, for 200,000 records in the browser', () => {
+test('targets in bytes and milliseconds are upper bounds, for 200,000 records in the browser', () => {
   const large = suite(
     'browser',
     200_000,
@@ -61,7 +61,7 @@ test('marks in bytes and milliseconds are upper bounds, for 200,000 records in t
   expect(judge([large], [], []).map(({ passed }) => passed)).toEqual([true, false]);
 });
 
-test('marks: the memtable is held against the best of the structures that copy as it does', () => {
+test('targets: the memtable is compared with the best structure that also copies its data', () => {
   const [tree = '', map = ''] = RIVALS;
   const rows = [
     { name: MEMTABLE, value: 300, rounds: [300, 310] },
@@ -75,7 +75,7 @@ test('marks: the memtable is held against the best of the structures that copy a
   expect(mark?.reached).toBeCloseTo(3.05);
 });
 
-test('marks: the bundle', () => {
+test('targets: bundle size', () => {
   const bundle = { name: 'the engine', imports: '', bytes: 120_000, gzippedBytes: 50_100 };
   expect(judge([], [], [bundle])[0]).toMatchObject({ reached: 50.1, passed: false });
 });

@@ -1,4 +1,4 @@
-// What is drawn, counted and asked for: zipfian choices, latencies, options.
+// Tests the benchmark's Zipfian generator, latency measurement and command-line options.
 
 import { expect, test } from 'vitest';
 import { Stopwatch } from '../../../bench/latency.ts';
@@ -7,7 +7,7 @@ import { drawUpdates } from '../../../bench/writes.ts';
 import { zipfian } from '../../../bench/zipf.ts';
 import { Random } from '../../../engine/base/random.ts';
 
-test('zipfian: the favorite is drawn as often as the law says, and all are drawn', () => {
+test('zipfian: the most popular key has the expected frequency, and every key is drawn', () => {
   const count = 1000;
   const draws = 200_000;
   const next = zipfian(count, new Random(7));
@@ -31,7 +31,7 @@ test('an update draws its share of writes', () => {
   expect(Math.max(...drawn) >>> 1).toBeLessThan(500);
 });
 
-test('a stopwatch knows the usual lap, the slow one, and when time is up', () => {
+test('a stopwatch reports typical and tail latency, and when time is up', () => {
   const watch = new Stopwatch(1e9);
   for (let i = 0; i < 3000; i++) watch.lap();
   const { p50Us, p99Us, maxUs } = watch.latencies;
@@ -41,7 +41,7 @@ test('a stopwatch knows the usual lap, the slow one, and when time is up', () =>
   expect(new Stopwatch(-1).lap()).toBe(true);
 });
 
-test('without options a run is everything but the long run', () => {
+test('by default everything runs except the long run', () => {
   const asked = options([]);
   expect(asked.parts).toEqual(['browser', 'node', 'micro', 'bundle', 'sim']);
   expect(asked.plans.map(({ sizes }) => sizes.records)).toEqual([
@@ -51,7 +51,7 @@ test('without options a run is everything but the long run', () => {
   expect(asked.out).toMatch(/latest\.json$/);
 });
 
-test('--long is the long run alone, --record everything into the file that the site shows', () => {
+test('--long selects only the long run; --record writes everything to the site’s results file', () => {
   expect(options(['--long'])).toMatchObject({ long: true, plans: [], parts: ['browser', 'node'] });
   const record = options(['--record']);
   expect(record.long).toBe(true);
@@ -79,7 +79,7 @@ test('--records makes one plan of each suite, of that size', () => {
   expect(plans[0]?.sizes).toMatchObject({ records: 2000, gets: 2000, seeks: 500 });
 });
 
-test('what makes no sense is refused', () => {
+test('invalid options are refused', () => {
   expect(() => options(['--workloads', 'fillsideways'])).toThrow('there is no workload');
   expect(() => options(['--rounds', 'many'])).toThrow('--rounds takes a whole number');
   expect(() => options(['--fast'])).toThrow();

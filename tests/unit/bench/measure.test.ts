@@ -1,4 +1,4 @@
-// Rounds: who runs when, and who is not run again.
+// Tests benchmark rounds: the order in which stores run, and which stores are not rerun.
 
 import { expect, test, vi } from 'vitest';
 import type { Host } from '../../../bench/measure.ts';
@@ -35,13 +35,13 @@ function host(speeds: Record<string, number>, tookMs: Record<string, number> = {
   return { made, calls };
 }
 
-test('each round begins with another store, and all run once in it', async () => {
+test('each round starts with a different store and runs every store once', async () => {
   const { made, calls } = host({ a: 1, b: 1, c: 1 });
   await measure(made, plan('readseq'), 3, () => {});
   expect(calls.join('')).toBe('abcbcacab');
 });
 
-test('who is slow and far behind is not run again; who is only one of the two is', async () => {
+test('a store is dropped from later rounds only if it is both slow and far behind', async () => {
   const speeds = { best: 100, hopeless: 5, slow: 50, behind: 5, 'no store': 1000 };
   const { made, calls } = host(speeds, { hopeless: 2000, slow: 2000, behind: 10 });
   const { workloads } = await measure(made, plan('readseq'), 3, () => {});

@@ -1,4 +1,4 @@
-// The runner must not believe a store: one that drops, invents or mixes up records fails.
+// Tests that the runner verifies results: a store that drops, invents or mixes up records fails.
 
 import { expect, test } from 'vitest';
 import type { Data } from '../../../bench/data.ts';
@@ -68,7 +68,7 @@ class Honest implements Peer {
 
 const textOf = (key: Uint8Array) => new TextDecoder().decode(key);
 
-test('an honest store passes every workload', async () => {
+test('a correct store passes every workload', async () => {
   const runner = new Runner(new Honest(), SIZES);
   for (const { name } of WORKLOADS) {
     const { ops, value } = await runner.run(name);
@@ -78,7 +78,7 @@ test('an honest store passes every workload', async () => {
   await runner.finish();
 });
 
-test('space is bytes on disk for each byte of keys and values', async () => {
+test('space is measured as bytes on disk per byte of keys and values', async () => {
   const { value } = await new Runner(new Honest(), SIZES).run('space');
   expect(value).toBe(2);
 });
@@ -94,7 +94,7 @@ test('a store that drops a write fails', async () => {
   );
 });
 
-test('a store that answers with another value fails', async () => {
+test('a store that returns a wrong value fails', async () => {
   class Confused extends Honest {
     override get(key: Uint8Array): Uint8Array | undefined {
       return super.get(key)?.map((byte) => byte ^ 1);
@@ -105,7 +105,7 @@ test('a store that answers with another value fails', async () => {
   await expect(runner.run('ycsb-a')).rejects.toThrow('read other bytes');
 });
 
-test('a store that finds what is not there fails', async () => {
+test('a store that finds an absent key fails', async () => {
   class Inventive extends Honest {
     override get(key: Uint8Array): Uint8Array | undefined {
       return super.get(key) ?? new Uint8Array(100);
@@ -114,7 +114,7 @@ test('a store that finds what is not there fails', async () => {
   await expect(new Runner(new Inventive(), SIZES).run('readmissing')).rejects.toThrow();
 });
 
-test('a store that keeps an old value is found out at the end', async () => {
+test('a store that keeps a stale value is detected at the end', async () => {
   class Stubborn extends Honest {
     override put(key: Uint8Array, value: Uint8Array): void {
       if (!this.kept.has(textOf(key))) super.put(key, value);
@@ -125,7 +125,7 @@ test('a store that keeps an old value is found out at the end', async () => {
   await expect(runner.finish()).rejects.toThrow('a value is wrong');
 });
 
-test('a loop whose time is up is judged by what it did', async () => {
+test('a loop that times out is scored on the operations that it completed', async () => {
   class Slow extends Honest {
     override put(key: Uint8Array, value: Uint8Array): void {
       const endMs = performance.now() + 2;
@@ -139,7 +139,7 @@ test('a loop whose time is up is judged by what it did', async () => {
   expect(ops).toBeLessThan(SIZES.records);
 });
 
-test('what a store skips is not run, and says why', async () => {
+test('a skipped workload is not run, and the reason is reported', async () => {
   const peer = new Honest();
   peer.skips = { synced: 'it can not', space: 'it has no files' };
   const runner = new Runner(peer, SIZES);

@@ -1,4 +1,4 @@
-// A run made by hand, small enough to reckon with.
+// A handwritten benchmark run, small enough to check by hand.
 
 import type { SuiteResult, WorkloadResult } from '../../../bench/measure.ts';
 import type { Results } from '../../../bench/results.ts';

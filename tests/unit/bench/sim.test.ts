@@ -1,4 +1,4 @@
-// The simulator's part of the benchmark: its loads are done, its floor is of them, its marks are fair.
+// Tests the simulator benchmark: its workloads, their baseline cost, and its targets.
 
 import { expect, test } from 'vitest';
 import { judgeSim } from '../../../bench/sim/marks.ts';
@@ -18,12 +18,12 @@ function speeds(silent: number, recorded: number, first?: number): SimSpeeds {
   return { calm: [], busy, database: { today: 100, first, floor } };
 }
 
-test('a mark is reached at its very number', () => {
+test('a result equal to the target meets it', () => {
   const { marks } = judgeSim(speeds(800, 640, 10));
   expect(marks.map(({ passed }) => passed)).toEqual([true, true, true]);
 });
 
-test('a mark that is missed stands beside its limit', () => {
+test('a missed target is shown next to its limit', () => {
   const { rows } = markTable(judgeSim(speeds(300, 150, 40)));
   expect(rows.map((row) => row.slice(1))).toEqual([
     ['at least 800 times real time', '300 (limit: 1,000)', 'not reached'],
@@ -38,14 +38,14 @@ test('without the first commit nothing is compared with it', () => {
   expect(speedTable(result).rows).toHaveLength(2);
 });
 
-test('the writes that are asked for are done, whoever listens', () => {
+test('the requested writes complete, with or without a listener', () => {
   const load = { ...LOADS['100 writes a second'], seconds: 3 };
   for (const listener of ['silent', 'told', 'packed', 'recorded'] as const)
     expect(costOf(load, listener).writes).toBeGreaterThan(95);
 });
 
 test.each([clusterTraffic, databaseTraffic])(
-  'a floor is of one second of the load: %#',
+  'a floor covers one second of the workload: %#',
   (watch) => {
     const { codec, steps, messages, records } = watch();
     expect(messages.every((bytes) => codec.peek(bytes) !== undefined)).toBe(true);

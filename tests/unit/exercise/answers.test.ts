@@ -1,4 +1,4 @@
-// Every exercise of the site, answered rightly in several ways and wrongly in several.
+// Runs several correct and several incorrect answers through every exercise on the site.
 
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';

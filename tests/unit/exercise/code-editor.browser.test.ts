@@ -1,4 +1,4 @@
-// The editor by itself, in a real browser: what its keys do, what it marks, and what it gives back.
+// Tests the code editor in a real browser: key bindings, undo, completion and error markers.
 
 import { afterEach, expect, test } from 'vitest';
 import { userEvent } from 'vitest/browser';
@@ -35,13 +35,13 @@ function open(text: string, cursor = text.length): Element {
 
 afterEach(() => editor.destroy());
 
-test('Enter keeps the depth, and a closing brace goes back', async () => {
+test('Enter keeps the indentation, and a closing brace dedents', async () => {
   open('function open(files) {');
   await userEvent.keyboard('{Enter}return 1;{Enter}}');
   expect(code).toBe('function open(files) {\n  return 1;\n}');
 });
 
-test('Tab leaves, indents once something is typed, and leaves after Escape', async () => {
+test('Tab moves focus, indents after typing, and moves focus again after Escape', async () => {
   const content = open('');
   await userEvent.keyboard('{Tab}');
   expect(document.activeElement?.textContent).toBe('Next');
@@ -54,13 +54,13 @@ test('Tab leaves, indents once something is typed, and leaves after Escape', asy
   expect(document.activeElement?.textContent).toBe('Next');
 });
 
-test('Control and Enter run the code and leave it as it is', async () => {
+test('Control+Enter runs the code without changing it', async () => {
   open('let a;');
   await userEvent.keyboard('{Control>}{Enter}{/Control}');
   expect([runs, code]).toEqual([1, 'let a;']);
 });
 
-test('what is replaced comes back with undo', async () => {
+test('undo restores replaced code', async () => {
   open('mine');
   editor.replaceAll('the solution');
   expect(code).toBe('the solution');
@@ -68,7 +68,7 @@ test('what is replaced comes back with undo', async () => {
   expect(code).toBe('mine');
 });
 
-test('a name is suggested behind a dot, taken by Tab, and explained', async () => {
+test('a name is suggested after a dot, accepted with Tab, and documented', async () => {
   open('const log = files.open(name);\nlog');
   await userEvent.keyboard('.app');
   await expect.poll(() => document.querySelector('.cm-tooltip-autocomplete')).not.toBeNull();
@@ -79,7 +79,7 @@ test('a name is suggested behind a dot, taken by Tab, and explained', async () =
   expect(explained).toBe('append');
 });
 
-test('an error stands below its line and is said, until the line is changed', async () => {
+test('an error is shown below its line and announced, until the line is changed', async () => {
   const content = open('let a;\nlet b;\nlet c;', 10);
   editor.markWrong({ line: 2, say: 'No b.' });
   editor.markCurrent(3);
@@ -95,7 +95,7 @@ test('an error stands below its line and is said, until the line is changed', as
   expect(content.querySelector('.cm-current, .cm-wrong')).toBeNull();
 });
 
-test('a line is selected; beyond the last one, that', () => {
+test('selects a line, or the last line if the number is too large', () => {
   open('let a;\nlet b;', 0);
   editor.select(2);
   expect(String(getSelection())).toBe('let b;');

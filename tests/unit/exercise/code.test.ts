@@ -1,4 +1,4 @@
-// What holds for the code of every exercise: types go, and nonsense is answered by a sentence.
+// Tests common to all code exercises: types are stripped, and invalid answers get an explanation.
 
 import { globSync, readFileSync } from 'node:fs';
 import { stripTypeScriptTypes } from 'node:module';
@@ -16,7 +16,7 @@ const harnesses = Object.values(
 
 describe.each(harnesses)('$functionName', (harness) => {
   test.each(['', 'return 7', 'return []', 'return 7n', 'throw new Error("no")'])(
-    'nonsense is answered by a sentence: %s',
+    'an invalid answer gets an explanation: %s',
     async (body) => {
       const { verdict, say } = await byCode(harness)(
         `function ${harness.functionName}() { ${body} }`,
@@ -31,7 +31,7 @@ describe('types in the editor', () => {
   /** Node and this differ in where they leave a semicolon. */
   const compact = (code: string) => code.replace(/[\s;]/g, '');
 
-  test('are left out of each file of the engine as Node leaves them out', () => {
+  test('are stripped from each engine file as Node strips them', () => {
     const files = globSync('engine/**/*.ts');
     expect(files.length).toBeGreaterThan(100);
     for (const file of files) {
@@ -49,7 +49,7 @@ describe('types in the editor', () => {
     ['function f(a: number) {\n  return [a;\n}', 2, /^SyntaxError: Unexpected ;$/],
     ['let a = 1;\nlet a = 2;', 2, /already been declared/],
     ['function f() {\n', 2, /Unexpected end of the code/],
-  ])('what can’t be run has its line: %s', (code, line, message) => {
+  ])('code that can’t run is reported with its line: %s', (code, line, message) => {
     expect(withoutTypes(code)).toEqual({ line, message: expect.stringMatching(message) });
   });
 });

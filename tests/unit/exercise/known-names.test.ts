@@ -1,4 +1,4 @@
-// What the editor suggests, and explains at the cursor.
+// Tests the editor's completions and the documentation that it shows at the cursor.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -29,7 +29,7 @@ test.each([
   expect(offered(code)).toBe(of);
 });
 
-test('the name at the cursor is found from either side of it, and among others of its kind', () => {
+test('the name at the cursor is found from either side, and among similar names', () => {
   const code = 'log = files.open(name); log.append(bytes)';
   expect(nameAt(NAMES, code, code.indexOf('open'))?.of).toBe('Files');
   expect(nameAt(NAMES, code, code.indexOf('append') + 6)?.name).toBe('append');
@@ -37,7 +37,7 @@ test('the name at the cursor is found from either side of it, and among others o
   expect(nameAt(NAMES, code, code.length)).toBeUndefined();
 });
 
-test('each member is one of the engine’s', () => {
+test('every suggested member exists in the engine', () => {
   const source = readFileSync('engine/env/files.ts', 'utf8');
   for (const { of, name } of FILE_NAMES) {
     const type = source.slice(source.indexOf(`export interface ${of} {`));

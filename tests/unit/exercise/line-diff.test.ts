@@ -10,7 +10,7 @@ const STORE = `export function open(files) {
   };
 }`;
 
-test('what a solution adds stands between the lines that both have', () => {
+test('lines that a solution adds appear between the common lines', () => {
   const solution = STORE.replace('value));', 'value));\n      log.sync();');
   expect(compared(STORE, solution)).toEqual([
     { kind: 'same', lines: STORE.split('\n').slice(0, 5) },
@@ -19,11 +19,11 @@ test('what a solution adds stands between the lines that both have', () => {
   ]);
 });
 
-test('code that is the same has nothing to mark, and a line break at the end is none', () => {
+test('identical code has no differences, even with a trailing newline', () => {
   expect(compared(`${STORE}\n`, STORE)).toEqual([{ kind: 'same', lines: STORE.split('\n') }]);
 });
 
-test('brackets that two programs share by chance are no common lines', () => {
+test('brackets that match by coincidence are not treated as common lines', () => {
   const kinds = compared('one(() => {\n});\nend();', 'two(() => {\n});\nstop();');
   expect(kinds.map(({ kind }) => kind)).toEqual(['yours', 'solution']);
 });

@@ -1,4 +1,4 @@
-// The reader's code as a program that can be started again and again, and never runs for ever.
+// Tests loading the reader's code as a program that can be restarted and always terminates.
 
 import { describe, expect, test, vi } from 'vitest';
 import type { Program } from '../../../src/runner/harness.ts';
@@ -48,7 +48,7 @@ describe('the function is found', () => {
     expect(program.restart()(2)).toEqual({ by: 2 });
   });
 
-  test('or else its name is said', async () => {
+  test('or the error names the missing function', async () => {
     const program = await load('function start() {}\nconst open = 7;');
     expect(() => program.restart()).toThrow('Your code declares no function open.');
   });
@@ -60,14 +60,17 @@ test.each([
   ["export * from 'ferrisdb';", 1, 'Nothing can be imported here'],
   ['const a = 1;\nconst b = await a;', 2, 'There is no `await` outside of functions here'],
   ['for await (const a of []);', 1, 'There is no `await` outside of functions here'],
-])('what cannot run has its line and a sentence: %s', async (code, line, message) => {
-  expect(await programOf(code, 'open')).toEqual({
-    line,
-    message: expect.stringContaining(message),
-  });
-});
+])(
+  'code that cannot run is reported with its line and an explanation: %s',
+  async (code, line, message) => {
+    expect(await programOf(code, 'open')).toEqual({
+      line,
+      message: expect.stringContaining(message),
+    });
+  },
+);
 
-test('each start has variables of its own, thousands of times', async () => {
+test('each of thousands of starts gets fresh variables', async () => {
   const program = await load('let count = 0;\nexport const open = () => () => ++count;');
   const first = program.restart()() as () => number;
   first();
@@ -75,7 +78,7 @@ test('each start has variables of its own, thousands of times', async () => {
   expect(first()).toBe(2);
 });
 
-test('the line that is running is known, from deep within the engine', async () => {
+test('the current line is available from deep within the engine', async () => {
   const program = await load(
     'export function open(deep) {\n  const at = 20;\n  return deep(\n    at,\n  );\n}',
   );
@@ -84,7 +87,7 @@ test('the line that is running is known, from deep within the engine', async () 
   expect(program.line()).toBeUndefined();
 });
 
-describe('a loop without end is ended, and the right one is named', () => {
+describe('an infinite loop is stopped and correctly identified', () => {
   const says = (line: number) => `The loop on line ${line} has not ended after 5,000,000 rounds.`;
 
   test.each([
@@ -101,7 +104,7 @@ describe('a loop without end is ended, and the right one is named', () => {
     expect(() => open()).toThrow(says(line));
   });
 
-  test('one that does much in each round is ended by the clock', async () => {
+  test('a loop with expensive iterations is stopped by the time limit', async () => {
     const program = await load('export function open() { for (;;); }');
     let nowMs = 0;
     const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1000));
@@ -109,7 +112,7 @@ describe('a loop without end is ended, and the right one is named', () => {
     clock.mockRestore();
   });
 
-  test('many calls with a million rounds each are no such loop', async () => {
+  test('many calls of a million iterations each are not treated as an infinite loop', async () => {
     const program = await load(
       'export const open = () => ({ sum() { let n = 0; while (n < 1e6) n++; return n; } });',
     );

@@ -1,4 +1,4 @@
-// Progress is kept in a storage that anything may have written to, or nothing can be.
+// Tests saved progress, including storage that holds arbitrary data or cannot be written.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -74,7 +74,7 @@ function expectSound(progress: Progress): void {
 }
 
 describe('text', () => {
-  test('any text is tolerated, and what is taken from it is sound', () => {
+  test('any text is tolerated and parses to valid progress', () => {
     fc.assert(
       fc.property(anyText, (text) => {
         const parsed = parseProgress(text);
@@ -87,11 +87,11 @@ describe('text', () => {
     );
   });
 
-  test('comes back as it was', () => {
+  test('round-trips', () => {
     expect(parseProgress(progressText(SOME))).toEqual({ kind: 'progress', progress: SOME });
   });
 
-  test('a file holds no code, neither when it is made nor when it is read', () => {
+  test('a file contains no code, on export or on import', () => {
     expect(progressFile(SOME)).not.toContain('let x');
     const parsed = parseProgressFile(progressText(SOME));
     expect(parsed.kind === 'progress' && progressOf(parsed.progress, ID)).toEqual({
@@ -101,31 +101,31 @@ describe('text', () => {
     });
   });
 
-  test('one entry that makes no sense costs only itself', () => {
+  test('an invalid entry is dropped without affecting the others', () => {
     const text = progressText(SOME).replace('"a/b":{', '"a/b":[],"c/d":{');
     const parsed = parseProgress(text);
     expect(parsed.kind === 'progress' && [...parsed.progress.keys()]).toEqual([ID, 'c/d']);
   });
 
-  test('a later version and a text without end are told apart', () => {
+  test('a newer version and oversized text are distinguished', () => {
     expect(parseProgress('{"format":"ferrisdb progress","version":2}').kind).toBe('newer');
     expect(parseProgress(' '.repeat(4_000_001)).kind).toBe('unreadable');
   });
 });
 
-describe('what counts', () => {
-  test('attempts count until it is solved, and the first day stays', () => {
+describe('recording progress', () => {
+  test('attempts are counted until the exercise is solved, and the first date is kept', () => {
     let progress = withAttempt(NO_PROGRESS, ID, false, '2026-03-13');
     progress = withAttempt(progress, ID, true, '2026-03-14');
     progress = withAttempt(progress, ID, true, '2026-03-15');
     expect(progressOf(progress, ID)).toEqual({ attempts: 2, hints: 0, solved: '2026-03-14' });
   });
 
-  test('opening a hint again is not another hint', () => {
+  test('reopening a hint does not count as another hint', () => {
     expect(withHints(withHints(NO_PROGRESS, ID, 3), ID, 1).get(ID)?.hints).toBe(3);
   });
 
-  test('a draft over the limit leaves the one before it', () => {
+  test('a draft over the limit leaves the previous draft in place', () => {
     const long = 'x'.repeat(DRAFT_CHARACTERS_MAX + 1);
     expect(withDraft(SOME, ID, long).get(ID)?.draft).toBe('let x;');
   });
@@ -159,8 +159,8 @@ class FakeStorage implements TextStorage {
 const solve = (progress: Progress) => withAttempt(progress, ID, true, '2026-03-14');
 const hint = (progress: Progress) => withHints(progress, 'a/b', 1);
 
-describe('keeping', () => {
-  test('whatever is stored, reading and changing work', () => {
+describe('persistence', () => {
+  test('reads and updates work with any stored value', () => {
     fc.assert(
       fc.property(anyText, (text) => {
         const storage = new FakeStorage();
@@ -174,7 +174,7 @@ describe('keeping', () => {
     );
   });
 
-  test('a storage that is forbidden leaves the page its memory', () => {
+  test('progress is kept in memory when storage is blocked', () => {
     const keeper = new ProgressKeeper(() => {
       throw new DOMException('denied', 'SecurityError');
     });
@@ -184,7 +184,7 @@ describe('keeping', () => {
     expect(keeper.forget().size).toBe(0);
   });
 
-  test('what a full storage refused is written once there is room', () => {
+  test('a write that full storage rejected is retried once there is room', () => {
     const storage = new FakeStorage();
     const keeper = new ProgressKeeper(() => storage);
     storage.full = true;
@@ -196,7 +196,7 @@ describe('keeping', () => {
     expect(new ProgressKeeper(() => storage).read().size).toBe(2);
   });
 
-  test('two tabs add up, and what one forgets the other does not bring back', () => {
+  test('two tabs merge their progress, and neither restores what the other deleted', () => {
     const storage = new FakeStorage();
     const [one, two] = [new ProgressKeeper(() => storage), new ProgressKeeper(() => storage)];
     one.change(solve);
@@ -206,7 +206,7 @@ describe('keeping', () => {
     expect(one.change(hint).size).toBe(1);
   });
 
-  test('what a later version stored is left alone', () => {
+  test('data stored by a newer version is left alone', () => {
     const storage = new FakeStorage();
     const newer = '{"format":"ferrisdb progress","version":2}';
     storage.texts.set(PROGRESS_KEY, newer);

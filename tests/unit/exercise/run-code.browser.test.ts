@@ -1,4 +1,4 @@
-// A reader's code in a real worker of a real browser: it is stopped, heard and judged.
+// Tests running, stopping and judging the reader's code in a real browser worker.
 
 import { expect, test } from 'vitest';
 import { SOLUTION } from '../../../src/figures/contribute/encode-varint/answers.ts';
@@ -30,22 +30,22 @@ test('power cuts and recoveries of the engine run in a worker too', async () => 
   expect(codeVerdict(report)).toEqual({ verdict: 'right', say: 'All 6 cases pass.' });
 });
 
-test('a function that is exported counts too', async () => {
+test('an exported function is accepted', async () => {
   const { kind, cases } = await runCode(start, `export ${SOLUTION}`);
   expect(kind).toBe('ended');
   expect(cases).toHaveLength(5);
 });
 
-test('a function that is exported without a name counts too', async () => {
+test('an anonymous exported function is accepted', async () => {
   const code = `export default ${SOLUTION.replace('encodeVarint', '')}`;
   expect(codeVerdict(await runCode(start, code)).verdict).toBe('right');
 });
 
-test('a function that is exported as the default has its name all the same', async () => {
+test('a default-exported function is still available by name', async () => {
   expect(codeVerdict(await runCode(start, `export default ${SOLUTION}`)).verdict).toBe('right');
 });
 
-test('TypeScript runs without its types, and what is thrown has its line', async () => {
+test('TypeScript runs with its types stripped, and exceptions report their line', async () => {
   const typed = SOLUTION.replace('(value)', '(value: number): number[]').replace(
     'bytes = []',
     'bytes: number[] = []',
@@ -68,7 +68,7 @@ test('a browser without Promise.withResolvers runs code too', async () => {
   }
 });
 
-test('each recovery loads the code anew: a variable is lost with the power', async () => {
+test('each recovery reloads the code, so a power cut loses variables', async () => {
   const code = `let last = 0;\n${REPLAY_SOLUTION.replace('(state.appliedOffset ?? 0)', 'last').replace('state.appliedOffset', 'last')}`;
   const { cases } = await runCode(startReplay, code);
   expect(cases.map(({ passed }) => passed)).toEqual([true, false, false, false, false, false]);
@@ -77,7 +77,7 @@ test('each recovery loads the code anew: a variable is lost with the power', asy
 /** Takes its time without a loop that could be counted. */
 const SLOW = 'Array.from({ length: 1e9 }, () => 0)';
 
-test('what takes too long is stopped, and the page lives meanwhile', async () => {
+test('slow code is stopped, and the page stays responsive', async () => {
   let beats = 0;
   const heart = setInterval(() => beats++, 20);
   const begun: string[] = [];
@@ -93,7 +93,7 @@ test('what takes too long is stopped, and the page lives meanwhile', async () =>
   expect(beats).toBeGreaterThan(10);
 });
 
-test('the reader stops a run, and what came of it until then is kept', async () => {
+test('stopping a run keeps its partial results', async () => {
   const stopper = new AbortController();
   const endless = `/^(a+)+$/.test('${'a'.repeat(50)}b')`; // and takes no memory meanwhile
   const code = `function encodeVarint(n) { return n < 128 ? [n] : ${endless}; }`;
@@ -108,7 +108,7 @@ test('the reader stops a run, and what came of it until then is kept', async () 
   expect(say).toMatch(/^You stopped it in the case “.+”\.$/);
 });
 
-test('a loop without end is ended with its line, and the other cases still run', async () => {
+test('an infinite loop is stopped and reported with its line, and the other cases still run', async () => {
   const code = 'function encodeVarint(value) {\n  while (value !== 0.5) value += 1;\n}';
   const { kind, cases } = await runCode(start, code, { limitMs: 10_000 });
   expect(kind).toBe('ended');
@@ -120,11 +120,11 @@ test('a loop without end is ended with its line, and the other cases still run',
   }
 });
 
-test('a loop without end outside of any function is ended, too', async () => {
+test('an infinite loop at the top level is also stopped', async () => {
   expect(await runCode(start, '\nfor (;;);')).toMatchObject({ kind: 'broken', line: 2 });
 });
 
-test('calls without end are named, with the function or the call', async () => {
+test('infinite recursion is reported with the function or the call', async () => {
   const { cases } = await runCode(
     start,
     'function encodeVarint(value) {\n  return encodeVarint(value);\n}',
@@ -133,7 +133,7 @@ test('calls without end are named, with the function or the call', async () => {
   expect([1, 2]).toContain(cases[0]?.line);
 });
 
-test('what is thrown is shown with its line, and the other cases still run', async () => {
+test('an exception is shown with its line, and the other cases still run', async () => {
   const code =
     'function encodeVarint(value) {\n\n  if (value > 127) throw new Error("big");\n  return [value];\n}';
   const { kind, cases } = await runCode(start, code);
@@ -142,13 +142,13 @@ test('what is thrown is shown with its line, and the other cases still run', asy
   expect(cases[1]).toMatchObject({ say: 'Error: big', line: 3 });
 });
 
-test('code that throws before any case says where', async () => {
+test('an exception before the first case reports its location', async () => {
   const report = await runCode(start, '\nundefinedName();\n');
   expect(report).toMatchObject({ kind: 'broken', line: 2, cases: [] });
   expect(report.message).toContain('undefinedName');
 });
 
-test('a syntax error has its line', async () => {
+test('a syntax error reports its line', async () => {
   const report = await runCode(start, 'function encodeVarint(value) {\n  return [value;\n}\n');
   expect(report).toMatchObject({ kind: 'broken', line: 2 });
   expect(report.message).toMatch(/^SyntaxError: /);
@@ -159,7 +159,7 @@ test('a missing function is named', async () => {
   expect(report.message).toBe('Your code declares no function encodeVarint.');
 });
 
-test('a worker that cannot start is no failure of the reader', async () => {
+test('a worker that cannot start is not reported as the reader’s failure', async () => {
   const report = await runCode(
     () => new Worker('/no-such-worker.js', { type: 'module' }),
     SOLUTION,

@@ -1,4 +1,4 @@
-// A failing run of a reader's store, as the figure tells it.
+// Tests how the figure presents a failing run of the reader's store.
 
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
@@ -15,7 +15,7 @@ async function playerOf(step: number, file: string) {
   return new Player(scenarioOf(cases.find(({ passed }) => !passed)?.run as RecordedRun));
 }
 
-test('a store that syncs nothing: it opens at the power cut, and ends with what is lost', async () => {
+test('a store that never syncs: the figure opens at the power cut and ends with the lost data', async () => {
   const player = await playerOf(4, 'solutions/03-checksums');
   expect(player.entry?.event.type).toBe('power.cut');
   const told = player.entries.map(({ index }) => captionText(player.captionAt(index + 1)));
@@ -38,7 +38,7 @@ test('a store that syncs nothing: it opens at the power cut, and ends with what 
   ]);
 });
 
-test('a store that reads wrong: it opens at the line that read last', async () => {
+test('a store that reads incorrectly: the figure opens at the line of the last read', async () => {
   const player = await playerOf(1, 'start');
   expect(player.cursor).toBe(player.length - 1);
   const line = readFileSync('src/workshop/start.ts', 'utf8').split('\n')[
@@ -47,7 +47,7 @@ test('a store that reads wrong: it opens at the line that read last', async () =
   expect(line).toContain('this.log.read(0, bytes)');
 });
 
-test('files that come back after they were deleted are named', async () => {
+test('deleted files that reappear are named', async () => {
   const player = await playerOf(10, 'solutions/09-compaction');
   expect(captionText(player.caption)).toMatch(
     /^The power goes\. The directory was not synced: .*000002\.table.* may come back, though deleted\.$/,

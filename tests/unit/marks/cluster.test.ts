@@ -23,7 +23,7 @@ const apart = (a: number[], b: number[]) =>
   a.flatMap((x) => b.flatMap((y) => [[x, y] as const, [y, x] as const]));
 
 describe('ring', () => {
-  test('everybody has a place inside of the drawing', () => {
+  test('every node is positioned inside the drawing', () => {
     for (const { x, y } of places.values()) {
       expect(x).toBeGreaterThan(20);
       expect(x).toBeLessThan(RING_WIDTH - 20);
@@ -32,14 +32,14 @@ describe('ring', () => {
     }
   });
 
-  test('messages of two directions keep to their own side of the chord', () => {
+  test('messages in opposite directions stay on their own side of the chord', () => {
     const there = placeMessage(places, { from: 1, to: 3 }, 0.5)!;
     const back = placeMessage(places, { from: 3, to: 1 }, 0.5)!;
     expect(Math.hypot(there.x - back.x, there.y - back.y)).toBeGreaterThan(10);
     expect(placeMessage(places, { from: 1, to: 99 }, 0.5)).toBeUndefined();
   });
 
-  test('a line across the ring parts those on its sides, one beside it nobody', () => {
+  test('a line across the ring separates the nodes on either side; a line outside it separates none', () => {
     expect(partedBy(places, servers, { x: 0, y: 120 }, { x: RING_WIDTH, y: 120 })).toEqual([
       [2, 3, 4, 5].sort(),
       [1],
@@ -47,7 +47,7 @@ describe('ring', () => {
     expect(partedBy(places, servers, { x: 0, y: 2 }, { x: RING_WIDTH, y: 2 })).toBeUndefined();
   });
 
-  test('a partition is two groups and a wall; one link that is cut is neither', () => {
+  test('a partition is drawn as two groups and a wall, but a single cut link is not', () => {
     const severed = apart([1, 5], [2, 3, 4]);
     expect(groupsOf(servers, severed)).toEqual([
       [1, 5],
@@ -62,7 +62,7 @@ describe('ring', () => {
 });
 
 test.each([3, 4, 5])(
-  'a wall in a ring of %i parts the servers, and stands on none of them',
+  'a wall in a ring of %i separates the servers without overlapping any',
   (count) => {
     const all = servers.slice(0, count);
     const ring = placeNodes(all, []);
@@ -117,7 +117,7 @@ describe('space-time', () => {
     expect(first.every(({ d, rest }) => `${d}${rest}`.startsWith('M'))).toBe(true);
   });
 
-  test('only what can be seen is laid out', () => {
+  test('only visible messages are laid out', () => {
     const late = state.nowTicks - 20_000;
     const groups = new MessageLayout(sheet).groups(state.network.messages, late, state.nowTicks);
     const seen = groups.flatMap(({ shapes }) => shapes);
@@ -125,7 +125,7 @@ describe('space-time', () => {
     expect(seen.length).toBeLessThan(state.network.messages.length);
   });
 
-  test('each group of messages is there once, and none is large', () => {
+  test('each group of messages appears once, and none is large', () => {
     const groups = new MessageLayout(sheet).groups(state.network.messages, 0, 1e9);
     expect(new Set(groups.map(({ key }) => key)).size).toBe(groups.length);
     expect(Math.max(...groups.map(({ shapes }) => shapes.length))).toBeLessThanOrEqual(12);
@@ -147,7 +147,7 @@ describe('space-time', () => {
   });
 });
 
-test('the matrix shows committed entries with what they did, and where the leader is', () => {
+test('the matrix shows committed entries, their effects, and the leader', () => {
   const { columns, rows } = layoutMatrix(state, 14);
   expect(columns).toEqual([1, 2, 3, 4, 5, 6]);
   for (const { cells } of rows) {
@@ -158,7 +158,7 @@ test('the matrix shows committed entries with what they did, and where the leade
   expect(rows.filter(({ progress }) => progress === 'replicate')).toHaveLength(4);
 });
 
-test('the matrix says who is cut off from the leader', () => {
+test('the matrix shows which servers are cut off from the leader', () => {
   const leader = state.nodes.find(({ role }) => role === 'leader')!.id;
   const away = servers.find((id) => id !== leader)!;
   const network = {
@@ -174,7 +174,7 @@ test('the matrix says who is cut off from the leader', () => {
   ]);
 });
 
-test('a client’s bar goes from its call to its answer', () => {
+test('a client’s bar extends from its request to its response', () => {
   const picture = liveHistory(state.operations, state.clients, state.nowTicks, 1_000_000);
   const [box] = layoutBars(picture);
   const [{ invokedAtTicks = 0, returnedAtTicks = 0 } = {}] = state.operations;
@@ -198,7 +198,7 @@ describe('labels of a client’s lane', () => {
   const picture = { lanes: ['k'], bars, fromTicks: 0, toTicks: 1000 };
   const placesAt = (widthPx: number) => layoutBars(picture, widthPx).map(({ label }) => label);
 
-  test('stand beside each other where there is room', () => {
+  test('are placed side by side when there is room', () => {
     expect(placesAt(2000)).toEqual(['low', 'low', 'high', 'low', 'low']);
   });
 
@@ -207,7 +207,7 @@ describe('labels of a client’s lane', () => {
   });
 });
 
-test('a change of members is told with the letters of the servers', () => {
+test('a membership change names servers by letter', () => {
   const [put] = state.operations;
   if (!put) throw new Error('an operation');
   expect(operationText({ ...put, call: 'configure', key: '', value: '1,2,5' })).toBe(
@@ -215,7 +215,7 @@ test('a change of members is told with the letters of the servers', () => {
   );
 });
 
-test('a term that two have won keeps both', () => {
+test('a term with two leaders keeps both', () => {
   const led = win(win(enterTerm([], 1, 0), 1, 3, 5), 1, 1, 9);
   expect(led[0]).toMatchObject({ leader: 1, rivals: [3] });
   expect(win(led, 1, 1, 12)[0]?.rivals).toEqual([3]);

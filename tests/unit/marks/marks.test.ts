@@ -23,7 +23,7 @@ describe('hex grid', () => {
   ];
   const leaves = leavesOf(spans);
 
-  test('leaves are the innermost spans, with their way there', () => {
+  test('leaves are the innermost spans, with their paths', () => {
     expect(leaves.map(({ path }) => path)).toEqual(['a', 'b / c', 'b / d', 'e']);
   });
 
@@ -33,7 +33,7 @@ describe('hex grid', () => {
     expect(leafAt([], 0)).toBe(-1);
   });
 
-  test('keys move inside the bytes and never out of them', () => {
+  test('keyboard navigation stays within the bytes', () => {
     expect(moveByKey('ArrowDown', 3, 40, 16)).toBe(19);
     expect(moveByKey('ArrowDown', 30, 40, 16)).toBe(30);
     expect(moveByKey('ArrowLeft', 0, 40, 16)).toBe(0);
@@ -45,7 +45,7 @@ describe('hex grid', () => {
 });
 
 describe('windows', () => {
-  test('hold what can be seen and a little more', () => {
+  test('cover the visible region and a small margin', () => {
     expect(windowOf(1000, 10, 500, 100)).toEqual({ first: 46, end: 64 });
     expect(windowOf(3, 10, 0, 100)).toEqual({ first: 0, end: 3 });
     expect(windowOf(3, 10, 900, 100)).toEqual({ first: 3, end: 3 });
@@ -102,7 +102,7 @@ describe('file lanes', () => {
     ],
   };
 
-  test('the scale is the capacity, and more where a file is larger', () => {
+  test('the scale is the capacity unless a file is larger', () => {
     expect(
       layoutLanes(state, 2048, () => '').lanes[0]?.boxes.map(({ x, width, row }) => [
         x,
@@ -116,7 +116,7 @@ describe('file lanes', () => {
     expect(layoutLanes(state, 512, () => '').lanes[0]?.watermark).toBe(0.5);
   });
 
-  test('ticks stand at the sectors, and never too many have a number', () => {
+  test('ticks fall on sector boundaries, and the number of labels is bounded', () => {
     expect(layoutLanes(NO_FILES, 1024, () => '').ticks.map(({ label }) => label)).toEqual([
       '0',
       '512',

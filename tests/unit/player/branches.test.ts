@@ -26,7 +26,7 @@ test('changing the past starts a branch and keeps the old one', () => {
   expect(root.list).toHaveLength(1);
 });
 
-test('acting at the end makes the branch longer', () => {
+test('acting at the end extends the branch', () => {
   const longer = act(root, 14, { do: 'write', count: 1 });
   expect(longer.list).toHaveLength(1);
   expect(currentBranch(longer).history.actions).toHaveLength(4);
@@ -36,7 +36,7 @@ test('a cut inside the last action is a branch, even though no action is dropped
   expect(act(root, 10, { do: 'cut' }).list).toHaveLength(2);
 });
 
-test('switching remembers where the reader stood', () => {
+test('switching branches remembers the reader’s position', () => {
   const back = switchTo(act(root, 7, { do: 'cut' }), 0, 8);
   expect(back.currentId).toBe(0);
   expect(currentBranch(back).cursor).toBe(7);
@@ -44,7 +44,7 @@ test('switching remembers where the reader stood', () => {
   expect(switchTo(back, 99, 0)).toBe(back);
 });
 
-test('the number of branches is bounded; the first and the last left are kept', () => {
+test('the number of branches is bounded; the first and the most recently left are kept', () => {
   let branches = root;
   for (let i = 0; i < BRANCHES_MAX * 2; i++)
     branches = act(switchTo(branches, 0, 0), 2, { do: 'cut' });

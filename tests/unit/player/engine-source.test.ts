@@ -9,7 +9,7 @@ import {
 import { highlightLines } from '../../../src/player/highlight.mjs';
 
 describe('finding the line that emits an event', () => {
-  test('in every way the engine writes it', () => {
+  test('handles every form that the engine uses', () => {
     const text = [
       'this.trace?.({ type: "a", size });',
       'this.#options.trace?.({',
@@ -37,7 +37,7 @@ describe('finding the line that emits an event', () => {
     expect(declaredTypes(text)).toEqual(['x.y', 'z']);
   });
 
-  test('the line that is found says the event', () => {
+  test('the line that is found names the event', () => {
     const { emitters } = scanEngine('.');
     expect(emitters['file.append']).toHaveLength(1);
     for (const [type, places] of Object.entries(emitters)) {
@@ -56,14 +56,14 @@ describe('highlighting', () => {
       .replaceAll('&gt;', '>')
       .replaceAll('&amp;', '&');
 
-  test('changes not a character of any file of the engine', () => {
+  test('preserves the text of every engine file', () => {
     for (const file of engineFiles('.')) {
       const text = readFileSync(file, 'utf8');
       expect(highlightLines(text).map(plain).join('\n'), file).toBe(text);
     }
   });
 
-  test('lets no markup through', () => {
+  test('escapes markup', () => {
     expect(highlightLines('const a = "<img>"; // <b>').join('')).not.toMatch(/<(img|b)>/);
   });
 });

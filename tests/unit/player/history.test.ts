@@ -26,7 +26,7 @@ describe('run', () => {
     expect(entries).toHaveLength(14);
   });
 
-  test('a cut comes right after its event, and nothing is heard while the stack unwinds', () => {
+  test('a cut directly follows its event, and no events are recorded while the stack unwinds', () => {
     expect(types({ do: 'write', count: 3 }, { do: 'cut', after: 2 })).toEqual([
       'begin',
       'written',
@@ -43,7 +43,7 @@ describe('run', () => {
     ]);
   });
 
-  test('the world goes on after a cut', () => {
+  test('the world continues after a cut', () => {
     const actions = types(
       { do: 'write', count: 3 },
       { do: 'cut', after: 3 },
@@ -55,14 +55,14 @@ describe('run', () => {
     );
   });
 
-  test('a cut past the last event, and one without a place, come between two actions', () => {
+  test('a cut past the last event, or without a position, falls between two actions', () => {
     const between = types({ do: 'write', count: 1 }, { do: 'cut' });
     expect(between).toEqual(['begin', 'written', 'end', 'power.cut']);
     expect(types({ do: 'write', count: 1 }, { do: 'cut', after: 99 })).toEqual(between);
     expect(types({ do: 'cut' })).toEqual(['power.cut']);
   });
 
-  test('cuts by event n, for every n: n events of the action, then the cut', () => {
+  test('a cut at any event n yields n events of the action, then the cut', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 0, max: 9 }),
@@ -76,7 +76,7 @@ describe('run', () => {
     );
   });
 
-  test('an uncaught error stops the run and is told', () => {
+  test('an uncaught error stops the run and is reported', () => {
     const { entries, spans, error } = run(
       ledger,
       history({ do: 'write', count: 1 }, { do: 'fail' }, { do: 'write', count: 1 }),
@@ -96,7 +96,7 @@ describe('run', () => {
 describe('actionsAt', () => {
   const played = run(ledger, script);
 
-  test('a cut comes at the very event of the cursor', () => {
+  test('a cut is placed at the event under the cursor', () => {
     expect(actionsAt(played, 7, { do: 'cut' })).toEqual([
       script.actions[0],
       script.actions[1],
@@ -104,12 +104,12 @@ describe('actionsAt', () => {
     ]);
   });
 
-  test('at the end of an action a cut comes between', () => {
+  test('a cut at the end of an action falls between actions', () => {
     expect(actionsAt(played, 5, { do: 'cut' })).toEqual([script.actions[0], { do: 'cut' }]);
     expect(actionsAt(played, 0, { do: 'cut' })).toEqual([{ do: 'cut' }]);
   });
 
-  test('any other action waits until the one under way is done', () => {
+  test('any other action waits for the current action to finish', () => {
     expect(actionsAt(played, 6, { do: 'quiet' })).toEqual([
       script.actions[0],
       script.actions[1],
@@ -117,7 +117,7 @@ describe('actionsAt', () => {
     ]);
   });
 
-  test('an action without events is kept when the cursor is at its place', () => {
+  test('an action without events is kept when the cursor is at its position', () => {
     const quiet = run(ledger, history({ do: 'write', count: 1 }, { do: 'quiet' }));
     expect(actionsAt(quiet, 3, { do: 'cut' })).toEqual([
       { do: 'write', count: 1 },
@@ -126,7 +126,7 @@ describe('actionsAt', () => {
     ]);
   });
 
-  test('what has happened up to the cursor happens again, whatever is done there', () => {
+  test('events up to the cursor replay unchanged after any action there', () => {
     const offered: LedgerAction[] = [{ do: 'cut' }, { do: 'write', count: 2 }];
     for (let cursor = 0; cursor <= played.entries.length; cursor++) {
       for (const action of offered) {
@@ -146,7 +146,7 @@ describe('checks that every figure passes', () => {
   test('rewinds', () => checkRewind(ledger));
   test('survives a cut anywhere', () => checkCuts(ledger));
 
-  test('a projection that changes its state in place is found', () => {
+  test('a projection that mutates its state is detected', () => {
     const numbers: number[] = [];
     const broken: typeof ledger = {
       ...ledger,
@@ -159,7 +159,7 @@ describe('checks that every figure passes', () => {
     expect(() => checkRewind(broken)).toThrow('ledger: state');
   });
 
-  test('a world that isn’t deterministic is found', () => {
+  test('a nondeterministic world is detected', () => {
     let runs = 0;
     const broken: typeof ledger = {
       ...ledger,
@@ -168,7 +168,7 @@ describe('checks that every figure passes', () => {
     expect(() => checkRewind(broken)).toThrow('two runs differ');
   });
 
-  test('a missing caption is found', () => {
+  test('a missing caption is detected', () => {
     expect(() => checkRewind({ ...ledger, caption: () => [] })).toThrow(
       'no caption for begin at 0',
     );

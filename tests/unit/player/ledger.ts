@@ -1,5 +1,5 @@
-// A world just large enough to test the player: a list of numbers that is written to a
-// "disk" one at a time. Its events are its own, which shows that the player knows none.
+// A minimal world for testing the player: a list of numbers written to a "disk" one at a time. It
+// defines its own events, which shows that the player does not depend on any event type.
 
 import type { Scenario } from '../../../src/player/scenario.ts';
 

@@ -64,11 +64,11 @@ describe('hostile links', () => {
     ['unknown action', [1, 3, 7, [{ do: '__proto__' }], 0]],
   ])('%s: %j', (kind, json) => expect(refusal(link(json))).toBe(kind));
 
-  test('what is too long is not even parsed', () => {
+  test('an oversized link is rejected before parsing', () => {
     expect(refusal(`#f=ledger.${'A'.repeat(LINK_CHARACTERS_MAX)}`)).toBe('too large');
   });
 
-  test('a figure’s name holds nothing that could select something else', () => {
+  test('a figure’s name cannot contain selector syntax', () => {
     for (const bad of [
       '',
       '#',
@@ -83,7 +83,7 @@ describe('hostile links', () => {
     }
   });
 
-  test('no text and no JSON makes it throw', () => {
+  test('parsing never throws for any text or JSON', () => {
     fc.assert(
       fc.property(fc.string(), (tail) => void decodeLink(`#f=ledger.${tail}`, ledger)),
       { numRuns: 500 },
@@ -100,7 +100,7 @@ describe('hostile links', () => {
     );
   });
 
-  test('a scenario whose parse throws refuses, too', () => {
+  test('a link is refused if the scenario’s parser throws', () => {
     const throwing = {
       ...ledger,
       parse: () => {
@@ -112,7 +112,7 @@ describe('hostile links', () => {
   });
 });
 
-test('errors of the player are the engine’s', () => {
+test('the player uses the engine’s error type', () => {
   const actions = Array.from({ length: 400 }, (_, count) => ({
     do: 'write' as const,
     count: count * 1e9,

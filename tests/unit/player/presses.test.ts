@@ -1,5 +1,5 @@
-// Buttons pressed while the last press still plays: none is lost, in any figure. No frame is
-// drawn here, so the second press comes before anything of the first has been seen.
+// Tests that no figure loses a button press while the previous press is still playing. No frames
+// are drawn here, so the second press arrives before any of the first has been shown.
 
 import { beforeAll, expect, test, vi } from 'vitest';
 import { readingVarint } from '../../../src/figures/memory/typescript/scenario.ts';
@@ -34,7 +34,7 @@ test('four presses are four actions, on one branch, and the last one begins to p
   expect(player.playing).toBe(true);
 });
 
-test('a power cut comes where the reader sees the action under way, after its first event', () => {
+test('a power cut interrupts the playing action after its first event', () => {
   const player = atTheEnd();
   player.act(write(3));
   player.act({ do: 'cut' });
@@ -42,7 +42,7 @@ test('a power cut comes where the reader sees the action under way, after its fi
   expect(player.branches.list.at(-1)?.name).toBe('cut at 15, during “write 3”');
 });
 
-test('in the past a press changes it, and a second press follows the first', () => {
+test('a press in the past changes the history, and a second press follows the first', () => {
   const player = atTheEnd();
   player.seek(5);
   player.act(write(1));
@@ -51,7 +51,7 @@ test('in the past a press changes it, and a second press follows the first', () 
   expect(player.branches.list).toHaveLength(2);
 });
 
-test('a press that its own first half has made meaningless changes nothing', () => {
+test('a press that its own first half invalidates changes nothing', () => {
   const player = atTheEnd();
   player.act({ do: 'cut' });
   player.seek(player.length);
@@ -62,7 +62,7 @@ test('a press that its own first half has made meaningless changes nothing', () 
   expect(player.playing).toBe(true);
 });
 
-test('where a run has stopped nothing more is done, and the buttons say why', () => {
+test('a stopped run accepts no more actions, and the buttons explain why', () => {
   const player = atTheEnd();
   player.act({ do: 'fail' });
   player.seek(player.length);
@@ -74,7 +74,7 @@ test('where a run has stopped nothing more is done, and the buttons say why', ()
   expect(player.ended).toBeUndefined();
 });
 
-test('what makes no event ends the playing that was under way', () => {
+test('an action without events stops the current playback', () => {
   const player = atTheEnd();
   player.seek(0);
   player.play();
@@ -82,7 +82,7 @@ test('what makes no event ends the playing that was under way', () => {
   expect(player.playing).toBe(false);
 });
 
-test('an action in the middle of another follows it, and is refused if it can’t be done by then', () => {
+test('an action during another is queued after it, and is refused if it is invalid by then', () => {
   const player = atTheEnd();
   player.seek(2);
   player.act(write(1));

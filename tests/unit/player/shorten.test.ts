@@ -13,7 +13,7 @@ const quiet: LedgerAction = { do: 'quiet' };
 const shorten = (action: LedgerAction, events: number): LedgerAction | undefined =>
   action.do === 'write' ? { do: 'write', count: events - 1 } : undefined;
 
-test('an action in the middle of another ends that one at its place', () => {
+test('an action in the middle of another truncates it at that position', () => {
   expect(actionsAt(whole, 8, quiet, shorten)).toEqual([
     script[0],
     { do: 'write', count: 2 },
@@ -31,7 +31,7 @@ test('between two actions nothing is shortened', () => {
   expect(actionsAt(whole, 0, quiet, shorten)).toEqual([quiet]);
 });
 
-test('what can’t be shortened is done whole', () => {
+test('an action that can’t be shortened runs in full', () => {
   expect(actionsAt(whole, 8, quiet)).toEqual([...script, quiet]);
   expect(actionsAt(whole, 8, quiet, () => undefined)).toEqual([...script, quiet]);
 });

@@ -64,7 +64,7 @@ describe('the log of a server', () => {
     expect(log(before, 1).entries[0]?.persisted).toBe(false);
   });
 
-  test('what is cut off stays as a ghost until another entry takes its place', () => {
+  test('a truncated entry remains as a ghost until another entry replaces it', () => {
     const cut = fold([
       [0, 1, append(1, [1, 1, 1])],
       [1, 1, { type: 'raft.truncate', lastIndex: 1, removed: 2 }],
@@ -75,7 +75,7 @@ describe('the log of a server', () => {
     expect(log(replaced, 1).ghosts.map(({ index }) => index)).toEqual([3]);
   });
 
-  test('a restart tells what the crash has taken, and others tell what kind the rest is', () => {
+  test('a restart reveals the entries lost in the crash, and other servers supply the types of the rest', () => {
     const state = fold([
       [0, 1, append(1, [1, 1, 1])],
       [0, 2, append(1, [1, 1, 1])],
@@ -87,7 +87,7 @@ describe('the log of a server', () => {
     expect(log(state, 2).ghosts).toMatchObject([{ index: 3, term: 1 }]);
   });
 
-  test('a snapshot stands for what was before it', () => {
+  test('a snapshot replaces the entries before it', () => {
     const kept = fold([
       [0, 1, append(1, [1, 1, 1])],
       [1, 1, { type: 'raft.compact', firstIndex: 3 }],
@@ -102,7 +102,7 @@ describe('the log of a server', () => {
 });
 
 describe('servers', () => {
-  test('a crash takes role, timer and what the leader knew; the bands tell since when', () => {
+  test('a crash clears the role, timer and leader state, and the bands record when', () => {
     const state = fold([
       [0, 1, { type: 'node.start', boot: 1 }],
       [0, 1, role('follower', 0)],
@@ -122,7 +122,7 @@ describe('servers', () => {
     ]);
   });
 
-  test('a clock that runs twice as slow lets a timer run twice as long', () => {
+  test('a clock at half speed makes a timer run twice as long', () => {
     const state = fold([
       [0, 1, { type: 'raft.timer', deadlineTicks: 100, timeoutTicks: 100 }],
       [50, 1, { type: 'node.clock', ratePpm: -500_000, jumpTicks: 0 }],
@@ -143,7 +143,7 @@ describe('servers', () => {
 });
 
 describe('the network', () => {
-  test('a message flies, arrives, or is lost; a copy goes its own way', () => {
+  test('a message is in flight, delivered or lost, and a duplicate is tracked separately', () => {
     const state = fold([
       [0, 1, send(1)],
       [0, 1, send(2)],
@@ -159,7 +159,7 @@ describe('the network', () => {
     expect(state.network.messages[0]).toMatchObject({ entry: 0, endedAtTicks: 900 });
   });
 
-  test('what has ended is kept for a while, what flies for as long as it flies', () => {
+  test('finished messages are kept for a while, and messages in flight until they finish', () => {
     const told: Told[] = [[0, 1, send(1, 1e6)]];
     for (let id = 2; id < 400; id++) {
       told.push([id, 1, send(id)]);
@@ -173,7 +173,7 @@ describe('the network', () => {
   });
 });
 
-test('what a leader appends in the step in which it was asked is what it was asked for', () => {
+test('an entry that a leader appends while handling a request is attributed to that request', () => {
   const request: WorldEvent = {
     type: 'net.send',
     message: 1,
@@ -201,7 +201,7 @@ test('what a leader appends in the step in which it was asked is what it was ask
   expect(fold([...asked, [10, 2, command]]).commands).toEqual([]);
 });
 
-test('what an event doesn’t touch is the same object as before', () => {
+test('state that an event doesn’t affect keeps its object identity', () => {
   const before = fold([
     [0, 1, send(1)],
     [0, 1, append(1, [1])],

@@ -1,5 +1,5 @@
-// The lanes must show what the disk does. So a real faulty disk runs random calls, and
-// the state folded from its events is compared with the disk itself after every step.
+// Tests that the file lanes match the disk. A faulty disk runs random calls, and the state folded
+// from its events is compared with the disk itself after every step.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -107,7 +107,7 @@ const step: fc.Arbitrary<Step> = fc.oneof(
   },
 );
 
-describe('the state folded from events is the disk', () => {
+describe('the state folded from events matches the disk', () => {
   test.each(['at-once', 'manual'] as const)('durability %s', (durability) => {
     fc.assert(
       fc.property(fc.nat(1000), fc.array(step, { maxLength: 40 }), (seed, steps) => {

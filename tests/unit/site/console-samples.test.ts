@@ -1,6 +1,6 @@
-// What the site and the README say to type in the console is taken by Safari's, too, typed line by
-// line and pasted whole. Chromium and Firefox take `await` anywhere. Safari gives the input to the
-// page as it is, unless that is a syntax error and the input is one statement of these:
+// Tests that the console samples on the site and in the README work in Safari, both typed line by
+// line and pasted whole. Chromium and Firefox accept `await` anywhere. Safari evaluates the input
+// unchanged, unless it is a syntax error and is a single statement of one of these forms:
 //
 //     await f()          x = await f()          const x = await f()
 

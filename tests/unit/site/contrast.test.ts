@@ -1,5 +1,5 @@
-// The look, measured: contrast of every pair that is read, and how far apart the
-// concepts stay for eyes without red cones (protanopia) or green ones (deuteranopia).
+// Measures the color palette: the contrast of every text and background pair, and how distinct the
+// concept colors remain without red cones (protanopia) or green cones (deuteranopia).
 //
 // Contrast is WCAG 2.2's ratio. Dichromacy is simulated with the matrices of
 // Machado, Oliveira and Fernandes (2009); distance is Euclidean in OKLab, where
@@ -107,12 +107,12 @@ describe.each<Theme>(['light', 'dark'])('%s theme', (theme) => {
       .filter((line) => Number(line.split(': ')[1]) < min);
   const drawn = named(['--c-', '--r-', '--s-', '--x-', '--n-']);
 
-  test('text reads on every ground', () => {
+  test('text is legible on every background', () => {
     const list = texts.flatMap((text) => grounds.map((g): [string, string] => [text, g]));
     expect(below(textRatioMin, list)).toEqual([]);
   });
 
-  test('every color that draws also reads, on the page and on a sheet', () => {
+  test('every drawing color is also legible as text, on the page and on a sheet', () => {
     expect(drawn.length).toBe(22);
     const list = drawn.flatMap((name): [string, string][] => [
       [name, '--ground'],
@@ -121,12 +121,12 @@ describe.each<Theme>(['light', 'dark'])('%s theme', (theme) => {
     expect(below(textRatioMin, list)).toEqual([]);
   });
 
-  test('text on a solid fill reads', () => {
+  test('text on a solid fill is legible', () => {
     const list = [...drawn, '--accent'].map((name): [string, string] => ['--on-solid', name]);
     expect(below(textRatioMin, list)).toEqual([]);
   });
 
-  test('a byte field reads on its tint', () => {
+  test('a byte field is legible on its tint', () => {
     const tints = named(['--f-']).filter((name) => !name.endsWith('-ink'));
     expect(tints.length).toBe(8);
     expect(
@@ -137,7 +137,7 @@ describe.each<Theme>(['light', 'dark'])('%s theme', (theme) => {
     ).toEqual([]);
   });
 
-  test('ink and its own outline read on the wash of a concept', () => {
+  test('text and outlines are legible on the tint of a concept', () => {
     const list = concepts.flatMap((name): [string, string][] => {
       const wash = name === '--c-current' ? '--accent-wash' : `${name}-wash`;
       return [
@@ -148,7 +148,7 @@ describe.each<Theme>(['light', 'dark'])('%s theme', (theme) => {
     expect(below(textRatioMin, list)).toEqual([]);
   });
 
-  test('edges of controls are seen', () => {
+  test('borders of controls are visible', () => {
     expect(
       below(
         graphicRatioMin,
@@ -157,14 +157,14 @@ describe.each<Theme>(['light', 'dark'])('%s theme', (theme) => {
     ).toEqual([]);
   });
 
-  test.each(Object.keys(eyes))('concepts stay apart for an eye with %s', (eye) => {
+  test.each(Object.keys(eyes))('concept colors remain distinct for an eye with %s', (eye) => {
     const close = pairs(concepts)
       .map(([a, b]) => ({ a, b, apart: distance(eyes[eye]!, color(a), color(b)) }))
       .filter(({ apart }) => apart < conceptDistanceMin);
     expect(close).toEqual([]);
   });
 
-  test('code is set in the inks of the page', () => {
+  test('code uses the page’s text colors', () => {
     const code = inks[theme];
     expect({ ...code }).toEqual({
       ground: color('--surface'),

@@ -1,4 +1,4 @@
-// The glossary: each entry leads somewhere, and no word is missing that a page introduces.
+// Tests that every glossary entry has a valid link and that every introduced term has an entry.
 
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, resolve } from 'node:path';
@@ -56,7 +56,7 @@ function holds(page: string, figure: string): boolean {
   return false;
 }
 
-test('what pages of the book introduce in bold is in the glossary', () => {
+test('every term that the book introduces in bold is in the glossary', () => {
   const known = new Set(
     terms.flatMap(({ word, also = [] }) => [word, ...also]).map((name) => name.toLowerCase()),
   );
@@ -74,7 +74,7 @@ test('what pages of the book introduce in bold is in the glossary', () => {
   expect(missing, 'Add it to src/glossary/terms/, or to NOT_TERMS in this test.').toEqual([]);
 });
 
-describe('marks on a page', () => {
+describe('glossary links on a page', () => {
   const marked = async (source: string, page = 'memory/order') => {
     const { html } = await markdownToHtml(source, {
       fileURL: new URL(`../../../${PAGES}/${page}.mdx`, import.meta.url),
@@ -85,7 +85,7 @@ describe('marks on a page', () => {
     );
   };
 
-  test('the first mention of a term, in its plural, too', async () => {
+  test('the first mention of a term is linked, including its plural', async () => {
     const source = 'Two memtables, and a tombstone.\n\nA memtable again.';
     expect(await marked(source)).toEqual([
       'memtables /base/reference/glossary/#memtable',
@@ -93,18 +93,18 @@ describe('marks on a page', () => {
     ]);
   });
 
-  test('no heading, link, code or longer word', async () => {
+  test('headings, links, code and longer words are skipped', async () => {
     expect(await marked('## A memtable\n\n[A memtable](/x/), `memtable`, pre-memtable.')).toEqual(
       [],
     );
   });
 
-  test('not where the page explains it, or introduces it in bold', async () => {
+  test('a term is not linked where the page explains it or introduces it in bold', async () => {
     expect(await marked('A memtable.', 'tree/memtable')).toEqual([]);
     expect(await marked('A memtable is a **memtable**.')).toEqual([]);
   });
 
-  test('a word with two meanings leads to the one of its part', async () => {
+  test('a word with two meanings links to the meaning for its part of the book', async () => {
     const here = await marked('A snapshot.', 'tree/table');
     const there = await marked('A snapshot.', 'distribution/ranges');
     expect(here).toEqual(['snapshot /base/reference/glossary/#snapshot-of-a-database']);

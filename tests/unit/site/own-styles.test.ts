@@ -1,4 +1,5 @@
-// Styles of components that a page can't show go; all others stay, in their order.
+// Tests that styles of components that a page can't show are removed, and the rest keep their
+// order.
 
 import { expect, test } from 'vitest';
 import { rulesFor } from '../../../src/styles/own-styles.mjs';

@@ -1,4 +1,4 @@
-// The examples of the README run, and say what its comments say.
+// Tests that the README's examples run and produce the results in their comments.
 
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -19,7 +19,7 @@ function block(language: string, words = ''): string {
   return found[0] ?? '';
 }
 
-test('the lines for the console answer or print what stands behind them', async () => {
+test('the console examples return or print the results in their comments', async () => {
   const said: string[] = [];
   vi.spyOn(console, 'info').mockImplementation((line) => said.push(line));
   vi.spyOn(console, 'table').mockImplementation(() => {});
@@ -39,7 +39,7 @@ test('the lines for the console answer or print what stands behind them', async 
   vi.restoreAllMocks();
 });
 
-test('the lines for a cluster answer what stands behind them', () => {
+test('the cluster examples return the results in their comments', () => {
   expect(block('js', 'ferrisdb.cluster')).toBe(
     'c = await ferrisdb.cluster({ nodes: 5, seed: 7 })\n',
   );
@@ -73,7 +73,7 @@ test.each([
   }
 });
 
-test('every file that the README names is there', () => {
+test('every file that the README names exists', () => {
   const links = [...readme.matchAll(/\]\((?!https:)([^)]+)\)/g)].map(([, path = '']) => path);
   const folders = [...readme.matchAll(/`((?:engine|src|content|tests|docs|scripts)\/[\w./-]*)`/g)];
   for (const path of [...links, ...folders.map(([, name = '']) => name)])

@@ -1,4 +1,4 @@
-// Styles that an older browser drops without a word, and their meaning with them.
+// Checks for CSS declarations that older browsers silently drop.
 
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';

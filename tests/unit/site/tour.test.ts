@@ -1,4 +1,4 @@
-// The tour of the home page shows what its words say, also when the engine or a figure has changed.
+// Tests that the home page tour still matches its text after changes to the engine or a figure.
 
 import { expect, test } from 'vitest';
 import { decodeLink } from '../../../src/player/link.ts';

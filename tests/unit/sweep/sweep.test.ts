@@ -45,7 +45,7 @@ const sweep: Sweep = {
 };
 
 describe('a sweep', () => {
-  test('has a place for every pair of values, row by row', () => {
+  test('has a point for every pair of values, row by row', () => {
     const places = placesOf(sweep, initialSettings(sweep));
     expect(places.map(({ a, b }) => `${a}x${b}`)).toEqual([
       ...['1x10', '2x10', '3x10'],
@@ -54,7 +54,7 @@ describe('a sweep', () => {
     expect(places.every(({ more }) => more === 5)).toBe(true);
   });
 
-  test('measures the run of each place, and a place has its history', () => {
+  test('measures the run of each point and provides its history', () => {
     expect(measureAll(sweep).map(({ events }) => events)).toEqual([15, 25, 35, 25, 45, 65]);
     const { actions, scenario } = historyAt(sweep, { a: 2, b: 10, more: 0 });
     expect({ actions, scenario }).toEqual({
@@ -63,7 +63,7 @@ describe('a sweep', () => {
     });
   });
 
-  test('a worker tells each place as it is known, then ends', () => {
+  test('a worker reports each point as it is measured, then finishes', () => {
     const said: SweepMessage[] = [];
     answer(sweep, placesOf(sweep, { more: 0 }).slice(0, 2), (message) => said.push(message));
     expect(said).toEqual([
@@ -73,7 +73,7 @@ describe('a sweep', () => {
     ]);
   });
 
-  test('a run that fails ends the sweep with the reason; what is measured stays', () => {
+  test('a failing run ends the sweep with the reason and keeps earlier measurements', () => {
     const said: SweepMessage[] = [];
     answer(sweep, placesOf(sweep, { more: 50 }), (message) => said.push(message));
     const kinds = said.map(({ kind }) => kind);
@@ -90,14 +90,14 @@ describe('a scale', () => {
     expect(place(10)).toBe(0.5);
   });
 
-  test('counts powers of ten, and has a place for zero', () => {
+  test('counts powers of ten and has a position for zero', () => {
     const { place, ticks } = scaleOf([0.5, 40, 0], 'log');
     expect(ticks).toEqual([0.1, 1, 10, 100]);
     expect(place(10)).toBeCloseTo(2 / 3);
     expect(place(0)).toBe(0);
   });
 
-  test('of nothing is still a scale', () => {
+  test('is valid without any values', () => {
     expect(scaleOf([]).ticks.length).toBeGreaterThan(1);
     expect(scaleOf([], 'log').ticks.length).toBeGreaterThan(1);
   });

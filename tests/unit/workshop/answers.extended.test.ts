@@ -1,5 +1,5 @@
-// What readers answer to the steps of the workshop: right in many styles, and wrong as sensible people
-// are, each with what it is told. To add an answer, add a line to its step's table in answers/.
+// Runs sample answers through the workshop steps: correct answers in many styles, and plausible
+// mistakes with their expected feedback. To add an answer, add it to its step's table in answers/.
 
 import { describe, expect, test } from 'vitest';
 import type { Case } from '../../../src/runner/harness.ts';

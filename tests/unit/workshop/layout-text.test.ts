@@ -1,4 +1,5 @@
-// A reader's layout takes their files apart; whatever they write, it says so and ends.
+// Tests parsing files with a layout that the reader wrote. Any layout must produce a result or an
+// error, and terminate.
 
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
@@ -28,7 +29,7 @@ function expectTiled(span: Span, sizeBytes: number): void {
   expect(at).toBe(sizeBytes);
 }
 
-test('the files of the last solution are understood to the last byte', async () => {
+test('the files of the last solution are parsed to the last byte', async () => {
   const files = new MemoryFiles();
   const program = (await programOf(solutionOf(12), 'open')) as Program;
   // biome-ignore lint/suspicious/noExplicitAny: a reader's store
@@ -51,7 +52,7 @@ test('the files of the last solution are understood to the last byte', async () 
   }
 });
 
-describe('what is wrong with a layout is said with its line', () => {
+describe('a layout error is reported with its line', () => {
   test.each([
     ['.log frame*', 1, 'No line says what frame is.'],
     ['.log a:4\nframe what?', 2, '“what?” is no field.'],

@@ -1,4 +1,4 @@
-// A store that is taken along: the zip is unpacked, its commands are run, and it is loaded again.
+// Tests the downloadable project by unpacking the zip, running its commands and importing it again.
 
 import { spawnSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -31,13 +31,13 @@ describe('in Node', () => {
   });
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  test('test.js judges the store by the step that it comes from', () => {
+  test('test.js tests the store against the step that it was exported from', () => {
     const { stdout, status } = node('test.js');
     expect(stdout).toContain('Step 3: All 7 cases pass.');
     expect(status).toBe(0);
   });
 
-  test('test.js prints the run that fails, with the lines that did it', () => {
+  test('test.js prints the failing run with the responsible lines', () => {
     const { stdout, status } = node('test.js', '4');
     expect(stdout).toContain('this.log.append(frame(encode(key, value)));');
     expect(stdout).toContain('The power goes. The directory was not synced: log may be lost.');
@@ -51,14 +51,14 @@ describe('in Node', () => {
   });
 });
 
-test('the types that come along are those of the engine', () => {
+test('the bundled types match the engine’s', () => {
   const files: Files = new FaultyFiles();
   files.create('log').append(strToU8('bytes'));
   expect(files.list()).toEqual(['log']);
 });
 
-describe('loaded again', () => {
-  test('the zip and its store.ts alone give the code', async () => {
+describe('importing a project', () => {
+  test('the code can be imported from the zip or from store.ts alone', async () => {
     expect((await codeIn(zipFile)).code).toBe(CODE);
     expect((await codeIn(new File([CODE], 'store.ts'))).code).toBe(CODE);
   });
@@ -69,7 +69,7 @@ describe('loaded again', () => {
     ['no zip at all', new File(['text'], 'text.zip'), /has no file store\.ts/],
     ['another zip', new File([zipSync({ 'a.txt': strToU8('a') })], 'a.zip'), /has no file store/],
     ['a huge program', new File(['x'.repeat(100_001)], 'huge.js'), /is too large/],
-  ])('%s changes nothing, with a sentence', async (_, file, say) => {
+  ])('%s is rejected with an explanation and changes nothing', async (_, file, say) => {
     const loaded = await codeIn(file);
     expect(loaded.code).toBeUndefined();
     expect(loaded.say).toMatch(say);

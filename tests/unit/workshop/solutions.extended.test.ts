@@ -1,4 +1,4 @@
-// Each solution passes its own step, and fails the next one, because that is what the next one is about.
+// Tests that each solution passes its own step and fails the next, which adds a new requirement.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
@@ -25,7 +25,7 @@ describe.each(solutions)('%s', (name) => {
 
   if (step === STEPS) return;
 
-  test('fails the next one with a sentence', async () => {
+  test('fails the next step with an explanation', async () => {
     const { cases } = await reportOf(harnessOf(step + 1), code);
     const failed = cases.filter(({ passed }) => !passed);
     expect(failed.length).toBeGreaterThan(0);

@@ -1,4 +1,4 @@
-// Versions of a reader's code in a real IndexedDB, and without one.
+// Tests the saved versions of the reader's code, with a real IndexedDB and without one.
 
 import { deleteDB, openDB } from 'idb';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
@@ -16,7 +16,7 @@ const version = (atMs: number, fields: Partial<Version> = {}): Version => ({
 beforeEach(() => deleteDB('ferrisdb-workshop'));
 afterEach(() => vi.restoreAllMocks());
 
-test('what was run is there again, the newest first', async () => {
+test('code that was run is restored, newest first', async () => {
   const versions = new Versions();
   await versions.add(version(1));
   await versions.add(version(2, { step: 2, outcome: 'passed' }));
@@ -27,7 +27,7 @@ test('what was run is there again, the newest first', async () => {
   expect(versions.kept).toBe(true);
 });
 
-test('code that has not changed is no new version, but what came of it counts', async () => {
+test('unchanged code creates no new version, but its result is recorded', async () => {
   const versions = new Versions();
   await versions.add(version(1, { code: 'same' }));
   await versions.add(version(2, { code: 'same', outcome: 'passed' }));
@@ -35,7 +35,7 @@ test('code that has not changed is no new version, but what came of it counts', 
   expect(await versions.all()).toEqual([version(2, { code: 'same', outcome: 'passed' })]);
 });
 
-test('code that was never run is kept once, before something else takes its place', async () => {
+test('code that was never run is saved once, before it is replaced', async () => {
   const versions = new Versions();
   for (const [atMs, code] of ['one', 'two', 'one', 'two'].entries())
     await versions.add(version(atMs, { code, outcome: 'not run' }));
@@ -59,7 +59,7 @@ test('two tabs add to the same list', async () => {
   expect(await there.all()).toEqual(await here.all());
 });
 
-test('a full storage loses nothing that is in the page, and says so', async () => {
+test('full storage is reported, and the page keeps its versions', async () => {
   const versions = new Versions();
   await versions.add(version(1));
   vi.spyOn(IDBObjectStore.prototype, 'add').mockImplementation(() => {
@@ -70,7 +70,7 @@ test('a full storage loses nothing that is in the page, and says so', async () =
   expect(await versions.all()).toEqual([version(2), version(1)]);
 });
 
-test('without a storage, the page remembers', async () => {
+test('without storage, versions are kept in memory', async () => {
   vi.spyOn(IDBFactory.prototype, 'open').mockImplementation(() => {
     throw new DOMException('Not allowed here.', 'SecurityError');
   });

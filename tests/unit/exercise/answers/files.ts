@@ -1,4 +1,4 @@
-// Exercises about which files and tables stand, and which are left.
+// Answers to the exercises about which files and tables are kept and which are left over.
 
 import {
   beatsThePicker,

@@ -1,4 +1,4 @@
-// The exercise about a busy server, and about keys that only grow.
+// Answers to the exercise about an overloaded server and monotonically increasing keys.
 
 import {
   BALANCED,

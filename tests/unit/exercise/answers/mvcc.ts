@@ -1,4 +1,4 @@
-// The exercise about versions: which of them a compaction may drop.
+// Answers to the exercise about which versions a compaction may drop.
 
 import { type ReadersAction, readers } from '../../../../src/figures/transactions/mvcc/readers.ts';
 import {

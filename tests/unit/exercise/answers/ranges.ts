@@ -1,4 +1,4 @@
-// The exercise about servers that don't check whether a range is still theirs.
+// Answers to the exercise about servers that don't check range ownership.
 
 import { readsOldValue, SOLUTION } from '../../../../src/figures/distribution/ranges/old-value.ts';
 import { unchecked } from '../../../../src/figures/distribution/ranges/scenario.ts';

@@ -1,4 +1,4 @@
-// The exercise about increments over a network that loses answers.
+// Answers to the exercise about increments over a network that loses responses.
 
 import { SOLUTION, START } from '../../../../src/figures/transactions/retries/exercises/answers.ts';
 import { harness } from '../../../../src/figures/transactions/retries/exercises/harness.ts';

@@ -1,4 +1,4 @@
-// Exercises in which the reader chooses rules, and the engine says what they cost.
+// Answers to the exercises in which the reader chooses policies and the engine measures their cost.
 
 import {
   meetsP99,

@@ -1,5 +1,5 @@
-// Answers to an exercise and what its judge must make of them: right ones in styles that differ
-// from the author's, and mistakes that a sensible reader makes. To add one, add a line.
+// Tables of answers to an exercise, with the expected verdicts: correct answers in styles that
+// differ from the author's, and plausible mistakes. Each answer is one table entry.
 
 import type { Verdict } from '../../../../src/exercise/check.ts';
 import { type Check, captionOf } from '../../../../src/exercise/check.ts';

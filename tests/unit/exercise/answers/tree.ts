@@ -1,4 +1,4 @@
-// The exercises of the pages about the tree: a form to fill in, or tables to pick.
+// Answers to the exercises on the tree pages, where the reader fills in a form or picks tables.
 
 import {
   CHOICES,

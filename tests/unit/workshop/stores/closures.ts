@@ -1,6 +1,6 @@
-// A right answer in closures. Files are lines of JSON, each with a checksum. Every key has a place in
-// an index, which is a file of its own. Snapshots keep what is overwritten, and transactions read
-// again what they have read.
+// A correct store written with closures. Files are lines of JSON, each with a checksum. Every key
+// has an entry in an index, which is a separate file. Snapshots keep overwritten values, and
+// transactions validate by repeating their reads.
 
 import type { Files } from 'ferrisdb';
 

@@ -1,6 +1,6 @@
-// A right answer without an index. Files are lines of JSON, each with a checksum, and a key is found
-// in a sorted one as in a sorted array: by halves. A small file says which files count, and an open
-// transaction gathers what others write.
+// A correct store without an index. Files are lines of JSON, each with a checksum, and a key is
+// found in a sorted file by binary search. A small manifest lists the live files, and an open
+// transaction collects the writes of other transactions.
 
 import type { File, Files } from 'ferrisdb';
 

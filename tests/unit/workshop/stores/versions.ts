@@ -1,6 +1,7 @@
-// A right answer in classes, in which every key has its versions: ada@3, ada@1. A snapshot is a
-// number, and a compaction merges two neighbors and keeps the versions that a snapshot reads. The
-// names of tables say what they hold, so there is no list: 4-7.table replaces 4-5.table.
+// A correct store written with classes, in which every key has versions: ada@3, ada@1. A snapshot
+// is a number, and a compaction merges two adjacent tables and keeps the versions that a snapshot
+// reads. Table names describe their contents, so there is no manifest: 4-7.table replaces
+// 4-5.table.
 
 import type { File, Files } from 'ferrisdb';
 
