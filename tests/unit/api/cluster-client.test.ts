@@ -17,6 +17,7 @@ import {
   joinCluster,
   memoryFiles,
   storageServer,
+  TICKS_PER_MS,
   utf8,
 } from '../../../engine/index.ts';
 import { connect } from '../../../examples/three-workers/channels.ts';
@@ -35,9 +36,14 @@ test('joinCluster commits, reads, holds and watches through the production clien
     learnersNext: [],
     autoLeave: false,
   };
+  const raft = {
+    configuration,
+    electionTicksMin: 300 * TICKS_PER_MS,
+    electionTicksMax: 600 * TICKS_PER_MS,
+    heartbeatTicks: 50 * TICKS_PER_MS,
+  };
   for (const id of [1, 11, 12, 13]) {
-    const program =
-      id === 1 ? coordinator({ raft: { configuration } }) : storageServer({ coordinators: [1] });
+    const program = id === 1 ? coordinator({ raft }) : storageServer({ coordinators: [1] });
     const volume = await memoryFiles().mount();
     const server = drive(program, { id, volume, channels: ports.get(id)! });
     onTestFinished(() => server.stop());

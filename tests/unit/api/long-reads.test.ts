@@ -198,7 +198,7 @@ test('a reader is told to start over when all replicas of its range have restart
   };
   await expect(readOn()).rejects.toMatchObject({
     code: 'FERRIS_TOO_OLD',
-    message: expect.stringContaining('begin again'),
+    message: expect.stringContaining('start the read again'),
   });
   expect((await bank.db.scan().all()).length).toBe(ACCOUNTS);
 });
