@@ -266,7 +266,7 @@ test.each([
   [
     'a long wait',
     (c: ClusterConsole) => c.act({ do: 'run', ticks: 60_000_001 }),
-    'runs of 60000 ms',
+    'runs of up to 60000 ms',
   ],
   [
     'a long value',

@@ -83,7 +83,7 @@ test.each([
   ['transfer()', () => d.transfer(...([] as unknown as [number, number, number])), 'transfer(0, 1'],
   ['crash(99)', () => d.crash(99), 'there is no server 99; the servers are 1, 2, 3, 11'],
   ["move('a')", () => d.move('a', undefined as never, 1), 'there is no server undefined'],
-  ['split(2)', () => d.split(2 as never), 'a key is text'],
+  ['split(2)', () => d.split(2 as never), 'a key must be a string'],
   ['20 servers', () => new DatabaseConsole({ storage: 20 }, HOME), 'from 3 to 8'],
 ])('%s is rejected with an explanation', (_what, type, message) => {
   expect(type).toThrow(message);
