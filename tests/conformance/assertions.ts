@@ -1,5 +1,5 @@
-// The few assertions that the conformance cases need. The cases also run in a worker,
-// where no test runner is, so they bring their own.
+// Assertions for the conformance cases. The cases also run in a worker without a test runner, so
+// they cannot use the runner's assertions.
 
 import { isFerrisError } from '../../engine/base/errors.ts';
 import type { File, Volume } from '../../engine/env/files.ts';

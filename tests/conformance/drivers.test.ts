@@ -1,4 +1,4 @@
-// One suite over all drivers: a program can't tell where it runs.
+// Runs one conformance suite against every driver, so that a program behaves the same on each.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

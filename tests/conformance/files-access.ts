@@ -1,4 +1,4 @@
-// Reading, appending, handles and names.
+// File system conformance cases for reads, appends, handles and names.
 
 import { content, create, equal, equalContent, throws } from './assertions.ts';
 import { bytes, mounted, pattern, Suite } from './suite.ts';
@@ -58,7 +58,7 @@ access.files('a read fills a window of a larger buffer, and nothing around it', 
 });
 
 access.files(
-  'a read past the end is short, or nothing, and leaves the rest of the buffer',
+  'a read past the end is short or empty, and leaves the rest of the buffer unchanged',
   (files) => {
     const file = files.create('a');
     file.append(bytes(1, 2, 3));
@@ -234,24 +234,20 @@ const AWKWARD_NAMES = [
   '\u{1F980}'.repeat(30),
 ];
 
-access.source(
-  'names that need escaping stay apart, and come back after a remount',
-  async (source) => {
-    await mounted(source, async (files, volume) => {
-      for (const [i, name] of AWKWARD_NAMES.entries())
-        (await create(volume, name)).append(bytes(i));
-      files.syncDirectory();
-    });
-    await mounted(source, (files) => {
-      equal(files.list(), [...AWKWARD_NAMES].sort(), 'list');
-      for (const [i, name] of AWKWARD_NAMES.entries()) {
-        equalContent(content(files.open(name)), bytes(i), `content of ${JSON.stringify(name)}`);
-      }
-      for (const name of AWKWARD_NAMES) files.delete(name);
-      equal(files.list(), [], 'list after deleting');
-    });
-  },
-);
+access.source('names that need escaping stay distinct and survive a remount', async (source) => {
+  await mounted(source, async (files, volume) => {
+    for (const [i, name] of AWKWARD_NAMES.entries()) (await create(volume, name)).append(bytes(i));
+    files.syncDirectory();
+  });
+  await mounted(source, (files) => {
+    equal(files.list(), [...AWKWARD_NAMES].sort(), 'list');
+    for (const [i, name] of AWKWARD_NAMES.entries()) {
+      equalContent(content(files.open(name)), bytes(i), `content of ${JSON.stringify(name)}`);
+    }
+    for (const name of AWKWARD_NAMES) files.delete(name);
+    equal(files.list(), [], 'list after deleting');
+  });
+});
 
 access.files('names that no file can have', (files) => {
   throws('FERRIS_INVALID_ARGUMENT', () => files.create(''));

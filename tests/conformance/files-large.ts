@@ -1,4 +1,4 @@
-// Many files, big files, and long random runs.
+// File system conformance cases for many files, large files and long random runs.
 
 import { Random } from '../../engine/base/random.ts';
 import type { Files, Volume } from '../../engine/env/files.ts';

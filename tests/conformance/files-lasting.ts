@@ -1,4 +1,4 @@
-// What lasts: watermarks, remounts, openers.
+// File system conformance cases for durability watermarks, remounts and exclusive access.
 
 import { concatBytes } from '../../engine/base/bytes.ts';
 import type { File, Files } from '../../engine/env/files.ts';
@@ -37,7 +37,7 @@ lasting.files('a sync makes durable what was appended lazily, too', async (files
 });
 
 lasting.files(
-  'a watermark never claims what was appended after the sync was asked for',
+  'a watermark never covers data appended after the sync was requested',
   async (files) => {
     const file = files.create('a');
     let asked = 0;
@@ -53,70 +53,61 @@ lasting.files(
   },
 );
 
-lasting.source(
-  'what is kept ready behind a file that goes on growing shows nowhere',
-  async (source) => {
-    const parts = [100, 900, 4096, 1, 70_000, 5, 5, 5, 200_000, 3, 0, 3, 3].map(pattern);
-    const sizes = parts.map((_, i) =>
-      parts.slice(0, i + 1).reduce((sum, part) => sum + part.length, 0),
-    );
-    await mounted(source, async (files) => {
-      const file = files.create('log');
-      for (const [i, part] of parts.entries()) {
-        file.append(part, i % 2 === 0);
-        file.sync(true);
-        equal(file.size, sizes[i], 'size');
-        equal(file.read(file.size, new Uint8Array(9)), 0, 'bytes behind the end');
-        equal(files.open('log').size, file.size, 'size of another handle');
-      }
-      await eventually(() => file.durableBytes === sizes.at(-1), 'all of it is durable');
-      file.append(bytes(1, 2));
-      file.close();
-    });
-    await mounted(source, (files) => {
-      const all = content(files.open('log'));
-      equalContent(all, concatBytes(...parts, bytes(1, 2)), 'content after a remount');
-      files.delete('log');
-      files.create('next').append(bytes(3));
-      equalContent(content(files.open('next')), bytes(3), 'content of the next file');
-    });
-  },
-);
-
-lasting.files(
-  'a file that grows may be deleted while something is kept ready behind it',
-  async (files) => {
+lasting.source('space preallocated for a growing file is not visible', async (source) => {
+  const parts = [100, 900, 4096, 1, 70_000, 5, 5, 5, 200_000, 3, 0, 3, 3].map(pattern);
+  const sizes = parts.map((_, i) =>
+    parts.slice(0, i + 1).reduce((sum, part) => sum + part.length, 0),
+  );
+  await mounted(source, async (files) => {
     const file = files.create('log');
-    for (let i = 0; i < 9; i++) {
-      file.append(pattern(50, i));
+    for (const [i, part] of parts.entries()) {
+      file.append(part, i % 2 === 0);
       file.sync(true);
+      equal(file.size, sizes[i], 'size');
+      equal(file.read(file.size, new Uint8Array(9)), 0, 'bytes behind the end');
+      equal(files.open('log').size, file.size, 'size of another handle');
     }
+    await eventually(() => file.durableBytes === sizes.at(-1), 'all of it is durable');
+    file.append(bytes(1, 2));
+    file.close();
+  });
+  await mounted(source, (files) => {
+    const all = content(files.open('log'));
+    equalContent(all, concatBytes(...parts, bytes(1, 2)), 'content after a remount');
     files.delete('log');
-    throws('FERRIS_CLOSED', () => file.sync(true));
-    const next = files.create('log');
-    equal(next.size, 0, 'size of the next file of that name');
-    next.append(bytes(1));
-    equalContent(content(next), bytes(1), 'its content');
-  },
-);
+    files.create('next').append(bytes(3));
+    equalContent(content(files.open('next')), bytes(3), 'content of the next file');
+  });
+});
 
-lasting.files(
-  'syncs of several files take effect in the order they were asked for',
-  async (files) => {
-    const all = ['a', 'b', 'c', 'd'].map((name) => files.create(name));
-    const durable = () => all.map((file) => file.durableBytes);
-    for (const file of all) file.append(pattern(3000, 1));
-    for (const file of all) file.sync();
-    await eventually(() => {
-      const marks = durable();
-      check(
-        marks.every((mark, i) => i === 0 || mark <= (marks[i - 1] as number)),
-        `${marks} is in order`,
-      );
-      return marks[3] === 3000;
-    }, 'the last file is durable');
-  },
-);
+lasting.files('a growing file can be deleted while it has preallocated space', async (files) => {
+  const file = files.create('log');
+  for (let i = 0; i < 9; i++) {
+    file.append(pattern(50, i));
+    file.sync(true);
+  }
+  files.delete('log');
+  throws('FERRIS_CLOSED', () => file.sync(true));
+  const next = files.create('log');
+  equal(next.size, 0, 'size of the next file of that name');
+  next.append(bytes(1));
+  equalContent(content(next), bytes(1), 'its content');
+});
+
+lasting.files('syncs of several files take effect in request order', async (files) => {
+  const all = ['a', 'b', 'c', 'd'].map((name) => files.create(name));
+  const durable = () => all.map((file) => file.durableBytes);
+  for (const file of all) file.append(pattern(3000, 1));
+  for (const file of all) file.sync();
+  await eventually(() => {
+    const marks = durable();
+    check(
+      marks.every((mark, i) => i === 0 || mark <= (marks[i - 1] as number)),
+      `${marks} is in order`,
+    );
+    return marks[3] === 3000;
+  }, 'the last file is durable');
+});
 
 lasting.files('onDurable is called after a watermark that moved late', async (files) => {
   const file = files.create('a');
@@ -146,29 +137,26 @@ lasting.files('a directory sync takes effect', async (files) => {
 
 // Mounting.
 
-lasting.source(
-  'what was synced is there after a remount, and can be appended to',
-  async (source) => {
-    await mounted(source, (files) => {
-      const file = files.create('log');
-      file.append(pattern(70_000, 1));
-      file.sync();
-      files.syncDirectory();
-    });
-    await mounted(source, async (files) => {
-      const file = files.open('log');
-      equal(file.durableBytes, 0, 'watermark after a mount');
-      file.append(pattern(33, 2));
-      file.sync();
-      await eventually(() => file.durableBytes === 70_033, 'all of it is durable');
-    });
-    await mounted(source, (files) => {
-      const all = content(files.open('log'));
-      equalContent(all.subarray(0, 70_000), pattern(70_000, 1), 'old bytes');
-      equalContent(all.subarray(70_000), pattern(33, 2), 'new bytes');
-    });
-  },
-);
+lasting.source('synced data survives a remount and can be appended to', async (source) => {
+  await mounted(source, (files) => {
+    const file = files.create('log');
+    file.append(pattern(70_000, 1));
+    file.sync();
+    files.syncDirectory();
+  });
+  await mounted(source, async (files) => {
+    const file = files.open('log');
+    equal(file.durableBytes, 0, 'watermark after a mount');
+    file.append(pattern(33, 2));
+    file.sync();
+    await eventually(() => file.durableBytes === 70_033, 'all of it is durable');
+  });
+  await mounted(source, (files) => {
+    const all = content(files.open('log'));
+    equalContent(all.subarray(0, 70_000), pattern(70_000, 1), 'old bytes');
+    equalContent(all.subarray(70_000), pattern(33, 2), 'new bytes');
+  });
+});
 
 lasting.source('what was not synced survives an orderly close too', async (source) => {
   await mounted(source, (files) => files.create('a').append(bytes(1, 2)));
@@ -187,26 +175,23 @@ lasting.source('so does what was appended lazily by the task that closes', async
   );
 });
 
-lasting.source(
-  'deleting is remembered, and a name used again has the new bytes',
-  async (source) => {
-    await mounted(source, (files) => {
-      for (const name of ['a', 'b']) files.create(name).append(pattern(9000, 1));
-    });
-    await mounted(source, (files) => {
-      files.delete('a');
-      files.delete('b');
-      files.create('b').append(bytes(5));
-    });
-    await mounted(source, (files) => {
-      equal(files.list(), ['b'], 'list');
-      equalContent(content(files.open('b')), bytes(5), 'content');
-    });
-  },
-);
+lasting.source('a deletion persists, and a reused name has the new bytes', async (source) => {
+  await mounted(source, (files) => {
+    for (const name of ['a', 'b']) files.create(name).append(pattern(9000, 1));
+  });
+  await mounted(source, (files) => {
+    files.delete('a');
+    files.delete('b');
+    files.create('b').append(bytes(5));
+  });
+  await mounted(source, (files) => {
+    equal(files.list(), ['b'], 'list');
+    equalContent(content(files.open('b')), bytes(5), 'content');
+  });
+});
 
 lasting.source(
-  'a file made after a remount has nothing of one deleted before it',
+  'a file created after a remount has no data from a previously deleted file',
   async (source) => {
     await mounted(source, (files) => files.create('a').append(pattern(120_000, 1)));
     await mounted(source, (files) => files.delete('a'));
@@ -218,20 +203,15 @@ lasting.source(
   },
 );
 
-lasting.source(
-  'a second opener is told that the first has it, until that one closes',
-  async (source) => {
-    await mounted(source, async (files) => {
-      files.create('a').append(bytes(1));
-      const message = await rejects('FERRIS_LOCKED', source.mount());
-      check(/close/.test(message), `${message} says what to do`);
-      files.open('a').append(bytes(2));
-    });
-    await mounted(source, (files) =>
-      equalContent(content(files.open('a')), bytes(1, 2), 'content'),
-    );
-  },
-);
+lasting.source('a second mount is refused until the first one closes', async (source) => {
+  await mounted(source, async (files) => {
+    files.create('a').append(bytes(1));
+    const message = await rejects('FERRIS_LOCKED', source.mount());
+    check(/close/.test(message), `${message} says what to do`);
+    files.open('a').append(bytes(2));
+  });
+  await mounted(source, (files) => equalContent(content(files.open('a')), bytes(1, 2), 'content'));
+});
 
 lasting.source('a closed volume refuses every call, of its handles too', async (source) => {
   let files: Files | undefined;
@@ -251,18 +231,15 @@ lasting.source('a closed volume refuses every call, of its handles too', async (
   file?.close();
 });
 
-lasting.source(
-  'a volume closed twice does not let go of what another has mounted',
-  async (source) => {
-    const first = await source.mount();
+lasting.source('closing a volume twice does not release another mount', async (source) => {
+  const first = await source.mount();
+  await first.close();
+  await mounted(source, async (files) => {
     await first.close();
-    await mounted(source, async (files) => {
-      await first.close();
-      await rejects('FERRIS_LOCKED', source.mount());
-      files.create('a');
-    });
-  },
-);
+    await rejects('FERRIS_LOCKED', source.mount());
+    files.create('a');
+  });
+});
 
 lasting.source('destroy deletes everything, and only when nobody has it open', async (source) => {
   await mounted(source, async (files) => {

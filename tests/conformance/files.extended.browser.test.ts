@@ -39,7 +39,7 @@ describe('opfs', () => {
     );
   });
 
-  test('another worker is told to close the first, and gets in when that one is gone', async () => {
+  test('a second worker is told to close the first, and succeeds once the first is gone', async () => {
     const holder = new Runner();
     const database = freshName();
     await holder.run({ run: 'hold', database });
@@ -50,7 +50,7 @@ describe('opfs', () => {
     await expect.poll(() => runner.run({ run: 'open', database })).toBeUndefined();
   });
 
-  test('a worker that is ended loses nothing of the tasks before, not even lazy appends', async () => {
+  test('a terminated worker loses nothing from earlier tasks, including lazy appends', async () => {
     const ended = new Runner();
     const database = freshName();
     await ended.run({ run: 'lazily', database });
@@ -59,7 +59,7 @@ describe('opfs', () => {
     await expect.poll(read).toBeUndefined();
   });
 
-  test('outside of a worker it is FERRIS_UNSUPPORTED, and says what to use', async () => {
+  test('fails with FERRIS_UNSUPPORTED outside a worker, and suggests an alternative', async () => {
     await expect(opfsFiles('page').mount()).rejects.toThrow(/FERRIS_UNSUPPORTED.*idbFiles/);
   });
 });

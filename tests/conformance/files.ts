@@ -1,4 +1,4 @@
-// What every file system of the engine keeps (engine/env/files.ts), as a list of cases.
+// The conformance cases that every file system must pass (see engine/env/files.ts).
 
 import { access } from './files-access.ts';
 import { large } from './files-large.ts';

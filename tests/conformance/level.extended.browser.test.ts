@@ -1,5 +1,5 @@
-// abstract-level's published suite over OPFS: inside a worker, and as a page has it, with
-// promises, messages and a worker in between.
+// Runs abstract-level's published suite over OPFS, both inside a worker and from a page, where
+// calls reach the worker through promises and messages.
 
 import { afterAll, expect, test, vi } from 'vitest';
 import { opfsFiles } from '../../engine/index.ts';

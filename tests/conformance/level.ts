@@ -1,7 +1,7 @@
-// abstract-level's own test suite, run by tape as its authors run it, and counted.
+// Runs abstract-level's own test suite under tape, as its authors do, and counts the results.
 //
-// The suite decides by a database's manifest what to test. Nothing else is left out: what
-// tape itself reports as skipped counts as a failure.
+// The suite uses a database's manifest to decide what to test. Nothing else is omitted: any test
+// that tape reports as skipped counts as a failure.
 
 import './node-globals.ts';
 import suite from 'abstract-level/test/index.js';

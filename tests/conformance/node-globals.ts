@@ -1,4 +1,4 @@
-// What tape expects of Node, for browsers. Imported before it.
+// Provides the Node globals that tape needs in a browser. Import this file before tape.
 
 import { later } from '../../engine/api/scheduling.ts';
 

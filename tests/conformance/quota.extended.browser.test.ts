@@ -1,4 +1,4 @@
-// A full storage quota in a real browser: Chromium's own, made small for a while.
+// Tests a full storage quota in a real browser by temporarily lowering Chromium's quota.
 
 import { expect, test } from 'vitest';
 import { cdp } from 'vitest/browser';
@@ -24,7 +24,7 @@ async function withSmallQuota(run: () => Promise<void>): Promise<void> {
   }
 }
 
-test('idb: a full quota stops it with FERRIS_NO_SPACE, and loses nothing durable', () =>
+test('idb: a full quota fails with FERRIS_NO_SPACE and loses nothing durable', () =>
   withSmallQuota(() =>
     quotaConformance(idbFiles('quota'), {
       pieceBytes: 1 << 19,
@@ -33,7 +33,7 @@ test('idb: a full quota stops it with FERRIS_NO_SPACE, and loses nothing durable
     }),
   ));
 
-test('opfs: a full quota is FERRIS_NO_SPACE, and loses nothing durable', () =>
+test('opfs: a full quota fails with FERRIS_NO_SPACE and loses nothing durable', () =>
   withSmallQuota(async () => {
     const runner = new Runner();
     await expect(runner.run({ run: 'quota', database: 'quota' })).resolves.toBeUndefined();

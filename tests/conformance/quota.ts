@@ -1,4 +1,4 @@
-// A disk that is too small: what every file system keeps when it is full.
+// Checks the guarantees that every file system must keep when it is full.
 
 import { isFerrisError } from '../../engine/base/errors.ts';
 import { Random } from '../../engine/base/random.ts';

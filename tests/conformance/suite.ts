@@ -1,5 +1,5 @@
-// How a conformance case is written: a name and a function, with no test runner in it,
-// so that the same list runs in Node, in a page, and in a worker that reports back.
+// Helpers for writing conformance cases. A case is a name and a function that needs no test runner,
+// so the same list runs in Node, in a page, and in a worker that reports its results.
 
 import type { Files, FilesSource, Volume } from '../../engine/env/files.ts';
 

@@ -1,4 +1,5 @@
-// The same in a page: the store in a worker on OPFS, so each read and each commit is a message.
+// Runs the transaction suite in a page. On OPFS the store is in a worker, so each read and each
+// commit is a message.
 
 import { describe } from 'vitest';
 import { idbFiles, opfsFiles } from '../../engine/index.ts';

@@ -1,4 +1,4 @@
-// What transactions promise programs, wherever the database runs.
+// The conformance suite for transactions, which applies to both a single machine and a cluster.
 
 import { expect, test } from 'vitest';
 import {
@@ -95,7 +95,7 @@ export const startOn =
 export function transactions(startAs: Start, held = snapshotsOf): void {
   const start = () => startAs('utf8');
 
-  test('what is read and written is one step, and the function’s value comes back', async () => {
+  test('reads and writes commit atomically, and the function’s value is returned', async () => {
     const db = await start();
     await db.put('stock', '3');
     const left = await db.transact(async (tx) => {
@@ -107,7 +107,7 @@ export function transactions(startAs: Start, held = snapshotsOf): void {
     await db.close();
   });
 
-  test('twenty callers, each adds one by reading and writing: nothing is lost', async () => {
+  test('twenty concurrent read-modify-write increments lose no update', async () => {
     const db = await start();
     const increment = () =>
       db.transact(async (tx) => tx.put('n', String(Number((await tx.get('n')) ?? 0) + 1)));
@@ -116,7 +116,7 @@ export function transactions(startAs: Start, held = snapshotsOf): void {
     await db.close();
   });
 
-  test('what the function throws ends it: nothing is written, and nothing is tried again', async () => {
+  test('an exception aborts the transaction without writing or retrying', async () => {
     const db = await start();
     let runs = 0;
     const sold = db.transact((tx) => {
@@ -138,7 +138,7 @@ export function transactions(startAs: Start, held = snapshotsOf): void {
       await db.close();
     });
 
-  test('a conflict that comes each time ends with the key and the number of tries', async () => {
+  test('a persistent conflict fails with the key and the number of attempts', async () => {
     const db = await start();
     let runs = 0;
     const error = await db
@@ -158,7 +158,7 @@ export function transactions(startAs: Start, held = snapshotsOf): void {
     await db.close();
   });
 
-  test('reads through tx.snapshot, and merges, are no conflict; a range marked by hand is', async () => {
+  test('snapshot reads and merges do not conflict, but an explicit conflict range does', async () => {
     const db = await start();
     const meet = async (read: Parameters<typeof db.transact>[0]) => {
       let runs = 0;
@@ -178,7 +178,7 @@ export function transactions(startAs: Start, held = snapshotsOf): void {
     await db.close();
   });
 
-  test('a range marked as written is a conflict for who has read there', async () => {
+  test('a write conflict range conflicts with transactions that read from it', async () => {
     const db = await start();
     let runs = 0;
     await db.transact(async (tx) => {
@@ -198,7 +198,7 @@ export function transactions(startAs: Start, held = snapshotsOf): void {
     await db.close();
   });
 
-  test('after the commit, once: the place for what can’t be taken back', async () => {
+  test('an after-commit callback runs once, so it can have side effects', async () => {
     const db = await start();
     const sent: string[] = [];
     let runs = 0;
@@ -213,7 +213,7 @@ export function transactions(startAs: Start, held = snapshotsOf): void {
     await db.close();
   });
 
-  test('a watch resolves when the value is another one, and not before', async () => {
+  test('a watch resolves only when the value changes', async () => {
     const db = await start();
     await db.put('a', '1');
     let changed = false;
@@ -236,7 +236,7 @@ export function transactions(startAs: Start, held = snapshotsOf): void {
     await expect(left).rejects.toThrow('FERRIS_CLOSED');
   });
 
-  test('a watch resolves when the value expires, also from under a merge, though nobody writes', async () => {
+  test('a watch resolves without a write when the value expires, even under a merge', async () => {
     const db = await start();
     await db.put('a', 'short', { ttlMs: 1000 }); // a slow machine watches it in time, too
     await db.put('b', '1', { ttlMs: 1000 });
@@ -246,7 +246,7 @@ export function transactions(startAs: Start, held = snapshotsOf): void {
     await db.close();
   });
 
-  test('versionstamps: a log that many append to, in the order of their commits', async () => {
+  test('versionstamps order concurrent appends to a log by commit', async () => {
     const db = await startAs('bytes');
     const log = new Subspace(['log']);
     const stamps: Uint8Array[] = [];

@@ -1,4 +1,4 @@
-// Runs conformance cases in a worker, where OPFS is, for a test that waits outside.
+// Runs conformance cases in a worker, where OPFS is available, on behalf of a test in the page.
 
 import { opfsFiles } from '../../engine/env/opfs/files-opfs.ts';
 import { content, equalContent } from './assertions.ts';

@@ -1,5 +1,5 @@
-// A program of somebody who has only what the site serves: ferrisdb.js and the types beside it.
-// It is compiled, not run: it fails when the types are missing, wrong, or resolve to `any`.
+// A program that uses only what the site serves: ferrisdb.js and its type declarations. It is
+// compiled but not run, and fails to compile if the types are missing, wrong, or resolve to `any`.
 
 import { crc32, type Database, isFerrisError, utf8 } from '../../public/ferrisdb.js';
 

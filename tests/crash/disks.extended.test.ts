@@ -1,14 +1,15 @@
-// Disks that fail under a database with several levels, each failure in turn.
+// Injects disk failures, one at a time, into a database with several levels.
 //
-// 1. Every call of a flush and of a compaction fails once, with a full disk or an error. Reads go
-//    on; so do writes, unless nobody knows what is on the disk. What failed is done when it is
-//    asked for again, and nothing is lost or left behind.
-// 2. A byte of a table rots, here and there. Whoever meets it is told; nobody is shown something
-//    older, or deleted, in its place. A compaction that meets it is given up, and tried again when
-//    the version has changed.
-// 3. The manifest and the superblocks rot, each byte in turn: what opens is whole.
-// 4. A disk that is too small fills up, at whatever it was doing. Reads and reopening go on; with
-//    more room, so does the rest.
+// 1. Every call of a flush and of a compaction fails once, with a full disk or an I/O error. Reads
+//    continue, and so do writes unless the state of the disk is unknown. The failed operation
+//    succeeds when it is retried, and nothing is lost or left behind.
+// 2. Bytes of a table are corrupted at various offsets. A read that reaches the damage fails rather
+//    than returning an older or deleted value. A compaction that reaches it is abandoned, and is
+//    retried when the version has changed.
+// 3. Each byte of the manifest and the superblocks is corrupted in turn. If the database opens, it
+//    is intact.
+// 4. A disk that is too small fills up during any operation. Reads and reopening still work, and
+//    everything else resumes once there is more space.
 
 import { expect, test } from 'vitest';
 import { isFerrisError } from '../../engine/base/errors.ts';
@@ -126,7 +127,7 @@ function finish(disk: FaultyFiles, grown: Grown, model: Grown['model']): void {
 const tablesOf = (files: { list(): string[] }) => files.list().filter((n) => n.endsWith('.sst'));
 
 for (const [name, grown] of Object.entries(databases)) {
-  test(`${name}: a rotted byte of a table`, { timeout: TIMEOUT_MS }, () => {
+  test(`${name}: a corrupt byte in a table`, { timeout: TIMEOUT_MS }, () => {
     const random = new Random(9);
     let refused = 0;
     for (const [file, bytes] of grown.image) {
@@ -180,7 +181,7 @@ function meets(action: () => void): boolean {
 }
 
 for (const [name, grown] of Object.entries(databases)) {
-  test(`${name}: a rotted manifest or superblock`, { timeout: TIMEOUT_MS }, () => {
+  test(`${name}: a corrupt manifest or superblock`, { timeout: TIMEOUT_MS }, () => {
     const found = { refused: 0, whole: 0 };
     for (const [file, bytes] of grown.image) {
       if (!file.endsWith('.man') && !file.startsWith('superblock')) continue;

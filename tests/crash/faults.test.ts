@@ -1,15 +1,15 @@
-// Random faults in random runs: calls of every kind fail, with FERRIS_IO or FERRIS_NO_SPACE.
+// Injects random faults into random runs: calls of every kind fail with FERRIS_IO or
+// FERRIS_NO_SPACE.
 //
-// A run writes, flushes, compacts, reads, closes, crashes and loses power while faults are planned at
-// any of the next calls. Whatever fails:
+// A run writes, flushes, compacts, reads, closes, crashes and loses power while faults are
+// scheduled for upcoming calls. Whichever call fails:
 //
-// 1. Every error is typed, and nothing is read that wasn't written.
-// 2. A write that was refused for want of space has not happened, and is taken when there is
-//    room. Only a changing call that failed otherwise may make the store read-only.
-// 3. Opening again finds everything that was applied (after a power cut: everything that was
-//    durable), and at most the one write whose outcome nobody knew.
-// 4. A closed store, and one that couldn't be opened, holds no file. No file is left behind
-//    for good.
+// 1. Every error is typed, and reads return only what was written.
+// 2. A write that was rejected for lack of space has no effect, and is accepted once there is
+//    space. Only a mutating call that failed for another reason may make the store read-only.
+// 3. Reopening recovers everything that was applied (after a power cut, everything that was
+//    durable), plus at most the one write whose outcome was unknown.
+// 4. A store that is closed or failed to open holds no file handles. No file is leaked permanently.
 //
 //     FAULT_RUNS=100000 npx vitest run --project node tests/crash/faults
 //     FAULT_SEED=17 npx vitest run --project node tests/crash/faults       one run
@@ -42,7 +42,7 @@ const TIMEOUT_MS = 600_000;
 
 for (const durability of ['at-once', 'manual'] as const) {
   test(
-    `whatever call fails, nothing is lost, nothing is wrong, and the store goes on; syncs ${durability}`,
+    `any failing call leaves the data complete and correct, and the store continues; syncs ${durability}`,
     () => {
       const seeds = ONLY_SEED === undefined ? Array.from({ length: RUNS }, (_, i) => i + 1) : [];
       if (ONLY_SEED !== undefined) seeds.push(Number(ONLY_SEED));

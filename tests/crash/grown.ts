@@ -1,4 +1,4 @@
-// A database that has grown a few levels: what disks are then made to fail under.
+// A database with several levels, used as the starting point for disk failure tests.
 
 import { utf8 } from '../../engine/base/bytes.ts';
 import { isFerrisError } from '../../engine/base/errors.ts';

@@ -1,8 +1,8 @@
-// Crash at every file operation of an ingest: afterwards all of its entries are there, or none.
+// Crashes at every file operation of an ingest. Afterward, either all of its entries exist or none.
 //
-// Writes are made before, during and after it, some of them to the same keys, and some by so many
-// that it has to copy its tables. What they wrote is there as far as it was durable, with or
-// without the ingest.
+// Other writes happen before, during and after the ingest. Some use the same keys, and some runs
+// have so many that the ingest must copy its tables. Durable writes survive whether or not the
+// ingest does.
 
 import { expect, test } from 'vitest';
 import { text, utf8 } from '../../engine/base/bytes.ts';
@@ -113,7 +113,7 @@ for (const durability of ['at-once', 'manual'] as const satisfies readonly Durab
     [30, 1],
     [31, 5],
   ] as const)
-    test(`all or nothing, ${before} writes before and ${meanwhile * 4} meanwhile, syncs ${durability}`, () => {
+    test(`is atomic with ${before} earlier and ${meanwhile * 4} concurrent writes, syncs ${durability}`, () => {
       const ingestAt = before + meanwhile * 4;
       const disk = (seed: number) => new FaultyFiles({ random: new Random(seed), durability });
       const whole = disk(0);
@@ -142,7 +142,7 @@ for (const durability of ['at-once', 'manual'] as const satisfies readonly Durab
       expect(Math.min(survived.all, survived.none)).toBeGreaterThan(0);
     });
 
-test('an ingest that is given up leaves nothing, and its tables are deleted', () => {
+test('an abandoned ingest leaves no entries, and its tables are deleted', () => {
   const files = new FaultyFiles();
   const store = openSmall(files);
   const outcome: Outcome = { written: 0, durable: 0, isInstalled: false };
@@ -158,7 +158,7 @@ test('an ingest that is given up leaves nothing, and its tables are deleted', ()
   expect(isEqual(contents(store), expected(5, undefined))).toBe(true);
 });
 
-test('readers keep the moment that they began with', () => {
+test('readers keep the snapshot that they started with', () => {
   const store = openSmall(new FaultyFiles());
   const outcome: Outcome = { written: 0, durable: 0, isInstalled: false };
   for (let i = 0; i < 12; i++) write(store, outcome);
@@ -176,7 +176,7 @@ test('readers keep the moment that they began with', () => {
   expect(isEqual(found, expected(12, undefined))).toBe(true);
 });
 
-test('a full disk refuses an ingest, and the store goes on without it', () => {
+test('an ingest fails on a full disk, and the store continues without it', () => {
   const files = new FaultyFiles();
   const store = openSmall(files);
   const outcome: Outcome = { written: 0, durable: 0, isInstalled: false };
@@ -202,7 +202,7 @@ test('a full disk refuses an ingest, and the store goes on without it', () => {
   throw new Error('there was never room enough');
 });
 
-test('tables do not come to lie in the output of a compaction that is under way', () => {
+test('ingested tables are not placed in the output of a running compaction', () => {
   const store = Store.open({ files: new FaultyFiles(), compaction: 'none' });
   const ingest = (...keys: string[]) => {
     const one = new Ingest(store);

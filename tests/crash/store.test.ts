@@ -1,15 +1,14 @@
-// Crash at every file operation of random runs, flushes and compactions among them.
+// Crashes at every file operation of random runs that include flushes and compactions.
 //
-// A run is first lived through to count its changing calls. Then it is lived again once
-// for each call, with the power cut in the middle of it, the call half done. The disk
-// comes back with whatever its seed lets survive, and then:
+// Each run is first executed to count its mutating calls. It is then repeated once for each call,
+// with the power cut partway through that call. The disk's seed decides what survives, and then:
 //
-// 1. Recovery succeeds and yields a prefix of the batches, each whole: no hole, no
-//    resurrected delete, nothing that was never written.
+// 1. Recovery succeeds and yields a prefix of complete batches: no gap, no resurrected delete, and
+//    nothing that was never written.
 // 2. The prefix contains everything that was acknowledged as durable.
-// 3. Recovery that is itself cut short anywhere, and once more, yields the same in the end. That
-//    is tried at random calls after each cut, and at every call after some.
-// 4. The store goes on: it takes writes, closes, and opens with them.
+// 3. Recovery that is itself interrupted, even twice, eventually yields the same result. This is
+//    tested at random calls after each cut, and at every call after some cuts.
+// 4. The store remains usable: it accepts writes, closes, and reopens with them.
 //
 //     CRASH_POINTS=200000 npx vitest run --project node tests/crash
 //     CRASH_SEED=17 npx vitest run --project node tests/crash        one run, all its calls

@@ -1,10 +1,9 @@
-// A random life of a store, and what must be true of it after a power cut.
+// A random workload for a store, and the conditions that must hold after a power cut.
 //
 // The workload draws batches of all five kinds over a few keys, so that versions of the same key
-// lie in the log, the memtable and tables of several levels at once. Flushes, slices of work,
-// compactions that somebody asks for, rotations, sync modes, changes of options, snapshots, scans
-// and checkpoints that stay open, and a clock that goes on are mixed in. Everything follows from a
-// seed.
+// are in the log, the memtable and tables of several levels at once. It mixes in flushes, slices of
+// background work, manual compactions, rotations, sync modes, option changes, snapshots, long-lived
+// scans and checkpoints, and an advancing clock. A seed determines everything.
 
 import { isDeepStrictEqual } from 'node:util';
 import { utf8 } from '../../engine/base/bytes.ts';

@@ -5,7 +5,7 @@ import { test } from 'vitest';
 import { startInNode } from '../../examples/three-workers/node.ts';
 import { checkThreeWorkers } from './three-workers.ts';
 
-test('three worker threads of Node are a cluster, on files in directories', async () => {
+test('three Node worker threads form a cluster on files in directories', async () => {
   const directory = mkdtempSync(join(tmpdir(), 'ferrisdb-three-'));
   try {
     await checkThreeWorkers(startInNode, (id) => join(directory, `${id}`));

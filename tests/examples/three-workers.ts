@@ -1,4 +1,4 @@
-// What examples/three-workers has to do, in Node and in a browser.
+// The checks for examples/three-workers, shared by the Node and browser tests.
 
 import { expect } from 'vitest';
 import { Cluster, type Start } from '../../examples/three-workers/cluster.ts';

@@ -17,11 +17,11 @@ async function inDirectory(use: (place: (id: number) => string) => Promise<void>
   }
 }
 
-test('seven threads of Node are the whole database, on files in directories', async () => {
+test('seven Node threads run the whole database on files in directories', async () => {
   await inDirectory((place) => checkWholeDatabase(startInNode, place));
 }, 300_000);
 
-test('who reads for longer than five seconds still reads one version, though a server dies', async () => {
+test('a read that lasts over five seconds sees one version, even if a server dies', async () => {
   await inDirectory((place) =>
     during(startInNode, place, async ({ db, kill }) => {
       await openAccounts(db);

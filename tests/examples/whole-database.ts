@@ -1,4 +1,4 @@
-// What examples/whole-database has to do, in Node and in a browser.
+// The checks for examples/whole-database, shared by the Node and browser tests.
 
 import { expect } from 'vitest';
 import type { Start } from '../../examples/three-workers/cluster.ts';

@@ -1,8 +1,8 @@
-// Damaged files: each byte of a small database changed, each file cut at each length.
+// Damages the files of a small database by changing each byte and truncating at each length.
 //
-// Whatever is done to the files, opening and reading gives a typed error, or a report of
-// what was dropped, or the right answer: never a wrong value, another exception, or a hang.
-// Bytes that a checksum covers can't be changed unseen; those that no reader uses may be.
+// After any damage, opening and reading must give a typed error, a report of what was dropped, or
+// the correct result, and never a wrong value, another exception, or a hang. Changes to bytes that
+// a checksum covers must be detected; changes to bytes that no reader uses need not be.
 //
 //     FUZZ_RUNS=100000 npx vitest run --project node tests/fuzz      more random damage
 
@@ -94,7 +94,7 @@ for (const [name, bytes] of image) {
     }
   });
 
-  test(`${name}: cut at each length, and gone`, () => {
+  test(`${name}: truncated at each length, and deleted`, () => {
     for (let length = 0; length < bytes.length; length++) {
       const mode = MODES[length % MODES.length] as RecoveryMode;
       judge(withFile(name, bytes.subarray(0, length)), mode, `${name} cut at ${length}, ${mode}`);
@@ -122,7 +122,7 @@ test('random damage anywhere', () => {
   }
 });
 
-test('a table whose damage is met by a read is an error of that read alone', () => {
+test('damage in a table fails only the read that reaches it', () => {
   const name = [...image.keys()].find((file) => file.endsWith('.sst')) as string;
   const bytes = (image.get(name) as Uint8Array).slice();
   bytes[70] = (bytes[70] as number) ^ 1;

@@ -1,5 +1,5 @@
-// Nothing is left behind: no handle, no file, no memory, however often a database is opened and
-// closed, crashes, or is read through snapshots and scans that stay open.
+// Tests that no handles, files or memory leak, however often a database is opened and closed,
+// crashes, or is read through long-lived snapshots and scans.
 //
 //     LEAK_CYCLES=50000 npx vitest run --project node tests/leaks
 
@@ -113,7 +113,7 @@ test('opening, and crashing, on a simulated disk', { timeout: TIMEOUT_MS }, asyn
   });
 });
 
-test('an open store, with snapshots and scans that come and go', {
+test('an open store, with snapshots and scans that are opened and closed', {
   timeout: TIMEOUT_MS,
 }, async () => {
   const random = new Random(3);
@@ -139,7 +139,7 @@ test('an open store, with snapshots and scans that come and go', {
   expectNothingElse(store, files);
 });
 
-test('a scan that stays open holds the files of its moment and no more', () => {
+test('an open scan pins only the files of its version', () => {
   const random = new Random(4);
   const files = new CountedFiles(new MemoryFiles());
   const store = Store.open({ ...SMALL, files });
@@ -176,7 +176,7 @@ function expectNothingElse(store: Store, files: CountedFiles & Files): void {
 const OPEN_FILES = '/proc/self/fd';
 
 test.skipIf(process.platform !== 'linux')(
-  'in a directory of Node, no file stays open',
+  'no file stays open in a Node directory',
   { timeout: TIMEOUT_MS },
   async () => {
     const random = new Random(5);

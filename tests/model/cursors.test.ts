@@ -1,4 +1,5 @@
-// Cursors over many runs against one over all their entries: the same moves lead to the same place.
+// Compares cursors over many runs with one cursor over all their entries. The same moves must reach
+// the same position.
 
 import { expect, test } from 'vitest';
 import { compareBytes, equalBytes } from '../../engine/base/bytes.ts';

@@ -1,9 +1,9 @@
-// One program, several stores: their answers are the same.
+// Runs one program against several stores, which must return the same results.
 //
-// The stores differ in sizes, policies, codecs, caches, in when they do their background work, and
-// in where they live: in memory, in a directory of Node, on a simulated disk, on one that syncs
-// late. Every answer is compared with a sorted map's, and then with each other's. A failing
-// program is shrunk, and the seed that repeats it is printed.
+// The stores differ in sizes, policies, codecs, caches, the timing of background work, and storage
+// backend: memory, a Node directory, a simulated disk, or a simulated disk with delayed syncs.
+// Every result is compared with a sorted map and then across the stores. A failing program is
+// shrunk, and the seed that reproduces it is printed.
 //
 //     METAMORPHIC_RUNS=20000 npx vitest run --project node tests/model/metamorphic
 //     METAMORPHIC_SEED=17 npx vitest run --project node tests/model/metamorphic
@@ -68,7 +68,7 @@ test(
 );
 
 test(
-  'and in a directory of Node',
+  'the same program gives the same answers in a Node directory',
   async () => {
     const variants = fc.tuple(variantAt('memory'), variantAt('node'));
     const program = fc.array(command, { maxLength: 40, size: 'max' });
@@ -79,7 +79,7 @@ test(
 );
 
 test(
-  'the same program under the same options does the same, event by event',
+  'the same program with the same options emits the same events',
   async () => {
     const variant = variantAt('disk', 'slow disk');
     const traced = async ({ options, place, restless }: Variant, program: readonly Command[]) => {

@@ -1,6 +1,5 @@
-// What a store must show, by the meaning of the words alone: a map from keys to what is known of
-// them. All five kinds of entries, snapshots (copies of the map) and the clock are in it; levels,
-// files and caches aren't.
+// The reference model of a store: a map from each key to its entries. It covers all five kinds of
+// entries, snapshots (copies of the map) and the clock, but not levels, files or caches.
 //
 //     key    known
 //     a      put 5 (until 130), then add 1, then max 9       at 129: 9       at 130: from nothing

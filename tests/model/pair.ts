@@ -1,5 +1,5 @@
-// A store and its model, led through the same program. Every answer of the store is compared with
-// the model's, and kept, so that stores with different options can be compared with each other.
+// Runs a store and its model through the same program. Every result from the store is compared with
+// the model's and recorded, so that stores with different options can also be compared.
 
 import { expect } from 'vitest';
 import { compareBytes, utf8 } from '../../engine/base/bytes.ts';

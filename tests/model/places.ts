@@ -1,7 +1,7 @@
-// Where a store lives while a random program runs, and how it comes back.
+// Storage backends for the random programs, and the ways to reopen a store on each.
 //
-// Memory, a directory of Node, and a simulated disk give the same answers. On the simulated one a
-// reopening may be a power cut, once everything is durable.
+// Memory, a Node directory and a simulated disk give the same results. On the simulated disk,
+// reopening may involve a power cut once everything is durable.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

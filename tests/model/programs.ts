@@ -1,7 +1,7 @@
-// Random programs for a store: what is drawn, and how likely.
+// Generates random programs for a store and defines the probability of each command.
 //
-// Keys come from few, so that they meet: versions of one key under snapshots, range deletes and
-// merges over them, in several tables.
+// Keys come from a small set so that operations collide. This produces versions of one key under
+// snapshots, covered by range deletes and merges, in several tables.
 
 import fc from 'fast-check';
 import { utf8 } from '../../engine/base/bytes.ts';

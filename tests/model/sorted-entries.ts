@@ -1,5 +1,5 @@
-// What memtables and tables must agree with: a sorted array, and a cursor over it
-// that is an index. Slow, and too simple to be wrong.
+// The reference model for memtables and tables: a sorted array, with an array index as its cursor.
+// It is slow but simple enough to trust.
 
 import { EMPTY_BYTES, equalBytes } from '../../engine/base/bytes.ts';
 import type { Random } from '../../engine/base/random.ts';

@@ -22,7 +22,7 @@ const SEED = process.env['MODEL_SEED'];
 const TIMEOUT_MS = 600_000;
 
 test(
-  'random programs give the answers of a sorted map',
+  'random programs give the same results as a sorted map',
   async () => {
     const commands = fc.array(command, { maxLength: 60, size: 'max' });
     await fc.assert(

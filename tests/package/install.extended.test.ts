@@ -1,5 +1,5 @@
-// The package as somebody gets it who has never seen the repository: packed, or from a git address,
-// into an empty folder, on every Node at hand that it supports.
+// Installs the package as a user would, from a tarball or a git URL into an empty directory, and
+// tests it on every supported Node version that is available.
 
 import { execFileSync } from 'node:child_process';
 import {
@@ -135,7 +135,7 @@ function expectToCompile(folder: string): void {
   }
 }
 
-test('packed', { timeout: TIMEOUT_MS }, () => {
+test('installs from a tarball', { timeout: TIMEOUT_MS }, () => {
   run('npm', ['pack', '--pack-destination', scratch], ROOT);
   const [file] = readdirSync(scratch).filter((name) => name.endsWith('.tgz'));
   const folder = install('packed', join(scratch, file!));
@@ -156,16 +156,24 @@ test('packed', { timeout: TIMEOUT_MS }, () => {
   expect(output).toMatch(/^\d+\.\d+\.\d+\n$/);
 });
 
-test.skipIf(!existsSync(join(ROOT, '.git')))('from a git address', { timeout: TIMEOUT_MS }, () => {
-  // What is in this folder now, committed or not.
-  const clone = join(scratch, 'clone');
-  const listed = run('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], ROOT);
-  for (const path of listed.split('\0').filter((path) => path && existsSync(join(ROOT, path))))
-    cpSync(join(ROOT, path), join(clone, path));
-  const git = (...args: string[]) =>
-    run('git', ['-c', 'user.name=test', '-c', 'user.email=test@localhost', ...args], clone);
-  git('init', '--quiet');
-  git('add', '--all');
-  git('commit', '--quiet', '--message', 'all');
-  expectToWork(install('from-git', `git+${pathToFileURL(clone)}`));
-});
+test.skipIf(!existsSync(join(ROOT, '.git')))(
+  'installs from a git URL',
+  { timeout: TIMEOUT_MS },
+  () => {
+    // What is in this folder now, committed or not.
+    const clone = join(scratch, 'clone');
+    const listed = run(
+      'git',
+      ['ls-files', '-z', '--cached', '--others', '--exclude-standard'],
+      ROOT,
+    );
+    for (const path of listed.split('\0').filter((path) => path && existsSync(join(ROOT, path))))
+      cpSync(join(ROOT, path), join(clone, path));
+    const git = (...args: string[]) =>
+      run('git', ['-c', 'user.name=test', '-c', 'user.email=test@localhost', ...args], clone);
+    git('init', '--quiet');
+    git('add', '--all');
+    git('commit', '--quiet', '--message', 'all');
+    expectToWork(install('from-git', `git+${pathToFileURL(clone)}`));
+  },
+);

@@ -1,5 +1,5 @@
-// The search at work on Raft itself: a disk that forgets a vote makes two leaders of one term, and
-// the fewest choices that lead there are found among all orders of a small election.
+// Applies the state-space search to Raft. A disk that loses a vote allows two leaders in one term,
+// and the search finds the shortest such sequence among all orderings of a small election.
 
 import { expect, test } from 'vitest';
 import type { WorldAction } from '../../engine/sim/actions.ts';
@@ -75,7 +75,7 @@ const nameOf = (choice: Choice) =>
     ? choice.act.do
     : `${choice.event.kind}${choice.event.from === undefined ? '' : ` from ${choice.event.from}`} at ${choice.event.node}`;
 
-test('a forgetful disk: two leaders in one term', { timeout: TIMEOUT_MS }, () => {
+test('a disk that loses a vote allows two leaders in one term', { timeout: TIMEOUT_MS }, () => {
   const { counterexample, verdict } = explore(true);
   expect(verdict).toBe('found');
   expect(counterexample?.violation.message).toMatch(/servers \d and \d lead term 1/);

@@ -1,6 +1,6 @@
-// Swarm runs that found a fault of the engine once: each by its scenario and seed, with what it was.
-// Scenarios are drawn anew when their faults change, so a seed may pass by the fault one day; what
-// stays is that none of them fails.
+// Regression tests for swarm runs that once exposed an engine bug, listed by scenario, seed and
+// bug. Changing a scenario's faults changes its runs, so a seed may stop exercising its bug, but
+// every run must still pass.
 
 import { expect, test } from 'vitest';
 import { isFailure } from '../../engine/sim/run-swarm.ts';

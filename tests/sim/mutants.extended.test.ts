@@ -1,6 +1,6 @@
-// The swarm is worth what it finds: deliberate bugs, in copies of the engine, must be caught.
+// Mutation tests for the swarm, which must catch deliberate bugs in copies of the engine.
 //
-// `npm run sim:mutants` does the same, and tells how each was caught, and after how many seeds.
+// `npm run sim:mutants` does the same and reports how each was caught and after how many seeds.
 
 import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';

@@ -1,8 +1,8 @@
-// Swarm runs of every scenario: SWARM_SEEDS seeds in all, from 1 on, on all cores.
+// Swarm runs of every scenario: SWARM_SEEDS seeds in total, starting at 1, on all cores.
 //
-// A run checks itself: invariants with every event, progress after the faults, and the clients'
-// history at the end. What fails is printed with its seed and the line that runs it again; a
-// fault that was found goes on as a named test in tests/unit, with its seed.
+// A run checks invariants at every event, progress after the faults, and the clients' history at
+// the end. A failure is printed with its seed and the command that reproduces it. Each bug that is
+// found becomes a named test in tests/unit, with its seed.
 
 import { availableParallelism } from 'node:os';
 import { expect, test } from 'vitest';
@@ -39,7 +39,7 @@ function shareOf(name: string): number {
     : 1 / 3 / SWARM_SCENARIOS.size;
 }
 
-test.each(SWARM_NAMES)('%s: the same seed is the same run', (scenario) => {
+test.each(SWARM_NAMES)('%s: the same seed gives the same run', (scenario) => {
   const hash = traceHash(scenario, 7);
   expect(traceHash(scenario, 7)).toBe(hash);
   expect(traceHash(scenario, 8)).not.toBe(hash);

@@ -1,5 +1,5 @@
-// Processes, some of them in containers of their own, open and close one directory all the time:
-// never do two have it at once.
+// Tests that two processes never hold a directory at once, while several processes, some in
+// separate containers, repeatedly open and close it.
 //
 //     STRESS_SECONDS=60 npx vitest run --project node tests/stress/directory-lock
 

@@ -1,5 +1,5 @@
-// Writers and readers on one shared skip list, each in a thread of its own: rounds of new
-// lists until the time is over. See skip-list-thread.ts for what they check meanwhile.
+// Runs writer and reader threads on one shared skip list, with a new list in each round, until the
+// time is up. See skip-list-thread.ts for the checks that the threads make.
 
 import { Random } from '../../engine/base/random.ts';
 import { SharedSkipList } from '../../engine/lsm/memtable/shared-skip-list.ts';

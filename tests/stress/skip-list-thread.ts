@@ -1,12 +1,12 @@
 // One thread of the stress test: a writer or a reader of a shared skip list.
 //
-// What writer t inserts as its i-th entry follows from (seed, t, i), so every thread can tell
-// what must be there. A writer says how far it is only after an insert has returned; a reader
-// looks that up first, then reads: everything up to there must be found.
+// The i-th entry of writer t is a function of (seed, t, i), so every thread can compute what must
+// be present. A writer publishes its progress only after an insert has returned. A reader loads
+// that progress first, and must then find every entry up to it.
 
 import { compareBytes } from '../../engine/base/bytes.ts';
 import { Random } from '../../engine/base/random.ts';
-import { compareEntries, LookupResult, KIND_PUT } from '../../engine/lsm/entry.ts';
+import { compareEntries, KIND_PUT, LookupResult } from '../../engine/lsm/entry.ts';
 import { SharedSkipList } from '../../engine/lsm/memtable/shared-skip-list.ts';
 
 /** What a round is about. Each thread gets the same. */

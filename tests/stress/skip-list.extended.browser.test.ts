@@ -1,5 +1,5 @@
-// The same in a browser, whose pages have shared memory when they are cross-origin isolated:
-// vitest.config.ts asks for that.
+// Runs the skip list stress test in a browser. Shared memory requires a cross-origin isolated page,
+// which vitest.config.ts sets up.
 
 import { afterAll, expect, test } from 'vitest';
 import { stress, type Thread } from './skip-list-stress.ts';

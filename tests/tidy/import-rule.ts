@@ -1,4 +1,4 @@
-// Which folder of the engine may import which. engine/README.md says it in words.
+// The rules for which engine directories may import each other, as described in engine/README.md.
 
 const BELOW_LSM = ['engine/base/', 'engine/trace/', 'engine/env/'];
 const SHARED_BY_LSM = ['batch', 'cursor', 'entry', 'file-names', 'range-deletes'].map(

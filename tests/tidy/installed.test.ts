@@ -1,4 +1,5 @@
-// What is installed stays small: the command stands on the engine's entry, and the engine brings few packages.
+// Keeps the installed package small: the CLI uses the engine's entry points, and the engine has few
+// dependencies.
 
 import { readFileSync } from 'node:fs';
 import { test } from 'vitest';
@@ -20,7 +21,7 @@ test('import rule: the command uses the engine as an installed program does', ()
   expectNone(problems, 'Import it from package/node.ts; add it there if programs need it, too.');
 });
 
-test('what is installed with the package is imported by the engine or the command', () => {
+test('every runtime dependency is imported by the engine or the CLI', () => {
   const { dependencies } = JSON.parse(readFileSync('package.json', 'utf8'));
   const imported = sources('{engine,cli}/**/*.ts').flatMap(importsOf);
   const problems = Object.keys(dependencies).filter(

@@ -1,4 +1,4 @@
-// Why two-phase commit is called blocking: participants in doubt wait for a coordinator that is gone.
+// Shows that two-phase commit blocks: participants in doubt wait for a coordinator that is down.
 
 import { expect, test } from 'vitest';
 import {
@@ -54,7 +54,7 @@ test('a participant that restarts is still in doubt, and its account is still lo
   expect(ledger(1).locked).toEqual([101]);
 });
 
-test('other coordinators go on, and every transfer that touches a locked account is refused', () => {
+test('other coordinators continue, and every transfer that touches a locked account is refused', () => {
   const { world, recorder, pay, run, judge } = inDoubt();
   const other = FIRST_CLIENT + 1; // it asks the other coordinator
   const outcomes = () =>
@@ -85,7 +85,7 @@ function storyOf({ entries }: Recorder<WorldEvent>): string {
   return lines.join('');
 }
 
-test('a transfer from request to end, as it is told', () => {
+test('the trace of a complete transfer', () => {
   const { recorder, pay, run } = listened({ seed: 7 });
   run(10);
   pay(101, 201, 30);
@@ -94,7 +94,7 @@ test('a transfer from request to end, as it is told', () => {
   expectGolden('two-phase/commit.txt', storyOf(recorder));
 });
 
-test('a coordinator that is gone, and comes back, as it is told', () => {
+test('the trace of a coordinator that crashes and restarts', () => {
   const { world, recorder, run } = inDoubt();
   run(150);
   world.act({ do: 'restart', node: COORDINATOR });

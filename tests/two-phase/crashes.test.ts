@@ -1,4 +1,4 @@
-// Two-phase commit keeps the money together, whatever crashes when, and whatever the network loses.
+// Tests that two-phase commit preserves the total balance under any crashes and message loss.
 
 import { expect, test } from 'vitest';
 import type { Survival } from '../../engine/index.ts';
@@ -6,7 +6,7 @@ import { listened, randomRun } from './runs.ts';
 
 const SEEDS = 200;
 
-test(`${SEEDS} runs with crashes and a bad network: no money is lost, none is made`, () => {
+test(`${SEEDS} runs with crashes and a lossy network neither lose nor create money`, () => {
   let commits = 0;
   for (let seed = 1; seed <= SEEDS; seed++) {
     const run = randomRun(seed);

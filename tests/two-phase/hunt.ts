@@ -1,4 +1,6 @@
-// node tests/two-phase/hunt.ts SEEDS      Prints the first seed after which money is missing, or the like.
+// Prints the first seed whose run violates an invariant, such as the total balance.
+//
+//     node tests/two-phase/hunt.ts SEEDS
 
 import { randomRun } from './runs.ts';
 

@@ -1,4 +1,4 @@
-// Was the money treated rightly? Judged by what the nodes said, and by what they have in the end.
+// Checks a run of two-phase commit, using the nodes' events and their final state.
 
 import type { ParticipantView, Recorded, World, WorldEvent } from '../../engine/index.ts';
 

@@ -1,4 +1,4 @@
-// Messages of two-phase commit as bytes.
+// Tests the wire format of two-phase commit messages.
 
 import { expect, test } from 'vitest';
 import { describeTwoPhase, type Span } from '../../engine/index.ts';
@@ -23,7 +23,7 @@ const MESSAGES: readonly TwoPhaseMessage[] = [
   { type: 'reply', run: 1, request: 1_000_001, committed: 1 },
 ];
 
-test('a message comes back as it was, and only from its sender to its receiver', () => {
+test('a message round-trips, and decodes only for its sender and receiver', () => {
   for (const message of MESSAGES) {
     const bytes = encodeTwoPhase(1, 4, message);
     expect(decodeTwoPhase(bytes, 1, 4)).toEqual(message);
@@ -32,7 +32,7 @@ test('a message comes back as it was, and only from its sender to its receiver',
   }
 });
 
-test('a message with any bit flipped, or cut anywhere, is no message', () => {
+test('a message is rejected if any bit is flipped or it is truncated', () => {
   const bytes = encodeTwoPhase(1, 4, MESSAGES[2] as TwoPhaseMessage);
   for (let bit = 0; bit < bytes.length * 8; bit++) {
     const damaged = new Uint8Array(bytes);

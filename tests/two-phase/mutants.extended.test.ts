@@ -1,5 +1,5 @@
-// Deliberate bugs in two-phase commit, each one that somebody could write: random runs must show
-// every one of them. `find` stands exactly once in its file.
+// Mutation tests for two-phase commit. Each mutant is a plausible bug that random runs must expose.
+// Its `find` text must occur exactly once in its file.
 
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';

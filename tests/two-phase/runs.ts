@@ -1,4 +1,4 @@
-// Worlds of two-phase commit that are listened to, and runs drawn from a seed.
+// Simulated two-phase commit worlds with event recording, and random runs generated from a seed.
 
 import {
   accountsOf,

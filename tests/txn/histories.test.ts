@@ -1,4 +1,4 @@
-// What transactions promise, held against random runs with crashes.
+// Checks the guarantees of each isolation level against random runs with crashes.
 //
 //     TXN_SEEDS=20000 npx vitest run --project node tests/txn
 
@@ -35,7 +35,7 @@ test('serializable: every history is strictly serializable', { timeout: TIMEOUT_
   expect(committed).toBeGreaterThan(SEEDS * 10);
 });
 
-test('snapshot: write skew and phantoms come, and nothing worse', { timeout: TIMEOUT_MS }, () => {
+test('snapshot: write skew and phantoms occur, but nothing worse', { timeout: TIMEOUT_MS }, () => {
   const found = anomaliesOf('snapshot', SEEDS / 2);
   expect(found.get('write skew')).toBeGreaterThan(0);
   expect(found.get('phantom')).toBeGreaterThan(0);
@@ -43,7 +43,7 @@ test('snapshot: write skew and phantoms come, and nothing worse', { timeout: TIM
   expect([...found.keys()].filter((name) => !permitted.includes(name))).toEqual([]);
 });
 
-test('read committed: updates are lost, but nothing is read that was not committed', {
+test('read committed: updates are lost, but no uncommitted data is read', {
   timeout: TIMEOUT_MS,
 }, () => {
   const found = anomaliesOf('read committed', SEEDS / 2);

@@ -1,7 +1,7 @@
-// A random run of transactions on one store: several clients, their steps mixed, flushes and
-// compactions between them, and the power cut at random calls. What comes out is a history.
+// Generates a history from a random run of transactions on one store. Several clients interleave
+// their steps with flushes and compactions, and the power is cut at random calls.
 //
-// It runs without vitest, too, so that copies of the engine with a bug in them can be tried.
+// This file does not depend on vitest, so it can also run against mutated copies of the engine.
 
 import { text, utf8 } from '../../engine/base/bytes.ts';
 import { isFerrisError } from '../../engine/base/errors.ts';

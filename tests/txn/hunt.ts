@@ -1,4 +1,6 @@
-// node tests/txn/hunt.ts SEEDS      Prints the first seed whose history shows what its isolation forbids.
+// Prints the first seed whose history has an anomaly that its isolation level forbids.
+//
+//     node tests/txn/hunt.ts SEEDS
 
 import { checkSerializable } from '../../engine/check/serializable.ts';
 import { randomHistory } from './history-run.ts';

@@ -1,5 +1,5 @@
-// Deliberate bugs in transactions, each one that somebody could write: random histories must show
-// every one of them. `find` stands exactly once in its file.
+// Mutation tests for transactions. Each mutant is a plausible bug that random histories must
+// expose. Its `find` text must occur exactly once in its file.
 
 import { execFile } from 'node:child_process';
 import { join } from 'node:path';

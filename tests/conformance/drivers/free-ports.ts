@@ -1,4 +1,4 @@
-// Ports of this machine that nobody listens at.
+// Finds unused local ports.
 
 import { once } from 'node:events';
 import { createServer } from 'node:net';

@@ -1,4 +1,4 @@
-// One node in a process: node process.ts ID DIRECTORY ADDRESS,ADDRESS,ADDRESS
+// Runs one node as a process: node process.ts ID DIRECTORY ADDRESS,ADDRESS,ADDRESS
 
 import { createInterface } from 'node:readline';
 import { addressOf } from '../../../engine/drivers/tcp/address.ts';

@@ -1,4 +1,4 @@
-// Each node in a process of its own, over TCP.
+// Runs each node in a separate process, connected over TCP.
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,5 +1,5 @@
-// The program that the drivers' conformance suite runs everywhere: it does what it is told, and
-// tells what it hears.
+// The program that the driver conformance suite runs on every node. It executes commands and
+// reports the inputs that it receives.
 
 import { type File, type NodeEffects, type Program, text, utf8 } from '../../../engine/index.ts';
 

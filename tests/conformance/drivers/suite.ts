@@ -1,6 +1,5 @@
-// What a driver owes to a program (engine/env/program.ts), and a network to its messages
-// (engine/drivers/network.ts), wherever the nodes are: in the simulator, in threads, in processes,
-// in tabs.
+// The conformance suite for drivers (engine/env/program.ts) and networks
+// (engine/drivers/network.ts). The same cases run in the simulator, threads, processes and tabs.
 
 import { expect } from 'vitest';
 import type { Order, Told } from './scribe.ts';

@@ -1,4 +1,4 @@
-// One node in a thread. Its channels may be replaced while it runs.
+// Runs one node in a thread. Its channels may be replaced while it runs.
 
 import { parentPort } from 'node:worker_threads';
 import { channelNetwork } from '../../../engine/drivers/channel-network.ts';

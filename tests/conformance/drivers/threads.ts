@@ -1,5 +1,5 @@
-// Each node in a thread of Node. Messages go through a channel to each other one, or as between the
-// tabs of a browser: each thread is a tab then, for Node has BroadcastChannels, too.
+// Runs each node in a Node worker thread. Messages travel over a channel between each pair of
+// threads, or over a BroadcastChannel, in which case each thread stands in for a browser tab.
 
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
