@@ -1,5 +1,5 @@
-// The page of both trees: loads by button, other sizes, the sweep whose places open their runs, a
-// link, the prediction, and the exercise from the first press to the verdict.
+// Tests the B-tree page: workloads, page sizes, the sweep, share links, the prediction and the
+// exercise.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { SOLUTION } from '../../src/figures/tree/b-tree/choose.ts';
@@ -28,7 +28,10 @@ async function open(page: Page): Promise<Locator> {
   return startFigure(page, 'both-trees');
 }
 
-test('loads go into both, and are counted', { tag: '@phone' }, async ({ page, hasTouch }) => {
+test('workloads run on both trees and are measured', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
   const trouble = watchForTrouble(page);
   const figure = await open(page);
   await expect(figure.locator('figcaption')).toContainText(
@@ -63,7 +66,7 @@ test('by keyboard alone: a load, a step back, the end', async ({ page }) => {
   await expect(figure.locator('figcaption')).not.toContainText('After 416 operations');
 });
 
-test('a place of the sweep opens its run', async ({ page, hasTouch }) => {
+test('a point of the sweep opens its run', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const sweep = await startSweep(page, 'read-share');
   const place = sweep.locator('a[data-place="7"]');
@@ -89,7 +92,7 @@ test('a shared run is the same in a fresh browser', async ({ page, browser }) =>
   await other.context().close();
 });
 
-test('the prediction is answered by counting, in a figure that nobody has used before', async ({
+test('the prediction is answered by measurement in a figure that has not been started', async ({
   page,
 }) => {
   await page.goto(PAGE);
@@ -107,7 +110,7 @@ test('the prediction is answered by counting, in a figure that nobody has used b
   );
 });
 
-test('the exercise: one structure for all is refused, the right ones pass', {
+test('the exercise rejects one structure for every job and accepts the right choices', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   await page.goto(PAGE);

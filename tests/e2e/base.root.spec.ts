@@ -1,5 +1,5 @@
-// The site under `/`: the same pages, built a second time, load without trouble there too. One of each
-// folder will do: what the base path could break is in what they share, and links are checked apart.
+// Tests that a second build of the site loads when served from `/`. One page per directory is
+// enough, because the base path affects only what pages share, and links are checked separately.
 
 import { existsSync } from 'node:fs';
 import { expect, test } from '@playwright/test';

@@ -1,4 +1,4 @@
-// The page of benchmarks: what it shows is the kept run, and its button runs a small one.
+// Tests that the Benchmarks page shows the recorded run and can run a small benchmark.
 
 import { readFileSync } from 'node:fs';
 import { expect, type Locator, type Page, test } from '@playwright/test';
@@ -30,7 +30,7 @@ const leftovers = (page: Page) =>
     return [...names, ...databases.map(({ name }) => name ?? '')];
   });
 
-test('the page says the numbers of the kept run', async ({ page }) => {
+test('the page shows the numbers of the recorded run', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PATH);
   const text = (await page.locator('main').textContent()) ?? '';

@@ -1,5 +1,5 @@
-// The page of the filter: any key asked for, filters rebuilt, sweeps whose places open their runs,
-// compressed blocks on their own page, and the exercises from the first press to the verdict.
+// Tests the Bloom filter page (queries, rebuilt filters, sweeps and exercises) and the page on
+// compressed blocks.
 
 import { expect, type Locator, test } from '@playwright/test';
 import { predict, press, startFigure, startPrediction, startSweep } from './figure.ts';
@@ -11,7 +11,7 @@ const BLOCKS = 'tree/compressed-blocks/';
 const sum = (root: Locator, name: string) =>
   root.locator('.sums > div', { has: root.page().getByText(name, { exact: true }) }).locator('dd');
 
-test('any key may be asked for; one that is there gets a maybe', { tag: '@phone' }, async ({
+test('any key can be queried, and a present key gets a maybe', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
@@ -28,7 +28,10 @@ test('any key may be asked for; one that is there gets a maybe', { tag: '@phone'
   expect(trouble).toEqual([]);
 });
 
-test('a larger filter errs less, asked the same', async ({ page, hasTouch }) => {
+test('a larger filter has fewer false positives for the same queries', async ({
+  page,
+  hasTouch,
+}) => {
   await page.goto(PAGE);
   const filter = await startFigure(page, 'bloom');
   await press(filter.getByRole('button', { name: 'Ask for 2,000 that are missing' }), hasTouch);
@@ -41,7 +44,7 @@ test('a larger filter errs less, asked the same', async ({ page, hasTouch }) => 
   await expect.poll(wrong).toBeLessThan(before);
 });
 
-test('a sweep is measured in a worker, and a place of the map opens its run', {
+test('a sweep is measured in a worker, and a point of the map opens its run', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
@@ -99,10 +102,7 @@ test('the exercise is solved at ten bits', async ({ page }) => {
   await expect(exercise.locator('.solved')).toBeVisible();
 });
 
-test('the size of a block is chosen, and a lookup tells what it costs', async ({
-  page,
-  hasTouch,
-}) => {
+test('the block size can be chosen, and a lookup reports its cost', async ({ page, hasTouch }) => {
   await page.goto(BLOCKS);
   const task = await startFigure(page, 'choose-blocks');
   const verdict = page.locator('[data-exercise="compressed-blocks/choose-size"] .verdict');

@@ -1,5 +1,5 @@
-// The page about distributed commit: servers are killed in the middle of a transfer, two-phase
-// commit is brought to where nobody can go on, and so is the log.
+// Tests the distributed commit page: killing servers during a transfer, and blocking both two-phase
+// commit and the replicated log.
 
 import { expect, test } from '@playwright/test';
 import {
@@ -15,7 +15,7 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'distribution/commit/';
 
-test('whoever dies, and whenever, the money is there', { tag: '@phone' }, async ({
+test('the money is preserved whichever server dies, at any time', { tag: '@phone' }, async ({
   page,
   browser,
 }) => {
@@ -38,7 +38,7 @@ test('whoever dies, and whenever, the money is there', { tag: '@phone' }, async 
   expect(trouble).toEqual([]);
 });
 
-test('the slider is moved by keys', async ({ page }) => {
+test('the slider can be moved with the keyboard', async ({ page }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'transfer');
   const after = figure.getByRole('slider', { name: 'after message' });
@@ -73,7 +73,10 @@ test('one crash stops two-phase commit', { tag: '@phone' }, async ({ page, hasTo
   expect(trouble).toEqual([]);
 });
 
-test('a log takes two', { tag: '@phone' }, async ({ page, hasTouch }) => {
+test('stopping a replicated log takes two crashes', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'stop-the-log');
   const verdict = verdictOf(page, 'commit/stop-the-log');

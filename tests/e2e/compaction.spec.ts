@@ -1,5 +1,5 @@
-// The page of compaction: both trees under one scrubber, other settings, a snapshot, a power cut in
-// the middle; the keeper; a sweep whose points open their runs; tables picked by hand.
+// Tests the compaction page: both trees under one scrubber, settings, snapshots, a power cut, the
+// keeper figure, the sweep, and picking tables by hand.
 
 import { expect, type Locator, test } from '@playwright/test';
 import {
@@ -72,7 +72,7 @@ test('a snapshot is held and released', async ({ page, hasTouch }) => {
   await expect(trees.locator('.held')).toContainText('No snapshot is held');
 });
 
-test('a power cut amid a compaction: the inputs are still there', { tag: '@phone' }, async ({
+test('the inputs survive a power cut during a compaction', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
@@ -92,7 +92,7 @@ test('a power cut amid a compaction: the inputs are still there', { tag: '@phone
   expect(await inputs.count()).toBe(0);
 });
 
-test('the keeper says of each entry why it stays', async ({ page, hasTouch }) => {
+test('the keeper explains why each entry is kept', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const keeper = await startFigure(page, 'keeper');
   await expect(keeper.locator('tr[data-fate="dropped"]')).toHaveCount(1);
@@ -104,7 +104,7 @@ test('the keeper says of each entry why it stays', async ({ page, hasTouch }) =>
   await expect(keeper.getByText('nothing is left for it to hide')).toHaveCount(2);
 });
 
-test('a snapshot taken twice of the same moment is one line', async ({ page }) => {
+test('two snapshots of the same moment are drawn as one line', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const keeper = await startFigure(page, 'keeper');

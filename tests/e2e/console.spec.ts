@@ -1,4 +1,5 @@
-// `ferrisdb` in the devtools console: on every kind of page, for nothing until it is used.
+// Tests `ferrisdb` in the devtools console. It is available on every kind of page and loads on
+// first use.
 
 import { gzipSync } from 'node:zlib';
 import { expect, type Page, test } from '@playwright/test';
@@ -55,19 +56,19 @@ for (const [kind, path] of Object.entries(KINDS)) {
   });
 }
 
-test('on the page that is shown for an address without one, too', async ({ page }) => {
+test('works on the not-found page', async ({ page }) => {
   await page.goto('no/such/page/');
   expect(await use(page, (ferrisdb) => ferrisdb.put('crab', 'orange'))).toBe('durable');
 });
 
-test('all that the console can do is there to be called', async ({ page }) => {
+test('every console function is exposed', async ({ page }) => {
   await page.goto('contribute/look/');
   const verbs = await page.evaluate(() => Object.keys((window as never)['ferrisdb']));
   const own = Object.getOwnPropertyNames(FerrisConsole.prototype);
   expect(verbs.toSorted()).toEqual([...own.filter((n) => n !== 'constructor'), 'load'].toSorted());
 });
 
-test('a cluster is run, crashed and read, and says how it is', async ({ page }) => {
+test('a cluster can be run, crashed and read, and reports its status', async ({ page }) => {
   await page.goto('contribute/look/');
   let seen: unknown;
   const said = await consoleOf(page, async () => {
@@ -88,7 +89,7 @@ test('a cluster is run, crashed and read, and says how it is', async ({ page }) 
   expect(said[0]).toMatch(/^5 servers are running\. Try run\(1000\), /);
 });
 
-test('a page that never uses it pays under a kilobyte', async ({ page }) => {
+test('a page that never uses the console loads under a kilobyte for it', async ({ page }) => {
   await page.goto('contribute/look/');
   const scripts = await page.locator('script:not([src])').allTextContents();
   const own = scripts.filter((script) => script.includes('ferrisdb.js'));
@@ -97,7 +98,9 @@ test('a page that never uses it pays under a kilobyte', async ({ page }) => {
   expect(own.join().length).toBeLessThan(2 * INLINE_BYTES_MAX);
 });
 
-test('answers that nobody awaits are printed, and objects say what they are', async ({ page }) => {
+test('results that are not awaited are printed, and objects describe themselves', async ({
+  page,
+}) => {
   await page.goto('contribute/look/');
   const kinds: string[] = [];
   const said = await consoleOf(page, async () => {
@@ -126,7 +129,7 @@ test('the greeting shows five lines to try', async ({ page }) => {
   ]);
 });
 
-test('data survive a reload, and what is printed says where they are', async ({ page }) => {
+test('data survives a reload, and the output says where it is stored', async ({ page }) => {
   await page.goto('start/architecture/');
   await use(page, async (ferrisdb) => {
     for (let i = 0; i < 50; i++) await ferrisdb.put(`key ${String(i).padStart(2, '0')}`, 'x');
@@ -143,10 +146,7 @@ test('data survive a reload, and what is printed says where they are', async ({ 
   expect(found.map(([key]) => key)).toEqual(['key 49', 'key 48']);
 });
 
-test('a second tab gets FERRIS_LOCKED and a sentence that says what to do', async ({
-  page,
-  context,
-}) => {
+test('a second tab gets FERRIS_LOCKED with a remedy', async ({ page, context }) => {
   await page.goto('start/architecture/');
   await use(page, (ferrisdb) => ferrisdb.put('crab', 'orange'));
   const second = await context.newPage();

@@ -1,5 +1,5 @@
-// The lab of the distributed database: by mouse, touch and keys, with eight servers, and swarm runs
-// by their link.
+// Tests the distributed database lab with mouse, touch and keyboard, with eight servers, and with
+// links to swarm runs.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import type { DatabaseConsole } from '../../engine/index.ts';
@@ -41,10 +41,9 @@ test('servers are crashed and brought back, and no money is lost', { tag: '@phon
   expect(trouble).toEqual([]);
 });
 
-test('a copy is moved with two presses, and a range is cut with one', { tag: '@phone' }, async ({
-  page,
-  hasTouch,
-}) => {
+test('a replica is moved with two presses, and a range is split with one', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
   const figure = await open(page);
   await press(copy(figure, 'S2, keys account/0002 up to account/0004: has a copy'), hasTouch);
   await press(copy(figure, 'S1, keys account/0002 up to account/0004: no copy'), hasTouch);
@@ -57,7 +56,9 @@ test('a copy is moved with two presses, and a range is cut with one', { tag: '@p
   await expect(money(figure)).toHaveText('800');
 });
 
-test('by keys: a coordinator is picked and crashed, and another one leads', async ({ page }) => {
+test('by keyboard: a coordinator is selected and crashed, and another becomes leader', async ({
+  page,
+}) => {
   const figure = await open(page);
   const leader = figure.locator('.coordinator[data-leads]');
   const name = (await leader.locator('.node').textContent()) ?? '';
@@ -71,7 +72,7 @@ test('by keys: a coordinator is picked and crashed, and another one leads', asyn
   await expect(leader.locator('.node')).not.toHaveText(name);
 });
 
-test('what clients saw is judged, a message shows its bytes, and servers their metrics', async ({
+test('the client history is checked, messages show their bytes, and servers show metrics', async ({
   page,
 }) => {
   const trouble = watchForTrouble(page);
@@ -112,7 +113,7 @@ test('the link of a swarm run opens that run', async ({ page }) => {
   expect((await moment(shown)).hash).toBe(run(figure, { ...scriptOf(figure), seed: 4 }).hash);
 });
 
-test('a link of the console opens here', async ({ page }) => {
+test('a link from the console opens in the lab', async ({ page }) => {
   await page.goto('contribute/look/');
   const link = await page.evaluate(async () => {
     const { ferrisdb } = window as unknown as { ferrisdb: Shell };

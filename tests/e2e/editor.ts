@@ -1,4 +1,4 @@
-// The code editor of an exercise, used as a reader does.
+// Helpers that operate the code editor of an exercise as a reader would.
 
 import { expect, type Locator } from '@playwright/test';
 

@@ -1,5 +1,5 @@
-// The page on elections: a server is picked and crashed by mouse, finger and keys, the run forks
-// in the middle, and the exercise is solved by its own buttons.
+// Tests the elections page: crashing a server by mouse, touch and keyboard, branching a run, and
+// solving the exercise.
 
 import { expect, test } from '@playwright/test';
 import {
@@ -16,7 +16,7 @@ import { overflowPx, watchForTrouble } from './pages.ts';
 
 const PAGE = 'distribution/election/';
 
-test('the leader is picked and crashed in the middle, and others lead', { tag: '@phone' }, async ({
+test('the leader is crashed mid-run, and another server takes over', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
@@ -39,7 +39,7 @@ test('the leader is picked and crashed in the middle, and others lead', { tag: '
   expect(trouble).toEqual([]);
 });
 
-test('a message on its way is wide enough for a thumb, and leaves the servers theirs', {
+test('a message in flight is large enough to tap and does not cover the servers', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   await page.goto(PAGE);
@@ -90,7 +90,7 @@ test('equal timeouts: the prediction is answered by the run', { tag: '@phone' },
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
 });
 
-test('three votes are split in a row by slow messages', async ({ page }) => {
+test('slow messages cause three split votes in a row', async ({ page }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'three-splits');
   await toTheEnd(figure);

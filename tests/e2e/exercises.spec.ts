@@ -1,5 +1,5 @@
-// Exercises as a reader meets them: by mouse or touch and by keyboard, kept over a reload, and
-// never run by merely opening a page.
+// Tests exercises with mouse, touch and keyboard. Progress survives a reload, and opening a page
+// never runs code.
 
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
@@ -31,7 +31,7 @@ async function seeTheEnd(page: Page): Promise<void> {
   });
 }
 
-test('on a figure: the verdict comes with the end of the run, and is kept', {
+test('figure exercise: the verdict appears when the run ends, and is saved', {
   tag: '@phone',
 }, async ({ page }) => {
   const trouble = watchForTrouble(page);
@@ -50,7 +50,7 @@ test('on a figure: the verdict comes with the end of the run, and is kept', {
   expect(trouble).toEqual([]);
 });
 
-test('on a figure: hints open one by one, and the solution counts for nothing', async ({
+test('figure exercise: hints open one at a time, and the solution earns no credit', async ({
   page,
 }) => {
   await open(page);
@@ -65,7 +65,9 @@ test('on a figure: hints open one by one, and the solution counts for nothing', 
   await expect(exercise.locator('.block-label')).not.toContainText('solved');
 });
 
-test('by code, with the keyboard alone: wrong, without end, right', async ({ page }) => {
+test('code exercise, by keyboard: a wrong answer, an infinite loop, and a correct answer', async ({
+  page,
+}) => {
   await open(page);
   const exercise = code(page);
   const editor = editorOf(exercise);
@@ -101,7 +103,7 @@ test('by code, with the keyboard alone: wrong, without end, right', async ({ pag
   await expect(exercise.getByRole('button', { name: 'Run' })).toBeFocused();
 });
 
-test('by code: what is typed before the editor is there is kept, and nothing but code scrolls', {
+test('code exercise: text typed before the editor loads is kept, and only the code scrolls', {
   tag: '@phone',
 }, async ({ page }) => {
   let arrive = () => {};
@@ -129,7 +131,7 @@ test('by code: what is typed before the editor is there is kept, and nothing but
   );
 });
 
-test('a page that opens runs no code, wherever it came from', async ({ page }) => {
+test('opening a page runs no code, wherever the code came from', async ({ page }) => {
   const exercises = {
     'exercises/encode-varint': { attempts: 0, hints: 0, draft: 'postMessage("ran"); for (;;);' },
   };
@@ -165,9 +167,7 @@ test('a prediction keeps the first answer and shows the moment', { tag: '@phone'
   await expect(section.getByRole('radio').nth(1)).toBeDisabled();
 });
 
-test('progress is saved, forgotten and loaded; a strange file changes nothing', async ({
-  page,
-}) => {
+test('progress is saved, cleared and loaded; an invalid file changes nothing', async ({ page }) => {
   await open(page);
   const panel = page.locator('section.progress');
   await code(page).getByText('Hint 1 of 3').click();
@@ -192,7 +192,7 @@ test('progress is saved, forgotten and loaded; a strange file changes nothing', 
   await expect(panel).toContainText('made 1 prediction');
 });
 
-test('without scripts, the task and a note are there', async ({ browser, baseURL }) => {
+test('without scripts, the task and a note are shown', async ({ browser, baseURL }) => {
   const context = await browser.newContext({
     javaScriptEnabled: false,
     ...(baseURL && { baseURL }),

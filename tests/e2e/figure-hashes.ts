@@ -1,6 +1,6 @@
 /**
- * Runs in a page: has each figure start, as a reader who comes to it would, and asks for its hash.
- * It is sent to browsers as text, so it stands on its own.
+ * Starts each figure in a page, as a reader would, and returns its trace hash. The function is sent
+ * to browsers as text, so it must be self-contained.
  */
 export async function figureHashes(): Promise<[id: string, hash: string][]> {
   const hashes: [string, string][] = [];

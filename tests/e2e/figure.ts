@@ -1,5 +1,4 @@
-// The parts of a page that a reader uses, as a test uses them: figures, sweeps, predictions and
-// exercises are found by name, started, pressed, and asked where they stand.
+// Helpers that find, start, operate and inspect figures, sweeps, predictions and exercises.
 
 import { type Browser, expect, type Locator, type Page } from '@playwright/test';
 import { start } from './pages.ts';

@@ -1,5 +1,5 @@
-// Pages 4 and 4b as a reader goes through them: predict, cut the power, lose what was synced and what
-// was acknowledged, fail to lose anything on an honest disk, and do it again in the console.
+// Tests pages 4 and 4b: the prediction, power cuts, losing synced and acknowledged writes, losing
+// nothing on an honest disk, and the console example.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { moment, press, share, startFigure, stateOf, toTheEnd } from './figure.ts';
@@ -52,7 +52,9 @@ test('the prediction comes first, and the figure answers it', async ({ page }) =
   expect(trouble).toEqual([]);
 });
 
-test('promises: by mouse or touch, told and lost', { tag: '@phone' }, async ({ page }) => {
+test('promises: a write is acknowledged and lost, by mouse or touch', { tag: '@phone' }, async ({
+  page,
+}) => {
   await open(page, WRITES, 'promise');
   const promises = figure(page, 'promise');
   await pressAll(page, promises, ['Cut the power', 'Restart: torn']);
@@ -102,7 +104,7 @@ test('links in the prose show their moment', async ({ page }) => {
   expect(await words(promises)).toEqual(['kept', 'kept']);
 });
 
-test('a link from before the page was split leads to the figure where it is now', async ({
+test('a link from before the page was split leads to the figure’s new location', async ({
   page,
 }) => {
   await open(page, WRITES, 'promise');
@@ -116,15 +118,13 @@ test('a link from before the page was split leads to the figure where it is now'
   await expect.poll(async () => (await moment(promises)).cursor).toBe(cursor);
 });
 
-test('a link in the prose stands between the question and the answer of a sync', async ({
-  page,
-}) => {
+test('a link in the prose opens between a sync request and its completion', async ({ page }) => {
   await open(page, FILES, 'disk');
   await page.getByRole('link', { name: 'Stand between them' }).click();
   await expect(figure(page, 'disk').locator('figcaption')).toContainText('syncs the first 768');
 });
 
-test('what was acknowledged is lost, and the engine says so', { tag: '@phone' }, async ({
+test('an acknowledged write is lost, and the engine reports it', { tag: '@phone' }, async ({
   page,
 }) => {
   await open(page, WRITES, 'lose-unsynced', 'lose-promised');
@@ -140,7 +140,7 @@ test('what was acknowledged is lost, and the engine says so', { tag: '@phone' },
   }
 });
 
-test('what was synced is lost with its name, and that is kept', async ({ page }) => {
+test('synced data is lost with its file name, and the progress is saved', async ({ page }) => {
   await open(page, FILES, 'lose-name');
   await pressAll(page, figure(page, 'lose-name'), [
     'Append an order',

@@ -37,7 +37,7 @@ test('Firefox: the home page loads without an error', async ({ baseURL }) => {
 });
 
 for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)) {
-  test(`Firefox: ${name}: every figure runs, and comes to the trace hash that Node comes to`, async ({
+  test(`Firefox: ${name}: every figure runs and has the same trace hash as in Node`, async ({
     baseURL,
   }) => {
     await page.goto(`${baseURL}${path}`, { waitUntil: 'load' });
@@ -50,11 +50,11 @@ for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)
   });
 }
 
-test('Firefox: no figure whose trace hash is known was left out', () => {
+test('Firefox: every figure with a known trace hash was checked', () => {
   expect(compared).toEqual(hashedFigures);
 });
 
-test('Firefox: a swarm run of the database comes to the trace hash that Node comes to', async ({
+test('Firefox: a swarm run of the database has the same trace hash as in Node', async ({
   baseURL,
 }) => {
   const world = databaseSwarm();

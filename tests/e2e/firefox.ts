@@ -1,5 +1,5 @@
-// Drives a real Firefox over WebDriver BiDi. Playwright only drives a Firefox of its own making;
-// puppeteer-core drives the one that readers have.
+// Drives a real Firefox over WebDriver BiDi. Playwright supports only its own patched Firefox,
+// whereas puppeteer-core drives the release that readers use.
 
 import { type Browser, launch } from 'puppeteer-core';
 import { findFirefox } from '../../scripts/browsers.mjs';

@@ -1,4 +1,4 @@
-// What a page fetches beside its scripts, read from the built files.
+// Checks the fonts and styles that pages load, by reading the built files.
 
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';

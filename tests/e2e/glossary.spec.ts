@@ -1,11 +1,11 @@
-// Words of the glossary on other pages, and whether a search finds the page that explains them.
+// Tests glossary terms on other pages, and that search finds the page that explains a term.
 
 import { expect, test } from '@playwright/test';
 import { base } from '../../scripts/address.mjs';
 
 const PAGE = 'tree/compaction/';
 
-test('a term says what it means: pointed at, focused, and until Escape', async ({ page }) => {
+test('a term shows its definition on hover or focus, until Escape is pressed', async ({ page }) => {
   await page.goto(PAGE);
   const term = page.locator('a.term').first();
   const meaning = page.locator('.meaning');
@@ -23,7 +23,10 @@ test('a term says what it means: pointed at, focused, and until Escape', async (
   await expect(meaning.getByRole('link').first()).toBeFocused();
 });
 
-test('a tap shows it, and its links lead on', { tag: '@phone' }, async ({ page, hasTouch }) => {
+test('a tap shows the definition, and its links work', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
   test.skip(!hasTouch, 'needs a touch screen; the phone project runs it');
   await page.goto(PAGE);
   await page.locator('a.term').first().tap();
@@ -44,7 +47,7 @@ const EXPLAINED: readonly (readonly [word: string, page: string])[] = [
   ['two-phase commit', 'distribution/commit'],
 ];
 
-test('a search finds the page first that explains a word', async ({ page }) => {
+test('search ranks the page that explains a term first', async ({ page }) => {
   await page.goto('');
   const found = await page.evaluate(
     async ({ words, address }) => {

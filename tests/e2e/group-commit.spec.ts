@@ -1,5 +1,5 @@
-// The page of group commit: rules changed by menus, sweeps measured in a worker and cancelled,
-// points that open their runs, and the exercise from the first press to the verdict.
+// Tests the group commit page: policy menus, running and canceling sweeps in a worker, opening a
+// run from a point, and the exercise.
 
 import { expect, type Locator, test } from '@playwright/test';
 import { predict, press, startFigure, startPrediction, startSweep } from './figure.ts';
@@ -10,7 +10,7 @@ const PAGE = 'durability/group-commit/';
 const sum = (root: Locator, name: string) =>
   root.locator('.sums > div', { has: root.page().getByText(name, { exact: true }) }).locator('dd');
 
-test('rules are changed by menus, and more clients come by buttons', { tag: '@phone' }, async ({
+test('menus change the rules, and buttons add clients', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
@@ -32,7 +32,7 @@ test('rules are changed by menus, and more clients come by buttons', { tag: '@ph
   expect(trouble).toEqual([]);
 });
 
-test('a sweep is measured in a worker, and comes to the numbers of the build', async ({
+test('a sweep measured in a worker matches the numbers from the build', async ({
   page,
   hasTouch,
 }) => {
@@ -53,7 +53,7 @@ test('a sweep is measured in a worker, and comes to the numbers of the build', a
   expect(trouble).toEqual([]);
 });
 
-test('a sweep can be cancelled, and goes on from the start', async ({ page, hasTouch }) => {
+test('a sweep can be canceled and restarted', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const plot = await startSweep(page, 'waiting-for-company');
   // A worker that is slow to arrive, so that there is time to cancel.
@@ -85,7 +85,7 @@ test('a point opens its run in the figure', { tag: '@phone' }, async ({ page, ha
   await expect(sum(groups, 'p99')).toHaveText(String(p99));
 });
 
-test('the places of a plot are one tab stop, led by arrows', async ({ page }) => {
+test('the points of a plot are one tab stop, navigated with the arrow keys', async ({ page }) => {
   await page.goto(PAGE);
   const plot = await startSweep(page, 'waiting-for-company');
   await plot.getByLabel('Shown').focus();

@@ -1,5 +1,5 @@
-// The first thing a reader does here: pull the plug. By mouse, by touch and by keyboard.
-// (What every figure must do is tried in pages-in-depth.spec.ts.)
+// Tests the power cut on the home page by mouse, touch and keyboard. The checks that apply to every
+// figure are in pages-in-depth.spec.ts.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { momentOf, stops } from '../../src/site/tour.ts';
@@ -31,10 +31,7 @@ async function openHero(page: Page, path = ''): Promise<Locator> {
 
 const caption = (figure: Locator) => figure.locator('figcaption');
 
-test('the power is cut and comes back; what was promised is there', { tag: '@phone' }, async ({
-  page,
-  isMobile,
-}) => {
+test('acknowledged orders survive a power cut', { tag: '@phone' }, async ({ page, isMobile }) => {
   const figure = await openHero(page);
   await expect(caption(figure)).toContainText('order 4');
   const press = async (name: string) => {
@@ -78,7 +75,7 @@ test('with the keyboard alone: forward two steps, cut, on again, and back to the
   await expect(caption(figure)).toContainText('Customers are about to send it orders');
 });
 
-test('the link of a crash shows the same crash to somebody else', async ({ page, browser }) => {
+test('a link to a crash shows the same crash in another browser', async ({ page, browser }) => {
   const figure = await openHero(page);
   await figure.getByRole('button', { name: 'Cut the power' }).click();
   await expect(caption(figure)).toContainText('The power is gone');
@@ -93,7 +90,7 @@ test('the link of a crash shows the same crash to somebody else', async ({ page,
   await context.close();
 });
 
-test('it begins by itself, and stops when told to', { tag: '@phone' }, async ({ page }) => {
+test('the figure plays automatically and can be stopped', { tag: '@phone' }, async ({ page }) => {
   await page.goto('');
   const figure = page.locator('[data-figure="crash"]');
   await figure.scrollIntoViewIfNeeded();
@@ -104,7 +101,7 @@ test('it begins by itself, and stops when told to', { tag: '@phone' }, async ({ 
   await expect(figure.getByRole('button', { name: 'Play' })).toBeVisible();
 });
 
-test('the contents lead to every page that is written', async ({ page }) => {
+test('the table of contents links to every written page', async ({ page }) => {
   await page.goto('');
   const links = page.locator('.parts a');
   expect(await links.count()).toBeGreaterThan(0);

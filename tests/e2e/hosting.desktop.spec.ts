@@ -1,12 +1,10 @@
-// A copy of the site on a server that its builder didn't think of.
+// Tests a copy of the site that is hosted at a location that it was not built for.
 
 import { expect, test } from '@playwright/test';
 import { base, outDir } from '../../scripts/address.mjs';
 import { SiteServer } from './site-server.ts';
 
-test('served from another folder than it was built for, the first page says what to do', async ({
-  page,
-}) => {
+test('the home page explains what to do when served from the wrong base path', async ({ page }) => {
   const site = new SiteServer(outDir, '/');
   await site.start();
   try {

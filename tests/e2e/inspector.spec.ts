@@ -1,4 +1,4 @@
-// The file inspector: a store made in the page, a file that is picked, a byte that is changed.
+// Tests the file inspector: creating a store in the page, picking a file, and changing a byte.
 
 import { writeFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
@@ -14,9 +14,9 @@ async function open(page: Page) {
   return inspector;
 }
 
-test('a table of a store made here, its bytes, and a changed one', { tag: '@phone' }, async ({
-  page,
-}) => {
+test('shows the bytes of a table created in the page, and detects a changed byte', {
+  tag: '@phone',
+}, async ({ page }) => {
   const trouble = watchForTrouble(page);
   const inspector = await open(page);
   await inspector.getByRole('button', { name: 'Put 50 orders' }).click();
@@ -28,15 +28,13 @@ test('a table of a store made here, its bytes, and a changed one', { tag: '@phon
   await expect(inspector.getByRole('note')).toContainText('block 0');
   await expect(inspector.getByRole('heading', { name: /unpacked/ })).toBeVisible();
   await inspector.getByRole('button', { name: /^Flip bit 0/ }).click();
-  await expect(inspector.locator('.damage')).toContainText(
-    'checksum mismatch or invalid codec',
-  );
+  await expect(inspector.locator('.damage')).toContainText('checksum mismatch or invalid codec');
   await inspector.getByRole('button', { name: 'Put every byte back' }).click();
   await expect(inspector.locator('.damage')).toContainText('Every checksum here is right');
   expect(trouble).toEqual([]);
 });
 
-test('a file that is picked, big and strange', async ({ page }) => {
+test('opens a large file of unknown format', async ({ page }) => {
   const inspector = await open(page);
   const buffer = Buffer.alloc(3_000_000, 7);
   await inspector
@@ -50,7 +48,7 @@ test('a file that is picked, big and strange', async ({ page }) => {
   await expect(inspector.locator('.damage')).toContainText('Damaged here');
 });
 
-test('by keyboard: from byte to byte, and two digits write one', async ({ page }) => {
+test('by keyboard: moves between bytes, and two digits overwrite a byte', async ({ page }) => {
   const inspector = await open(page);
   await inspector.getByRole('button', { name: 'Put', exact: true }).click();
   await inspector.getByRole('button', { name: 'superblock-0' }).click();
@@ -60,7 +58,7 @@ test('by keyboard: from byte to byte, and two digits write one', async ({ page }
   await expect(inspector.locator('.damage')).toContainText('its checksum is wrong');
 });
 
-test('a database that this browser keeps is found, and its log opened while it is in use', async ({
+test('finds a database stored in this browser and opens its log while it is in use', async ({
   page,
 }) => {
   const trouble = watchForTrouble(page);

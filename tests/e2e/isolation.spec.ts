@@ -1,5 +1,5 @@
-// The page of isolation: steps dragged, and moved by keys; a level chosen; the gallery with its
-// proofs; the exercise from the first run to the solution.
+// Tests the isolation page: moving steps by dragging and by keyboard, choosing a level, the gallery
+// and its proofs, and the exercise.
 
 import { expect, type Locator, test } from '@playwright/test';
 import {
@@ -18,7 +18,7 @@ const rule = (root: Locator) => root.locator('.rule');
 const steps = (root: Locator, client: string) =>
   root.getByRole('group', { name: client }).getByRole('button');
 
-test('a step that is dragged breaks the rule, and a stronger level keeps it', {
+test('dragging a step breaks the invariant, and a stronger level preserves it', {
   tag: '@phone',
 }, async ({ page, browser }) => {
   const trouble = watchForTrouble(page);
@@ -58,7 +58,7 @@ test('by keyboard alone: a step is moved, and keeps the focus', async ({ page })
   await expect(rule(root)).toContainText('holds');
 });
 
-test('the gallery: each story with its proof, or with none', async ({ page }) => {
+test('the gallery shows each story with its proof, if it has one', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const root = await startFigure(page, 'anomalies');

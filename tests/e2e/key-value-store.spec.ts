@@ -1,5 +1,5 @@
-// The first page: typing at the table, growth, a reload that takes everything, a share link,
-// the prediction, the console, and the four exercises from the first press to the verdict.
+// Tests the first page: typing into the table, resizing, losing data on reload, share links, the
+// prediction, the console and the four exercises.
 
 import { expect, type Locator, test } from '@playwright/test';
 import {
@@ -22,7 +22,7 @@ test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
-test('what is typed is put, found and deleted, until the page is reloaded', {
+test('typed keys can be put, found and deleted until the page is reloaded', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
@@ -50,7 +50,7 @@ test('what is typed is put, found and deleted, until the page is reloaded', {
   expect(trouble).toEqual([]);
 });
 
-test('the table grows when it is full, and a reload in the middle of it is one, too', async ({
+test('the table grows when it is full, and a reload during the resize also empties it', async ({
   page,
   hasTouch,
 }) => {
@@ -65,7 +65,7 @@ test('the table grows when it is full, and a reload in the middle of it is one, 
   await expect(figure.locator('.entry[data-concept="lost"]')).toHaveCount(4);
 });
 
-test('with the keyboard alone: Enter in the value puts, and a link brings it back elsewhere', async ({
+test('by keyboard: Enter in the value field puts, and a link restores the state elsewhere', async ({
   page,
   browser,
 }) => {
@@ -92,7 +92,7 @@ test('the prediction leads to the empty table', async ({ page }) => {
   await expect(lastCall(await startFigure(page, 'hash-table'))).toHaveText('get("eve")undefined');
 });
 
-test('the table is there in the console as the page says', async ({ page }) => {
+test('the table is available in the console as the page describes', async ({ page }) => {
   await page.goto(PAGE);
   const value = await page.evaluate(async () => {
     type Table = {
@@ -114,7 +114,7 @@ test('the table is there in the console as the page says', async ({ page }) => {
 });
 
 for (const name of ['delete', 'expire', 'fold-case', 'prefix-scan']) {
-  test(`exercise ${name}: what is there fails, the solution passes`, async ({ page }) => {
+  test(`exercise ${name}: the starter code fails and the solution passes`, async ({ page }) => {
     await page.goto(PAGE);
     await solveByTheSolution(await startExercise(page, `key-value-store/${name}`));
   });

@@ -1,5 +1,5 @@
-// A cluster led by nothing but keys, from the Tab that reaches it to the link that shares it: no
-// script of the test touches the page, and the focus is never lost on the way.
+// Operates a cluster figure with the keyboard alone, from tabbing to it through sharing a link. The
+// test runs no script that changes the page, and the focus is never lost.
 
 import { expect, type Locator, test } from '@playwright/test';
 import { moment, openElsewhere, startFigure, tabTo } from './figure.ts';
@@ -32,7 +32,7 @@ for (const { path, id, lensesToTheRing } of FIGURES)
     const figure = page.locator(`[data-figure="${id}"]`);
     const button = (name: string | RegExp) => figure.getByRole('button', { name, exact: true });
 
-    await test.step('the focus starts it', async () => {
+    await test.step('focusing the figure starts it', async () => {
       await figure.focus();
       await expect(figure).toHaveAttribute('data-state', 'ready');
       await expect(figure).toBeFocused();
@@ -97,7 +97,7 @@ for (const { path, id, lensesToTheRing } of FIGURES)
     expect(trouble).toEqual([]);
   });
 
-test('a button that Tab leads to is not behind the transport of a figure higher than the window', async ({
+test('a focused button is not hidden by the transport of a figure taller than the window', async ({
   page,
 }) => {
   await page.goto('distribution/messages/');

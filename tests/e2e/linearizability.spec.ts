@@ -1,5 +1,5 @@
-// The page of linearizability: histories edited and judged, by mouse, touch and keyboard; two
-// clusters judged side by side; the exercise from the first press to the verdict.
+// Tests the linearizability page: editing and checking histories by mouse, touch and keyboard,
+// comparing two clusters, and the exercise.
 
 import { expect, type Locator, test } from '@playwright/test';
 import {
@@ -17,7 +17,7 @@ const PAGE = 'distribution/linearizability/';
 
 const stamp = (root: Locator) => root.locator('.stamp');
 
-test('an edit turns the verdict around, and its link shows it to others', {
+test('an edit reverses the verdict, and a link reproduces it', {
   tag: '@phone',
 }, async ({ page, hasTouch, browser }) => {
   const trouble = watchForTrouble(page);
@@ -42,7 +42,7 @@ test('an edit turns the verdict around, and its link shows it to others', {
   expect(trouble).toEqual([]);
 });
 
-test('other histories and other answers, by keyboard alone', async ({ page }) => {
+test('histories and results can be changed by keyboard', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const root = await startFigure(page, 'linearizability');
@@ -74,7 +74,7 @@ test('the prediction is answered by the checker', async ({ page }) => {
   );
 });
 
-test('a lease lies where ReadIndex waits; with right clocks neither does', {
+test('a lease serves a stale read where ReadIndex waits; with accurate clocks neither does', {
   tag: '@phone',
 }, async ({ page }) => {
   const trouble = watchForTrouble(page);

@@ -1,5 +1,5 @@
-// The page of the log's bytes: every way to change a byte, what recovery says of it at once,
-// a share link, and the exercises from the first press to the verdict.
+// Tests the page on the log's bytes: each way to change a byte, the immediate recovery verdict,
+// share links and the exercises.
 
 import { expect, type Locator, test } from '@playwright/test';
 import { predict, press, startFigure, startPrediction, stateOf } from './figure.ts';
@@ -10,7 +10,7 @@ const PAGE = 'durability/log-bytes/';
 /** What the foot of the table says of the default mode. */
 const usual = (log: Locator) => log.locator('tfoot td').first();
 
-test('a bit flipped by pointing changes the verdict at once; every byte can be put back', {
+test('flipping a bit with the pointer changes the verdict at once, and every byte can be restored', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);

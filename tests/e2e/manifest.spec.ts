@@ -1,5 +1,5 @@
-// The page of the manifest: versions by mouse and by keyboard, a power cut between two steps, the
-// bytes of an edit, a link, a database that is broken and repaired, and the exercise.
+// Tests the manifest page: browsing versions by mouse and keyboard, a power cut between two steps,
+// the bytes of an edit, share links, damage and repair, and the exercise.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { SOLUTION } from '../../src/figures/tree/manifest/check.ts';
@@ -41,7 +41,7 @@ test('an older version is shown, and says which of its tables are gone', { tag: 
   expect(trouble).toEqual([]);
 });
 
-test('the edits are one tab stop, and the arrows go along them', async ({ page }) => {
+test('the edits are one tab stop, navigated with the arrow keys', async ({ page }) => {
   const figure = await open(page);
   const edits = figure.getByRole('group', { name: 'Edits of 000001.man' });
   await expect(edits.locator('[tabindex="0"]')).toHaveCount(1);
@@ -53,7 +53,7 @@ test('the edits are one tab stop, and the arrows go along them', async ({ page }
   await expect(edits.locator('[aria-pressed="true"]')).toHaveText('all: nothing');
 });
 
-test('a cut before the sync: the inputs are the database again', { tag: '@phone' }, async ({
+test('a power cut before the sync restores the input tables', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
@@ -117,7 +117,7 @@ test('the prediction is answered by both restarts', async ({ page, hasTouch }) =
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
 });
 
-test('a table is deleted: opening is refused, verify names it, repair opens it', {
+test('after a table is deleted, open fails, verify names it, and repair recovers the database', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const figure = await open(page, 'damage');

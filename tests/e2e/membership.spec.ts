@@ -1,5 +1,4 @@
-// The page of membership: members are changed, the search finds two leaders and shows them, and
-// the exercise is done by hand.
+// Tests the membership page: changing members, the search that finds two leaders, and the exercise.
 
 import { expect, type Locator, test } from '@playwright/test';
 import { press, sharesItsMoment, startFigure, toTheEnd, verdictOf } from './figure.ts';
@@ -9,7 +8,7 @@ const PAGE = 'distribution/membership/';
 
 const needs = (root: Locator) => root.locator('.beliefs td.needed');
 
-test('two majorities, then one; the leader is taken out; a link shows the same', {
+test('a joint configuration completes, the leader is removed, and a link reproduces the run', {
   tag: '@phone',
 }, async ({ page, hasTouch, browser }) => {
   const trouble = watchForTrouble(page);
@@ -25,7 +24,7 @@ test('two majorities, then one; the leader is taken out; a link shows the same',
   expect(trouble).toEqual([]);
 });
 
-test('majorities that are apart, by keyboard', async ({ page }) => {
+test('disjoint majorities can be selected by keyboard', async ({ page }) => {
   await page.goto(PAGE);
   const root = page.locator('[data-arithmetic]');
   await root.scrollIntoViewIfNeeded();
@@ -60,7 +59,7 @@ test('the search finds two leaders, and the figure shows them', { tag: '@phone' 
   expect(trouble).toEqual([]);
 });
 
-test('two leaders by hand', { tag: '@phone' }, async ({ page, hasTouch }) => {
+test('two leaders can be elected by hand', { tag: '@phone' }, async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'both-lead');
   for (const move of [

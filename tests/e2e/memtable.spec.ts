@@ -1,5 +1,5 @@
-// The page of the memtable: a key is written, deleted and sought by button and by keyboard, the power
-// goes in the middle of a flush, a link, the prediction, and the exercise to its verdict.
+// Tests the memtable page: put, delete and get by button and keyboard, a power cut during a flush,
+// share links, the prediction and the exercise.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { askedFor, SOUGHT } from '../../src/figures/tree/memtable/probe.ts';
@@ -18,7 +18,7 @@ async function open(page: Page): Promise<Locator> {
   return figure;
 }
 
-test('a key is put, sought, deleted and gone; a snapshot still has it', async ({
+test('a key is put, found and deleted, and a snapshot still sees it', async ({
   page,
   hasTouch,
 }) => {
@@ -56,7 +56,7 @@ test('a power cut in the middle of a flush loses nothing', { tag: '@phone' }, as
   await expect(figure.locator('.answer')).toContainText('lobster is not there, after 1 place');
 });
 
-test('by keyboard alone', async ({ page }) => {
+test('the figure works by keyboard alone', async ({ page }) => {
   const figure = await open(page);
   await figure.getByRole('slider').focus();
   await page.keyboard.press('Home');

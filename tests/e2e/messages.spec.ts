@@ -1,5 +1,5 @@
-// The page of messages: servers paused and heartbeats dropped, by mouse, touch and keyboard; a
-// sweep whose points open their runs; both exercises from the first press to the verdict.
+// Tests the messages page: pausing servers and dropping heartbeats by mouse, touch and keyboard,
+// the sweep, and both exercises.
 
 import { expect, type Locator, test } from '@playwright/test';
 import {
@@ -21,7 +21,7 @@ const PAGE = 'distribution/messages/';
 const heartbeat = (root: Locator, number: number, from: string, to: string) =>
   root.locator(`[aria-label^="heartbeat, number ${number}, from ${from} to ${to}"]`);
 
-test('a paused server is suspected, and its link shows the same to others', {
+test('a paused server is suspected, and a link reproduces the run', {
   tag: '@phone',
 }, async ({ page, hasTouch, browser }) => {
   const trouble = watchForTrouble(page);
@@ -38,7 +38,7 @@ test('a paused server is suspected, and its link shows the same to others', {
   expect(trouble).toEqual([]);
 });
 
-test('where the page opens, the caption says what is to be seen; a step says what happened', async ({
+test('the initial caption describes the scene, and each step describes its event', async ({
   page,
 }) => {
   await page.goto(PAGE);
@@ -65,7 +65,7 @@ test('by keyboard alone a heartbeat is picked and dropped', async ({ page }) => 
   await expect(root.getByLabel('Suspect after')).toHaveValue('60');
 });
 
-test('a sweep comes to the numbers of the build, and a point opens its run', {
+test('a sweep matches the numbers from the build, and a point opens its run', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   await page.goto(PAGE);
@@ -93,7 +93,10 @@ test('the prediction is answered by the run itself', { tag: '@phone' }, async ({
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
 });
 
-test('the living are suspected without a crash', { tag: '@phone' }, async ({ page, hasTouch }) => {
+test('live servers are suspected without a crash', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'false-suspicion');
   const verdict = verdictOf(page, 'messages/false-suspicion');
@@ -119,7 +122,7 @@ test('two servers are made to disagree by dropping two heartbeats', async ({ pag
   await expect(verdictOf(page, 'messages/disagree')).toHaveAttribute('data-verdict', 'right');
 });
 
-test('where lines cross, the one that is pointed at is picked', async ({ page }) => {
+test('where lines cross, the line under the pointer is selected', async ({ page }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'messages');
   const diagram = await root.locator('.diagram').boundingBox();

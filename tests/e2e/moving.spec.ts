@@ -1,5 +1,5 @@
-// The page about splitting and moving: a busy range is split and moved in the heat map, the exercise is
-// judged by what servers tell of their load.
+// Tests the page on splitting and moving ranges: a hot range is split and moved in the heat map,
+// and the exercise is judged by the load that servers report.
 
 import { expect, type Locator, test } from '@playwright/test';
 import {
@@ -39,7 +39,7 @@ test('half of a range goes to an idle server', { tag: '@phone' }, async ({ page,
   expect(trouble).toEqual([]);
 });
 
-test('the exercise is judged by what servers tell', { tag: '@phone' }, async ({
+test('the exercise is judged by the load that servers report', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
@@ -58,7 +58,7 @@ test('the exercise is judged by what servers tell', { tag: '@phone' }, async ({
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
 });
 
-test('a key is chosen in the map, and its range split by keys', async ({ page }) => {
+test('a key is selected in the map and its range is split, by keyboard', async ({ page }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'moving');
   await toTheEnd(figure);
@@ -72,7 +72,7 @@ test('a key is chosen in the map, and its range split by keys', async ({ page })
   await expect(figure.locator('.now')).toHaveCount(2);
 });
 
-test('what a split costs is answered by the engine', async ({ page, hasTouch }) => {
+test('the engine answers the prediction about the cost of a split', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const prediction = await startPrediction(page, 'moving/split');
   const choice = await predict(prediction, 'None.', hasTouch);

@@ -1,5 +1,5 @@
-// The page about MVCC: a reader's number is moved, versions are marked for a compaction that the
-// engine makes, a forgotten reader is closed.
+// Tests the MVCC page: changing a reader's version, marking versions for a real compaction, and
+// closing a forgotten reader.
 
 import { expect, test } from '@playwright/test';
 import { predict, press, startFigure, startPrediction, toTheEnd } from './figure.ts';
@@ -8,7 +8,7 @@ import { consoleOf, sample } from './samples.ts';
 
 const PAGE = 'transactions/mvcc/';
 
-test('a reader keeps its prices, whatever is written', { tag: '@phone' }, async ({
+test('a reader sees the same prices despite later writes', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
@@ -50,7 +50,7 @@ test('the exercise is judged by a compaction', { tag: '@phone' }, async ({ page,
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
 });
 
-test('versions are marked by keys, and a wrong mark is explained', async ({ page }) => {
+test('versions are marked by keyboard, and a wrong mark is explained', async ({ page }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'readers');
   await toTheEnd(figure);
@@ -65,7 +65,7 @@ test('versions are marked by keys, and a wrong mark is explained', async ({ page
   );
 });
 
-test('a forgotten reader is closed, and its versions go', async ({ page, hasTouch }) => {
+test('closing a forgotten reader releases its versions', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'bloat');
   const bytes = figure.locator('.bytes');
@@ -78,14 +78,14 @@ test('a forgotten reader is closed, and its versions go', async ({ page, hasTouc
   await expect(bytes).toHaveText([none, none, none]);
 });
 
-test('the lost update is answered by the engine', async ({ page, hasTouch }) => {
+test('the engine answers the prediction about the lost update', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const prediction = await startPrediction(page, 'mvcc/lost-update');
   const choice = await predict(prediction, '6: one of the two is lost', hasTouch);
   await expect(choice).toHaveAttribute('data-verdict', 'right');
 });
 
-test('the lines for the console do what the page says', async ({ page }) => {
+test('the console examples do what the page says', async ({ page }) => {
   await page.goto(PAGE);
   const lines = await sample(page, 'In the console');
   const said = await consoleOf(page, async () => expect(await page.evaluate(lines)).toBe('12'));

@@ -1,5 +1,5 @@
-// The book in a train: what is kept is read with the server really gone, one build takes the place
-// of another, and a browser that keeps nothing shows the same pages.
+// Tests offline reading: saved pages load with the server stopped, a new build replaces the old
+// one, and a browser that cannot save pages still shows them.
 
 import {
   cpSync,
@@ -57,9 +57,7 @@ function useConsole(page: Page, key: string) {
   }, key);
 }
 
-test('a page that was visited is there without a server, with its figures and the console', async ({
-  page,
-}) => {
+test('a visited page works offline, with its figures and the console', async ({ page }) => {
   await page.goto(`${site.home}durability/files-sync-crash/`);
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));
   await page.goto(site.home + SHELF);
@@ -81,7 +79,7 @@ test('a page that was visited is there without a server, with its figures and th
   await expect(page.locator('h1')).toHaveText('Skip list');
 });
 
-test('saving the book stops when it is told to, and goes on later', async ({ page }) => {
+test('saving the book can be stopped and resumed', async ({ page }) => {
   await page.goto(site.home + SHELF);
   await shelf(page).getByRole('button', { name: 'Save the whole book' }).click();
   const stop = shelf(page).getByRole('button', { name: 'Stop' });
@@ -215,7 +213,7 @@ for (const [what, refuse] of Object.entries({
       },
     }),
 }))
-  test(`a browser that ${what} shows the same pages, and says that it keeps none`, async ({
+  test(`a browser that ${what} shows the same pages and reports that it saves none`, async ({
     page,
   }) => {
     const trouble = watchForTrouble(page);
@@ -226,7 +224,7 @@ for (const [what, refuse] of Object.entries({
     expect(trouble).toEqual([]);
   });
 
-test('where there is no room for the book, what was saved stays', async ({ page, context }) => {
+test('saved pages are kept when there is no room for the whole book', async ({ page, context }) => {
   await page.goto(site.home + SHELF);
   await expect(shelf(page)).toHaveAttribute('data-shelf', 'ready');
   const devtools = await context.newCDPSession(page);

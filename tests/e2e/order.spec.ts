@@ -1,5 +1,5 @@
-// The second page: one range asked of both structures, forward and back, a share link, the
-// prediction, and the exercise from the first press to the verdict.
+// Tests the second page: scanning one range of both structures in both directions, share links, the
+// prediction and the exercise.
 
 import { expect, type Locator, test } from '@playwright/test';
 import {
@@ -23,7 +23,7 @@ test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
-test('both sides give the same range, forward and back, at different prices', {
+test('both structures return the same range in both directions, at different costs', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
@@ -54,7 +54,7 @@ test('both sides give the same range, forward and back, at different prices', {
   expect(trouble).toEqual([]);
 });
 
-test('with the keyboard alone: Enter scans, and a link brings it back elsewhere', async ({
+test('by keyboard: Enter scans, and a link restores the state elsewhere', async ({
   page,
   browser,
 }) => {
@@ -69,7 +69,7 @@ test('with the keyboard alone: Enter scans, and a link brings it back elsewhere'
   await (await sharesItsMoment(figure, browser)).page().context().close();
 });
 
-test('the prediction leads to the price of the range', async ({ page }) => {
+test('the prediction leads to the cost of the range scan', async ({ page }) => {
   await page.goto(PAGE);
   const prediction = await startPrediction(page, 'order/range');
   const verdict = await predict(prediction, 'All twelve.', false);
@@ -77,9 +77,9 @@ test('the prediction leads to the price of the range', async ({ page }) => {
   await expect(taken(await startFigure(page, 'order'))).toHaveCount(8);
 });
 
-test('the exercise: what is there walks too far, the solution passes', { tag: '@phone' }, async ({
-  page,
-}) => {
+test('the exercise: the starter code scans too far, and the solution passes', {
+  tag: '@phone',
+}, async ({ page }) => {
   await page.goto(PAGE);
   const exercise = await startExercise(page, 'order/scan-reverse');
   await solveByTheSolution(exercise, '5001 steps of the cursor for 10 entries');

@@ -113,7 +113,7 @@ test('the modules of the first figure are named in the head of its page', async 
   }
 });
 
-test('whatever a script draws has its styles on the site', () => {
+test('every component that a script renders has its styles in the build', () => {
   const files = readdirSync(outDir, { recursive: true }).map(String);
   const textOf = (file: string) => readFileSync(join(outDir, file), 'utf8');
   const styles = files.filter((file) => /\.(css|html)$/.test(file)).map(textOf);

@@ -1,5 +1,5 @@
-// The pages of the built site, and what any test of a page needs: the list of them, the two themes,
-// and a watch for trouble (console errors, uncaught exceptions, requests that fail).
+// Helpers for page tests: the list of built pages, the two themes, and a collector of problems
+// (console errors, uncaught exceptions and failed requests).
 
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';

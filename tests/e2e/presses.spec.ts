@@ -1,5 +1,5 @@
-// A figure takes every press: of buttons while something plays, of links that were followed
-// before, of Back, and the first one of all.
+// Tests that a figure handles every press: buttons during playback, links that were already
+// followed, the Back button, and the very first press.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { moment, press, seek, startFigure, startSweep, toTheEnd } from './figure.ts';
@@ -13,7 +13,7 @@ const captionOf = (figure: Locator) => figure.locator('figcaption');
 const linkTo = (page: Page, figure: string, words: string) =>
   page.locator(`a[href^="#f=${figure}."]`, { hasText: words });
 
-test('four keys put quickly, one after the other, are all in the table', { tag: '@phone' }, async ({
+test('four keys put in quick succession are all in the table', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
@@ -48,7 +48,7 @@ test('four tables are written by four presses, without a new branch', async ({ p
   await expect(figure.getByRole('button', { name: 'Branches: 1' })).toHaveCount(1);
 });
 
-test('a link into a figure works again and again, and Back goes back', { tag: '@phone' }, async ({
+test('a link into a figure works repeatedly, and Back returns', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
@@ -82,7 +82,7 @@ test('a plot opens its run where its number can be read', async ({ page }) => {
     .toBe(0);
 });
 
-test('a figure that a link leads to stands right below the bar of the page', async ({ page }) => {
+test('a linked figure is positioned directly below the page header', async ({ page }) => {
   await page.goto(TABLE);
   const figure = await startFigure(page, 'hash-table');
   await linkTo(page, 'hash-table', 'The second value replaces the first').click();
@@ -92,7 +92,7 @@ test('a figure that a link leads to stands right below the bar of the page', asy
   expect(await top()).toBeGreaterThanOrEqual(0);
 });
 
-test('after a violation the figure says why its buttons are off', async ({ page }) => {
+test('after a violation the figure explains why its buttons are disabled', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto('distribution/real-log/');
   const figure = await startFigure(page, 'real-log');
@@ -114,7 +114,7 @@ test('the first tap on Start starts the load', { tag: '@phone' }, async ({ page,
   await expect(bench).toHaveAttribute('data-load', 'running');
 });
 
-test('a press is seen to be taken before the scripts are there, and Play twice plays', {
+test('a press gives feedback before the scripts load, and pressing Play twice plays', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   let send = () => {};
@@ -133,10 +133,9 @@ test('a press is seen to be taken before the scripts are there, and Play twice p
   await expect(play).not.toHaveAttribute('data-taken');
 });
 
-test('who has touched the page finds a figure ready before using it', { tag: '@phone' }, async ({
-  page,
-  hasTouch,
-}) => {
+test('after the reader interacts with the page, a figure is ready before it is used', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
   await ignoreIdlePointer(page);
   await page.goto('distribution/election/');
   const island = page.locator('astro-island', { has: page.locator('[data-figure="election"]') });
@@ -146,7 +145,7 @@ test('who has touched the page finds a figure ready before using it', { tag: '@p
   await expect(island).not.toHaveAttribute('ssr');
 });
 
-test('what is read stays where it is while the figures around it start', {
+test('the text being read does not shift while nearby figures start', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   await page.goto('distribution/election/#what-has-to-be-on-disk');
@@ -160,7 +159,7 @@ test('what is read stays where it is while the figures around it start', {
   expect(Math.abs((await top()) - before)).toBeLessThan(2);
 });
 
-test('no button is drawn as disabled only because its scripts aren’t there', async ({ page }) => {
+test('no button appears disabled only because its scripts have not loaded', async ({ page }) => {
   for (const path of [
     'lab/workbench/',
     'lab/benchmarks/',
@@ -190,7 +189,7 @@ test('no button is drawn as disabled only because its scripts aren’t there', a
   }
 });
 
-test('while a high figure is looked through, its transport and its caption stay in sight', {
+test('the transport and caption stay visible while scrolling through a tall figure', {
   tag: '@phone',
 }, async ({ page }) => {
   await page.goto('tree/table/');

@@ -1,5 +1,5 @@
-// The page about ranges: a client with an old map is sent on by the server that it asks, and reads an
-// old value where servers don't check.
+// Tests the ranges page: a client with a stale range map is redirected, and reads a stale value if
+// servers don't check range ownership.
 
 import { expect, test } from '@playwright/test';
 import {
@@ -15,7 +15,7 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'distribution/ranges/';
 
-test('a client with an old map is sent on', { tag: '@phone' }, async ({ page, hasTouch }) => {
+test('a client with a stale map is redirected', { tag: '@phone' }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'ranges');
@@ -31,7 +31,7 @@ test('a client with an old map is sent on', { tag: '@phone' }, async ({ page, ha
   expect(trouble).toEqual([]);
 });
 
-test('an old value is read, and judged by the log', { tag: '@phone' }, async ({
+test('a stale value is read, and checked against the log', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
@@ -52,7 +52,7 @@ test('an old value is read, and judged by the log', { tag: '@phone' }, async ({
   await expect(figure.getByText('An old value.')).toBeVisible();
 });
 
-test('the figure is used by keys', async ({ page }) => {
+test('the figure works by keyboard', async ({ page }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'ranges');
   await toTheEnd(figure);
@@ -64,7 +64,7 @@ test('the figure is used by keys', async ({ page }) => {
   await expect(figure.getByText('cod = 10')).toBeVisible();
 });
 
-test('the old map is answered by the engine', async ({ page, hasTouch }) => {
+test('the engine answers the prediction about the stale map', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const prediction = await startPrediction(page, 'ranges/old-map');
   const choice = await predict(prediction, 'S1 refuses, and the client finds', hasTouch);

@@ -1,5 +1,5 @@
-// The page of reads: a get by button and by typing, other caches and filters, a race of cursors as of
-// any moment, the cache under a scan, sweeps that open their runs, and the exercise to its verdict.
+// Tests the read path page: gets by button and by typing, cache and filter settings, the cursor
+// race at any snapshot, the cache during a scan, the sweeps and the exercise.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { QUESTIONS, readsOf } from '../../src/figures/tree/read-path/check.ts';
@@ -22,7 +22,7 @@ async function open(page: Page, name = 'read-path', path = PAGE): Promise<Locato
   return figure;
 }
 
-test('a get is counted, its block is cached, and another store reads otherwise', {
+test('a get is counted, its block is cached, and other settings change the reads', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
@@ -43,7 +43,7 @@ test('a get is counted, its block is cached, and another store reads otherwise',
   expect(trouble).toEqual([]);
 });
 
-test('the race: as of an earlier moment, backward, and turned round by keyboard', async ({
+test('the race runs at an earlier snapshot, backward, and reversed by keyboard', async ({
   page,
 }) => {
   const figure = await open(page, 'race');
@@ -93,7 +93,7 @@ test('a shared read is the same in a fresh browser', async ({ page, browser }) =
   await other.context().close();
 });
 
-test('a sweep is measured in a worker, and a place opens its run', async ({ page, hasTouch }) => {
+test('a sweep is measured in a worker, and a point opens its run', async ({ page, hasTouch }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(PAGE);
   const plot = await startSweep(page, 'reads-by-bits');
@@ -106,10 +106,9 @@ test('a sweep is measured in a worker, and a place opens its run', async ({ page
   await expect(page).toHaveURL(/#f=read-path\./);
 });
 
-test('the exercise: a wrong number is pointed at, the right ones pass', { tag: '@phone' }, async ({
-  page,
-  hasTouch,
-}) => {
+test('the exercise points out a wrong number and accepts the right ones', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(PAGE);
   const exercise = page.locator('[data-exercise="read-path/count-reads"]');

@@ -1,4 +1,4 @@
-// What a reader's system asks for: its own few colors, and text so large that the window is low.
+// Tests the site under accessibility settings: forced colors, and zoom that leaves little height.
 
 import { expect, type Page, test } from '@playwright/test';
 import { startFigure } from './figure.ts';

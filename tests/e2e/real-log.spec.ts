@@ -1,5 +1,5 @@
-// The page on the real log: the bytes of each server, a disk that lies and the invariant that
-// finds it out, both clusters side by side, and the exercise from the first press to the verdict.
+// Tests the page on the real log: each server's bytes, a lying disk and the invariant that detects
+// it, the comparison of two clusters, and the exercise.
 
 import { expect, test } from '@playwright/test';
 import {
@@ -15,7 +15,7 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'distribution/real-log/';
 
-test('the bytes of each server are one press away, and a link shows the same to others', {
+test('the bytes of each server are one press away, and a link reproduces the run', {
   tag: '@phone',
 }, async ({ page, hasTouch, browser }) => {
   const trouble = watchForTrouble(page);

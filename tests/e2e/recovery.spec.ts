@@ -1,5 +1,5 @@
-// The page of recovery: every position of the slider, every kind of disk, a recovery that is
-// itself cut short, a share link, and the exercise from the first press to the verdict.
+// Tests the recovery page: every slider position, every kind of disk, an interrupted recovery,
+// share links and the exercise.
 
 import { expect, type Locator, test } from '@playwright/test';
 import {
@@ -31,7 +31,7 @@ test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
-test('an honest disk keeps every promise wherever the power goes; one that lies does not', {
+test('an honest disk keeps every guarantee at any power cut, but a lying disk does not', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
@@ -52,7 +52,7 @@ test('an honest disk keeps every promise wherever the power goes; one that lies 
   expect(trouble).toEqual([]);
 });
 
-test('pointing at the staircase moves the cut, and so do the keys', { tag: '@phone' }, async ({
+test('the pointer and the keyboard both move the cut on the staircase', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
@@ -90,7 +90,7 @@ test('a link brings back the disk, the position and the verdict', async ({ page,
   await other.context().close();
 });
 
-test('an outcome can be looked into, and a recovery that is cut short does the same again', {
+test('an outcome can be inspected, and an interrupted recovery gives the same result when retried', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   await page.goto(PAGE);
@@ -120,7 +120,7 @@ test('the prediction leads to the moment between the edit and the deletion', asy
   await expect(crash.getByText('not read: in a table')).toBeVisible();
 });
 
-test('the exercise: what is there fails, the solution passes', async ({ page }) => {
+test('the exercise: the starter code fails and the solution passes', async ({ page }) => {
   await page.goto(PAGE);
   await solveByTheSolution(await startExercise(page, 'recovery/replay-twice'));
 });

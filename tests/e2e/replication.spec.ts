@@ -1,5 +1,5 @@
-// The page on replication: a write goes through, figure 8 takes its other end, an entry is lost
-// by buttons alone, and the solution of the second exercise is right.
+// Tests the replication page: replicating a write, the alternative ending of figure 8, losing an
+// entry with the buttons, and the solution of the second exercise.
 
 import { expect, type Locator, test } from '@playwright/test';
 import { moment, predict, press, seek, startFigure, startPrediction, toTheEnd } from './figure.ts';
@@ -16,7 +16,7 @@ async function act(figure: Locator, name: string | RegExp, hasTouch: boolean): P
   await toTheEnd(figure);
 }
 
-test('a write in the middle of the run is a branch of its own', { tag: '@phone' }, async ({
+test('a write in the middle of the run starts a new branch', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
@@ -32,7 +32,7 @@ test('a write in the middle of the run is a branch of its own', { tag: '@phone' 
   expect(trouble).toEqual([]);
 });
 
-test('logs that differ are made the same, with a key', async ({ page }) => {
+test('diverged logs are reconciled, by keyboard', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'replication');
@@ -45,7 +45,7 @@ test('logs that differ are made the same, with a key', async ({ page }) => {
   expect(trouble).toEqual([]);
 });
 
-test('figure 8: what a majority has is not committed, says the prediction', {
+test('figure 8: the prediction shows that an entry on a majority may be uncommitted', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   await page.goto(PAGE);

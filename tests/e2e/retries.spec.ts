@@ -1,5 +1,5 @@
-// The page about retries: a slider that makes clients think longer, a plot whose points open their
-// runs, and code that counts clicks over a network that loses answers.
+// Tests the retries page: the think time slider, opening a run from the plot, and code that counts
+// clicks over a network that loses responses.
 
 import { expect, type Locator, test } from '@playwright/test';
 import {
@@ -18,7 +18,9 @@ const PAGE = 'transactions/retries/';
 const sum = async (figure: Locator, name: string) =>
   Number(await figure.locator('dl div', { hasText: name }).locator('dd').textContent());
 
-test('thinking longer counts less, and add doesn’t mind', { tag: '@phone' }, async ({ page }) => {
+test('a longer think time lowers the count, but does not affect add', { tag: '@phone' }, async ({
+  page,
+}) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'crowd');
@@ -52,7 +54,7 @@ test('the prediction is answered by the engine', async ({ page, hasTouch }) => {
   await expect(choice).toHaveAttribute('data-verdict', 'right');
 });
 
-test('clicks are counted over a network that loses answers', async ({ page, hasTouch }) => {
+test('clicks are counted over a network that loses responses', async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const exercise = await startExercise(page, 'retries/exactly-once');
@@ -62,7 +64,7 @@ test('clicks are counted over a network that loses answers', async ({ page, hasT
   expect(trouble).toEqual([]);
 });
 
-test('the lines for the console run twenty transactions at once', async ({ page }) => {
+test('the console example runs twenty concurrent transactions', async ({ page }) => {
   await page.goto(PAGE);
   const said = await consoleOf(page, async () => {
     await typed(page, await sample(page, 'The database'));

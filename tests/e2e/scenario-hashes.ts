@@ -1,4 +1,4 @@
-// What Node makes of each figure's scenario: the trace hash that a browser must come to as well.
+// Runs each figure's scenario in Node to compute the trace hash that browsers must match.
 
 import { labOf } from '../../src/labs/database/scenario.ts';
 import { run, scriptOf } from '../../src/player/history.ts';

@@ -1,5 +1,5 @@
-// The whole album, for whoever wants to leaf through it: every figure as the page shows it before
-// anyone touches it, in the middle and at the end of its run, at both widths, dark and light.
+// Takes screenshots of every figure for manual review: in its initial state, in the middle and at
+// the end of its run, at both widths, in the dark and light themes.
 //
 //     SCREENSHOTS=all npx playwright test screenshots
 
@@ -11,7 +11,9 @@ const wanted = process.env.SCREENSHOTS === 'all';
 
 for (const { path, name } of builtPages().filter((page) => wanted && page.hasFigures)) {
   for (const theme of THEMES) {
-    test(`${name}, ${theme}: its figures, photographed`, { tag: '@phone' }, async ({ page }) => {
+    test(`${name}, ${theme}: takes screenshots of its figures`, { tag: '@phone' }, async ({
+      page,
+    }) => {
       await useTheme(page, theme);
       await page.goto(path);
       await readToTheEnd(page);

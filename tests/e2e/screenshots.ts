@@ -1,4 +1,4 @@
-// Pictures of figures to leaf through, in screenshots/ (not in git).
+// Saves screenshots of figures in screenshots/, which is not tracked by git.
 
 import type { Locator, Page } from '@playwright/test';
 import { moment, seek } from './figure.ts';

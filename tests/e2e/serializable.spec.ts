@@ -1,4 +1,4 @@
-// The page of validation: commits of others are dropped onto what was read; the exercise.
+// Tests the validation page: placing other commits in the range that was read, and the exercise.
 
 import { expect, test } from '@playwright/test';
 import {
@@ -15,7 +15,7 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'transactions/serializable/';
 
-test('a booking in the range that was read stands in the way; beside it, none does', {
+test('a booking inside the read range conflicts, and one outside it does not', {
   tag: '@phone',
 }, async ({ page, hasTouch, browser }) => {
   const trouble = watchForTrouble(page);

@@ -1,5 +1,5 @@
-// Engines that lack a rule run in a worker and in the page: both come from the build, which no test in
-// Node sees. And a clock that parts two runs.
+// Tests the mutant engines that run in a worker and in the page. Both come from the site build,
+// which no Node test covers. Also tests that a real clock makes two runs diverge.
 
 import { expect, test } from '@playwright/test';
 import { startExercise, startFigure } from './figure.ts';
@@ -7,7 +7,7 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'operation/simulation/';
 
-test('a seed is found, its run made short, and the missing rule named', async ({ page }) => {
+test('a seed is found, its run is shrunk, and the missing rule is named', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const exercise = await startExercise(page, 'simulation/find-rule');
@@ -23,7 +23,7 @@ test('a seed is found, its run made short, and the missing rule named', async ({
   expect(trouble).toEqual([]);
 });
 
-test('the real clock parts two runs of one seed', async ({ page }) => {
+test('the real clock makes two runs of one seed diverge', async ({ page }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'twins');
   await figure.getByRole('checkbox').check();

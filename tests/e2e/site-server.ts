@@ -1,5 +1,5 @@
-// A server of a test's own for a built site, which can be stopped, started again on its port, and
-// given another build: what a reader's browser sees of a train, and of an update.
+// A per-test server for a built site. It can be stopped, restarted on the same port and given
+// another build, to simulate going offline and deploying an update.
 
 import { existsSync, readFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';

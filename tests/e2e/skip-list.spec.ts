@@ -1,5 +1,5 @@
-// The page of the skip list: coins, any letter, insert by hand, two threads whole and broken, and
-// the sweep whose places open their runs.
+// Tests the skip list page: coin flips, searching for any letter, manual insertion, the correct and
+// broken two-thread variants, and the sweep.
 
 import { expect, type Locator, test } from '@playwright/test';
 import { openElsewhere, press, startExercise, startFigure, startSweep } from './figure.ts';
@@ -9,7 +9,7 @@ const PAGE = 'tree/skip-list/';
 
 const count = (list: Locator) => list.locator('.count strong');
 
-test('coins change the way of the search, and a letter is searched and inserted', {
+test('coin flips change the search path, and a letter is searched for and inserted', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
@@ -33,7 +33,7 @@ test('coins change the way of the search, and a letter is searched and inserted'
   expect(trouble).toEqual([]);
 });
 
-test('a link shows the same moment to somebody else', async ({ page, browser }) => {
+test('a link shows the same moment in another browser', async ({ page, browser }) => {
   await page.goto(PAGE);
   const list = await startFigure(page, 'skip-list');
   await list.getByRole('button', { name: 'All 4', exact: true }).click();
@@ -47,7 +47,7 @@ test('a link shows the same moment to somebody else', async ({ page, browser }) 
   await other.context().close();
 });
 
-test('an insert by hand is judged by the engine’s', { tag: '@phone' }, async ({
+test('a manual insert is checked against the engine’s', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
@@ -74,7 +74,7 @@ test('an insert by hand is judged by the engine’s', { tag: '@phone' }, async (
   await expect(exercise.locator('.solved')).toBeVisible();
 });
 
-test('the same turns lose a key when links are overwritten', { tag: '@phone' }, async ({
+test('the same interleaving loses a key when links are overwritten', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
@@ -92,7 +92,7 @@ test('the same turns lose a key when links are overwritten', { tag: '@phone' }, 
   await expect(two.locator('.threads')).toContainText('operations 2');
 });
 
-test('a place of the sweep opens its run', async ({ page, hasTouch }) => {
+test('a point of the sweep opens its run', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const sweep = await startSweep(page, 'comparisons');
   await press(sweep.getByRole('button', { name: 'Measure it here' }), hasTouch);

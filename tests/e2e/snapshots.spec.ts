@@ -1,5 +1,5 @@
-// The page on snapshots: a server is caught up, a chunk is lost and sent again, the file can be
-// read byte by byte, and the exercise is solved.
+// Tests the snapshots page: catching up a server, resending a lost chunk, inspecting the file's
+// bytes, and solving the exercise.
 
 import { expect, test } from '@playwright/test';
 import {
@@ -15,7 +15,7 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'distribution/snapshots/';
 
-test('C is caught up by a snapshot that can be read, and a link shows the same to others', {
+test('C catches up from an inspectable snapshot, and a link reproduces the run', {
   tag: '@phone',
 }, async ({ page, hasTouch, browser }) => {
   const trouble = watchForTrouble(page);

@@ -1,4 +1,4 @@
-// The pages a newcomer reads first: every sample on them runs, and does what it says.
+// Tests that every sample on the introductory pages runs and behaves as described.
 
 import { execFile } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -11,7 +11,7 @@ import { consoleOf, sample, typed } from './samples.ts';
 
 const GETTING_STARTED = 'start/getting-started/';
 
-test('what is typed into the console does what the page says', async ({ page }) => {
+test('the console example does what the page says', async ({ page }) => {
   await page.goto(GETTING_STARTED);
   const code = await sample(page, 'In the console');
   expect(code.split('\n')).toHaveLength(3);
@@ -24,7 +24,7 @@ test('what is typed into the console does what the page says', async ({ page }) 
   expect(said.join('\n')).toContain(await sample(page, 'What you see'));
 });
 
-test('the second sample loses the write that was not promised', async ({ page }) => {
+test('the second sample loses the write that was not durable', async ({ page }) => {
   await page.goto(GETTING_STARTED);
   let values: unknown[] = [];
   const said = await consoleOf(page, async () => {
@@ -58,7 +58,7 @@ for (const [file, name, source] of [
     }
   });
 
-test('the sample for a page of your own works on a page of its own', async ({ page }) => {
+test('the standalone page sample works in a separate page', async ({ page }) => {
   await page.goto(GETTING_STARTED);
   const html = await sample(page, 'A page of your own');
   const address = new URL('../../own-page.html', page.url()).href;
@@ -88,7 +88,7 @@ test('the tables name every call, option and error', async ({ page }) => {
     expect(names).toContain(name);
 });
 
-test('a reader puts, crashes, reloads, and finds it again', { tag: '@phone' }, async ({ page }) => {
+test('a value survives a crash and a reload', { tag: '@phone' }, async ({ page }) => {
   await page.goto(GETTING_STARTED);
   const widget = page.locator('[data-try-it]');
   await widget.scrollIntoViewIfNeeded();
@@ -119,7 +119,7 @@ test('a second tab is told what to do', async ({ page, context }) => {
   );
 });
 
-test('status counts what is there', async ({ page }) => {
+test('the Status page shows correct counts', async ({ page }) => {
   await page.goto('start/status/');
   const text = (await page.locator('main').textContent()) ?? '';
   expect(text).toMatch(/\d+ modules of the engine with [\d,]+ lines, \d+ tests/);

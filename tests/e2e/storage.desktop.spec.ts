@@ -1,5 +1,5 @@
-// Where a database is kept on pages that browsers trust less, or that are left: with the built
-// module, on pages that are made up here.
+// Tests where the built module stores a database on pages that browsers restrict or that the user
+// leaves. The test defines its own pages.
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -61,7 +61,7 @@ interface HeldDatabase {
 
 test.beforeEach(({ context }) => serve(context));
 
-test('http from another machine: one tab has the database, the second is told so, and gets it when the first has crashed', async ({
+test('over remote http, a second tab is refused until the tab that holds the database crashes', async ({
   context,
 }) => {
   const [first, second] = [await context.newPage(), await context.newPage()];
@@ -82,7 +82,7 @@ test('http from another machine: one tab has the database, the second is told so
 });
 
 for (const sync of ['none', 'normal'] as const)
-  test(`IndexedDB: leaving the page takes no write that resolved, with sync ${sync}`, async ({
+  test(`IndexedDB: leaving the page loses no resolved write, with sync ${sync}`, async ({
     page,
   }) => {
     for (let round = 1; round <= 3; round++) {
@@ -110,13 +110,13 @@ for (const sync of ['none', 'normal'] as const)
     }
   });
 
-test('the module of another origin has its store on OPFS, too', async ({ page }) => {
+test('a module loaded from another origin also uses OPFS', async ({ page }) => {
   await page.goto('https://shop.test/');
   const { kind, notice, found } = await use(page, 'https://cdn.test/ferrisdb.js');
   expect([kind, notice, found]).toEqual(['opfs', undefined, '1']);
 });
 
-test('without the file of its worker it is on IndexedDB, and says which address it wanted', async ({
+test('without its worker file the module falls back to IndexedDB and reports the missing URL', async ({
   page,
 }) => {
   await page.goto('https://shop.test/');

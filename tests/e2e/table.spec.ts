@@ -1,5 +1,5 @@
-// The page of tables: map and tree light each other up, lookups by button, by typing and by
-// keyboard, a link, and the exercise from the first press to the verdict.
+// Tests the tables page: linked highlighting of the map and the tree, lookups by button, typing and
+// keyboard, share links and the exercise.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { puzzle } from '../../src/figures/tree/table/exercises/decode.ts';
@@ -51,7 +51,7 @@ test('the tree is one tab stop, and says what each part is', async ({ page }) =>
   await expect(figure.locator('.tree [tabindex="0"]')).toHaveCount(1);
 });
 
-test('pointing at the map lights up the tree', async ({ page }) => {
+test('hovering over the map highlights the tree', async ({ page }) => {
   const figure = await open(page);
   await figure.locator('.figure-stage svg').hover({ position: { x: 4, y: 4 } });
   await expect(figure.getByRole('note')).toContainText('header: 64 bytes at 0');
@@ -81,7 +81,7 @@ test('the prediction is answered by the engine, and shown', async ({ page }) => 
   await expect(figure.locator('figcaption')).toContainText('checksum');
 });
 
-test('the exercise: a wrong field is pointed at, the right ones pass', { tag: '@phone' }, async ({
+test('the exercise points out a wrong field and accepts the right ones', { tag: '@phone' }, async ({
   page,
 }) => {
   const { answer: right } = puzzle();

@@ -1,4 +1,5 @@
-// Three tabs of one browser are three servers of one database, with real files and a real clock.
+// Tests three browser tabs acting as three servers of one database, with real files and a real
+// clock.
 
 import { type BrowserContext, expect, type Locator, type Page, test } from '@playwright/test';
 import { overflowPx, start, switchTheme, THEMES, violations, watchForTrouble } from './pages.ts';
@@ -64,7 +65,7 @@ async function movesOn(page: Page): Promise<void> {
 
 const hasCopy = (card: Locator) => expect(card).toContainText(/copy at version \d/, SOON);
 
-test('tabs close and return, the money moves on, and none is lost', async ({ context }) => {
+test('transfers continue and no money is lost while tabs close and reopen', async ({ context }) => {
   test.slow(); // six tabs are opened, one after the other
   const a = await firstTab(context);
   const trouble = watchForTrouble(a);
@@ -121,7 +122,7 @@ test('tabs close and return, the money moves on, and none is lost', async ({ con
   expect(kept).toEqual([]);
 });
 
-test('one tab alone says what it lacks, fits a phone, and axe finds nothing', {
+test('a single tab explains what is missing, fits a phone, and passes axe', {
   tag: '@phone',
 }, async ({ context }) => {
   const page = await firstTab(context);

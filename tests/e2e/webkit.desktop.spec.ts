@@ -19,7 +19,7 @@ test.beforeAll(async () => {
 test.afterAll(() => browser?.close());
 
 for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)) {
-  test(`WebKit: ${name}: every figure runs, and comes to the trace hash that Node comes to`, async ({
+  test(`WebKit: ${name}: every figure runs and has the same trace hash as in Node`, async ({
     baseURL,
   }) => {
     await browser.goto(`${baseURL}${path}`);
@@ -32,7 +32,7 @@ for (const { path, name } of builtPages().filter(({ hasFigures }) => hasFigures)
   });
 }
 
-test('WebKit: no figure whose trace hash is known was left out', () => {
+test('WebKit: every figure with a known trace hash was checked', () => {
   expect(compared).toEqual(hashedFigures);
 });
 
@@ -45,7 +45,7 @@ test('WebKit: the first press of Share copies the link', async ({ baseURL }) => 
   await expect.poll(notice).toBe('Link copied');
 });
 
-test('WebKit: labels are not selected by drawing, and lines that mean something are drawn', async ({
+test('WebKit: dragging does not select labels, and meaningful lines are drawn', async ({
   baseURL,
 }) => {
   await browser.goto(`${baseURL}distribution/election/`);
@@ -67,9 +67,7 @@ test('WebKit: labels are not selected by drawing, and lines that mean something 
   expect(styles).toContain('dotted');
 });
 
-test('WebKit: lines for the console that are pasted print their answers in order', async ({
-  baseURL,
-}) => {
+test('WebKit: pasted console lines print their results in order', async ({ baseURL }) => {
   await browser.goto(`${baseURL}contribute/look/`);
   const said = await browser.evaluate(async () => {
     const said: unknown[] = [];
@@ -93,9 +91,7 @@ test('WebKit: lines for the console that are pasted print their answers in order
   ]);
 });
 
-test('WebKit: a reader’s code runs, and what goes wrong in it has its line', async ({
-  baseURL,
-}) => {
+test('WebKit: a reader’s code runs, and errors report their line', async ({ baseURL }) => {
   await browser.goto(`${baseURL}contribute/exercises/`);
   const said = await browser.evaluate(async () => {
     const exercise = document.querySelector('[data-exercise="exercises/encode-varint"]') as Element;

@@ -1,5 +1,5 @@
-// Drives WebKitGTK, which has Safari's engine, over WebDriver: three programs that Linux packages,
-// and no package of ours. Each session has a browser of its own, on a display that nobody sees.
+// Drives WebKitGTK, which uses Safari's engine, over WebDriver. It needs three programs from Linux
+// packages and no npm dependency. Each session has its own browser on a virtual display.
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';

@@ -1,5 +1,5 @@
-// What a page costs: the gzipped JavaScript that arrives when a reader opens it and scrolls to its
-// end without touching anything. Workers count; the search index and the console are loaded on use.
+// Measures page weight: the gzipped JavaScript that loads when a reader opens a page and scrolls to
+// the end without interacting. Workers are included; the search index and the console load on use.
 
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';

@@ -1,4 +1,4 @@
-// The workbench: a real database in the browser, a load on it, and every button.
+// Tests the workbench: a real database in the browser, a workload on it, and every button.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { overflowPx, switchTheme, THEMES, useTheme, violations, watchForTrouble } from './pages.ts';
@@ -43,7 +43,7 @@ async function opfsNames(page: Page): Promise<string[]> {
   });
 }
 
-test('a load fills the levels, pauses, stops, and what it wrote is kept until it is deleted', async ({
+test('a workload fills the levels, pauses and stops, and its data persists until deleted', async ({
   page,
 }) => {
   const trouble = watchForTrouble(page);
@@ -73,7 +73,7 @@ test('a load fills the levels, pauses, stops, and what it wrote is kept until it
   expect(trouble).toEqual([]);
 });
 
-test('options change while it runs, and what the engine refuses is said', async ({ page }) => {
+test('options can change during a run, and rejected values are reported', async ({ page }) => {
   const bench = await open(page);
   await startLoad(bench);
   const memtable = option(bench, 'memtableBytes');
@@ -139,7 +139,7 @@ test('every button does what it says, under load', { tag: '@phone' }, async ({ p
   expect(trouble).toEqual([]);
 });
 
-test('by keyboard alone', async ({ page }) => {
+test('the workbench works by keyboard alone', async ({ page }) => {
   const bench = await open(page);
   await bench.getByRole('button', { name: 'Start', exact: true }).focus();
   await page.keyboard.press('Enter');
@@ -157,7 +157,7 @@ test('by keyboard alone', async ({ page }) => {
   await expect(bench).toHaveAttribute('data-phase', 'closed');
 });
 
-test('a second tab is told that the first one has it open', async ({ page, context }) => {
+test('a second tab is told that the first has the database open', async ({ page, context }) => {
   await startLoad(await open(page));
   const other = await context.newPage();
   const bench = await open(other);
@@ -166,7 +166,7 @@ test('a second tab is told that the first one has it open', async ({ page, conte
   await expect(bench).toHaveAttribute('data-phase', 'closed');
 });
 
-test('while it runs axe finds nothing, and nothing scrolls sideways', { tag: '@phone' }, async ({
+test('a running workbench passes axe and does not scroll horizontally', { tag: '@phone' }, async ({
   page,
 }) => {
   await useTheme(page, 'dark');

@@ -1,9 +1,10 @@
-// The reader's store in a worker of a built site: measured beside the engine, and taken apart.
+// Runs the reader's store in a worker of the built site, compares it with the engine, and inspects
+// its files.
 
 import { expect, test } from '@playwright/test';
 import { watchForTrouble } from './pages.ts';
 
-test('the store is measured beside the workbench, too', async ({ page }) => {
+test('the store can also be measured on the workbench page', async ({ page }) => {
   await page.goto('lab/workbench/');
   const race = page.locator('[data-race]');
   await race.hover();
@@ -13,7 +14,7 @@ test('the store is measured beside the workbench, too', async ({ page }) => {
   await expect(race).toContainText('Stopped.');
 });
 
-test('the store works beside the engine, and its files are read by a layout', async ({ page }) => {
+test('the store is compared with the engine, and a layout parses its files', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto('workshop/at-work/');
   const race = page.locator('[data-race]');

@@ -1,5 +1,5 @@
-// The first step of the workshop as a reader takes it: a run that fails is watched, the code is
-// mended, brought back, taken along and loaded.
+// Tests the first workshop step: replaying a failing run, fixing the code, restoring a version, and
+// exporting and importing the project.
 
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
@@ -44,7 +44,7 @@ test('a failing run is stepped through, and the step is solved by typing', {
   expect(trouble).toEqual([]);
 });
 
-test('a run is stopped by the button that began it, or by Escape', {
+test('a run is stopped by the button that started it, or by Escape', {
   tag: '@phone',
 }, async ({ page }) => {
   const step = await open(page);
@@ -75,7 +75,7 @@ test('a run is stopped by the button that began it, or by Escape', {
   await expect(editorOf(step)).toBeFocused();
 });
 
-test('a version is brought back, and a project is taken along and loaded', async ({ page }) => {
+test('a version is restored, and a project is exported and imported', async ({ page }) => {
   const step = await open(page);
   const tap = (name: string) => step.getByRole('button', { name }).first().click();
   const editor = editorOf(step);

@@ -1,5 +1,5 @@
-// The lab page: worlds of any size, swarm runs by their seed, and links of the console, which
-// show the run that Node has, hash by hash.
+// Tests the lab page: worlds of any size, swarm runs selected by seed, and links from the console.
+// Each run must have the same trace hash as in Node.
 
 import { type Browser, expect, type Page, test } from '@playwright/test';
 import { ClusterConsole } from '../../engine/index.ts';
@@ -20,7 +20,7 @@ async function show(page: Page, world: string, seed: number, hasTouch: boolean):
   await press(page.getByRole('button', { name: 'Show' }), hasTouch);
 }
 
-test('a size and a seed are picked, and it is the run that Node has', { tag: '@phone' }, async ({
+test('a chosen size and seed give the same run as in Node', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
@@ -47,7 +47,7 @@ test('a swarm run is opened by its name and seed', async ({ page }) => {
   expect(trouble).toEqual([]);
 });
 
-test('a link of the console opens the very run, before anything is touched', async ({
+test('a link from the console opens the same run without any interaction', async ({
   page,
   browser,
 }) => {
