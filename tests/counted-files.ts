@@ -1,4 +1,4 @@
-// Files that count their open handles, so that a test can tell when one was forgotten.
+// A file system wrapper that counts open handles, so that a test can detect a leak.
 
 import type { File, Files } from '../engine/env/files.ts';
 

@@ -1,5 +1,5 @@
-// Bytes as programs in Node hold them: a Buffer is a Uint8Array whose `slice` doesn't copy, it lies
-// in the middle of larger memory, and its program uses that memory again as soon as a call returns.
+// Passes bytes to the engine the way Node programs do: as a Buffer, whose `slice` doesn't copy, in
+// the middle of a larger allocation that the caller reuses as soon as the call returns.
 
 import { expect } from 'vitest';
 import { utf8 } from '../engine/base/bytes.ts';

@@ -1,5 +1,5 @@
-// The scenarios of the site's figures, for tests in Node and for those that drive a browser. One is
-// missing: `readingVarint` imports sources as text, which only Vite can.
+// The scenarios of the site's figures, for Node tests and browser tests. `readingVarint` is omitted
+// because it imports sources as text, which requires Vite.
 
 import { stopTheLog } from '../src/figures/distribution/commit/stuck.ts';
 import { transfer } from '../src/figures/distribution/commit/transfer.ts';
@@ -52,9 +52,9 @@ import { both } from '../src/figures/tree/b-tree/scenario.ts';
 import { chooseBlocks } from '../src/figures/tree/bloom/choose-blocks.ts';
 import { bloom, reachOnePercent } from '../src/figures/tree/bloom/scenario.ts';
 import { blocks } from '../src/figures/tree/bloom/tables.ts';
-import { keeper } from '../src/figures/tree/compaction/retention-scenario.ts';
 import { oneTree } from '../src/figures/tree/compaction/one-tree.ts';
 import { beatThePicker } from '../src/figures/tree/compaction/picker-scenario.ts';
+import { keeper } from '../src/figures/tree/compaction/retention-scenario.ts';
 import { compaction } from '../src/figures/tree/compaction/scenario.ts';
 import { damage } from '../src/figures/tree/manifest/damage.ts';
 import { betweenSteps, manifest } from '../src/figures/tree/manifest/scenario.ts';

@@ -1,5 +1,5 @@
-// Keeps the taste of the code base: one small test instead of a zoo of lint rules. (The idea is
-// TigerBeetle's, src/tidy.zig.) Every failure names file:line and says what to do about it.
+// Enforces the project's conventions with one small test instead of many lint rules, after
+// TigerBeetle's src/tidy.zig. Every failure gives file:line and a remedy.
 
 import { readFileSync } from 'node:fs';
 import ts from 'typescript';
@@ -57,7 +57,7 @@ const ENGINE_PACKAGES: Record<string, RegExp> = {
   'node:': /^engine\/(drivers\/tcp\/|env\/node\/|node\.ts)/,
 };
 
-test('import rule: an engine folder imports only what stands below it', () => {
+test('import rule: an engine directory imports only from lower layers', () => {
   const problems = sources('engine/**/*.ts').flatMap((source) =>
     importsOf(source).flatMap(({ line, specifier, target }) => {
       const rule = target && forbiddenImport(source.path, target);
@@ -70,7 +70,7 @@ test('import rule: an engine folder imports only what stands below it', () => {
   );
 });
 
-test('import rule: the engine stands on the platform, fflate and idb alone', () => {
+test('import rule: the engine depends only on the platform, fflate and idb', () => {
   const problems = sources('engine/**/*.ts').flatMap((source) =>
     importsOf(source).flatMap(({ line, specifier, target }) => {
       if (target) return [];
@@ -147,7 +147,7 @@ function worldly(node: ts.Node): string | undefined {
   return node.text;
 }
 
-test('the core is deterministic: no promises, timers, clocks or chance outside the adapters', () => {
+test('the core is deterministic: no promises, timers, clocks or randomness outside the adapters', () => {
   const problems = sources('engine/**/*.ts')
     .filter((source) => !WORLD.test(source.path))
     .flatMap((source) => {
@@ -195,7 +195,7 @@ function emissions(): Map<string, string[]> {
   return places;
 }
 
-test('every event type is emitted, and at one place only', () => {
+test('every event type is emitted in exactly one place', () => {
   const places = emissions();
   const problems = eventTypes().flatMap((type) => {
     const found = places.get(type) ?? [];
@@ -205,7 +205,7 @@ test('every event type is emitted, and at one place only', () => {
   expectNone(problems, 'Emit it at one line, which the source panel can light, or drop the type.');
 });
 
-test('every event type has its line in the printer', () => {
+test('every event type is handled by the printer', () => {
   const literals = new Set<string>();
   for (const printer of sources('engine/trace/print*.ts'))
     walk(printer, (node) => {
@@ -235,7 +235,7 @@ test('every error code is documented, and thrown somewhere', () => {
 
 // -------------------------------------------------------------------------------------- size and waste
 
-test('no dead exports: what the engine exports, another file imports', () => {
+test('no dead exports: every engine export is imported by another file', () => {
   const importers = sources(
     '{engine,cli}/**/*.ts',
     'package/**/*.{ts,cts}',
@@ -278,7 +278,7 @@ function bytesGivenTo(node: ts.Node): Set<string> {
   return names;
 }
 
-test('bytes that are given to a function are copied by copyOf', () => {
+test('byte parameters are copied with copyOf', () => {
   const problems = sources('engine/**/*.ts').flatMap((source) => {
     const found: string[] = [];
     walk(source, (node) => {
@@ -329,12 +329,12 @@ test('no object literal is spread into another to save lines', () => {
   expectNone(problems, 'List the properties directly; a spread hides them from the type checker.');
 });
 
-test('nothing is left to be done later', () => {
+test('no markers of unfinished work', () => {
   const problems = mentions(/\b(TODO|FIXME|XXX|HACK)\b.*/g, ...PROJECT);
   expectNone(problems, 'Do it, or write it down where the plan is.');
 });
 
-test('no emoji: shapes and words carry meaning here', () => {
+test('no emoji', () => {
   expectNone(
     mentions(/\p{Emoji_Presentation}|\uFE0F/gu, ...TEXT),
     'Use a word, or a mark of the project.',
@@ -348,7 +348,7 @@ test('American spelling', () => {
   expectNone(problems, 'Spell it as in color, behavior, serialize, center.');
 });
 
-test('plain words: no selling', () => {
+test('no marketing language', () => {
   const selling =
     /\b(blazing(ly)?|seamless(ly)?|effortless(ly)?|cutting[- ]edge|world[- ]class|revolutionary|game[- ]changer|next[- ]generation|supercharge\w*|leverag(e|es|ing)|delve\w*)\b/gi;
   expectNone(
@@ -363,7 +363,7 @@ test('nothing is loaded from another host', () => {
   expectNone(mentions(hosts, ...PROJECT), 'The site works offline: install it as a package.');
 });
 
-test("no path of one person's machine", () => {
+test('no machine-specific paths', () => {
   const problems = mentions(
     /(?<![\w.])\/(home|root|Users|work)\/\w+/g,
     ...PROJECT,

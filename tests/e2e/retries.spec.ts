@@ -18,7 +18,7 @@ const PAGE = 'transactions/retries/';
 const sum = async (figure: Locator, name: string) =>
   Number(await figure.locator('dl div', { hasText: name }).locator('dd').textContent());
 
-test('a longer think time lowers the count, but does not affect add', { tag: '@phone' }, async ({
+test('a longer think time lowers the count, and add wastes no attempts', { tag: '@phone' }, async ({
   page,
 }) => {
   const trouble = watchForTrouble(page);

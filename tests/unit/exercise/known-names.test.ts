@@ -29,7 +29,7 @@ test.each([
   expect(offered(code)).toBe(of);
 });
 
-test('the name at the cursor is found from either side, and among similar names', () => {
+test('the name at the cursor is found from either end, and from inside its call', () => {
   const code = 'log = files.open(name); log.append(bytes)';
   expect(nameAt(NAMES, code, code.indexOf('open'))?.of).toBe('Files');
   expect(nameAt(NAMES, code, code.indexOf('append') + 6)?.name).toBe('append');

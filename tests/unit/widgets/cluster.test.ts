@@ -70,7 +70,7 @@ describe('a cluster in a figure', () => {
     expect(after.nodes[1] && lastIndex(after.nodes[1].log)).toBe(3);
   });
 
-  test.each(PRESET_STATES)('%s comes about', (state) => {
+  test.each(PRESET_STATES)('reaches the state %s', (state) => {
     const after = stateAfter([{ do: 'tell', state }]);
     if (state === 'split vote') {
       const split = after.terms.at(-1);

@@ -23,7 +23,7 @@ describe('the figure of the manifest', () => {
   test('rewinds after a power cut at any event of a compaction', () =>
     checkCuts({ ...manifest, script: [{ do: 'open' }, { do: 'fill' }, { do: 'compact' }] }));
 
-  test('a power cut at any event keeps all acknowledged writes in both modes, and leftover files are identified', () => {
+  test('any power cut keeps acknowledged writes in the best and worst case, and leftover files are named', () => {
     const whole = run(manifest, scriptOf(manifest));
     for (let cursor = 0; cursor <= whole.entries.length; cursor++) {
       for (const survive of ['nothing', 'everything'] as const) {
