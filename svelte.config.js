@@ -1,2 +1,2 @@
-/** Every component is written with runes; nothing is preprocessed, because types are erasable. */
+/** Svelte configuration. All components use runes, and erasable types need no preprocessor. */
 export default { compilerOptions: { runes: true } };

@@ -1,4 +1,4 @@
-// What a process or a worker answers, given the name of a workload (or `finish`) and sizes.
+// The request handler in each peer's process or worker, which runs a workload or finishes up.
 
 import { type LongOptions, type LongResult, longRun } from './long.ts';
 import type { Mode, Peer } from './peer.ts';
@@ -9,7 +9,7 @@ export interface Request {
   /** A workload, or `finish`. */
   readonly name: string;
   readonly sizes: Sizes;
-  /** Given for a long run, instead of a workload. */
+  /** Set for a long run, instead of a workload. */
   readonly long?: LongOptions;
 }
 
@@ -22,7 +22,7 @@ export interface Answer extends Partial<Outcome> {
 
 export type Answerer = (request: Request) => Promise<Answer>;
 
-/** Memory of this process or worker in bytes, as far as it can be known. */
+/** Returns the memory use of this process or worker, to the extent that the runtime reports it. */
 export type Probe = () => { rssBytes?: number; heapBytes?: number; buffersBytes?: number };
 
 export function answerer(peer: Peer, probe: Probe): Answerer {

@@ -1,10 +1,10 @@
-// How much of the network FerrisDB takes, minified and gzipped.
+// Measures FerrisDB's bundle size, minified and gzipped.
 //
-// A bundler leaves out what a program doesn't import, so there is a figure for each way to use
-// it. The mark is on the engine itself: the synchronous store over OPFS, codec included, which
-// is what runs in a worker of your own. `open` brings the promised interface, and the engine for
-// pages where no worker can be started; its worker is a second file, with the engine in it. All of
-// index.ts also has what this site shows: described files, simulated disks, the console.
+// Bundlers drop unused exports, so each entry point is measured separately. The target applies to
+// the engine itself: the synchronous store over OPFS with its codec, as used in your own worker.
+// `open` adds the promise API and the in-page engine for pages that cannot start a worker. Its
+// worker is a second file that also contains the engine. All of index.ts adds the tools that this
+// site uses: file inspection, simulated disks and the console.
 
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
@@ -18,7 +18,7 @@ export interface BundleResult {
   readonly gzippedBytes: number;
 }
 
-/** The mark is on the first. */
+/** The size target applies to the first entry. */
 const ENTRIES = [
   {
     name: 'the engine: the store over OPFS, with its codec',
@@ -64,7 +64,7 @@ async function bundle(imports: string): Promise<{ isWorker: boolean; code: strin
         input: ENTRY,
         preserveEntrySignatures: 'strict',
         output: { format: 'es' },
-        // Loading a file of the engine does nothing: bundlers may leave out what isn't used.
+        // Engine modules have no side effects, so bundlers may drop unused ones.
         treeshake: { moduleSideEffects: [{ test: /[\\/]engine[\\/]/, sideEffects: false }] },
       },
     },

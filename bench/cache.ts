@@ -1,7 +1,7 @@
-// How much memory each store may use to keep blocks or pages, for those that can be told.
+// The block or page cache size for every store in which it is configurable.
 //
-// One number for all of them, our own default: a store with a larger cache reads faster, and that
-// would say nothing about the store. (LMDB and IndexedDB can't be told. LMDB maps its file and
-// has all of the system's page cache; IndexedDB lives in another process with its own caches.)
+// All stores get FerrisDB's default, so that cache size does not skew read results. LMDB and
+// IndexedDB have no such setting: LMDB maps its file and uses the whole OS page cache, and
+// IndexedDB runs in another process with its own caches.
 
 export const CACHE_BYTES = 32 << 20;

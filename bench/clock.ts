@@ -1,9 +1,8 @@
-// What a timed loop is timed by: the wall, as a user would, or (`--cpu`, in Node) the processor
-// time of the thread that calls the store.
+// The clock for timed loops: wall time by default or, with `--cpu` in Node.js, the CPU time of the
+// calling thread.
 //
-// On a busy machine the wall mostly says who was let run. The thread's own time doesn't, but it leaves out
-// what a store waits for and what its other threads do, so it is for finding out where we stand while others
-// work, and for nothing that is published.
+// On a busy machine, wall time mostly measures scheduling. Thread CPU time avoids that, but omits
+// I/O waits and background threads. Use it for rough comparisons only, never for published results.
 
 export const CPU_CLOCK = 'BENCH_CPU_CLOCK';
 
@@ -16,13 +15,13 @@ interface Timed {
 const timed = (globalThis as { process?: Timed }).process;
 const usage = timed?.env?.[CPU_CLOCK] ? timed.threadCpuUsage : undefined;
 
-/** Processor time of all threads, in milliseconds; 0 in a browser, which doesn't tell. */
+/** Returns the CPU time of all threads in milliseconds, or 0 in a browser. */
 export function allThreadsMs(): number {
   const { user = 0, system = 0 } = timed?.cpuUsage?.() ?? {};
   return (user + system) / 1000;
 }
 
-/** Milliseconds since some moment. */
+/** Returns milliseconds since an arbitrary origin. */
 export const clockMs: () => number = usage
   ? () => {
       const { user, system } = usage();

@@ -1,16 +1,16 @@
-// How results compare: which other store is the best at a workload, and how many times as good
-// FerrisDB is. The printed tables, the marks and the page of the site all ask here.
+// Compares results: finds the best other store for a workload, and FerrisDB's ratio to it. The
+// printed tables, the targets and the Benchmarks page all use these functions.
 
 import type { PeerResult, WorkloadResult } from './measure.ts';
 
 export const OURS = 'ferrisdb';
-/** What a program calls, where the store itself has no promises to measure. */
+/** FerrisDB's promise API, used for workloads that the synchronous store does not run. */
 const OURS_BY_PROMISES = ['ferrisdb (page)', 'ferrisdb (promises)'];
-/** Keeps nothing when its process ends: shown with a ratio of its own, but no rival to a store. */
+/** An in-memory store. It is shown with its own ratio, but never counts as the best other store. */
 export const FORGETFUL = 'memory-level';
-/** What a workload costs by itself: peers/no-store.ts. */
+/** The baseline cost of a workload. See peers/no-store.ts. */
 export const NO_STORE = 'no store';
-/** Shown, but never the best of the others. The rest is our own store behind another interface. */
+/** Peers that are shown but never count as the best other store, including FerrisDB's variants. */
 export const ASIDE: readonly string[] = [
   ...OURS_BY_PROMISES,
   'ferrisdb (level)',
@@ -22,16 +22,16 @@ export const ASIDE: readonly string[] = [
 
 export interface Comparison {
   readonly peer: string;
-  /** How many times as good we are: above 1 is better, in every unit. */
+  /** FerrisDB's advantage. Above 1 is better, whatever the unit. */
   readonly ratio: number;
 }
 
-/** The name under which ours ran. */
+/** Returns the name under which FerrisDB ran. */
 export function oursIn(peers: WorkloadResult['peers']): string {
   return [OURS, ...OURS_BY_PROMISES].find((name) => name in peers) ?? OURS;
 }
 
-/** The comparison with each other store that ran, the one that we do worst against first. */
+/** Compares FerrisDB with every other store that ran, least favorable first. */
 export function comparisons({ peers, unit }: WorkloadResult): Comparison[] {
   const ours = peers[oursIn(peers)];
   if (!ours) return [];
@@ -41,14 +41,14 @@ export function comparisons({ peers, unit }: WorkloadResult): Comparison[] {
     .sort((a, b) => a.ratio - b.ratio);
 }
 
-/** The other store that does best beside us; undefined when none was measured. */
+/** Returns the comparison with the best other store, or undefined if none was measured. */
 export function best(workload: WorkloadResult): Comparison | undefined {
   return comparisons(workload)[0];
 }
 
 /**
- * How many times as good `a` is as `b`: the median of the rounds' ratios. The two ran close
- * together in each round, so what slowed the machine then slowed both.
+ * Returns the advantage of `a` over `b`, as the median of the per-round ratios. The two run close
+ * together in each round, so machine noise affects both alike.
  */
 export function ratio(a: PeerResult, b: PeerResult, unit: WorkloadResult['unit']): number {
   const ratios = a.rounds.map((value, round) => value / (b.rounds[round] ?? b.value));

@@ -1,4 +1,4 @@
-// What a store must hold: each record, and how often it was overwritten.
+// The expected contents of a store, tracked as an overwrite count for each record.
 
 import type { Data } from './data.ts';
 import type { Peer } from './peer.ts';
@@ -22,14 +22,14 @@ export class Contents {
     return this.data.value(index, this.#versions[index]);
   }
 
-  /** The record gets another value, which is returned. */
+  /** Advances a record to its next value, and returns that value. */
   overwrite(index: number): Uint8Array<ArrayBuffer> {
     this.#versions[index] = (this.#versions[index] as number) + 1;
     return this.value(index);
   }
 }
 
-/** @throws when the store holds anything but the records numbered `present` */
+/** @throws unless the store holds exactly the records numbered `present` */
 export async function verify(peer: Peer, contents: Contents, present: Uint32Array): Promise<void> {
   const sorted = present.slice().sort();
   let at = 0;

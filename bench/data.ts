@@ -1,10 +1,10 @@
-// The records that are written and read: drawn from a seed, so that every peer, every
-// round and every machine sees the same ones, and every answer can be checked.
+// The benchmark's records. They are generated from a seed, so every peer, round and machine gets
+// the same data and every result can be verified.
 //
-// Keys are 16 decimal digits, as in db_bench. Stored keys are even numbers and missing
-// keys odd ones, so a missing key lies between two that exist. Values are 100 random
-// bytes, which no codec can shrink, or half of them random and half zeros; 4,096 different
-// ones, picked by hashing the record's number and how often it was overwritten.
+// Keys are 16 decimal digits, as in db_bench. Stored keys are even and missing keys are odd, so a
+// missing key falls between two stored ones. Values are 100 bytes, either all random
+// (incompressible) or half zeros. A hash of the record's number and overwrite count selects one of
+// 4,096 distinct values.
 
 import { Random } from '../engine/base/random.ts';
 
@@ -17,9 +17,9 @@ export class Data {
   readonly records: number;
   /** Keys in ascending order. Each has a buffer of its own: IndexedDB clones whole buffers. */
   readonly keys: Uint8Array<ArrayBuffer>[] = [];
-  /** 0, 1, 2, and so on: the order of the keys. */
+  /** Record numbers in key order: 0, 1, 2 and so on. */
   readonly ascending: Uint32Array;
-  /** A random order in which to write or read them. */
+  /** Record numbers in random order. */
   readonly shuffled: Uint32Array;
   readonly #values: Uint8Array<ArrayBuffer>[] = [];
 
@@ -49,7 +49,7 @@ export class Data {
   }
 }
 
-/** A few bytes of a value mixed into one number: cheap, but it has to touch the value. */
+/** A cheap checksum of a few bytes, which forces the store to materialize the value. */
 export function taste(value: Uint8Array): number {
   return (
     value.length +
@@ -59,7 +59,7 @@ export function taste(value: Uint8Array): number {
   );
 }
 
-/** Which record has this key. */
+/** Returns the record number for a key. */
 export function indexOfKey(key: Uint8Array): number {
   let number = 0;
   for (let i = 0; i < KEY_BYTES; i++) number = number * 10 + (key[i] as number) - 0x30;

@@ -1,5 +1,5 @@
-// What a reader needs to know about a run: the machine and the versions, and nothing
-// that tells whose machine it was.
+// The machine specifications and package versions recorded with a run. Nothing recorded here
+// identifies the machine or its owner.
 
 import { readFileSync } from 'node:fs';
 import { cpus, loadavg, totalmem } from 'node:os';
@@ -12,7 +12,9 @@ export function machineFacts() {
       processor: cpus()[0]?.model.trim() ?? '',
       cores: cpus().length,
       memoryGiB: Math.round(totalmem() / 2 ** 30),
-      /** Over the last 15 minutes, our own work included: above `cores`, the machine had other work. */
+      /**
+       * The 15-minute load average, including the benchmark. Above `cores`, there was other load.
+       */
       loadAverage: Math.round((loadavg()[2] as number) * 10) / 10,
     },
   };

@@ -1,8 +1,8 @@
-// How many bytes a browser's files take. (For Node: node/directory.ts.)
+// Measures disk use in the browser. For Node.js, see node/directory.ts.
 
 import type { Footprint } from './peer.ts';
 
-/** All files below a directory of the origin private file system; nothing when it isn't there. */
+/** Totals the files under an OPFS directory. A missing directory counts as empty. */
 export async function opfsFootprint(path: readonly string[]): Promise<Footprint> {
   let directory = await navigator.storage.getDirectory();
   try {

@@ -1,8 +1,8 @@
-// How long single transactions took: the usual one and the slow ones.
+// Records median and tail latencies of individual transactions.
 //
-// One reading of the clock a transaction, the end of one being the beginning of the next. It
-// costs every store the same 30 to 60 ns. The browser's clock ticks in steps of 5 us, so what
-// is faster than that reads as 0 there; the slow ones are what this is for.
+// The clock is read once per transaction, which costs every store the same 30 to 60 ns. The
+// browser's clock has a resolution of 5 us, so faster transactions read as 0. That does not affect
+// the tail latencies, which are the ones of interest.
 
 import { clockMs } from './clock.ts';
 
@@ -24,7 +24,7 @@ export class Stopwatch {
     this.#endMs = this.#lastMs + cellMsMax;
   }
 
-  /** One more transaction is through; true when no time is left for another. */
+  /** Records one completed transaction. Returns true if the time limit has been reached. */
   lap(): boolean {
     const nowMs = performance.now();
     if (this.#count === this.#samplesMs.length) this.#grow();
@@ -33,7 +33,7 @@ export class Stopwatch {
     return nowMs > this.#endMs;
   }
 
-  /** Since the beginning: read it right after the last lap. */
+  /** The total elapsed time. Read it immediately after the last lap. */
   get ms(): number {
     return clockMs() - this.#startMs;
   }

@@ -1,9 +1,8 @@
-// The long run: overwrites of the same records in random order, far more of them than there are
-// records, with a look at everything that could grow or slow down every so often.
+// The long run: overwrites each record many times in random order, and periodically samples
+// throughput, latency, disk use and memory.
 //
-// A store that never cleans up shows it here in the size of its files, one that cleans up all at
-// once in the longest wait, one that keeps too much in mind in its memory. At the end the store
-// is read from end to end.
+// Missing compaction shows up as disk growth, bursty compaction as the maximum latency, and a leak
+// as memory growth. A full scan verifies the store at the end.
 
 import { Random } from '../engine/base/random.ts';
 import type { Probe } from './answer.ts';
@@ -16,22 +15,22 @@ import { write } from './writes.ts';
 export interface LongOptions {
   readonly records: number;
   readonly overwrites: number;
-  /** How many looks. */
+  /** Number of samples to take. */
   readonly samples: number;
 }
 
-/** What happened since the look before, and what there is now. */
+/** Rates since the previous sample, and current resource use. */
 export interface LongSample {
   /** Overwrites so far. */
   readonly ops: number;
-  /** Since the beginning of the first overwrite. */
+  /** Time since the first overwrite. */
   readonly ms: number;
   readonly opsPerSecond: number;
   readonly p99Us: number;
   readonly maxMs: number;
   readonly files: number;
   readonly diskBytes: number;
-  /** Writers held back, so far. */
+  /** Write stalls so far. */
   readonly stalls?: Stalls;
   readonly rssBytes?: number;
   readonly heapBytes?: number;

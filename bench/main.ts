@@ -1,4 +1,4 @@
-// One run of the benchmark, from its options to its report.
+// The benchmark's main program: parses options, runs the suites and prints the report.
 
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -19,7 +19,7 @@ import type { Plan, Workload } from './workloads.ts';
 
 type Suite = 'browser' | 'node';
 
-/** Runs what `args` ask for; returns the exit code: 1 when a mark was missed. */
+/** Runs the benchmark and returns the exit code, which is 1 if a target was missed. */
 export async function main(args: string[]): Promise<number> {
   const asked = options(args);
   if (asked.cpu) process.env[CPU_CLOCK] = 'yes'; // the peers' processes inherit it
@@ -81,7 +81,7 @@ async function runSuite(suite: Suite, asked: Asked, folder: string, results: Res
   printLong(suite, result);
 }
 
-/** Where `reopen` ran in the browser: what it is made of. */
+/** Measures the phases of opening a database, if `reopen` ran in the browser. */
 async function openingOf({ plans }: Asked): Promise<MicroResult[]> {
   const plan = plans.find(
     ({ suite, workloads }) =>
@@ -91,18 +91,20 @@ async function openingOf({ plans }: Asked): Promise<MicroResult[]> {
   return [await (await import('./opening.ts')).measureOpening(plan.sizes.records)];
 }
 
-/** Their rounds are so short that one hiccup of the machine, or a cold cache, decides a round. */
+/** Workloads with rounds so short that one pause or a cold cache can decide a round. */
 const SHORT = ['readrandom', 'reopen'];
 const SHORT_ROUNDS = 9;
 
-/** `--rounds` and `--quick` rule; otherwise what is large has fewer, and what is short more. */
+/**
+ * `--rounds` and `--quick` take priority. Otherwise large suites get fewer rounds, short ones more.
+ */
 function roundsOf(plan: Plan, { rounds, roundsAsked }: Asked) {
   if (roundsAsked || rounds === 1) return rounds;
   return ({ name }: Workload) =>
     SHORT.includes(name) ? SHORT_ROUNDS : Math.min(rounds, plan.roundsMax ?? rounds);
 }
 
-/** A line for each workload, with a dot for each round. */
+/** Prints progress: a line for each workload, with a dot for each round. */
 function showStep(): (step: Step) => void {
   let shown = '';
   let round = -1;
@@ -114,7 +116,7 @@ function showStep(): (step: Step) => void {
   };
 }
 
-/** In a host of its own, so that nothing that ran before is in its memory. */
+/** Runs the long run in a fresh host, so that earlier workloads do not affect its memory use. */
 async function runLong(
   openHost: (folder: string, peers: string[]) => Promise<Host>,
   folder: string,

@@ -1,4 +1,4 @@
-// The marks: what FerrisDB is to reach in a run, most of them beside the best of the others.
+// FerrisDB's performance targets ("marks"). Most are ratios to the best other store.
 
 import type { BundleResult } from './bundle.ts';
 import { best, median, OURS, ratio } from './compare.ts';
@@ -10,11 +10,11 @@ export interface Mark {
   readonly suite: 'browser' | 'node' | 'bundle';
   readonly records?: number;
   readonly workload: string;
-  /** What `wanted` and `reached` count: times the best other store, or an absolute figure. */
+  /** The unit of `wanted` and `reached`: a ratio to the best other store, or an absolute value. */
   readonly unit: 'times the best' | 'ms' | 'bytes/byte' | 'kB gzipped';
   readonly wanted: number;
   readonly reached: number;
-  /** The best other store, where it is compared with one. */
+  /** The store compared with, for a ratio. */
   readonly peer?: string;
   readonly passed: boolean;
 }
@@ -22,11 +22,13 @@ export interface Mark {
 interface Wanted {
   readonly browser?: number;
   readonly node?: number;
-  /** In the browser with 200,000 records, where that differs. */
+  /** The target in the browser with 200,000 records, if it differs. */
   readonly large?: number;
 }
 
-/** At least so many times the best of the others, with 20,000 records in the browser, 100,000 in Node. */
+/**
+ * Minimum ratios to the best other store, with 20,000 records in the browser and 100,000 in Node.
+ */
 const TIMES: Record<string, Wanted> = {
   fillrandom: { browser: 5 },
   'fillrandom-100': { browser: 8, large: 10, node: 1.1 },
@@ -45,7 +47,7 @@ const TIMES: Record<string, Wanted> = {
   'rmwsync-20': { browser: 1, node: 1 },
 };
 
-/** At least so many times one certain store, which is the one that people would compare with. */
+/** A minimum ratio to one specific store that users are likely to compare with. */
 interface Beside {
   readonly suite: 'browser' | 'node';
   readonly records: number;
@@ -65,7 +67,7 @@ const beside = (
 ): Beside => ({ suite, records, workload, ours, peer, wanted });
 
 const BESIDE: readonly Beside[] = [
-  // Transactions and calls beside those that every browser has.
+  // Transactions and concurrent calls, compared with IndexedDB.
   beside('browser', 20_000, 'rmw', 'ferrisdb', 'idb', 10),
   beside('browser', 20_000, 'rmw', 'ferrisdb (page)', 'idb', 1.5),
   beside('browser', 20_000, 'get-100', 'ferrisdb (page)', 'idb', 10),
@@ -77,7 +79,7 @@ const BESIDE: readonly Beside[] = [
   beside('node', 1_000_000, 'fillrandom-100', 'ferrisdb', 'classic-level', 1),
 ];
 
-/** At most so much, with 200,000 records in the browser. */
+/** Absolute upper limits, with 200,000 records in the browser. */
 const AT_MOST: Record<string, Record<string, number>> = {
   space: { ferrisdb: 1.05 },
   'space-half': { ferrisdb: 0.65 },
@@ -85,8 +87,8 @@ const AT_MOST: Record<string, Record<string, number>> = {
 };
 
 /**
- * Beside sorted structures that copy what they are handed, as a store must: see micro/parts.ts. Those
- * that keep references are shown, and are no rivals.
+ * The memtable's minimum ratio to sorted structures that copy their input, as a store must (see
+ * micro/parts.ts). Structures that keep references are shown but not compared.
  */
 const MEMTABLE_TIMES = 2.8;
 const BUNDLE_KB = 50;
@@ -94,7 +96,7 @@ const BUNDLE_KB = 50;
 const SMALL = { browser: 20_000, node: 100_000 };
 const LARGE_BROWSER = 200_000;
 
-/** The marks that a run measured. */
+/** Evaluates the targets that the run measured. */
 export function judge(
   suites: readonly SuiteResult[],
   micro: readonly MicroResult[],

@@ -1,8 +1,7 @@
-// Rounds: for each workload every peer runs once, then every peer again, and so on.
+// Runs each workload in interleaved rounds, in which every peer runs once.
 //
-// A slow minute of the machine then hits all peers alike, and not the one whose turn it
-// was. Which peer goes first changes with the round. The median of the rounds counts;
-// the JSON keeps them all.
+// Interleaving makes a temporary slowdown of the machine affect all peers alike, and the order of
+// the peers rotates each round. The result is the median, and the JSON output keeps every round.
 
 import type { Answer, Request } from './answer.ts';
 import { median, NO_STORE } from './compare.ts';
@@ -10,7 +9,7 @@ import type { Latencies } from './latency.ts';
 import type { Mode } from './peer.ts';
 import type { Plan, Sizes, Unit, Workload } from './workloads.ts';
 
-/** Where the peers of one suite run: workers of a browser, or processes. */
+/** The environment in which a suite's peers run: browser workers or child processes. */
 export interface Host {
   readonly peers: string[];
   readonly versions: Record<string, string>;
@@ -24,11 +23,11 @@ export interface PeerResult {
   rounds: number[];
   /** Operations in the last round. */
   ops: number;
-  /** In some round time was up before all operations were done: what was done is judged. */
+  /** Set if any round hit the time limit. That round is scored on the operations it completed. */
   cut?: true;
-  /** Of single transactions, in the last round. */
+  /** Per-transaction latencies in the last round. */
   latencies?: Latencies;
-  /** Of a fill in Node, in the last round: how many cores its threads kept busy. */
+  /** Average number of busy cores in the last round, for a fill in Node.js. */
   cores?: number;
 }
 
@@ -37,7 +36,7 @@ export interface WorkloadResult {
   doc: string;
   unit: Unit;
   peers: Record<string, PeerResult>;
-  /** Why a store didn't run this. */
+  /** The reason that each skipped store did not run this workload. */
   skipped?: Record<string, string>;
 }
 
@@ -48,14 +47,16 @@ export interface SuiteResult {
   workloads: WorkloadResult[];
 }
 
-/** Measured once, since nothing in it depends on the speed of the machine. */
+/** Results in this unit do not depend on machine speed, so they are measured once. */
 const SINGLE_ROUND = 'bytes/byte';
 
-/** Who takes longer than this, checks included, and is so many times slower than the best, is not run again. */
+/**
+ * A peer is not rerun if it takes over SLOW_MS with checks, and is SLOW_TIMES slower than the best.
+ */
 const SLOW_MS = 1000;
 const SLOW_TIMES = 10;
 
-/** What is about to be done. */
+/** The next measurement, for progress output. */
 export interface Step {
   readonly suite: Plan['suite'];
   readonly sizes: Sizes;
@@ -114,8 +115,8 @@ async function measureOne(
 }
 
 /**
- * Stores that took long and came out far behind: one more round would cost much time and change
- * nothing. They keep the rounds that they have.
+ * Returns the stores that were slow and far behind. Further rounds would take long without
+ * changing the outcome, so these stores keep their existing results.
  */
 function slowOnes({ peers, unit }: WorkloadResult, tookMs: Record<string, number>): string[] {
   if (unit !== 'ops/s') return [];
@@ -148,7 +149,7 @@ function check(peer: string, workload: string, answer: Answer): Answer {
   return answer;
 }
 
-/** Four digits say all that such a number knows. */
+/** Rounds to four significant digits, which exceeds the measurement's accuracy. */
 const rounded = (value: number) => Number(value.toPrecision(4));
 
 const rotated = <T>(items: readonly T[], by: number): T[] =>

@@ -1,7 +1,7 @@
 // node bench/opening.ts [RECORDS] [ROUNDS]
 //
-// What opening a database from a page is made of, in Chromium: each part by itself, in turn in one
-// run, in milliseconds. `npm run bench` measures it along with `reopen`.
+// Measures each phase of opening a database from a page in Chromium, in milliseconds. The phases
+// are interleaved in one run. `npm run bench` includes this measurement with `reopen`.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';

@@ -1,4 +1,4 @@
-// What a run is asked to do (run.mjs lists it), and how large that is.
+// Parses the command-line options (listed in run.mjs) into suites and sizes.
 
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
@@ -22,17 +22,17 @@ export interface Asked {
   readonly plans: readonly Plan[];
   readonly peers: string[] | undefined;
   readonly rounds: number;
-  /** Whether the number of rounds was asked for. */
+  /** Whether the number of rounds was given explicitly. */
   readonly roundsAsked: boolean;
   readonly long: boolean;
-  /** Overwrites of the long run, where they differ from the usual. */
+  /** Number of overwrites in the long run, or undefined for the default. */
   readonly overwrites: number | undefined;
-  /** Time by the thread's own processor time: see clock.ts. */
+  /** Whether to measure thread CPU time. See clock.ts. */
   readonly cpu: boolean;
   readonly out: string;
 }
 
-/** @throws for an option that isn't there or makes no sense */
+/** @throws if an option is unknown or invalid */
 export function options(args: string[]): Asked {
   const { values } = parseArgs({
     args,
@@ -95,7 +95,9 @@ function chosen(
     .filter(({ workloads }) => workloads.length > 0);
 }
 
-/** Fewer records mean fewer reads; a quick look gives no cell more than a third of a second. */
+/**
+ * Scales the reads with the record count. `--quick` limits each measurement to a third of a second.
+ */
 function scaled(sizes: Sizes, records: number | undefined, quick: boolean): Sizes {
   const share = Math.min(1, (records ?? sizes.records) / sizes.records);
   const some = (count: number) => Math.max(1, Math.round(count * share));

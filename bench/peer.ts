@@ -1,68 +1,68 @@
-// A peer: one embedded store under measurement, ours included.
+// The Peer interface, which every benchmarked store implements, including FerrisDB.
 //
-// Every store is driven through this interface by the same loops (runner.ts), so
-// that all do the same work and all are checked. A method may answer at once or with
-// a promise: a synchronous store is not made to wait, an asynchronous one is awaited
-// before the next operation begins. Each implementation uses its store in the fastest
-// way that the store's own documentation shows; peers/*.ts say what that is.
+// The same loops (runner.ts) drive and verify every store. A method may return a value or a
+// promise: synchronous stores are never awaited, and asynchronous ones are awaited before the next
+// operation. Each adapter in peers/ uses the fastest approach in its store's documentation.
 
 import type { Data } from './data.ts';
 
-/** May a power cut lose acknowledged writes (`unsynced`), or none (`synced`)? */
+/** Whether a power cut may lose acknowledged writes (`unsynced`) or not (`synced`). */
 export type Mode = 'unsynced' | 'synced';
 
 export type Maybe<T> = T | Promise<T>;
 
-/** Called for each entry of a scan, with views that hold until it returns. */
+/** Called for each entry of a scan. The views are valid only during the call. */
 export type Visit = (key: Uint8Array, value: Uint8Array) => void;
 
 export interface Peer {
-  /** What was switched on for each mode, as it is printed. */
+  /** A description of the settings for each mode, for the report. */
   readonly settings: Record<Mode, string>;
-  /** Workloads that mean nothing for this store, by name or by mode, and why. */
+  /** Workload names or modes that do not apply to this store, with the reason. */
   readonly skips?: Readonly<Record<string, string>>;
   /**
-   * Opens the store, creating it when it is not there.
-   * @param compress whether blocks are compressed, by stores that can; all others ignore it
+   * Opens the store, creating it if necessary.
+   * @param compress whether to compress blocks; ignored by stores without compression
    */
   open(mode: Mode, compress?: boolean): Promise<void>;
-  /** One record, as a transaction of its own. */
+  /** Writes one record in its own transaction. */
   put(key: Uint8Array, value: Uint8Array): Maybe<void>;
-  /** The records of `data` numbered `order[from, to)`, as one transaction. */
+  /** Writes the records of `data` numbered `order[from, to)` in one transaction. */
   batch(data: Data, order: Uint32Array, from: number, to: number): Maybe<void>;
   /**
-   * Reads the record of `key`, and writes what `change` makes of it, as one transaction: none that
-   * runs at the same time may come between. Missing where a store has no such transactions.
+   * Atomically replaces the value of `key` with `change(value)`, isolated from concurrent
+   * transactions. Absent if the store has no such transactions.
    */
   transact?(key: Uint8Array, change: (value: Uint8Array) => Uint8Array): Maybe<void>;
-  /** Whether several transactions may be under way; else the next begins when the last has ended. */
+  /** Whether transactions may run concurrently. Otherwise they are issued one at a time. */
   readonly overlaps?: boolean;
-  /** Reads follow until `endReads`: the place to begin a read transaction. */
+  /** Starts a read-only phase that lasts until `endReads`. May begin a read transaction. */
   beginReads(): void;
   get(key: Uint8Array): Maybe<Uint8Array | undefined>;
-  /** A get between writes, outside `beginReads`; `get` where that makes no difference. */
+  /** A get between writes, outside `beginReads`. Defaults to `get`. */
   getAlone?(key: Uint8Array): Maybe<Uint8Array | undefined>;
   /** Visits up to `limit` entries in key order from `start`, or from the first one. */
   scan(start: Uint8Array | undefined, limit: number, visit: Visit): Maybe<void>;
   endReads(): Maybe<void>;
-  /** Visits every entry by the loop that the store offers to programs; missing where that is `scan`. */
+  /** Visits every entry with the store's public iterator. Absent if that is the same as `scan`. */
   iterate?(visit: Visit): Promise<void>;
-  /** Whether gets and puts answer with promises, so that a program may have many under way. */
+  /** Whether gets and puts return promises, so that many can be in flight. */
   readonly hasPromises?: boolean;
-  /** Brings everything to where it rests: memory to files, log to table. */
+  /** Flushes buffered data, from memory to files and from the log to tables. */
   settle(): Maybe<void>;
   close(): Promise<void>;
   /** Removes a closed store and all that it wrote. */
   destroy(): Promise<void>;
-  /** Size of all files of a closed store; undefined where nobody can say. */
+  /** Returns the size of a closed store's files, or undefined if it cannot be measured. */
   footprint(): Promise<Footprint | undefined>;
-  /** How often writers were held back since the store was opened. */
+  /** Returns the write stalls since the store was opened. */
   stalls?(): Stalls;
-  /** What this peer found out about itself, such as the journal mode it really got. */
+  /** Describes the effective configuration, such as the actual journal mode. */
   facts?(): string;
 }
 
-/** A slowed write does a share of the work that waits, a stopped one all that keeps it waiting. */
+/**
+ * A slowed write does part of the pending background work. A stopped write does all that blocks it.
+ */
 export interface Stalls {
   readonly slowdowns: number;
   readonly stops: number;

@@ -1,9 +1,9 @@
 // node bench/profile.ts SUITE WORKLOAD [PEER] [RECORDS]
 //
-// Where the time of one workload goes: runs it once to warm up, once more under V8's
-// sampling profiler, and prints the functions by the time spent in themselves, without
-// opening, closing and checking. SUITE is `browser` or `node`. The whole profile
-// is left in results/SUITE-WORKLOAD.cpuprofile, for the developer tools of a browser.
+// Profiles one workload. After a warm-up run, it runs the workload under V8's sampling profiler and
+// prints functions by self time, excluding opening, closing and verification. SUITE is `browser` or
+// `node`. The full profile is saved to results/SUITE-WORKLOAD.cpuprofile, which a browser's
+// developer tools can open.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,7 +15,7 @@ import type { Host } from './measure.ts';
 const PORT = 9322;
 const SAMPLE_US = 200;
 const SHOWN = 30;
-/** Functions of runner.ts and of the peers around the timed loop; V8 may inline the loop itself. */
+/** Functions outside the timed loop. They are excluded by name, because V8 may inline the loop. */
 const UNTIMED = ['verify', 'expected', 'open', '#reopen', 'close', 'destroy', 'finish'];
 
 interface ProfileNode {
@@ -82,7 +82,7 @@ async function attachToWorker(peer: string): Promise<{ send: Send; end: () => Pr
   throw new Error(`no worker is called ${peer}`);
 }
 
-/** Speaks the protocol itself: requests and answers with numbers, over one socket. */
+/** Connects to the Node.js inspector, using its protocol directly over one socket. */
 async function attachToNode(): Promise<{ send: Send; end: () => Promise<void> }> {
   const targets = await (await fetch(`http://localhost:${PORT}/json/list`)).json();
   const socket = new WebSocket(targets[0].webSocketDebuggerUrl);
@@ -121,7 +121,7 @@ function report(profile: Profile, ops: number): void {
   }
 }
 
-/** The nodes of the call tree below the root, but for those that are not timed. */
+/** Returns the call tree's nodes, excluding those that are not timed. */
 function timedNodes({ nodes: all }: Profile, nodes: Map<number, ProfileNode>): Set<number> {
   const timed = new Set<number>();
   const add = (id: number) => {

@@ -1,5 +1,5 @@
-// The timed loops that read. Each tastes every value (data.ts), and says what the sum of the
-// tastes must be, which is worked out after the clock has stopped.
+// The timed read loops. Each sums a checksum of every value (`taste` in data.ts). The expected sum
+// is computed after the clock stops.
 
 import { clockMs } from './clock.ts';
 import type { Contents } from './contents.ts';
@@ -16,7 +16,7 @@ export interface Tasted {
 
 export type ReadLoop = (peer: Peer, contents: Contents, sizes: Sizes) => Promise<Tasted>;
 
-/** The clock is read once in so many operations: in fast stores it would cost a tenth of one. */
+/** Operations per clock read. In fast stores, a clock read costs a tenth of an operation. */
 const OPS_PER_LOOK = 64;
 
 class Deadline {

@@ -1,4 +1,4 @@
-// The tables that are printed: thousands of operations a second, and how we compare.
+// Prints the result tables: throughput in thousands of operations per second, and ratios.
 
 import type { BundleResult } from './bundle.ts';
 import { ASIDE, best, OURS } from './compare.ts';
@@ -118,7 +118,7 @@ function figure({ unit }: WorkloadResult, result: PeerResult | undefined): strin
   return `${result.cut ? '~' : ''}${value.toFixed(digits)}`;
 }
 
-/** Prints rows as columns; the first column is aligned left, the others as asked. */
+/** Prints a table. The first column is left-aligned, and the others follow `align`. */
 function table(rows: string[][], align: 'left' | 'right' = 'right'): void {
   const widths: number[] = [];
   for (const row of rows)

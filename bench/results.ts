@@ -1,4 +1,4 @@
-// What one run writes, and what the page of the site reads.
+// The format of the results file, which a run writes and the Benchmarks page reads.
 
 import type { BundleResult } from './bundle.ts';
 import type { LongResult } from './long.ts';
@@ -8,7 +8,7 @@ import type { MicroResult } from './micro/run.ts';
 import type { SimResult } from './sim/marks.ts';
 
 export interface Results {
-  /** How to repeat it. */
+  /** The command that reproduces the run. */
   command: string;
   date: string;
   machine: {
@@ -25,6 +25,6 @@ export interface Results {
   bundles: BundleResult[];
   long: { suite: 'browser' | 'node'; result: LongResult }[];
   marks: Mark[];
-  /** With marks of its own; absent when it wasn't asked for. */
+  /** Simulator results, which have their own targets. Absent if that part was not run. */
   sim?: SimResult;
 }

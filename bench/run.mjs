@@ -6,16 +6,16 @@
 //   --rounds N                         rounds of each workload   (3)
 //   --records N                        records in each store     (20000 and 200000 in the browser,
 //                                                                 100000 and 1000000 in Node)
-//   --quick                            one round of the smaller sizes, a third of a second a cell
-//   --cpu                              by processor time instead of the wall, in Node: for a machine
-//                                      that is busy; nothing to publish
-//   --long                             the long run alone: millions of overwrites
-//   --overwrites N                     how many of them          (5 million in Node, 1 million else)
+//   --quick                            one round at the smaller sizes, a third of a second each
+//   --cpu                              measure CPU time instead of wall time, in Node (for a busy
+//                                      machine; not for published results)
+//   --long                             only the long run: millions of overwrites
+//   --overwrites N                     overwrites in the long run (5 million in Node, else 1 million)
 //   --cluster                          only the comparison with etcd (cluster/main.ts)
-//   --record                           everything, the long run too, into the file the site shows
-//   --out FILE                         where the JSON goes       (tests/bench/results/latest.json)
+//   --record                           run everything, with the long run, and save it for the site
+//   --out FILE                         path of the JSON output   (bench/results/latest.json)
 //
-// The other stores are installed beside this file when they are not there yet.
+// The other stores are installed in this directory if they are missing.
 
 import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
@@ -30,7 +30,7 @@ if (!process.features.typescript) {
   process.exit(1);
 }
 
-// Whatever was added to package.json since they were installed is missing, too.
+// Check every dependency, because package.json may have changed since the last install.
 const { dependencies } = JSON.parse(readFileSync(`${here}package.json`, 'utf8'));
 const isMissing = (name) => !existsSync(`${here}node_modules/${name}`);
 if (Object.keys(dependencies).some(isMissing)) {

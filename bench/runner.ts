@@ -1,11 +1,9 @@
-// Runs a workload on any peer, and checks what it did.
+// Runs a workload on a peer and verifies the result, so that a store cannot win by skipping work.
 //
-// A fill starts from nothing and is timed; then the store is closed, opened again and
-// read from end to end, and the run counts only if every record is there, byte for
-// byte. Reads and updates are timed on a store that was filled in random order, settled,
-// closed and opened again; each value is tasted (data.ts), and the sum must come out right.
-// When a store was updated it is read from end to end before it goes.
-// A store that skips the work fails instead of winning.
+// A fill is timed from an empty store. The store is then reopened and scanned, and every record
+// must match byte for byte. Reads and updates are timed on a store that was filled in random order,
+// flushed and reopened, and the sum of the value checksums (data.ts) must match. An updated store
+// is also scanned and verified before it is deleted.
 
 import { Random } from '../engine/base/random.ts';
 import { allThreadsMs } from './clock.ts';
@@ -32,27 +30,26 @@ export interface Outcome {
   /** Records written or read (for `seek`, seeks). */
   ops: number;
   ms: number;
-  /** What counts, in the workload's unit. */
+  /** The result, in the workload's unit. */
   value: number;
-  /** Time was up before everything was done. */
+  /** Set if the time limit expired before all operations were done. */
   cut?: boolean;
   latencies?: Latencies;
-  /** Processor time of all threads over the time of a fill; 0 where it isn't known. */
+  /** CPU time of all threads divided by the fill's duration, or 0 if unknown. */
   cores?: number;
-  /** Why this store doesn't run this workload; then nothing else counts. */
+  /** The reason that the store skips this workload. If set, the other fields are meaningless. */
   skipped?: string;
 }
 
 const FILL_BATCH = 1000;
 
-/** A read that is through sooner is repeated: what takes a few milliseconds can't be timed well. */
+/** Shorter read workloads are repeated, because a few milliseconds cannot be timed accurately. */
 const READ_MS_MIN = 100;
 const READ_TIMES_MAX = 10;
 
 /**
- * Before its first round each kind of work on a full store runs untimed for so long: compilers of
- * JavaScript and of WebAssembly work while code first runs, and take longer than all reads of a small
- * store.
+ * Untimed warm-up before the first round of each workload on a full store. JIT compilation of
+ * JavaScript and WebAssembly would otherwise take longer than all reads of a small store.
  */
 const WARM_MS = 150;
 
@@ -60,7 +57,7 @@ export class Runner {
   readonly #peer: Peer;
   readonly #sizes: Sizes;
   #data: Data | undefined;
-  /** What the store holds while it is open for reads and updates. */
+  /** The expected contents while the store is open for reads and updates. */
   #contents: Contents | undefined;
   #updates = 0;
   readonly #warmed = new Set<string>();
@@ -156,14 +153,14 @@ export class Runner {
     return { ...rate(ops, ms), cut: ms > this.#sizes.cellMsMax };
   }
 
-  /** The first time that this workload runs: does `work`, which is given its time. */
+  /** Runs `work` as a warm-up, the first time that this workload runs. */
   async #warm({ name }: Workload, work: (watch: Stopwatch) => Promise<unknown>): Promise<void> {
     if (this.#warmed.has(name)) return;
     this.#warmed.add(name);
     await work(new Stopwatch(WARM_MS));
   }
 
-  /** The loop once, and again until it has taken so long. */
+  /** Runs the read loop once, and repeats it until it has taken `msMin`. */
   async #repeat({ name }: Read, contents: Contents, sizes: Sizes, msMin: number) {
     const loop = READS[name] as ReadLoop;
     let [ops, ms] = [0, 0];
@@ -234,7 +231,7 @@ export class Runner {
     return { ops: 1, ms, value: ms };
   }
 
-  /** The store with all records in it, opened; the first call fills it. */
+  /** Opens the store with all records in it, filling it on the first call. */
   async #filled(): Promise<Contents> {
     if (this.#contents) return this.#contents;
     await this.finish();

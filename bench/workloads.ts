@@ -1,11 +1,11 @@
-// The workloads, after LevelDB's db_bench: what each does and how large it is.
+// The workload definitions and sizes, modeled on LevelDB's db_bench.
 
 import type { Mode } from './peer.ts';
 
 interface Common {
   readonly name: string;
   readonly doc: string;
-  /** What a result counts: operations a second, unless it says otherwise. */
+  /** The unit of the result. */
   readonly unit: Unit;
 }
 
@@ -17,7 +17,7 @@ export interface Fill extends Common {
   readonly kind: 'fill';
   readonly mode: Mode;
   readonly order: 'ascending' | 'shuffled';
-  /** Records to a transaction. */
+  /** Records per transaction. */
   readonly batch: number;
 }
 
@@ -26,7 +26,7 @@ export interface Read extends Common {
   readonly kind: 'read';
 }
 
-/** Writes into a store that holds all records; part of it may be reads. */
+/** Overwrites records in a full store, optionally mixed with reads. */
 export interface Update extends Common {
   readonly kind: 'update';
   readonly choice: 'uniform' | 'zipfian';
@@ -34,28 +34,28 @@ export interface Update extends Common {
   readonly writes: number;
 }
 
-/** Transactions that read a record and write another value to it, in a store that holds all. */
+/** Read-modify-write transactions on a full store. */
 export interface Transact extends Common {
   readonly kind: 'transact';
   readonly mode: Mode;
-  /** How many callers there are, each with one transaction under way. */
+  /** Number of concurrent callers, each with one transaction in flight. */
   readonly callers: number;
 }
 
-/** Single gets or puts from many callers at once, as a program with requests to answer makes them. */
+/** Individual gets or puts from many concurrent callers, as in a server. */
 export interface Calls extends Common {
   readonly kind: 'calls';
   readonly call: 'get' | 'put';
-  /** How many are under way. */
+  /** Number of calls in flight. */
   readonly callers: number;
 }
 
-/** Opens a store that holds all records and was closed in good order. */
+/** Opens a full store that was closed cleanly. */
 export interface Reopen extends Common {
   readonly kind: 'reopen';
 }
 
-/** What the files of a settled, closed store take, for each byte of keys and values. */
+/** Space amplification: file bytes per byte of keys and values, in a flushed and closed store. */
 export interface Space extends Common {
   readonly kind: 'space';
   /** Whether blocks are compressed, and values half zeros. */
@@ -64,15 +64,15 @@ export interface Space extends Common {
 
 export type Workload = Fill | Read | Update | Transact | Calls | Reopen | Space;
 
-/** How much is done, on one machine and in one run. */
+/** The amount of work in one run. */
 export interface Sizes {
   records: number;
-  /** Single transactions in a synced fill, each of which waits for the disk. */
+  /** Number of single-record transactions in a synced fill. */
   syncs: number;
   /** Gets in a random read, and operations in an update. */
   gets: number;
   seeks: number;
-  /** A timed loop that is not through after this time stops, and is judged by what it did. */
+  /** Time limit for a timed loop. A loop that reaches it is scored on the operations completed. */
   cellMsMax: number;
 }
 
@@ -149,12 +149,12 @@ export const WORKLOADS: readonly Workload[] = [
   read('iterate', "the store's own loop over all entries, one at a time, as programs write it"),
 ];
 
-/** One suite: where it runs, how large, and which of the workloads. */
+/** One suite: its environment, sizes and workloads. */
 export interface Plan {
   readonly suite: 'browser' | 'node';
   readonly sizes: Sizes;
   readonly workloads: readonly Workload[];
-  /** At most so many rounds unless more are asked for: what is large is slow. */
+  /** Default limit on rounds, because large suites are slow. */
   readonly roundsMax?: number;
 }
 
@@ -162,7 +162,7 @@ const SMALL = { syncs: 500, cellMsMax: 1500 };
 const LARGE = { syncs: 500, cellMsMax: 2000 };
 const LARGE_ROUNDS_MAX = 2;
 
-/** What the large suites leave out: work whose speed does not depend on how much there is. */
+/** Workloads that the large suites omit, because their speed does not depend on the data size. */
 const SMALL_ONLY = [
   ...['fillseq', 'fillsync', 'fillsync-100', 'fillsync-1000'],
   ...['rmw', 'rmw-20', 'rmwsync', 'rmwsync-20', 'get-100', 'put-100', 'iterate'],
@@ -170,7 +170,7 @@ const SMALL_ONLY = [
 const SPACE_AND_REOPEN = ['space', 'space-half', 'reopen'];
 const without = (...names: string[]) => WORKLOADS.filter(({ name }) => !names.includes(name));
 
-/** `Peer.skips` of one that runs these workloads alone. */
+/** Builds `Peer.skips` for a peer that runs only these workloads. */
 export const skipsAllBut = (names: string[], why: string): Record<string, string> =>
   Object.fromEntries(without(...names).map(({ name }) => [name, why]));
 
@@ -199,10 +199,10 @@ export const PLANS: readonly Plan[] = [
   },
 ];
 
-/** Transactions in a synced fill: fewer where each holds more. */
+/** Scales the number of transactions in a synced fill, by batch size. */
 const SYNC_SHARE: Record<number, number> = { 1: 1, 100: 0.4, 1000: 0.2 };
 
-/** How many records a fill writes. A synced one may go round the records more than once. */
+/** Returns the number of records that a fill writes. A synced fill may wrap around the data. */
 export function fillRecords(workload: Fill, sizes: Sizes): number {
   if (workload.mode === 'unsynced') return sizes.records;
   return Math.ceil(sizes.syncs * (SYNC_SHARE[workload.batch] ?? 1)) * workload.batch;

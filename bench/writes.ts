@@ -1,4 +1,4 @@
-// The timed loops that write: fills of an empty store, and updates of a full one.
+// The timed write loops: fills of an empty store, and updates of a full one.
 
 import { Random } from '../engine/base/random.ts';
 import { type Contents, check } from './contents.ts';
@@ -8,8 +8,8 @@ import type { Peer } from './peer.ts';
 import { zipfian } from './zipf.ts';
 
 /**
- * Writes the records in `order`, `batch` to a transaction.
- * @returns how many were written before time was up
+ * Writes the records in `order`, with `batch` records per transaction.
+ * @returns the number written before the time limit
  */
 export async function write(
   peer: Peer,
@@ -34,7 +34,9 @@ function putOne(peer: Peer, data: Data, index: number) {
   return peer.put(data.keys[index] as Uint8Array, data.value(index));
 }
 
-/** What an update will do, drawn beforehand: a record's number times two, plus one if it is put. */
+/**
+ * Pregenerates an update workload. Each item is the record number times two, plus one for a put.
+ */
 export function drawUpdates(
   count: number,
   records: number,
@@ -55,7 +57,7 @@ export interface Updated {
   readonly sum: number;
 }
 
-/** Puts and gets as drawn; `contents` learns what was put. */
+/** Runs the pregenerated puts and gets, and records the puts in `contents`. */
 export async function update(
   peer: Peer,
   contents: Contents,
@@ -83,7 +85,7 @@ export async function update(
   return { ops, sum };
 }
 
-/** The same by `callers` at once, each with one call under way. */
+/** Like `update`, but with `callers` concurrent callers that each have one call in flight. */
 export async function updateAtOnce(
   peer: Peer,
   contents: Contents,
@@ -108,8 +110,9 @@ export async function updateAtOnce(
 }
 
 /**
- * Reads and changes the records `drawn`, each in a transaction; `contents` learns what was put.
- * @returns how many were committed before time was up
+ * Updates each record in `drawn` with a read-modify-write transaction, and records it in
+ * `contents`.
+ * @returns the number committed before the time limit
  */
 export async function transact(
   peer: Peer,
@@ -138,7 +141,7 @@ export async function transact(
   return committed;
 }
 
-/** What the reads of an update must have tasted, given the contents before it. */
+/** Returns the expected checksum of an update workload's reads, given the initial contents. */
 export function tastesOf(before: Contents, drawn: Uint32Array): number {
   let sum = 0;
   for (const operation of drawn) {

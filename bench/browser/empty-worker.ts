@@ -1,3 +1,3 @@
-// A worker that does nothing but answer.
+// A worker that only replies, used as the baseline for worker startup time.
 
 self.onmessage = () => self.postMessage(undefined);

@@ -1,7 +1,7 @@
-// Chromium as a host: one page, and a dedicated worker for each peer.
+// Hosts the browser suite in Chromium, with one page and a dedicated worker for each peer.
 //
-// The profile is a new folder on the disk, opened as a persistent context. Playwright's
-// ordinary contexts keep their storage elsewhere, and their files are some 20 times slower.
+// The profile is a new on-disk directory, opened as a persistent context. Playwright's ordinary
+// contexts use different storage, whose files are about 20 times slower.
 
 import { createReadStream, mkdirSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
@@ -23,13 +23,13 @@ const TYPES: Record<string, string> = {
   '.data': 'application/octet-stream',
 };
 
-/** An isolated page has a clock with steps of 5 us; others have 100. */
+/** Cross-origin isolation improves the clock's resolution from 100 us to 5 us. */
 const ISOLATED = [
   ['cross-origin-opener-policy', 'same-origin'],
   ['cross-origin-embedder-policy', 'require-corp'],
 ] as const;
 
-/** @param debugPort where a profiler may attach; none if it is not given. */
+/** @param debugPort an optional port for attaching a profiler */
 export async function openHost(
   folder: string,
   wanted?: string[],
@@ -49,12 +49,12 @@ export async function openHost(
 
 export interface OpenPage {
   readonly page: Page;
-  /** Of Chromium. */
+  /** The Chromium version. */
   readonly version: string;
   close(): Promise<void>;
 }
 
-/** Builds one of this folder's pages, and opens it. */
+/** Builds and opens one of the pages in this directory. */
 export async function openPage(
   folder: string,
   name: string,

@@ -1,4 +1,4 @@
-// Parts of an opening, timed in a worker that runs already.
+// Times the phases of opening a database, in a worker that is already running.
 
 import { opfsFiles, Store } from '../../engine/index.ts';
 
@@ -14,7 +14,7 @@ interface SyncFileHandle extends FileSystemFileHandle {
   createSyncAccessHandle(): Promise<{ close(): void }>;
 }
 
-/** Opens all files of the database, and does nothing with them. */
+/** Times opening the database's files without reading them. */
 async function openBare({ name }: Task): Promise<number> {
   const beganMs = performance.now();
   const origin = await navigator.storage.getDirectory();

@@ -1,5 +1,5 @@
-// The page of ../opening.ts: `measureOpening(records, rounds)` opens a database again and again, and in
-// turn with that only parts of what an opening does.
+// The page for ../opening.ts. `measureOpening(records, rounds)` repeatedly opens a database,
+// alternating with measurements of the individual phases.
 
 import { startWorker } from '../../engine/api/worker/start-worker.ts';
 import { open, opfsFiles } from '../../engine/index.ts';
@@ -9,7 +9,7 @@ import type { Part } from './opening-worker.ts';
 
 const NAME = 'bench-opening';
 const BATCH = 1000;
-/** Chromium ends a worker, and closes files, a moment after it was told to. */
+/** Chromium terminates workers and closes files asynchronously, so wait between measurements. */
 const REST_MS = 100;
 
 const keyOf = (index: number) => String(index).padStart(16, '0');
@@ -29,7 +29,7 @@ async function fill(records: number): Promise<void> {
   await db.close();
 }
 
-/** Until it answers for the first time; then it is ended. */
+/** Returns the time from starting a worker to its first response, then terminates it. */
 async function firstAnswer(start: () => Worker, question: unknown): Promise<number> {
   const beganMs = performance.now();
   const worker = start();
@@ -67,7 +67,7 @@ async function measureOpening(records: number, rounds: number): Promise<Record<s
   const empty = () => new Worker(new URL('./empty-worker.ts', import.meta.url), { type: 'module' });
   const parts: Record<string, () => Promise<number>> = {
     [OPENING.emptyWorker]: () => firstAnswer(empty, undefined),
-    // There is no open database, and it says so.
+    // The worker responds with an error, because no database is open.
     [OPENING.engineWorker]: () => firstAnswer(startWorker, [{ id: 1, call: 'stats' }]),
     [OPENING.files]: () => inWorker(running, 'bare handles'),
     [OPENING.store]: () => inWorker(running, 'store'),

@@ -1,4 +1,4 @@
-// One peer in a dedicated worker, which is called like it.
+// A dedicated worker that runs one peer, selected by the worker's name.
 
 import { type Answerer, answerer, type Request } from '../answer.ts';
 import { BROWSER_PEERS } from '../peers/browser.ts';
@@ -11,7 +11,7 @@ async function start(name: string): Promise<Answerer> {
   return answerer(await make(), memory);
 }
 
-/** Chromium tells a worker how large its own heap is, if it may. */
+/** Returns the worker's heap size, if Chromium exposes it. */
 function memory() {
   const { memory: known } = performance as { memory?: { usedJSHeapSize: number } };
   return known ? { heapBytes: known.usedJSHeapSize } : {};

@@ -1,4 +1,4 @@
-// One round of one row: `node child.ts PART ROW` prints one number.
+// Runs one round of one microbenchmark: `node child.ts PART ROW` prints one number.
 
 import { crc32 as zlibCrc32 } from 'node:zlib';
 import sdsl from 'js-sdsl';
@@ -17,12 +17,12 @@ const BTree = (btree as unknown as { default: typeof btree }).default;
 
 async function main(part: string, row: string): Promise<number> {
   if (part === MEMORY_WAIT) return memoryWaitNs(Number(/\d+/.exec(row)?.[0]));
-  // Loaded late: the other parts need no stores.
+  // Imported lazily, because the other parts need no stores.
   if (part === AFTER_DELETED) return (await import('./deleted.ts')).scanAfterDeletedUs(row);
   if (part.startsWith('crc32')) return crcSpeed(row);
   if (part.startsWith('varints')) return varintSpeed(row);
   const count = Number(/\d+/.exec(part)?.[0]);
-  insertSpeed(row, 20_000); // compiles the code
+  insertSpeed(row, 20_000); // warms up the JIT compiler
   globalThis.gc?.();
   return insertSpeed(row, count);
 }
@@ -84,7 +84,7 @@ function varintSpeed(row: string): number {
   return count / 1000 / (performance.now() - startMs);
 }
 
-/** Takes the records one after the other. */
+/** A sorted structure into which records are inserted one at a time. */
 interface Sorted {
   insert(nth: number): void;
   readonly size: number;
@@ -104,9 +104,9 @@ function insertSpeed(row: string, count: number): number {
 const RECORD_BYTES = KEY_BYTES + VALUE_BYTES;
 
 /**
- * Records as a store is handed them: bytes, one after the other, that are its own only until the
- * call returns. They lie in the order they come, random in their keys: what is measured is the
- * structure, and not how long it takes to find a million small arrays in memory.
+ * Input records as a store receives them: bytes that are valid only until the call returns. They
+ * have random keys but are contiguous in arrival order, so that the benchmark measures the
+ * structure rather than cache misses on a million small arrays.
  */
 class Arrival {
   readonly bytes: Buffer<ArrayBuffer>;
@@ -122,7 +122,7 @@ class Arrival {
     }
   }
 
-  /** Key and value of each record as arrays of their own, for structures that keep references. */
+  /** Returns each key and value as a separate array, for structures that keep references. */
   views(): { key: Uint8Array; value: Uint8Array }[] {
     return Array.from({ length: this.count }, (_, nth) => {
       const at = nth * RECORD_BYTES;
@@ -131,19 +131,19 @@ class Arrival {
     });
   }
 
-  /** The key as a string of its bytes, by the fastest call for keys of any length. */
+  /** Returns the key as a Latin-1 string, using the fastest method that works for any length. */
   keyText(nth: number): string {
     const at = nth * RECORD_BYTES;
     return (this.bytes as unknown as Latin1).latin1Slice(at, at + KEY_BYTES);
   }
 }
 
-/** `toString('latin1')` calls this after looking at its arguments. */
+/** The internal method that `toString('latin1')` calls after checking its arguments. */
 interface Latin1 {
   latin1Slice(start: number, end: number): string;
 }
 
-/** Where structures that have no memory of their own put values: chunks that are never moved. */
+/** Value storage in fixed chunks, for structures that have no arena of their own. */
 class ValueLog {
   #chunk = new Uint8Array(1 << 20);
   readonly #chunks = [this.#chunk];
@@ -167,7 +167,7 @@ class ValueLog {
 
 const compareStrings = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);
 
-/** By row, as in parts.ts. */
+/** Keyed by the row names in parts.ts. */
 const STRUCTURES: Record<string, (arrival: Arrival) => Sorted> = {
   [OURS]: memtable,
   'sorted-btree (copies key and value)': (arrival) => {
@@ -231,7 +231,7 @@ function memtable({ bytes }: Arrival): Sorted {
   };
 }
 
-/** What no sorted structure that copies can be faster than. */
+/** Only copies the records, which gives an upper bound for any structure that copies. */
 function copiesAlone(arrival: Arrival): Sorted {
   const values = new ValueLog();
   const keys = new Uint8Array(arrival.count * KEY_BYTES);

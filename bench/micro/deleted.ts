@@ -1,4 +1,4 @@
-// A scan that begins where much was deleted, as that of a queue does: by promises, as a program calls it.
+// Measures a scan that starts in a range of deleted keys, as in a queue, through the promise API.
 
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -15,7 +15,7 @@ const TIMED_MS = 500;
 
 const keyOf = (index: number) => String(index).padStart(KEY_BYTES, '0');
 
-/** Microseconds for the first ten entries behind those that were deleted; `row` says how many, and where. */
+/** Returns the microseconds to read ten entries after the deleted keys that `row` describes. */
 export async function scanAfterDeletedUs(row: string): Promise<number> {
   const deleted = Number(/\d+/.exec(row)?.[0]);
   const folder = mkdtempSync(join(tmpdir(), 'ferrisdb-deleted-'));

@@ -1,16 +1,16 @@
-// How long the processor waits for memory when it can't know the place before: what each step of a
-// search costs that leaves its caches.
+// Measures memory latency for unpredictable addresses, which is the cost of each search step that
+// misses the CPU caches.
 
 import { Random } from '../../engine/base/random.ts';
 
 const LINE_WORDS = 16;
 const STEPS = 2_000_000;
 
-/** Nanoseconds for each step of a walk through so many mebibytes. */
+/** Returns the nanoseconds per step of a pointer chase through `mebibytes` of memory. */
 export function memoryWaitNs(mebibytes: number): number {
   const next = new Int32Array(mebibytes << 18);
   const random = new Random(1);
-  // Each line goes in after a random one of those before: one round through all of them.
+  // Insert each cache line after a random earlier one, forming a single cycle through all lines.
   for (let line = LINE_WORDS; line < next.length; line += LINE_WORDS) {
     const before = random.below(line / LINE_WORDS) * LINE_WORDS;
     next[line] = next[before] as number;

@@ -1,8 +1,8 @@
-// The small parts that are measured, and what each row of a part is called.
+// The list of microbenchmarks, and the names of their rows.
 
 export const OURS = 'memtable (copies key and value)';
 
-/** What the memtable is judged by: structures that keep as little of the caller's as it does. */
+/** The structures that the memtable is compared with. Like the memtable, they copy their input. */
 export const RIVALS: readonly string[] = [
   'sorted-btree (copies key and value)',
   'js-sdsl OrderedMap (copies key and value)',

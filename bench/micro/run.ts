@@ -1,5 +1,5 @@
-// Small parts by themselves, in Node. Each round of each part is a new process, so that no
-// part's compiled code or garbage gets in another's way, and rounds go round as in measure.ts.
+// Runs the microbenchmarks in Node.js. Each round uses a new process, so that JIT state and garbage
+// do not carry over. Rounds are interleaved as in measure.ts.
 
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';

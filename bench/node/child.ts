@@ -1,4 +1,4 @@
-// One peer in a process of its own: `fork(child.ts, [peer, directory])`.
+// The child process that runs one peer: `fork(child.ts, [peer, directory])`.
 
 import { answerer, type Request } from '../answer.ts';
 import { NODE_PEERS } from '../peers/node.ts';

@@ -1,10 +1,10 @@
-// How many bytes the files in a directory take.
+// Measures the disk use of a directory in Node.js.
 
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Footprint } from '../peer.ts';
 
-/** All files in and below `directory`; nothing when it isn't there. */
+/** Totals the files under `directory`. A missing directory counts as empty. */
 export async function directoryFootprint(directory: string): Promise<Footprint> {
   let files = 0;
   let bytes = 0;
@@ -18,5 +18,5 @@ export async function directoryFootprint(directory: string): Promise<Footprint> 
   return { files, bytes };
 }
 
-/** Undefined for a file that a store's own thread has deleted meanwhile. */
+/** Returns undefined if a store's background thread has deleted the file. */
 const sizeOf = (path: string) => statSync(path, { throwIfNoEntry: false })?.size;

@@ -1,4 +1,4 @@
-// Node as a host: a child process for each peer, alive through all rounds.
+// Hosts the Node.js suite, with one child process per peer that persists across rounds.
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
@@ -9,7 +9,7 @@ import { NODE_PEERS } from '../peers/node.ts';
 
 const CHILD = new URL('./child.ts', import.meta.url);
 
-/** @param debugPort where a profiler may attach to the first peer; none if it is not given. */
+/** @param debugPort an optional port for attaching a profiler to the first peer */
 export async function openHost(
   folder: string,
   wanted?: string[],

@@ -1,5 +1,5 @@
-// What the stores with the interface of abstract-level have in common: batches as arrays, and
-// iterators that fetch a thousand entries at a time. Keys and values are byte arrays.
+// The base adapter for abstract-level stores. It uses array batches, iterators that fetch 1,000
+// entries at a time, and binary keys and values.
 
 import type { AbstractLevel } from 'abstract-level';
 import type { Data } from '../data.ts';

@@ -1,6 +1,6 @@
-// FerrisDB with a block cache in which all records have room. Stores that map their files into memory
-// read them there, however small their own cache is; this shows what the same memory does for ours.
-// In no ratio.
+// FerrisDB with a block cache large enough for all records. Memory-mapped stores read from the OS
+// page cache regardless of their own cache size, and this peer shows FerrisDB with the same
+// advantage. It is excluded from ratios.
 
 import type { FilesSource } from '../../engine/index.ts';
 import type { Footprint } from '../peer.ts';

@@ -1,4 +1,4 @@
-// As much of better-sqlite3 as is used; it brings no types of its own.
+// Types for the parts of better-sqlite3 used here. The package includes none.
 
 declare module 'better-sqlite3' {
   type Value = Uint8Array | number | undefined;
@@ -7,9 +7,9 @@ declare module 'better-sqlite3' {
     run(...values: Value[]): unknown;
     get(...values: Value[]): unknown;
     all(...values: Value[]): unknown[];
-    /** Rows are their first column. */
+    /** Returns only the first column of each row. */
     pluck(): this;
-    /** Rows are arrays. */
+    /** Returns rows as arrays. */
     raw(): this;
   }
 

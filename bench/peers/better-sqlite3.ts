@@ -1,7 +1,7 @@
 // SQLite in Node, through better-sqlite3: synchronous calls into C.
 //
-// Table, pragmas and statements are those of the builds for browsers. Statements are prepared
-// once; a scan reads a thousand rows a call, which is faster here than stepping through them.
+// The schema, pragmas and statements match the browser builds. Statements are prepared once. Scans
+// fetch 1,000 rows per call, which is faster here than stepping row by row.
 
 import { mkdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -15,7 +15,7 @@ const PAGE_RECORDS = 1000;
 
 type Row = [key: Buffer, value: Buffer];
 
-/** It takes a numbered parameter for a named one. */
+/** Rewrites `?1` as `?`, because better-sqlite3 treats numbered parameters as named ones. */
 const ordinal = (sql: string) => sql.replaceAll(/\?\d/g, '?');
 
 export class BetterSqlite implements Peer {

@@ -1,13 +1,13 @@
-// The interface of Level over IndexedDB. A batch is one transaction, a put or a get one each:
-// it has no way to put several gets into one. Its transactions leave their durability to the
-// browser, which is `relaxed` in Chromium, so it has no synced writes.
+// browser-level: the Level API over IndexedDB. Each batch, put or get is one transaction, and gets
+// cannot share one. It uses the browser's default durability, which is `relaxed` in Chromium, so it
+// has no synced mode.
 
 import { BrowserLevel } from 'browser-level';
 import { deleteDB } from 'idb';
 import { AbstractLevelPeer, type Database } from './abstract-level.ts';
 
 const NAME = 'bench-level';
-const PREFIX = 'level-js-'; // its own default
+const PREFIX = 'level-js-'; // browser-level's default prefix
 
 export class Browser extends AbstractLevelPeer {
   readonly settings = { unsynced: "the browser's default durability", synced: 'it has none' };

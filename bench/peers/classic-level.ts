@@ -1,8 +1,9 @@
-// LevelDB, through classic-level: our nearest relative, in C++ with a thread that compacts.
+// LevelDB through classic-level: the design closest to FerrisDB, in C++ with a compaction thread.
 //
-// Its own block and write buffer sizes (4 KiB and 4 MiB, as ours), compression only where it is
-// asked for, our cache size, and a bloom filter, which it has by default. Each write is awaited before the next. Gets are synchronous,
-// which is its fastest way for data in cache; scans fetch a thousand entries at a time.
+// It uses its default block size, write buffer size (4 KiB and 4 MiB, as in FerrisDB) and Bloom
+// filter, with the shared cache size and compression only on request. Each write is awaited before
+// the next. Gets are synchronous, which is fastest for cached data. Scans fetch 1,000 entries at a
+// time.
 
 import { rmSync } from 'node:fs';
 import { ClassicLevel } from 'classic-level';

@@ -1,6 +1,5 @@
-// FerrisDB with files whose appends are never lazy: each of its writes goes to the browser by
-// itself, as those of SQLite do. It shows what docs/decisions/0014 is worth, and what would be
-// without it. In no ratio.
+// FerrisDB with lazy appends disabled, so that each write reaches the browser separately, as
+// SQLite's writes do. It measures the benefit of docs/decisions/0014, and is excluded from ratios.
 
 import type { FilesSource, Volume } from '../../engine/index.ts';
 import type { Footprint } from '../peer.ts';
@@ -18,7 +17,7 @@ export class EachWrite extends Ferris {
   }
 }
 
-/** `source`, with appends that don't wait. */
+/** Wraps `source` so that appends are written immediately. */
 function eachWrite(source: FilesSource): FilesSource {
   const mount = async (): Promise<Volume> => {
     const volume = await source.mount();

@@ -1,5 +1,5 @@
-// FerrisDB behind Level's interface, in this thread: what a program written for Level gets.
-// Shown, but in no ratio: the calls are Level's, and so is much of their cost.
+// FerrisDB through the Level API, in the calling thread. It is excluded from ratios, because much
+// of its cost is in the Level layer.
 
 import { FerrisLevel, type LevelLocation } from '../../engine/level.ts';
 import { CACHE_BYTES } from '../cache.ts';

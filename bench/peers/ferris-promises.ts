@@ -1,5 +1,5 @@
-// FerrisDB as programs use it: the promised interface. From a page the store is in a worker of its
-// own, and every call a message; the other stores send no messages here.
+// FerrisDB through its promise API, as applications use it. From a page, the store runs in a worker
+// and every call is a message, an overhead that the other stores do not have here.
 
 import { type Database, type FilesSource, open } from '../../engine/index.ts';
 import type { Data } from '../data.ts';

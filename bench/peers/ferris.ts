@@ -1,7 +1,7 @@
-// FerrisDB: its synchronous core, in the thread that measures. Default options but for sync.
+// FerrisDB's synchronous core, in the measuring thread, with default options except for sync.
 //
-// What waits in the background (flushes, compactions, refilling the pool of files) is done
-// between writes, a slice at a time, as a driver must, and its time counts. Scans give views, as gets do.
+// Background work (flushes, compactions and refilling the file pool) runs in slices between writes,
+// as a driver would run it, and is included in the time. Scans and gets return views.
 
 import {
   Batch,
@@ -75,8 +75,8 @@ export class Ferris implements Peer {
   }
 
   /**
-   * Callers that commit in one turn share a sync, as they do behind `db.transact`. Without one there
-   * is nothing to wait for.
+   * Commits in the same event-loop tick share one sync, as they do in `db.transact`. Unsynced
+   * commits have nothing to wait for.
    */
   transact(key: Uint8Array, change: (value: Uint8Array) => Uint8Array): Maybe<void> {
     const transaction = new StoreTransaction(this.#store, this.#committer);

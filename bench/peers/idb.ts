@@ -1,10 +1,9 @@
 // IndexedDB, through `idb`. One object store with binary keys.
 //
-// A transaction per write, its durability `relaxed` (handed to the operating system)
-// or `strict` (flushed to the disk). The put is not awaited by itself, only the
-// transaction, and `commit` is called at once, which saves a turn. Reads share one
-// transaction. Scans use getAllRecords, which fetches keys and values in one request, a
-// thousand at a time; older browsers need two.
+// Each write is one transaction, with durability `relaxed` (written to the OS) or `strict` (flushed
+// to disk). Only the transaction is awaited, not the put, and `commit` is called immediately, which
+// saves an event-loop tick. Reads share one transaction. Scans use getAllRecords to fetch 1,000
+// keys and values per request. Older browsers need two requests.
 
 import { deleteDB, type IDBPDatabase, type IDBPTransaction, openDB } from 'idb';
 import type { Data } from '../data.ts';
@@ -93,7 +92,7 @@ export class Idb implements Peer {
     }
   }
 
-  /** A cursor, which is the loop that IndexedDB has. */
+  /** Iterates with a cursor, which is IndexedDB's iteration API. */
   async iterate(visit: Visit): Promise<void> {
     for await (const { key, value } of this.#reading.objectStore(STORE).iterate())
       visit(new Uint8Array(key as ArrayBuffer), value);
@@ -126,7 +125,7 @@ export class Idb implements Peer {
     return deleteDB(this.#name);
   }
 
-  /** Browsers say what an origin takes, deleted databases included, and not what one database does. */
+  /** Unavailable: browsers report usage only per origin, including deleted databases. */
   async footprint(): Promise<undefined> {}
 
   facts(): string {

@@ -1,8 +1,8 @@
 // LMDB, through lmdb-js: a memory-mapped copy-on-write B-tree, in C.
 //
-// Unsynced it runs with noSync. Synced it commits with a flush before the call returns
-// (overlappingSync would return first and flush later). Binary keys and values; a get
-// returns a view of memory that is used again, its fastest way.
+// Unsynced mode uses noSync. Synced mode flushes before the commit returns, whereas overlappingSync
+// would return first. Keys and values are binary, and gets use the fastest method, which returns a
+// view of a reused buffer.
 
 import { rmSync } from 'node:fs';
 import { open, type RootDatabase } from 'lmdb';
@@ -44,7 +44,7 @@ export class Lmdb implements Peer {
     });
   }
 
-  /** Callers that overlap share a commit, and its flush, when they don't insist on an answer at once. */
+  /** Concurrent transactions share a commit and its flush when they use the asynchronous API. */
   transact(key: Uint8Array, change: (value: Uint8Array) => Uint8Array): Maybe<void> {
     const run = (): void => {
       this.#db.put(key, change(this.#db.getBinary(key) as Uint8Array) as Buffer);

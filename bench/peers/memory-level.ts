@@ -1,6 +1,6 @@
-// The interface of Level over a red-black tree in memory. It writes no file: it is here to show
-// what the others pay for keeping their promise. Closing it keeps the tree, so that it can be
-// checked; it can't be opened from a file, nor take space in one.
+// memory-level: the Level API over an in-memory red-black tree. It writes no files, so it shows
+// what persistence costs the other stores. Closing it keeps the tree for verification. The reopen
+// and space workloads do not apply.
 
 import { MemoryLevel } from 'memory-level';
 import type { Maybe } from '../peer.ts';

@@ -1,8 +1,9 @@
-// No store at all: what a workload costs when nothing has to be searched, sorted or merged. In no ratio.
+// A baseline with no searching, sorting or merging. It is excluded from ratios.
 //
-// The keys of the benchmark are numbers, so a record's place in one array can be reckoned. What is
-// left no store of this language can spare: a batch is copied, summed and appended to a file; a get
-// reads its key and hands out a view, or asks the system where the cache has no room for the record.
+// Benchmark keys are numbers, so a record's position in an array can be computed directly. The
+// remaining work is unavoidable for any JavaScript store: a batch is copied, checksummed and
+// appended to a file, and a get returns a view, or reads the file if the record does not fit in the
+// cache.
 
 import { crc32 } from '../../engine/base/crc32.ts';
 import type { File } from '../../engine/env/files.ts';

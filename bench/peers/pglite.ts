@@ -1,11 +1,13 @@
 // PGlite: PostgreSQL compiled for the browser, on its pool of OPFS access handles.
 //
-// Single statements are prepared once by name and executed with literals, twice as fast here as its
-// `query` with parameters, which prepares anew each time; a batch is one INSERT of many rows, ten
-// times as fast as one each. It runs without fsync inside and flushes its files after each
-// query; with `relaxedDurability` it does not wait for that. (With synchronous_commit=off as well the
-// end of the page would lose writes, which is less than our unsynced mode promises.)
-// shared_buffers is our cache size.
+// Single statements are prepared once by name and executed with literals. That is twice as fast
+// here as `query` with parameters, which prepares on every call. A batch is one multi-row INSERT,
+// which is ten times as fast as one INSERT per row.
+//
+// PGlite runs without fsync and flushes its files after each query. With `relaxedDurability` it
+// does not wait for that flush. synchronous_commit stays on, because otherwise closing the page
+// would lose writes, a weaker guarantee than FerrisDB's unsynced mode. shared_buffers is the shared
+// cache size.
 
 import { PGlite } from '@electric-sql/pglite';
 import { CACHE_BYTES } from '../cache.ts';
@@ -92,8 +94,9 @@ export class Pglite implements Peer {
   }
 
   /**
-   * Its `close` begins a round of upkeep and, with relaxedDurability, doesn't wait for it nor for
-   * earlier ones, which then open files of a closed store. So one is awaited, and the last left out.
+   * With relaxedDurability, PGlite's `close` starts a file sync and waits for neither it nor
+   * earlier ones, which then open files of a closed store. This awaits one sync and skips the
+   * last.
    */
   async close(): Promise<void> {
     const { fs } = this.#db as unknown as { fs: { syncToFs(relaxed?: boolean): Promise<void> } };
@@ -109,7 +112,7 @@ export class Pglite implements Peer {
     await this.#db.close();
   }
 
-  /** Creating a cluster takes seconds, so it is kept, and the table dropped. */
+  /** Drops the table but keeps the database cluster, which takes seconds to create. */
   async destroy(): Promise<void> {
     if (!this.#exists) return;
     await this.open('synced');
@@ -127,7 +130,7 @@ export class Pglite implements Peer {
   }
 }
 
-/** Bytes as PostgreSQL reads them in a statement. */
+/** Formats bytes as a PostgreSQL bytea literal. */
 const literal = (bytes: Uint8Array) => `'\\x${hex(bytes)}'`;
 
 const DIGITS = Array.from({ length: 256 }, (_, byte) => byte.toString(16).padStart(2, '0'));

@@ -1,4 +1,4 @@
-// As much of @nxtedition/rocksdb as is used; it brings no types of its own.
+// Types for the parts of @nxtedition/rocksdb used here. The package includes none.
 
 declare module '@nxtedition/rocksdb' {
   interface WriteOptions {

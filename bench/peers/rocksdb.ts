@@ -1,11 +1,10 @@
-// RocksDB, through @nxtedition/rocksdb: the package that is kept up and has a binary for Linux and
-// macOS. (The package called `rocksdb` dates from 2022 and ends Node 26 with "free(): invalid
-// pointer".)
+// RocksDB through @nxtedition/rocksdb, a maintained binding with Linux and macOS binaries. (The
+// `rocksdb` package dates from 2022 and crashes Node 26 with "free(): invalid pointer".)
 //
-// Its own defaults: 64 MiB memtables, which nothing here fills but the million records, and
-// compaction by its own threads. Our cache size. Compression of blocks only where it is asked for, of
-// the log never. The synchronous calls that the binding has for gets, batches and iterators save
-// the way through a thread pool, which costs more than the work.
+// It uses RocksDB's defaults: background compaction threads, and 64 MiB memtables, which only the
+// million-record suite fills. The cache has the shared size. Blocks are compressed only on request,
+// and the log never is. Gets, batches and iterators use the binding's synchronous calls, because
+// the thread pool costs more than the operations themselves.
 
 import { rmSync } from 'node:fs';
 import { RocksLevel } from '@nxtedition/rocksdb';
@@ -81,7 +80,7 @@ export class Rocks implements Peer {
 
   endReads(): void {}
 
-  /** The binding can't ask for a flush; opening it again writes the log's entries to tables. */
+  /** The binding has no flush call, but reopening writes the log's entries to tables. */
   async settle(): Promise<void> {
     await this.#db.close();
     await this.open('unsynced', this.#compress);

@@ -1,11 +1,11 @@
 // SQLite's own build for browsers, on its fastest file system: opfs-sahpool, a pool of
 // sync access handles in the worker.
 //
-// One WITHOUT ROWID table, so that a record is in one B-tree and not two. The write-ahead
-// log is used where this VFS has it, which needs the exclusive locking mode. Statements
-// are prepared once and driven by the module's raw exports, without the conversions of its
-// JavaScript layers; keys and values are copied into memory that stays allocated, and read
-// where they lie in the module's memory. That is two to three times as fast as its `oo1` API.
+// It uses one WITHOUT ROWID table, so each record is in one B-tree rather than two. WAL mode is
+// used if this VFS supports it, which requires exclusive locking. Statements are prepared once and
+// called through the module's raw exports, bypassing the JavaScript wrappers. Keys and values are
+// copied into preallocated memory and read in place. That is two to three times as fast as the
+// `oo1` API.
 
 import sqlite3InitModule, { type Sqlite3Static } from '@sqlite.org/sqlite-wasm';
 import { type Data, KEY_BYTES, VALUE_BYTES } from '../data.ts';
@@ -21,7 +21,7 @@ type Database = InstanceType<Pool['OpfsSAHPoolDb']>;
 type Statement = ReturnType<Database['prepare']>;
 type Names = keyof typeof SQL;
 
-/** The functions of the C interface that the hot paths call, on plain addresses. */
+/** The C API functions that the hot paths call, with raw addresses as arguments. */
 interface Exports {
   sqlite3_bind_blob(statement: number, index: number, at: number, length: number, free: 0): number;
   sqlite3_step(statement: number): number;
@@ -82,7 +82,7 @@ export class SqliteWasm implements Peer {
     this.#run(this.#statements.begin);
   }
 
-  /** The view holds until the next get or put, which resets the statement. */
+  /** The view is valid until the next get or put, which resets the statement. */
   get(key: Uint8Array): Uint8Array | undefined {
     const statement = this.#statements.get;
     this.#c.sqlite3_reset(statement);

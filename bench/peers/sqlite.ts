@@ -1,4 +1,4 @@
-// What all SQLite builds are told to do.
+// The schema, pragmas and statements shared by all SQLite builds.
 
 import { CACHE_BYTES } from '../cache.ts';
 import type { Mode } from '../peer.ts';

@@ -1,4 +1,4 @@
-// What the benchmark uses of wa-sqlite, whose own declarations cover none of these files.
+// Types for the wa-sqlite files used here, which the package's own declarations do not cover.
 
 declare module 'wa-sqlite/dist/wa-sqlite.mjs' {
   const createModule: (options: { locateFile: () => string }) => Promise<object>;

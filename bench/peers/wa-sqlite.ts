@@ -1,7 +1,6 @@
-// wa-sqlite (the fork that PowerSync maintains), the synchronous build, on its
-// AccessHandlePoolVFS, which works in every browser and was level with OPFSCoopSyncVFS.
-// Table, pragmas and statements are those of sqlite-wasm.ts. Its interface answers with
-// promises even where nothing waits.
+// The synchronous build of wa-sqlite (the PowerSync fork) on AccessHandlePoolVFS, which works in
+// every browser and measured as fast as OPFSCoopSyncVFS. The schema, pragmas and statements match
+// sqlite-wasm.ts. Its API returns promises even for synchronous operations.
 
 import createModule from 'wa-sqlite/dist/wa-sqlite.mjs';
 import moduleUrl from 'wa-sqlite/dist/wa-sqlite.wasm?url';

@@ -1,4 +1,4 @@
-// One measurement of the simulator. Its argument is a call, and what it prints the answer, as JSON.
+// Runs one simulator measurement. The argument names the call, and the result is printed as JSON.
 
 import { clusterTraffic, costOf, type Listener, LOADS } from '../../scripts/sim/bench-cluster.ts';
 import { databaseTraffic, timesRealTime } from '../../scripts/sim/bench-database.ts';
@@ -12,7 +12,7 @@ const DATABASE_SECONDS = 20;
 const MEASUREMENTS = {
   cluster: (load: keyof typeof LOADS, listener: Listener) =>
     1 / leastOf(CLUSTER_ROUNDS, () => costOf(LOADS[load], listener).seconds),
-  /** @param engine the address of an engine's folder: today's, or an earlier one */
+  /** @param engine the URL of the engine directory to measure, current or historical */
   async database(engine: string) {
     const { databaseWorld } = await import(`${engine}/sim/database-world.ts`);
     return timesRealTime(DATABASE_ROUNDS, DATABASE_SECONDS, databaseWorld);

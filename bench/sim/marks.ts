@@ -1,4 +1,4 @@
-// The simulator's marks, each beside the limit that the same run measured (scripts/sim/floor.ts).
+// The simulator's performance targets, each with a bound from the same run (scripts/sim/floor.ts).
 
 import type { SimSpeeds } from './run.ts';
 
@@ -8,7 +8,7 @@ export interface SimMark {
   readonly bound: 'at least' | 'at most';
   readonly wanted: number;
   readonly reached: number;
-  /** What is reached by servers that don't think, or with events that are made and dropped. */
+  /** The bound: the result with no-op servers, or with events that are created and discarded. */
   readonly limit: number;
   readonly passed: boolean;
 }
@@ -23,7 +23,7 @@ export function judgeSim(speeds: SimSpeeds): SimResult {
   return { ...speeds, marks };
 }
 
-/** How many percent more time a run takes at `speed` than at `silent`. */
+/** Returns the extra run time at `speed` compared with `silent`, as a percentage. */
 export const percentMore = (silent: number, speed: number): number => (silent / speed - 1) * 100;
 
 function judgeBusy({ silent, floor }: SimSpeeds['busy']): SimMark {

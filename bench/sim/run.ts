@@ -1,7 +1,7 @@
-// The simulator: how many seconds of virtual time pass in one of the processor.
+// Measures the simulator's speed, in seconds of virtual time per second of CPU time.
 //
-// Each measurement is a new process. V8 decides once whether the objects that a line makes will live
-// long, so a run that drops its events would slow down the next one that keeps them.
+// Each measurement uses a new process. V8 makes its pretenuring decision once per allocation site,
+// so a run that discards events would slow down a later run that keeps them.
 
 import { execFileSync, spawnSync } from 'node:child_process';
 import { fileURLToPath, pathToFileURL } from 'node:url';
@@ -17,17 +17,17 @@ const ROOT = new URL('../../', import.meta.url);
 const FIRST_COMMIT = '400e6adeb42d036c0ef03b4ac3d4c68e1d52b254';
 const ARCHIVE_BYTES_MAX = 64 << 20;
 
-/** All speeds are times real time. */
+/** All speeds are multiples of real time. */
 export interface SimSpeeds {
-  /** Five servers with little to do. */
+  /** Five servers under light load. */
   readonly calm: readonly { load: string; silent: number; recorded: number }[];
-  /** Five servers with 100 writes a second. */
+  /** Five servers at 100 writes per second. */
   readonly busy: Record<Listener, number> & { floor: Floor };
-  /** 100 transactions a second. `first` is absent in a checkout without its history. */
+  /** 100 transactions per second. `first` is absent in a checkout without Git history. */
   readonly database: { today: number; first?: number | undefined; floor: Floor };
 }
 
-/** @param folder where the engine of the first commit may be put */
+/** @param folder a scratch directory for the engine at FIRST_COMMIT */
 export function runSim(rounds: number, folder: string): SimSpeeds {
   process.stderr.write('sim ');
   const calm = (['idle', '10 writes a second'] as const).map((load) => ({
@@ -46,7 +46,7 @@ export function runSim(rounds: number, folder: string): SimSpeeds {
   return { calm, busy, database };
 }
 
-/** The listeners take turns, as the stores do in measure.ts. */
+/** Measures the listeners in interleaved rounds, as measure.ts does for stores. */
 function busySpeeds(rounds: number): Record<Listener, number> {
   const each = (speed: (listener: Listener) => number) => ({
     silent: speed('silent'),
@@ -59,7 +59,7 @@ function busySpeeds(rounds: number): Record<Listener, number> {
   return each((listener) => median(all.map((speeds) => speeds[listener])));
 }
 
-/** Takes it out of the history: a speed that was noted then would be another machine's. */
+/** Extracts the engine at FIRST_COMMIT from Git, so that both versions run on this machine. */
 function firstEngine(folder: string): string | undefined {
   const args = ['archive', FIRST_COMMIT, 'engine', 'package.json'];
   const { status, stdout } = spawnSync('git', args, { cwd: ROOT, maxBuffer: ARCHIVE_BYTES_MAX });

@@ -1,4 +1,4 @@
-// The simulator's results as tables: the report prints them, and the page shows the same.
+// Formats the simulator's results as tables, for both the report and the Benchmarks page.
 
 import type { Floor } from '../../scripts/sim/floor.ts';
 import { percentMore, type SimResult } from './marks.ts';

@@ -1,10 +1,10 @@
 <script lang="ts" generics="Made">
-// The frame of every exercise: task, arena, verdict, hints in steps, solution.
+// The frame shared by all exercises: task, work area (`arena`), verdict, hints and solution.
 //
-//     arena --judge(made)--> check(made) --> verdict, and progress under `id`
-//     arena --changed()----> the verdict is taken back: it was about something else
+//     arena --judge(made)--> check(made) --> verdict, and progress saved under `id`
+//     arena --changed()----> the verdict is cleared, because it applied to an earlier attempt
 //
-// How it looks is in src/styles/blocks.css; how to add one, in
+// The styles are in src/styles/blocks.css. To add an exercise, see
 // content/docs/contribute/exercises.mdx.
 import { onMount, type Snippet } from 'svelte';
 import CaptionText from '../player/CaptionText.svelte';
@@ -14,18 +14,18 @@ import { isExerciseId } from './progress.ts';
 import { progress } from './progress-store.svelte.ts';
 
 interface Props {
-  /** Page and name, `recovery/replay-twice`: what progress is kept under. Never changes. */
+  /** Progress key, such as `recovery/replay-twice` (page/name). Must never change. */
   id: string;
   /** "Exercise 4.1" */
   label: string;
   title: string;
-  /** What the engine says of what the reader has made. */
+  /** Evaluates the reader's submission. */
   check: Check<Made>;
-  /** The task; in a page, what stands between the tags. */
+  /** The task description, passed as the component's content. */
   children?: Snippet | undefined;
-  /** Where the reader works. It hands in what was made, and says when that has changed since. */
+  /** The work area. It calls `judge` to submit, and `changed` when the submission is edited. */
   arena: Snippet<[judge: (made: Made) => void, changed: () => void]>;
-  /** Opened one after the other. */
+  /** Revealed one at a time. */
   hints?: readonly (Caption | string)[];
   /** Offered after the last hint. */
   solution?: Snippet | undefined;
@@ -34,7 +34,7 @@ let { id, label, title, check, children, arena, hints = [], solution }: Props = 
 
 const uid = $props.id();
 const kept = $derived(progress.of(id));
-/** How many hints are open to the reader; the next one stands closed below them. */
+/** Number of hints revealed. The next hint is shown collapsed below them. */
 const reached = $derived(Math.min(kept.hints, hints.length));
 let verdict: Verdict | undefined = $state.raw();
 let verdictElement: HTMLElement;
@@ -45,18 +45,18 @@ if (!isExerciseId(id)) throw new Error(`exercise id ${id}: write it as page/name
 
 onMount(() => progress.load());
 
-/** Judges what was made; without `counts`, it leaves no trace in the progress. */
+/** Evaluates a submission. If `counts` is false, the attempt is not recorded. */
 export function judge(made: Made, counts = true): void {
   verdict = check(made);
   if (counts && verdict.verdict !== 'open') progress.attempt(id, verdict.verdict === 'right');
 }
 
-/** Says something while there is no verdict; nothing brings back the first sentence. */
+/** Shows a status message in place of a verdict. With no argument, restores the initial text. */
 export function wait(say?: string): void {
   verdict = say === undefined ? undefined : { verdict: 'open', say };
 }
 
-/** Brings a verdict into view that stands just below it; who has gone elsewhere stays there. */
+/** Scrolls a verdict just below the viewport into view, unless the reader has moved elsewhere. */
 export function show(): void {
   const { top } = verdictElement.getBoundingClientRect();
   if (top > 0 && top < 2 * innerHeight) verdictElement.scrollIntoView({ block: 'nearest' });
@@ -113,7 +113,7 @@ function opened(event: Event, count: number): void {
     margin-block: var(--space-4);
   }
 
-  /* A small stamp: the square of a right verdict, and the word. */
+  /* The "solved" badge: the square of a correct verdict, followed by the word. */
   .solved {
     margin-inline-start: var(--space-3);
     color: var(--right);

@@ -1,11 +1,11 @@
 <script lang="ts" generics="W, A extends AnyAction, S, E extends AnyEvent">
-// An exercise on a figure: the reader makes something happen, and the check gets the
-// whole run that came of it.
+// An exercise solved in a figure: the reader performs actions, and the check receives the resulting
+// run.
 //
-// 1. A run is judged when the reader has seen it to its end, so that the verdict
-//    never comes before the picture.
-// 2. The script, a run that a link brought and the solution are judged aloud too,
-//    but only what the reader has done counts.
+// 1. A run is judged only after the reader has seen its last event, so the verdict never precedes
+//    the animation.
+// 2. The script, a run from a share link and the solution also get a verdict, but only the reader's
+//    own runs count as attempts.
 import { type Snippet, untrack } from 'svelte';
 import CaptionText from '../player/CaptionText.svelte';
 import type { Caption } from '../player/caption.ts';
@@ -23,10 +23,10 @@ interface Props {
   scenario: Scenario<W, A, S, E>;
   check: Check<HistoryMade<A, S, E>>;
   children?: Snippet | undefined;
-  /** The figure: give it this player, and an id of its own. */
+  /** The figure. It must use this player and have its own ID. */
   arena: Snippet<[player: Player<W, A, S, E>]>;
   hints?: readonly (Caption | string)[];
-  /** All actions of a run that the check finds right, and why it does. */
+  /** The actions of a run that passes the check, with an explanation. */
   solution?: { readonly actions: readonly A[]; readonly say: Caption | string };
 }
 let { scenario, check, children, arena: arenaOf, solution, ...frame }: Props = $props();
@@ -35,7 +35,7 @@ let { scenario, check, children, arena: arenaOf, solution, ...frame }: Props = $
 const player = new Player(scenario);
 let stage: HTMLElement;
 let exercise: ReturnType<typeof Exercise<HistoryMade<A, S, E>>>;
-/** Not of the reader's making. */
+/** A run that the reader did not produce. */
 let given: Run<A, E> | undefined;
 let judged: Run<A, E> | undefined;
 
@@ -57,7 +57,7 @@ function look(run: Run<A, E>, seen: boolean): void {
   }
 }
 
-/** A figure plays only where it can be seen. */
+/** Scrolls to the figure first, because a figure plays only while visible. */
 function playSolution(actions: readonly A[]): void {
   stage.scrollIntoView({ block: 'center' });
   player.replace({ ...scriptOf(scenario), actions }, 'solution');

@@ -1,7 +1,7 @@
 <script lang="ts" module>
 import type { Caption } from '../player/caption.ts';
 
-/** One thing that might happen, and why it does or doesn't. */
+/** A possible outcome, with an explanation of why it does or does not happen. */
 export interface Choice {
   readonly id: string;
   readonly text: Caption | string;
@@ -10,10 +10,10 @@ export interface Choice {
 </script>
 
 <script lang="ts">
-  // A prediction: the reader commits to what will happen, then a figure shows it.
+  // A multiple-choice prediction: the reader commits to an outcome, then a figure shows it.
   //
-  // The first answer is the one that is kept; there is nothing to win by guessing again. The
-  // verdict and its reason come first, where the reader is; a second press leads to the figure.
+  // Only the first answer is stored, so guessing again gains nothing. The verdict and explanation
+  // appear in place, and a second click scrolls to the figure.
   import { onMount, type Snippet } from 'svelte';
   import CaptionText from '../player/CaptionText.svelte';
   import { captionOf } from './check.ts';
@@ -22,17 +22,17 @@ export interface Choice {
   import { showMoment } from './show-moment.ts';
 
   interface Props {
-    /** Page and name, `log-bytes/one-bit`. Never changes. */
+    /** Progress key, such as `log-bytes/one-bit` (page/name). Must never change. */
     id: string;
     question: string;
     choices: readonly Choice[];
-    /** Id of the right choice, or what asks the engine for it. */
+    /** ID of the correct choice, or a function that computes it by running the engine. */
     answer: string | (() => string);
-    /** What leads to the question, where it needs more than a sentence. */
+    /** Introductory text, for a question that needs more than one sentence. */
     children?: Snippet | undefined;
-    /** Where the answer can be seen: a figure of the page, and how many events in. */
+    /** The figure on this page that shows the answer, and the cursor position to seek to. */
     see?: { readonly figure: string; readonly cursor: number };
-    /** Shows the answer in a figure that stands in the same component. */
+    /** Shows the answer in a figure that belongs to the same component. */
     onsee?: () => void;
   }
   let { id, question, choices, answer, children, see, onsee }: Props = $props();
@@ -49,7 +49,7 @@ export interface Choice {
 
   onMount(() => {
     progress.load();
-    // Chosen before the scripts were there: the browser has it, and nobody else was told.
+    // A choice made before hydration is recorded only in the DOM.
     picked ??= root.querySelector<HTMLInputElement>('input:checked')?.value;
   });
 
@@ -62,7 +62,7 @@ export interface Choice {
     if (see) showMoment(see.figure, see.cursor);
   }
 
-  /** What a choice looks like once the answer is out. */
+  /** Returns the style of a choice after the answer is revealed. */
   function verdictOn(choice: Choice): 'right' | 'wrong' | undefined {
     if (!committed) return undefined;
     if (choice.id === right) return 'right';

@@ -1,10 +1,10 @@
 <script lang="ts">
-// What a reader has done, where it is kept, and how to take it along or forget it.
+// A summary of the reader's progress, with controls to export, import and erase it.
 import { onMount, tick } from 'svelte';
 import { countOf, parseProgressFile, progressFile } from './progress.ts';
 import { progress } from './progress-store.svelte.ts';
 
-/** A file of this project is a few kB; nothing bigger is even read. */
+/** A progress file is a few kilobytes. Files over this limit are rejected without being read. */
 const FILE_BYTES_MAX = 4_000_000;
 
 const uid = $props.id();
@@ -39,7 +39,7 @@ async function load(): Promise<void> {
   if (file) said = await taken(file);
 }
 
-/** Adds what is in a file; says what came of it. */
+/** Merges a progress file into the stored progress, and returns a status message. */
 async function taken(file: File): Promise<string> {
   if (file.size > FILE_BYTES_MAX)
     return 'This file is too big to be one of ours. Nothing was changed.';

@@ -1,22 +1,22 @@
-// What an exercise says of what the reader has made.
+// Types for exercise checks and their verdicts.
 //
-// A check gets the thing itself (a run of a figure, the results of code, a choice) and
-// asks the engine about it. It never compares text, so every way to the goal counts.
+// A check receives the submission itself (a figure's run, the results of code, or a choice) and
+// evaluates it with the engine. It never compares text, so any valid solution passes.
 
 import type { Caption } from '../player/caption.ts';
 
-/** `open`: too early to tell; it is no attempt. */
+/** `open` means undecided, and does not count as an attempt. */
 export type VerdictKind = 'right' | 'wrong' | 'open';
 
 export interface Verdict {
   readonly verdict: VerdictKind;
-  /** One sentence that says why, with the numbers of this very attempt. */
+  /** A one-sentence explanation, using the figures from this attempt. */
   readonly say: Caption | string;
 }
 
 export type Check<Made> = (made: Made) => Verdict;
 
-/** Plain text is a caption of one part. */
+/** Converts plain text to a caption with a single part. */
 export function captionOf(said: Caption | string): Caption {
   return typeof said === 'string' ? [said] : said;
 }

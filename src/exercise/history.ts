@@ -1,4 +1,4 @@
-// What an exercise on a figure hands to its check: a run of the scenario, whole.
+// The submission of a figure exercise: a complete run of its scenario.
 
 import { Fold, type Recorded } from '../../engine/index.ts';
 import { type History, type RunError, run, scriptOf } from '../player/history.ts';
@@ -7,13 +7,13 @@ import type { AnyAction, AnyEvent, Scenario } from '../player/scenario.ts';
 export interface HistoryMade<A extends AnyAction, S, E extends AnyEvent> {
   readonly history: History<A>;
   readonly entries: readonly Recorded<E>[];
-  /** After the last event. */
+  /** The state after the last event. */
   readonly state: S;
-  /** Why the run stopped early, if it did. */
+  /** Set if the run stopped early. */
   readonly error: RunError | undefined;
 }
 
-/** Runs these actions and gives what a check would get; for tests of checks and solutions. */
+/** Runs the actions and returns the input for a check. Used to test checks and solutions. */
 export function madeBy<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
   actions: readonly A[],

@@ -1,27 +1,27 @@
-// Keeps progress as one text in the browser's storage.
+// Persists the reader's progress as a single string in browser storage.
 //
-// 1. The storage may be absent, forbidden, full or somebody else's: nothing here throws.
-//    Where it can't be kept, progress lives as long as the page.
-// 2. Every change is made to what is stored at that moment, so two tabs add up.
-// 3. What a later version of the site has stored is left as it is.
+// 1. Storage may be missing, blocked, full or hold foreign data, but no method throws. If progress
+//    cannot be saved, it is kept in memory for the life of the page.
+// 2. Each change is applied to the currently stored value, so changes from two tabs accumulate.
+// 3. Data stored by a later version of the site is never overwritten.
 
 import { merged, NO_PROGRESS, type Progress, parseProgress, progressText } from './progress.ts';
 import { PROGRESS_KEY } from './progress-key.ts';
 
-/** The part of `localStorage` that is needed. */
+/** The subset of `localStorage` used here. */
 export interface TextStorage {
   getItem(key: string): string | null;
   setItem(key: string, value: string): void;
   removeItem(key: string): void;
 }
 
-/** `here only`: it is gone when the page is closed. */
+/** `here only` means that progress is lost when the page is closed. */
 export type Kept = 'kept' | 'here only' | 'newer site';
 
 export class ProgressKeeper {
-  /** May throw: a browser that forbids storage throws at its mention. */
+  /** May throw: if storage is blocked, merely accessing `localStorage` throws. */
   readonly #open: () => TextStorage;
-  /** What this page knows; it is more than what is stored while `#unsaved`. */
+  /** The in-memory progress, which is ahead of storage while `#unsaved` is set. */
   #known: Progress = NO_PROGRESS;
   #unsaved = false;
   #kept: Kept = 'kept';
@@ -30,7 +30,7 @@ export class ProgressKeeper {
     this.#open = open;
   }
 
-  /** Whether the last read or write could be done. */
+  /** The outcome of the last read or write. */
   get kept(): Kept {
     return this.#kept;
   }
@@ -48,7 +48,7 @@ export class ProgressKeeper {
     return this.#known;
   }
 
-  /** Changes what is stored now, and returns the result. */
+  /** Applies `change` to the currently stored progress, and returns the result. */
   change(change: (progress: Progress) => Progress): Progress {
     const before = this.read();
     const after = change(before);
@@ -58,7 +58,7 @@ export class ProgressKeeper {
     return after;
   }
 
-  /** Forgets everything, for good; what a newer site has stored stays stored. */
+  /** Erases all progress permanently, unless a later version of the site stored it. */
   forget(): Progress {
     this.read();
     this.#known = NO_PROGRESS;

@@ -1,7 +1,7 @@
-// Where progress is kept, and how the page hears of a change. Apart from progress.ts, because
-// every page asks whether there is any, and few go on to read it.
+// The storage key and change event for progress. They are separate from progress.ts because every
+// page checks whether progress exists, but few pages need to parse it.
 
-/** The key of the text in the browser's storage. */
+/** The `localStorage` key. */
 export const PROGRESS_KEY = 'ferrisdb.progress';
-/** Dispatched on the document when a component of the page has changed the progress. */
+/** Dispatched on the document when a component on this page changes the progress. */
 export const PROGRESS_EVENT = 'ferrisdb-progress';

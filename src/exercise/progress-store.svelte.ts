@@ -1,6 +1,5 @@
-// The reader's progress as the exercises of a page share it, and keep in step with
-// other tabs. It is empty until `load`, so that a page without scripts and the first
-// moment of one with them look the same.
+// The reactive progress store, shared by a page's exercises and synchronized with other tabs. It is
+// empty until `load` is called, so the first client render matches the server-rendered HTML.
 
 import {
   merged,
@@ -31,7 +30,7 @@ class ProgressStore {
     return progressOf(this.#progress, id);
   }
 
-  /** Call it once a component is mounted. */
+  /** Loads the stored progress. Call this after the component has mounted. */
   load(): void {
     if (this.#loaded) return;
     this.#loaded = true;
@@ -71,7 +70,7 @@ class ProgressStore {
   }
 }
 
-/** The day where the reader is, as YYYY-MM-DD. */
+/** Returns the local date as YYYY-MM-DD. */
 function today(): string {
   const now = new Date();
   const two = (value: number) => String(value).padStart(2, '0');

@@ -1,31 +1,31 @@
-// What a reader has done, as a value: pure functions over one immutable map, and its
-// form as text. Where the text is kept is in progress-keeper.ts.
+// The reader's progress as an immutable map, with pure update functions and JSON serialization.
+// progress-keeper.ts stores the serialized text.
 //
 //     { "format": "ferrisdb progress", "version": 1,
 //       "exercises": { "recovery/replay-twice": { "attempts": 2, "hints": 1, "solved": "2026-03-14" } } }
 //
-// 1. No text makes these functions throw: what isn't understood is left out, entry by
-//    entry, because a browser's storage is shared with anything else on its origin.
-// 2. A text of a later version is not touched: a newer page wrote it, and knows more.
-// 3. A file brings no code: drafts stay in the browser in which they were typed.
+// 1. Parsing never throws. Invalid entries are dropped individually, because browser storage is
+//    shared with everything else on the origin.
+// 2. Data with a later version number is left untouched.
+// 3. Progress files never carry code: drafts stay in the browser where they were typed.
 
 import { workshopSteps } from '../workshop/steps.ts';
 
-/** What is kept of one exercise or prediction. */
+/** The stored record for one exercise or prediction. */
 export interface ExerciseProgress {
-  /** Verdicts until it was solved. */
+  /** Number of attempts, up to the first correct one. */
   readonly attempts: number;
   /** Hints opened. */
   readonly hints: number;
   /** The day it was first solved, as YYYY-MM-DD. */
   readonly solved?: string;
-  /** The choice a reader committed to. */
+  /** The choice that the reader committed to. */
   readonly answer?: string;
-  /** Code as it was last typed. */
+  /** The most recent code in the editor. */
   readonly draft?: string;
 }
 
-/** By the id of the exercise: the last part of its page's address, a slash, its own name. */
+/** Keyed by exercise ID: the last segment of the page's URL, a slash, and the exercise name. */
 export type Progress = ReadonlyMap<string, ExerciseProgress>;
 
 export const NO_PROGRESS: Progress = new Map();
@@ -34,7 +34,7 @@ export const UNTOUCHED: ExerciseProgress = { attempts: 0, hints: 0 };
 const FORMAT = 'ferrisdb progress';
 const VERSION = 1;
 
-/** Bounds on text that anyone may have written. */
+/** Limits on untrusted input. */
 const TEXT_CHARACTERS_MAX = 4_000_000;
 const EXERCISES_MAX = 1_000;
 const COUNT_MAX = 1_000_000;
@@ -44,15 +44,15 @@ export const DRAFT_CHARACTERS_MAX = 100_000;
 const ID = /^[a-z0-9-]{1,60}\/[a-z0-9-]{1,60}$/;
 const DAY = /^\d{4}-\d{2}-\d{2}$/;
 
-/** True for an id under which anything can be kept. */
+/** Reports whether `id` is a valid exercise ID. */
 export function isExerciseId(id: string): boolean {
   return ID.test(id);
 }
 
-/** Pages whose ids were given under a shorter name; an id never changes. */
+/** Pages whose exercise IDs use a shorter name than the page. IDs never change. */
 const PAGES: Readonly<Record<string, string>> = { bloom: 'bloom-and-compression' };
 
-/** Exercises that are on another page now than the one they are named after. */
+/** Exercises that have moved away from the page named in their ID. */
 const MOVED: Readonly<Record<string, string>> = {
   'files-sync-crash/lose-unsynced': 'acknowledged-writes',
   'files-sync-crash/lose-promised': 'acknowledged-writes',
@@ -61,8 +61,8 @@ const MOVED: Readonly<Record<string, string>> = {
 };
 
 /**
- * The last part of the address of an exercise's page. A step of the workshop has two parts,
- * `workshop/recovery`, because some are called as a page of the book is.
+ * Returns the last URL segment of an exercise's page. Workshop steps have two segments, as in
+ * `workshop/recovery`, because some share a name with a page of the book.
  */
 export function pageOf(id: string): string {
   const moved = MOVED[id];
@@ -81,7 +81,7 @@ function withEntry(progress: Progress, id: string, change: Partial<ExerciseProgr
   return new Map([...progress, [id, { ...progressOf(progress, id), ...change }]]);
 }
 
-/** A verdict that counts; nothing changes once the exercise is solved. */
+/** Records an attempt. Has no effect once the exercise is solved. */
 export function withAttempt(
   progress: Progress,
   id: string,
@@ -94,7 +94,7 @@ export function withAttempt(
   return withEntry(progress, id, { attempts: more, ...(right && { solved: today }) });
 }
 
-/** The first `count` hints have been opened. */
+/** Records that the first `count` hints have been opened. */
 export function withHints(progress: Progress, id: string, count: number): Progress {
   return progressOf(progress, id).hints >= count
     ? progress
@@ -105,12 +105,12 @@ export function withAnswer(progress: Progress, id: string, answer: string): Prog
   return withEntry(progress, id, { answer });
 }
 
-/** A draft over the limit is not kept; the one before it is. */
+/** Records a draft. If the draft is over the size limit, the previous draft is kept. */
 export function withDraft(progress: Progress, id: string, draft: string): Progress {
   return draft.length > DRAFT_CHARACTERS_MAX ? progress : withEntry(progress, id, { draft });
 }
 
-/** Both readers' work: the most attempts and hints, the earlier day; what is here wins a tie. */
+/** Merges two records, taking the higher counts and the earlier date. `here` wins ties. */
 export function merged(here: Progress, there: Progress): Progress {
   const ids = new Set([...here.keys(), ...there.keys()]);
   return new Map([...ids].map((id) => [id, mergedEntry(here.get(id), there.get(id))]));
@@ -130,7 +130,7 @@ function mergedEntry(
   };
 }
 
-/** How much is done, in numbers. */
+/** Counts solved exercises, attempted exercises and answered predictions. */
 export function countOf(progress: Progress): { solved: number; tried: number; predicted: number } {
   const all = [...progress.values()];
   const solved = all.filter((entry) => entry.solved !== undefined).length;
@@ -139,9 +139,9 @@ export function countOf(progress: Progress): { solved: number; tried: number; pr
   return { solved, tried: attempted - solved, predicted };
 }
 
-// As text.
+// Serialization.
 
-/** For the browser that it was made in. */
+/** Serializes progress for browser storage, including drafts. */
 export function progressText(progress: Progress): string {
   return JSON.stringify({
     format: FORMAT,
@@ -150,7 +150,7 @@ export function progressText(progress: Progress): string {
   });
 }
 
-/** For a file: without drafts, indented for people. */
+/** Serializes progress for export: indented, and without drafts. */
 export function progressFile(progress: Progress): string {
   const exercises = Object.fromEntries(withoutDrafts(progress));
   return `${JSON.stringify({ format: FORMAT, version: VERSION, exercises }, null, 2)}\n`;
@@ -162,12 +162,12 @@ function withoutDrafts(progress: Progress): Progress {
 
 export type ProgressText =
   | { readonly kind: 'progress'; readonly progress: Progress }
-  /** Not ours, or damaged. */
+  /** Corrupt, or not a progress record. */
   | { readonly kind: 'unreadable' }
   /** Written by a later version of the site. */
   | { readonly kind: 'newer' };
 
-/** Reads any text. Never throws. */
+/** Parses untrusted text. Never throws. */
 export function parseProgress(text: string): ProgressText {
   const root = text.length > TEXT_CHARACTERS_MAX ? undefined : parseObject(text);
   if (root === undefined || root['format'] !== FORMAT) return { kind: 'unreadable' };
@@ -177,7 +177,7 @@ export function parseProgress(text: string): ProgressText {
   return { kind: 'progress', progress: parseExercises(exercises) };
 }
 
-/** Reads a file that somebody made, here or elsewhere. Never throws, and takes no code. */
+/** Parses an untrusted progress file and discards any drafts in it. Never throws. */
 export function parseProgressFile(text: string): ProgressText {
   const parsed = parseProgress(text);
   if (parsed.kind !== 'progress') return parsed;

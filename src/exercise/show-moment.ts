@@ -1,15 +1,15 @@
-// Brings a figure of the page to a moment, from anywhere on the page. A figure that has not been in
-// view yet has not started: it is scrolled to, and pointed at, which starts one of either kind.
+// Seeks a figure to a cursor position from elsewhere on the page. A figure may not be hydrated yet,
+// so it is scrolled into view and sent a pointer event, which covers both hydration triggers.
 
 const WAIT_MS = 5_000;
 const STEP_MS = 50;
 
-/** A figure's element; the hook is there once it has started (src/player/Figure.svelte). */
+/** A figure's root element. The hook is set on hydration (see src/player/Figure.svelte). */
 type FigureElement = Element & { readonly ferrisFigure?: { show(cursor: number): void } };
 
 /**
- * Scrolls to the figure and goes to the moment of the run that the page opened with; without one the
- * figure stays as it is. Does nothing if there is no such figure.
+ * Scrolls to the figure and, if `cursor` is given, seeks to that position in the initial run. Does
+ * nothing if the figure does not exist.
  */
 export async function showMoment(figure: string, cursor?: number): Promise<void> {
   const root = document.querySelector<FigureElement>(`[data-figure="${CSS.escape(figure)}"]`);
@@ -24,7 +24,7 @@ export async function showMoment(figure: string, cursor?: number): Promise<void>
   }
 }
 
-/** Opens a share link on this page, also one that is in the address already. */
+/** Opens a share link on this page, even if the URL already has that fragment. */
 export function openLink(fragment: string): void {
   if (location.hash === fragment) dispatchEvent(new HashChangeEvent('hashchange'));
   else location.hash = fragment;

@@ -1,11 +1,11 @@
-// A small square in the contents beside each page of which an exercise is solved.
+// Adds a badge to each page in the table of contents that has a solved exercise.
 //
-// An exercise's id begins with the last part of its page's address, so the stored text
-// is all this needs; it runs on every page and brings nothing of the exercises along.
+// An exercise ID starts with the last segment of its page's URL, so the stored progress is
+// sufficient. This script runs on every page and loads no exercise code.
 
 import { PROGRESS_EVENT, PROGRESS_KEY } from './progress-key.ts';
 
-/** Last part of an address -> how many exercises of that page are solved. */
+/** Counts solved exercises, keyed by the last segment of the page's URL. */
 async function solvedByPage(): Promise<Map<string, number>> {
   const counts = new Map<string, number>();
   const text = localStorage.getItem(PROGRESS_KEY);
@@ -43,7 +43,7 @@ async function showIfAllowed(): Promise<void> {
   try {
     await show();
   } catch {
-    // Storage is forbidden here: nothing is kept, so there is nothing to show.
+    // Storage is blocked, so there is no progress to show.
   }
 }
 

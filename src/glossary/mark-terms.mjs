@@ -1,14 +1,14 @@
-// Marks the first mention of each term of the glossary on a page, in Markdown and MDX:
+// A Markdown and MDX plugin that links the first mention of each glossary term on a page:
 //
 //     <a class="term" href="/reference/glossary/#tombstone" data-means="An entry that …"
 //       data-page="/tree/memtable/" data-title="Memtable freeze and flush">tombstone</a>
 //
-// meaning.ts shows what it means where it stands. Without scripts it is a link.
+// meaning.ts shows the definition in a popover. Without scripts, the term is an ordinary link.
 //
-// 1. A page that explains a term doesn't mark it, and neither does one that introduces it in bold.
-// 2. On the page that explains a term, its bold words weigh more, so that a search finds that page first.
-// 3. Headings, links, code, tables' heads, titles of papers and what stands in a figure or an exercise
-//    are left as they are, and so are the pages for authors.
+// 1. A term is not linked on the page that explains it, or on a page that introduces it in bold.
+// 2. On the page that explains a term, its bold mentions get extra search weight.
+// 3. Headings, links, code, table headers, paper titles, figures, exercises and contributor pages
+//    are left unchanged.
 
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -23,7 +23,7 @@ const UNMARKED = new Set(
   'a abbr button code em h1 h2 h3 h4 h5 h6 kbd pre strong summary th'.split(' '),
 );
 const WEIGHT = '8';
-/** The list of papers at the end of a page: "IEEE Transactions" are none of a database. */
+/** Starts a page's list of papers, where "IEEE Transactions" must not be linked as a term. */
 const PAPERS = 'Papers.';
 
 /**
@@ -46,7 +46,7 @@ export function markTerms(base) {
   };
 }
 
-/** Of a page below content/docs; '' for other documents. */
+/** Returns the path of a page relative to content/docs, or '' for any other document. */
 function pathOf(fileURL) {
   const path = fileURL === undefined ? '' : fileURLToPath(fileURL).replaceAll('\\', '/');
   return path.startsWith(PAGES) ? path.slice(PAGES.length) : '';
@@ -54,7 +54,7 @@ function pathOf(fileURL) {
 
 const namesOf = ({ word, also = [] }) => [word, ...also].map((name) => name.toLowerCase());
 
-/** Does the page set the word in bold? Then it says there what it means. */
+/** Reports whether the page sets the word in bold, and therefore defines it. */
 const introduces = (source, word) => source.toLowerCase().includes(`**${word.toLowerCase()}`);
 
 function firstMentions(left, base) {
@@ -95,11 +95,11 @@ function weighed(names) {
   });
 }
 
-/** Is this text of the page itself, and free to hold a link? */
+/** Reports whether a text node is ordinary prose that may contain a link. */
 function isProse(node, context) {
   for (let at = context.parent(node); at !== undefined; at = context.parent(at)) {
     const name = at.tagName ?? at.name ?? '';
-    // A component begins with a capital letter. It may be a link, too.
+    // Capitalized names are components, which may render a link themselves.
     if (UNMARKED.has(name) || /^[A-Z]/.test(name)) return false;
     if (name === 'p' && context.textContent(at).startsWith(PAPERS)) return false;
   }

@@ -1,15 +1,15 @@
-// Shows what a marked term means, where it stands: while it is pointed at or focused, and at a tap.
+// Shows a glossary term's definition in a popover on hover, focus or tap.
 //
 //     … until a compaction removes the tombstone.
 //                                      ┌───────────────────────────────┐
 //                                      │ An entry that says "this …    │
 //                                      │ Memtable freeze and flush · Glossary
 //
-// 1. It stays while the pointer is on it, and Escape closes it.
-// 2. It stands in the text right after its term, so that the next press of Tab leads into it.
-// 3. Where nothing can be pointed at, the first tap shows it, and its links lead on.
+// 1. The popover stays open while hovered, and Escape closes it.
+// 2. It is inserted right after its term in the DOM, so Tab moves into it.
+// 3. On touch screens, the first tap opens the popover instead of following the link.
 //
-// A browser without popovers follows the link to the glossary instead.
+// In a browser without popover support, the term links to the glossary.
 
 const SHOW_AFTER_MS = 200;
 const HIDE_AFTER_MS = 250;
@@ -70,7 +70,7 @@ function hide(): void {
   box?.remove();
 }
 
-/** Below the term, or above it where there is no room; it scrolls with the page. */
+/** Positions the popover below the term, or above if there is no room. It scrolls with the page. */
 function place(element: HTMLElement, term: HTMLElement): void {
   const [line = term.getBoundingClientRect()] = term.getClientRects();
   const { offsetWidth: width, offsetHeight: height } = element;

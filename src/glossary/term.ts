@@ -1,28 +1,28 @@
-// What the glossary knows of a word. The words themselves are in terms/, a file for each part of the book.
+// The type of a glossary entry. The entries are in terms/, with one file per part of the book.
 
 import type { See } from '../site/moment-of.ts';
 
 export interface Term {
-  /** The word by which a search engine knows it. */
+  /** The standard name, as a reader would search for it. */
   readonly word: string;
-  /** Which of its meanings this is, where a word has several: 'of a replicated log'. */
+  /** Distinguishes the meanings of an ambiguous word, as in 'of a replicated log'. */
   readonly sense?: string;
-  /** What else it is called, in this book and in its code first. */
+  /** Synonyms, starting with those used in this book and its code. */
   readonly also?: readonly string[];
-  /** Two plain sentences; a third one says what else the word means. */
+  /** A two-sentence definition. An optional third sentence gives the word's other meanings. */
   readonly text: string;
-  /** The page that explains it. */
+  /** The page that explains the term. */
   readonly page: string;
-  /** Where it can be seen to happen. */
+  /** A position in a figure that demonstrates the term. */
   readonly see?: See;
   /**
-   * In which folders of the book its first mention on a page is marked: everywhere if absent. A word
-   * that is often used in its everyday meaning is marked nowhere.
+   * The book directories in which the term is linked. Defaults to all of them. Use an empty list
+   * for a word that often has its everyday meaning.
    */
   readonly markedIn?: readonly string[];
 }
 
-/** The anchor of a term on the page of the glossary. */
+/** Returns a term's anchor on the Glossary page. */
 export function anchorOf({ word, sense }: Pick<Term, 'word' | 'sense'>): string {
   return `${word} ${sense ?? ''}`
     .toLowerCase()

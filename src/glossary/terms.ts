@@ -1,7 +1,7 @@
-// The words of the book, in the order of the alphabet.
+// All glossary terms, in alphabetical order.
 //
-// The page Glossary prints them, and their first mention on any other page is marked (mark-terms.mjs).
-// tests/unit/site/glossary.test.ts says which words are missing.
+// The Glossary page lists them, and mark-terms.mjs links their first mention on other pages.
+// tests/unit/site/glossary.test.ts reports missing terms.
 
 import type { Term } from './term.ts';
 import { distribution } from './terms/distribution.ts';

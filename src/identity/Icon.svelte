@@ -1,8 +1,8 @@
 <script lang="ts" module>
 /**
- * The icons of the transport, drawn for this site on a 24-unit grid with the
- * one stroke of its drawings: square ends, mitered corners, no fills but the
- * slab that stands for "now". A name is a verb of the player.
+ * The playback control icons, named after the player's commands. They are drawn on a 24-unit grid
+ * with the site's standard stroke: square ends, mitered corners, and no fills except for the bar
+ * that represents the current position.
  */
 export const icons = {
   back: 'M19 5v14h-3V5z|M12 5l-7 7 7 7',

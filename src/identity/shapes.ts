@@ -1,7 +1,7 @@
 /**
- * Paths for the two signs that SVG can't style: the torn edge of a corrupt thing
- * and the strike through a lost one. Pure functions of a box, so that a drawing
- * stays the same while it is scrubbed; the tear depends on the height alone.
+ * SVG paths for two symbols that CSS cannot draw: the torn edge of corrupt data and the
+ * strikethrough of lost data. They are pure functions of a box, so drawings stay stable during
+ * scrubbing. The shape of the tear depends only on the height.
  */
 
 /** A box in the units of the drawing's viewBox. */
@@ -22,7 +22,7 @@ export function tornPath({ x, y, width, height }: Box): string {
   return `${path}H${x}Z`;
 }
 
-/** The line through a lost box, corner to corner, for `<path d>`. */
+/** A diagonal line through a box, for `<path d>`. */
 export function strikePath({ x, y, width, height }: Box): string {
   return `M${x} ${y + height}L${x + width} ${y}`;
 }

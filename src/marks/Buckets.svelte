@@ -1,21 +1,21 @@
 <script lang="ts">
-// A hash table as rows: a bucket, and the chain of its entries.
+// Draws a hash table, with one row for each bucket and its chain of entries.
 import { bitsOf, bitText, type HashState } from '../projections/hash.ts';
 
 interface Props {
   state: HashState;
   label: string;
-  /** All of it was lost a moment ago. */
+  /** Set if the whole table was just lost. */
   gone?: boolean;
-  /** What became of an entry in the call under way. */
+  /** Returns the highlight of an entry in the current operation. */
   toneOf?: (key: string) => 'taken' | 'touched' | undefined;
-  /** Buckets looked into by the call under way. */
+  /** Buckets visited by the current operation. */
   visited?: ReadonlySet<number>;
-  /** Values beside keys. */
+  /** Whether to show values beside the keys. */
   values?: boolean;
-  /** How many, where there are more than eight buckets. */
+  /** Number of columns when there are more than eight buckets. */
   columns?: 1 | 2;
-  /** Rows for those who have many. */
+  /** Uses compact rows, for tables with many buckets. */
   low?: boolean;
 }
 let {
@@ -127,7 +127,7 @@ const bits = $derived(bitsOf(state.buckets.length));
     font-family: var(--font-mono);
   }
 
-  /* The link of a chain: from the end of one entry to the next. */
+  /* The link between consecutive entries of a chain. */
   .entry + .entry::before {
     position: absolute;
     inset-block-start: calc(50% - 1px);

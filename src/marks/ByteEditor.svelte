@@ -1,6 +1,6 @@
 <script lang="ts">
-// One byte to change: its eight bits as switches, and the whole of it in hexadecimal. The bits are
-// one tab stop; Left, Right, Home and End move between them.
+// An editor for one byte, with a toggle for each bit and a hexadecimal field. The bits form one tab
+// stop, and Left, Right, Home and End move between them.
 import { hexByte, hexOffset } from './hex-grid.ts';
 import { rove } from './roving.ts';
 
@@ -15,7 +15,7 @@ const BITS = [7, 6, 5, 4, 3, 2, 1, 0];
 const TWO_DIGITS = /^[0-9a-f]{1,2}$/i;
 
 let bits: HTMLElement | undefined = $state();
-/** The bit that the tab stop is at. */
+/** The bit that holds the tab stop. */
 let stop = $state(7);
 
 function onchange(event: Event): void {
@@ -75,7 +75,7 @@ function onchange(event: Event): void {
     gap: var(--space-1);
   }
 
-  /* The two hexadecimal digits stand for four bits each. */
+  /* Separate the two nibbles. */
   .bits :nth-child(5) {
     margin-inline-start: var(--space-2);
   }

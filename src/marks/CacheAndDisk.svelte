@@ -1,18 +1,18 @@
 <script lang="ts">
-// Two lanes, the page cache above the disk. Bytes are appended above, dashed, and sink when they
-// are synced, solid; a power cut leaves hollow and torn ones. How high a lane is, and how far
-// they stand apart, is said around it: --lane and --gap.
+// Draws a file as two lanes, with the page cache above the disk. Appended bytes appear dashed in
+// the upper lane, and move down and turn solid when synced. A power cut leaves hollow and torn
+// boxes. An ancestor sets the lane height and spacing with --lane and --gap.
 import type { LaneBox } from './file-lanes.ts';
 
 interface Props {
   boxes: readonly LaneBox[];
-  /** Sector edges, and how far all is durable, as parts of the width. */
+  /** Sector boundaries, as fractions of the width. `watermark` is the end of the durable bytes. */
   ticks: readonly number[];
   watermark: number;
   isCurrent: (box: LaneBox) => boolean;
-  /** Without power there is no memory, only what may have got to the disk. */
+  /** With the power off, memory is gone and only data that may have reached the disk remains. */
   isOff: boolean;
-  /** The disk says more than it does. */
+  /** Set if the disk acknowledges syncs that it has not performed. */
   lies?: boolean;
 }
 let { boxes, ticks, watermark, isCurrent, isOff, lies = false }: Props = $props();

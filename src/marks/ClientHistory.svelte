@@ -1,6 +1,6 @@
 <script lang="ts">
-// A lane for each client, a bar for each operation from its call to its answer. Where a checker
-// has spoken: the moment at which each took effect, or those that no order explains.
+// Draws a lane for each client, with a bar from each operation's call to its response. Given a
+// checker's verdict, it also marks the linearization points or the offending operations.
 //
 //     <ClientHistory picture={liveHistory(state.operations, state.clients, nowTicks, 500_000)} />
 //     <ClientHistory picture={drawHistory(history, verdict)} />

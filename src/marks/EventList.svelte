@@ -1,7 +1,6 @@
 <script lang="ts">
-// Every event of the run, one row each, the current one lit. It is the figure as a
-// text: the same cursor, for eyes, fingers and screen readers. Only the rows that
-// can be seen exist, so a run of thousands costs no more than one of ten.
+// A list of the run's events with the current one highlighted. It is the figure's text alternative,
+// and shares its cursor. Only visible rows are rendered, so long runs cost no more than short ones.
 import CaptionText from '../player/CaptionText.svelte';
 import type { AnyPlayer } from '../player/player.svelte.ts';
 import { indices, windowOf } from './window.ts';
@@ -14,11 +13,11 @@ let scroller: HTMLElement | undefined = $state();
 let scrollTop = $state(0);
 let heightPx = $state(320);
 
-// Row 0 stands for the time before the first event.
+// Row 0 represents the state before the first event.
 const rows = $derived(player.length + 1);
 const shown = $derived(windowOf(rows, ROW_PX, scrollTop, heightPx));
 
-// The current row is kept in view, whoever moved the cursor.
+// Keep the current row in view whenever the cursor moves.
 $effect(() => {
   const top = player.cursor * ROW_PX;
   if (!scroller) return;

@@ -1,16 +1,15 @@
 <script lang="ts">
-// The fields of some bytes beside a hex grid, one button each: pointing at a field
-// lights up its bytes, pressing it selects the first of them. The list is one tab
-// stop; Up, Down, Home and End move between its fields.
+// The list of fields beside a hex grid. Hovering over a field highlights its bytes, and clicking
+// selects its first byte. The list is one tab stop, and Up, Down, Home and End move within it.
 import type { Span } from '../../engine/index.ts';
 import { type Leaf, tintOf } from './hex-grid.ts';
 import { rove } from './roving.ts';
 
 interface Props {
   leaves: readonly Leaf[];
-  /** Index of the leaf that holds the selected byte, or -1; it is kept in view. */
+  /** Index of the leaf that contains the selected byte, or -1. That leaf is kept in view. */
   selected: number;
-  /** Index of the leaf that is lit, or -1. */
+  /** Index of the highlighted leaf, or -1. */
   lit: number;
   /** Height before the list scrolls. */
   heightPx: number;
@@ -23,7 +22,7 @@ const FIELDS_MAX = 32;
 
 let list: HTMLElement | undefined = $state();
 
-// Those near the selected byte: a long log has thousands.
+// List only the fields near the selected byte, because a long log has thousands.
 const listed = $derived.by(() => {
   const middle = Math.max(selected, 0);
   const first = Math.max(0, Math.min(middle - FIELDS_MAX / 2, leaves.length - FIELDS_MAX));
@@ -39,7 +38,7 @@ $effect(() => {
   list.scrollTop = Math.min(Math.max(list.scrollTop, bottom), field.offsetTop);
 });
 
-/** Which field the tab stop is at: the selected one, or else the first. */
+/** The field that holds the tab stop: the selected one, or else the first. */
 const stop = $derived(
   Math.max(
     0,
@@ -47,14 +46,14 @@ const stop = $derived(
   ),
 );
 
-/** Checksums are read in hexadecimal, as in a dump. */
+/** Formats a field's value. Checksums are shown in hexadecimal. */
 function shownValue({ kind, value, size }: Span): string {
   if (kind === 'checksum' && typeof value === 'number')
     return `0x${value.toString(16).padStart(8, '0')}`;
   return String(value ?? `${size} B`).replaceAll('\0', '');
 }
 
-/** What may be cut off where there is no room, and what may not: the field's own name. */
+/** Splits a path into a prefix that may be truncated and the field's own name. */
 function namesOf(path: string): readonly [of: string, name: string] {
   const at = path.lastIndexOf('/') + 2;
   return at < 2 ? ['', path] : [path.slice(0, at), path.slice(at)];
@@ -86,7 +85,7 @@ function namesOf(path: string): readonly [of: string, name: string] {
 <style>
   ul {
     position: relative;
-    isolation: isolate; /* its paint is kept while other things move */
+    isolation: isolate; /* avoids repainting while other elements move */
     display: grid;
     align-content: start;
     max-height: var(--grid);

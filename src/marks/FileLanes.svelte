@@ -1,18 +1,18 @@
 <script lang="ts">
-// For every file its page cache above its disk, all to one scale.
+// Draws the page cache and disk lanes of every file, on a common scale.
 import type { FilesState, Segment } from '../projections/files.ts';
 import CacheAndDisk from './CacheAndDisk.svelte';
 import { layoutLanes } from './file-lanes.ts';
 
 interface Props {
   state: FilesState;
-  /** How many bytes the width stands for, so that nothing changes size as files grow. */
+  /** Bytes represented by the full width. Fixing it keeps the scale steady as files grow. */
   capacityBytes?: number;
-  /** A few letters for a segment; nothing by default. */
+  /** Returns a short label for a segment. By default, segments have no label. */
   label?: (segment: Segment) => string;
-  /** Id of the segment that the current event is about. */
+  /** ID of the segment that the current event refers to. */
   current?: string | undefined;
-  /** Lower lanes and no scale, for many files. */
+  /** Uses compact lanes and omits the scale, for figures with many files. */
   isDense?: boolean;
 }
 let { state, capacityBytes = 4096, label = () => '', current, isDense = false }: Props = $props();
@@ -155,7 +155,7 @@ const percent = (part: number) => `${part * 100}%`;
 
   @container figure (width < 40rem) {
     .file {
-      --gap: 2rem; /* a line of text, and below it the tip of the watermark */
+      --gap: 2rem; /* one line of text plus the tip of the watermark */
       grid-template: auto auto var(--lane) calc(var(--gap) + var(--lane)) auto / 1fr;
     }
     .head,
@@ -178,7 +178,7 @@ const percent = (part: number) => `${part * 100}%`;
       z-index: 1;
       grid-row: 4 !important;
       align-self: start;
-      justify-self: end; /* bytes that sink come by on the left */
+      justify-self: end; /* syncing bytes pass on the left */
       pointer-events: none;
     }
     .lanes[data-dense] .file {

@@ -1,5 +1,5 @@
 <script lang="ts">
-// The hash of a key as bits, with those lit that choose the bucket.
+// Shows a key's hash in binary, highlighting the bits that select the bucket.
 import { bitsOf, bitText, type HashLook } from '../projections/hash.ts';
 
 interface Props {
@@ -10,7 +10,7 @@ let { look, buckets }: Props = $props();
 
 const bits = $derived(bitsOf(buckets));
 const text = $derived(look === undefined ? '' : bitText(look.hash, 32));
-/** Eight bits a group; a bit counts if it is one of the last. */
+/** The bits in groups of eight. Only the lowest bits select the bucket. */
 const groups = $derived(
   look === undefined
     ? []

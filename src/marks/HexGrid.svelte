@@ -1,7 +1,7 @@
 <script lang="ts">
-// Bytes in rows of 16 (8 on a phone): offset, hexadecimal, characters. With spans its
-// fields are tinted and listed, and pointing at either lights up the other. One tab
-// stop: arrows move from byte to byte. Only rows that can be seen exist.
+// A hex dump with 16 bytes per row (8 on a phone). Given spans, it tints and lists the fields, and
+// hovering over a field or its bytes highlights both. The grid is one tab stop, and the arrow keys
+// move between bytes. Only visible rows are rendered.
 import type { Span } from '../../engine/index.ts';
 import type { Concept } from '../player/caption.ts';
 import ByteEditor from './ByteEditor.svelte';
@@ -21,21 +21,21 @@ import { indices, windowOf } from './window.ts';
 
 interface Props {
   bytes: Uint8Array;
-  /** What the bytes are, as a name for screen readers: usually the file's. */
+  /** The accessible name, usually the file name. */
   label: string;
-  /** Fields, from a layout table or a `describe`; in order, with children. */
+  /** The field tree from a layout table or a `describe` function, in offset order. */
   spans?: readonly Span[];
-  /** What became of a byte. */
+  /** Returns the state of a byte, such as durable or lost. */
   conceptAt?: (offset: number) => Concept | undefined;
-  /** The bytes that the current event is about. */
+  /** The bytes that the current event refers to. */
   current?: { readonly offset: number; readonly size: number } | undefined;
-  /** Lets the reader change bytes: flip bits below the grid, or type two hex digits in it. */
+  /** Enables editing, by toggling bits below the grid or typing two hex digits in it. */
   onwrite?: ((offset: number, value: number) => void) | undefined;
-  /** Offset of the byte that the keys and the editor are at. */
+  /** Offset of the selected byte. */
   selected?: number;
   /** Rows shown before the grid scrolls. */
   rowsMax?: number;
-  /** Where the bytes begin in their file, when they are a part of it: offsets are shown from there. */
+  /** File offset of the first byte, if `bytes` is part of a file. Added to displayed offsets. */
   base?: number;
 }
 let {
@@ -53,7 +53,7 @@ let {
 const uid = $props.id();
 
 const ROW_PX = 28;
-/** Below this the rows have 8 bytes; the same number is in the style. */
+/** Below this width, rows have 8 bytes. Must match the breakpoint in the styles. */
 const NARROW_PX = 640;
 
 let widthPx = $state(960);
@@ -86,10 +86,10 @@ function select(offset: number): void {
   digit = '';
 }
 
-// The selected byte is kept in view, whoever chose it.
+// Keep the selected byte in view whenever the selection changes.
 $effect(() => reveal(at));
 
-// What the current event is about is brought into view, its start last.
+// Scroll the current event's bytes into view, giving priority to their start.
 $effect(() => {
   if (!current) return;
   reveal(current.offset + Math.max(current.size - 1, 0));
@@ -109,7 +109,7 @@ function onkeydown(event: KeyboardEvent): void {
   select(to);
 }
 
-/** The second digit writes the byte and goes on to the next one, as a hex editor does. */
+/** Handles a hex digit. The second digit writes the byte and advances the selection. */
 function type(key: string): void {
   if (digit === '') {
     digit = key;
@@ -156,8 +156,10 @@ const inCurrent = (offset: number) =>
     onpointerleave={() => (pointed = undefined)}
     {onclick}
   >
-    <!-- The one byte that is said aloud: hundreds of options would say no more. It has a parent of
-         its own, because all that stands beside a new element is styled anew. -->
+    <!--
+      Only the selected byte is exposed to screen readers. It has its own parent, because inserting
+      an element restyles all of its siblings.
+    -->
     <div role="presentation">
       {#key at}
         {#if bytes.length}
@@ -235,12 +237,12 @@ const inCurrent = (offset: number) =>
   }
 
   .grid {
-    isolation: isolate; /* its paint is kept while other things move */
+    isolation: isolate; /* avoids repainting while other elements move */
     overflow: auto;
     border-block: 1px solid var(--line);
   }
 
-  /* Fields stand beside the bytes where there is room, below them where there isn't. */
+  /* The field list goes beside the bytes if there is room, and otherwise below. */
   .body[data-fields] {
     display: grid;
     grid-template-columns: 80ch minmax(14rem, 1fr);
@@ -253,9 +255,9 @@ const inCurrent = (offset: number) =>
     height: calc(round(up, var(--halves) / 2, 1) * var(--row));
   }
 
-  /* Half rows stand side by side, two a row; on a phone one below the other. */
+  /* Each row has two halves, side by side or, on a phone, stacked. */
   .half {
-    --halves: 0; /* inherited, it would have every byte styled anew when the file grows */
+    --halves: 0; /* if inherited, every byte would be restyled as the file grows */
     --x: mod(var(--half), 2);
     display: contents;
   }
@@ -307,7 +309,7 @@ const inCurrent = (offset: number) =>
     cursor: pointer;
   }
 
-  /* No field at all: what is there makes no sense. */
+  /* Bytes that cannot be parsed as any field. */
   [data-field='corrupt'] {
     --tint: var(--c-corrupt-wash);
     --tint-ink: var(--c-corrupt);
@@ -332,7 +334,7 @@ const inCurrent = (offset: number) =>
   }
 
   .byte[data-concept='corrupt'] {
-    text-decoration-line: underline; /* a wavy one: concepts.css */
+    text-decoration-line: underline; /* concepts.css makes it wavy */
     text-underline-offset: 2px;
   }
 

@@ -1,23 +1,23 @@
 <script lang="ts" module>
 import type { Concept } from '../player/caption.ts';
 
-/** One key of a store, as the reader sees it. */
+/** One row of the table. */
 export interface KeyValueRow {
   readonly key: string;
   /** Absent for a tombstone: the key was deleted. */
   readonly value?: string;
   readonly sequence?: number;
-  /** Whether it would survive. */
+  /** The row's durability, such as volatile or durable. */
   readonly concept?: Concept;
 }
 </script>
 
 <script lang="ts">
-  // Keys and values in order: what a program gets when it asks the store.
+  // A table of a store's keys and values, in key order.
   interface Props {
     rows: readonly KeyValueRow[];
     caption: string;
-    /** The key that the current event is about. */
+    /** The key that the current event refers to. */
     current?: string | undefined;
   }
   let { rows, caption, current }: Props = $props();

@@ -1,25 +1,25 @@
 <script lang="ts">
-// The levels of a store, one below the other, across the key space. Tables are boxes over
-// the keys that they hold; inputs of a compaction are lit, its outputs dashed until they count.
+// Draws the levels of an LSM tree, with each table as a box spanning its key range. A compaction's
+// inputs are highlighted, and its outputs are dashed until they are installed.
 import type { LevelsState } from '../projections/levels.ts';
 import { layoutLevels, type PlaceOfKey, shortBytes } from './level-tree.ts';
 
 interface Props {
   state: LevelsState;
   place: PlaceOfKey;
-  /** Levels that are drawn even when they are empty. */
+  /** Levels down to this one are drawn even if empty. */
   deepest?: number;
   level0Rows?: number;
-  /** What a level should hold at most, where that is known. */
+  /** Returns a level's target size, if known. */
   targetBytes?: (level: number) => number | undefined;
-  /** Tables that the reader has picked, and what a click does; without it boxes are no buttons. */
+  /** The selected tables. The boxes are buttons only if `onpick` is set. */
   picked?: readonly number[];
   onpick?: ((table: number) => void) | undefined;
-  /** Names of the tables that the current event is about. */
+  /** Numbers of the tables that the current event refers to. */
   current?: readonly number[];
-  /** Only these levels, where others stay empty. */
+  /** Restricts the drawing to these levels. */
   shown?: readonly number[] | undefined;
-  /** Low boxes and short names, for two trees side by side. */
+  /** Uses compact boxes and short names, for two trees side by side. */
   slim?: boolean;
 }
 let {
@@ -154,7 +154,7 @@ function fullness(level: number, bytes: number): string {
     font-weight: 600;
   }
 
-  /* A number that doesn't fit isn't shown: its first digits would be another table's. */
+  /* Hide a number that does not fit, because a truncated one would name another table. */
   @container table (width < 1.4ch) {
     .number {
       display: none;

@@ -1,6 +1,6 @@
 <script lang="ts">
-// The logs of all servers, one over the other: a table, for eyes and ears alike. The number in
-// a cell is the entry's term, its hue the server that led it. See log-matrix.ts for the signs.
+// An accessible table of all servers' Raft logs. Each cell shows an entry's term, colored by that
+// term's leader. See log-matrix.ts for the notation.
 //
 //     <LogMatrix state={player.state} />
 import type { ClusterState } from '../projections/cluster.ts';
@@ -9,7 +9,7 @@ import { letterOf } from './nodes.ts';
 
 interface Props {
   state: ClusterState;
-  /** More than these are cut off on the left; a phone shows the last six, or ten narrow ones. */
+  /** Older columns are dropped. A phone shows the last six, or ten narrow ones. */
   columnsMax?: number;
 }
 let { state: cluster, columnsMax = 14 }: Props = $props();

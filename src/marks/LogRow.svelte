@@ -1,14 +1,14 @@
 <script lang="ts">
-// A log as a row of records from left to right; on a phone it goes on in the next line.
+// Draws a log as a row of records, which wraps on a phone.
 import { type LogRecord, layoutLog } from './log-row.ts';
 
 interface Props {
   records: readonly LogRecord[];
-  /** Names the row: usually the file's name. */
+  /** The accessible name, usually the file name. */
   label: string;
-  /** Key of the record that the current event is about. */
+  /** Key of the record that the current event refers to. */
   current?: string | undefined;
-  /** Makes the records buttons. */
+  /** If set, the records are buttons. */
   onselect?: (record: LogRecord) => void;
 }
 let { records, label, current, onselect }: Props = $props();
@@ -100,7 +100,7 @@ const boxes = $derived(layoutLog(records));
     color: var(--ink-soft);
   }
 
-  /* Rows of five: the few of the last one are as wide as the others. */
+  /* Five records per row. Records in a partial last row keep the same width. */
   @container figure (width < 40rem) {
     li:not(.empty) {
       flex: 0 0 calc((100% - 4 * var(--space-1)) / 5);

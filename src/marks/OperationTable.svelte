@@ -1,5 +1,5 @@
 <script lang="ts">
-// What clients asked, of whom, and what they were told: the newest first.
+// A table of client requests, the servers contacted and the responses, newest first.
 import type { OperationView } from '../projections/cluster-clients.ts';
 import { operationText } from './log-matrix.ts';
 import { letterOf, msText } from './nodes.ts';

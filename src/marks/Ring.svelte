@@ -1,13 +1,12 @@
 <script lang="ts">
-// Servers in fixed places on a ring, and the messages that travel between them. Roles have
-// their signs (crown, question ring, dotted ring), a timer is an arc that shrinks, a cut is a
-// line: drawing one across the ring parts the servers on its sides.
+// Draws servers on a ring, with messages traveling between them. Each role has a symbol (crown,
+// question ring, dotted ring), and a timer is a shrinking arc. Dragging a line across the ring
+// partitions the servers on either side.
 //
 //     <Ring state={player.state} nowTicks={player.nowTicks} bind:selected onpartition={...} />
 //
-// What comes and goes while a figure plays has a group of its own. The site's style sheets say
-// how any element stands after any other (`* + *`), so a browser looks again at all that shares a
-// parent with what is new.
+// Elements that appear and disappear during playback have their own group. The site's style sheets
+// use sibling selectors (`* + *`), so inserting an element restyles all of its siblings.
 import '../styles/cluster.css';
 import type { ClusterState } from '../projections/cluster.ts';
 import type { MessageView } from '../projections/cluster-network.ts';
@@ -33,14 +32,14 @@ interface Props {
   state: ClusterState;
   nowTicks: number;
   selected?: Selection | undefined;
-  /** Absent: nothing can be selected. */
+  /** If absent, selection is disabled. */
   onselect?: ((selection: Selection | undefined) => void) | undefined;
-  /** Absent: no line can be drawn. */
+  /** If absent, the reader cannot draw a partition. */
   onpartition?: ((groups: readonly (readonly number[])[]) => void) | undefined;
 }
 let { state: cluster, nowTicks, selected, onselect, onpartition }: Props = $props();
 
-/** How long a lost message is shown where it was lost. */
+/** Time for which a dropped message stays visible. */
 const LOST_TICKS = 30_000;
 const WALL_PX_MIN = 80;
 
@@ -49,7 +48,7 @@ let stop = $state('');
 let cutFrom: Point | undefined = $state.raw();
 let cutTo: Point | undefined = $state.raw();
 
-// Every event makes a new state. These parts of it seldom change, and nor does what is made of them.
+// Every event creates a new state, but these parts rarely change, so their dependents rarely rerun.
 const { clients, network } = $derived(cluster);
 const severed = $derived(network.severed);
 const serversJson = $derived(JSON.stringify(cluster.nodes.map(({ id }) => id)));
@@ -86,7 +85,7 @@ function onkeydown(event: KeyboardEvent, kind: Selection['kind'], id: number): v
   } else rove(event, svg, 'row', '[data-stop]');
 }
 
-/** A place on the screen, in units of the drawing. */
+/** Converts a pointer position to SVG coordinates. */
 function pointOf({ clientX, clientY }: PointerEvent): Point | undefined {
   const matrix = svg?.getScreenCTM();
   if (!matrix) return undefined;
@@ -147,7 +146,7 @@ function endCut(): void {
   {/each}
 
   {#if onselect}
-    <!-- Below the servers, so that a message that leaves one doesn't take its place. -->
+    <!-- Drawn below the servers, so a departing message does not intercept their clicks. -->
     <g>
       {#each flying as message (message.id)}
         <!-- svelte-ignore a11y_no_static_element_interactions, a11y_click_events_have_key_events (a wider target for the button that is drawn above) -->
@@ -214,10 +213,10 @@ function endCut(): void {
     max-width: 30rem;
     margin-inline: auto;
     container: ring / inline-size;
-    contain: strict; /* it is painted in every frame, and what stands beside it needn't be */
+    contain: strict; /* the ring repaints every frame; its surroundings need not */
   }
 
-  /* The drawing shrinks with its place, and its words don't: whatever its width, they are 11 px or more. */
+  /* The drawing scales with its container, but its text stays at least 11px. */
   .ring {
     --words: 13px;
 
@@ -313,7 +312,7 @@ function endCut(): void {
     fill: transparent;
   }
 
-  /* A thumb: 44 px on a phone, where the drawing is three quarters of its size. */
+  /* A 44px touch target on a phone, where the drawing is scaled to 75%. */
   @media (pointer: coarse) {
     .reach {
       r: 31px;

@@ -1,5 +1,5 @@
 <script lang="ts">
-// What the signs of a ring stand for: the shapes of messages, and what is drawn at a server.
+// The legend for Ring: message shapes and server symbols.
 import '../styles/cluster.css';
 import { MESSAGE_SHAPES } from './nodes.ts';
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-// One server of a ring: its machine, its role, its timer, its vote, and the words beside it.
+// Draws one server of a Ring: its machine state, role, timer, vote and label.
 import { TICKS_PER_MS } from '../../engine/index.ts';
 import type { NodeView } from '../projections/cluster-node.ts';
 import { isLearner, letterOf, nodeText } from './nodes.ts';
@@ -10,9 +10,9 @@ interface Props {
   place: Point | undefined;
   nowTicks: number;
   isSelected: boolean;
-  /** It is the one tab stop of its ring. */
+  /** Set if this server holds the ring's tab stop. */
   isStop: boolean;
-  /** Absent: it can't be picked. */
+  /** If absent, the server cannot be selected. */
   onpick: (() => void) | undefined;
   onfocus: () => void;
   onkeydown: (event: KeyboardEvent) => void;
@@ -22,7 +22,7 @@ let { node, place, nowTicks, isSelected, isStop, onpick, onfocus, onkeydown }: P
 const label = $derived(place && labelPlace(place));
 const isUp = $derived(node.machine === 'up' || node.machine === 'paused');
 const asks = $derived(isUp && (node.role === 'candidate' || node.role === 'pre-candidate'));
-/** All timers move together, a pixel or two at a time: most frames have none to draw. */
+/** All timers advance together in steps of a pixel or two, so most frames redraw none. */
 const TIMER_STEP_TICKS = 3 * TICKS_PER_MS;
 const timerLeft = $derived.by(() => {
   const { timer } = node;

@@ -1,6 +1,6 @@
 <script lang="ts">
-// The engine's own source, with the line that emitted the current event lit. The
-// line is found at build time (src/player/engine-scan.mjs), never by hand.
+// Shows the engine's source, highlighting the line that emitted the current event.
+// src/player/engine-scan.mjs finds that line at build time.
 import { tick } from 'svelte';
 import { emitterOf, linesOf } from '../player/source-map.ts';
 

@@ -1,12 +1,11 @@
 <script lang="ts">
-// A lane for each node, time along the lanes, messages slanted between them. Time goes across,
-// and down where the figure is narrow. See space-time.ts for the picture.
+// A space-time diagram, with a lane for each node and slanted lines for messages. Time runs
+// horizontally, or vertically in a narrow figure. See space-time.ts for the notation.
 //
 //     <SpaceTime state={player.state} nowTicks={player.nowTicks} {selected} {onselect} />
 //
-// The sheet is laid out for a stretch of time longer than what is seen, and moved as a whole, so
-// that a frame of playing costs a transform and no layout. It is laid out anew when what is seen
-// comes near its edge.
+// The sheet is laid out for a longer interval than is visible, and translated as a whole, so a
+// playback frame needs no layout. It is laid out again when the view nears its edge.
 import '../styles/cluster.css';
 import { type Snippet, untrack } from 'svelte';
 import type { ClusterState } from '../projections/cluster.ts';
@@ -19,13 +18,13 @@ import { lanePlace, MessageLayout, RULER, type Sheet, sheetSize } from './space-
 interface Props {
   state: ClusterState;
   nowTicks: number;
-  /** How much time is seen at once. */
+  /** Length of the visible time window. */
   windowTicks?: number;
   /** Kinds of messages to leave out. */
   hidden?: readonly MessageKind[];
   selected?: Selection | undefined;
   onselect?: ((selection: Selection | undefined) => void) | undefined;
-  /** What a page draws besides, as SVG, on the sheet that it is given. */
+  /** Additional SVG content, drawn on the given sheet. */
   besides?: Snippet<[sheet: Sheet]>;
 }
 let {
@@ -40,20 +39,20 @@ let {
 
 const NARROW_PX = 560;
 const WIDE_PX = 880;
-/** On a phone less time is seen, so that the rest of the figure isn't a screen away. */
+/** A phone shows a shorter window, so the rest of the figure stays within reach. */
 const DOWN_PX = 340;
 const DOWN_PART = 0.6;
 const DOWN_MARGIN = 16;
-/** Before anything is measured: what a phone of 390 px leaves to a figure in an exercise. */
+/** Assumed width before measurement: that of a figure in an exercise on a 390px phone. */
 const UNMEASURED_PX = 300;
-/** Where `now` stands in what is seen: a little of what is to come is shown. */
+/** Position of the current time in the window, which leaves a little of the future visible. */
 const NOW_AT = 0.88;
 
 let widthPx = $state(0);
 let root: HTMLElement | undefined = $state();
 
 const lanes = $derived([...cluster.nodes.map(({ id }) => id), ...cluster.clients]);
-/** Until the page has been measured both are drawn, and style sheets show one. */
+/** Both directions are rendered until the width is measured, and CSS shows one of them. */
 const directions = $derived<Sheet['direction'][]>(
   widthPx === 0 ? ['across', 'down'] : [widthPx < NARROW_PX ? 'down' : 'across'],
 );
@@ -83,7 +82,7 @@ function sheetOf(direction: Sheet['direction']): Sheet {
 const sheets = $derived(directions.map(sheetOf));
 const layouts = $derived(sheets.map((sheet) => new MessageLayout(sheet)));
 
-/** The stretch of time that is laid out: it changes seldom. */
+/** The time interval that is laid out. It changes rarely. */
 const stretch = $derived.by(() => {
   const half = windowTicks / 2;
   const first = Math.floor((nowTicks - NOW_AT * windowTicks) / half);
@@ -98,18 +97,18 @@ const messages = $derived(
     : cluster.network.messages.filter(({ kind }) => !hidden.includes(kind)),
 );
 
-/** The left or upper edge of what is seen. */
+/** Returns the left or top edge of the visible window. */
 function seenFrom(sheet: Sheet): number {
   const length = lengthPx(sheet.direction);
   return Math.max(0, nowTicks * sheet.scale - NOW_AT * length);
 }
 
-/** The place of `now` in what is seen. */
+/** Returns the position of the current time in the visible window. */
 function nowAt(sheet: Sheet): string {
   return (nowTicks * sheet.scale - seenFrom(sheet)).toFixed(1);
 }
 
-// The first measure comes with the first frame; nothing is drawn twice after it.
+// Measure the width on mount, after which only one direction is rendered.
 $effect(() =>
   untrack(() => {
     if (root) widthPx = root.clientWidth;
@@ -169,7 +168,7 @@ $effect(() =>
     grid-template-columns: 40px 1fr;
   }
 
-  /* Before anything is measured the style sheet says which of the two is seen. */
+  /* Until the width is measured, CSS selects the direction. */
   .sheet[data-direction='down']:not([data-sole]) {
     display: none;
   }
@@ -233,7 +232,7 @@ $effect(() =>
     contain: strict;
   }
 
-  /* What is to come fades out, and no time of the ruler is cut in two. */
+  /* Fade out the future, so that no ruler label is cut off abruptly. */
   [data-direction='across'] .view {
     mask-image: linear-gradient(to right, #000 calc(100% - 4.5rem), transparent);
     height: calc(var(--across) - 22px);

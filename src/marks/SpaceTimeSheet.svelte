@@ -1,6 +1,6 @@
 <script lang="ts">
-// One sheet of a space-time diagram: bands, messages and a ruler for a stretch of time, moved as
-// a whole to where it is seen.
+// The sheet of a space-time diagram: bands, messages and a ruler for one time interval, translated
+// as a whole to the visible position.
 import type { Snippet } from 'svelte';
 import type { ClusterState } from '../projections/cluster.ts';
 import type { MessageView } from '../projections/cluster-network.ts';
@@ -23,10 +23,10 @@ interface Props {
   cluster: ClusterState;
   messages: readonly MessageView[];
   nowTicks: number;
-  /** The stretch that is laid out. */
+  /** The time interval that is laid out. */
   fromTicks: number;
   toTicks: number;
-  /** The place along time where what is seen begins. */
+  /** Position on the time axis at which the visible window starts. */
   seenFrom: number;
   selected: Selection | undefined;
   onselect: ((selection: Selection | undefined) => void) | undefined;
@@ -91,7 +91,7 @@ function onkeydown(event: KeyboardEvent, id: number): void {
   } else if (onselect) rove(event, root, 'row', '[data-stop]');
 }
 
-/** Where the head of a message in flight is. */
+/** Returns the position of the head of an in-flight message. */
 function headOf(sheet: Sheet, from: number, to: number, sentAt: number, dueAt: number): string {
   const part =
     dueAt <= sentAt ? 1 : Math.min(1, Math.max(0, (nowTicks - sentAt) / (dueAt - sentAt)));
@@ -188,7 +188,7 @@ function headOf(sheet: Sheet, from: number, to: number, sentAt: number, dueAt: n
       {/if}
     {/each}
   </g>
-  <!-- Over the messages, whose lines would cross out its words. -->
+  <!-- Drawn above the messages, whose lines would otherwise cross its text. -->
   <g class="besides">{@render besides?.(sheet)}</g>
   {#each cluster.nodes as node (node.id)}
     {#each bandsOf(sheet, node, fromTicks, cluster.nowTicks) as band (band.key)}

@@ -1,5 +1,5 @@
 <script lang="ts">
-// A checker's verdict in a word: the caption says it in full, and color never says it alone.
+// A one-word badge for a checker's verdict, so that color is never the only cue.
 let { verdict, word }: { verdict: 'right' | 'wrong' | 'open'; word: string } = $props();
 </script>
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Terms as a tape, the newest on the right: who led each, and where the votes were split.
+// A timeline of Raft terms, newest on the right, showing leaders and split votes.
 //
 //     <TermTape terms={player.state.terms} nodes={player.state.nodes} />
 import type { NodeView } from '../projections/cluster-node.ts';
@@ -8,9 +8,9 @@ import { letterOf } from './nodes.ts';
 
 interface Props {
   terms: readonly TermView[];
-  /** Who says of itself that it leads now. */
+  /** The nodes, used to find those that currently claim leadership. */
   nodes: readonly NodeView[];
-  /** The newest so many; a phone shows the last four. */
+  /** Number of recent terms to show. A phone shows the last four. */
   shown?: number;
 }
 let { terms, nodes, shown = 8 }: Props = $props();
@@ -20,7 +20,7 @@ const isLast = (term: TermView) => term === terms.at(-1);
 const votesFor = ({ votes }: TermView, candidate: number) =>
   votes.filter(([, whom]) => whom === candidate).length;
 
-/** `5 votes`, `B 3 : D 2`; candidates with as many as each other share a number. */
+/** Formats the votes as `5 votes` or `B 3 : D 2`. Tied candidates share a number. */
 function tally(term: TermView): string {
   const { candidates } = term;
   const counts = new Set(candidates.map((id) => votesFor(term, id)));
@@ -114,7 +114,7 @@ function outcome(term: TermView): string {
       display: none;
     }
 
-    /* Four share the width, and none of their words may take a second line. */
+    /* Four terms share the width, and their text must not wrap. */
     li {
       min-height: 6.8rem;
       padding-inline: 0.3rem;

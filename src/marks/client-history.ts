@@ -1,23 +1,25 @@
-// What clients did, as bars along time: pure. A picture of a checker's verdict has the same
-// shape, so one drawing serves both: `drawHistory` of the engine with points and marks, and
-// `liveHistory` for a run that goes on.
+// Pure layout functions for ClientHistory.svelte, which draws client operations as bars over time.
+// The input comes from the engine's `drawHistory` for a checked history, or from `liveHistory` for
+// a run in progress.
 
 import type { OperationView } from '../projections/cluster-clients.ts';
 import { operationText } from './log-matrix.ts';
 import { letterOf } from './nodes.ts';
 
-/** What is needed of a bar; the engine's `Bar` has it all. */
+/** The subset of the engine's `Bar` needed for layout. */
 export interface HistoryBar {
   readonly id: number;
   readonly lane: number;
   readonly label: string;
   readonly outcome: 'ok' | 'failed' | 'unknown' | 'open';
   readonly fromTicks: number;
-  /** Undefined: no answer came. */
+  /** Undefined if no response arrived. */
   readonly toTicks: number | undefined;
-  /** When it can have taken effect, and its number in the order of its key. */
+  /** The linearization point, and the operation's position in the order for its key. */
   readonly point: { readonly number: number; readonly ticks: number } | undefined;
-  /** `core`: one of those that no order explains. `stuck`: the order ended before it. */
+  /**
+   * `core`: one of the operations that cannot be linearized. `stuck`: the order ended before it.
+   */
   readonly mark: 'none' | 'core' | 'stuck';
 }
 
@@ -28,7 +30,7 @@ export interface HistoryShape {
   readonly toTicks: number;
 }
 
-/** The operations of a run so far, within the last `windowTicks`. */
+/** Returns the operations of the last `windowTicks` of a run in progress. */
 export function liveHistory(
   operations: readonly OperationView[],
   clients: readonly number[],
@@ -57,23 +59,23 @@ export function liveHistory(
 
 export interface BarBox {
   readonly bar: HistoryBar;
-  /** As parts of the width. */
+  /** Position and width, as fractions of the total width. */
   readonly left: number;
   readonly width: number;
   readonly point: number | undefined;
-  /** Where its label stands above it; `none`: there is no room, and only the ear is told. */
+  /** Label position above the bar. With `none`, only screen readers get the label. */
   readonly label: 'low' | 'high' | 'none';
 }
 
-/** Narrower than this, a bar would not be seen. */
+/** Minimum width that keeps a bar visible. */
 const WIDTH_MIN = 0.006;
 
-/** Of a label's font, with some air behind the last one. */
+/** Average width of a label character, rounded up to leave a gap after the label. */
 const LETTER_PX = 7.6;
-/** From here on a label ends where its bar does, or else it would stand out on the right. */
+/** Beyond this position, labels are right-aligned with their bars to avoid overflow. */
 const RIGHT_FROM = 0.7;
 
-/** Two labels of a lane never lie on each other: the second is raised, a third is left out. */
+/** Lays out the bars. Of overlapping labels in a lane, the second is raised and a third omitted. */
 export function layoutBars({ bars, fromTicks, toTicks }: HistoryShape, widthPx = 800): BarBox[] {
   const whole = Math.max(1, toTicks - fromTicks);
   const part = (ticks: number) => Math.min(1, Math.max(0, (ticks - fromTicks) / whole));
@@ -103,7 +105,7 @@ function placeLabel(
   return label;
 }
 
-/** One sentence for the ear. */
+/** Describes a bar for screen readers. */
 export function barText({ label, outcome, fromTicks, toTicks, mark }: HistoryBar): string {
   const end = toTicks === undefined ? 'no answer' : `answered at ${toTicks / 1000} ms`;
   const how =

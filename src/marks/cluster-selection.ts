@@ -1,7 +1,7 @@
-// What a reader has picked in a drawing of a cluster: all its lenses light the same thing.
+// The selected node or message, shared by all views of a cluster figure.
 
 export interface Selection {
   readonly kind: 'node' | 'message';
-  /** A server's number, or a message's. */
+  /** A node ID or a message ID. */
   readonly id: number;
 }

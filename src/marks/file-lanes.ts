@@ -1,11 +1,11 @@
-// Where the boxes of file lanes go: pure, so the same state is the same picture.
+// Pure layout functions for FileLanes.svelte.
 //
 //                  0          512        1024        the same scale in every file
 //     page cache   |          |  [ C ][ D ]|         row 0: appended, not synced
 //     disk         |[== A ==][== B ==]    |          row 1: durable, lost or torn
 //
-// A box keeps its key from append to sync, so it is seen to move down. We keep it simple
-// and draw a byte once: a real page cache also keeps a copy of what is on the disk.
+// A box keeps its key from append to sync, so it animates downward. For simplicity each byte is
+// drawn once, although a real page cache also keeps a copy of synced data.
 
 import { type EngineEvent, type Recorded, SECTOR_BYTES } from '../../engine/index.ts';
 import type { Concept } from '../player/caption.ts';
@@ -20,14 +20,14 @@ import {
 
 export interface LaneBox {
   readonly key: string;
-  /** Left edge and width, as parts of the lane's width. */
+  /** Left edge and width, as fractions of the lane's width. */
   readonly x: number;
   readonly width: number;
-  /** 0 is the page cache, 1 the disk; between them a sync is under way. */
+  /** 0 is the page cache and 1 is the disk. A value in between means that a sync is in progress. */
   readonly row: number;
   readonly concept: Concept;
   readonly label: string;
-  /** For the eyes that don't see the picture, and the mouse that rests on it. */
+  /** The tooltip and accessible description. */
   readonly title: string;
 }
 
@@ -38,14 +38,14 @@ export interface Lane {
   readonly nameTitle: string;
   readonly size: number;
   readonly durableBytes: number;
-  /** The durability watermark, as a part of the lane's width. */
+  /** The durability watermark, as a fraction of the lane's width. */
   readonly watermark: number;
   readonly boxes: readonly LaneBox[];
 }
 
 export interface LaneLayout {
   readonly lanes: readonly Lane[];
-  /** Edges of sectors, or of less where files are small, as parts of the width. */
+  /** Sector boundaries (or finer ticks for small files), as fractions of the width. */
   readonly ticks: readonly { readonly at: number; readonly label: string }[];
 }
 
@@ -63,13 +63,13 @@ const NAMES: Record<FileState['named'], readonly [Concept, string]> = {
   lost: ['lost', 'the name did not survive, and so nothing of the file did'],
 };
 
-/** More ticks than this run into each other on a phone. */
+/** More labels than this overlap on a phone. */
 const TICK_LABELS_MAX = 7;
 
 /**
  * Lays out every file of `state`.
- * @param capacityBytes how many bytes the width stands for; a larger file makes it more
- * @param label a few letters for a box
+ * @param capacityBytes bytes represented by the full width; a larger file overrides it
+ * @param label returns a short label for a box
  */
 export function layoutLanes(
   state: FilesState,
@@ -86,7 +86,7 @@ export function layoutLanes(
   return { lanes, ticks: layoutTicks(wholeBytes, tickBytes) };
 }
 
-/** The bytes of a file that the current entry appended, read or flipped: for a hex grid. */
+/** Returns the byte range that the current entry appended, read or flipped, for a hex grid. */
 export function currentBytes(
   file: string,
   entry: Recorded<EngineEvent> | undefined,
@@ -98,7 +98,7 @@ export function currentBytes(
   return event.type === 'disk.rot' ? { offset: event.offset, size: 1 } : undefined;
 }
 
-/** Id of the segment that the current entry appended or read, to light it. */
+/** Returns the ID of the segment that the current entry appended or read. */
 export function currentSegment(
   state: FilesState,
   entry: Recorded<EngineEvent> | undefined,
@@ -142,7 +142,7 @@ function layoutTicks(wholeBytes: number, tickBytes: number): LaneLayout['ticks']
   }));
 }
 
-/** Files that are less than a sector have ticks of their own: 8 bytes, 16, 32, and so on. */
+/** Returns the tick spacing for files smaller than a sector: 8 bytes, 16, 32 and so on. */
 function smallTick(bytes: number): number {
   let tick = 8;
   while (tick * TICK_LABELS_MAX < bytes) tick *= 2;

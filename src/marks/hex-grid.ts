@@ -1,18 +1,18 @@
-// Pure parts of the hex grid: which field a byte belongs to, and how rows are cut.
+// Pure helpers for HexGrid.svelte: field lookup, formatting and keyboard navigation.
 
 import type { Span, SpanKind } from '../../engine/index.ts';
 
 /** Bytes in one half row: a row is two of them side by side, or one on a phone. */
 export const HALF_BYTES = 8;
 
-/** A span with no children, and how it is reached. */
+/** A span with no children, and its path. */
 export interface Leaf {
   readonly span: Span;
   /** Names from the outermost span inwards, joined: 'record 2 / key'. */
   readonly path: string;
 }
 
-/** The innermost spans in order of their offsets. */
+/** Returns the innermost spans, in offset order. */
 export function leavesOf(spans: readonly Span[], path = ''): Leaf[] {
   return spans.flatMap((span) => {
     const inner = path === '' ? span.name : `${path} / ${span.name}`;
@@ -34,13 +34,13 @@ export function leafAt(leaves: readonly Leaf[], offset: number): number {
   return found && found.offset <= offset ? low : -1;
 }
 
-/** The tint that `.field` and the grid know a kind by. */
+/** Returns the tint that `.field` and the grid use for a kind of span. */
 export function tintOf(kind: SpanKind): string {
   if (kind === 'magic' || kind === 'version') return 'header';
   return kind === 'offset' ? 'length' : kind;
 }
 
-/** Two digits; offsets take eight. */
+/** Formats a byte as two hex digits. Offsets use six. */
 export const hexByte = (byte: number): string => byte.toString(16).padStart(2, '0');
 export const hexOffset = (offset: number): string => offset.toString(16).padStart(6, '0');
 
@@ -49,7 +49,7 @@ export function asciiOf(byte: number): string {
   return byte >= 0x20 && byte < 0x7f ? String.fromCharCode(byte) : '·';
 }
 
-/** Where an arrow key leads from byte `offset`; undefined for any other key. */
+/** Returns the offset that a navigation key moves to, or undefined for any other key. */
 export function moveByKey(
   key: string,
   offset: number,
@@ -73,7 +73,7 @@ export function moveByKey(
   return target;
 }
 
-/** A byte as it is said aloud: `2a at 17, record 2 / key, durable`. */
+/** Describes a byte for screen readers: `2a at 17, record 2 / key, durable`. */
 export function byteText(
   byte: number,
   offset: number,

@@ -1,26 +1,26 @@
-// Where the tables of a level tree go: pure, so the same state is the same picture.
+// Pure layout functions for LevelTree.svelte.
 //
 //                a            key space             z
 //     level 0    [ 9        ]                          one box a table,
 //                     [ 8           ]                  newest on top, a row each
 //     level 1    [ 5  ][ 6     ]   [ 7   ]             one row: disjoint
 //
-// Across is the key space, the same in every level, so that what lies over what is what
-// overlaps. A table keeps its key from waiting to its last level, so it is seen to move.
+// All levels share the horizontal key axis, so tables that overlap on screen overlap in keys. A
+// table's box keeps its identity from creation to its last level, so moves are animated.
 
 import type { LevelsState, LevelTable } from '../projections/levels.ts';
 
 export interface TableBox {
   readonly key: string;
   readonly number: number;
-  /** Left edge and width, as parts of the width. */
+  /** Left edge and width, as fractions of the total width. */
   readonly x: number;
   readonly width: number;
   /** Counted from the top of its level. */
   readonly row: number;
   /** Written, but not part of the database yet. */
   readonly waiting: boolean;
-  /** An input of the compaction under way. */
+  /** Set for an input of the current compaction. */
   readonly input: boolean;
   readonly label: string;
   readonly title: string;
@@ -31,19 +31,19 @@ export interface LevelLane {
   readonly rows: number;
   readonly bytes: number;
   readonly boxes: readonly TableBox[];
-  /** The compaction under way writes here. */
+  /** Set for the output level of the current compaction. */
   readonly isOutput: boolean;
 }
 
-/** Says where in the width, from 0 to 1, a key stands. */
+/** Maps a key to a horizontal position from 0 to 1. */
 export type PlaceOfKey = (key: string) => number;
 
-/** So narrow a table is still a box that can be seen and pointed at. */
+/** Minimum width that keeps a table visible and clickable. */
 const WIDTH_MIN = 0.02;
 
 /**
- * Lays out levels 0 to `deepest`, and deeper ones that hold something.
- * @param level0Rows rows kept for level 0, so that nothing below moves as it fills
+ * Lays out levels 0 to `deepest`, plus any deeper levels that are not empty.
+ * @param level0Rows rows reserved for level 0, so that lower levels stay put as it fills
  */
 export function layoutLevels(
   state: LevelsState,
@@ -87,7 +87,7 @@ function boxOf(table: LevelTable, place: PlaceOfKey) {
   };
 }
 
-/** Bytes in few letters: `812 B`, `3.4 kB`, `1.2 MB`. */
+/** Formats a byte count compactly: `812 B`, `3.4 kB`, `1.2 MB`. */
 export function shortBytes(bytes: number): string {
   if (bytes < 1000) return `${bytes} B`;
   if (bytes < 1e6) return `${(bytes / 1e3).toFixed(1)} kB`;

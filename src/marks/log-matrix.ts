@@ -1,12 +1,12 @@
-// A row for each server, a column for each index: pure, so the same state is the same picture.
+// Pure layout functions for LogMatrix.svelte, with a row per server and a column per log index.
 //
 //              1    2    3    4    5
 //     A     ‖  1 ‖  1 ‖  2 |  3   [3]      ‖ committed   | replicated    nothing: appended
 //     B     ‖  1 ‖  1 ‖  2 |  3            [ ] in memory alone: dashed
 //     C     ‖  1 ‖  1   ~2~                ~ ~ lost: struck through
 //
-// "Committed" is what this server knows to be committed; "replicated" is what some other
-// server's log has as well, whether anybody knows it or not.
+// "Committed" means that this server knows the entry is committed. "Replicated" means that another
+// server's log also has the entry, whether or not any server knows that.
 
 import type { ClusterState } from '../projections/cluster.ts';
 import type { OperationView } from '../projections/cluster-clients.ts';
@@ -18,19 +18,19 @@ import { letterOf } from './nodes.ts';
 export interface LogCell {
   readonly index: number;
   readonly term: number;
-  /** Who led that term, and so made the entry: its hue. 0: not known any more. */
+  /** The leader of the entry's term, which determines its color, or 0 if no longer known. */
   readonly author: number;
   /** `none`: the log has nothing here. */
   readonly what: 'entry' | 'ghost' | 'snapshot' | 'none';
-  /** How far it has come, for an entry. */
+  /** The entry's replication status. */
   readonly reach: 'committed' | 'replicated' | 'appended';
   readonly persisted: boolean;
-  /** What stands in it: `x=1`, `no-op`, `config`; empty where nobody has said yet. */
+  /** The entry's content: `x=1`, `no-op` or `config`. Empty if no event has revealed it yet. */
   readonly label: string;
-  /** The term of the entry that it took the place of; 0: none. */
+  /** The term of the entry that this one replaced, or 0. */
   readonly replacedTerm: number;
   readonly isApplied: boolean;
-  /** Where the leader is with this follower. */
+  /** Set at the leader's next index (`isNext`) and match index (`isMatch`) for this follower. */
   readonly isNext: boolean;
   readonly isMatch: boolean;
 }
@@ -39,21 +39,21 @@ export interface LogRow {
   readonly node: NodeView;
   /** One for each column. */
   readonly cells: readonly LogCell[];
-  /** What the leader does with it: `probe`, `replicate`, `snapshot`; `cut off`; empty for others. */
+  /** The leader's mode for this follower: `probe`, `replicate`, `snapshot`, `cut off`, or empty. */
   readonly progress: string;
 }
 
 export interface LogMatrixLayout {
   readonly columns: readonly number[];
-  /** A log ends before the newest columns, and a phone must show more of them to have it in sight. */
+  /** Set if a log ends before the newest columns, so a phone needs more columns to show it. */
   readonly isWide: boolean;
   readonly rows: readonly LogRow[];
 }
 
-/** As many as a phone shows, so that nothing is hidden there while there is room. */
+/** The number of columns that a phone shows. */
 const COLUMNS_MIN = 6;
 
-/** The newest `columnsMax` indexes of any log, and one free column. */
+/** Lays out the newest `columnsMax` indexes of any log, plus one empty column. */
 export function layoutMatrix(state: ClusterState, columnsMax: number): LogMatrixLayout {
   const { nodes } = state;
   const last = Math.max(
@@ -107,7 +107,7 @@ function cellOf(
   };
 }
 
-/** Before the log, where a snapshot stands for it, or after its end. */
+/** Returns the cell for an index that is covered by a snapshot or is past the end of the log. */
 function emptyCell(
   index: number,
   { base, appliedIndex }: LogView,
@@ -141,7 +141,7 @@ function labelOf({ index, term, kind }: LogEntry, names: ReadonlyMap<string, str
   return names.get(`${index}:${term}`) ?? '';
 }
 
-/** What is known of commands, by index and term: whose request it was, or what it asked for. */
+/** Returns command labels by index and term, from the client request or the command itself. */
 function labelsOf({ commands, operations }: ClusterState): Map<string, string> {
   const asked = new Map(operations.map((one) => [`${one.client}:${one.request}`, one]));
   return new Map(
@@ -154,7 +154,7 @@ function labelsOf({ commands, operations }: ClusterState): Map<string, string> {
 
 const toLetter = (id: string) => letterOf(Number(id));
 
-/** `put "x" = "1"` in few letters. */
+/** Abbreviates a call such as `put "x" = "1"`. */
 function shortCall(call: string): string {
   const [, key, value] = /^\w+ (\S+) = (.*)$/.exec(call.replaceAll('"', '')) ?? [];
   return key === undefined ? call : `${key}=${value}`;

@@ -1,15 +1,15 @@
-// A log as a row of records, widths in proportion to sizes but within limits: one huge
-// record must not make the others invisible, and none may be too narrow for its label.
+// Layout for LogRow.svelte. Record widths are proportional to size but clamped, so that one huge
+// record cannot hide the others and every label fits.
 
 import type { Concept } from '../player/caption.ts';
 
 export interface LogRecord {
-  /** The same as long as the record is the same. */
+  /** A stable identity for the record. */
   readonly key: string;
   readonly offset: number;
   readonly size: number;
   readonly concept: Concept;
-  /** A few letters inside the box: 'a = 1'. */
+  /** A short label, such as 'a = 1'. */
   readonly label: string;
 }
 

@@ -1,7 +1,7 @@
-// Lines that cross are each as wide as a finger to the pointer, and the last one drawn lies over
-// the others. The one meant is the one whose middle is nearest.
+// Hit testing for crossing lines. Their wide touch targets overlap, so this picks the line nearest
+// to the pointer instead of the topmost one.
 
-/** Of the straight paths `selector` below the pointer, the nearest to it. */
+/** Returns the nearest of the straight paths under the pointer that match `selector`. */
 export function nearestLine(
   { clientX, clientY }: MouseEvent,
   selector: string,

@@ -1,4 +1,4 @@
-// What every drawing of a cluster says of nodes and messages, in the same words.
+// Labels, descriptions and shapes for nodes and messages, shared by all cluster drawings.
 
 import type { MessageView } from '../projections/cluster-network.ts';
 import type { NodeView } from '../projections/cluster-node.ts';
@@ -10,7 +10,7 @@ export function isClient(id: number): boolean {
   return id >= CLIENTS_FROM;
 }
 
-/** A, B, C for servers; S1, S2 for storage servers; a small letter for clients, from k on. */
+/** Returns A, B, C for servers, S1, S2 for storage servers, and k, l, m for clients. */
 export function letterOf(id: number): string {
   if (isClient(id)) return String.fromCharCode(107 + ((id - CLIENTS_FROM) % 16));
   return id < STORAGE_FROM ? String.fromCharCode(64 + id) : `S${id - STORAGE_FROM + 1}`;
@@ -20,17 +20,17 @@ export function nameOf(id: number): string {
   return isClient(id) ? `client ${letterOf(id)}` : `server ${letterOf(id)}`;
 }
 
-/** Milliseconds in few letters: `3.2 ms`. */
+/** Formats ticks as milliseconds: `3.2 ms`. */
 export function msText(ticks: number): string {
   return `${(ticks / 1000).toFixed(1)} ms`;
 }
 
-/** Does it take part with a vote, as the newest configuration that it knows has it? */
+/** Reports whether the node is a non-voting learner in its own latest configuration. */
 export function isLearner({ id, configuration }: NodeView): boolean {
   return configuration?.learners.includes(id) ?? false;
 }
 
-/** One sentence for the ear. */
+/** Describes a node for screen readers. */
 export function nodeText(node: NodeView): string {
   const { id, machine, role, term, log } = node;
   const state =
@@ -41,7 +41,7 @@ export function nodeText(node: NodeView): string {
   return `Server ${letterOf(id)}: ${state}${paused}${voted}, log to ${last}, committed to ${log.commitIndex}`;
 }
 
-/** What a message is and what became of it. */
+/** Describes a message and its outcome. */
 export function messageText(message: MessageView): string {
   const { name, note, from, to, fate, reason } = message;
   const what = note ? `${name}, ${note}` : name;
@@ -51,7 +51,7 @@ export function messageText(message: MessageView): string {
   return `${second}${what}, from ${letterOf(from)} to ${letterOf(to)}, ${end}`;
 }
 
-/** Outlines of the kinds of messages, about (0, 0). */
+/** An SVG outline for each kind of message, centered on (0, 0). */
 export const MESSAGE_SHAPES: Readonly<Record<MessageView['kind'], string>> = {
   election: 'M0-7.5L7.5 0L0 7.5L-7.5 0Z',
   entries: 'M-5.5-5.5H5.5V5.5H-5.5Z',

@@ -1,11 +1,11 @@
-// Where everything of a ring stands: pure, so the same state is the same picture.
+// Pure geometry for Ring.svelte.
 //
 //              A                 servers on a circle, A on top, clockwise
 //          E       B             clients outside of it, left and right, below
 //            D   C
 //        k           l           messages travel on the right of their chord
 //
-// Nothing moves but messages.
+// Only messages move.
 
 import type { MessageView } from '../projections/cluster-network.ts';
 
@@ -20,11 +20,11 @@ export const NODE_RADIUS = 25;
 export const TIMER_RADIUS = 33;
 const CENTER: Point = { x: RING_WIDTH / 2, y: 200 };
 const RING_RADIUS = 128;
-/** Messages keep this far from the middle of a node, and from their chord. */
+/** Distance of a message from the center of a node (EDGE) and from its chord (ASIDE). */
 const EDGE = 40;
 const ASIDE = 6;
 
-/** For `transform`; somebody without a place is out of sight. */
+/** Returns an SVG `transform`. An undefined point is placed off screen. */
 export function translate(point: Point | undefined): string {
   return point ? `translate(${point.x.toFixed(1)} ${point.y.toFixed(1)})` : 'translate(-99 -99)';
 }
@@ -44,13 +44,13 @@ export function placeNodes(servers: readonly number[], clients: readonly number[
   return places;
 }
 
-/** `turn` is a part of the whole circle, from the top, clockwise. */
+/** `turn` is a fraction of the circle, clockwise from the top. */
 function onRing(turn: number, radius: number): Point {
   const angle = turn * 2 * Math.PI - Math.PI / 2;
   return { x: CENTER.x + radius * Math.cos(angle), y: CENTER.y + radius * Math.sin(angle) };
 }
 
-/** Where the words about a node stand, and how they are set. */
+/** Returns the position and alignment of a node's label. */
 export function labelPlace({ x, y }: Point): Point & { readonly anchor: 'start' | 'middle' } {
   const isTop = y < CENTER.y - RING_RADIUS * 0.9;
   if (isTop) return { x: x + 40, y: y - 20, anchor: 'start' };
@@ -59,13 +59,13 @@ export function labelPlace({ x, y }: Point): Point & { readonly anchor: 'start' 
     : { x, y: y + 50, anchor: 'middle' };
 }
 
-/** From 0 where it was sent to 1 where it arrives; waiting at the end if it must. */
+/** Returns a message's progress from 0 (sent) to 1 (arrived), where it stays until delivered. */
 export function progressOf({ sentAtTicks, arrivesAtTicks }: MessageView, nowTicks: number): number {
   const whole = arrivesAtTicks - sentAtTicks;
   return whole <= 0 ? 1 : Math.min(1, Math.max(0, (nowTicks - sentAtTicks) / whole));
 }
 
-/** Where a message is on its way, or undefined for one between strangers. */
+/** Returns a message's position, or undefined if an endpoint is not in the drawing. */
 export function placeMessage(
   places: Places,
   { from, to }: { from: number; to: number },
@@ -85,7 +85,7 @@ export interface Chord {
   readonly key: string;
   readonly a: Point;
   readonly b: Point;
-  /** Cut in both directions, or in one; the arrow of that one points from `a` to `b`. */
+  /** Whether the link is cut in both directions, or only from `a` to `b`. */
   readonly cut: 'none' | 'both' | 'one';
 }
 
@@ -111,7 +111,7 @@ function at(places: Places, id: number): Point {
   return places.get(id) ?? CENTER;
 }
 
-/** Which servers hear each other, directly or over others; one group when all is well. */
+/** Returns the groups of directly or indirectly connected servers. A healthy cluster has one. */
 export function groupsOf(
   servers: readonly number[],
   severed: readonly (readonly [number, number])[],
@@ -133,13 +133,13 @@ export function groupsOf(
   return groups;
 }
 
-/** How far a wall goes on beyond the links that it cuts. */
+/** Distance that a partition line extends beyond the links it cuts. */
 const WALL_BEYOND = 40;
 
 /**
- * The wall between two groups: a line through the middle of the two sides of the ring where one
- * ends and the other begins, so that nobody stands on it. Undefined where there are more or fewer
- * than two such sides.
+ * Returns the partition line between two groups. It crosses the midpoints of the two ring edges
+ * where the groups meet, so it avoids all nodes. Returns undefined unless there are exactly two
+ * such edges.
  */
 export function wallOf(
   servers: readonly number[],
@@ -165,7 +165,7 @@ export function wallOf(
   ];
 }
 
-/** The two sides of a line that was drawn across the ring, or undefined if it parts nobody. */
+/** Returns the groups on either side of a drawn line, or undefined if it separates no servers. */
 export function partedBy(
   places: Places,
   servers: readonly number[],

@@ -1,6 +1,6 @@
-// One tab stop for a row or a column of buttons: Tab goes to one of them and then past them all,
-// the arrow keys go from one to the next. Which one is the stop (`tabindex` 0, the others -1) is
-// the mark's to say; what is here moves the focus.
+// Roving tabindex navigation: a row or column of buttons forms one tab stop, and the arrow keys
+// move within it. The component sets `tabindex` (0 on one button, -1 on the rest), and this module
+// moves the focus.
 
 const KEYS = {
   row: { back: 'ArrowLeft', on: 'ArrowRight' },
@@ -8,8 +8,8 @@ const KEYS = {
 } as const;
 
 /**
- * Moves the focus among the buttons below `root`, or what else `selector` finds, if the key asks for it: an arrow, Home or End.
- * The event is then handled, so the figure around doesn't take the arrow for a step.
+ * On an arrow key, Home or End, moves the focus among the elements in `root` that match
+ * `selector`. Consumes the event, so that the enclosing figure does not also step.
  */
 export function rove(
   event: KeyboardEvent,

@@ -1,6 +1,6 @@
-// A space-time diagram: a lane for each node, time along the lanes, messages from one lane to
-// another. Pure: the same state is the same picture. (Lamport drew computations like this in
-// "Time, Clocks, and the Ordering of Events in a Distributed System", 1978.)
+// Pure layout for SpaceTime.svelte: a lane for each node, with messages drawn between lanes. The
+// notation is from Lamport, "Time, Clocks, and the Ordering of Events in a Distributed System"
+// (1978).
 //
 //     A ━━━━━━━━━━━━━━━━━━━━━━━━━━━━      thick: it leads
 //            \        /                   a message takes time, so its line is slanted
@@ -8,22 +8,21 @@
 //                      \
 //     C ────────────────✕── ✂             a cross: lost, or the server is down
 //
-// 1. Places along time are absolute (time x scale), so a shape that is there stays as it is, and
-//    the whole sheet is moved. Only what has changed is made again.
-// 2. Shapes are kept for the object that they were made of: a message that no event has touched
-//    has the very same shape as before.
-// 3. Shapes come in groups, by the numbers of their messages. A browser that is given something
-//    new looks again at all that shares its parent, so a parent has few children.
+// 1. Positions on the time axis are absolute (time x scale), so existing shapes stay fixed while
+//    the whole sheet is translated.
+// 2. Shapes are cached by message object, so an unchanged message keeps an identical shape.
+// 3. Shapes are grouped by message ID. Inserting an element restyles its siblings, so each parent
+//    is kept small.
 
 import type { MessageView } from '../projections/cluster-network.ts';
 import type { NodeSpan, NodeView } from '../projections/cluster-node.ts';
 
 export interface Sheet {
-  /** Time goes across, or down on a phone. */
+  /** Direction of the time axis: horizontal, or vertical on a phone. */
   readonly direction: 'across' | 'down';
-  /** Pixels for a tick. */
+  /** Pixels per tick. */
   readonly scale: number;
-  /** How much is seen of what has been, once there is so much of it. */
+  /** Maximum length of the visible past. */
   readonly pastTicks: number;
   /** Pixels between two lanes, and before the first. */
   readonly gap: number;
@@ -37,11 +36,11 @@ export interface MessageShape {
   readonly message: MessageView;
   /** The line, with its arrow or its cross. */
   readonly d: string;
-  /** What of its way is still to come. */
+  /** The part of the path still to be traveled. */
   readonly rest: string;
 }
 
-/** Messages whose numbers are close. */
+/** The shapes of messages with nearby IDs. */
 export interface ShapeGroup {
   readonly key: number;
   readonly shapes: readonly MessageShape[];
@@ -52,29 +51,29 @@ export interface BandShape {
   readonly node: number;
   readonly role: NodeSpan['role'];
   readonly machine: NodeSpan['machine'];
-  /** Along the time: beginning and length. */
+  /** Start and length along the time axis. */
   readonly at: number;
   readonly length: number;
   readonly lane: number;
-  /** The term, where it has just become another; empty elsewhere. */
+  /** The term if it has just changed, and otherwise empty. */
   readonly label: string;
 }
 
 const GROUP_MESSAGES = 12;
 const ARROW = 5;
 const CROSS = 4.5;
-/** A message lost at once still shows where it was bound for. */
+/** Fraction of the path drawn for a message dropped on sending, to show its direction. */
 const LOST_PART = 0.3;
-/** Closer than this, a label would lie on the one before. */
+/** Minimum distance that keeps labels from overlapping. */
 const LABEL_GAP = 30;
-/** Beyond the last lane, for what is written there: below the lanes, or right of them. */
+/** Space for the ruler, below or to the right of the last lane. */
 export const RULER = { across: 20, down: 60 } as const;
 
 export function lanePlace({ gap, margin, lanes }: Sheet, node: number): number {
   return margin + gap * lanes.indexOf(node);
 }
 
-/** Across the time: all lanes, and beyond them the ruler. */
+/** Returns the sheet's size perpendicular to the time axis, including the ruler. */
 export function sheetSize({ direction, gap, margin, lanes }: Sheet): number {
   return 2 * margin + gap * Math.max(lanes.length - 1, 0) + RULER[direction];
 }
@@ -86,7 +85,7 @@ function point({ direction }: Sheet, [along, lane]: Along): string {
   return `${x.toFixed(1)} ${y.toFixed(1)}`;
 }
 
-/** Layouts of messages that didn't change are the ones of before. */
+/** Lays out messages, reusing the shapes of unchanged ones. */
 export class MessageLayout {
   readonly #sheet: Sheet;
   readonly #known = new WeakMap<MessageView, MessageShape>();
@@ -103,7 +102,7 @@ export class MessageLayout {
     return shape;
   }
 
-  /** Those that can be seen in a stretch of time, between nodes that have a lane, in groups. */
+  /** Returns the grouped shapes of messages in a time interval whose endpoints both have lanes. */
   groups(messages: readonly MessageView[], fromTicks: number, toTicks: number): ShapeGroup[] {
     const { lanes } = this.#sheet;
     const groups: { key: number; shapes: MessageShape[] }[] = [];
@@ -158,7 +157,7 @@ function cross(sheet: Sheet, [along, lane]: Along): string {
   return a + line(sheet, [along - CROSS, lane + CROSS], [along + CROSS, lane - CROSS]);
 }
 
-/** How a server's lane looks between two times; the last band is open and ends at `toTicks`. */
+/** Returns the bands of a server's lane in an interval. The last band ends at `toTicks`. */
 export function bandsOf(
   sheet: Sheet,
   { id, spans }: NodeView,
@@ -190,7 +189,7 @@ export function bandsOf(
   });
 }
 
-/** Round times that a ruler marks between two times, no closer than about `stepPx`. */
+/** Returns round times for the ruler in an interval, at least about `stepPx` apart. */
 export function ticksOf(sheet: Sheet, fromTicks: number, toTicks: number, stepPx = 90): number[] {
   const rough = stepPx / sheet.scale;
   const power = 10 ** Math.floor(Math.log10(rough));

@@ -1,9 +1,9 @@
-// Which rows of a long list can be seen.
+// Computes the visible rows of a virtualized list.
 
 /** Rows drawn above and below the visible ones, so that a slow scroll shows no gap. */
 const SPARE_ROWS = 4;
 
-/** Rows `[first, end)` of `count` rows of `rowPx` each, in a view that is scrolled by `scrollTopPx`. */
+/** Returns the rows `[first, end)` to render, out of `count` rows that are each `rowPx` high. */
 export function windowOf(
   count: number,
   rowPx: number,
@@ -15,7 +15,7 @@ export function windowOf(
   return { first: Math.min(Math.max(first, 0), count), end: Math.min(Math.max(end, 0), count) };
 }
 
-/** The whole numbers of `[first, end)`, to draw one thing for each. */
+/** Returns the integers in `[first, end)`. */
 export function indices({ first, end }: { first: number; end: number }): number[] {
   return Array.from({ length: Math.max(end - first, 0) }, (_, index) => first + index);
 }

@@ -1,13 +1,13 @@
 <script lang="ts">
-// What this browser keeps of the book, and the way to have all of it before a journey.
+// Lists the pages cached in this browser, and offers to download the whole book.
 //
-// It is also shown in place of a page that isn't kept, when there is no connection.
+// It is also shown in place of an uncached page when the browser is offline.
 import { onDestroy, onMount } from 'svelte';
 import { ask, connect } from './client.ts';
 import type { Question, ShelfState } from './messages.ts';
 
 interface Props {
-  /** The address of the page that this stands on. */
+  /** URL of the page that contains this component. */
   readonly home: string;
   readonly base: string;
 }
@@ -26,7 +26,7 @@ let refused = $state(false);
 let elsewhere = $state(false);
 let saving = $state(false);
 let said = $state('');
-/** What was missing when saving began. */
+/** Bytes missing when the download started. */
 let wantedBytes = $state(0);
 
 const isWhole = $derived(shelf?.missing.length === 0);
@@ -45,7 +45,7 @@ onDestroy(() => {
   saving = false;
 });
 
-/** Asks the worker; false if it failed. */
+/** Sends a request to the service worker. Returns false on failure. */
 async function tell(question: Question): Promise<boolean> {
   const { shelf: state, failed } = await ask(worker!, question);
   if (state) shelf = state;

@@ -1,10 +1,10 @@
-// A page's side of the service worker: gets it going, and asks it things.
+// The page's client for the service worker: registers the worker and sends it requests.
 
 import type { Answer, Question } from './messages.ts';
 
 const base = import.meta.env.BASE_URL.replace(/\/*$/, '/');
 
-/** The worker, once it can answer. Rejects where the browser has none for this page. */
+/** Resolves when the worker is ready. Rejects if service workers are unavailable on this page. */
 export async function connect(): Promise<ServiceWorker> {
   const registration = await navigator.serviceWorker.register(`${base}service-worker.js`);
   const worker = registration.active ?? registration.waiting ?? registration.installing;
@@ -31,7 +31,7 @@ export function ask(worker: ServiceWorker, question: Question): Promise<Answer> 
   });
 }
 
-/** A preview of the built site, on the port where the site is now being written, left its worker. */
+/** Removes a worker left by a preview of the built site on the development server's port. */
 export async function removeLeftOver(): Promise<void> {
   const registration = await navigator.serviceWorker?.getRegistration();
   await registration?.unregister();

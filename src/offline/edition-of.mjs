@@ -1,7 +1,8 @@
-// Writes down what a built site consists of: its pages, what each of them may ever load, the search.
+// Builds the manifest (edition) of a built site: its pages, their dependencies and the search
+// index.
 //
-// Idea: built files have names that occur nowhere else, so a page needs every file that it names,
-// and every file that one of those names: figures that start when they are seen, and workers, too.
+// Built assets have unique names, so a page's dependencies are all files that it mentions,
+// transitively. This also finds lazily loaded figures and workers.
 
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
@@ -11,14 +12,14 @@ import { gzipSync } from 'node:zlib';
 const ASSETS = '_astro/';
 const ENGINE = /^_astro\/engine\.\w+\/ferrisdb\.js$/;
 const NAME = /(?<![\w.~@-])[\w.~@-]+\.(?:js|css|woff2)\b/g;
-/** Beside the pages themselves: what a browser asks for on each of them. */
+/** Files that the browser requests for every page. */
 const ALWAYS = ['favicon.svg', 'icon.png', 'manifest.webmanifest'];
-/** Of the search, what its interface (the default one) asks for. */
+/** The files that Pagefind's default search UI requests. */
 const SEARCH = /^pagefind\/(pagefind(-entry|-worker)?\.js(on)?$|.*\.(pagefind|pf_\w+)$)/;
 
 /**
- * Every page gets its mark, `<meta name="edition" content="…">`: by it a copy is known to be this
- * edition's, wherever it came from, and an open page knows itself.
+ * Builds the manifest and tags every page with `<meta name="edition" content="…">`. The tag
+ * identifies the edition of a fetched or open page.
  * @param {string} root the folder of the built site
  * @param {string} base
  * @returns {import('./edition.ts').Edition}
@@ -70,7 +71,7 @@ function markPage(page) {
   return mark;
 }
 
-/** Gives the function that finds the assets which a text names. */
+/** Returns a function that finds the assets mentioned in a text. */
 function namesIn(root, assets) {
   const byName = new Map();
   for (const file of assets) {
@@ -89,7 +90,7 @@ function namesIn(root, assets) {
 
 function reachable(first, namedBy) {
   const found = new Set(first);
-  for (const file of found) // a set that grows is walked to its new end
+  for (const file of found) // iteration includes items added during the loop
     if (!file.endsWith('.woff2')) for (const next of namedBy(undefined, file)) found.add(next);
   return found;
 }

@@ -1,25 +1,26 @@
-// One build of the site, as its service worker knows it. The integration writes it down when the
-// site is built (edition-of.mjs), and the worker carries it: so a worker never takes the files of
-// another build for its own.
+// The manifest of one build (edition) of the site. edition-of.mjs generates it and it is embedded
+// in the service worker, so a worker never confuses files from different builds.
 
-/** Something that can be kept by itself: a page with all that it may load, or the search. */
+/** A unit of caching: a page with all its dependencies, or the search index. */
 export interface Part {
-  /** The page's address below the base path: '' is the home page. The search has a name instead. */
+  /**
+   * The page's path relative to the base ('' for the home page), or the name of the search part.
+   */
   readonly name: string;
   /** Absent for the search. */
   readonly title?: string;
-  /** Places in `files`. */
+  /** Indexes into `files`. */
   readonly needs: readonly number[];
 }
 
 export interface BookFile {
-  /** Its address below the base path. */
+  /** The path relative to the base. */
   readonly path: string;
-  /** What it costs to fetch, compressed. */
+  /** The compressed download size. */
   readonly bytes: number;
-  /** What only this edition's copy of the page contains. */
+  /** A string that only this edition's version of the page contains. */
   readonly mark?: string;
-  /** For a file that keeps its name when its content changes; the browser checks it. */
+  /** A subresource integrity hash, for a file whose name does not depend on its content. */
   readonly integrity?: string;
 }
 
@@ -28,6 +29,6 @@ export interface Edition {
   readonly base: string;
   readonly files: readonly BookFile[];
   readonly parts: readonly Part[];
-  /** Where the pages of this edition load the engine from. */
+  /** The path from which this edition's pages load the engine. */
   readonly engine: string;
 }

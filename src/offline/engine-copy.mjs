@@ -1,10 +1,10 @@
-// Where the site's own pages load the engine from: a copy whose address names its content.
+// Copies the engine bundle to a content-hashed path, from which the site's own pages load it:
 //
 //     _astro/engine.1f0c2a9b/ferrisdb.js, and its worker beside it
 //
-// `ferrisdb.js` itself keeps its address for other people's pages, so after an update the same
-// address is another engine. A page that was open, or kept for the train, has to get the one that
-// it was built with, and the engine the worker that it was built with.
+// `ferrisdb.js` keeps a stable URL for third-party pages, so its content changes between releases.
+// An open or cached page needs the engine that it was built with, and that engine needs its
+// matching worker.
 
 import { createHash } from 'node:crypto';
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -16,7 +16,7 @@ const built = (name) => join('public', name);
 
 let known;
 
-/** The module's address below the base path. The library has to be built. */
+/** Returns the module's path relative to the base. The library must already be built. */
 export function enginePath() {
   if (!known) {
     const hash = createHash('sha256');
@@ -30,7 +30,7 @@ export function enginePath() {
 export function copyEngine(root) {
   const folder = join(root, enginePath(), '..');
   mkdirSync(folder, { recursive: true });
-  // The source maps are large, and stay where they are.
+  // The source maps are large, so they are not copied.
   const text = readFileSync(built(MODULE), 'utf8');
   writeFileSync(
     join(folder, MODULE),

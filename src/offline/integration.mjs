@@ -1,5 +1,5 @@
-// Adds to the built site what keeps it readable without a connection: the service worker, which
-// knows every file of this build, and the engine at an address that no other build has.
+// An Astro integration that adds offline support to the built site: a service worker with this
+// build's manifest, and a content-hashed copy of the engine.
 
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';
@@ -7,7 +7,7 @@ import { editionOf } from './edition-of.mjs';
 import { copyEngine } from './engine-copy.mjs';
 
 /**
- * Comes last: whatever changes a page after this makes it a page of no edition.
+ * Must be the last integration, because a page modified afterward would not match the manifest.
  * @param {string} base
  * @returns {import('astro').AstroIntegration}
  */
@@ -24,7 +24,7 @@ export function offline(base) {
   };
 }
 
-/** Makes an edition of a built site. @param {string} root @param {string} base */
+/** Writes the service worker for a built site. @param {string} root @param {string} base */
 export async function writeServiceWorker(root, base) {
   await build({
     configFile: false,
@@ -37,7 +37,7 @@ export async function writeServiceWorker(root, base) {
       modulePreload: false,
       rolldownOptions: {
         input: fileURLToPath(new URL('service-worker.ts', import.meta.url)),
-        // A classic script: not every browser takes a module here.
+        // Emit a classic script, because not every browser supports module service workers.
         output: { format: 'iife', entryFileNames: 'service-worker.js' },
       },
     },

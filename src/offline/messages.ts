@@ -1,26 +1,26 @@
-// What a page and the service worker say to each other: a question, and one answer on its own port.
+// The protocol between a page and the service worker: one response per request, on its own port.
 
 export type Question =
-  /** A page is open. `edition` is its mark. */
+  /** A page has opened. `edition` is its edition tag. */
   | { readonly ask: 'reading'; readonly edition: string }
   | { readonly ask: 'shelf' }
-  /** Fetch one part of the book: asked for part by part, since a browser ends a long task. */
+  /** Caches one part of the book. Parts are requested singly because browsers end long tasks. */
   | { readonly ask: 'keep'; readonly part: string }
   | { readonly ask: 'forget' };
 
-/** What this browser keeps of the book. */
+/** The state of this browser's offline cache. */
 export interface ShelfState {
   readonly pages: readonly { readonly path: string; readonly title: string }[];
   readonly pagesOfBook: number;
-  /** Names of the parts that aren't here, or not wholly. */
+  /** Names of the parts that are not fully cached. */
   readonly missing: readonly string[];
   readonly missingBytes: number;
 }
 
 export interface Answer {
   readonly shelf?: ShelfState;
-  /** For 'reading': the page is the one that this worker would give. */
+  /** For 'reading': whether the page belongs to this worker's edition. */
   readonly isCurrent?: boolean;
-  /** The name of the error that it ended with. */
+  /** The name of the error, if the request failed. */
   readonly failed?: string;
 }

@@ -1,20 +1,22 @@
-// The service worker: pages come from the network while there is one, and else from the shelf.
+// The service worker, which serves the site from the offline cache (shelf.ts) when necessary.
 //
-//   A page             the network first, so that a reader who is online has the newest one.
-//   What a page loads  has a name that tells its content, so the copy on the shelf is as good.
-//   Anything else      is none of its business: `ferrisdb.js` for other people's pages, the types.
+//   Pages            network first, so an online reader gets the newest version
+//   Page assets      cache first, because their names are content-hashed
+//   Other requests   left to the network: `ferrisdb.js` for third-party pages, and the types
 //
-// A page names its scripts and its engine by their content (engine-copy.mjs), so an old page can
-// load no newer one, whoever answers. A new build brings a new worker. It is installed once it has
-// its own copy of everything that the reader had; until then the old one answers with the old copy.
+// A page refers to its scripts and engine by content hash (engine-copy.mjs), so an old page never
+// loads newer code. Each build has a new worker, which finishes installing only after it has cached
+// its own version of everything the reader had. Until then, the old worker serves the old cache.
 
 import type { Edition } from './edition.ts';
 import type { Answer, Question } from './messages.ts';
 import { Shelf } from './shelf.ts';
 
-declare const EDITION: Edition; // put here by integration.mjs
+declare const EDITION: Edition; // injected by integration.mjs
 
-/** As much of a service worker's names as is used: TypeScript has them, but not beside a page's. */
+/**
+ * The service worker globals used here. TypeScript's own types for them conflict with the DOM's.
+ */
 interface Worker {
   readonly clients: {
     claim(): Promise<void>;
@@ -36,9 +38,9 @@ interface Fetching {
   respondWith(response: Promise<Response>): void;
 }
 
-/** On a bad connection, how long a page is waited for when there is a copy. */
+/** Network timeout for a page that has a cached copy. */
 const PAGE_WAIT_MS = 3000;
-/** Says what is on the shelf; shown in place of a page that isn't. */
+/** The page that lists the cache's contents. It is served offline in place of an uncached page. */
 const SHELF_PAGE = 'start/offline/';
 const ENGINE = 'ferrisdb.js';
 
@@ -46,7 +48,7 @@ const worker = globalThis as unknown as Worker;
 const { base, engine, files } = EDITION;
 const shelf = new Shelf(EDITION);
 const paths = new Set(files.map(({ path }) => path));
-/** Of each page, what tells its copy of this edition from others. */
+/** The edition tag of each page, by path. */
 const marks = new Map(files.flatMap(({ path, mark }) => (mark ? [[path, mark]] : [])));
 
 worker.addEventListener('install', (event) => {
@@ -79,14 +81,14 @@ worker.addEventListener('message', (event) => {
   event.waitUntil(answerTo(event.data, (event.source as unknown as Client).url).then(reply, fail));
 });
 
-/** The address below the base path, or undefined for another site's. */
+/** Returns the path relative to the base, or undefined for a URL outside the site. */
 function pathOf(url: string): string | undefined {
   const { origin, pathname } = new URL(url);
   const isOurs = origin === location.origin && pathname.startsWith(base);
   return isOurs ? pathname.slice(base.length) : undefined;
 }
 
-/** The page that an address means, however it is written; undefined if the book has none there. */
+/** Normalizes a URL to a page path. Returns undefined if the book has no such page. */
 function pageAt(url: string): string | undefined {
   const path = pathOf(url)?.replace(/(^|\/)index\.html$/, '$1');
   return [path, `${path}/`].find((name) => name !== undefined && marks.get(name));
@@ -109,7 +111,7 @@ async function page(request: Request): Promise<Response> {
 
 const file = async (request: Request, path: string) => (await shelf.find(path)) ?? fetch(request);
 
-/** For who imports the engine by its stable address: the one on the shelf, with its own worker. */
+/** Answers an import of the engine's stable URL by re-exporting the cached, hashed copy. */
 const sameEngine = () =>
   new Response(`export * from '${base}${engine}';`, {
     headers: { 'Content-Type': 'text/javascript' },
@@ -120,7 +122,7 @@ async function answerTo(question: Question, from: string): Promise<Answer> {
     case 'reading': {
       const name = pageAt(from);
       if (name === undefined) return {};
-      // Without room or connection the page is as good as before, only not kept.
+      // If storage is full or the network is down, the page simply stays uncached.
       await shelf.keep([name]).catch(() => {});
       return { isCurrent: marks.get(name) === question.edition };
     }

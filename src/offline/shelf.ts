@@ -1,18 +1,18 @@
-// The shelf: what this browser keeps of the book, in the Cache API.
+// The offline cache of the book, stored with the Cache API.
 //
-//   1. One edition, one cache. A file is checked to be of that edition before it is put there.
-//   2. What is the same in an older edition is taken from there, not from the network.
-//   3. The edition before the current one stays, for the tabs that are still open with it.
+// 1. Each edition has its own cache. A file is verified against the edition before it is stored.
+// 2. Unchanged files are copied from an older edition's cache instead of being downloaded.
+// 3. The previous edition is retained for tabs that still use it.
 //
-// No other storage of the site is touched: databases live in OPFS and IndexedDB.
+// No other site storage is touched: databases are in OPFS and IndexedDB.
 
 import type { BookFile, Edition } from './edition.ts';
 import type { ShelfState } from './messages.ts';
 
 const FETCHES_AT_ONCE = 6;
-/** Servers vary their answers by headers that make no difference here. */
+/** Ignores the `Vary` header, which is irrelevant for these files. */
 const ANY: CacheQueryOptions = { ignoreVary: true };
-/** An empty entry: who has the whole book gets the next edition whole, too. */
+/** A marker entry. If present, the next edition is also downloaded in full. */
 const WHOLE = 'whole-book';
 
 export class Shelf {
@@ -28,18 +28,18 @@ export class Shelf {
     this.paths = new Set(edition.files.map(({ path }) => path));
   }
 
-  /** The copy of this edition; of an older one only what this one doesn't have. */
+  /** Looks up a file in this edition's cache. Older caches serve only files that it lacks. */
   async find(path: string): Promise<Response | undefined> {
     const address = this.edition.base + path;
     try {
       const own = await (await caches.open(this.name)).match(address, ANY);
       return own ?? (this.paths.has(path) ? undefined : await caches.match(address, ANY));
     } catch {
-      return undefined; // The browser has taken the storage away; the network may be there.
+      return undefined; // Storage is unavailable; the caller can still try the network.
     }
   }
 
-  /** Fetches what these parts need and isn't here. What came before a failure stays. */
+  /** Downloads the missing files of these parts. Files stored before a failure are kept. */
   async keep(names: readonly string[]): Promise<void> {
     const { base, files, parts } = this.edition;
     const cache = await caches.open(this.name);
@@ -56,7 +56,7 @@ export class Shelf {
     if ((await this.state()).missing.length === 0) await cache.put(base + WHOLE, new Response());
   }
 
-  /** Gets this edition's copy of all that older ones hold, and of these pages. */
+  /** Caches this edition's version of everything in the older caches, plus the given pages. */
   async renew(pages: readonly string[]): Promise<void> {
     const wanted = new Set(pages);
     for (const name of await this.olderCaches())
@@ -83,12 +83,12 @@ export class Shelf {
     for (const name of [...(await this.olderCaches()), this.name]) await caches.delete(name);
   }
 
-  /** Once this edition is the current one. */
+  /** Deletes all older caches but the newest. Call this once this edition is active. */
   async forgetOldest(): Promise<void> {
     for (const name of (await this.olderCaches()).slice(0, -1)) await caches.delete(name);
   }
 
-  /** In the order in which they were made. */
+  /** Returns the names of the older caches, in creation order. */
   private async olderCaches(): Promise<string[]> {
     const names = await caches.keys();
     return names.filter((name) => name.startsWith(this.family) && name !== this.name);
@@ -107,19 +107,19 @@ export class Shelf {
       mark === undefined || (await copy.clone().text()).includes(mark);
     const older = integrity ? undefined : await caches.match(address, ANY);
     if (older && (await isRight(older))) return older;
-    // A name that tells the content can be taken from the browser's cache, unasked.
+    // A content-hashed file can come from the HTTP cache without revalidation.
     const isNamedByContent = !mark && !integrity;
     const response = await fetch(address, {
       cache: isNamedByContent ? 'default' : 'no-cache',
       ...(integrity ? { integrity } : {}),
     });
     if (!response.ok || !(await isRight(response))) throw new OtherEdition(file.path);
-    // Made anew, since a browser refuses to open a page with an answer that was redirected.
+    // Copy the response, because browsers reject a redirected response for a navigation.
     return new Response(response.body, { headers: response.headers });
   }
 }
 
-/** The server has another build by now, or changes pages on their way. */
+/** The server has a different build, or modifies pages in transit. */
 class OtherEdition extends Error {
   override readonly name = 'OtherEdition';
 

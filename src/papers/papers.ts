@@ -1,17 +1,17 @@
-// The papers behind the book, oldest first: what to read of each, what to skip, and where this engine
-// does something else. The page Papers draws them as a time line.
+// The papers behind the book, oldest first, with reading advice and notes on how this engine
+// differs. The Papers page shows them as a timeline.
 
 export interface Paper {
   readonly year: number;
   readonly authors: string;
   readonly title: string;
   readonly venue: string;
-  /** An address that its authors or its publisher keep. */
+  /** A URL maintained by the authors or the publisher. */
   readonly href: string;
   readonly read: string;
   readonly skip: string;
   readonly here: string;
-  /** The page on which this engine does what the paper is about. */
+  /** The page that covers the paper's topic. */
   readonly page: string;
 }
 

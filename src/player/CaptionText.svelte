@@ -1,5 +1,5 @@
 <script lang="ts">
-// A caption with its words wearing their signs. No white space between the parts.
+// Renders a caption with its concept styles. The markup must not add white space between parts.
 import { type Caption, partText } from './caption.ts';
 
 let { caption }: { caption: Caption } = $props();

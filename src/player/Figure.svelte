@@ -3,38 +3,38 @@ import type { Snippet } from 'svelte';
 import type { Player } from './player.svelte.ts';
 import type { AnyAction, AnyEvent } from './scenario.ts';
 
-/** One more way to look at the same moment: a tab. */
+/** An additional view of the current state, shown as a tab. */
 export interface Lens<W, A extends AnyAction, S, E extends AnyEvent> {
   readonly id: string;
   readonly label: string;
   readonly body: Snippet<[Player<W, A, S, E>]>;
 }
 
-/** What an exercise brings to a page's figure: a player with a scenario of its own, and a name. */
+/** Props that an exercise passes to reuse a page's figure with its own player and identity. */
 export interface Brought<P> {
   readonly player?: P;
   readonly id?: string;
   readonly question?: string;
 }
 
-/** What tests may ask of a figure: `document.querySelector('[data-figure]').ferrisFigure`. */
+/** The test hook of a figure: `document.querySelector('[data-figure]').ferrisFigure`. */
 export interface FigureHook {
   readonly cursor: number;
   readonly length: number;
-  /** Of all events. */
+  /** Hash of all events in the run. */
   readonly hash: string;
   readonly branches: number;
   stateHash(): string;
   seek(cursor: number): void;
-  /** Goes to this moment of the run that the page opened with. */
+  /** Seeks to this position in the initial run. */
   show(cursor: number): void;
 }
 </script>
 
 <script lang="ts" generics="W, A extends AnyAction, S, E extends AnyEvent">
-  // The frame of every figure: question, lenses, stage, actions, transport, branches,
-  // caption. What it looks like is in src/styles/figure.css; how to use it, in
-  // content/docs/contribute/figures.mdx.
+  // The frame shared by all figures: title, tabs (lenses), drawing (stage), action buttons,
+  // playback controls (transport), branches and caption. The styles are in src/styles/figure.css.
+  // For usage, see content/docs/contribute/figures.mdx.
   import './tall.css';
   import { onMount, tick, untrack } from 'svelte';
   import Icon from '../identity/Icon.svelte';
@@ -48,31 +48,31 @@ export interface FigureHook {
   import type { Scenario } from './scenario.ts';
   import Transport from './Transport.svelte';
 
-  /** What the page's own bars take of the window, or a little less. */
+  /** Height of the page's fixed bars, rounded down. */
   const BARS_PX = 56;
-  /** A caption of four lines. */
+  /** Height of a four-line caption. */
   const CAPTION_PX = 124;
 
   interface Props {
     scenario: Scenario<W, A, S, E>;
-    /** The title: what the reader is to ask. */
+    /** The title, phrased as the question that the figure answers. */
     question: string;
-    /** Unique on its page; the scenario's id by default. */
+    /** Must be unique on the page. Defaults to the scenario's ID. */
     id?: string;
     width?: 'text' | 'full';
-    /** Reserved before any script runs. */
+    /** Height reserved for the stage before hydration. */
     stageHeight?: string;
-    /** The drawing, and the name of its tab. */
+    /** The drawing. `stageLabel` names its tab. */
     stage: Snippet<[Player<W, A, S, E>]>;
     stageLabel?: string;
     lenses?: readonly Lens<W, A, S, E>[];
-    /** `none` where the stage holds its own buttons. */
+    /** Use `none` if the stage has its own buttons. */
     actions?: 'row' | 'none';
-    /** The tab with the engine's source. */
+    /** Whether to show the tab with the engine's source. */
     source?: boolean;
-    /** The run was recorded: nothing can be done in it, and no link makes it anew. */
+    /** Set for a recorded run, which accepts no actions and cannot be shared as a link. */
     isRecording?: boolean;
-    /** One made outside, by a page that asks something of it, and has its own scenario; by default the figure makes one. */
+    /** A player owned by the caller, with its own scenario. By default the figure creates one. */
     player?: Player<W, A, S, E>;
   }
   let {
@@ -104,7 +104,9 @@ export interface FigureHook {
     { id: 'events', label: 'Events' },
     ...(source ? [{ id: 'source', label: 'Source' }] : []),
   ]);
-  /** Whoever acted, a button here or one of the drawing's own: a new branch is shown among the others. */
+  /**
+   * Used to reveal the branch list when any action, including one from the stage, adds a branch.
+   */
   let branchesKnown = untrack(() => player.branches.list.length);
   $effect(() => {
     const { length } = player.branches.list;
@@ -115,12 +117,12 @@ export interface FigureHook {
     branchesKnown = length;
   });
 
-  /** A figure that is higher than the window keeps its transport and its caption in sight. */
+  /** A figure taller than the window keeps its controls and caption in view (see tall.css). */
   let windowPx = $state(0);
   let heightPx = $state(0);
   let captionPx = $state(0);
   const isTall = $derived(heightPx > windowPx - BARS_PX);
-  /** It only grows, and seldom: all of the figure inherits it, and is styled anew when it changes. */
+  /** Only grows, and rarely: the whole figure inherits this value, so each change restyles it. */
   let captionRoomPx = $state(CAPTION_PX);
   $effect(() => {
     if (isTall && captionPx > captionRoomPx) captionRoomPx = captionPx;
@@ -205,7 +207,9 @@ export interface FigureHook {
     command();
   }
 
-  /** Text fields keep all their keys, things that are pressed keep Space. */
+  /**
+   * Reports whether `target` handles the key itself: any key in a text field, Space on a button.
+   */
   function keepsKey(target: HTMLElement, key: PlayerKey): boolean {
     if (target.closest('select, textarea, input:not([type="range"]), [contenteditable]')) return true;
     return key === 'toggle' && target.closest('button, a, summary, [role="tab"]') !== null;
@@ -271,7 +275,7 @@ export interface FigureHook {
   </div>
   {#if actions === 'row'}
     <div class="figure-actions" role="group" aria-label="Actions">
-      <!-- By its place: what is pressed keeps the focus, though it may be called otherwise after. -->
+      <!-- Keyed by position, so a pressed button keeps the focus even if its label changes. -->
       {#each player.offers as offer, place (place)}
         <button
           class="action"
@@ -340,7 +344,7 @@ export interface FigureHook {
 </figure>
 
 <style>
-  /* The page keeps room for its bars and 1.5rem more, which the caption needs below. */
+  /* The page's scroll padding covers its bars plus 1.5rem. The caption needs that 1.5rem below. */
   .figure {
     scroll-margin-top: calc(var(--space-2) - 1.5rem);
   }

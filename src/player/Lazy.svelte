@@ -1,6 +1,6 @@
 <script lang="ts" generics="P extends object">
-// A component whose code is fetched when it is first drawn: what is behind a tab costs a
-// page nothing until the tab is opened. The stage keeps its height meanwhile.
+// Loads a component on first render, so the content of a tab costs nothing until the tab is opened.
+// The stage keeps its height while loading.
 //
 //     <Lazy load={() => import('../../marks/HexGrid.svelte')} props={{ bytes, label }} />
 import { type Component, onMount } from 'svelte';

@@ -2,8 +2,8 @@
   lang="ts"
   generics="W, A extends AnyAction, S, E extends AnyEvent"
 >
-// Back, play, forward, marks, scrubber, count, speed, branches, share: the same in
-// every figure. It is one tab stop; Up and Down move between its controls.
+// The playback controls of every figure: back, play, forward, marks, scrubber, counter, speed,
+// branches and share. They form a single tab stop, and Up and Down move between them.
 import Icon from '../identity/Icon.svelte';
 import { partText } from './caption.ts';
 import { playerKey, SHORTCUTS } from './keys.ts';
@@ -13,28 +13,28 @@ import { drawnMarks } from './scrubber-marks.ts';
 
 interface Props {
   player: Player<W, A, S, E>;
-  /** Id of the element that explains the keys. */
+  /** ID of the element that describes the keyboard shortcuts. */
   hintId: string;
   branchesOpen: boolean;
   branchesId: string;
   ontoggle: () => void;
   onshare: () => void;
-  /** A run that can't be changed has no branches, and no link makes it anew. */
+  /** A recorded run cannot be branched or shared. */
   isRecording: boolean;
 }
 let { player, hintId, branchesOpen, branchesId, ontoggle, onshare, isRecording }: Props = $props();
 
 let root: HTMLElement;
-/** Which control the one tab stop is at. */
+/** The control that currently holds the tab stop. */
 let stop = $state('scrubber');
-/** Of the line; on a phone until it is measured. */
+/** Width of the scrubber. The initial value suits a phone, and applies until it is measured. */
 let linePx = $state(230);
 const tabindex = (control: string) => (control === stop ? 0 : -1);
 
 const atStart = $derived(player.cursor === 0);
 const atEnd = $derived(player.cursor === player.length);
 const isTimed = $derived(player.scenario.ticksPerMs !== undefined);
-/** While it plays, ten numbers a second are as many as can be read. */
+/** During playback, the counter updates ten times per second so that it stays readable. */
 const READ_MS = 100;
 const shownTicks = $derived.by(() => {
   const stepTicks = player.playing ? READ_MS * (player.scenario.ticksPerMs ?? 1) : 1;
@@ -42,7 +42,7 @@ const shownTicks = $derived.by(() => {
 });
 const ms = (ticks = 0) => (ticks / 1000).toFixed(1);
 const at = $derived(player.length === 0 ? 0 : player.cursor / player.length);
-/** The longest that the count becomes: it has its room from the start, and a frame moves nothing. */
+/** Maximum length of the counter. Reserving that width prevents layout shifts during playback. */
 const digits = $derived(
   isTimed ? ms(player.entries.at(-1)?.timeTicks).length : `${player.length}`.length,
 );

@@ -1,27 +1,28 @@
-// Branches: changing the past starts a new one and keeps the old.
+// The tree of a figure's histories. An action in the past starts a new branch and keeps the old
+// one.
 //
 //     script    ────●────●────●────●
 //                        └──✕──●            power cut at 17
 //                              └──●──●      put b = 2 at 23
 //
-// A pure state: every function returns a new tree. An action at the very end of a
-// branch loses nothing, so it makes the branch longer instead of starting another.
+// The tree is immutable: every function returns a new one. An action at the end of a branch
+// discards nothing, so it extends that branch instead of starting another.
 
 import { actionsAt, type History, isCut, type Run } from './history.ts';
 import type { AnyAction, AnyEvent, Cut } from './scenario.ts';
 
-/** More branches than anyone can tell apart; the oldest unused one is dropped first. */
+/** Beyond this many branches, the oldest unused one is dropped. */
 export const BRANCHES_MAX = 24;
 
 export interface Branch<A extends AnyAction> {
   readonly id: number;
-  /** The branch it left; -1 for the first. */
+  /** The branch that this one forked from, or -1 for the root. */
   readonly parent: number;
-  /** Where it left, in events; 0 for the first. */
+  /** Cursor position of the fork, or 0 for the root. */
   readonly forkedAt: number;
   readonly name: string;
   readonly history: History<A>;
-  /** Where the reader was when leaving it. */
+  /** Cursor position when the reader last left this branch. */
   readonly cursor: number;
 }
 
@@ -30,7 +31,7 @@ export interface Branches<A extends AnyAction> {
   readonly currentId: number;
 }
 
-/** A tree of one branch. */
+/** Creates a tree with a single branch. */
 export function rootBranch<A extends AnyAction>(
   history: History<A>,
   name: string,
@@ -44,13 +45,13 @@ export function currentBranch<A extends AnyAction>(branches: Branches<A>): Branc
   return branches.list.find(({ id }) => id === branches.currentId) as Branch<A>;
 }
 
-/** Of a scenario, what a new branch needs: its actions' names, and how they are left in the middle. */
+/** The scenario methods needed to fork: labeling an action and cutting one short. */
 interface Verbs<A> {
   label(action: A): string;
   shorten?(action: A, events: number): A | undefined;
 }
 
-/** Does `action` at `cursor` of the current branch, whose run this is. */
+/** Applies `action` at `cursor` of the current branch. `run` must be that branch's run. */
 export function fork<A extends AnyAction, E extends AnyEvent>(
   branches: Branches<A>,
   run: Run<A, E>,
@@ -75,7 +76,7 @@ export function fork<A extends AnyAction, E extends AnyEvent>(
   return { list: trim([...kept, branch], from.id), currentId: id };
 }
 
-/** The same without a new branch: for what ends an action that the reader hasn't seen the end of. */
+/** Like `fork`, but stays on the branch. Used to interrupt an action that is still playing. */
 export function goOn<A extends AnyAction, E extends AnyEvent>(
   branches: Branches<A>,
   run: Run<A, E>,
@@ -88,7 +89,7 @@ export function goOn<A extends AnyAction, E extends AnyEvent>(
   return replace(branches, { ...from, history, cursor });
 }
 
-/** `Cut the power at 17`, and what it came into the middle of. */
+/** Returns a branch name such as `Cut the power at 17`, plus any action that it interrupted. */
 function nameOf<A extends AnyAction>(
   actions: readonly A[],
   cursor: number,
@@ -99,7 +100,7 @@ function nameOf<A extends AnyAction>(
   return `${label(last)} at ${cursor}${cutShort ? `, during “${label(cutShort)}”` : ''}`;
 }
 
-/** Goes to another branch, remembering where the reader stood on this one. */
+/** Switches to another branch, saving the cursor position on the current one. */
 export function switchTo<A extends AnyAction>(
   branches: Branches<A>,
   id: number,
@@ -110,7 +111,7 @@ export function switchTo<A extends AnyAction>(
   return { ...left, currentId: id };
 }
 
-/** True when nothing of the old run is lost: all its actions, whole, and one more. */
+/** Reports whether the new actions are all the old ones, unshortened, plus one more. */
 function extendsWhole<A extends AnyAction, E extends AnyEvent>(
   run: Run<A, E>,
   actions: readonly A[],
@@ -125,7 +126,7 @@ function replace<A extends AnyAction>(branches: Branches<A>, branch: Branch<A>):
   return { ...branches, list: branches.list.map((old) => (old.id === branch.id ? branch : old)) };
 }
 
-/** Keeps the first branch, the one just left and the newest ones. */
+/** Keeps the root, the branch just left and the newest branches. */
 function trim<A extends AnyAction>(list: Branch<A>[], leftId: number): Branch<A>[] {
   if (list.length <= BRANCHES_MAX) return list;
   const oldest = list.find(({ id }) => id !== 0 && id !== leftId);

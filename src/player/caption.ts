@@ -1,13 +1,13 @@
-// A caption is one sentence, generated from the current event, so it can't lie.
+// Captions: one-sentence descriptions generated from the current event.
 //
-// It is a list of parts, so that the words for concepts and bytes carry the same
-// color and shape in the sentence as in the drawing (src/styles/concepts.css):
+// A caption is a list of parts, so that concepts and byte fields have the same color and symbol in
+// the sentence as in the drawing (see src/styles/concepts.css):
 //
 //     ['The first ', { code: '512' }, ' bytes are now ', { concept: 'durable' }, '.']
 
 import type { SpanKind } from '../../engine/index.ts';
 
-/** What has a color and a shape of its own. */
+/** A concept with its own color and symbol. */
 export type Concept =
   | 'volatile'
   | 'durable'
@@ -25,7 +25,7 @@ export type Concept =
   | 'version'
   | 'aborted';
 
-/** Plain words, a concept (`text` where the word differs), a byte field, or code. */
+/** Plain text, a concept (with `text` to override its wording), a byte field, or code. */
 export type CaptionPart =
   | string
   | { readonly concept: Concept; readonly text?: string }
@@ -34,7 +34,7 @@ export type CaptionPart =
 
 export type Caption = readonly CaptionPart[];
 
-/** The words of a part, without its sign. */
+/** Returns the plain text of a part. */
 export function partText(part: CaptionPart): string {
   if (typeof part === 'string') return part;
   if ('code' in part) return part.code;
@@ -42,7 +42,7 @@ export function partText(part: CaptionPart): string {
   return part.text ?? part.concept;
 }
 
-/** The sentence as plain text, for the event list and for tests. */
+/** Returns the caption as plain text, for the event list and for tests. */
 export function captionText(caption: Caption): string {
   return caption.map(partText).join('');
 }

@@ -1,9 +1,9 @@
-// What must hold for every figure, whatever it shows. A figure's test is two lines:
+// Conformance checks that every scenario must pass. A figure's test needs only two lines:
 //
 //     test('rewinds', () => checkRewind(scenario));
 //     test('survives a power cut anywhere', () => checkCuts(scenario));
 //
-// Each function throws an Error that says what doesn't hold and where.
+// On failure, each function throws an Error that names the violated property and its position.
 
 import { Fold } from '../../engine/index.ts';
 import { captionText } from './caption.ts';
@@ -13,9 +13,9 @@ import type { AnyAction, AnyEvent, Scenario } from './scenario.ts';
 import { type HashMemory, stateHash } from './state-hash.ts';
 
 /**
- * Runs `history` (the script, if absent) and checks that it is deterministic, that
- * stepping back gives every state that stepping forward gave, that projecting changes
- * no state in place, that every event has a caption, and that a link brings it back.
+ * Runs `history` (by default, the script) and checks that it is deterministic, that stepping back
+ * reproduces the states seen stepping forward, that the projection mutates no state, that every
+ * event has a caption, and that the history round-trips through a share link.
  */
 export function checkRewind<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
@@ -31,8 +31,8 @@ export function checkRewind<W, A extends AnyAction, S, E extends AnyEvent>(
 }
 
 /**
- * Cuts the power at every event of the script, and then does everything that the
- * figure offers to do next; each of these histories must pass `checkRewind`.
+ * Cuts the power at every event of the script, then tries every action that the figure offers
+ * next. Each resulting history must pass `checkRewind`.
  */
 export function checkCuts<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
@@ -72,7 +72,7 @@ function checkFold<W, A extends AnyAction, S, E extends AnyEvent>(
     hashes.push(stateHash(next, memory));
   }
   const fold = new Fold(scenario.initial, scenario.project, entries);
-  const afterwards: HashMemory = new WeakMap(); // a new one: it sees everything as it is by now
+  const afterwards: HashMemory = new WeakMap(); // an empty cache, so mutations are detected
   for (let cursor = entries.length; cursor >= 0; cursor--) {
     if (stateHash(fold.at(cursor), memory) !== hashes[cursor])
       fail(scenario, `state ${cursor} differs going back`);

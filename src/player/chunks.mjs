@@ -1,20 +1,20 @@
-// How the scripts of readers are cut: modules that nearly always come together are one.
+// A Vite plugin that groups modules that are almost always loaded together into shared chunks.
 //
-// By itself the bundler makes a script for each set of figures that shares a module: the home page
-// would have 45, half of them under a kilobyte. Each is a request, has its own lists of imports and
-// exports, and is gzipped without knowing the others.
+// By default the bundler emits a chunk for each set of figures that share a module. The home page
+// would load 45 chunks, half of them under a kilobyte. Each costs a request, has its own import and
+// export lists, and is gzipped separately.
 //
-// A module belongs to the first group that takes it, so each stands after those that it needs.
+// A module goes to the first group that matches it, so list each group after its dependencies.
 
 const pathsOf = (paths) => new RegExp(`/(${paths.join('|')})$`.replaceAll('/', '[\\\\/]'));
 
-/** These files of the engine, and all that they import. */
+/** A group of these engine files and their transitive imports. */
 const ofEngine = (name, ...files) => ({
   name,
   test: pathsOf(files.map((file) => `engine/${file}.ts`)),
 });
 
-/** These alone: the site's files import the engine's index, and so all of it. */
+/** A group without its imports. Site files import the engine's index, and thus the whole engine. */
 const only = (name, ...paths) => ({
   name,
   test: pathsOf(paths),
@@ -35,9 +35,9 @@ const groups = [
 ];
 
 /**
- * V8 compiles a function at its first call, which was half of the task that starts a figure. With this
- * line it compiles all of a script as it arrives, on another thread. Only for those that draw: much of
- * the engine is never called.
+ * V8 compiles each function on its first call, which took half of a figure's startup task. This
+ * hint makes V8 compile the whole script on a background thread as it arrives. It is added only to
+ * UI chunks, because much of the engine is never called.
  */
 const COMPILE_AT_ONCE = '//# allFunctionsCalledOnLoad\n';
 const DRAWS = pathsOf(['[^.]+[.]svelte', 'node_modules/svelte/.+']);
@@ -46,10 +46,10 @@ const DRAWS = pathsOf(['[^.]+[.]svelte', 'node_modules/svelte/.+']);
 export const chunks = {
   name: 'chunks',
   applyToEnvironment: ({ name }) => name === 'client',
-  options: (options) => ({ ...options, preserveEntrySignatures: 'allow-extension' }), // `only` needs it
+  options: (options) => ({ ...options, preserveEntrySignatures: 'allow-extension' }), // for `only`
   outputOptions: (options) => ({ ...options, codeSplitting: { groups } }),
   generateBundle: {
-    order: 'post', // it counts as the first line only, and Vite writes above a banner
+    order: 'post', // the hint must be the first line, and Vite inserts code above a banner
     handler(_options, bundle) {
       for (const file of Object.values(bundle))
         if (file.type === 'chunk' && file.moduleIds.some((id) => DRAWS.test(id)))

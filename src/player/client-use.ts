@@ -1,15 +1,14 @@
-// `client:use`: an island whose scripts are fetched when the reader first uses it. It is for what
-// many readers pass by (predictions, exercises), and what is right as the server drew it.
+// The `client:use` directive, which hydrates an Astro island when the reader first uses it. It
+// suits islands that many readers skip (predictions, exercises) and whose static HTML is correct.
 //
-// 1. Pointing at it, touching it, dragging something over it or focusing anything inside it
-//    counts as use.
-// 2. A click that comes while the scripts are on their way is kept by page.ts, and done then.
-// 3. Who touches the page anywhere is there, and may use it next: its scripts are fetched when it
-//    comes near, and it starts when it is seen and the browser has nothing else to do. A phone
-//    needs half a second for that, which the first press would have to wait.
-// 4. If this browser keeps progress, the island may look different from what the server drew, so
-//    it starts as soon as it can be seen; and at once where a link shows a moment of it: of a
-//    figure in it, or of one that it names in `data-opens`.
+// 1. Hovering, touching, dragging over the island or focusing anything in it counts as use.
+// 2. page.ts queues a click that arrives while the scripts are loading, and replays it afterward.
+// 3. After any interaction with the page, the island's scripts are prefetched as it nears the
+//    viewport, and it hydrates once it is visible and the browser is idle. Otherwise the first
+//    click would wait half a second on a phone.
+// 4. If this browser has stored progress, the static HTML may be out of date, so the island
+//    hydrates as soon as it is visible. It hydrates immediately if a share link targets a figure
+//    that it contains or names in `data-opens`.
 
 import type { ClientDirective } from 'astro';
 import { PROGRESS_KEY } from '../exercise/progress-key.ts';
@@ -24,7 +23,7 @@ const reading = new Promise<void>((resolve) => {
     addEventListener(sign, () => resolve(), { once: true, passive: true });
 });
 
-/** Named all at once: found one after the other, by their imports, they are six rounds to the server. */
+/** Preloads all modules at once. Discovering them through their imports takes six round trips. */
 function nameModules(): void {
   const list = document.getElementById('modules-on-use');
   const addresses: string[] = JSON.parse(list?.textContent ?? '[]');
@@ -42,7 +41,7 @@ const use: ClientDirective = (load, _options, island) => {
   const fetchScripts = () => {
     nameModules();
     loading ??= load().catch((error: unknown) => {
-      loading = undefined; // the line was gone: a press tries again
+      loading = undefined; // network failure: the next click retries
       throw error;
     });
     return loading;
@@ -53,7 +52,7 @@ const use: ClientDirective = (load, _options, island) => {
     started = true;
     try {
       const hydrate = await fetchScripts();
-      if (sign) await nextFrame(); // in which page.ts shows what was pressed
+      if (sign) await nextFrame(); // lets page.ts paint the pressed state
       await hydrate();
     } catch (error) {
       started = false;
@@ -65,7 +64,7 @@ const use: ClientDirective = (load, _options, island) => {
   const startAhead = () =>
     fetchScripts().then(
       () => whenSeen(island, () => void whenIdle().then(() => start())),
-      () => {}, // nobody has asked for it yet
+      () => {}, // a failed prefetch is not an error
     );
 
   for (const sign of SIGNS) island.addEventListener(sign, start, { passive: true });
@@ -76,14 +75,14 @@ const use: ClientDirective = (load, _options, island) => {
   startIfLinked();
 };
 
-/** Half a window before it comes into view. */
+/** Prefetch margin: half a viewport. */
 const NEAR = '50%';
 
-/** After the next frame has been drawn. */
+/** Resolves after the next frame has been painted. */
 const nextFrame = () =>
   new Promise<void>((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 
-/** The reader has asked for less to be fetched. */
+/** Reports whether the reader has enabled the browser's data saver. */
 function savesData(): boolean {
   const { connection } = navigator as { connection?: { readonly saveData?: boolean } };
   return connection?.saveData === true;
@@ -103,7 +102,7 @@ function isLinked(island: HTMLElement): boolean {
   return island.querySelector(`[data-figure="${figure}"], [data-opens~="${figure}"]`) !== null;
 }
 
-/** An island has no box of its own, its children do. */
+/** Observes the island's children, because the island itself has no layout box. */
 function whenSeen(island: HTMLElement, start: () => void, rootMargin = '0px'): void {
   const watch = new IntersectionObserver(
     (entries) => {

@@ -1,4 +1,4 @@
-// The directive that client-use.ts adds, for the types of Astro's templates.
+// Declares the `client:use` directive (client-use.ts) for type checking of Astro templates.
 import 'astro';
 
 declare module 'astro' {

@@ -1,8 +1,8 @@
-// Finds, with the TypeScript compiler, the line of the engine that emits each event.
+// Uses the TypeScript compiler to find the engine source line that emits each event type.
 //
-// An emitter is a call of something named `trace` (or `#trace`) whose argument is an object with
-// `type: '...'`. Each type is to be emitted at one place; `problems` names those that aren't, and
-// the tidy test and the build's warnings repeat them.
+// An emitter is a call to `trace` (or `#trace`) whose argument is an object with `type: '...'`.
+// Each type must have exactly one emitter. `problems` lists violations, which the tidy test and the
+// build both report.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, sep } from 'node:path';
@@ -35,7 +35,7 @@ export function scanEngine(root) {
   return { emitters, types, problems: problemsOf(types, emitters) };
 }
 
-/** Emitted event types of one source text, with their lines. @param {string} text */
+/** Returns the event types that a source file emits, with their lines. @param {string} text */
 export function emittersIn(text) {
   const source = ts.createSourceFile('x.ts', text, ts.ScriptTarget.Latest, true);
   const found = [];
@@ -70,7 +70,7 @@ function isTrace(callee) {
   return (ts.isIdentifier(name) || ts.isPrivateIdentifier(name)) && /^#?trace$/.test(name.text);
 }
 
-/** Object literals with a literal `type` anywhere in an argument. */
+/** Finds object literals with a literal `type` anywhere in an argument. */
 function typesOf(argument, source) {
   const found = [];
   const visit = (node) => {

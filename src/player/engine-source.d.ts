@@ -1,8 +1,8 @@
-// What vite-engine-source.mjs makes at build time.
+// Types for the virtual module that vite-engine-source.mjs generates at build time.
 declare module 'virtual:engine-source' {
-  /** For each event type, the place in the engine that emits it; `line` counts from 1. */
+  /** The source location that emits each event type. `line` is 1-based. */
   export const emitters: Readonly<Record<string, { readonly file: string; readonly line: number }>>;
-  /** The lines of a file as HTML, fetched when asked for. */
+  /** Lazy loaders for each file's lines, as HTML. */
   export const files: Readonly<
     Record<string, () => Promise<{ readonly default: readonly string[] }>>
   >;

@@ -1,23 +1,25 @@
-// A figure follows the address of the page: a link into it shows its moment, as often as it is
-// followed, and Back leads to where the figure was before.
+// Keeps a figure in sync with the page URL. Following a share link always shows the linked
+// position, and the Back button restores the previous one.
 
 import { figureOfLink } from './link-figure.ts';
 import type { AnyPlayer } from './player.svelte.ts';
 
-/** Opens what the address asks of the figure `id`, now and later. `opened` comes after the first look. */
+/**
+ * Opens share links for figure `id`, now and on URL changes. Calls `opened` after the first check.
+ */
 export function followAddress(
   root: HTMLElement,
   id: string,
   player: AnyPlayer,
 ): { readonly opened: Promise<void>; stop(): void } {
-  /** What a link took the reader away from. */
+  /** The position before the link was followed. */
   let left: { readonly address: string; readonly place: AnyPlayer['place'] } | undefined;
 
   const open = async () => {
     if (figureOfLink(location.hash) !== id) return;
     root.scrollIntoView();
     await player.open(location.hash);
-    // Once the new moment is drawn: it may have another height.
+    // Scroll after the next render, because the new state may have a different height.
     requestAnimationFrame(() => root.scrollIntoView());
   };
 

@@ -1,4 +1,4 @@
-// TypeScript as lines of HTML, colored at build time from the compiler's own tokens.
+// A build-time TypeScript highlighter that turns the compiler's tokens into lines of HTML.
 //
 //     <span class="k">const</span> size = <span class="n">4</span>;
 //
@@ -21,7 +21,7 @@ export function highlightLines(text) {
   return lines;
 }
 
-/** The whole text in pieces of one kind each. */
+/** Splits the text into spans that each have one token class. */
 function pieces(text) {
   const source = ts.createSourceFile('x.ts', text, ts.ScriptTarget.Latest, true);
   const found = [];
@@ -39,7 +39,7 @@ function pieces(text) {
 const isDoc = (node) =>
   node.kind >= ts.SyntaxKind.FirstJSDocNode && node.kind <= ts.SyntaxKind.LastJSDocNode;
 
-/** White space and comments. */
+/** Splits the trivia between tokens into white space and comments. */
 function between(trivia) {
   return trivia
     .split(/(\/\/[^\n]*|\/\*[\s\S]*?\*\/)/)

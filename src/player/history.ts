@@ -1,28 +1,28 @@
-// A history is (version, scenario, seed, actions); running it gives every event again.
-// The reasons are in docs/decisions/0003-a-history-is-its-actions.md.
+// Runs a history, (version, scenario, seed, actions), to reproduce its events. For the rationale,
+// see docs/decisions/0003-a-history-is-its-actions.md.
 //
 //     actions   put         put    cut{after: 2}    restart
 //     entries   0 1 2 3 4 | 5 6 ✕ | 7 8          | 9 10 11 ...
 //
-// 1. A power cut comes from inside: at its event the trace function takes the power
-//    away, then throws `PowerCut`, and the engine's stack unwinds as if it had died.
-// 2. From the cut until `apply` has returned nothing is recorded but what the cut
-//    itself says, and every error is swallowed: the dead don't speak.
-// 3. A cut that says nothing found no power to take, as in the middle of a restart: it comes at
-//    the first event after that at which there is some.
-// 4. If the action ends before its `after`-th event, the cut comes when it has ended.
-// 5. The scenario's own run can be made before its figure starts, in slices (`prepare`): on a phone
-//    a long one would keep the page from answering for more than a second.
-// 6. A run always ends: at an uncaught error or after EVENTS_MAX events it stops, keeps
-//    what it has, and says why.
+// 1. A power cut is injected from the trace function, which cuts the power at the chosen event and
+//    throws `PowerCut` to unwind the engine's stack.
+// 2. Between the cut and the return of `apply`, only the cut's own events are recorded and all
+//    errors are swallowed, because the simulated process is dead.
+// 3. A cut that emits no event found the power already off, as during a restart. It is deferred to
+//    the first later event at which the power is on.
+// 4. If the action ends before its `after`-th event, the cut follows the action.
+// 5. `prepare` can run the scenario's script in time slices before the figure starts. A long script
+//    would otherwise block a phone's main thread for over a second.
+// 6. A run always terminates. After an uncaught error or EVENTS_MAX events it stops, keeps the
+//    events so far, and reports the reason.
 
 import { FerrisError, LINK_EVENTS_MAX, type Recorded, Recorder } from '../../engine/index.ts';
 import type { AnyAction, AnyEvent, Cut, Scenario } from './scenario.ts';
 
-/** More events than a reader can look at; a link must not be able to hang a page. */
+/** Limits the length of a run, so that a share link cannot hang the page. */
 export const EVENTS_MAX = LINK_EVENTS_MAX;
 
-/** What a run is made from, and all that a share link holds. */
+/** The complete input of a run, as stored in a share link. */
 export interface History<A extends AnyAction> {
   readonly version: number;
   readonly scenario: string;
@@ -36,27 +36,27 @@ export interface ActionSpan {
   readonly end: number;
 }
 
-/** Why a run stopped before its actions were done. */
+/** The reason that a run stopped early. */
 export interface RunError {
   readonly kind: 'threw' | 'too many events';
-  /** Index of the action in its history; -1 while the world was made. */
+  /** Index of the action in the history, or -1 if creating the world failed. */
   readonly action: number;
   readonly message: string;
-  /** Of a FerrisError. */
+  /** The error code, for a FerrisError. */
   readonly code?: string;
 }
 
 export interface Run<A extends AnyAction, E extends AnyEvent> {
   readonly history: History<A>;
   readonly entries: readonly Recorded<E>[];
-  /** One a finished action; the last one may belong to the action that failed. */
+  /** One span per finished action. The last span may belong to the action that failed. */
   readonly spans: readonly ActionSpan[];
-  /** Stands for every event in order. */
+  /** Hash of all events, in order. */
   readonly hash: string;
   readonly error?: RunError;
 }
 
-/** Thrown through the engine at the event where the power goes. */
+/** Thrown through the engine at the event where the power is cut. */
 export class PowerCut extends Error {
   override readonly name = 'PowerCut';
 }
@@ -65,7 +65,7 @@ class TooManyEvents extends Error {
   override readonly name = 'TooManyEvents';
 }
 
-/** The history of a scenario before the reader has done anything. */
+/** Returns a scenario's initial history, before any action by the reader. */
 export function scriptOf<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
 ): History<A> {
@@ -87,15 +87,15 @@ export function run<W, A extends AnyAction, S, E extends AnyEvent>(
   return runner.result(history);
 }
 
-/** Those that have done the script of their scenario. */
+/** Runners that have finished their scenario's script. */
 const runners = new WeakMap<object, unknown>();
 
-/** Longer than this nothing else waits, unless one step takes longer. */
+/** Maximum time to block the main thread, unless a single step takes longer. */
 const SLICE_MS = 8;
 
 const pause = () => new Promise((resolve) => setTimeout(resolve));
 
-/** Runs the scenario's own script in slices: `run` has its result at once afterwards. */
+/** Runs the scenario's script in time slices, and caches the result for `run`. */
 export async function prepare<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
 ): Promise<void> {
@@ -107,7 +107,7 @@ export async function prepare<W, A extends AnyAction, S, E extends AnyEvent>(
     pauseMs = performance.now() + SLICE_MS;
   }
   runners.set(scenario, runner);
-  await pause(); // the figure starts next
+  await pause(); // yield before the figure starts
 }
 
 export function isCut(action: AnyAction | undefined): action is Cut {
@@ -124,7 +124,7 @@ class Runner<W, A extends AnyAction, S, E extends AnyEvent> {
   /** Index of the action being applied, and its first entry. */
   #action = -1;
   #first = 0;
-  /** The cut to make when this many entries are there. */
+  /** The pending cut, which fires when the entry count reaches `at`. */
   #armed: { readonly at: number; readonly cut: A } | undefined;
   #muted = false;
   #tooMany = false;
@@ -144,10 +144,10 @@ class Runner<W, A extends AnyAction, S, E extends AnyEvent> {
       yield;
       yield* this.#apply(index);
     }
-    this.#world = undefined; // stores and disks: a prepared run is kept as long as its page
+    this.#world = undefined; // frees stores and disks: a prepared run lives as long as the page
   }
 
-  /** What came of it; `history` is the one that was run, or one like it. */
+  /** Returns the finished run. `history` must equal the history that was run. */
   result(history: History<A>): Run<A, E> {
     const recorder = this.#recorder;
     return {
@@ -182,7 +182,7 @@ class Runner<W, A extends AnyAction, S, E extends AnyEvent> {
     this.#action = index;
     this.#first = first;
     if (isCut(action)) {
-      // One that came from inside the action before it has its span already.
+      // A cut that fired inside the previous action already has its span.
       if (this.#spans.length === index) this.#attempt(() => this.#cut(action));
     } else {
       if (isCut(next) && next.after !== undefined)
@@ -225,7 +225,7 @@ class Runner<W, A extends AnyAction, S, E extends AnyEvent> {
     this.#scenario.cut(this.#world as W, action);
   }
 
-  /** Does `work`; what it throws ends the run, unless it died of a power cut. */
+  /** Calls `work`. An exception ends the run, unless a power cut caused it. */
   #attempt(work: () => void): void {
     try {
       work();
@@ -246,10 +246,10 @@ class Runner<W, A extends AnyAction, S, E extends AnyEvent> {
 }
 
 /**
- * The actions of the history in which `action` is done at `cursor` (so many events
- * in). A cut comes at that very event, from inside the action that is under way; any
- * other action waits until that one is done, or until the step that it is at, where
- * `shorten` can end it there. What came later is not part of it.
+ * Returns the actions of the history that results from applying `action` after `cursor` events. A
+ * cut fires at exactly that event, inside the action in progress. Any other action follows the
+ * action in progress, or its current step if `shorten` can end it there. Later actions are
+ * dropped.
  */
 export function actionsAt<A extends AnyAction, E extends AnyEvent>(
   run: Run<A, E>,

@@ -1,12 +1,11 @@
-// For work that can wait until the reader wants nothing: a press, a scroll and a playing figure come
-// first.
+// Defers work until the browser is idle, so that input, scrolling and playback take priority.
 
-/** Between two frames of a scroll or of a playing figure, the browser has less time than this. */
+/** Longer than any idle gap between two frames of scrolling or playback. */
 const IDLE_MS = 40;
 
 export function whenIdle(): Promise<void> {
   return new Promise((resolve) => {
-    // Safari doesn't say when it is idle.
+    // Safari has no requestIdleCallback.
     if (!('requestIdleCallback' in globalThis)) setTimeout(resolve, 5 * IDLE_MS);
     else {
       const ask = () =>

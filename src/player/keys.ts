@@ -1,10 +1,10 @@
-// The keyboard of a figure. One place, so that every figure answers the same keys:
+// The keyboard shortcuts shared by all figures:
 //
-//     Space            play or pause
-//     Left, Right      one event back or forward
-//     Shift + those    the mark before or after
-//     Home, End        before the first event, after the last
-//     Up, Down         to another control of the transport (it is one tab stop)
+//     Space                play or pause
+//     Left, Right          previous or next event
+//     Shift + Left, Right  previous or next mark
+//     Home, End            start or end of the run
+//     Up, Down             another playback control (together they are one tab stop)
 
 export type PlayerKey =
   | 'toggle'
@@ -44,7 +44,7 @@ interface Pressed {
   readonly metaKey: boolean;
 }
 
-/** What a key press asks of the player; undefined leaves it to the browser. */
+/** Maps a key press to a player command. Returns undefined to leave the key to the browser. */
 export function playerKey({
   key,
   shiftKey,

@@ -1,7 +1,7 @@
-// Which figure a share link is for. Apart from link.ts, because every figure asks this as the
-// page opens, and hardly any goes on to read or write a link.
+// Extracts the figure ID from a share link. This is separate from link.ts because every figure
+// needs it on page load, but few need to decode or encode a link.
 
-/** The figure that a fragment names, or undefined if it is no share link. */
+/** Returns the figure ID in a URL fragment, or undefined if the fragment is not a share link. */
 export function figureOfLink(fragment: string): string | undefined {
   return /^#f=([a-z0-9-]{1,64})\./.exec(fragment)?.[1];
 }

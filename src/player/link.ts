@@ -1,10 +1,9 @@
-// A share link is the history itself, and where the reader stands:
+// Encodes and decodes share links, which contain a history and a cursor position:
 //
 //     <page>#f=<figure>.<base64url of JSON>       JSON: [1, version, seed, actions, cursor]
 //
-// Anyone can write a link, so nothing in one is trusted: sizes are bounded before
-// anything is parsed, every action goes through the scenario's `parse`, and what
-// doesn't fit is a typed refusal with a sentence for the reader, never an exception.
+// Links are untrusted. Sizes are checked before parsing, and every action goes through the
+// scenario's `parse`. An invalid link yields a `Refusal` with a message, never an exception.
 
 import {
   LINK_ACTIONS_MAX,
@@ -18,13 +17,13 @@ import type { AnyAction, AnyEvent, Cut, Scenario } from './scenario.ts';
 
 export interface Shared<A extends AnyAction> {
   readonly history: History<A>;
-  /** Events in; may lie past the end of the run. */
+  /** Number of events applied. May be past the end of the run. */
   readonly cursor: number;
 }
 
 export type RefusalKind = 'malformed' | 'too large' | 'other version' | 'unknown action';
 
-/** Why a link can't be opened; `message` is for the reader. */
+/** The reason that a link was rejected. `message` is shown to the reader. */
 export interface Refusal {
   readonly kind: RefusalKind;
   readonly message: string;
@@ -35,14 +34,14 @@ export type Opened<A extends AnyAction> =
   | { readonly ok: false; readonly refusal: Refusal };
 
 /**
- * The fragment of an address, from its `#`.
+ * Returns the URL fragment, including the `#`.
  * @throws FERRIS_TOO_LARGE when the history doesn't fit in a link
  */
 export function encodeLink<A extends AnyAction>(figure: string, shared: Shared<A>): string {
   return shareLink(figure, { ...shared.history, cursor: shared.cursor });
 }
 
-/** Reads a fragment that `figureOfLink` recognized. Never throws. */
+/** Decodes a fragment that `figureOfLink` recognized. Never throws. */
 export function decodeLink<W, A extends AnyAction, S, E extends AnyEvent>(
   fragment: string,
   scenario: Scenario<W, A, S, E>,
@@ -83,7 +82,7 @@ function isCount(value: unknown): value is number {
   return Number.isSafeInteger(value) && (value as number) >= 0;
 }
 
-/** What the player itself knows of actions: a name, and where a cut may come. */
+/** Validates the fields that the player itself uses: the action's name and a cut's position. */
 function isAction(value: unknown): value is AnyAction {
   if (typeof value !== 'object' || value === null) return false;
   if (typeof (value as AnyAction).do !== 'string') return false;

@@ -1,7 +1,7 @@
-// How long each event stays on the stage while a run plays by itself.
+// Playback timing: the time for which each event is displayed.
 //
-// A short run is read event by event; a long one shouldn't bore. What the reader has
-// just asked for plays in a few seconds, however much the engine had to do for it.
+// Short runs play slowly enough to read each event, and long runs play faster. An action by the
+// reader plays within a few seconds, however many events it produced.
 
 const EVENT_MS_MAX = 700;
 const EVENT_MS_MIN = 60;
@@ -11,13 +11,13 @@ const ACTION_MS = 4_000;
 export const SPEEDS = [0.5, 1, 2, 4] as const;
 export type Speed = (typeof SPEEDS)[number];
 
-/** Milliseconds an event is shown when `count` events are played at speed 1. */
+/** Returns the display time per event when `count` events are played at speed 1. */
 export function dwellMs(count: number, forAction: boolean): number {
   const wholeMs = forAction ? ACTION_MS : RUN_MS;
   return Math.min(EVENT_MS_MAX, Math.max(EVENT_MS_MIN, wholeMs / Math.max(count, 1)));
 }
 
-/** The speed after `speed`, going round. */
+/** Returns the next speed, wrapping around. */
 export function nextSpeed(speed: Speed): Speed {
   return SPEEDS[(SPEEDS.indexOf(speed) + 1) % SPEEDS.length] as Speed;
 }

@@ -1,7 +1,9 @@
-// What every page does for its figures before any of them has started: scroll to the one that a
-// share link names, or go to the page that it is on now; show that a press was taken, and keep it
-// until its scripts are there; light up a concept in the nearest figure while its word in the prose is
-// pointed at or focused; and let keys reach what scrolls.
+// The script that runs on every page before any figure hydrates. It:
+//
+// - scrolls to the figure named by a share link, or redirects if the figure has moved;
+// - acknowledges clicks on figures that are still loading, and replays them after hydration;
+// - highlights a concept in the nearest figure while its term is hovered or focused;
+// - makes scrollable tables and code blocks reachable by keyboard.
 
 const figures = () => document.querySelectorAll<HTMLElement>('[data-figure]');
 
@@ -15,7 +17,7 @@ function scrollToShared(): void {
   } else followMoved(id);
 }
 
-/** It may be in what the reader has not opened yet. */
+/** Opens any collapsed `<details>` elements around the figure. */
 function unfold(figure: Element): void {
   let folded = figure.closest('details');
   while (folded) {
@@ -24,13 +26,13 @@ function unfold(figure: Element): void {
   }
 }
 
-/** A page that was split: what stood here is on another page now (src/site/Moved.astro). */
+/** Redirects to the page that a figure has moved to (see src/site/Moved.astro). */
 function followMoved(id: string): void {
   const link = document.querySelector<HTMLAnchorElement>(`a[data-moved~="${id}"]`);
   if (link) location.replace(link.href + location.hash);
 }
 
-/** The browser says nothing when the address stays the same, and yet the reader wants to be there. */
+/** Handles a click on a link to the current URL, for which the browser fires no `hashchange`. */
 function followAgain({ target }: MouseEvent): void {
   const link =
     target instanceof Element ? target.closest<HTMLAnchorElement>('a[href*="#f="]') : null;
@@ -38,14 +40,14 @@ function followAgain({ target }: MouseEvent): void {
   dispatchEvent(new HashChangeEvent('hashchange', { oldURL: link.href, newURL: link.href }));
 }
 
-/** A button of a figure that hasn't started yet. */
+/** Returns the pressed control and its island, if the island has not hydrated yet. */
 function early(target: EventTarget | null): { pressed: HTMLElement; island: Element } | undefined {
   const pressed = target instanceof Element ? target.closest<HTMLElement>('button, label') : null;
   const island = pressed?.closest('astro-island[ssr]');
   return pressed && island ? { pressed, island } : undefined;
 }
 
-/** The reader sees at once that a press was taken, though nothing can come of it yet. */
+/** Shows immediate feedback for a press that cannot be handled yet. */
 function showTaken({ target }: Event): void {
   const { pressed, island } = early(target) ?? {};
   if (!pressed) return;
@@ -57,21 +59,21 @@ function showTaken({ target }: Event): void {
 
 const kept = new WeakSet<HTMLElement>();
 
-/** A figure whose scripts are on their way gets the press when they are there. */
+/** Queues a click on a figure that is still loading, and replays it after hydration. */
 function keepPress(event: MouseEvent): void {
   const { pressed, island } = early(event.target) ?? {};
   if (!pressed) return;
   event.preventDefault();
   event.stopPropagation();
   showTaken(event);
-  // Play pressed again, because nothing moves yet, doesn't mean Pause.
+  // A second click on Play while nothing moves yet must not be replayed as Pause.
   if (kept.has(pressed) && pressed.dataset.control === 'play') return;
   kept.add(pressed);
   const press = () => setTimeout(() => pressed.click());
   island?.addEventListener('astro:hydrate', press, { once: true });
 }
 
-/** How far a figure is from a place on the screen. */
+/** Returns the vertical distance from a figure to viewport coordinate `y`. */
 function distancePx(figure: HTMLElement, y: number): number {
   const { top, bottom } = figure.getBoundingClientRect();
   return Math.max(top - y, y - bottom, 0);
@@ -89,7 +91,7 @@ function light(word: EventTarget | null, lit: boolean): void {
     shape.toggleAttribute('data-lit', lit);
 }
 
-/** What a small screen cuts off is scrolled by keys, too. */
+/** Makes overflowing tables and code blocks focusable, so the keyboard can scroll them. */
 function reachScrollable(): void {
   for (const box of document.querySelectorAll<HTMLElement>('main :is(table, pre)'))
     if (box.scrollWidth > box.clientWidth && !box.hasAttribute('tabindex')) box.tabIndex = 0;

@@ -1,10 +1,10 @@
-// The player of one figure: which branch, which event, and whether it moves by itself.
+// The playback state of one figure: the current branch, the cursor, and whether it is playing.
 //
 //     branches --run--> entries --fold at cursor--> state --> stage, caption, lenses
 //
-// `cursor` counts events: at 0 nothing has happened, at n the n-th event is the
-// current one. Everything else is derived, so a seek is one assignment. A frame loop
-// runs only while the figure plays or tweens, and only while it can be seen.
+// `cursor` counts events: at 0 nothing has happened, and at n the n-th event is current. All other
+// state is derived, so a seek is one assignment. The frame loop runs only while the figure is
+// visible and either playing or tweening.
 
 import { Fold, type Recorded, shareLink } from '../../engine/index.ts';
 import { type Branches, currentBranch, rootBranch, switchTo } from './branches.ts';
@@ -17,10 +17,10 @@ import type { AnyAction, AnyEvent, Mark, Offer, Scenario } from './scenario.ts';
 import { type HashMemory, stateHash } from './state-hash.ts';
 
 const TWEEN_MS = 200;
-/** However late a frame is, no more of the run goes by unseen. */
+/** Caps the playback time that one late frame can skip. */
 const FRAME_MS_MAX = 100;
 
-/** A mark and where the cursor stands to see it. */
+/** A scrubber mark with its cursor position. */
 export interface PlacedMark extends Mark {
   readonly cursor: number;
 }
@@ -39,7 +39,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   #playing = $state(false);
   #speed: Speed = $state(1);
   #t = $state(1);
-  /** Where playing by virtual time is, between two events. */
+  /** The playback position in virtual time, which may be between two events. */
   #clockTicks = $state(0);
   #frameMs = 0;
   #previous: S = $state.raw() as S;
@@ -67,11 +67,11 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   });
   readonly #marks = $derived.by(() => placeMarks(this.scenario, this.#run.entries));
 
-  /** Where playing stops by itself, how long an event is shown, when the next is due. */
+  /** Cursor position at which playback stops. */
   #playEnd = 0;
-  /** Where the last press has had an effect, while the reader has gone nowhere else; or 0. */
+  /** Cursor position at which the last press took effect, or 0 once the reader has moved. */
   #taken = 0;
-  /** Where the page opened. */
+  /** The initial cursor position. */
   readonly #openedAt: number;
   #dwellMs = 0;
   #dueMs = 0;
@@ -90,9 +90,9 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     this.#branches = rootBranch(history, 'script', this.#cursor);
   }
 
-  // What is shown.
+  // Displayed state.
 
-  /** Events that have happened; `length` at the end. */
+  /** Number of events applied. Equals `length` at the end. */
   get cursor(): number {
     return this.#cursor;
   }
@@ -112,15 +112,15 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   get state(): S {
     return this.#state;
   }
-  /** The state that was on the stage before this one, to draw what lies between. */
+  /** The previously displayed state, for interpolation. */
   get previous(): S {
     return this.#previous;
   }
-  /** From `previous` (0) to `state` (1), eased; 1 at once where motion is reduced. */
+  /** Eased progress from `previous` (0) to `state` (1). Always 1 with reduced motion. */
   get t(): number {
     return this.#t;
   }
-  /** Any state of this run, for pictures that show more than one. */
+  /** Returns the state at any cursor position, for drawings that show several states. */
   stateAt(cursor: number): S {
     return this.#fold.at(cursor);
   }
@@ -133,7 +133,10 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   get offers(): readonly Offer<A>[] {
     return this.#offers;
   }
-  /** Why nothing more can be done here; one can go back, and do something else there. */
+  /**
+   * The reason that no action is possible at this position, if any. Earlier positions may allow
+   * one.
+   */
   get ended(): string | undefined {
     return this.#ended;
   }
@@ -143,7 +146,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   get branches(): Branches<A> {
     return this.#branches;
   }
-  /** Virtual time: of the current event, or a little later while time goes on. */
+  /** Virtual time of the current event, or slightly later during playback. */
   get nowTicks(): number {
     const atTicks = this.entry?.timeTicks ?? 0;
     return this.#playing && !this.#reducedMotion ? Math.max(this.#clockTicks, atTicks) : atTicks;
@@ -154,7 +157,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   get speed(): Speed {
     return this.#speed;
   }
-  /** Why the link in the address could not be opened. */
+  /** The reason that the share link in the URL was rejected. */
   get refusal(): Refusal | undefined {
     return this.#refusal;
   }
@@ -166,9 +169,9 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     return stateHash(this.#state, this.#hashes);
   }
 
-  // Moving through a run.
+  // Navigation.
 
-  /** Goes to a place at once and stops playing; `tween` draws the way there. */
+  /** Pauses and jumps to `cursor`. If `tween` is set, animates the transition. */
   seek(cursor: number, tween = false): void {
     this.pause();
     this.#taken = 0;
@@ -188,7 +191,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     const mark = this.#marks.findLast(({ cursor }) => cursor < this.#cursor);
     this.seek(mark ? mark.cursor : 0, true);
   }
-  /** Plays to the end; from the end, plays again from the start. */
+  /** Plays to the end. If already at the end, restarts from the beginning. */
   play(): void {
     if (this.#cursor >= this.length) this.#moveTo(0, false);
     this.#taken = 0;
@@ -205,9 +208,9 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     this.#speed = nextSpeed(this.#speed);
   }
 
-  // Changing what happens.
+  // Actions and branches.
 
-  /** Does `action` here and plays what comes of it; press.ts says what "here" is. */
+  /** Applies `action` and plays its events. press.ts decides where the action is inserted. */
   act(action: A): void {
     const standing = {
       cursor: this.#cursor,
@@ -231,38 +234,38 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     const branches = switchTo(this.#branches, id, this.#cursor);
     this.#show(branches, currentBranch(branches).cursor);
   }
-  /** Forgets all branches and goes back to the script, where the page opened. */
+  /** Discards all branches, and returns to the script at the initial position. */
   reset(): void {
     this.pause();
     this.#refusal = undefined;
     this.replace(scriptOf(this.scenario), 'script');
     this.#moveTo(this.posterCursor, false);
   }
-  /** Shows one history alone: a link's, or one that an exercise asks for. */
+  /** Replaces all branches with one history, from a share link or an exercise. */
   replace(history: History<A>, name: string, cursor = 0): void {
     this.pause();
     this.#show(rootBranch(history, name), cursor);
   }
-  /** The fragment of an address that shows this history at this cursor. @throws FERRIS_TOO_LARGE */
+  /** Returns the URL fragment for this history and cursor. @throws FERRIS_TOO_LARGE */
   share(figure: string): string {
-    // At once: after a request Safari has forgotten the press, and won't copy anything.
+    // Synchronous, because Safari denies clipboard access if a fetch follows the click.
     return shareLink(figure, { ...currentBranch(this.#branches).history, cursor: this.#cursor });
   }
-  /** Opens a fragment; a refusal is shown and changes nothing. */
+  /** Opens a share link. An invalid link sets `refusal` and changes nothing else. */
   async open(fragment: string): Promise<void> {
     const { decodeLink } = await import('./link.ts');
     const opened = decodeLink(fragment, this.scenario);
     this.#refusal = opened.ok ? undefined : opened.refusal;
     if (opened.ok) this.visit(opened.shared.history, opened.shared.cursor);
   }
-  /** Shows this history: on its branch if there is one, else alone. */
+  /** Switches to the branch with this history, or replaces all branches if there is none. */
   visit(history: History<A>, cursor: number): void {
     const known = this.#branches.list.find((branch) => isSame(branch.history, history));
     if (known) this.#show(switchTo(this.#branches, known.id, this.#cursor), cursor);
     else
       this.replace(history, isSame(history, scriptOf(this.scenario)) ? 'script' : 'linked', cursor);
   }
-  /** Where the reader is, among which branches; to `restore` later. */
+  /** A snapshot of the branches and cursor, for `restore`. */
   get place(): Place<A> {
     return { branches: this.#branches, cursor: this.#cursor };
   }
@@ -270,7 +273,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     this.#show(branches, cursor);
   }
 
-  // What the page tells the player.
+  // Lifecycle calls from the page.
 
   setVisible(visible: boolean): void {
     this.#visible = visible;
@@ -279,7 +282,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   setReducedMotion(reduced: boolean): void {
     this.#reducedMotion = reduced;
   }
-  /** Stops the frame loop for good. */
+  /** Stops the frame loop permanently. */
   destroy(): void {
     this.pause();
     this.#visible = false;
@@ -346,7 +349,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     if (this.#cursor >= this.#playEnd) this.pause();
   }
 
-  /** Lets virtual time pass, and does all that happens meanwhile. */
+  /** Advances virtual time, and applies all events that become due. */
   #goOn(nowMs: number, ticksPerMs: number): void {
     const elapsedMs = Math.min(nowMs - this.#frameMs, FRAME_MS_MAX);
     this.#frameMs = nowMs;
@@ -361,7 +364,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   }
 }
 
-/** For what shows any run, whatever it is about: cursor, events and their captions. */
+/** A player of any scenario, for components that need only the cursor, events and captions. */
 // biome-ignore lint/suspicious/noExplicitAny: a player is invariant in its world
 export type AnyPlayer = Player<any, any, any, any>;
 

@@ -1,16 +1,15 @@
-// The first figure of a page is usually in view as the page opens. Its modules are named in the
-// page's head, so that they are fetched while the page is read, all at once, and not one after
-// the other as their imports are found.
+// An Astro integration that preloads the modules of each page's first figure, which is usually
+// visible on load. Listing them in the head fetches them in parallel instead of import by import.
 //
 //     <link rel="modulepreload" href="/ferrisdb/_astro/Figure.abc.js">
 //
-// Where all figures wait for their use, that would fetch 100 kB for readers who only read. There the
-// modules of the first one are listed, and client-use.ts names them as soon as the page is touched:
+// If all figures on a page use `client:use`, preloading would waste 100 kB on readers who never
+// interact. The modules are then only listed, and client-use.ts preloads them on first interaction:
 //
 //     <script type="application/json" id="modules-on-use">["/ferrisdb/_astro/Figure.abc.js"]</script>
 //
-// It is done on the built files: for the first island of a page (that starts when it is seen, if
-// there is one), its component, its renderer, and whatever these import at once.
+// The integration rewrites the built HTML. It picks the first island that hydrates when visible, or
+// else the first island, and lists its component, its renderer and their static imports.
 
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, posix } from 'node:path';
@@ -52,7 +51,7 @@ function addPreloads(page, root, base, known) {
   writeFileSync(page, html.replace('</head>', `${named}</head>`));
 }
 
-/** The addresses of all that an island's tag asks for. @param {string} tag @returns {string[]} */
+/** Returns the URLs of all modules that an island needs. @param {string} tag @returns {string[]} */
 function modulesOf(tag, root, base, known) {
   const entries = [...tag.matchAll(/ (?:component|renderer)-url="([^"]+)"/g)];
   const files = entries.flatMap(([, address]) => [
@@ -61,7 +60,7 @@ function modulesOf(tag, root, base, known) {
   return [...new Set(files)].map((file) => base + file);
 }
 
-/** A built script and all that it imports at once. @returns {Set<string>} */
+/** Returns a built script and its transitive static imports. @returns {Set<string>} */
 function closure(root, entry, known) {
   const found = new Set();
   const visit = (file) => {

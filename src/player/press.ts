@@ -1,32 +1,32 @@
-// What a press of a button means, wherever the reader stands. No press is lost:
+// Decides where in the history a button press inserts its action. No press is dropped:
 //
-// 1. At the end of the run the action is done there, and the branch gets longer.
-// 2. In the past it is done at the moment shown; what came later stays on the branch left.
-// 3. While the last press still plays, that action is done to its end at once, and the new one
-//    follows it. What comes `atOnce` (a power cut; where time is virtual, a fault or a client's
-//    call) is done at the moment shown instead, and the other ends there.
-// 4. What can't be done by then (a second press of "Restart") changes nothing. What was asked
-//    for plays on, or the reader is taken to where the button says why.
+// 1. At the end of the run, the action extends the current branch.
+// 2. In the past, the action is applied at the cursor. Later events remain on the old branch.
+// 3. While the previous action is still playing, it completes immediately and the new action
+//    follows it. An `atOnce` action (a power cut or, in virtual time, a fault or client call) is
+//    applied at the cursor instead, and cuts the previous action short.
+// 4. An action that is unavailable by then, such as a second "Restart", changes nothing. Playback
+//    continues, or the cursor moves to where the button explains why it is disabled.
 //
-// Whatever was under way, the reader sees the new action begin with the next frame.
+// In each case, the new action starts on the next frame.
 
 import { type Branches, fork, goOn } from './branches.ts';
 import { isCut, type Run } from './history.ts';
 import type { AnyAction, AnyEvent, Scenario } from './scenario.ts';
 
-/** Where the reader stands when the button is pressed. */
+/** The player's state at the time of the press. */
 export interface Standing<S> {
   readonly cursor: number;
-  /** The first moment at which the last press has had an effect; 0 once the reader has moved. */
+  /** Cursor position at which the last press took effect, or 0 once the reader has moved. */
   readonly taken: number;
   readonly isPlaying: boolean;
   stateAt(cursor: number): S;
 }
 
 export interface Pressed<A extends AnyAction> {
-  /** The moment of the old run at which the action is done. */
+  /** Cursor position in the old run at which the action is applied. */
   readonly at: number;
-  /** Absent where it can't be done. */
+  /** Absent if the action is unavailable. */
   readonly branches?: Branches<A>;
 }
 
@@ -49,7 +49,7 @@ export function press<W, A extends AnyAction, S, E extends AnyEvent>(
     : { at, branches: fork(branches, run, at, action, scenario) };
 }
 
-/** Where the action ends that is under way at `cursor`. */
+/** Returns the end position of the action in progress at `cursor`. */
 function endOfAction<A extends AnyAction, E extends AnyEvent>(
   { spans }: Run<A, E>,
   cursor: number,
@@ -57,7 +57,7 @@ function endOfAction<A extends AnyAction, E extends AnyEvent>(
   return spans.find(({ first, end }) => first < cursor && cursor < end)?.end ?? cursor;
 }
 
-/** Why nothing more can happen after this moment of a run, if that is so. */
+/** Returns the reason that the run cannot continue from this position, if any. */
 export function whyEnded<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
   { error, entries }: Run<A, E>,

@@ -1,10 +1,10 @@
-// Which marks the scrubber draws. Marks that touch are a strip that says nothing, so where there
-// is no room for two, the one that matters more is drawn. Keys still go from each to the next.
+// Selects the marks to draw on the scrubber. Overlapping marks are unreadable, so only the more
+// important of two is drawn. The keyboard shortcuts still visit every mark.
 
 import type { PlacedMark } from './player.svelte.ts';
 import type { MarkKind } from './scenario.ts';
 
-/** What a mark takes of the line, with a gap behind it. */
+/** Width of a mark, including the gap after it. */
 const MARK_PX = 11;
 const WEIGHT: Readonly<Record<MarkKind, number>> = {
   write: 0,
@@ -14,7 +14,7 @@ const WEIGHT: Readonly<Record<MarkKind, number>> = {
   error: 3,
 };
 
-/** The marks that have room on a line of `widthPx` for `length` events. */
+/** Returns the marks that fit on a scrubber `widthPx` wide for a run of `length` events. */
 export function drawnMarks(
   marks: readonly PlacedMark[],
   length: number,

@@ -1,14 +1,14 @@
-// Which line of the engine said it, and that file's text, fetched when first asked for.
+// Maps an event type to the engine line that emits it, and loads source files on demand.
 
 import { emitters, files } from 'virtual:engine-source';
 
-/** A place in the engine's source; `line` counts from 1. */
+/** A location in the engine's source. `line` is 1-based. */
 export interface SourcePlace {
   readonly file: string;
   readonly line: number;
 }
 
-/** Where events of this type are emitted; undefined for events that a figure makes itself. */
+/** Returns the emitter of an event type, or undefined for a figure's own events. */
 export function emitterOf(type: string): SourcePlace | undefined {
   return emitters[type];
 }

@@ -1,15 +1,14 @@
-// A state as one number, so that tests and pages can ask "is this the same state?"
+// Hashes a projected state, so that tests and pages can compare states.
 //
-// Every object of a state has a number of its own, made from those of what it holds. States
-// share what an event didn't touch, so with a memory of the numbers a run of thousands of
-// states costs what its changes cost.
+// Each object's hash is computed from the hashes of its members. Consecutive states share their
+// unchanged objects, so with a cache, hashing a run costs time proportional to its changes.
 
 import { crc32, hex, utf8 } from '../../engine/index.ts';
 
-/** The numbers of objects that were seen. What is changed in place afterwards isn't noticed. */
+/** A cache of object hashes. It does not detect later mutation of a cached object. */
 export type HashMemory = WeakMap<object, string>;
 
-/** Eight hexadecimal digits for a state made of plain data, maps, sets and byte arrays. */
+/** Returns eight hex digits for a state made of plain data, maps, sets and byte arrays. */
 export function stateHash(state: unknown, memory: HashMemory = new WeakMap()): string {
   if (typeof state !== 'object' || state === null) return digits(String(JSON.stringify(state)));
   const known = memory.get(state);

@@ -1,14 +1,14 @@
-// Gives pages the engine's own source, and for each event the line that emitted it:
+// A Vite plugin that exposes the engine's source, and the line that emits each event type:
 //
 //     import { emitters, files } from 'virtual:engine-source';
 //     emitters['wal.append']        { file: 'engine/lsm/wal/writer.ts', line: 71 }
 //     await files[file]()           its lines, as HTML
 //
-// Each file is a chunk of its own, fetched when a reader opens it. What is found is found at build
-// time by engine-scan.mjs; an event emitted at no place or at two is a warning of the build.
+// Each file is a separate chunk, fetched when the reader opens it. engine-scan.mjs finds the
+// emitters at build time, and the build warns if an event type has none or several.
 //
-// As an Astro integration it also puts page.ts on every page (share links, lit concepts), and adds
-// the directive client:use (client-use.ts).
+// The Astro integration in this file also injects page.ts into every page, and registers the
+// `client:use` directive (client-use.ts).
 
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';

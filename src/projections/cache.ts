@@ -1,12 +1,11 @@
-// The queues of the block cache, folded from what it says; and beside them what a cache of the
-// usual kind, of the same size, would hold after the same requests.
+// Projects block cache events into the state of the cache's queues, and simulates an LRU cache of
+// the same size for comparison.
 //
 //     cache.admit ──> small ──cache.move──> main ──cache.evict──> gone
 //        (or main)      └──cache.evict──> ghost ──cache.forget──> gone
 //
-// The second is not the engine's: it is the textbook's list (least recently used, LRU), fed with
-// the requests that the engine's cache has met, hits and admissions alike. So the two numbers of
-// hits can be compared.
+// The least recently used (LRU) cache is not part of the engine. It receives the same requests as
+// the engine's cache, both hits and admissions, so their hit counts are comparable.
 
 import type { EngineEvent } from '../../engine/index.ts';
 
@@ -16,7 +15,7 @@ export interface CachedBlock {
   readonly table: number;
   readonly block: number;
   readonly bytes: number;
-  /** Since it came, or last went round; 3 at most. */
+  /** The block's hit counter, at most 3. */
   readonly hits: number;
 }
 
@@ -24,7 +23,7 @@ export interface CachedBlock {
 export interface CacheState {
   readonly small: readonly CachedBlock[];
   readonly main: readonly CachedBlock[];
-  /** Names only: their blocks have left. */
+  /** Keys of evicted blocks, without their data. */
   readonly ghost: readonly CachedBlock[];
   readonly hits: number;
   readonly misses: number;
@@ -40,10 +39,10 @@ export const EMPTY_CACHE: CacheState = {
   evictions: 0,
 };
 
-/** The engine remembers no more than so many hits of a block. */
+/** The engine's limit on a block's hit counter. */
 const HITS_MAX = 3;
 
-/** A pure fold; events that it doesn't know leave the state as it is. */
+/** Applies one event. Unrelated events leave the state unchanged. */
 export function projectCache(state: CacheState, event: EngineEvent): CacheState {
   if (!event.type.startsWith('cache.') || !('block' in event)) return state;
   const key = `${event.table}:${event.block}`;
@@ -73,7 +72,7 @@ export function projectCache(state: CacheState, event: EngineEvent): CacheState 
   }
 }
 
-/** A block from small begins anew in main; one that goes round in main pays with a hit. */
+/** Promotion from small to main resets the hit counter. Reinsertion in main decrements it. */
 function moved(state: CacheState, key: string, from: 'small' | 'main'): CacheState {
   const one = state[from].find((candidate) => candidate.key === key);
   if (one === undefined) return state;
@@ -88,13 +87,13 @@ function without(state: CacheState, key: string): CacheState {
   return { ...state, small: others(small), main: others(main), ghost: others(ghost) };
 }
 
-/** What is in memory, by key. */
+/** Returns the keys of the cached blocks. */
 export function cachedKeys({ small, main }: CacheState): Set<string> {
   return new Set([...small, ...main].map(({ key }) => key));
 }
 
 export interface LruState {
-  /** The longest unused first. */
+  /** Least recently used first. */
   readonly blocks: readonly { readonly key: string; readonly bytes: number }[];
   readonly hits: number;
 }
@@ -102,8 +101,8 @@ export interface LruState {
 export const EMPTY_LRU: LruState = { blocks: [], hits: 0 };
 
 /**
- * The least recently used goes. It sees the requests that the engine's cache has met.
- * @param bytesOf what a block counts for, where the event doesn't say
+ * Applies one of the engine cache's requests to the simulated LRU cache.
+ * @param bytesOf returns a block's size, for events that do not include it
  */
 export function projectLru(
   state: LruState,

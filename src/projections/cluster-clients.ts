@@ -1,4 +1,4 @@
-// What clients asked and were told: the only part of a cluster that its users see.
+// Projects client events into operations and their results: the cluster as its users see it.
 
 import type { ReplicaEvent } from '../../engine/index.ts';
 
@@ -11,18 +11,18 @@ export interface OperationView {
   readonly value: string | null;
   readonly expected: string | null;
   readonly invokedAtTicks: number;
-  /** Which servers it asked, and when. */
+  /** The servers contacted, with the time of each attempt. */
   readonly attempts: readonly { readonly to: number; readonly atTicks: number }[];
-  /** `open`: it waits. `unknown`: it gave up, and it may have taken effect, or may yet. */
+  /** `open`: pending. `unknown`: the client gave up, and the operation may still take effect. */
   readonly outcome: 'open' | 'ok' | 'failed' | 'unknown';
   readonly returnedAtTicks: number | undefined;
-  /** What it was told. */
+  /** The result that the client received. */
   readonly result: string | null;
-  /** Index of its entry in the log, once a server has applied it; 0 before. */
+  /** Index of the operation's log entry, or 0 until a server has applied it. */
   readonly appliedIndex: number;
 }
 
-/** The newest so many. */
+/** Number of recent operations to keep. */
 export const OPERATIONS_MAX = 80;
 
 type Operations = readonly OperationView[];

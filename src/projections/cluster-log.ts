@@ -1,13 +1,12 @@
-// One server's copy of the log, folded from what it says of it.
+// The projected state of one server's Raft log.
 //
 //     index      1   2   3   4   5   6
 //     entries   [1] [1] [2] [2] (2) (2)     [ ] durable here   ( ) in memory alone
 //                        |       |
 //                   applied   committed     as far as this server knows
 //
-// An entry that is cut off, or that a crash has taken, stays as a ghost until another one
-// takes its place: what was lost is worth seeing. `base` is the index that the snapshot
-// stands for; nothing at or below it is listed.
+// An entry lost to truncation or a crash remains visible as a ghost until another entry replaces
+// it. `base` is the snapshot's last index, and entries up to it are not listed.
 
 export type EntryKind = 'noop' | 'command' | 'configuration';
 
@@ -17,16 +16,16 @@ export interface LogEntry {
   readonly kind: EntryKind;
   /** On this server's disk. */
   readonly persisted: boolean;
-  /** The term of the entry that was here before and is gone; 0: there was none. */
+  /** The term of the entry that this one replaced, or 0. */
   readonly replacedTerm: number;
 }
 
 export interface LogView {
-  /** The last index that the snapshot stands for; 0: there is no snapshot. */
+  /** The last index covered by the snapshot, or 0 if there is no snapshot. */
   readonly base: number;
-  /** From `base + 1` on, without a gap. */
+  /** Contiguous entries, starting at `base + 1`. */
   readonly entries: readonly LogEntry[];
-  /** Gone, by index, and not replaced yet. */
+  /** Lost entries that have not been replaced yet, in index order. */
   readonly ghosts: readonly LogEntry[];
   readonly commitIndex: number;
   readonly appliedIndex: number;
@@ -48,7 +47,7 @@ export function entryAt({ base, entries }: LogView, index: number): LogEntry | u
   return entries[index - base - 1];
 }
 
-/** Entries come to the end. */
+/** Appends entries to the log. */
 export function append(
   log: LogView,
   firstIndex: number,
@@ -66,7 +65,7 @@ export function append(
   return { ...before, entries: [...before.entries, ...added], ghosts };
 }
 
-/** Everything after `last` is gone. */
+/** Truncates the log after index `last`. */
 export function cutOff(log: LogView, last: number): LogView {
   const gone = log.entries.filter(({ index }) => index > last);
   if (gone.length === 0) return log;
@@ -74,7 +73,7 @@ export function cutOff(log: LogView, last: number): LogView {
   return { ...log, entries: log.entries.filter(({ index }) => index <= last), ghosts };
 }
 
-/** Durable up to here. */
+/** Marks the entries up to `last` as durable. */
 export function persist(log: LogView, last: number): LogView {
   if (!log.entries.some(({ index, persisted }) => !persisted && index <= last)) return log;
   const entries = log.entries.map((entry) =>
@@ -83,7 +82,7 @@ export function persist(log: LogView, last: number): LogView {
   return { ...log, entries };
 }
 
-/** A snapshot stands for everything up to `base`; entries that don't follow on it are gone. */
+/** Advances the snapshot to `base`, and drops entries that do not follow on from it. */
 export function rebase(log: LogView, base: number): LogView {
   const entries = log.entries.filter(({ index }) => index > base);
   const follows = entries[0]?.index === base + 1;
@@ -99,8 +98,8 @@ export function rebase(log: LogView, base: number): LogView {
 }
 
 /**
- * What a server found on its disk when it came up.
- * @param kindOf what other servers know of an entry
+ * Returns the log that a server recovered from its disk.
+ * @param kindOf looks up an entry's kind in the other servers' logs
  */
 export function recovered(
   log: LogView,

@@ -1,53 +1,53 @@
-// What is between the nodes: messages and links.
+// Projects network events into messages and links.
 //
 //     net.send ──> flying ──net.deliver──> delivered
 //                    └────── net.drop ───> dropped (and why)
 //
-// Messages that have ended are kept for a while, so that a diagram can show where they
-// went; those in flight are kept however many there are.
+// A limited number of delivered and dropped messages are kept for diagrams. All messages in flight
+// are kept.
 
 import type { DropReason, SimEvent } from '../../engine/index.ts';
 
-/** Which family a message belongs to: its shape in every drawing. */
+/** The category of a message, which determines its shape in every drawing. */
 export type MessageKind = 'election' | 'entries' | 'heartbeat' | 'snapshot' | 'client' | 'other';
 
 export interface MessageView {
   readonly id: number;
-  /** Index of the event that sent it: after it, it can be dropped, delayed or doubled. */
+  /** Index of the send event, after which the message can be dropped, delayed or duplicated. */
   readonly entry: number;
   readonly from: number;
   readonly to: number;
   readonly name: string;
   readonly note: string;
   readonly kind: MessageKind;
-  /** An answer: drawn hollow. */
+  /** Responses are drawn hollow. */
   readonly isReply: boolean;
   readonly sizeBytes: number;
   readonly sentAtTicks: number;
-  /** When it will arrive, or would have. */
+  /** The scheduled arrival time, even if the message is dropped. */
   readonly arrivesAtTicks: number;
   readonly fate: 'flying' | 'delivered' | 'dropped';
-  /** Once it isn't flying any more. */
+  /** Set once the message is delivered or dropped. */
   readonly endedAtTicks: number | undefined;
   readonly reason: DropReason | undefined;
-  /** A bit of it was flipped on the way. */
+  /** Set if a bit was flipped in transit. */
   readonly corrupt: boolean;
-  /** The message that this one is a second copy of; 0: none. */
+  /** ID of the message that this one duplicates, or 0. */
   readonly copyOf: number;
 }
 
 export interface NetworkView {
-  /** By number: the order in which they were sent. */
+  /** In ID order, which is the order of sending. */
   readonly messages: readonly MessageView[];
-  /** Links that are cut, each `[from, to]`, one way. */
+  /** Severed links, each in one direction: `[from, to]`. */
   readonly severed: readonly (readonly [from: number, to: number])[];
 }
 
 export const QUIET_NETWORK: NetworkView = { messages: [], severed: [] };
 
-/** Ended messages that are kept. */
+/** Number of delivered or dropped messages to keep. */
 export const ENDED_MAX = 120;
-/** A message that was lost as it was sent is drawn as if it had been on its way for so long. */
+/** Nominal flight time for drawing a message that was dropped on sending. */
 const LOST_AFTER_TICKS = 10_000;
 
 export function projectNetwork(
@@ -126,7 +126,7 @@ function trim(messages: MessageView[]): MessageView[] {
 }
 
 const CLIENTS_FROM = 100;
-/** Answers of the distributed database. */
+/** Response message names of the distributed database. */
 const ANSWERS = [
   'begun',
   'located',
@@ -138,7 +138,7 @@ const ANSWERS = [
   'refused',
 ];
 
-/** By the names that the codec gives messages. */
+/** Classifies a message by its name in the codec. */
 function kindOf(name: string, from: number, to: number): { kind: MessageKind; isReply: boolean } {
   const isReply = name.endsWith('reply') || ANSWERS.includes(name);
   if (from >= CLIENTS_FROM || to >= CLIENTS_FROM) return { kind: 'client', isReply };

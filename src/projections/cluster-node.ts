@@ -1,21 +1,21 @@
-// What one server is at this moment: its machine, its role, its term and its log.
+// The projected state of one server: machine status, role, term and log.
 //
-// Everything is what the server itself has said. Two servers that call themselves leader
-// are both drawn as leaders: which of them is right is for the reader to see.
+// The state reflects only the server's own events. If two servers both claim leadership, both are
+// drawn as leaders.
 
 import type { ConfigurationView, ProgressState, RaftRole } from '../../engine/index.ts';
 import { EMPTY_LOG, type LogView } from './cluster-log.ts';
 
 export type Machine = 'off' | 'up' | 'paused' | 'down';
 
-/** Its election timer; an arc that shrinks. Times are of the world, not of its own clock. */
+/** An election timer, drawn as a shrinking arc. Times are simulation time, not the node's clock. */
 export interface ElectionTimer {
   readonly setAtTicks: number;
-  /** When it would go off if its clock kept its pace. */
+  /** The expiry time, assuming that the node's clock rate does not change. */
   readonly endsAtTicks: number;
 }
 
-/** What a leader knows of a follower. */
+/** A leader's view of one follower. */
 export interface PeerView {
   readonly peer: number;
   readonly state: ProgressState;
@@ -23,7 +23,7 @@ export interface PeerView {
   readonly nextIndex: number;
 }
 
-/** What it was from `fromTicks` until the next span begins: a band along its lane. */
+/** The node's state from `fromTicks` until the next span, drawn as a band along its lane. */
 export interface NodeSpan {
   readonly fromTicks: number;
   readonly machine: Machine;
@@ -37,32 +37,32 @@ export interface NodeView {
   readonly boots: number;
   readonly role: RaftRole;
   readonly term: number;
-  /** Who has its vote in this term; 0: nobody. */
+  /** The candidate that it voted for in this term, or 0. */
   readonly vote: number;
-  /** Term and vote are on its disk. */
+  /** Set if the term and vote are on disk. */
   readonly votePersisted: boolean;
-  /** Who it takes for the leader; 0: nobody. */
+  /** The leader according to this node, or 0. */
   readonly leader: number;
-  /** Votes that it has counted for itself, and how many it needs. */
+  /** Votes received as a candidate. `votesNeeded` is the quorum. */
   readonly votes: number;
   readonly votesNeeded: number;
   readonly timer: ElectionTimer | undefined;
   readonly log: LogView;
   readonly peers: readonly PeerView[];
   readonly configuration: ConfigurationView | undefined;
-  /** Its clock: parts in a million fast, and how far it was moved in all. */
+  /** Clock drift in parts per million. `jumpedTicks` is the sum of all clock jumps. */
   readonly ratePpm: number;
   readonly jumpedTicks: number;
-  /** Each of its steps takes this much longer. */
+  /** Extra delay added to each step. */
   readonly slowTicks: number;
   readonly diskStuck: boolean;
-  /** It says "durable", and writes nothing. */
+  /** Set if the disk acknowledges syncs without writing. */
   readonly diskLies: boolean;
-  /** How long a sync takes longer than it should. */
+  /** Extra delay added to each sync. */
   readonly diskSlowTicks: number;
-  /** Stands for everything that was applied; two servers at the same index have the same. */
+  /** Hash of the applied state. Servers at the same applied index have the same hash. */
   readonly stateHash: number;
-  /** A server: it has said something of Raft. */
+  /** The node's state over time, for drawing its lane. */
   readonly spans: readonly NodeSpan[];
 }
 
@@ -95,7 +95,7 @@ export function newNode(id: number): NodeView {
   };
 }
 
-/** Adds a span where what the band shows has changed. */
+/** Adds a span if the state shown in the band has changed. */
 export function withSpan(node: NodeView, nowTicks: number): NodeView {
   const last = node.spans.at(-1);
   const { machine, role, term } = node;

@@ -1,4 +1,4 @@
-// What a server says of Raft, folded into its view.
+// Projects a server's Raft events into its NodeView.
 
 import type { RaftEvent } from '../../engine/index.ts';
 import {
@@ -14,7 +14,7 @@ import type { NodeView, PeerView } from './cluster-node.ts';
 
 type Of<T extends RaftEvent['type']> = Extract<RaftEvent, { type: T }>;
 
-/** @param kindOf what the other servers know of an entry, for one that read its log from disk */
+/** @param kindOf looks up an entry's kind on other servers, for a log recovered from disk */
 export function projectRaft(
   node: NodeView,
   event: RaftEvent,
@@ -92,7 +92,9 @@ function roleTaken(node: NodeView, { role, term, leader }: Of<'raft.role'>): Nod
   };
 }
 
-/** Its clock said now when it set the timer, so the rest is a matter of its pace. */
+/**
+ * Converts a timeout to simulation time. The timeout is relative, so only the clock rate matters.
+ */
 function timerOf(node: NodeView, { timeoutTicks }: Of<'raft.timer'>, nowTicks: number) {
   const lastsTicks = Math.round((timeoutTicks * 1_000_000) / (1_000_000 + node.ratePpm));
   return { setAtTicks: nowTicks, endsAtTicks: nowTicks + lastsTicks };
@@ -109,7 +111,7 @@ function withPeer(peers: readonly PeerView[], event: Of<'raft.progress'>): PeerV
   return [...others, { peer, state, matchIndex, nextIndex }].sort((a, b) => a.peer - b.peer);
 }
 
-/** The log is kept where it goes on from the snapshot, as the paper has it (section 7). */
+/** Installs a snapshot, keeping any entries that follow on from it (Raft paper, section 7). */
 function installed(node: NodeView, { index, term }: Of<'raft.snapshot.install'>) {
   const agrees = entryAt(node.log, index)?.term === term;
   return rebase(agrees ? node.log : { ...node.log, entries: [] }, index);

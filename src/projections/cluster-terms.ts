@@ -1,22 +1,22 @@
-// Terms as a tape: each is a stretch of time with at most one leader, unless a disk has forgotten a
-// vote or servers don't agree on who they are.
+// Projects Raft events into a sequence of terms. A term has at most one leader, unless a disk has
+// lost a vote or the servers disagree about the membership.
 //
 //     | 1  A leads          | 2 (B, D: split) | 3  C leads  ...
 //
-// A term begins for the tape when the first server enters it, and a term without a leader
-// is over when a later one begins.
+// A term starts when the first server enters it. A term without a leader ends when a later term
+// starts.
 
 export interface TermView {
   readonly term: number;
   readonly fromTicks: number;
-  /** Who won it; 0: nobody, so far. */
+  /** The elected leader, or 0 if there is none yet. */
   readonly leader: number;
-  /** Who had won it before: nobody, unless election safety is broken. */
+  /** Earlier winners of the same term. Empty unless election safety is violated. */
   readonly rivals: readonly number[];
   readonly leaderFromTicks: number | undefined;
-  /** Who asked for votes, in the order in which they did. */
+  /** Candidates, in the order in which they requested votes. */
   readonly candidates: readonly number[];
-  /** Who voted for whom. A candidate votes for itself. */
+  /** The votes cast. A candidate votes for itself. */
   readonly votes: readonly (readonly [voter: number, candidate: number])[];
 }
 
@@ -24,7 +24,7 @@ export const TERMS_MAX = 32;
 
 type Terms = readonly TermView[];
 
-/** A server is in this term now. */
+/** Records that a server has entered this term. */
 export function enterTerm(terms: Terms, term: number, nowTicks: number): Terms {
   if (term === 0 || terms.some((one) => one.term === term)) return terms;
   const begun = {
@@ -63,12 +63,12 @@ export function win(terms: Terms, term: number, leader: number, nowTicks: number
   });
 }
 
-/** Who led a term; 0: nobody, or it is long ago. */
+/** Returns a term's leader, or 0 if it had none or the term is no longer retained. */
 export function leaderOf(terms: Terms, term: number): number {
   return terms.find((one) => one.term === term)?.leader ?? 0;
 }
 
-/** Nobody won, several ran, and it is over: nothing but another term can follow. */
+/** Reports a split vote: the term ended with several candidates and no leader. */
 export function isSplit({ leader, candidates }: TermView, isLast: boolean): boolean {
   return leader === 0 && !isLast && candidates.length > 1;
 }

@@ -1,13 +1,13 @@
-// A cluster, folded from the events of its world: servers, what is between them, and what
-// their clients saw. It is what Ring, SpaceTime, LogMatrix, TermTape and ClientHistory draw.
+// Projects simulation events into a cluster's state: servers, network and client operations. Ring,
+// SpaceTime, LogMatrix, TermTape and ClientHistory draw this state.
 //
 //     const { initial, project } = clusterProjection({ servers: [1, 2, 3], clients: [100] });
 //     state = project(state, entry)
 //
-// 1. A state is plain data, never changed in place, and what an event doesn't touch is the
-//    same object as before: a drawing can tell by `===` what it needn't draw again.
-// 2. It is bounded: the last so many messages, operations, terms and spans are kept.
-// 3. Nothing is inferred that a node hasn't said, but for what a crash does to memory.
+// 1. States are immutable plain data. Unchanged parts keep their identity, so a drawing can compare
+//    them with `===` to skip work.
+// 2. The state is bounded: only recent messages, operations, terms and spans are kept.
+// 3. The state reflects only what nodes have reported, except that a crash clears memory.
 
 import type {
   EngineEvent,
@@ -25,21 +25,21 @@ import { projectRaft } from './cluster-raft.ts';
 import { campaign, enterTerm, type TermView, vote, win } from './cluster-terms.ts';
 import { type FilesState, NO_FILES, projectFiles } from './files.ts';
 
-/** What an entry asks for, by its index and term. */
+/** The command in a log entry, identified by index and term. */
 export interface CommandView {
   readonly index: number;
   readonly term: number;
-  /** `put`; of one that nobody has applied yet all that its message said: `put x = 1`. */
+  /** The operation, such as `put`. Until it is applied, the message's full text: `put x = 1`. */
   readonly call: string;
   readonly isApplied: boolean;
   /** 0 until it is applied. */
   readonly client: number;
   readonly request: number;
-  /** It had been applied before, so this time it did nothing. */
+  /** Set if the command had already been applied, so this entry had no effect. */
   readonly duplicate: boolean;
 }
 
-/** A request that a server has just received, and may put into its log in the same step. */
+/** A request that a server has just received, and may append to its log in the same step. */
 interface Received {
   readonly node: number;
   readonly atTicks: number;
@@ -55,7 +55,7 @@ export interface ViolationView {
 
 export interface ClusterState {
   readonly nowTicks: number;
-  /** By number; all that there will be, from the start. */
+  /** All nodes in ID order, including those that have not started yet. */
   readonly nodes: readonly NodeView[];
   readonly clients: readonly number[];
   readonly network: NetworkView;
@@ -64,7 +64,7 @@ export interface ClusterState {
   readonly commands: readonly CommandView[];
   readonly received: Received | undefined;
   readonly violation: ViolationView | undefined;
-  /** What is on whose disk, for servers whose file events are part of the run. */
+  /** Disk contents, for servers whose file events are traced. */
   readonly disks: Readonly<Record<number, FilesState>>;
 }
 
@@ -75,7 +75,7 @@ export interface ClusterMembers {
 
 const COMMANDS_MAX = 120;
 
-/** The state before the first event, and the fold. */
+/** Returns the initial state and the projection function. */
 export function clusterProjection({ servers, clients = [] }: ClusterMembers): {
   initial: ClusterState;
   project: (state: ClusterState, entry: Recorded<WorldEvent>) => ClusterState;
@@ -95,12 +95,12 @@ export function clusterProjection({ servers, clients = [] }: ClusterMembers): {
   return { initial, project: projectCluster };
 }
 
-/** A server of a state. */
+/** Returns the node with this ID. */
 export function nodeOf({ nodes }: ClusterState, id: number): NodeView | undefined {
   return nodes.find((node) => node.id === id);
 }
 
-/** Who calls itself leader, the newest term first. */
+/** Returns the running nodes that claim leadership, newest term first. */
 export function leadersOf({ nodes }: ClusterState): NodeView[] {
   const leaders = nodes.filter(({ role, machine }) => role === 'leader' && isRunning(machine));
   return leaders.sort((a, b) => b.term - a.term);
@@ -133,7 +133,7 @@ function projectCluster(before: ClusterState, entry: Recorded<WorldEvent>): Clus
   }
 }
 
-/** A power cut is told of every disk; only one whose files are told as well is drawn. */
+/** Every disk reports power cuts, but only disks with traced file events are projected. */
 function fileEvent(
   state: ClusterState,
   entry: Recorded<EngineEvent>,
@@ -205,7 +205,7 @@ function diskOf({ stuck, syncTicks, lies }: Extract<SimEvent, { type: 'node.disk
   return { diskStuck: stuck, diskSlowTicks: syncTicks, diskLies: lies === true };
 }
 
-/** What a crash takes at once. Of its log and vote nobody knows until it is up again. */
+/** State reset by a crash. The log and vote are unknown until the server restarts. */
 const FORGOTTEN = {
   role: 'follower',
   leader: 0,
@@ -215,7 +215,7 @@ const FORGOTTEN = {
   peers: [],
 } as const;
 
-/** The rest of a timer takes another while at another pace. */
+/** Applies a clock change, rescaling the timer's remaining time to the new rate. */
 function clockSet(node: NodeView, ratePpm: number, jumpTicks: number, nowTicks: number): NodeView {
   const { timer } = node;
   const jumpedTicks = node.jumpedTicks + jumpTicks;
@@ -257,7 +257,7 @@ function projectTerms(
   return event.role === 'leader' ? win(entered, event.term, id, nowTicks) : entered;
 }
 
-/** Any server that has the entry knows its kind. */
+/** Looks up an entry's kind in any server's log. */
 function kindIn({ nodes }: ClusterState, index: number, term: number): EntryKind {
   for (const { log } of nodes) {
     const entry = entryAt(log, index);
@@ -289,7 +289,7 @@ function applied(node: NodeView, index: number, stateHash: number): NodeView {
   return { ...node, stateHash, log: { ...node.log, appliedIndex: index } };
 }
 
-/** A leader appends what it was asked for in the very step in which it was asked. */
+/** Labels new entries with the request, which a leader appends in the step that received it. */
 function withAsked(
   state: ClusterState,
   { firstIndex, terms, kinds }: Extract<RaftEvent, { type: 'raft.append' }>,
@@ -310,7 +310,7 @@ function commandOf(event: Extract<ReplicaEvent, { type: 'replica.apply' }>): Com
   return { index, term, call, isApplied: true, client, request, duplicate };
 }
 
-/** Who applies a command says more of it than who received it. */
+/** Records a command. The details known on applying it replace those known on receipt. */
 function withCommand(
   commands: readonly CommandView[],
   command: CommandView,

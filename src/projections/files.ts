@@ -1,40 +1,40 @@
-// What a disk holds and what only the page cache knows, folded from file.*, directory.*,
-// disk.* and power.* events. It draws the line that programs don't see:
+// Projects file.*, directory.*, disk.* and power.* events into the contents of the disk and the
+// page cache. It exposes the durability boundary that programs cannot observe:
 //
 //     page cache           [ B ][ C ]          volatile: appended, not synced
 //     disk        [== A ==]                    durable: below the watermark
 //
-// A file is a row of segments in order, each in one state. After a power cut they are
-// cut again at sectors, because a disk loses whole sectors.
+// A file is a sequence of segments, each in one state. A power cut splits segments at sector
+// boundaries, because a disk loses whole sectors.
 
 import type { EngineEvent, EventOf, Recorded, SectorFate } from '../../engine/index.ts';
 
-/** `asked`: a sync is under way. `lost` and `torn`: what the power cut did. */
+/** `asked`: a sync is in progress. `lost` and `torn`: results of a power cut. */
 export type SegmentState = 'volatile' | 'asked' | 'durable' | 'lost' | 'torn';
 
-/** Bytes that were appended together and share a fate. */
+/** Bytes that were appended together and have the same state. */
 export interface Segment {
-  /** The same as long as the segment is the same, whatever becomes of it. */
+  /** A stable identity that persists across state changes. */
   readonly id: string;
-  /** Which append of the run this was part of, counted from 0. */
+  /** The 0-based index of the append that wrote these bytes. */
   readonly append: number;
   readonly offset: number;
   readonly size: number;
   readonly state: SegmentState;
-  /** What a program would read there; shorter than `size` where the file ends before. */
+  /** The bytes that a read would return. Shorter than `size` if the file ends earlier. */
   readonly bytes: Uint8Array;
 }
 
-/** How sure it is that the file's name exists after a power cut. */
+/** The durability of the file's directory entry. */
 export type NameState = 'volatile' | 'durable' | 'deleted' | 'lost';
 
 export interface FileState {
   readonly name: string;
-  /** Distinguishes files that had this name one after the other. */
+  /** Distinguishes successive files with the same name. */
   readonly id: string;
   readonly named: NameState;
   readonly size: number;
-  /** What the disk says survives. */
+  /** The durable length, as reported by the disk. */
   readonly durableBytes: number;
   readonly segments: readonly Segment[];
 }
@@ -44,13 +44,13 @@ export interface FilesState {
   /** In the order of their creation. */
   readonly files: readonly FileState[];
   readonly appends: number;
-  /** Ids of the files whose names a directory sync was asked to settle. */
+  /** IDs of the files whose directory entries a pending directory sync covers. */
   readonly namesAsked: readonly string[];
 }
 
 export const NO_FILES: FilesState = { power: 'on', files: [], appends: 0, namesAsked: [] };
 
-/** A pure fold; entries that say nothing of files give back the same state. */
+/** Applies one event. Unrelated events leave the state unchanged. */
 export function projectFiles(
   state: FilesState,
   { event, index }: Recorded<EngineEvent>,
@@ -83,10 +83,10 @@ export function projectFiles(
   }
 }
 
-/** What a program reads from the file. */
+/** Returns the file's contents as a program would read them. */
 export function bytesOf(file: FileState): Uint8Array {
   const bytes = new Uint8Array(file.size);
-  // What a power cut took may lie beyond the end of the file, or reach over it.
+  // Segments lost in a power cut may extend past the end of the file.
   for (const { bytes: all, offset } of file.segments) {
     if (offset < file.size) bytes.set(all.subarray(0, file.size - offset), offset);
   }
@@ -106,12 +106,12 @@ const CONCEPTS: Record<SegmentState, 'volatile' | 'durable' | 'lost' | 'corrupt'
   torn: 'corrupt',
 };
 
-/** What became of a segment, as a token of the site. */
+/** Returns the display concept for a segment's state. */
 export function conceptOf({ state }: Segment): 'volatile' | 'durable' | 'lost' | 'corrupt' {
   return CONCEPTS[state];
 }
 
-/** What became of byte `offset`; undefined where there is none. */
+/** Returns the display concept for byte `offset`, or undefined if there is no such byte. */
 export function conceptAt(
   file: FileState,
   offset: number,
@@ -129,7 +129,7 @@ function unsureNames(state: FilesState): string[] {
   return state.files.filter(({ named }) => named !== 'durable').map(({ id }) => id);
 }
 
-/** Changes the file that has this name now. */
+/** Updates the file that currently has this name. */
 function change(state: FilesState, name: string, how: (file: FileState) => FileState): FilesState {
   const files = state.files.map((file) => (file.name === name && isThere(file) ? how(file) : file));
   return { ...state, files };
@@ -153,7 +153,7 @@ function append(
   { file: name, offset, bytes }: EventOf<'file.append'>,
 ): FilesState {
   const next = change(state, name, (file) => {
-    // What a power cut left beyond the end of the file is overwritten now.
+    // The append overwrites any lost segments past the end of the file.
     const kept = file.segments.filter((segment) => segment.offset < file.size);
     const segment: Segment = {
       id: `${file.id}@${offset}.${state.appends}`,
@@ -219,7 +219,7 @@ function vanish(file: FileState): FileState {
   return { ...file, named: 'lost', size: 0, durableBytes: 0, segments };
 }
 
-/** A deleted file, or an older one of this name, is there again. */
+/** Restores a deleted file, or an earlier file with the same name. */
 function bringBack(
   state: FilesState,
   { file: name, tail }: EventOf<'power.file'>,
@@ -253,7 +253,9 @@ const FATES: Record<SectorFate['fate'], SegmentState> = {
   torn: 'torn',
 };
 
-/** Cuts what was volatile at the sectors, and gives every piece its fate. */
+/**
+ * Splits volatile segments at sector boundaries, and assigns each piece its state after the cut.
+ */
 function survive(file: FileState, event: EventOf<'power.file'>): FileState {
   const { durableBytes, tail, sectors } = event;
   const segments = file.segments.flatMap((segment): Segment[] => {

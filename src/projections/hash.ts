@@ -1,10 +1,10 @@
-// A hash table as its events tell it: which entry lies in which bucket, and what the call
-// under way has looked at.
+// Projects hash table events into the contents of each bucket and the progress of the current
+// operation.
 //
 //     hash.pick ──> hash.probe, hash.probe ... ──> hash.put | hash.get | hash.delete
 //        └─ grow? hash.grow ──> hash.move for each entry ──> hash.pick again
 //
-// While a table grows, entries that have not found their place yet are `waiting`.
+// During a resize, entries that have not been rehashed yet are `waiting`.
 
 import { type EventOf, text } from '../../engine/index.ts';
 
@@ -26,15 +26,15 @@ export interface HashEntryState {
   readonly waiting: boolean;
 }
 
-/** What the call under way looks for, and how far it has come. */
+/** The key and progress of the current operation. */
 export interface HashLook {
   readonly key: string;
   readonly hash: number;
   readonly bucket: number;
-  /** Entries of the chain looked at, from its beginning. */
+  /** Number of chain entries examined so far. */
   readonly probes: number;
   readonly found: boolean;
-  /** The call is done. */
+  /** Set once the operation has finished. */
   readonly over: boolean;
 }
 
@@ -42,11 +42,11 @@ export interface HashState {
   /** The chain of each bucket. */
   readonly buckets: readonly (readonly HashEntryState[])[];
   readonly look: HashLook | undefined;
-  /** Until every entry has moved: how many buckets there were. */
+  /** The previous bucket count, while a resize is in progress. */
   readonly growingFrom: number | undefined;
-  /** Where the current event is: a bucket, and a position in its chain if there is one. */
+  /** The bucket of the current event, and the position in its chain if there is one. */
   readonly at: { readonly bucket: number; readonly position?: number } | undefined;
-  /** Keys hashed, entries looked at, entries moved by growth: since the beginning. */
+  /** Running totals of keys hashed, entries examined and entries moved by resizing. */
   readonly picks: number;
   readonly probes: number;
   readonly moves: number;
@@ -68,17 +68,17 @@ export function isHashEvent(event: { readonly type: string }): event is HashEven
   return event.type.startsWith('hash.');
 }
 
-/** How many entries there are. */
+/** Returns the number of entries. */
 export function hashCount({ buckets }: HashState): number {
   return buckets.reduce((sum, chain) => sum + chain.length, 0);
 }
 
-/** How many of a hash's lowest bits choose the bucket. */
+/** Returns the number of low hash bits that select the bucket. */
 export function bitsOf(buckets: number): number {
   return 31 - Math.clz32(buckets);
 }
 
-/** A number's lowest bits, as text. */
+/** Formats a number's lowest bits in binary. */
 export function bitText(value: number, bits: number): string {
   return value
     .toString(2)

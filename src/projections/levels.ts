@@ -1,10 +1,10 @@
-// The tree of tables, folded from the events of a store: which table is on which level,
-// what a compaction has in hand, and what it has all cost.
+// Projects store events into the LSM tree's state: the tables on each level, the current
+// compaction, and the bytes written.
 //
 //     table.finish ──> waiting ──manifest.edit──> on its level ──manifest.edit──> gone
 //
-// A table counts from the edit that names it, not from when its file is whole; between the
-// two it is drawn as waiting. Costs are counted in bytes from the same events.
+// A table becomes live with the manifest edit that adds it. Between finishing its file and that
+// edit, it is drawn as waiting.
 
 import type { EngineEvent, EventOf } from '../../engine/index.ts';
 import { text } from '../../engine/index.ts';
@@ -19,25 +19,25 @@ export interface LevelTable {
   readonly largestKey: string;
 }
 
-/** A compaction that is under way. */
+/** A compaction in progress. */
 export interface CompactionState {
   readonly inputs: readonly number[];
   readonly outputLevel: number;
   readonly reason: string;
-  /** In hundredths; 100 is due. */
+  /** The compaction score as a percentage. A compaction is due at 100. */
   readonly score: number;
-  /** Tables that are written and wait for the edit. */
+  /** Output tables that are finished but not yet in the manifest. */
   readonly outputs: readonly number[];
 }
 
 export interface LevelsState {
   /** Level 0 first; in level 0 the newest table first, in the others by key. */
   readonly levels: readonly (readonly LevelTable[])[];
-  /** Finished files that no edit has named yet. */
+  /** Finished tables that are not yet in the manifest. */
   readonly waiting: readonly LevelTable[];
   readonly compaction: CompactionState | undefined;
   readonly flushing: boolean;
-  /** Bytes that writers put into the log, and that flushes and compactions wrote. */
+  /** Bytes written to the log, by flushes and by compactions. */
   readonly loggedBytes: number;
   readonly flushedBytes: number;
   readonly compactedBytes: number;
@@ -47,7 +47,7 @@ export interface LevelsState {
   readonly stalls: number;
 }
 
-/** Levels that a store has. */
+/** Number of levels in a store. */
 const LEVELS = 7;
 
 export const NO_LEVELS: LevelsState = {
@@ -64,7 +64,7 @@ export const NO_LEVELS: LevelsState = {
   stalls: 0,
 };
 
-/** A pure fold; events that it doesn't know leave the state as it is. */
+/** Applies one event. Unrelated events leave the state unchanged. */
 export function projectLevels(state: LevelsState, event: EngineEvent): LevelsState {
   switch (event.type) {
     case 'wal.append':
@@ -113,13 +113,13 @@ export function liveTables({ levels }: LevelsState): LevelTable[] {
   return levels.flat();
 }
 
-/** Bytes written for each byte logged by writers: the log itself, flushes and compactions. */
+/** Returns the bytes written by the log, flushes and compactions, per byte logged. */
 export function writeAmplification(state: LevelsState): number {
   const { loggedBytes, flushedBytes, compactedBytes } = state;
   return loggedBytes === 0 ? 0 : (loggedBytes + flushedBytes + compactedBytes) / loggedBytes;
 }
 
-/** Runs that a lookup of a key may have to look into, the memtable counted. */
+/** Returns the number of sorted runs that a lookup may search, including the memtable. */
 export function runCount({ levels }: LevelsState): number {
   const [level0 = [], ...deeper] = levels;
   return 1 + level0.length + deeper.filter((tables) => tables.length > 0).length;
@@ -152,8 +152,8 @@ function edited(state: LevelsState, event: EventOf<'manifest.edit'>): LevelsStat
 }
 
 /**
- * Puts tables that `before` knows on their levels. In level 0 that is at `level0At`: a flushed
- * table is the newest, one that was merged stands where its inputs stood.
+ * Places tables known to `before` on their levels. Level 0 tables go at `level0At`: a flushed
+ * table is the newest, and a merged table takes the position of its inputs.
  */
 function placed(
   state: LevelsState,

@@ -1,18 +1,18 @@
-// What a store and its client know, folded from the events of both.
+// Projects the events of a store and its client into the progress of each write.
 //
 //     client    asked ─────────────────────────────> told       after a restart:
 //     log              appended ──> synced                       is it still there?
 //     memtable                            inserted
 //
-// The point of the picture is the difference between what somebody was told and what
-// survives: a write that was acknowledged and is gone is a broken promise.
+// The state separates what the client was told from what survives a crash. A write that was
+// acknowledged as durable and then lost is a "broken promise".
 
 import type { BadRecordReason, EventOf, LogVerdict, Recorded } from '../../engine/index.ts';
 import { text } from '../../engine/index.ts';
 import type { ClientOperation, StoreFigureEvent } from '../figures/shared/store/world.ts';
 import { type FilesState, NO_FILES, projectFiles } from './files.ts';
 
-/** How far a write has come. `cut short`: the power went before the client was told. */
+/** The progress of a write. `cut short` means that the power failed before the acknowledgment. */
 export type WriteStage = 'asked' | 'logged' | 'inserted' | 'acknowledged' | 'refused' | 'cut short';
 
 /** One write of the client. */
@@ -20,13 +20,13 @@ export interface WriteState {
   readonly id: number;
   readonly operations: readonly ClientOperation[];
   readonly sync: string;
-  /** Of its entries; 0 until the store has given them. */
+  /** The write's sequence numbers, or 0 until the store has assigned them. */
   readonly firstSequence: number;
   readonly lastSequence: number;
   readonly stage: WriteStage;
-  /** What the store said when it acknowledged: would survive a power cut. */
+  /** Set if the store acknowledged the write as durable. */
   readonly promised: boolean;
-  /** What recovery made of it; undefined until there was one. */
+  /** The outcome after recovery, or undefined if no recovery has run. */
   readonly fate: 'survived' | 'lost' | undefined;
 }
 
@@ -35,7 +35,7 @@ export interface RecordState {
   readonly log: number;
   readonly offset: number;
   readonly size: number;
-  /** Write that it holds, where that is known. */
+  /** ID of the write in this record, if known. */
   readonly write: number | undefined;
   readonly replayed: boolean;
 }
@@ -44,7 +44,7 @@ export interface LogState {
   readonly number: number;
   readonly previousLog: number;
   readonly records: readonly RecordState[];
-  /** What recovery said of it. */
+  /** Recovery's verdict on the log. */
   readonly verdict: LogVerdict | undefined;
   readonly bad: { readonly offset: number; readonly reason: BadRecordReason } | undefined;
 }
@@ -63,7 +63,7 @@ export interface TableState {
   readonly size: number;
   readonly smallestKey: string;
   readonly largestKey: string;
-  /** Named by the manifest: part of the database. */
+  /** Set if the manifest lists the table. */
   readonly live: boolean;
 }
 
@@ -78,9 +78,9 @@ export interface StoreState {
   readonly frozen: readonly EntryState[];
   readonly tables: readonly TableState[];
   readonly lastSequence: number;
-  /** How often the store was opened. */
+  /** Number of times the store has been opened. */
   readonly opens: number;
-  /** What the store last refused to do, and why. */
+  /** The store's most recent error. */
   readonly refusal: { readonly code: string; readonly message: string } | undefined;
   readonly lastRead: { readonly key: string; readonly value: string | null } | undefined;
 }
@@ -110,17 +110,17 @@ export function projectStore(state: StoreState, entry: Recorded<StoreFigureEvent
   return projectEngine(files === state.files ? state : { ...state, files }, event);
 }
 
-/** Writes that were promised to survive and did not. */
+/** Returns the writes that were acknowledged as durable and then lost. */
 export function brokenPromises(state: StoreState): WriteState[] {
   return state.writes.filter(({ promised, fate }) => promised && fate === 'lost');
 }
 
-/** Writes that were acknowledged, promised durable or not, and are gone. */
+/** Returns the writes that were acknowledged, as durable or not, and then lost. */
 export function lostAcknowledged(state: StoreState): WriteState[] {
   return state.writes.filter(({ stage, fate }) => stage === 'acknowledged' && fate === 'lost');
 }
 
-/** The newest entry of each key, deletes left out: what the memtables alone would show. */
+/** Returns the newest memtable entry of each key, omitting deleted keys. */
 export function visibleEntries(state: StoreState): EntryState[] {
   const newest = new Map<string, EntryState>();
   for (const entry of [...state.frozen, ...state.memtable]) {
@@ -222,7 +222,7 @@ function lastWrite(
     : state.writes.with(index, how(state.writes[index] as WriteState));
 }
 
-/** The store threw: whoever waits for an answer has one. What the log holds of it, nobody knows. */
+/** Fails all pending writes after a store error. Whether they reached the log is unknown. */
 function refused(writes: readonly WriteState[]): readonly WriteState[] {
   return writes.map((write) =>
     isUnderWay(write) ? { ...write, stage: 'refused' as const } : write,
@@ -278,10 +278,10 @@ function powerCut(state: StoreState): StoreState {
   return { ...state, phase: 'off', writes, memtable: [], frozen: [], lastSequence: 0 };
 }
 
-/** Recovery is done: what it has is what survived. */
+/** Marks each write as survived or lost after recovery. */
 function opened(state: StoreState, lastSequence: number): StoreState {
   const writes = state.writes.map((write): WriteState => {
-    // One without a number never got to the log; numbers of what was lost are given again.
+    // A write without a sequence number never reached the log. Lost numbers are reused.
     if (write.fate === 'lost' || write.firstSequence === 0) return { ...write, fate: 'lost' };
     return { ...write, fate: write.lastSequence <= lastSequence ? 'survived' : 'lost' };
   });
@@ -364,7 +364,7 @@ function finishedTable(event: EventOf<'table.finish'>): TableState {
   };
 }
 
-/** A table that a power cut took away may give its number to another. */
+/** Removes a table by number. The number of a table lost in a power cut may be reused. */
 function others(tables: readonly TableState[], number: number): TableState[] {
   return tables.filter((table) => table.number !== number);
 }

@@ -1,24 +1,24 @@
 <script lang="ts">
-// What came of each case, while the others still run: those keep what they had the last time, so that
-// nothing moves. What an earlier exercise asked for is one line, as long as it passes.
+// The list of test case results. Pending cases show their previous result, so the layout does not
+// shift. Cases inherited from an earlier exercise collapse to one line while they pass.
 import Lazy from '../player/Lazy.svelte';
 import type { CaseResult } from './harness.ts';
 import LineButton from './LineButton.svelte';
 
 interface Props {
   results: readonly CaseResult[];
-  /** Of the run before this one. */
+  /** Results of the previous run. */
   last: readonly CaseResult[];
-  /** What was run. */
+  /** The code that was run. */
   code: string;
-  /** Shows a line of the reader's code. */
+  /** Selects a line of the reader's code. */
   onselect: (line: number) => void;
-  /** Hears which line is at work in the run that is stepped through. */
+  /** Called with the current line while the reader steps through a recorded run. */
   online: (line: number | undefined) => void;
 }
 let { results, last, code, onselect, online }: Props = $props();
 
-/** The case whose run is stepped through. */
+/** The case whose recorded run is open. */
 let opened: CaseResult | undefined = $state.raw();
 
 const titles = $derived(new Set(results.map(({ title }) => title)));
@@ -138,7 +138,7 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
   @media (pointer: coarse) {
     summary {
       padding-block: var(--space-3);
-      margin-block: calc(-1 * var(--space-3)); /* the words stay on their line */
+      margin-block: calc(-1 * var(--space-3)); /* keeps the text on its baseline */
     }
   }
 </style>

@@ -1,6 +1,6 @@
 <script lang="ts">
-// An exercise that is answered by a function: it runs in a worker, against cases that
-// drive the engine, when the reader presses Run and never otherwise.
+// An exercise in which the reader writes a function. The code runs in a worker against test cases
+// that drive the engine, and only when the reader presses Run.
 import { onMount, type Snippet, tick, untrack } from 'svelte';
 import Exercise from '../exercise/Exercise.svelte';
 import { progress } from '../exercise/progress-store.svelte.ts';
@@ -15,7 +15,7 @@ import RunButton, { SAME_PRESS_MS } from './RunButton.svelte';
 import { runCode } from './run-code.ts';
 import Solution from './Solution.svelte';
 
-/** Code that the reader may begin with, and what its button says. */
+/** A choice of starter code, with its button label. */
 export interface Beginning {
   readonly label: string;
   readonly code: string;
@@ -25,22 +25,24 @@ interface Props {
   id: string;
   label: string;
   title: string;
-  /** What the reader finds in the editor. It may change as long as nothing was typed. */
+  /** The initial code. It may change until the reader edits it. */
   start: string;
-  /** What the reader may go back to; `start` by default. */
+  /** Starter code that the reader can revert to. Defaults to `start`. */
   beginnings?: readonly Beginning[];
-  /** Makes a worker that serves the harness:
-   * `() => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })` */
+  /**
+   * Creates a worker that serves the harness:
+   * `() => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' })`
+   */
   worker: () => Worker;
-  /** How long all cases may take together, if more than two seconds. */
+  /** Time limit for all cases together. Defaults to two seconds. */
   limitMs?: number;
-  /** What the exercise offers to the code: suggested in the editor, and explained. */
+  /** The API available to the code, for completions and inline documentation. */
   names?: readonly KnownName[];
-  /** Gets what came of each run, and the code that was run. */
+  /** Called after each run with the report and the code that was run. */
   onreport?: (report: CodeReport, code: string) => void;
-  /** Gets the code that something else takes the place of. */
+  /** Called with the old code when it is replaced. */
   onreplace?: (code: string) => void;
-  /** More that can be done with the code; it can put another in the editor. */
+  /** Additional controls. They can call `take` to replace the code in the editor. */
   tools?: Snippet<[code: string, take: (code: string) => void]>;
   children?: Snippet | undefined;
   hints?: readonly (Caption | string)[];
@@ -64,27 +66,27 @@ let {
 
 // svelte-ignore state_referenced_locally (where the editor begins)
 let code = $state(start);
-/** Stops the run that is under way. */
+/** Aborts the current run. */
 let stopper: AbortController | undefined = $state.raw();
 const running = $derived(stopper !== undefined);
 let report: CodeReport | undefined = $state.raw();
-/** They come one by one, before the report does. */
+/** Results arrive one at a time, before the final report. */
 let cases: readonly CaseResult[] = $state.raw([]);
 let lastCases: readonly CaseResult[] = $state.raw([]);
-/** The code that they are about. */
+/** The code that produced `cases`. */
 let ran = $state('');
-/** The line of it that is at work in a figure. */
+/** The line of that code that a figure is currently showing. */
 let line: number | undefined = $state();
 let ready = $state(false);
 let exercise: ReturnType<typeof Exercise<CodeReport>>;
 let editor: ReturnType<typeof Editor>;
-/** As it was found or kept last: another tab may have kept something newer. */
+/** The code as this tab last loaded or saved it. Another tab may have saved a newer draft. */
 // svelte-ignore state_referenced_locally
 let known = start;
 
 onMount(() => {
   progress.load();
-  // What was typed before the scripts were there counts.
+  // Preserve anything typed before hydration.
   if (code === start) code = known = progress.of(id).draft ?? start;
   ready = true;
   return stop;
@@ -97,7 +99,7 @@ $effect(() => {
   begun = start;
 });
 
-/** The editor may be as high as the window: then nothing else would show that the keys were taken. */
+/** Runs the code and scrolls to the verdict, which a tall editor could otherwise hide. */
 async function runByKeys(): Promise<void> {
   void run();
   await tick();
@@ -124,7 +126,7 @@ async function run(): Promise<void> {
   exercise.judge(report);
   onreport?.(report, ran);
   stopper = undefined;
-  // Nothing moves under a finger that may press twice.
+  // Delay scrolling until a double click can no longer land on a different element.
   if (report.kind !== 'cancelled')
     setTimeout(() => exercise.show(), pressedMs + SAME_PRESS_MS - performance.now());
 }
@@ -133,10 +135,10 @@ function stop(): void {
   stopper?.abort();
 }
 
-/** Escape stops the run, unless it was meant for something else, such as a list of suggestions. */
+/** Escape stops the run, unless another element, such as the completion list, handled it. */
 function onkeydown(event: KeyboardEvent): void {
   if (event.key !== 'Escape' || event.defaultPrevented) return;
-  // The body has the focus where a click gives it to no button, as in Safari.
+  // Safari does not focus a button on click, so the body may have the focus.
   if (document.activeElement?.matches(`body, [data-exercise="${id}"] *`)) stop();
 }
 
@@ -144,7 +146,7 @@ function onselect(line: number): void {
   editor.select(line);
 }
 
-/** Undo brings back what was there. */
+/** Replaces the code. The replacement can be undone. */
 function take(text: string): void {
   if (text === code) return;
   onreplace?.(code);
@@ -155,7 +157,7 @@ function take(text: string): void {
   exercise.wait();
 }
 
-/** Code that is still as it was found is no draft. */
+/** Saves the code as a draft if it has changed. */
 function keepDraft(): void {
   if (!ready || code === known) return;
   known = code;

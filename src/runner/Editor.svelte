@@ -1,7 +1,7 @@
 <script lang="ts">
-// A place to write code. It begins as a text area, which is there at once and without scripts. The
-// real editor (code-editor.ts) is fetched when the reader points at it or focuses it, and takes over
-// what was typed until then. If it can't be fetched, the text area goes on.
+// The code editor. It starts as a plain text area, which works without scripts. CodeMirror
+// (code-editor.ts) loads on hover or focus and takes over the text. If loading fails, the text area
+// remains in use.
 import { onMount } from 'svelte';
 import type { CodeEditor } from './code-editor.ts';
 import type { KnownName } from './known-names.ts';
@@ -9,13 +9,13 @@ import type { WrongLine } from './line-marks.ts';
 
 interface Props {
   code: string;
-  /** What the code is, for those who can't see that it is code. */
+  /** The accessible name of the editor. */
   label: string;
-  /** A line with an error, and what is wrong with it. */
+  /** A line with an error, and its message. */
   wrong?: WrongLine | undefined;
-  /** The line that is running now: a figure says so, for one. */
+  /** The line that is currently executing, for example in a figure. */
   currentLine?: number | undefined;
-  /** What the exercise offers: suggested while the reader types, and explained at the cursor. */
+  /** The API available to the code, for completions and documentation at the cursor. */
   names?: readonly KnownName[] | undefined;
   onrun: () => void;
 }
@@ -25,7 +25,7 @@ const uid = $props.id();
 let area: HTMLTextAreaElement | undefined = $state();
 let place: HTMLElement;
 let editor: CodeEditor | undefined = $state.raw();
-/** What stood there before it was replaced, if that was before the editor came: for its undo. */
+/** Code that was replaced before CodeMirror loaded, kept for its undo history. */
 let replaced: string | undefined;
 let loading: Promise<CodeEditor | undefined> | undefined;
 let known: KnownName | undefined = $state.raw();
@@ -37,31 +37,31 @@ onMount(() => {
 });
 
 $effect(() => editor?.follow(code));
-// There may be a line to show though the reader has pressed Run and nothing else.
+// Marking a line needs CodeMirror, even if the reader has only pressed Run.
 $effect(() => {
   if (wrong !== undefined || currentLine !== undefined) load();
 });
 $effect(() => editor?.markWrong(wrong));
 $effect(() => editor?.markCurrent(currentLine));
 
-/** Puts the focus on a line and selects it. */
+/** Focuses the editor and selects a line. */
 export async function select(line: number): Promise<void> {
   (editor ?? (await load()))?.select(line);
 }
 
-/** Replaces everything; undo brings it back. */
+/** Replaces all code. The replacement can be undone. */
 export function replaceAll(text: string): void {
   if (!editor) {
     replaced ??= code;
     code = text;
-    area?.focus(); // which fetches the editor
+    area?.focus(); // triggers loading of CodeMirror
   }
   editor?.replaceAll(text);
 }
 
 function load(): Promise<CodeEditor | undefined> {
   loading ??= import('./code-editor.ts').then(takeOver, () => {
-    loading = undefined; // the next use tries again
+    loading = undefined; // retry on next use
     return undefined;
   });
   return loading;
@@ -130,7 +130,7 @@ function onkeydown(event: KeyboardEvent): void {
 <style>
   .editor {
     --editor-height: 80svh;
-    container-type: inline-size; /* a message is as wide as what is seen of the code */
+    container-type: inline-size; /* sizes messages to the visible width of the code */
 
     display: grid;
     grid-template-columns: auto minmax(0, 1fr);
@@ -202,7 +202,7 @@ function onkeydown(event: KeyboardEvent): void {
     font-size: var(--text-min);
   }
 
-  /* Beside the table of contents of a tablet, and on a phone, code takes the exercise's whole width. */
+  /* On tablets and phones, the code uses the full width of the exercise. */
   @media (width < 64rem) {
     .editor {
       margin-inline: calc(-1 * var(--space-6));

@@ -1,5 +1,5 @@
 <script lang="ts">
-// Names a line of the reader's code, and goes there when it is pressed.
+// A button that shows a line number and selects that line in the editor.
 let { line, onselect }: { line: number | undefined; onselect: (line: number) => void } = $props();
 </script>
 

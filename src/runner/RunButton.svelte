@@ -4,16 +4,16 @@ export const SAME_PRESS_MS = 400;
 </script>
 
 <script lang="ts">
-// Starts something that may take long, and stops it. It is one button, so the focus stays where it is.
+// A Run/Stop toggle for a long operation. It is a single button, so it keeps the focus.
 //
 //     running          no     yes ............. no ........
-//     what it says     Run    Run      Stop     Run     Run
+//     label            Run    Run      Stop     Run     Run
 //     a press          runs   nothing  stops    nothing runs
 //                             └ 0.4 s ┘         └ 0.4 s ┘
 //
-// So a double click never undoes what its first half has done, and what is over at once doesn't flicker.
+// The delays keep a double click from undoing its first click, and a short run from flickering.
 interface Props {
-  /** What it says while nothing runs. */
+  /** The label while idle. */
   label?: string;
   running: boolean;
   onrun: () => void;
@@ -21,7 +21,7 @@ interface Props {
 }
 let { label = 'Run', running, onrun, onstop }: Props = $props();
 
-/** Follows `running` a moment later. */
+/** Follows `running` after a delay. */
 let settled = $state(false);
 const counts = $derived(settled === running);
 
@@ -35,7 +35,7 @@ function press(): void {
   if (counts) (running ? onstop : onrun)();
 }
 
-/** A key that is held down is one press. */
+/** Ignores key repeat, so a held key counts as one press. */
 function onkeydown(event: KeyboardEvent): void {
   if (event.repeat && event.key === 'Enter') event.preventDefault();
 }
@@ -48,6 +48,6 @@ function onkeydown(event: KeyboardEvent): void {
 <style>
   button {
     justify-content: center;
-    min-inline-size: 5.25rem; /* of the longer word: what stands beside it keeps its place */
+    min-inline-size: 5.25rem; /* fits the longer label, so adjacent elements do not move */
   }
 </style>

@@ -1,6 +1,5 @@
 <script lang="ts">
-// A solution, compared with the reader's code: what only one of them has is marked, and a long
-// stretch that both have is folded.
+// A diff between the solution and the reader's code. Long unchanged sections are collapsed.
 import { compared, type Stretch } from './line-diff.ts';
 
 interface Props {
@@ -10,7 +9,7 @@ interface Props {
 }
 let { yours, solution, ontake }: Props = $props();
 
-/** More lines than that are folded. */
+/** Unchanged sections longer than this are collapsed. */
 const SAME_LINES_MAX = 8;
 const NAMES = { same: 'in both', yours: 'yours', solution: 'the solution' };
 

@@ -1,9 +1,9 @@
-// CodeMirror as the editor of an exercise. Editor.svelte fetches it when the reader first uses it.
+// The CodeMirror editor for exercises. Editor.svelte loads it on first use.
 //
-//     Tab        takes a suggestion, or indents, but only once something has been typed, and not
-//                after Escape: who walks the page by Tab is never caught
+//     Tab        accepts a completion or indents, but only after typing and not after Escape,
+//                so keyboard navigation is never trapped
 //     Shift+Tab  is left to the browser
-//     Enter      is always a new line, unless a suggestion was chosen with the arrow keys
+//     Enter      inserts a new line, unless a completion was chosen with the arrow keys
 //     Ctrl or Cmd + Enter runs the code
 
 import {
@@ -27,14 +27,14 @@ import { lineMarks, markCurrent, markWrong, type WrongLine } from './line-marks.
 export interface EditorSetup {
   readonly parent: HTMLElement;
   readonly code: string;
-  /** Where the cursor is. */
+  /** The initial selection. */
   readonly selection: { readonly anchor: number; readonly head: number };
-  /** What it is, for those who can't see that it is code, and the element that says more. */
+  /** The accessible name. `describedBy` is the ID of the element with the description. */
   readonly label: string;
   readonly describedBy: string;
   readonly names: readonly KnownName[];
   readonly onchange: (code: string) => void;
-  /** The cursor has come to a name that the exercise offers, or left it. */
+  /** Called when the cursor enters or leaves a known name. */
   readonly onname: (known: KnownName | undefined) => void;
   readonly onrun: () => void;
 }
@@ -51,28 +51,28 @@ export class CodeEditor {
     this.#view.focus();
   }
 
-  /** Follows what has changed the code from outside. */
+  /** Applies an external change to the code. */
   follow(code: string): void {
     if (code !== this.#view.state.doc.toString()) this.#replace(code);
   }
 
-  /** Undo brings back what was there. */
+  /** Replaces all code. The replacement can be undone. */
   replaceAll(code: string): void {
     this.#replace(code);
     this.focus();
   }
 
-  /** Puts the focus on a line and selects it; the last one if there are fewer. */
+  /** Focuses the editor and selects a line, or the last line if `line` is out of range. */
   select(line: number): void {
     const { doc } = this.#view.state;
     const { from, to } = doc.line(Math.min(Math.max(line, 1), doc.lines));
-    // In the middle, where the head of the page doesn't cover it.
+    // Center the line, so that the page header does not cover it.
     const effects = EditorView.scrollIntoView(from, { y: 'center' });
     this.#view.dispatch({ selection: { anchor: from, head: to }, effects });
     this.focus();
   }
 
-  /** Shows the words below the line, and says them to those who can't see them. */
+  /** Shows an error message below its line, and announces it to screen readers. */
   markWrong(wrong: WrongLine | undefined): void {
     const shown = wrong && this.#has(wrong.line) ? wrong : undefined;
     const said = shown ? [EditorView.announce.of(`Line ${shown.line}: ${shown.say}`)] : [];
@@ -97,7 +97,7 @@ export class CodeEditor {
     return line >= 1 && line <= this.#view.state.doc.lines;
   }
 
-  /** Scrolls the code and never the page, in which the reader looks at a figure. */
+  /** Scrolls only the editor, not the page, because the reader is watching a figure. */
   #show(line: number): void {
     const { scrollDOM, state } = this.#view;
     const { top, bottom } = this.#view.lineBlockAt(state.doc.line(line).from);
@@ -132,7 +132,7 @@ function extensions({ label, describedBy, names, ...told }: EditorSetup): Extens
     EditorView.contentAttributes.of({
       'aria-label': label,
       'aria-describedby': describedBy,
-      tabindex: '0', // without it, axe takes the code for a scrolled box that no key reaches
+      tabindex: '0', // otherwise axe reports a scrollable region without keyboard access
     }),
     listener,
   ];
@@ -157,7 +157,7 @@ function tabWhileTyping(): Extension {
       if (transactions.some((one) => one.isUserEvent('input'))) isTyping = true;
     }),
     EditorView.domEventHandlers({ focus: leave }),
-    // Before those of the suggestions, which would keep Escape to themselves.
+    // Must precede the completion keymap, which would consume Escape.
     Prec.highest(
       keymap.of([
         { key: 'Escape', run: leave },
@@ -167,7 +167,7 @@ function tabWhileTyping(): Extension {
   ];
 }
 
-/** The one that was chosen, or else the first. */
+/** Accepts the selected completion, or else the first one. */
 function takeSuggestion(view: EditorView): boolean {
   if (completionStatus(view.state) !== 'active') return false;
   return acceptCompletion(view) || (moveCompletionSelection(true)(view) && acceptCompletion(view));

@@ -1,5 +1,5 @@
-// The editor in the colors of the page, the same as those of code blocks (styles/code-themes.mjs).
-// They are the tokens themselves, so they follow the theme.
+// The editor theme, which matches the page's code blocks (styles/code-themes.mjs). It uses CSS
+// custom properties, so it follows the light or dark theme.
 
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import { EditorView } from '@codemirror/view';
@@ -22,7 +22,7 @@ const colors = HighlightStyle.define([
   },
 ]);
 
-/** Sixteen pixels at least wherever something is typed: below that, a phone zooms in. */
+/** The font size must be at least 16px, or phones zoom in when the editor gets the focus. */
 const look = EditorView.theme({
   '&': { color: 'var(--ink)', fontSize: '1rem', maxHeight: 'var(--editor-height)' },
   '&.cm-focused': { outline: 'none' },
@@ -55,7 +55,7 @@ const look = EditorView.theme({
     fontSize: 'var(--text-ui)',
     whiteSpace: 'normal',
   },
-  // It stays in sight while long lines are scrolled.
+  // Keep the message visible while long lines scroll horizontally.
   '.cm-message > span': {
     position: 'sticky',
     left: '3rem',
@@ -109,7 +109,7 @@ const look = EditorView.theme({
   '.cm-searchMatch': { background: 'var(--f-value)' },
   '.cm-searchMatch-selected': { background: 'var(--accent-wash)' },
 
-  // There is no room for it beside the list. The line below the editor has the same words.
+  // The documentation does not fit beside the list here. It is also shown below the editor.
   '@media (max-width: 45em)': {
     '.cm-tooltip.cm-completionInfo': { display: 'none' },
   },

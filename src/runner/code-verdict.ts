@@ -1,4 +1,4 @@
-// What is said of a reader's code, from what came of running it.
+// Converts the report of a code run into an exercise verdict.
 
 import type { Verdict } from '../exercise/check.ts';
 import type { CodeReport } from './harness.ts';
@@ -21,7 +21,7 @@ export function codeVerdict({ kind, cases, message, line, limitMs = 0 }: CodeRep
   return { verdict: 'wrong', say: `${passed} of ${cases.length} cases pass.` };
 }
 
-/** Where the editor shows what went wrong: of several cases, the first whose line is known. */
+/** Returns the line to mark in the editor. If several cases fail, uses the first with a line. */
 export function wrongLine(report: CodeReport | undefined): WrongLine | undefined {
   const { line, message, cases = [] } = report ?? {};
   if (line !== undefined) return { line, say: message ?? '' };

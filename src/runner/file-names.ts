@@ -1,5 +1,5 @@
-// What the reader's code may do with the engine's disk (engine/env/files.ts), for the editor of an
-// exercise that hands it out: `names={[...FILE_NAMES, ...]}`.
+// Editor completions for the engine's file API (engine/env/files.ts). An exercise that exposes this
+// API passes `names={[...FILE_NAMES, ...]}`.
 
 import type { KnownName } from './known-names.ts';
 

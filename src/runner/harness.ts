@@ -1,13 +1,12 @@
-// What a code exercise tests, and what comes of it: plain data and pure functions,
-// for the page, the worker and Node alike.
+// Test harness and result types for code exercises, shared by the page, the worker and Node.js.
 //
-// A harness names the function that the reader writes, and lists cases. A case drives
-// the engine with that function and says what is wrong with the outcome:
+// A harness names the function that the reader must write, and lists test cases. Each case drives
+// the engine with that function, and returns a failure message or undefined:
 //
 //     { title: 'every number below 300', run(encode) { ... return undefined } }
 //
-// Each case begins with a program that was just started. A case about restarts starts it itself, as
-// often as it likes, which costs no more than a call:
+// Each case gets a freshly started program. A case can also restart the program at any time, at the
+// cost of one function call:
 //
 //     run(_, program) {
 //       let store = program.restart()(disk);             // open(disk), in new variables
@@ -16,44 +15,44 @@
 //       return program.call(() => store.get('ada')) === '5' ? undefined : 'ada is gone.';
 //     }
 //
-// A loop without end is ended by an error that names its line, and so the case fails with it.
+// An infinite loop is interrupted by an error that names its line, which fails the case.
 
 import type { RecordedRun } from './recorded-run.ts';
 
-/** The reader's function; nothing is known of what it takes and gives. */
+/** The reader's function, whose signature is unknown. */
 // biome-ignore lint/suspicious/noExplicitAny: a reader may write anything
 export type Answer = (...given: any[]) => unknown;
 
 /** The program that the reader wrote. */
 export interface Program {
-  /** Starts it anew: what it kept in variables is gone, as after a power cut. */
+  /** Restarts the program, discarding its variables as a power cut would. */
   restart(): Answer;
   /**
-   * Calls what the answer has returned, such as a method of a store. The rounds of all loops in
-   * one call are counted, and too many throw, even where the reader's code catches everything.
-   * `restart` and the answer itself do this on their own.
+   * Calls into an object that the answer returned, such as a store. Throws if the call exceeds the
+   * loop iteration limit, even if the reader's code catches every error. `restart` and the answer
+   * itself apply this limit automatically.
    */
   call<T>(act: () => T): T;
-  /** The line of the reader's code that is running now; undefined when none is. */
+  /** Returns the line of the reader's code that is executing, or undefined if none is. */
   line(): number | undefined;
 }
 
 export interface Case {
-  /** What holds if it passes: "numbers below 128 take one byte". */
+  /** The property tested, such as "numbers below 128 take one byte". */
   readonly title: string;
-  /** An exercise before this one asked for it already. While it passes, it takes no room. */
+  /** Set if an earlier exercise already required this case. It is collapsed while it passes. */
   readonly isEarlier?: boolean;
-  /** Undefined if it passes, else one sentence with the values that show what is wrong. */
+  /** Returns undefined on success, or a one-sentence failure message with the relevant values. */
   run(answer: Answer, program: Program): Outcome | Promise<Outcome>;
 }
 
 type Outcome = string | Failure | undefined;
 
-/** What is wrong, and the run that shows it. */
+/** A failure message, with a run that reproduces the failure. */
 export interface Failure {
   readonly say: string;
   readonly run: RecordedRun;
-  /** Line of the reader's code that threw, counted from 1. */
+  /** The 1-based line of the reader's code that threw. */
   readonly line?: number;
 }
 
@@ -67,37 +66,39 @@ export interface CaseResult {
   readonly title: string;
   readonly isEarlier?: boolean;
   readonly passed: boolean;
-  /** What is wrong. */
+  /** The failure message. */
   readonly say?: string;
-  /** The shortest run that was found to show it. */
+  /** The shortest run found that reproduces the failure. */
   readonly run?: RecordedRun;
-  /** Line of the reader's code that threw, counted from 1. */
+  /** The 1-based line of the reader's code that threw. */
   readonly line?: number;
 }
 
-/** What a worker says. */
+/** A message from the worker to the page. */
 export type CodeMessage =
   | { readonly kind: 'ready'; readonly functionName: string }
   | { readonly kind: 'begin'; readonly title: string }
   | { readonly kind: 'case'; readonly result: CaseResult }
   | { readonly kind: 'end' }
-  /** The code threw before any case, or declares no such function. */
+  /** The code threw before the first case, or does not declare the required function. */
   | { readonly kind: 'broken'; readonly message: string; readonly line?: number };
 
-/** What came of running a reader's code. */
+/** The result of running the reader's code. */
 export interface CodeReport {
-  /** `stopped`: it took too long. `cancelled`: by the reader. `failed`: the worker could not start. */
+  /**
+   * `stopped`: timed out. `cancelled`: stopped by the reader. `failed`: the worker did not start.
+   */
   readonly kind: 'ended' | 'broken' | 'stopped' | 'cancelled' | 'failed';
-  /** In their order, up to where it ended. */
+  /** Results of the completed cases, in order. */
   readonly cases: readonly CaseResult[];
-  /** Of `broken` and `failed`; of `stopped` and `cancelled`, the case that was under way. */
+  /** The error for `broken` and `failed`, or the interrupted case for `stopped` and `cancelled`. */
   readonly message?: string;
   readonly line?: number;
-  /** Of `stopped`: how long it was given. */
+  /** The time limit, for `stopped`. */
   readonly limitMs?: number;
 }
 
-/** What is wrong with the reader's program, in a sentence for the reader. */
+/** An error in the reader's program, with a message suitable for display. */
 export class ProgramError extends Error {
   readonly line: number | undefined;
 
@@ -109,7 +110,7 @@ export class ProgramError extends Error {
 
 const MESSAGE_CHARACTERS_MAX = 300;
 
-/** What was thrown, in a length that a page can show. */
+/** Formats a thrown value, truncated for display. */
 export function thrownText(thrown: unknown): string {
   if (thrown instanceof ProgramError) return thrown.message;
   if (isEndlessRecursion(thrown)) return 'Functions call one another without end.';
@@ -117,7 +118,7 @@ export function thrownText(thrown: unknown): string {
   return shortened(text);
 }
 
-/** Each browser has its own words for it. */
+/** Detects a stack overflow, whose message differs between browsers. */
 function isEndlessRecursion(thrown: unknown): boolean {
   return thrown instanceof Error && /call stack size|too much recursion/.test(thrown.message);
 }

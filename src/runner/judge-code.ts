@@ -1,4 +1,4 @@
-// Runs a harness's cases with the program of a reader, wherever that is loaded from.
+// Runs a harness's test cases against the reader's program, in a worker or in Node.js.
 
 import {
   type Case,
@@ -11,7 +11,7 @@ import {
 } from './harness.ts';
 import { lineOf } from './program.ts';
 
-/** Says how each case went, or why none could run. */
+/** Reports the result of each case, or the reason that no case could run. */
 export async function judgeCode(
   { cases }: Harness,
   load: () => Promise<Program>,
@@ -32,7 +32,7 @@ export async function judgeCode(
   }
 }
 
-/** What the reader's code throws is a failure of the case. */
+/** Runs one case. An exception from the reader's code fails the case. */
 async function runCase({ title, run }: Case, program: Program): Promise<CaseResult> {
   try {
     const wrong = await run(program.restart(), program);

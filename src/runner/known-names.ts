@@ -1,27 +1,27 @@
-// What an exercise offers to the reader's code, and which of it can stand where the cursor is.
+// Completion lookup for the API that an exercise provides to the reader's code.
 //
 //     { name: 'append', of: 'File', signature: 'append(bytes: Uint8Array): void',
 //       say: 'Adds bytes at the end of the file.' }
 //
-// No types are known of the code, but a name often tells:
+// There is no type checker, so a receiver's type is inferred in one of three ways:
 //
-//     files.          as the type is called                       members of Files
-//     log: File       as it is declared                           log.  members of File
-//     log = files.open(name)   by what the signature returns      log.  members of File
+//     files.                   from a name that matches a type    members of Files
+//     log: File                from a type annotation             log.  members of File
+//     log = files.open(name)   from a signature's return type     log.  members of File
 
 export interface KnownName {
   readonly name: string;
-  /** As TypeScript has it, with the name: `open(name: string): File`. */
+  /** The TypeScript signature, including the name: `open(name: string): File`. */
   readonly signature: string;
-  /** One sentence. */
+  /** A one-sentence description. */
   readonly say: string;
-  /** The type whose member it is; absent for a function or variable of its own. */
+  /** The type that has this member. Absent for a top-level function or variable. */
   readonly of?: string;
 }
 
 const WORD = /[\w$]*$/;
 
-/** What may stand at the end of `before`; undefined behind a dot if it can't be told of what. */
+/** Returns completions for the end of `before`, or undefined if the receiver's type is unknown. */
 export function namesAfter(
   names: readonly KnownName[],
   code: string,
@@ -34,7 +34,7 @@ export function namesAfter(
   return type ? names.filter((known) => known.of === type) : undefined;
 }
 
-/** The known name at this position of the code, or the one whose call is being written there. */
+/** Returns the known name at this position, or the name of the enclosing call. */
 export function nameAt(
   names: readonly KnownName[],
   code: string,
@@ -57,7 +57,7 @@ function typeOf(names: readonly KnownName[], code: string, variable: string): st
   return made || types.find((type) => type.toLowerCase() === variable.toLowerCase());
 }
 
-/** The type that a method returns, if that has members. */
+/** Returns a method's return type, if that type has known members. */
 function returned(names: readonly KnownName[], method: string): string | undefined {
   const signature = names.find(({ name }) => name === method)?.signature;
   const type = /\): (\w+)$/.exec(signature ?? '')?.[1];

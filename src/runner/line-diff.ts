@@ -1,19 +1,19 @@
-// What a solution has that the reader's code doesn't, and the other way round, as lines to show.
+// A line diff between the reader's code and the solution.
 //
 //     put(key, value) {                          same
 //       this.log.append(encode(key, value));     same
 //       return true;                             yours
 //       this.log.sync();                         solution
 //
-// Lines that agree by chance, such as a `}` between two changes, count as changed: a stretch is the
-// same only if there is something to read in it, or if both begin or end with it.
+// Coincidental matches, such as a `}` between two changes, count as changed. A run of matching
+// lines is unchanged only if it has enough text, or if it starts or ends both inputs.
 
 export interface Stretch {
   readonly kind: 'same' | 'yours' | 'solution';
   readonly lines: readonly string[];
 }
 
-/** Letters and digits that make a stretch worth its place between two changes. */
+/** Minimum number of letters and digits in an unchanged run between two changes. */
 const LETTERS_MIN = 24;
 
 export function compared(yours: string, solution: string): readonly Stretch[] {
@@ -47,7 +47,7 @@ interface Common {
   readonly count: number;
 }
 
-/** Of the longest common subsequence of lines, what stands together on both sides. */
+/** Splits the longest common subsequence into runs that are contiguous in both inputs. */
 function commonStretches(a: readonly string[], b: readonly string[]): Common[] {
   const left = commonLeft(a, b);
   const found: { atA: number; atB: number; count: number }[] = [];
@@ -66,7 +66,7 @@ function commonStretches(a: readonly string[], b: readonly string[]): Common[] {
   return found;
 }
 
-/** How many lines are common to what follows line `i` of one and line `j` of the other. */
+/** Returns a lookup for the length of the longest common subsequence from lines `i` and `j` on. */
 function commonLeft(a: readonly string[], b: readonly string[]): (i: number, j: number) => number {
   const width = b.length + 1;
   const lengths = new Uint16Array((a.length + 1) * width);

@@ -1,5 +1,5 @@
-// Two lines of the code can be marked: the one with an error, whose words stand below it, and the
-// one that is running now. A mark goes as soon as its line is changed.
+// CodeMirror decorations for the line with an error, whose message appears below it, and for the
+// line that is executing. Editing a line removes its decoration.
 
 import {
   type Range,
@@ -11,9 +11,9 @@ import {
 import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view';
 
 export interface WrongLine {
-  /** Counted from 1. */
+  /** 1-based. */
   readonly line: number;
-  /** What is wrong, in words. */
+  /** The error message. */
   readonly say: string;
 }
 

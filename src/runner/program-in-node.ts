@@ -1,4 +1,4 @@
-// The reader's program in Node, as the worker runs it in a browser:
+// Loads the reader's program in Node.js, as the worker does in a browser:
 //
 //     const program = await programOf('export function open(files) { ... }', 'open');
 //     if ('message' in program) console.error(program.message, program.line);
@@ -8,7 +8,7 @@ import type { Program } from './harness.ts';
 import { loadProgram, SOURCE_NAME } from './program.ts';
 import { programText } from './program-text.ts';
 
-/** The program, or what is wrong with it and on which line. */
+/** Returns the program, or an error message with its line. */
 export async function programOf(
   code: string,
   functionName: string,

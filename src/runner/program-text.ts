@@ -1,4 +1,4 @@
-// The reader's code as the text of a module that is loaded once and started any number of times.
+// Transforms the reader's code into a module that is loaded once and can be started many times.
 //
 //     in the editor                         in the module
 //     1  export function open(files) {      export default (ferrisRound, open) => () => {let ... function open(files) {
@@ -7,27 +7,27 @@
 //     4  }                                  }
 //                                           return [open, ferrisDefault];};
 //
-// 1. The code is the body of a function: each call of it has new variables.
-// 2. Lines stay what they are, so a line in a stack trace is a line in the editor.
-// 3. Every round of a loop is counted, with the line on which the loop begins.
-// 4. `open` is a parameter outside of the body: it is undefined where the reader declares none,
-//    whatever is global.
+// 1. The code becomes a function body, so each call gets fresh variables.
+// 2. Line numbers are preserved, so stack traces match the editor.
+// 3. Every loop iteration is counted, along with the line on which the loop starts.
+// 4. `open` is a parameter of the outer function. It shadows any global of that name, so it is
+//    undefined if the reader does not declare it.
 
 import { type AnyNode, Fault, withoutTypes } from './without-types.ts';
 
 export type ProgramText =
   | { readonly text: string }
-  /** Why it can't run, and where. */
+  /** The reason that the code cannot run, and the offending line. */
   | { readonly message: string; readonly line: number };
 
-/** Something else in place of a part of the code. */
+/** A replacement for a range of the code. */
 interface Edit {
   readonly start: number;
   readonly end: number;
   readonly text: string;
 }
 
-/** @param functionName the function that the harness asks for; else it takes the default export */
+/** @param functionName the function that the harness requires; falls back to the default export */
 export function programText(code: string, functionName: string): ProgramText {
   const writer = new Writer(code, functionName);
   const read = withoutTypes(code, (node, isInFunction) => writer.visit(node, isInFunction));
@@ -44,9 +44,9 @@ class Writer {
   readonly #code: string;
   readonly #functionName: string;
   readonly #edits: Edit[] = [];
-  /** Under which name the function is declared that the reader exports as `functionName`. */
+  /** The local name of the function that the reader exports as `functionName`. */
   #found: string;
-  /** What is exported as the default, if that has a name. */
+  /** The local name of the default export, if it has one. */
   #default = 'ferrisDefault';
 
   constructor(code: string, functionName: string) {
@@ -66,7 +66,7 @@ class Writer {
     else if (/^(?:For|While|DoWhile)/.test(type)) this.#countRounds(node);
   }
 
-  /** @param code the same without its types, each character in its place */
+  /** @param code the source with its types blanked out and all offsets preserved */
   write(code: string): string {
     const head = `export default (ferrisRound, ${this.#functionName}) => () => {let ferrisDefault;`;
     let text = head;
@@ -78,7 +78,7 @@ class Writer {
     return `${text}${code.slice(at)}\nreturn [${this.#found}, ${this.#default}];};`;
   }
 
-  /** An import of types that is written with braces alone: `import { type Files } from ...`. */
+  /** Handles an import with only inline type specifiers: `import { type Files } from ...`. */
   #import({ start, end, ...fields }: AnyNode): void {
     const specifiers = fields['specifiers'] as readonly AnyNode[];
     const isForTypes = specifiers.every(({ importKind }) => importKind === 'type');

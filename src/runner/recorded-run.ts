@@ -1,24 +1,24 @@
-// A run of a reader's program, as data: what was called, what the disk did, and the line of the
-// reader's code that made it do so. The page replays it in its figures.
+// A recorded run of the reader's program: its calls, its disk events, and the source line that
+// caused each event. The page replays the recording in a figure.
 
 import type { EngineEvent } from '../../engine/index.ts';
 
-/** What a run says beside the events of its disk. */
+/** Program events, recorded alongside the disk events. */
 export type ProgramEvent =
-  /** The program starts: all its variables are new. */
+  /** The program starts with fresh variables. */
   | { readonly type: 'program.start' }
-  /** It is called: `put("ada", "5")`. */
+  /** A call into the program, such as `put("ada", "5")`. */
   | { readonly type: 'program.call'; readonly call: string }
-  /** The call returned this, in words. */
+  /** The call returned. `value` is formatted for display. */
   | { readonly type: 'program.return'; readonly call: string; readonly value: string }
-  /** The call threw, or was cut short by the loss of power. */
+  /** The call threw, or was interrupted by a power cut. */
   | { readonly type: 'program.throw'; readonly call: string; readonly message: string }
-  /** What is wrong with it; the last event of a run. */
+  /** The failure message, which is the last event of a run. */
   | { readonly type: 'program.wrong'; readonly say: string };
 
 export interface RunEntry {
   readonly event: EngineEvent | ProgramEvent;
-  /** Line of the reader's code, counted from 1. */
+  /** The 1-based line of the reader's code. */
   readonly line?: number;
 }
 

@@ -1,13 +1,13 @@
-// Runs a reader's code in a worker of its own, which is ended in any case.
+// Runs the reader's code in a dedicated worker, which is always terminated afterward.
 //
 //     page    start worker ......... ready   code ─> begin, case, begin, case, end   terminate
 //             fetch parser ......... write ──┘
 //                 boot limit ─────────┘       └──────── time limit ────────────┘
 //
-// 1. The page never waits for the code: it runs elsewhere, and is ended when the time is up.
-// 2. The limit runs from the moment the worker is ready, so a slow connection is not the reader's
-//    fault.
-// 3. What a worker says is data: it is shown as text and never run.
+// 1. The code never blocks the page. The worker is terminated when the time limit expires.
+// 2. The time limit starts when the worker is ready, so a slow connection does not count against
+//    it.
+// 3. Messages from the worker are displayed as text and never evaluated.
 
 import type { CaseResult, CodeMessage, CodeReport } from './harness.ts';
 
@@ -15,17 +15,17 @@ const BOOT_MS_MAX = 20_000;
 const RUN_MS_MAX = 2_000;
 
 export interface RunOptions {
-  /** How long all cases may take together. */
+  /** Time limit for all cases together. */
   readonly limitMs?: number | undefined;
-  /** Stops it, and what came of the cases until then is kept. */
+  /** Cancels the run. Results of completed cases are kept. */
   readonly signal?: AbortSignal;
-  /** Hears the title of each case that begins. */
+  /** Called with the title of each case as it starts. */
   readonly onbegin?: (title: string) => void;
-  /** Hears what came of all cases so far, whenever there is one more. */
+  /** Called with all results so far each time a case completes. */
   readonly oncase?: (cases: readonly CaseResult[]) => void;
 }
 
-/** Never rejects. `start` makes a new worker that calls `serve`. */
+/** Runs the code. Never rejects. `start` must create a new worker that calls `serve`. */
 export function runCode(
   start: () => Worker,
   code: string,
@@ -94,7 +94,7 @@ class CodeRun {
 
   async #send(functionName: string): Promise<void> {
     const parser = await this.#parser.catch(() => undefined);
-    if (parser === undefined || this.#worker === undefined) return; // it is over already
+    if (parser === undefined || this.#worker === undefined) return; // the run has already ended
     const written = parser.programText(this.#code, functionName);
     if ('message' in written) return this.#finish({ kind: 'broken', ...written });
     this.#within(this.#limitMs, () =>
@@ -114,7 +114,7 @@ class CodeRun {
 
   #finish(report: Omit<CodeReport, 'cases'>): void {
     clearTimeout(this.#timer);
-    if (this.#worker) this.#worker.onmessage = null; // what it has said may still be on its way
+    if (this.#worker) this.#worker.onmessage = null; // messages may still be in flight
     this.#worker?.terminate();
     this.#worker = undefined;
     this.#end({ ...report, cases: this.#cases });

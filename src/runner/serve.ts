@@ -1,10 +1,10 @@
-// The worker's side of a code exercise. An exercise's own worker is two lines:
+// The worker side of a code exercise. An exercise's worker needs only two lines:
 //
 //     import { serve } from './serve.ts';
 //     serve(harness);
 //
-// The page sends the reader's code as the text of a module (program-text.ts). It does so when the
-// reader presses Run, and never otherwise.
+// The page sends the reader's code as module source (program-text.ts), and only when the reader
+// presses Run.
 
 import type { CodeMessage, Harness, Program } from './harness.ts';
 import { judgeCode } from './judge-code.ts';
@@ -15,7 +15,7 @@ interface Port {
   onmessage: ((event: MessageEvent<string>) => void) | null;
 }
 
-/** Waits for the code, runs all cases with it, and says how each went. */
+/** Waits for the code, runs all cases against it, and posts each result. */
 export function serve(harness: Harness): void {
   const { functionName } = harness;
   const port = self as unknown as Port;

@@ -1,9 +1,11 @@
-// What a reader's function has given back, which may be anything: in words, and as a list.
+// Helpers that format an arbitrary value returned by the reader's code, or convert it to a list.
 
 const CHARACTERS_MAX = 60;
 const CHARACTERS_SHOWN = 24;
 
-/** A value as code would write it; what JSON can't say is named, and long text is cut. */
+/**
+ * Formats a value as a literal. Values that JSON cannot express are named, and long text is cut.
+ */
 export function shown(given: unknown): string {
   if (typeof given === 'string') return shownText(given);
   if (typeof given === 'function') return 'a function';
@@ -23,7 +25,7 @@ function shownText(text: string): string {
   return `${written(shown)}… (${text.length.toLocaleString('en-US')} characters)`;
 }
 
-/** As JSON has it, but for line breaks that nobody would see. */
+/** Quotes text as JSON, and also escapes invisible line separators. */
 function written(text: string): string {
   return JSON.stringify(text).replace(
     /[\u2028\u2029]/g,
@@ -31,7 +33,9 @@ function written(text: string): string {
   );
 }
 
-/** Whatever can be walked with `for ... of` is a list; text is none. */
+/**
+ * Converts any iterable object to an array. Returns undefined for other values, including strings.
+ */
 export function listOf(given: unknown): readonly unknown[] | undefined {
   if (typeof given !== 'object' || given === null || !(Symbol.iterator in given)) return undefined;
   return [...(given as Iterable<unknown>)];

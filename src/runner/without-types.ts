@@ -1,22 +1,22 @@
-// TypeScript in the editor: types are written over with spaces, so every character stays where it
-// was, and what is left is JavaScript. Nothing is checked against the types.
+// Strips TypeScript types by overwriting them with spaces, leaving JavaScript with every character
+// at its original offset. Types are not checked.
 //
-// The parser also says on which line an error is, which `import()` does in no browser.
+// The parser also reports the line of a syntax error, which `import()` does not do in any browser.
 
 import { tsPlugin } from '@sveltejs/acorn-typescript';
 import { type Node, Parser } from 'acorn';
 
 export type Read =
   | { readonly code: string }
-  /** It is no TypeScript either, or more than types would have to go. */
+  /** The code is invalid, or uses TypeScript syntax that cannot simply be erased. */
   | { readonly message: string; readonly line: number };
 
-/** A node with whatever its type has besides. */
+/** An AST node with its type-specific fields. */
 export type AnyNode = Node & { readonly [field: string]: unknown };
 
 const TypeScriptParser = Parser.extend(tsPlugin());
 
-/** Sees each node that is no type. */
+/** Called for each node that is not a type. */
 type Visit = (node: AnyNode, isInFunction: boolean) => void;
 
 export function withoutTypes(code: string, visit: Visit = () => {}): Read {
@@ -37,7 +37,9 @@ export function withoutTypes(code: string, visit: Visit = () => {}): Read {
   }
 }
 
-/** The parser of TypeScript refuses some JavaScript, such as a function of the name `assert`. */
+/**
+ * Falls back to the JavaScript parser, since the TypeScript one rejects a function named `assert`.
+ */
 function parse(code: string): Node {
   const options = { sourceType: 'module', ecmaVersion: 'latest' } as const;
   try {
@@ -51,14 +53,14 @@ function parse(code: string): Node {
   }
 }
 
-/** Whole nodes that are types, inside of an expression, a parameter or a class's head. */
+/** Type nodes that occur inside an expression, a parameter or a class header. */
 const TYPES = new Set([
   'TSTypeAnnotation',
   'TSTypeParameterDeclaration',
   'TSTypeParameterInstantiation',
 ]);
 
-/** Whole statements and members that only types can see. */
+/** Statements and members that exist only at the type level. */
 const TYPE_STATEMENTS = new Set([
   'TSDeclareFunction',
   'TSDeclareMethod',
@@ -75,7 +77,7 @@ const AROUND = new Set([
   'TSNonNullExpression',
 ]);
 
-/** What looks like a type and is code. */
+/** TypeScript constructs that generate runtime code, and so cannot be erased. */
 const CODE: Readonly<Record<string, string>> = {
   TSEnumDeclaration: 'An enum',
   TSModuleDeclaration: 'A namespace',
@@ -117,7 +119,7 @@ class Eraser {
     return isOnly || TYPES.has(type);
   }
 
-  /** What stands around an expression that stays. */
+  /** Erases the type syntax around an expression, and keeps the expression. */
   #eraseAround({ type, start, end, ...fields }: AnyNode): void {
     const annotation = fields['typeAnnotation'] as Node | undefined;
     if (annotation === undefined) this.#erase(end - 1, end);
@@ -129,7 +131,7 @@ class Eraser {
     }
   }
 
-  /** What has no node of its own: `private`, `x?`, `x!`, `implements T`. */
+  /** Erases syntax that has no node of its own: `private`, `x?`, `x!`, `implements T`. */
   #eraseWords(node: AnyNode): void {
     const { type, start, ...fields } = node;
     const { optional, definite } = fields;
@@ -148,19 +150,19 @@ class Eraser {
     if (first && last) this.#erase(this.text.lastIndexOf('implements', first.start), last.end);
   }
 
-  /** The first question or exclamation mark from here on. */
+  /** Erases the first `?` or `!` at or after `from`. */
   #eraseMark(from: number): void {
     const at = from + this.text.slice(from).search(/[?!]/);
     this.#erase(at, at + 1);
   }
 
-  /** Its place keeps a semicolon, or the lines around it could become one statement. */
+  /** Leaves a semicolon, so that the surrounding lines cannot merge into one statement. */
   #eraseStatement(start: number, end: number): void {
     this.#erase(start, end);
     this.#replace(start, ';');
   }
 
-  /** One name of an import or export, with the comma behind it. */
+  /** Erases an import or export specifier and its trailing comma. */
   #eraseListed(start: number, end: number): void {
     const comma = /^\s*,/.exec(this.text.slice(end))?.[0] ?? '';
     this.#erase(start, end + comma.length);
@@ -175,7 +177,7 @@ class Eraser {
   }
 }
 
-/** A statement, a member or a name in a list that is there for types alone. */
+/** Reports whether a statement, member or specifier is type-only. */
 function isTypeOnly({ type, ...fields }: AnyNode): boolean {
   const { declare, abstract, importKind, exportKind, declaration, value } = fields;
   if (TYPE_STATEMENTS.has(type) || declare === true) return true;
@@ -188,12 +190,12 @@ function isNode(value: unknown): value is AnyNode {
   return typeof value === 'object' && value !== null && 'type' in value && 'start' in value;
 }
 
-/** Lines stay lines. */
+/** Replaces everything except line breaks with spaces. */
 function blank(text: string): string {
   return text.replace(/[^\r\n]/g, ' ');
 }
 
-/** Code that is right, and can't run here: `withoutTypes` answers with the sentence and its line. */
+/** Valid code that cannot run here. `withoutTypes` returns the message and line. */
 export class Fault extends SyntaxError {
   readonly pos: number;
 

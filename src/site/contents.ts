@@ -1,18 +1,17 @@
 /**
- * The contents of the whole book, as planned. A page that exists has its address;
- * the others are named so that a reader sees where the path leads. Once a page
- * is written, it gets its `slug` here and its line in the sidebar.
+ * The book's planned table of contents. Unwritten pages are listed without a `slug`. When you
+ * write a page, add its `slug` here and its entry in the sidebar.
  */
 
-/** One page: its number, its title, and its address below the base if it exists. */
+/** A page's number and title, and its path relative to the base if the page exists. */
 export type Chapter = { number: string; title: string; slug?: string };
 
 /** A part of the book. */
 export type Part = { letter: string; title: string; chapters: Chapter[] };
 
 /**
- * A part from its titles; a title with an address is a page that exists. The second half of a page
- * that was split brings its number, `4b`, so that those after it keep theirs.
+ * Builds a part from its chapter titles. The second half of a split page has an explicit number,
+ * such as `4b`, so that later chapters keep their numbers.
  */
 function part(
   letter: string,

@@ -1,4 +1,4 @@
-// The figures that other pages lead into: each with its page, and its scenario to find the moment.
+// The scenarios of figures that other pages link to, keyed by the page that contains them.
 
 import { transfer } from '../figures/distribution/commit/transfer.ts';
 import { election, preVote } from '../figures/distribution/election/scenario.ts';

@@ -1,4 +1,4 @@
-/** What the console says on every page: lines to type or to paste, in any browser. */
+/** The greeting printed in the devtools console on every page, with commands to try. */
 export const greeting = `%cFerrisDB%c runs in this page. Try:
 
   ferrisdb.put("crab", "orange")

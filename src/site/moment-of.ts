@@ -1,4 +1,4 @@
-// Where something can be seen to happen: a figure's page, and the moment behind its `#`.
+// Resolves a reference to an event in a figure into a page and a share-link fragment.
 
 import { type History, type Run, run, scriptOf } from '../player/history.ts';
 import { encodeLink } from '../player/link.ts';
@@ -12,7 +12,7 @@ export interface SeeEvent {
   readonly nth?: number;
 }
 
-/** The end of a history of its own. */
+/** The end of a custom history. */
 export interface SeeRun {
   readonly figure: string;
   readonly actions: readonly unknown[];
@@ -22,11 +22,11 @@ export type See = SeeEvent | SeeRun;
 
 export interface Moment {
   readonly page: string;
-  /** From the `#` on. */
+  /** The URL fragment, including the `#`. */
   readonly fragment: string;
 }
 
-/** @throws where there is no such figure, or nothing of the kind happens in it */
+/** @throws if the figure does not exist or never emits the event */
 export function momentOf(see: See): Moment {
   const { page, scenario } = figureOf(see.figure);
   const history =

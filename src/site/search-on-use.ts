@@ -1,6 +1,5 @@
-// The search interface, fetched when a reader first opens the search: 26 kB that no other
-// reader pays for. Starlight imports `PagefindUI` as soon as a page is idle; the alias in
-// astro.config.mjs gives it this class instead, which waits for the dialog to open.
+// Defers loading the 26 kB search UI until the reader opens the search dialog. Starlight imports
+// `PagefindUI` as soon as the page is idle, so an alias in astro.config.mjs substitutes this class.
 
 type Options = Readonly<Record<string, unknown>>;
 

@@ -1,10 +1,10 @@
-// The title of a page, from its own head, so that a link to it says what it is called today.
+// Reads a page's title from its front matter, so that link text stays current.
 
 import { readFileSync } from 'node:fs';
 
 const titles = new Map<string, string>();
 
-/** @param page its address below the base, without a slash at its end */
+/** @param page the path relative to the base, without a trailing slash */
 export function titleOf(page: string): string {
   const known = titles.get(page);
   if (known !== undefined) return known;

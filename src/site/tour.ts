@@ -1,5 +1,5 @@
-// The tour of ten minutes on the home page: six moments of figures that are in the book. Each is
-// found by what happens there, so it stays the same moment when a run gets longer or shorter.
+// The six stops of the home page's ten-minute tour. Each stop locates its position in a figure by
+// event rather than by index, so it stays valid when the run's length changes.
 
 import type { Recorded } from '../../engine/index.ts';
 import { madeBy } from '../exercise/history.ts';
@@ -17,30 +17,30 @@ import { paths, textOf } from './status/source.ts';
 type Entries = readonly Recorded<AnyEvent>[];
 
 export interface Stop {
-  /** What the button says. */
+  /** The button label. */
   readonly title: string;
   readonly text: string;
-  /** The figure's component, in src/figures/: it says which page the link leads to. */
+  /** The figure's component in src/figures/, which determines the target page. */
   readonly figure: string;
   readonly scenario: AnyScenario;
-  /** The scenario's own script if absent. */
+  /** Defaults to the scenario's script. */
   readonly actions?: readonly AnyAction[];
-  /** How many events in; the end if absent. */
+  /** Returns the cursor position. Defaults to the end of the run. */
   readonly at?: (entries: Entries) => number;
 }
 
-/** Right after the first event for which this holds. */
+/** Finds the position just after the first event that matches the predicate. */
 const after =
   (holds: (event: AnyEvent & Record<string, unknown>) => boolean) => (entries: Entries) =>
     entries.findIndex(({ event }) => holds(event as AnyEvent & Record<string, unknown>)) + 1;
 
-/** Five records in a log, and then one bit of the fourth has changed. */
+/** Writes five log records, then flips one bit of the fourth. */
 const flipped: readonly AnyAction[] = [
   ...logBytes.script,
   flipOf(madeBy(logBytes, logBytes.script).state, 3, 'payload'),
 ];
 
-/** Three orders, two of them with a promise that is worth less, and then a power cut. */
+/** Writes three orders, two with weaker durability, then cuts the power. */
 const toldAndLost: readonly PromiseAction[] = [
   { do: 'write', sync: 'none' },
   { do: 'write', sync: 'full' },
@@ -94,20 +94,20 @@ export const stops: readonly Stop[] = [
   },
 ];
 
-/** Where it happens, and how many events in. */
+/** Returns a stop's history and cursor position. */
 export function momentOf({ scenario, actions = scenario.script, at }: Stop) {
   const history = { ...scriptOf(scenario), actions };
   const { entries } = run(scenario, history);
   return { history, entries, cursor: at?.(entries) ?? entries.length };
 }
 
-/** The address of a stop, below the base. */
+/** Returns a stop's URL, relative to the base. */
 export function addressOf(stop: Stop): string {
   const page = pageOf(stop.figure);
   return `${page}/${encodeLink(stop.scenario.id, momentOf(stop))}`;
 }
 
-/** The page that has this figure: pages are split and renamed, and the tour follows. */
+/** Finds the page that imports a figure, so that the tour survives page splits and renames. */
 function pageOf(figure: string): string {
   const path = paths('content/docs/**/*.mdx').find((path) =>
     textOf(path).includes(`/src/figures/${figure}.svelte'`),

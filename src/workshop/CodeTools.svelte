@@ -1,12 +1,12 @@
 <script lang="ts">
-// The reader's code is theirs: earlier versions of it, a project to take along, and a way back in.
+// Controls for the reader's workshop code: version history, project download and file import.
 import VersionList from './VersionList.svelte';
 import type { Version } from './versions.ts';
 
 interface Props {
   step: number;
   versions: readonly Version[];
-  /** False if the browser keeps no versions. */
+  /** False if the browser cannot store versions. */
   kept: boolean;
   code: string;
   take: (code: string) => void;
@@ -73,7 +73,7 @@ async function load(): Promise<void> {
   </p>
 {/if}
 <p role="status" hidden={!said}>{said}</p>
-<!-- Drawn by the server, too: the build leaves out the styles of what no page shows at first. -->
+<!-- Always rendered, because the build omits the styles of components that no page renders. -->
 <div hidden={!isOpen}><VersionList {versions} {code} {take} /></div>
 
 <style>

@@ -1,10 +1,10 @@
 <script lang="ts">
-// The exercise of one step of the workshop: the reader's store, which grows from step to step.
+// The exercise for one workshop step, in which the reader extends their own store.
 //
 //     <Step number={3} hints={['...', '...']} client:use>The task.</Step>
 //
-// The editor has the reader's own code of this step; if there is none, their newest code that passed
-// the step before; else the solution of that one.
+// The editor starts with the reader's draft for this step. Without a draft, it uses their newest
+// code that passed the previous step, or else the previous step's solution.
 import { onMount, type Snippet } from 'svelte';
 import type { Caption } from '../player/caption.ts';
 import CodeExercise from '../runner/CodeExercise.svelte';
@@ -17,15 +17,17 @@ import { workshopSteps } from './steps.ts';
 import { type Outcome, passedOf, type Version, Versions } from './versions.ts';
 
 interface Props {
-  /** From 1; see steps.ts. */
+  /** The 1-based step number. See steps.ts. */
   number: number;
   hints?: readonly (Caption | string)[];
-  /** The task. */
+  /** The task description. */
   children?: Snippet | undefined;
 }
 let { number, hints = [], children }: Props = $props();
 
-/** The judge takes two seconds on a fast laptop, and ten times that on an old phone that is warm. */
+/**
+ * The judge takes two seconds on a fast laptop, and ten times as long on an old, throttled phone.
+ */
 const LIMIT_MS = 60_000;
 
 const before = $derived(number - 1);
@@ -33,7 +35,7 @@ const gains = $derived(workshopSteps[before]?.gains);
 const keeper = new Versions();
 let versions: readonly Version[] = $state.raw([]);
 let kept = $state(true);
-/** The reader's code that passed the step before. */
+/** The reader's code that passed the previous step. */
 const own = $derived(passedOf(versions, before));
 const solutionBefore = $derived(solutionOf(before));
 const beginnings = $derived([
@@ -46,7 +48,7 @@ const beginnings = $derived([
 
 onMount(refresh);
 
-/** Another tab may have added to them. */
+/** Reloads the versions, because another tab may have added some. */
 async function refresh(): Promise<void> {
   versions = await keeper.all();
   kept = keeper.kept;
@@ -62,7 +64,7 @@ function onreport(report: CodeReport, code: string): void {
   if (verdict !== 'open') void keep(code, verdict === 'right' ? 'passed' : 'failed');
 }
 
-/** What can be had again with one press needs no version. */
+/** Saves replaced code as a version, unless it is starter code or the solution. */
 function onreplace(code: string): void {
   const given = [...beginnings.map((beginning) => beginning.code), solutionOf(number)];
   if (!given.includes(code)) void keep(code, 'not run');

@@ -1,10 +1,10 @@
 <script lang="ts">
-// The way back: every state of the reader's code that was run, the newest first.
+// The saved versions of the reader's code, newest first. Any of them can be restored.
 import type { Version } from './versions.ts';
 
 interface Props {
   versions: readonly Version[];
-  /** What is in the editor. */
+  /** The code in the editor. */
   code: string;
   take: (code: string) => void;
 }

@@ -1,5 +1,4 @@
-// What a step changes, in bytes, as its page says it: measured with the solutions while the page is
-// built.
+// Figures quoted on the workshop pages, measured by running the solutions at build time.
 
 import type { Program } from '../runner/harness.ts';
 import { programOf } from '../runner/program-in-node.ts';
@@ -16,7 +15,7 @@ async function bytes(step: number, cost: Omit<Cost, 'bytesMax'>): Promise<string
 const ENTRIES = 1_500;
 const someKey = get('user-00700');
 const oneGet = { call: someKey, warm: get('user-00001'), before: [...many(ENTRIES), flush] };
-/** One get in a table of so many entries, without an index and with one. */
+/** Bytes read by one get from a table, with and without an index. */
 export const GET = {
   entries: ENTRIES.toLocaleString('en'),
   whole: await bytes(6, oneGet),
@@ -25,7 +24,7 @@ export const GET = {
 
 const ROUNDS = 20;
 const KEYS = 100;
-/** The same keys again and again, with a flush after each round. */
+/** Overwrites the same keys repeatedly, with a flush after each round. */
 const again = Array.from({ length: ROUNDS }, (_, round) => [
   ...many(KEYS, `${round}`),
   flush,

@@ -1,4 +1,4 @@
-// The text of each step's solution, and what the first step begins with.
+// The source text of each step's solution, and of the starter code.
 
 import start from './start.ts?raw';
 
@@ -12,7 +12,7 @@ const texts = Object.keys(files)
   .sort()
   .map((path) => files[path] as string);
 
-/** Of step 0, the code that everybody begins with. */
+/** Returns a step's solution. Step 0 is the starter code. */
 export function solutionOf(step: number): string {
   return texts[step - 1] ?? start;
 }

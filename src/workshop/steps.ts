@@ -1,12 +1,12 @@
-// The steps of the workshop, in their order. A step's number is what its checks, its solution and
-// what a reader has written are kept under, so it never changes.
+// The workshop's steps, in order. Checks, solutions and readers' saved code are keyed by step
+// number, so the numbers must never change.
 
 export interface WorkshopStep {
   readonly number: number;
-  /** The last part of its page's address. */
+  /** The last segment of the page's URL. */
   readonly slug: string;
   readonly title: string;
-  /** What the store can do after it that it couldn't before, as its page says it. */
+  /** The capability that this step adds to the store, as shown on its page. */
   readonly gains: string;
 }
 

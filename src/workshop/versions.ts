@@ -1,14 +1,14 @@
-// Every state of a reader's code that was run, kept in the browser, so that there is a way back.
+// The version history of the reader's workshop code, stored in IndexedDB.
 //
 //     step 2   18:02   passed       { step: 2, code, outcome: 'passed', atMs }
 //     step 2   17:58   failed
 //     step 1   17:40   passed
 //
-// 1. A run of code that has not changed adds nothing. Code that was never run is added if it is new.
-// 2. Two tabs may add at the same time: each version is a record of its own, and none is changed but
-//    for what came of it.
-// 3. The storage may be absent, blocked or full. Then what it didn't take lives as long as the page,
-//    and `kept` says so. Nothing here rejects.
+// 1. Rerunning unchanged code adds no version. Code that was never run is added if it is new.
+// 2. Two tabs can add versions concurrently, because each version is a separate record and only its
+//    outcome is ever updated.
+// 3. Storage may be missing, blocked or full. Unsaved versions then stay in memory for the life of
+//    the page, and `kept` is false. No method rejects.
 
 import type { DBSchema, IDBPDatabase } from 'idb';
 
@@ -28,17 +28,17 @@ interface Schema extends DBSchema {
 const DATABASE = 'ferrisdb-workshop';
 
 export class Versions {
-  /** What the storage didn't take. */
+  /** Versions that could not be stored. */
   #here: readonly Version[] = [];
   #database: Promise<IDBPDatabase<Schema>> | undefined;
   #kept = true;
 
-  /** False once something could not be stored: it is gone when the page is closed. */
+  /** False once a version could not be stored, and so will be lost when the page closes. */
   get kept(): boolean {
     return this.#kept;
   }
 
-  /** The newest first. */
+  /** Returns all versions, newest first. */
   async all(): Promise<readonly Version[]> {
     const stored = await this.#attempt((database) => database.getAll('versions'));
     return [...(stored ?? []), ...this.#here].sort((a, b) => b.atMs - a.atMs);
@@ -67,7 +67,7 @@ export class Versions {
       this.#database ??= this.#open();
       return await use(await this.#database);
     } catch {
-      this.#database = undefined; // the next use tries again
+      this.#database = undefined; // retry on next use
       return undefined;
     }
   }
@@ -82,7 +82,7 @@ export class Versions {
         const store = database.createObjectStore('versions', { autoIncrement: true });
         store.createIndex('step', 'step');
       },
-      // A later version of the site, in another tab, wants to change the database.
+      // A later version of the site, in another tab, needs to upgrade the database.
       blocking: (_now, _next, { target }) => {
         (target as IDBDatabase).close();
         forget();
@@ -92,12 +92,12 @@ export class Versions {
   }
 }
 
-/** The newest code that passed a step, of versions with the newest first. */
+/** Returns the newest code that passed a step. `all` must be sorted newest first. */
 export function passedOf(all: readonly Version[], step: number): string | undefined {
   return all.find((version) => version.step === step && version.outcome === 'passed')?.code;
 }
 
-/** The newest code that passed the last step which the reader has solved. */
+/** Returns the newest passing version of the furthest step that the reader has solved. */
 export function furthestOf(all: readonly Version[]): Version | undefined {
   const passed = all.filter(({ outcome }) => outcome === 'passed');
   const step = Math.max(...passed.map((version) => version.step));

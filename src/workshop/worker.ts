@@ -1,4 +1,4 @@
-// Judges one step, whose number is the worker's name. What the steps before it asked for counts too.
+// The judge's worker. Its name is the step number, and it also runs the earlier steps' cases.
 
 import { serve } from '../runner/serve.ts';
 import { harnessOf } from './checks/harness.ts';

@@ -1,3 +1,5 @@
+// Glossary terms for replication, consensus and distributed storage.
+
 import type { Term } from '../term.ts';
 
 const MESSAGES = 'distribution/messages';

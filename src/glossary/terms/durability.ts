@@ -1,3 +1,5 @@
+// Glossary terms for files, logs, crashes and recovery.
+
 import type { Term } from '../term.ts';
 
 const FILES = 'durability/files-sync-crash';

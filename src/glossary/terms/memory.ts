@@ -1,3 +1,5 @@
+// Glossary terms for in-memory key-value stores.
+
 import type { Term } from '../term.ts';
 
 const VALUES = 'memory/key-value-store';

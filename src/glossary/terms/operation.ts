@@ -1,3 +1,5 @@
+// Glossary terms for operating a database.
+
 import type { Term } from '../term.ts';
 
 const LOAD = 'operation/load';

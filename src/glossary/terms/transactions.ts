@@ -1,3 +1,5 @@
+// Glossary terms for transactions and isolation.
+
 import type { Term } from '../term.ts';
 
 const MVCC = 'transactions/mvcc';

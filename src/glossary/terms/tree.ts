@@ -1,3 +1,5 @@
+// Glossary terms for the LSM tree.
+
 import type { Term } from '../term.ts';
 
 const SKIP_LIST = 'tree/skip-list';

@@ -1,6 +1,6 @@
 <script lang="ts">
-// A reader's program in slow motion: every change of the disk in a run that failed, and the line of
-// their code that made it.
+// A figure that steps through a failed run of the reader's program, showing each disk operation and
+// the line of code that caused it.
 import { onMount } from 'svelte';
 import type { EngineEvent, Recorded } from '../../../engine/index.ts';
 import FileLanes from '../../marks/FileLanes.svelte';
@@ -16,14 +16,14 @@ type RunPlayer = PlayerOf<ReturnType<typeof scenarioOf>>;
 
 interface Props {
   run: RecordedRun;
-  /** What was run. */
+  /** The code that was run. */
   code: string;
-  /** Hears which line is at work. */
+  /** Called with the line that caused the current event. */
   online: (line: number | undefined) => void;
 }
 let { run, code, online }: Props = $props();
 
-/** More files than these are drawn smaller. */
+/** With more files than this, the files are drawn smaller. */
 const LARGE_FILES_MAX = 2;
 
 // svelte-ignore state_referenced_locally (another run is another figure)
@@ -35,7 +35,7 @@ const files = states.map((state) => state.files.files);
 const capacityBytes = Math.max(1, ...files.flat().map(({ size }) => size));
 const isDense = files.some(({ length }) => length > LARGE_FILES_MAX);
 
-/** What the program says of itself names no file, so the marks pass it by. */
+/** The cast is safe because program events name no file, so the drawings ignore them. */
 const entryOf = (player: RunPlayer) => player.entry as Recorded<EngineEvent> | undefined;
 
 let place: HTMLElement;

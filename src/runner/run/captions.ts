@@ -1,4 +1,4 @@
-// What happens in a recorded run, a sentence for each event. The last one says what is wrong.
+// Captions for the events of a recorded run. The last caption is the failure message.
 
 import type { EngineEvent, Recorded } from '../../../engine/index.ts';
 import type { Caption } from '../../player/caption.ts';
@@ -59,7 +59,7 @@ export function caption({ event }: Recorded<RunEvent>, state: RunState): Caption
   }
 }
 
-/** A cut that a line of the program has met came in the middle of a call. */
+/** A power cut that has a line number interrupted a call. */
 function powerCut({ line }: RunEvent, { files, call, deleted }: RunState): Caption {
   const volatile = files.files
     .flatMap(({ segments }) => segments)

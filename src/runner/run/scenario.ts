@@ -1,5 +1,5 @@
-// A recorded run of a reader's program as a scenario, so that the player of all figures can step
-// through it. Nothing is run again: its one action says what was recorded.
+// Wraps a recorded run of the reader's program as a scenario, so that the standard player can step
+// through it. The program is not rerun: the scenario's only action emits the recorded events.
 
 import type { EngineEvent, Recorded } from '../../../engine/index.ts';
 import type { Mark, Scenario } from '../../player/scenario.ts';
@@ -7,22 +7,22 @@ import { type FilesState, NO_FILES, projectFiles } from '../../projections/files
 import type { ProgramEvent, RecordedRun } from '../recorded-run.ts';
 import { caption } from './captions.ts';
 
-/** What happened, and the line of the reader's code that caused it. */
+/** An event, and the line of the reader's code that caused it. */
 export type RunEvent = (EngineEvent | ProgramEvent) & { readonly line?: number };
 
 export interface RunState {
   readonly files: FilesState;
-  /** What the program is asked for: `put("ada", "5")`. */
+  /** The current call, such as `put("ada", "5")`. */
   readonly call: string;
-  /** The line of the program that did something last, since it was started. */
+  /** The line that caused the most recent event since the program started. */
   readonly line: number | undefined;
-  /** The name of the file that was used last. */
+  /** The most recently used file. */
   readonly file: string | undefined;
-  /** The call that made each append, in their order. */
+  /** The call that made each append, in order. */
   readonly appendedBy: readonly string[];
-  /** Files that may come back: they were deleted, and the directory was not synced since. */
+  /** Deleted files that may reappear, because the directory has not been synced since. */
   readonly deleted: readonly string[];
-  /** How often the program was started. */
+  /** Number of times the program has started. */
   readonly starts: number;
 }
 
@@ -61,7 +61,7 @@ export function scenarioOf(run: RecordedRun): Scenario<Trace, Replay, RunState, 
   };
 }
 
-/** Where the reader should look first: at the last power cut, else at what was done last. */
+/** Returns the initial cursor position: the last power cut, or else the last operation. */
 export function momentOf(types: readonly string[]): number {
   const cut = types.lastIndexOf('power.cut');
   return cut < 0 ? types.length - 1 : cut + 1;
@@ -73,7 +73,7 @@ function project(state: RunState, entry: Recorded<RunEvent>): RunState {
   const next = { ...state, files, line: event.line ?? state.line };
   if (event.type === 'program.start')
     return { ...next, call: '', line: undefined, starts: state.starts + 1 };
-  // The files of a disk without power are those that a program would have seen.
+  // At the cut, `state.files` still holds the files as the program saw them.
   if (event.type === 'power.cut') return { ...next, deleted: deletedIn(state.files) };
   if (event.type === 'program.call') return { ...next, call: event.call };
   if (event.type === 'file.append')

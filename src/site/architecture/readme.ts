@@ -1,8 +1,8 @@
-// engine/README.md, section by section, so that the page Architecture says what it says.
+// Parses the sections of engine/README.md, so that the Architecture page can reuse them.
 
 import { textOf } from '../status/source.ts';
 
-/** A paragraph, or the points of a numbered list; in Markdown's inline marks. */
+/** A paragraph or a numbered list, as inline Markdown. */
 export type Block = { readonly text: string } | { readonly points: readonly string[] };
 
 /** Paragraphs and lists under a heading of the engine's README. Tables are left out. */
@@ -20,7 +20,7 @@ export function readmeSection(heading: string): Block[] {
     });
 }
 
-/** Escaped HTML of inline Markdown: code, bold and emphasis. */
+/** Converts inline Markdown (code, bold and emphasis) to escaped HTML. */
 export function inline(markdown: string): string {
   return markdown
     .replaceAll('&', '&amp;')

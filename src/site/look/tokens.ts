@@ -1,15 +1,14 @@
 /**
- * Reads tokens.css, so that the page about the look and the contrast test show
- * and check the tokens themselves, not a copy of them.
+ * Parses tokens.css, so that the style guide and the contrast test use the actual design tokens.
  *
- * The file is written for this reader: one declaration a line, its meaning in a
- * comment on the same line, six-digit hex for every color.
+ * The parser requires one declaration per line, its description in a comment on the same line, and
+ * six-digit hex colors.
  */
 
-/** The two sides of the site. */
+/** The site's color themes. */
 export type Theme = 'light' | 'dark';
 
-/** One token: its name with the two dashes, its value, and what the comment says of it. */
+/** A token's name (including `--`), value and description. */
 export type Token = { name: string; value: string; meaning: string };
 
 const declaration = /^\s*(--[\w-]+):\s*([^;]+);\s*(?:\/\*\s*(.*?)\s*\*\/)?/;
@@ -25,12 +24,12 @@ export function tokensOf(css: string, selector: string): Token[] {
   });
 }
 
-/** The selector of one side, as tokens.css writes it. */
+/** Returns a theme's selector in tokens.css. */
 export function themeRule(theme: Theme): string {
   return `:root[data-theme='${theme}']`;
 }
 
-/** The colors of one side, by name. */
+/** Returns a theme's colors by token name. */
 export function colorsOf(css: string, theme: Theme): Map<string, string> {
   const tokens = tokensOf(css, themeRule(theme));
   return new Map(

@@ -1,11 +1,11 @@
-// What the engine is made of: its files, its events, its formats, its numbers.
+// Extracts the engine's modules, events, file formats and API members from its source.
 
 import ts from 'typescript';
 import { ERROR_CODES, type ErrorCode, FerrisError } from '../../../engine/index.ts';
 import { scanEngine } from '../../player/engine-scan.mjs';
 import { docOf, headSentence, nodesOf, paths, textOf, treeOf } from './source.ts';
 
-/** One source file, with what it says of itself. */
+/** A source file, with the summary from its header comment. */
 export interface Module {
   readonly path: string;
   readonly sentence: string;
@@ -17,7 +17,7 @@ export interface Folder {
   readonly modules: readonly Module[];
 }
 
-/** From the bottom to the top, as they import each other. */
+/** The engine's directories in dependency order, lowest layer first. */
 const FOLDERS = [
   'base',
   'trace',
@@ -85,11 +85,11 @@ export interface EventRow {
   readonly type: string;
   /** The union it belongs to: 'File events'. */
   readonly group: string;
-  /** The only place that emits it. */
+  /** The source location that emits the event. */
   readonly place: string;
 }
 
-/** What only gathers the others. */
+/** Unions that only combine other unions. */
 const UNIONS = new Set(['EngineEvent', 'WorldEvent']);
 
 /** Every event the engine can emit, in the order of their declaration. */
@@ -189,7 +189,7 @@ export function membersOf(path: string, name: string): Member[] {
   });
 }
 
-/** `put(key, value, options?)`, or the name of what isn't called. */
+/** Returns a method's signature, such as `put(key, value, options?)`, or a property's name. */
 function signatureOf(member: ts.ClassElement | ts.TypeElement): string {
   const name = member.name?.getText() ?? '';
   if (!ts.isMethodDeclaration(member) && !ts.isMethodSignature(member)) return name;

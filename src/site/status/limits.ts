@@ -1,8 +1,7 @@
-// What doesn't work, what is left out on purpose, and what isn't done yet. The one
-// place where that is written down; the page Status prints it. If you lift a limit,
-// remove its line.
+// The list of known limitations and deliberate omissions shown on the Status page. This is the only
+// copy, so remove an entry when you lift its limit.
 
-/** `now`: true of what exists. `next`: what is missing, and will come. */
+/** `now` describes the current behavior, and `next` describes planned work. */
 export interface Limit {
   readonly topic: string;
   readonly when: 'now' | 'next';

@@ -1,4 +1,4 @@
-// Which pages of the book are written: the contents as planned, held against content/.
+// Determines which planned pages are written, by comparing the table of contents with content/.
 
 import { existsSync } from 'node:fs';
 import { parts } from '../contents.ts';
@@ -9,11 +9,11 @@ export interface PageRow {
   readonly part: string;
   readonly title: string;
   readonly slug: string | undefined;
-  /** In its text, code and figures left out; 0 where there is no page. */
+  /** Word count, excluding code and figures, or 0 if the page does not exist. */
   readonly words: number;
 }
 
-/** With fewer words a file holds a place, and is not a page yet. */
+/** A file with fewer words counts as a placeholder. */
 export const PAGE_WORDS_MIN = 150;
 
 export function bookPages(): PageRow[] {
@@ -28,7 +28,7 @@ export function bookPages(): PageRow[] {
   );
 }
 
-/** Words that a reader reads: no front matter, imports, code blocks or tags. */
+/** Counts the words of prose, excluding front matter, imports, code blocks and tags. */
 function wordsOf(path: string): number {
   if (!existsSync(path)) return 0;
   const prose = textOf(path)

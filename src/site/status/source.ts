@@ -1,12 +1,11 @@
-// The project's own files, read at build time, for pages that count what is there.
+// Build-time helpers that read and parse the project's source for generated pages.
 //
-// Only parsing: a page that is generated from the code has to build on a machine on
-// which no test has run yet.
+// They only parse, because the site must build on a machine where no test has run.
 
 import { globSync, readFileSync } from 'node:fs';
 import ts from 'typescript';
 
-/** Paths from the project's root that match, sorted. */
+/** Returns the sorted matching paths, relative to the project root. */
 export function paths(...patterns: string[]): string[] {
   const exclude = ['**/node_modules/**'];
   return globSync(patterns, { exclude })
@@ -22,7 +21,7 @@ export function treeOf(path: string): ts.SourceFile {
   return ts.createSourceFile(path, textOf(path), ts.ScriptTarget.Latest, true);
 }
 
-/** All nodes below `node`, in the order of the text. */
+/** Yields all descendants of `node` in source order. */
 export function* nodesOf(node: ts.Node): Generator<ts.Node> {
   for (const child of node.getChildren()) {
     yield child;
@@ -30,7 +29,7 @@ export function* nodesOf(node: ts.Node): Generator<ts.Node> {
   }
 }
 
-/** The first sentence of the comment that opens a file; '' where none does. */
+/** Returns the first sentence of a file's header comment, or '' if it has none. */
 export function headSentence(text: string): string {
   const lines: string[] = [];
   for (const line of text.split('\n')) {
@@ -41,14 +40,14 @@ export function headSentence(text: string): string {
   return firstSentence(lines.join(' '));
 }
 
-/** Up to the first full stop or colon that ends something. */
+/** Returns the text up to the first period or colon that ends a sentence or clause. */
 export function firstSentence(text: string): string {
   const flat = text.replace(/\s+/g, ' ').trim();
   const end = /[.!?](?=\s|$)/.exec(flat);
   return end ? flat.slice(0, end.index + 1) : flat;
 }
 
-/** The text of the documentation comment on a declaration, tags left out. */
+/** Returns a declaration's doc comment, without its tags. */
 export function docOf(node: ts.Node): string {
   const [doc] = ts.getJSDocCommentsAndTags(node).filter(ts.isJSDoc);
   return ts.getTextOfJSDocComment(doc?.comment) ?? '';

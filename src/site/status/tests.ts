@@ -1,8 +1,6 @@
-// How many tests there are, counted in their sources: every call of `test`.
+// Counts tests statically, by finding calls to `test` in their source.
 //
-// A test written inside a loop runs many times and counts once, and so does one whose
-// property is checked on thousands of random inputs. The count says how many things
-// are asserted, not how often.
+// A test in a loop, or a property test with thousands of random inputs, counts once.
 
 import ts from 'typescript';
 import { nodesOf, paths, textOf, treeOf } from './source.ts';
@@ -36,7 +34,7 @@ export function testAreas(): Area[] {
   });
 }
 
-/** Calls with a title and a function: `test(...)`, or a case of a suite for several runners. */
+/** Counts calls with a title and a function: `test(...)`, or a case of a shared suite. */
 export function testsIn(path: string): number {
   let count = 0;
   for (const node of nodesOf(treeOf(path))) if (isTest(node)) count++;

@@ -1,12 +1,12 @@
-// A case of the workshop, and for which steps it holds.
+// A workshop test case, with the range of steps that it applies to.
 
 import type { Case } from '../../runner/harness.ts';
 
 export interface Check extends Case {
-  /** The step that asks for it. */
+  /** The first step that requires it. */
   readonly since: number;
-  /** The last step that does, where a later one asks for something else. */
+  /** The last step that requires it, if a later step changes the requirement. */
   readonly until?: number;
-  /** How later steps run it, if that takes less time. */
+  /** A faster variant for later steps. */
   readonly runBriefly?: Case['run'];
 }

@@ -1,4 +1,4 @@
-// What is judged in each step: what it asks for first, then all that the steps before it asked for.
+// Builds each step's test harness: the step's own cases, then those of the earlier steps.
 
 import type { Harness } from '../../runner/harness.ts';
 import type { Check } from './check.ts';

@@ -1,4 +1,4 @@
-// Steps 1 to 4: one log that finds what was put, whatever happens to the disk.
+// Test cases for steps 1 to 4: a single log file that survives crashes and corruption.
 
 import { cutEverywhere, holds, restarted, straight } from '../judge/cases.ts';
 import { get, put } from '../judge/lives.ts';
@@ -11,7 +11,7 @@ const NEWEST: Rules = { promise: 'newest', scans: false };
 
 const FEW = [put('ada', '5'), put('bo', '2000'), put('ada', '7')];
 
-/** What people really store. */
+/** Realistic keys and values, including separator characters. */
 const ANY_TEXT = [
   put('ada=', 'x=y'),
   put('two\nlines', 'one\r\ntwo\n'),
@@ -21,11 +21,11 @@ const ANY_TEXT = [
   put('"quoted"', '{"json": [1, 2]}'),
   put('\u0000', '\u0000\u0001'),
   put('__proto__', 'what every object has'),
-  put('line', 'a line\u2028and one more'), // which a dot in a regular expression leaves out
-  put('long', 'ab '.repeat(25_000)), // its length takes more than two bytes
+  put('line', 'a line\u2028and one more'), // `.` in a regular expression does not match U+2028
+  put('long', 'ab '.repeat(25_000)), // its length does not fit in two bytes
 ];
 
-/** Keys that one bit turns into one another, and a value that is longer than all others. */
+/** Keys that differ by one bit, and one value that is longer than the others. */
 export const CLOSE = [put('a', '5'), put('b', '2000'), put('c', ''), put('a', '7')];
 
 export const oneFile: readonly Check[] = [
@@ -72,7 +72,7 @@ export const oneFile: readonly Check[] = [
       'after a power cut, it is the store of an earlier moment',
       NEWEST,
       function* (program) {
-        const long = put('cy', 'ab '.repeat(300)); // of two sectors, one may be lost
+        const long = put('cy', 'ab '.repeat(300)); // spans two sectors, either of which may be lost
         yield* cutEverywhere(program, NEWEST, [long]);
         yield* cutEverywhere(program, NEWEST, [
           put('', 'an empty key'),

@@ -1,4 +1,4 @@
-// Steps 5 to 8: sorted in memory, then in files that are written once.
+// Test cases for steps 5 to 8: a sorted memtable and immutable table files.
 
 import { cutEverywhere, holds, restarted, straight } from '../judge/cases.ts';
 import { costsAtMost } from '../judge/costs.ts';
@@ -16,10 +16,10 @@ const scan = (from?: string, to?: string): Call => ({
   ...(to !== undefined && { to }),
 });
 
-/** Not in the order of their keys. */
+/** Deliberately not in key order. */
 const NAMES = [put('cy', '3'), put('ada', '5'), put('di', '1'), put('bo', '2'), put('ada', '7')];
 const numbered = (number: number) => `user-${String(number).padStart(5, '0')}`;
-/** So many keys, each with a value of 40 characters. */
+/** Returns puts for `count` keys, each with a 40-character value. */
 export const many = (count: number, salt = ''): Call[] =>
   Array.from({ length: count }, (_, n) =>
     put(numbered((n * 7919) % count), `${salt}${n}`.padEnd(40, '.')),
@@ -109,7 +109,7 @@ export const tables: readonly Check[] = [
   },
   {
     since: 7,
-    // An index of every key is fine, also if it is read now.
+    // A dense index is allowed, even if it is read on open.
     ...costsAtMost('opening reads an index at most', {
       call: 'open',
       before: [...many(500, 'x'.repeat(100)), flush],
@@ -159,7 +159,7 @@ export const tables: readonly Check[] = [
     since: 8,
     ...costsAtMost('a scan of a few keys reads little of many tables', {
       call: scan(numbered(500), numbered(510)),
-      warm: scan(numbered(0), numbered(1)), // of every table, the index
+      warm: scan(numbered(0), numbered(1)), // loads every table's index
       before: ['a', 'b', 'c'].flatMap((salt) => [...many(1_000, salt), flush]),
       bytesMax: 40_000,
       hint: 'of each table, read only the part between from and to',

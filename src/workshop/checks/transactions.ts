@@ -1,4 +1,4 @@
-// Step 12: transactions. What their commits may answer stands in ../judge/sessions.ts.
+// Test cases for step 12, transactions. ../judge/sessions.ts defines the allowed commit results.
 
 import { cutEverywhere, holds, straight } from '../judge/cases.ts';
 import { costsAtMost } from '../judge/costs.ts';
@@ -8,7 +8,7 @@ import { flush, many, SORTED } from './tables.ts';
 
 const scan: Call = { do: 'scan' };
 
-/** Both have read, then both write, then both commit. */
+/** Two transactions both read, then both write, then both commit. */
 const together = (read: Call, one: Call, two: Call): Call[] => [
   ...[begin('t1'), begin('t2'), on('t1', read), on('t2', read), on('t1', one), on('t2', two)],
   ...[commit('t1'), commit('t2'), scan],
@@ -42,11 +42,11 @@ export const transactions: readonly Check[] = [
   {
     since: 12,
     ...holds('a transaction notices what was written since it began', SORTED, () => [
-      // Both add to one number.
+      // Lost update: both increment the same number.
       straight(put('ada', '5'), ...together(get('ada'), put('ada', '6'), put('ada', '7'))),
-      // There was nothing to read, and now there is.
+      // Both read a missing key, then both insert it.
       straight(...together(get('ada'), put('ada', '6'), put('ada', '7'))),
-      // Each of two takes another one off duty, because there are two.
+      // Write skew: each sees two people on duty, and takes a different one off.
       straight(
         ...[put('ada', 'on duty'), put('bo', 'on duty')],
         ...together(scan, remove('ada'), remove('bo')),
@@ -56,19 +56,19 @@ export const transactions: readonly Check[] = [
         ...[on('t2', get('bo')), on('t1', put('bo', '2')), on('t2', put('ada', '2'))],
         ...[commit('t1'), commit('t2')],
       ),
-      // A key that came into the range.
+      // Phantom: a key is inserted into the scanned range.
       straight(
         ...[begin('t1'), on('t1', scan), put('new', '1'), on('t1', put('count', '0'))],
         commit('t1'),
       ),
-      // It was written before the transaction reads it, and that reads what was there before.
+      // The key is overwritten before the transaction reads it, so the read returns the old value.
       ...[get('ada'), scan].map((read) =>
         straight(
           ...[put('ada', '5'), begin('t1'), put('ada', '6'), on('t1', read)],
           ...[on('t1', put('ada', '7')), commit('t1')],
         ),
       ),
-      // Files have changed since, and the keys in memory are others.
+      // A flush and a compaction have since moved the conflicting write out of memory.
       straight(
         ...[put('ada', '5'), begin('t1'), on('t1', get('ada')), remove('ada'), flush, compact],
         ...[on('t1', put('bo', '1')), commit('t1')],

@@ -1,12 +1,13 @@
-// Steps 9 to 12: compaction, snapshots, transactions.
+// Test cases for steps 9 to 12: compaction, snapshots and transactions.
 //
-// What is left open, so that every ordinary store passes:
+// The cases allow for any conventional design:
 //
-// 1. `compact` may merge all tables or only two neighbors. It is called until any of them is done.
-// 2. A snapshot may keep files, or copies of what they hold. After its `close`, or when a
-//    transaction has committed, the next flushes and compactions give that space back.
-// 3. Snapshots and transactions end with the program; of one that was open, nothing is left.
-// 4. What a commit may answer stands in ../judge/sessions.ts.
+// 1. `compact` may merge all tables or only two adjacent ones. It is called often enough for either
+//    strategy to finish.
+// 2. A snapshot may pin files or copy their contents. After it is closed, or a transaction commits,
+//    subsequent flushes and compactions must reclaim that space.
+// 3. Snapshots and transactions do not survive a restart.
+// 4. ../judge/sessions.ts defines the allowed commit results.
 
 import { briefly, cutEverywhere, holds, restarted, straight } from '../judge/cases.ts';
 import { costsAtMost } from '../judge/costs.ts';
@@ -19,11 +20,11 @@ const snapshot = (as: string): Call => ({ do: 'snapshot', as });
 const close = (on: string): Call => ({ do: 'close', on });
 const scan: Call = { do: 'scan' };
 
-/** Two tables, of which the second deletes something of the first. */
+/** Two tables, the second of which deletes a key in the first. */
 const DELETED = [put('ada', '5'), put('bo', '2'), flush, remove('ada'), put('bo', '3'), flush];
 
 const ROUNDS = 20;
-/** A table for each round, and then everything in them that is long is deleted. */
+/** Writes one table per round, then deletes all of the long values. */
 const GONE: readonly Call[] = [
   ...Array.from({ length: ROUNDS }, (_, round) => [
     ...Array.from({ length: 10 }, (_, n) => put(`key ${n}`, `${round}`)),
@@ -36,7 +37,7 @@ const GONE: readonly Call[] = [
 function longKey(round: number, n: number): string {
   return `gone ${round} ${n}`.padEnd(100, '.');
 }
-/** As often as it takes to merge all tables by two. */
+/** Enough compactions to merge all tables two at a time. */
 const compactAll: readonly Call[] = Array.from({ length: ROUNDS + 5 }, () => compact);
 
 export const whole: readonly Check[] = [
@@ -47,7 +48,7 @@ export const whole: readonly Check[] = [
       restarted(...DELETED, compact, put('cy', '1'), compact, compact),
       straight(put('ada', '5'), flush, remove('ada'), compact, get('ada'), scan),
       restarted(put('ada', '5'), flush, compact, put('ada', '6'), flush, remove('ada'), flush),
-      // Two neighbors of three tables, whichever they are.
+      // Covers merging either adjacent pair of three tables.
       straight(
         ...[put('ada', '5'), flush, remove('ada'), flush, put('bo', '1'), flush],
         ...[compact, scan, compact, scan, compact, scan],
@@ -74,7 +75,7 @@ export const whole: readonly Check[] = [
       SORTED,
       function* (program) {
         yield* cutEverywhere(program, SORTED, [...DELETED, compact], [put('cy', '1'), compact]);
-        // Of three tables, two neighbors may be merged at a time.
+        // The store may merge only two adjacent tables per compaction.
         const three = [...DELETED, remove('bo'), flush, compact, compact];
         yield* briefly(cutEverywhere(program, SORTED, three));
       },

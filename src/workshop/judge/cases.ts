@@ -1,4 +1,4 @@
-// Cases of the workshop: a sentence that holds of the store, and runs that would show if it didn't.
+// Builders for workshop test cases, each a property of the store plus runs that could violate it.
 
 import type { Case, Failure, Program } from '../../runner/harness.ts';
 import type { RunEntry } from '../../runner/recorded-run.ts';
@@ -7,11 +7,11 @@ import { type Fault, play, type Rules } from './play.ts';
 import { shortened } from './shorten.ts';
 
 export interface RunsCase extends Case {
-  /** The same with fewer power cuts, for steps that ask for something else. */
+  /** A variant with fewer power cuts, for later steps. */
   readonly runBriefly: Case['run'];
 }
 
-/** Fails with the shortest run that could be found, and what happened in it. */
+/** Builds a case. On failure, it reports the shortest failing run found, with its events. */
 export function holds(
   title: string,
   rules: Rules,
@@ -33,7 +33,7 @@ export function holds(
 
 function failureOf(program: Program, run: Run, rules: Rules, first: Fault): Failure {
   const form = formOf(first);
-  let isSlow = first.isEndless; // to end a loop takes as long as thousands of runs
+  let isSlow = first.isEndless; // interrupting a loop costs as much as thousands of runs
   const shortest = shortened(run, (shorter) => {
     if (isSlow) return false;
     const fault = play(program, shorter, rules);
@@ -45,38 +45,40 @@ function failureOf(program: Program, run: Run, rules: Rules, first: Fault): Fail
   return { say: '', ...fault, run: entries };
 }
 
-/** What is wrong without its keys and values: a shorter run must fail in the same way. */
+/**
+ * Removes keys and values from a failure message, to check that a shorter run fails the same way.
+ */
 function formOf(fault: Fault | undefined): string | undefined {
   return fault?.say.replaceAll(/"(?:[^"\\]|\\.)*"(?:… \([\d,]+ characters\))?/g, 'text');
 }
 
-/** The calls, and the program started again after each of them. */
+/** Returns a run that restarts the program after each call. */
 export function restarted(...calls: readonly Call[]): Run {
   const lives: Life[] = calls.map((call) => ({ calls: [call], ending: { do: 'exit' } }));
   return [...lives, { calls: [] }];
 }
 
-/** One run without any restart. */
+/** Returns a run with no restarts. */
 export function straight(...calls: readonly Call[]): Run {
   return [{ calls }];
 }
 
 const LUCKS: readonly Luck[] = ['worst', 'best', 'end', 1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
-/** For the second life, in which most of what can happen has happened in the first. */
+/** Fewer crash outcomes for the second power cut, because the first already covers most cases. */
 const LUCKS_LATER: readonly Luck[] = ['worst', 'best', 1, 2, 3];
 
 const LUCKS_BRIEF: ReadonlySet<Luck> = new Set(['worst', 'best', 'end', 6]);
 
-/** Some of the runs. Of the numbers, 6 finds most of the usual mistakes. */
+/** Samples the runs. Among the numeric seeds, 6 catches most of the common mistakes. */
 export function* briefly(runs: Iterable<Run>): Generator<Run> {
   for (const run of runs)
     if (run.every(({ ending }) => ending?.do !== 'cut' || LUCKS_BRIEF.has(ending.luck))) yield run;
 }
 
 /**
- * The calls with the power cut in each change of the disk that they make, and after the last; then
- * `later` calls, and another cut, because a store has to go on after the first. That one comes in
- * each change, too: the power may go while the store recovers.
+ * Yields runs that cut the power at each disk operation of the calls, and after the last one. Each
+ * run continues with the `later` calls and a second cut. That cut is also tried at each disk
+ * operation, because the power may fail during recovery.
  */
 export function* cutEverywhere(
   program: Program,
@@ -108,7 +110,7 @@ const CHANGES: ReadonlySet<string> = new Set([
   'directory.sync',
 ]);
 
-/** How often the disk is changed in the last life of this run. */
+/** Counts the disk operations after the run's last restart. */
 function changesIn(program: Program, rules: Rules, run: Run): number {
   let changes = 0;
   play(program, run, rules, ({ event }) => {

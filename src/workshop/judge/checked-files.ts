@@ -1,10 +1,10 @@
-// The files that a reader's store is given: the simulated disk's, with a sentence for each mistake
-// that types would have caught. Types are left out when the code runs, and nothing is checked by them.
+// Wraps the simulated disk with runtime argument checks. The reader's code is not type-checked, so
+// these checks explain the mistakes that the compiler would have caught.
 
 import type { File, Files } from '../../../engine/index.ts';
 import { shown } from '../../runner/shown.ts';
 
-/** What it is called elsewhere, and what to write here. */
+/** Method names from other file APIs, mapped to their equivalents here. */
 const OTHER_NAMES_OF_FILES = {
   sync: 'syncDirectory()',
   has: 'exists(name)',
@@ -27,7 +27,7 @@ const OTHER_NAMES_OF_FILE = {
 const OTHER_FILES = throwing('files has', OTHER_NAMES_OF_FILES);
 const OTHER_FILE = throwing('A file has', OTHER_NAMES_OF_FILE);
 
-/** `files`, which throw a TypeError that says how a call is meant. */
+/** Wraps `files` so that misuse throws a TypeError that explains the correct call. */
 export function checkedFiles(files: Files): Files {
   const deleted = new Set<string>();
   const checked: Files = {
@@ -79,7 +79,7 @@ function checkedFile(file: File): File {
   return Object.setPrototypeOf(checked, OTHER_FILE);
 }
 
-/** `file.length` would be undefined, and nobody would see why nothing is read. */
+/** Makes common wrong names throw. Otherwise `file.length` would silently be undefined. */
 function throwing(what: string, names: Readonly<Record<string, string>>): object {
   const none = (name: string, here: string) => ({
     get(): never {

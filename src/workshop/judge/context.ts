@@ -1,11 +1,11 @@
-// What a reader needs to know beside what a call has returned or thrown: when that was, and why
-// something else was expected.
+// Context for failure messages: when the failing call happened, and why a different result was
+// expected.
 
 import { FerrisError } from '../../../engine/index.ts';
 import { thrownText } from '../../runner/harness.ts';
 import type { Ending } from './lives.ts';
 
-/** What went before the opening that is under way; nothing if it is the first. */
+/** Describes the exit or power cut before the current open. Returns '' for the first open. */
 export function afterEnding(ended: Ending | undefined): string {
   if (!ended) return '';
   return ended.do === 'cut' ? 'After the power cut, ' : 'After the program was started again, ';

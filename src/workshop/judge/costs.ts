@@ -1,4 +1,4 @@
-// What a call costs: the bytes that the store reads from its files or appends to them, and those that
+// Test cases that limit the bytes that a call reads or writes, or the size of the store's files.
 // its files take.
 
 import { FaultyFiles, tracedFiles } from '../../../engine/index.ts';
@@ -7,19 +7,19 @@ import { type Call, callText } from './lives.ts';
 import { ReaderStore } from './reader-store.ts';
 
 export interface Cost {
-  /** What is measured, after `before` was done and the program was started again. */
+  /** The operation to measure, after running `before` and restarting the program. */
   readonly call: Call | 'open' | 'size';
-  /** Counts what the call appends, and not what it reads. */
+  /** Counts bytes appended instead of bytes read. */
   readonly writes?: true;
   readonly before: readonly Call[];
   readonly bytesMax: number;
-  /** Done before it is measured: a store may keep what it has read once. */
+  /** A call made before measuring, so that the store can warm its caches. */
   readonly warm?: Call;
-  /** What to look at if it is more. */
+  /** Advice shown if the limit is exceeded. */
   readonly hint?: string;
 }
 
-/** The sentence says what was measured, and the limit. */
+/** Builds a case whose failure message gives the measurement and the limit. */
 export function costsAtMost(title: string, ...costs: readonly Cost[]): Case {
   const run = (_open: unknown, program: Program): string | undefined => {
     for (const cost of costs) {
@@ -31,7 +31,7 @@ export function costsAtMost(title: string, ...costs: readonly Cost[]): Case {
   return { title, run };
 }
 
-/** So many bytes. */
+/** Returns the measured number of bytes. */
 export function measured(program: Program, { call, writes, before, warm }: Cost): number {
   const disk = new FaultyFiles();
   const writer = new ReaderStore(program, disk);
@@ -60,7 +60,7 @@ function tooMuch({ call, writes, before, bytesMax, hint }: Cost, bytes: number):
   return `${after}, ${what} ${does} the files. ${enough}`;
 }
 
-/** `1,000 × put, 2 × flush`: what was done, by how often. */
+/** Summarizes calls by count: `1,000 × put, 2 × flush`. */
 function countsText(calls: readonly Call[]): string {
   const counts = new Map<string, number>();
   for (const { do: name } of calls) counts.set(name, (counts.get(name) ?? 0) + 1);

@@ -1,18 +1,18 @@
-// A run of the reader's store, as plain data: one life of the program after the other, on one disk.
+// A test run as plain data: a sequence of process lifetimes ("lives") on the same disk.
 //
-//     open, put, put, POWER CUT in the 5th change of the disk      a life, and how it ends
-//     open, put                                                    the next one, on what survived
+//     open, put, put, POWER CUT at the 5th disk operation      one life and its ending
+//     open, put                                                the next, on the surviving data
 //
-// Runs are data so that the judge can leave parts out of one that fails, and see if it still does.
+// Runs are data so that the judge can shrink a failing run by removing parts of it.
 
 import { shown } from '../../runner/shown.ts';
 
-/** Something that is asked of the store. `on`: of a snapshot or a transaction with this name. */
+/** A call to the store, or to the snapshot or transaction named by `on`. */
 export type Call =
   | { readonly do: 'put'; readonly key: string; readonly value: string; readonly on?: string }
   | { readonly do: 'get'; readonly key: string; readonly on?: string }
   | { readonly do: 'delete'; readonly key: string; readonly on?: string }
-  /** All entries whose key is at or after `from` and before `to`; without them, all. */
+  /** Scans the keys in `[from, to)`, or all keys if there are no bounds. */
   | {
       readonly do: 'scan';
       readonly from?: string;
@@ -22,30 +22,30 @@ export type Call =
   | { readonly do: 'flush' }
   | { readonly do: 'compact' }
   | { readonly do: 'snapshot' | 'begin'; readonly as: string }
-  /** Of a snapshot: nothing is asked of it any more. */
+  /** `commit` ends a transaction, and `close` releases a snapshot. */
   | { readonly do: 'commit' | 'close'; readonly on: string };
 
 /**
- * What a power cut leaves of what wasn't synced: nothing, all, of each file only the end, or what
- * chance says.
+ * The unsynced data that survives a power cut: none (`worst`), all (`best`), only the end of each
+ * file (`end`), or a random selection from a numeric seed.
  */
 export type Luck = 'worst' | 'best' | 'end' | number;
 
-/** The process ends and the disk is as it was; or the power goes. */
+/** The end of a life: a process exit that leaves the disk intact, or a power cut. */
 export type Ending =
   | { readonly do: 'exit' }
-  /** In the so many-th change of the disk in this life; after its last call if there are fewer. */
+  /** Cuts at the `atChange`-th disk operation, or after the last call if there are fewer. */
   | { readonly do: 'cut'; readonly atChange: number; readonly luck: Luck };
 
 export interface Life {
   readonly calls: readonly Call[];
-  /** The last life has none. */
+  /** Absent for the last life. */
   readonly ending?: Ending;
 }
 
 export type Run = readonly Life[];
 
-/** As the reader would write it: `put("ada", "5")`. */
+/** Formats a call as source code: `put("ada", "5")`. */
 export function callText(call: Call): string {
   const object = 'on' in call && call.on !== undefined ? `${call.on}.` : '';
   const given = argumentsOf(call).map(shown).join(', ');
@@ -66,5 +66,5 @@ export const remove = (key: string): Call => ({ do: 'delete', key });
 export const compact: Call = { do: 'compact' };
 export const begin = (as: string): Call => ({ do: 'begin', as });
 export const commit = (name: string): Call => ({ do: 'commit', on: name });
-/** The same call, of a snapshot or a transaction. */
+/** Directs a call to the named snapshot or transaction. */
 export const on = (name: string, call: Call): Call => ({ ...call, on: name }) as Call;

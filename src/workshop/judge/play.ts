@@ -1,12 +1,13 @@
-// Plays a run: the reader's store on a simulated disk, beside a timeline of what it should hold.
+// Executes a run on the reader's store and a simulated disk, and checks it against a model
+// (Timeline).
 //
-//     open ── everything is read ── call ── call ── POWER CUT ── open ── everything is read ── ...
+//     open ── read all keys ── call ── call ── POWER CUT ── open ── read all keys ── ...
 //
-// At the end of the last life, everything is read once more.
+// All keys are read once more at the end of the run.
 //
-// 1. What a call returns is compared at once; what the disk kept, after every opening.
-// 2. A call that was under way when the power went may have happened or not, but not by half.
-// 3. The same run gives the same outcome, so a run that failed can be done again and be watched.
+// 1. Each call's result is checked immediately, and the surviving data is checked after every open.
+// 2. A call interrupted by a power cut may or may not take effect, but must be atomic.
+// 3. Runs are deterministic, so a failing run can be repeated and recorded.
 
 import {
   type EngineEvent,
@@ -26,33 +27,33 @@ import { Sessions } from './sessions.ts';
 import { type Cut, isSynced, whatIsLeft } from './survivors.ts';
 import { Timeline } from './timeline.ts';
 
-/** What is asked of the store beyond that it remembers. */
+/** The guarantees required of the store. */
 export interface Rules {
   /**
-   * What a power cut may take: nothing that a call had returned for (`synced`), or the newest
-   * writes, all from some moment on (`newest`).
+   * The durability guarantee. With `synced`, a power cut may lose no acknowledged write. With
+   * `newest`, it may lose a suffix of the writes.
    */
   readonly promise: 'synced' | 'newest';
-  /** The store has `scan`, which is compared too. */
+  /** Set if the store implements `scan`, which is then checked too. */
   readonly scans: boolean;
-  /** Bytes that the disk holds at most: a store that never stops writing is told so. */
+  /** The disk's capacity, which stops a store that writes endlessly. */
   readonly diskBytesMax?: number;
 }
 
 const DISK_BYTES_MAX = 16_000_000;
 
-/** What a loop without end does to the disk is heard for so long, and then no more. */
+/** Limits the disk events recorded from an infinite loop. */
 const EVENTS_MAX = 5_000;
 
-/** What is wrong with a run, and the line of the reader's code that threw, if one did. */
+/** A failure message, with the line of the reader's code that threw, if any. */
 export interface Fault {
   readonly say: string;
   readonly line?: number;
-  /** A loop had to be ended, which takes long. */
+  /** Set if an infinite loop was interrupted, which is slow. */
   readonly isEndless?: boolean;
 }
 
-/** What is wrong with this run, or undefined. `hear` gets everything that happens. */
+/** Executes a run and returns its failure, if any. `hear` receives every event. */
 export function play(
   program: Program,
   run: Run,
@@ -81,11 +82,11 @@ class Machine {
   #disk: FaultyFiles;
   #store: ReaderStore | undefined;
   #sessions = new Sessions(this.#timeline);
-  /** The oldest moment that the disk may have gone back to. */
+  /** The oldest version that recovery is allowed to return to. */
   #survivedSince = 0;
-  /** How the last life ended, to say it in a sentence. */
+  /** The ending of the previous life, for failure messages. */
   #ended: Ending | undefined;
-  /** The version at which this life has begun. */
+  /** The version at the start of this life. */
   #began = 0;
   #cut: Cut | undefined;
   /** Whether everything was durable when the last call returned. */
@@ -146,13 +147,13 @@ class Machine {
     return this.#isOpening ? afterEnding(this.#ended) : '';
   }
 
-  /** What the store says now decides which moment it has come back to. */
+  /** Reads every key, and determines the version that the store recovered to. */
   #readEverything(): void {
     const { keys, now } = this.#timeline;
     const found = new Map(
       keys.map((key) => [key, this.#ask({ do: 'get', key }) as string | undefined]),
     );
-    if (this.#disk.isDead) return; // a store may write when it is read
+    if (this.#disk.isDead) return; // a store may write during a read
     const version = this.#timeline.match(found, this.#survivedSince, now);
     if (version === undefined)
       throw new Wrong(
@@ -174,7 +175,7 @@ class Machine {
     }
   }
 
-  /** One call of the reader's store, told before and after. */
+  /** Makes one call to the reader's store, and records its start and result. */
   #ask(call: Call): Returned {
     let returned: Returned;
     this.#attempt(call, () => {
@@ -183,9 +184,9 @@ class Machine {
     return returned;
   }
 
-  /** What the reader's code throws is its own fault, unless the power has gone. */
+  /** Calls `act`. An exception from the reader's code is a failure, unless the power was cut. */
   #attempt(call: Call | undefined, act: () => void): void {
-    const name = () => (call ? callText(call) : 'open(files)'); // in words only when they are heard
+    const name = () => (call ? callText(call) : 'open(files)'); // formatted only when recording
     this.#hear?.({ event: { type: 'program.call', call: name() } });
     try {
       act();
@@ -217,10 +218,10 @@ class Machine {
   }
 }
 
-/** With this seed, a sync that the power cut interrupts has done nothing. */
+/** With this seed, a sync interrupted by the power cut has no effect. */
 const SEED_UNDONE = 8;
 
-/** Chance also decides how much was done of the call that the power cut interrupts. */
+/** Returns the disk's seed, which also decides how much of the interrupted operation completes. */
 function seedOf(ending: Ending | undefined): number {
   if (ending?.do !== 'cut' || ending.luck === 'best') return 0;
   return typeof ending.luck === 'number' ? ending.luck : SEED_UNDONE;
@@ -232,7 +233,7 @@ function restartOf(luck: Luck): RestartOptions {
   return luck === 'end' ? { policy: onlyTheEnd() } : { random: new Random(luck) };
 }
 
-/** A disk writes in any order: the last bytes of a file say nothing of those before them. */
+/** Keeps only the end of each file, because a disk may write sectors in any order. */
 function onlyTheEnd(): NonNullable<RestartOptions['policy']> {
   let end = 0;
   return {

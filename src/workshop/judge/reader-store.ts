@@ -1,5 +1,5 @@
-// The reader's store, which may do and return anything: what it returns is brought into one form, or
-// refused with a sentence that helps. Every ordinary way to say a thing is accepted.
+// An adapter for the reader's store. It normalizes any conventional form of return value, and
+// rejects other values with a helpful message.
 
 import type { Files } from '../../../engine/index.ts';
 import { type Answer, type Program, ProgramError } from '../../runner/harness.ts';
@@ -7,7 +7,7 @@ import { listOf, shown } from '../../runner/shown.ts';
 import { checkedFiles } from './checked-files.ts';
 import { argumentsOf, type Call, callText } from './lives.ts';
 
-/** What is wrong with what the store does, as a sentence. */
+/** Incorrect behavior of the reader's store, with a message for the reader. */
 export class Wrong extends ProgramError {
   constructor(message: string, cause?: unknown) {
     super(message);
@@ -15,7 +15,7 @@ export class Wrong extends ProgramError {
   }
 }
 
-/** A run that makes no sense: it asks a snapshot that was never taken. Only shortening makes such. */
+/** An invalid run, which uses a snapshot that was never taken. Only shrinking produces these. */
 export class Senseless extends Error {}
 
 export type Entry = readonly [key: string, value: string];
@@ -28,7 +28,7 @@ export class ReaderStore {
   readonly #program: Program;
   readonly #objects = new Map<string, Methods>();
 
-  /** Starts the reader's program and has it open the files. */
+  /** Starts the reader's program and opens its store on `files`. */
   constructor(program: Program, files: Files) {
     this.#program = program;
     const opened = program.restart()(checkedFiles(files));
@@ -46,7 +46,7 @@ export class ReaderStore {
       const returned = (method as Answer).apply(object, [...argumentsOf(call)]);
       if (returned instanceof Promise) throw new Wrong(promiseText(callText(call)));
       if ('as' in call) this.#objects.set(call.as, methodsOf(returned, callText(call)));
-      return returnedBy(call, returned); // it may be a generator, which runs now
+      return returnedBy(call, returned); // a generator runs here, within the loop limit
     });
   }
 }
@@ -75,7 +75,7 @@ function textOf(call: Call, returned: unknown): string | undefined {
   throw new Wrong(`${callText(call)} returns ${shown(returned)}, not text or undefined.`);
 }
 
-/** Pairs, or objects with `key` and `value`, in anything that `for ... of` walks. */
+/** Accepts any iterable of pairs, or of objects with `key` and `value`. */
 function entriesOf(call: Call, returned: unknown): Entry[] {
   const list = listOf(returned);
   if (!list)

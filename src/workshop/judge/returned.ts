@@ -1,4 +1,4 @@
-// Says what is wrong with what a call has returned.
+// Failure messages for a call that returned the wrong result.
 
 import { shown } from '../../runner/shown.ts';
 import { type Call, callText } from './lives.ts';
@@ -7,7 +7,7 @@ import type { Decision, Expected } from './sessions.ts';
 
 const ENTRIES_SHOWN_MAX = 4;
 
-/** A sentence, or undefined if it is what was expected. */
+/** Returns a failure message, or undefined if the result is as expected. */
 export function wrongReturn(
   call: Call,
   returned: Returned,

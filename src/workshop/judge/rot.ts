@@ -1,5 +1,5 @@
-// Damaged bytes: every bit of the files is turned once, and the store may lose something, or refuse
-// to open, but never return what wasn't put.
+// The bit rot test, which flips each bit of the files in turn. The store may lose data or fail to
+// open, but must never return a value that was not written.
 
 import { type EngineEvent, FaultyFiles, tracedFiles } from '../../../engine/index.ts';
 import { type Case, type Failure, type Program, ProgramError } from '../../runner/harness.ts';
@@ -10,7 +10,7 @@ import { ReaderStore } from './reader-store.ts';
 
 type Put = Extract<Call, { do: 'put' }>;
 
-/** One bit, counted from the beginning of a file. */
+/** The position of one bit in a file. */
 interface Place {
   readonly file: string;
   readonly bit: number;
@@ -21,7 +21,7 @@ export function damaged(title: string, calls: readonly Call[]): Case {
     const disk = new FaultyFiles();
     const store = new ReaderStore(program, disk);
     for (const call of calls) store.call(call);
-    disk.powerCut(); // each restart is a copy of it from now on
+    disk.powerCut(); // each restart now returns a fresh copy
     for (const place of placesOf(disk)) {
       const copy = disk.restart({ policy: 'keep-all' });
       damage(copy, place);
@@ -42,13 +42,13 @@ function damage(disk: FaultyFiles, { file, bit }: Place): void {
   disk.rot(file, bit >> 3, bit & 7);
 }
 
-/** A value that was never put there. */
+/** A returned value that was never written to that key. */
 interface Invented {
   readonly get: Call;
   readonly value: string;
 }
 
-/** A loop without end is named with the byte that it doesn't get over. */
+/** Adds the position of the damage to the error for an infinite loop. */
 function aboutDamage<T>(place: Place, act: () => T): T {
   try {
     return act();
@@ -61,7 +61,7 @@ function aboutDamage<T>(place: Place, act: () => T): T {
 const whereText = ({ file, bit }: Place) =>
   `Byte ${bit >> 3} of the file ${shown(file)} is damaged.`;
 
-/** To throw is an answer, too. */
+/** Looks for a value that was never written. Throwing is an acceptable response to damage. */
 function invented(
   program: Program,
   disk: FaultyFiles,
@@ -82,12 +82,12 @@ function orThrown<T>(act: () => T): T | undefined {
   try {
     return act();
   } catch (thrown) {
-    if (thrown instanceof ProgramError) throw thrown; // a loop without end is no answer
+    if (thrown instanceof ProgramError) throw thrown; // an infinite loop is not acceptable
     return undefined;
   }
 }
 
-/** The same once more, with everything that happens. */
+/** Repeats the failing run, and records its events. */
 function recorded(
   program: Program,
   calls: readonly Call[],

@@ -1,34 +1,32 @@
-// What each call should return, and what it changes: of the store itself, of its snapshots, and of
-// its transactions.
+// The reference model for calls on the store, its snapshots and its transactions.
 //
-// 1. A snapshot reads as of the moment it was taken.
-// 2. A transaction reads as of its beginning, with its own writes over that, and commits as one
-//    version.
-// 3. Its commit has to be refused if it writes, and a read of it would give something else by now.
-//    It has to succeed if no key that it has read or written was written since it began.
-// 4. In between, both are right, because ordinary ways to find conflicts differ there: a key that
-//    was written with the value it had, or written without having been read; and a transaction that
-//    only reads. A refused commit writes nothing.
+// 1. A snapshot reads the version at which it was taken.
+// 2. A transaction reads its start version plus its own writes, and commits as one version.
+// 3. A transaction that writes must abort if any of its reads would now return a different result.
+//    A transaction must commit if no key that it read or wrote has been written since it began.
+// 4. Otherwise either outcome is accepted, because conventional conflict checks differ: on a key
+//    rewritten with the same value, on a blind write, and on a read-only transaction. An aborted
+//    transaction writes nothing.
 
 import { shown } from '../../runner/shown.ts';
 import type { Call } from './lives.ts';
 import type { Entry, Returned } from './reader-store.ts';
 import type { Timeline } from './timeline.ts';
 
-/** What a commit should return: `undefined` leaves it open. */
+/** The required result of a commit. `undefined` allows either result. */
 export interface Decision {
   readonly commits: boolean | undefined;
-  /** To say it in a sentence. */
+  /** The reason, for failure messages. */
   readonly because: string;
 }
 
 export type Expected = Returned | Decision;
 
-/** What was read: a key, or all keys of a range. */
+/** A key or key range that was read. */
 interface Looked {
   readonly from: string;
   readonly to: string | undefined;
-  /** Keys that the transaction had written by then: there it read its own values. */
+  /** Keys that the transaction had already written, for which it read its own values. */
   readonly own: ReadonlySet<string>;
 }
 
@@ -37,7 +35,7 @@ interface Session {
   readonly version: number;
   readonly writes: Map<string, string | undefined>;
   readonly looked: Looked[];
-  /** Its version on the timeline, if it has one. */
+  /** The commit version, if the transaction has one. */
   committedAs: number | undefined;
 }
 
@@ -49,7 +47,7 @@ export class Sessions {
     this.#timeline = timeline;
   }
 
-  /** What the call should return. What it writes is on the timeline from now on. */
+  /** Returns the call's expected result, and applies its writes to the timeline. */
   begin(call: Call): Expected {
     const session = 'on' in call && call.on !== undefined ? this.#open.get(call.on) : undefined;
     if (call.do === 'get') return this.#get(call.key, session);
@@ -60,7 +58,7 @@ export class Sessions {
     return undefined;
   }
 
-  /** The call has returned. */
+  /** Records the call's actual result. */
   end(call: Call, returned: Returned): void {
     const { now } = this.#timeline;
     if ('as' in call) this.#open.set(call.as, newSession(call.as, now));
@@ -70,7 +68,7 @@ export class Sessions {
     this.#timeline.forgetAfter(now - 1);
   }
 
-  /** Why something else was expected of a read. */
+  /** Explains why a read should have returned a different result. */
   hint(call: Call, returned: Returned): string {
     if (call.do !== 'get' && call.do !== 'scan') return '';
     const session = call.on === undefined ? undefined : this.#open.get(call.on);
@@ -132,7 +130,7 @@ export class Sessions {
     return { commits: false, because };
   }
 
-  /** This key was read, and has another value now. */
+  /** Reports whether the key was read and has since changed value. */
   #isStale(key: string, version: number, looked: readonly Looked[]): boolean {
     if (this.#timeline.read(key, version) === this.#timeline.read(key)) return false;
     return looked.some(

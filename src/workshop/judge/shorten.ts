@@ -1,14 +1,14 @@
-// Makes a failing run short: leaves out what it fails without, until every part is needed.
+// Shrinks a failing run by removing parts of it for as long as it still fails.
 //
 //     5 puts, a restart, 3 puts, a cut, 2 puts, a cut     fails
 //     1 put, a cut                                         fails, too: this is what the reader sees
 
 import type { Life, Run } from './lives.ts';
 
-/** Tries of the reader's code; a run is as short as it gets long before in most cases. */
+/** Maximum number of attempts. Most runs reach their minimum much sooner. */
 const TRIES_MAX = 400;
 
-/** The shortest run that was found for which `fails` holds, as it does for `run`. */
+/** Returns the shortest run found that satisfies `fails`. `run` itself must satisfy it. */
 export function shortened(run: Run, fails: (shorter: Run) => boolean): Run {
   let best = run;
   let triesLeft = TRIES_MAX;
@@ -25,7 +25,7 @@ export function shortened(run: Run, fails: (shorter: Run) => boolean): Run {
   return best;
 }
 
-/** Runs with one part less: a whole life, half of its calls, one call; or an earlier power cut. */
+/** Yields smaller runs: without one life, half of its calls or one call, or with an earlier cut. */
 function* shorterThan(run: Run): Generator<Run> {
   for (const at of run.keys()) if (run.length > 1) yield lastWithoutEnding(run.toSpliced(at, 1));
   for (const [at, life] of run.entries()) {

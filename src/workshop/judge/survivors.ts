@@ -1,4 +1,4 @@
-// Says what is wrong with what the store holds after it was opened again.
+// Failure messages for a store that holds the wrong data after it is reopened.
 
 import type { FaultyFiles } from '../../../engine/index.ts';
 import { shown } from '../../runner/shown.ts';
@@ -6,15 +6,17 @@ import type { Timeline, Writes } from './timeline.ts';
 
 /** The last power cut. */
 export interface Cut {
-  /** As it was when the power went. */
+  /** The disk at the time of the cut. */
   readonly disk: FaultyFiles;
-  /** What was written after this version was written in the life that it ended. */
+  /** The version at the start of the life that the cut ended. */
   readonly since: number;
-  /** Everything was durable when the last call returned: only a later one can have lost something. */
+  /**
+   * Set if everything was durable when the last call returned, so only a later call can lose data.
+   */
   readonly wasSynced: boolean;
 }
 
-/** `found` fits no moment from `since` to now. */
+/** Explains why `found` matches no version from `since` to the newest. */
 export function whatIsLeft(
   timeline: Timeline,
   found: Writes,
@@ -34,7 +36,7 @@ export function whatIsLeft(
   return halfOfCommit(timeline, found, since) ?? mixed(timeline, found, since);
 }
 
-/** A commit wrote several keys, and only some of them are there. */
+/** Detects a multi-key commit that survived only in part. */
 function halfOfCommit(timeline: Timeline, found: Writes, since: number): string | undefined {
   for (let version = since + 1; version <= timeline.now; version++) {
     const keys = timeline.writtenAs(version);
@@ -70,7 +72,7 @@ function versionsOf(timeline: Timeline, key: string): (string | undefined)[] {
   return Array.from({ length: timeline.now }, (_, version) => timeline.read(key, version + 1));
 }
 
-/** Whether a power cut could take nothing from this disk. */
+/** Reports whether everything on the disk is durable. */
 export function isSynced(disk: FaultyFiles): boolean {
   const { namesNow, durableNames } = disk;
   return namesNow.every(
@@ -79,7 +81,7 @@ export function isSynced(disk: FaultyFiles): boolean {
   );
 }
 
-/** What the power cut could take, as a sentence to add. */
+/** Returns a sentence that describes the data that was unsynced at the cut. */
 function unsynced({ disk, wasSynced }: Cut): string {
   const [before, later] = wasSynced
     ? [' That was on the disk. But the', ', which came later,']
@@ -96,7 +98,7 @@ function unsynced({ disk, wasSynced }: Cut): string {
   return '';
 }
 
-/** Each value is one that could be there, but they were never there together. */
+/** Describes values that are each valid, but that never existed together in one version. */
 function mixed(timeline: Timeline, found: Writes, since: number): string {
   const newestFit = (key: string) => {
     for (let version = timeline.now; version >= since; version--)

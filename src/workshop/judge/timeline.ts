@@ -1,15 +1,15 @@
-// What the store should hold, now and at every moment before: the judge's own multi-version store.
+// The judge's multi-version model of the store's expected contents.
 //
 //     version   0    1          2          3
 //     ada            "5"                   "7"
 //     bo                        "2"
 //
-// After a power cut, several moments may be right. Which one it was is found by what the reader's
-// store says now; whatever came later never happened.
+// After a power cut, several versions may be valid. The judge finds the one that matches the
+// reader's store, and discards all later versions.
 
 interface Written {
   readonly version: number;
-  /** Undefined: deleted. */
+  /** Undefined for a delete. */
   readonly value: string | undefined;
 }
 
@@ -29,7 +29,7 @@ export class Timeline {
     return [...this.#keys.keys()].sort();
   }
 
-  /** Writes all of them as one version. */
+  /** Applies the writes as one new version. */
   write(writes: Writes): void {
     this.#now += 1;
     for (const [key, value] of writes) {
@@ -43,7 +43,7 @@ export class Timeline {
     return this.#keys.get(key)?.findLast((written) => written.version <= version)?.value;
   }
 
-  /** Entries from `from` up to `to`, in the order of their keys. */
+  /** Returns the entries in `[from, to)`, in key order. */
   scan(from = '', to?: string, version = this.#now): [key: string, value: string][] {
     const found: [string, string][] = [];
     for (const key of this.keys) {
@@ -59,21 +59,21 @@ export class Timeline {
     return this.keys.filter((key) => (this.#keys.get(key)?.at(-1)?.version ?? 0) > version);
   }
 
-  /** The keys that were written as this version, sorted. */
+  /** Returns the keys written in this version, sorted. */
   writtenAs(version: number): readonly string[] {
     return this.keys.filter((key) =>
       this.#keys.get(key)?.some((written) => written.version === version),
     );
   }
 
-  /** The newest of these versions that holds just this; undefined if none does. */
+  /** Returns the newest version from `from` to `to` whose contents equal `found`, if any. */
   match(found: Writes, from: number, to: number): number | undefined {
     for (let version = to; version >= from; version--)
       if ([...found].every(([key, value]) => this.read(key, version) === value)) return version;
     return undefined;
   }
 
-  /** What was written after `version` never happened. */
+  /** Discards all writes after `version`. */
   forgetAfter(version: number): void {
     for (const written of this.#keys.values())
       while ((written.at(-1)?.version ?? 0) > version) written.pop();

@@ -1,6 +1,6 @@
-// The judge as one file for Node, which goes into each downloaded project:
+// A Vite plugin that bundles the judge into one Node.js file, for downloaded projects:
 //
-//     import judge from 'virtual:workshop-judge';     its text, bundled when it is first asked for
+//     import judge from 'virtual:workshop-judge';     the bundle's source, built on first import
 
 import { fileURLToPath } from 'node:url';
 import { build } from 'vite';

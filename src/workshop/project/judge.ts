@@ -1,5 +1,5 @@
-// judge.js of a project that a reader has downloaded: the judge of the page, and the engine's files on
-// a real disk. It is bundled by judge-text.mjs.
+// The entry point of judge.js in a downloaded project. It exports the workshop's judge and the
+// engine's Node.js storage backend. judge-text.mjs bundles it.
 //
 //     await judge('store.ts', 4)     prints each case, and the first run that fails; true if all pass
 
@@ -53,12 +53,12 @@ function line({ passed, title, say, line }: CaseResult, file: string): string {
   return passed ? `passes  ${title}` : `fails   ${title}\n        ${say}${where(file, line)}`;
 }
 
-/** Terminals and editors open it. */
+/** Formats a location as file:line, which terminals and editors can open. */
 function where(file: string, line: number | undefined): string {
   return line === undefined ? '' : ` (${file}:${line})`;
 }
 
-/** Each event of a run as a sentence, below the line of the code that has caused it. */
+/** Formats a run's events as captions, each below the line of code that caused it. */
 function told(run: RecordedRun, code: string): string {
   const { initial, project, caption } = scenarioOf(run);
   const lines = code.split('\n');

@@ -1,19 +1,19 @@
-// Reads a reader's code back from a file: a project that was downloaded here, or the code alone.
-// It is text that goes into the editor. Nothing of it runs before the reader says so.
+// Loads the reader's code from a downloaded project or a single source file. The code is only
+// placed in the editor, and does not run until the reader presses Run.
 
 import { strFromU8, unzipSync } from 'fflate';
 
-/** More is no store that somebody has written by hand. */
+/** Size limits, well above those of any handwritten store. */
 const FILE_BYTES_MAX = 10_000_000;
 const CODE_BYTES_MAX = 100_000;
 
 const CODE = /\.m?[jt]s$/;
-/** Wherever it was packed, and by whom. */
+/** Matches the store's source at the top of the archive or one directory down. */
 const STORE = /^(?:[^/]+\/)?store\.[jt]s$/;
 
 export interface Loaded {
   readonly code?: string;
-  /** What came of it. */
+  /** A status message. */
   readonly say: string;
 }
 
@@ -39,6 +39,6 @@ function storeIn(zip: Uint8Array): Uint8Array | undefined {
     });
     return Object.values(found)[0];
   } catch {
-    return undefined; // it is damaged, or no zip
+    return undefined; // corrupt, or not a zip file
   }
 }

@@ -1,4 +1,4 @@
-// The reader's code as a small project for Node, in a zip: what each file is for is in its README.
+// Packages the reader's code as a zipped Node.js project. Its README describes each file.
 
 import judge from 'virtual:workshop-judge';
 import { strToU8, zipSync } from 'fflate';
@@ -22,7 +22,7 @@ export function zipOf(code: string, step: number): Uint8Array<ArrayBuffer> {
       step,
       engines: { node: '>=22.18' },
     }),
-    // For editors: nothing is compiled.
+    // Used only by editors. Nothing is compiled.
     'tsconfig.json': json({
       compilerOptions: {
         target: 'esnext',

@@ -1,4 +1,4 @@
-// What judge-text.mjs makes at build time.
+// Types for the virtual module that judge-text.mjs generates at build time.
 declare module 'virtual:workshop-judge' {
   const text: string;
   export default text;

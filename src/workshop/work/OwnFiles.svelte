@@ -1,5 +1,5 @@
 <script lang="ts">
-// The files of the reader's store, byte by byte, by a layout that the reader writes down.
+// A hex viewer for the files of the reader's store, annotated by a layout that the reader writes.
 import { onMount } from 'svelte';
 import FileView from '../../labs/inspector/FileView.svelte';
 import { LAYOUT } from './layout-of-solution.ts';
@@ -28,7 +28,7 @@ onMount(() => {
   try {
     text = localStorage.getItem(KEPT) ?? LAYOUT;
   } catch {
-    // Storage is blocked: the layout lives as long as the page.
+    // Storage is blocked, so the layout is kept only in memory.
   }
   ready = true;
   return () => stop();
@@ -38,7 +38,7 @@ function keep(): void {
   try {
     localStorage.setItem(KEPT, text);
   } catch {
-    // As above.
+    // Storage is blocked or full.
   }
 }
 

@@ -1,5 +1,5 @@
 <script lang="ts">
-// The reader's store beside the engine: the same calls, on files of the same kind.
+// Benchmarks the reader's store against the engine, with the same calls and storage backend.
 import { onMount } from 'svelte';
 import RunButton from '../../runner/RunButton.svelte';
 import { ownProgram, run } from './own-program.ts';
@@ -59,7 +59,7 @@ function end(what: string): void {
   said = what;
 }
 
-/** `12,300 a second`, and what takes long as a time. */
+/** Formats a result as a rate (`12,300 a second`), or as a duration if the operation is slow. */
 function shown({ perSecond }: Measured): string {
   if (perSecond < 10) return `${(1000 / perSecond).toFixed(0)} ms each`;
   const digits = Number(perSecond.toPrecision(3));

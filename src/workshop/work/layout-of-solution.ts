@@ -1,4 +1,4 @@
-// The layout of the files that the last solution writes, as a reader would write it down.
+// The file layout of the final solution, in the notation of layout-text.ts.
 
 export const LAYOUT = `.log    frame*
 .table  frame* indexAt:4

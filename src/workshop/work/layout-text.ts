@@ -1,26 +1,27 @@
-// Reads files by a layout that a reader of the workshop writes down, one structure a line:
+// Parses files according to a layout that the reader writes, with one structure per line:
 //
 //     .log    frame*
 //     frame   checksum:4 length:4 entries:entry*length
 //     entry   keyBytes:4 valueBytes:4 key:text*keyBytes value:text*valueBytes
 //
-// `.log` is for files whose name ends so, and `*` alone for all others. `length:4` is a number of four
-// bytes, the highest first, as `DataView` writes it; `4le` the lowest first. `entries:entry*length` are
-// as many entries as fit into `length` bytes, and `frame*` as many as there are.
+// `.log` applies to files with that suffix, and `*` alone to all other files. `length:4` is a
+// four-byte big-endian integer, as `DataView` writes it, and `4le` is little-endian.
+// `entries:entry*length` repeats `entry` for `length` bytes, and `frame*` repeats to the end.
 //
-// 1. What doesn't fit is shown as such; no file and no layout makes this throw or go on without end.
-// 2. A length whose bits are all set counts as 0: stores mark a deleted value so.
+// 1. Bytes that do not match the layout are marked. No input causes an exception or an infinite
+//    loop.
+// 2. A length with all bits set counts as 0, because stores commonly use it to mark a deletion.
 
 import type { Span, SpanKind } from '../../../engine/index.ts';
 
 interface Field {
   readonly name: string;
-  /** Bytes of a number; 0 if it isn't one. */
+  /** Width of an integer field in bytes, or 0 for other fields. */
   readonly bytes: number;
   readonly littleEndian: boolean;
   /** `text`, `bytes`, or the name of a structure. */
   readonly type: string;
-  /** The field that has its length, a number of bytes, or '' for all that is left. */
+  /** The name of the length field, a literal byte count, or '' for all remaining bytes. */
   readonly length: string;
 }
 
@@ -33,10 +34,10 @@ export type ReadLayout =
 const FIELD = /^(?:([\w-]+):)?(?:([1248])(le)?|([\w-]+)\*([\w-]*))$/;
 const PLAIN: ReadonlySet<string> = new Set(['text', 'bytes']);
 const SPANS_MAX = 20_000;
-/** Structures inside of structures; one that has itself first would have no end. */
+/** Maximum nesting depth, which stops left-recursive structures. */
 const DEPTH_MAX = 12;
 
-/** Understands the text, or says what is wrong with it. */
+/** Parses a layout, or returns an error message. */
 export function readLayout(text: string): ReadLayout {
   const layout = new Map<string, readonly Field[]>();
   const lines = text.split('\n').map((line) => line.replace(/#.*/, '').trim());
@@ -66,7 +67,7 @@ function fieldOf(word: string): Field | undefined {
   };
 }
 
-/** A structure that no line describes. */
+/** Returns an error for the first reference to an undefined structure, if any. */
 function unknownIn(layout: Layout, lines: readonly string[]): ReadLayout | undefined {
   for (const [owner, fields] of layout)
     for (const { type } of fields)
@@ -77,7 +78,7 @@ function unknownIn(layout: Layout, lines: readonly string[]): ReadLayout | undef
   return undefined;
 }
 
-/** All bytes of a file, as the layout has them. */
+/** Describes a whole file as a span tree, according to the layout. */
 export function describeBy(layout: Layout, name: string, bytes: Uint8Array): Span {
   const rule = [...layout.keys()].find((key) => key.startsWith('.') && name.endsWith(key)) ?? '*';
   const fields = layout.get(layout.has(name) ? name : rule);
@@ -101,7 +102,7 @@ class Reader {
     this.#view = new DataView(bytes.buffer, bytes.byteOffset, bytes.byteLength);
   }
 
-  /** The fields from `offset` on, up to the first that ends behind `end`. */
+  /** Reads fields from `offset`, stopping at the first that extends past `end`. */
   fields(fields: readonly Field[], offset: number, end: number): Span[] {
     const found: Span[] = [];
     const numbers = new Map<string, number>();
@@ -127,12 +128,13 @@ class Reader {
     const children = this.#repeated(type, at, at + size);
     const last = children.at(-1);
     const used = last ? last.offset + last.size - at : 0;
-    // With a length of its own, a structure that ends early leaves a gap; without one, others follow.
+    // With an explicit length, unused bytes are marked corrupt. Without one, the next field
+    // follows.
     if (length !== '' && used < size) children.push(span('?', 'corrupt', at + used, size - used));
     return { ...span(name, 'header', at, length === '' ? used : size), children };
   }
 
-  /** Whole structures only: one that is cut off ends the row. */
+  /** Reads repeated structures, stopping at the first truncated one. */
   #repeated(type: string, from: number, end: number): Span[] {
     const fields = this.#layout.get(type) ?? [];
     const found: Span[] = [];
@@ -165,7 +167,7 @@ class Reader {
 
 const ALL_BITS: ReadonlySet<number> = new Set([0xff, 0xffff, 0xffffffff]);
 
-/** Undefined if its length is in no field before it. */
+/** Returns a field's size, or undefined if no earlier field gives its length. */
 function sizeOf(
   { bytes, length }: Field,
   numbers: ReadonlyMap<string, number>,
@@ -177,7 +179,7 @@ function sizeOf(
   return size !== undefined && ALL_BITS.has(size) ? 0 : size;
 }
 
-/** Only for its color: what fields are mostly called. */
+/** Guesses a field's kind from its name. The kind affects only the color. */
 function kindOf(name: string): SpanKind {
   if (/sum|crc|hash/i.test(name)) return 'checksum';
   if (/length|size|bytes|count/i.test(name)) return 'length';

@@ -1,4 +1,4 @@
-// The reader's store, as they have it in this browser, or the last solution; and a worker that runs it.
+// Loads the reader's store from this browser, or else the final solution, and runs it in a worker.
 
 import { programText } from '../../runner/program-text.ts';
 import { solutionOf } from '../solutions.ts';
@@ -8,7 +8,7 @@ import type { Job, Told } from './worker.ts';
 
 export interface OwnProgram {
   readonly text: string;
-  /** Whose code it is, in words. */
+  /** A description of where the code came from. */
   readonly from: string;
 }
 
@@ -21,7 +21,7 @@ export async function ownProgram(): Promise<OwnProgram> {
   return { text: written.text, from };
 }
 
-/** Runs the job until it ends, fails or is stopped with what this returns. */
+/** Runs the job in a worker. Returns a function that stops it. */
 export function run(job: Job, hear: (told: Told) => void): () => void {
   const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
   const end = () => worker.terminate();

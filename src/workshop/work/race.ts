@@ -1,14 +1,14 @@
-// The same work for the reader's store and for the engine, on files of the same kind, one after the
-// other. Both sync each put before it returns.
+// Runs the same workloads on the reader's store and then on the engine, with the same storage
+// backend. Both sync each put before returning.
 
 import { Batch, type Files, Store, text, utf8, type Volume } from '../../../engine/index.ts';
 import type { Program } from '../../runner/harness.ts';
 
-/** What is measured of both. */
+/** The interface that both stores are measured through. */
 interface Contestant {
   put(key: string, value: string): void;
   get(key: string): unknown;
-  /** So many entries from this key on. */
+  /** Iterates over the entries from `from` up to `to`. */
   scan?(from: string, to: string): Iterable<unknown>;
   flush?(): void;
 }
@@ -18,13 +18,13 @@ export type Work = 'put' | 'get' | 'scan' | 'open';
 export interface Measured {
   readonly who: 'yours' | 'engine';
   readonly work: Work;
-  /** A second; of `open`, how many times it could be done. */
+  /** Operations per second. */
   readonly perSecond: number;
 }
 
 const ENTRIES_MAX = 20_000;
 const WORK_MS = 1_500;
-/** So many calls, and then the files have their upkeep: a flush creates a few. */
+/** Calls between rounds of storage backend maintenance. A flush creates a few files. */
 const SLICE = 50;
 const FLUSH_EVERY = 2_000;
 const SCANNED = 100;
@@ -32,7 +32,7 @@ const OPENINGS = 20;
 const VALUE = 'x'.repeat(100);
 
 const keyOf = (number: number) => `user-${String(number).padStart(6, '0')}`;
-/** Every number below `count` once, in no order that helps. */
+/** A permutation that visits every integer below `count` in scattered order. */
 const scattered = (n: number, count: number) => (n * 7919) % count;
 
 export async function race(
@@ -92,7 +92,7 @@ async function measure(
   return { perSecond: (done / spentMs) * 1000, done };
 }
 
-/** The reader's store, each opening by a program that was just started. */
+/** Opens the reader's store, restarting the program each time. */
 export function yours(program: Program): (files: Files) => Contestant {
   return (files) => {
     const store = program.restart()(files) as Contestant;
@@ -107,7 +107,7 @@ export function yours(program: Program): (files: Files) => Contestant {
   };
 }
 
-/** The engine, called in the same way. */
+/** Opens the engine behind the same interface. */
 export function engine(): (files: Files) => Contestant {
   let store: Store | undefined;
   return (files) => {

@@ -1,4 +1,4 @@
-// The reader's store at work, in a worker that is ended with the page or by a press.
+// The worker that benchmarks the reader's store or collects its files. The page can terminate it.
 //
 //     { do: 'race', text, on: 'memory' }  ─>  measured, measured, ..., end
 //     { do: 'files', text }               ─>  files
@@ -8,7 +8,7 @@ import { type Program, thrownText } from '../../runner/harness.ts';
 import { loadProgram } from '../../runner/program.ts';
 import { engine, type Measured, race, yours } from './race.ts';
 
-/** `text`: what programText made of the reader's code. */
+/** `text` is the reader's code as transformed by `programText`. */
 export type Job =
   | { readonly do: 'race'; readonly text: string; readonly on: 'memory' | 'opfs' }
   | { readonly do: 'files'; readonly text: string };
@@ -56,7 +56,7 @@ async function raceBoth(program: Program, on: 'memory' | 'opfs'): Promise<void> 
 
 const NAMES = ['ada', 'bo', 'cy', 'di', 'eve', 'finn', 'gus', 'hal', 'ida', 'jo'];
 
-/** A small shop's files: a few tables, if the store makes any, and a log. */
+/** Runs a small sample workload, and returns the log and any tables that it produces. */
 function filesOf(program: Program): FileMade[] {
   const files = new MemoryFiles();
   const open = yours(program);
