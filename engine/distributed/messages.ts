@@ -4,7 +4,7 @@
 //              locate   -> located        coordinator     finds the replicas of a key
 //              read     -> page           storage server  reads a range at a version
 //              watch    -> changed        storage server  waits until a value changes
-//              hold     -> held           storage server  keeps a version readable (client/hold.ts)
+//              hold     -> held           storage server  keeps a version readable (client/held-version.ts)
 //              propose  -> decided        coordinator     appends a record, such as a commit
 //     operator coordinate -> decided      coordinator     changes the set of coordinators
 //     storage  pull     -> versions       coordinator     waits for new versions
