@@ -1,10 +1,12 @@
 <script lang="ts">
 // The stage of the log rotation figure: one row per log, with its header's link to the previous
 // log.
+
 import { FileHeader } from '../../../../engine/index.ts';
 import LogRow from '../../../marks/LogRow.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { bytesOf, conceptAt } from '../../../projections/files.ts';
+import { plural } from '../../shared/plural.ts';
 import { LOG_BYTES, type rotation } from './rotation.ts';
 
 let { player }: { player: PlayerOf<typeof rotation> } = $props();
@@ -33,7 +35,6 @@ const current = $derived.by(() => {
   return event?.type === 'wal.append' ? `${event.offset}` : undefined;
 });
 const tables = $derived(now.tables.filter(({ live }) => live));
-const counted = (entries: number) => `${entries} ${entries === 1 ? 'entry' : 'entries'}`;
 </script>
 
 <ol class="logs">
@@ -59,9 +60,9 @@ const counted = (entries: number) => `${entries} ${entries === 1 ? 'entry' : 'en
   {/each}
 </ol>
 <p class="rest">
-  In memory: {counted(now.memtable.length + now.frozen.length)}.
+  In memory: {plural(now.memtable.length + now.frozen.length, 'entry', 'entries')}.
   {#if tables.length > 0}In {tables.length === 1 ? 'a table' : `${tables.length} tables`}:
-    {counted(tables.reduce((sum, { entries }) => sum + entries, 0))}; their logs aren’t needed.{:else}No table yet,
+    {plural(tables.reduce((sum, { entries }) => sum + entries, 0), 'entry', 'entries')}; their logs aren’t needed.{:else}No table yet,
     so every log is needed.{/if}
 </p>
 

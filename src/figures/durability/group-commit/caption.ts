@@ -2,6 +2,7 @@
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
+import { plural } from '../../shared/plural.ts';
 import { type GroupEvent, TICKS_PER_MS } from './machine.ts';
 import { type GroupState, type SyncState, waitingCount } from './projection.ts';
 
@@ -14,7 +15,6 @@ export const OPENING: Caption = [
   'A store that has been open for a while, a disk that is idle, and clients on their way.',
 ];
 
-const writes = (count: number) => `${count} ${count === 1 ? 'write' : 'writes'}`;
 const membersOf = ({ clients }: GroupState, group: number) =>
   clients.filter((client) => client.group === group).length;
 
@@ -25,7 +25,7 @@ export function caption({ event }: Recorded<GroupEvent>, state: GroupState): Cap
         `A sync of this disk takes ${msText(event.syncTicks)}. `,
         event.groupMax === 1
           ? 'Every write is synced alone'
-          : `Up to ${writes(event.groupMax)} share one`,
+          : `Up to ${plural(event.groupMax, 'write')} share one`,
         event.waitTicks > 0 ? `, and the first waits ${msText(event.waitTicks)} for others.` : '.',
       ];
     case 'client.arrive':
@@ -38,7 +38,7 @@ export function caption({ event }: Recorded<GroupEvent>, state: GroupState): Cap
       ];
     case 'store.write.begin':
       return [
-        `A group of ${writes(event.count)}: one append, and one sync for all of them.`,
+        `A group of ${plural(event.count, 'write')}: one append, and one sync for all of them.`,
         waitingCount(state) > event.count
           ? ` ${waitingCount(state) - event.count} have to wait.`
           : '',

@@ -11,6 +11,7 @@ import type {
 import { letterOf, msText, nameOf } from '../../../marks/nodes.ts';
 import type { Caption } from '../../../player/caption.ts';
 import type { ClusterState } from '../../../projections/cluster.ts';
+import { plural } from '../plural.ts';
 import { fileCaption } from './file-captions.ts';
 import { withLetters } from './violation-text.ts';
 
@@ -172,7 +173,7 @@ function ofRaft(event: RaftEvent, node: number): Caption {
       return appendText(event, who);
     case 'raft.truncate':
       return [
-        `${who} removes ${count(event.removed, 'entry', 'entries')} after ${event.lastIndex}: `,
+        `${who} removes ${plural(event.removed, 'entry', 'entries')} after ${event.lastIndex}: `,
         { concept: 'lost' },
         ', because the leader has others there.',
       ];
@@ -197,10 +198,6 @@ function ofRaft(event: RaftEvent, node: number): Caption {
     default:
       return ofMembers(event, who);
   }
-}
-
-function count(n: number, one: string, many: string): string {
-  return n === 1 ? `1 ${one}` : `${n} ${many}`;
 }
 
 function roleText({ role, term, leader, reason }: Of<'raft.role'>, who: string): Caption {
@@ -268,7 +265,7 @@ function appendText({ firstIndex, terms, kinds }: Of<'raft.append'>, who: string
       ? kinds[0] === 'noop'
         ? 'a no-op'
         : 'a configuration'
-      : count(terms.length, 'entry', 'entries');
+      : plural(terms.length, 'entry', 'entries');
   const where = firstIndex === last ? `at ${last}` : `at ${firstIndex} to ${last}`;
   return [
     `${who} has ${what} ${where} in its log, `,
