@@ -139,6 +139,7 @@ const marks = $derived({
           <label>
             <span>{setting.label}</span>
             <select
+              class="control"
               value={run.settings[setting.id]}
               onchange={({ currentTarget }) => run.choose(setting.id, Number(currentTarget.value))}
             >
@@ -151,7 +152,7 @@ const marks = $derived({
         {#if sweep.y && sweep.measures.length > 1}
           <label>
             <span>Shown</span>
-            <select bind:value={shownId}>
+            <select class="control" bind:value={shownId}>
               {#each sweep.measures as measure (measure.id)}
                 <option value={measure.id}>{measure.label}</option>
               {/each}
@@ -201,15 +202,6 @@ const marks = $derived({
     align-items: center;
     gap: var(--space-2);
     color: var(--ink-soft);
-  }
-
-  .choices select {
-    min-height: var(--target);
-    padding: 0 var(--space-3);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    color: var(--ink);
   }
 
   .readout {

@@ -86,6 +86,7 @@ const nameOf = ({ client, kind, value }: EditableCall) =>
           <label>
             get x →
             <select
+              class="control control-mono"
               value={call.value ?? ''}
               aria-label="Answer of {nameOf(call)} at {call.fromMs} ms"
               onchange={({ currentTarget }) =>
@@ -144,16 +145,6 @@ const nameOf = ({ client, kind, value }: EditableCall) =>
     display: inline-flex;
     gap: var(--space-2);
     align-items: center;
-  }
-
-  select {
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    color: var(--ink);
   }
 
   .end {

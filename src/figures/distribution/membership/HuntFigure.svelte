@@ -87,7 +87,7 @@ function show(): void {
   <div class="figure-stage">
     <label>
       <span>The change</span>
-      <select value={step} onchange={({ currentTarget }) => choose(currentTarget.value as StepName)}>
+      <select class="control" value={step} onchange={({ currentTarget }) => choose(currentTarget.value as StepName)}>
         {#each names as name (name)}<option value={name}>{STEPS[name].name}</option>{/each}
       </select>
     </label>
@@ -121,15 +121,6 @@ function show(): void {
     align-items: center;
     gap: var(--space-2);
     color: var(--ink-soft);
-  }
-
-  select {
-    min-height: var(--target);
-    padding: 0 var(--space-3);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    color: var(--ink);
   }
 
   ol {

@@ -138,6 +138,7 @@ const isRunning = (machine: string) => machine === 'up' || machine === 'paused';
     <label>
       <span>Suspect after</span>
       <select
+        class="control control-mono"
         value={now.timeoutTicks / 1000}
         onchange={({ currentTarget }) =>
           act({ do: 'timeout', timeoutTicks: Number(currentTarget.value) * 1000, forTicks: 300_000 })}
@@ -305,16 +306,6 @@ const isRunning = (machine: string) => machine === 'up' || machine === 'paused';
     gap: var(--space-2);
     align-items: center;
     color: var(--ink-soft);
-  }
-
-  .foot select {
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    color: var(--ink);
   }
 
   @container figure (width < 46rem) {

@@ -44,7 +44,7 @@ const others = $derived(STORAGE.filter((node) => node !== range?.node));
 
 <div class="hands">
   <label for="{uid}-key">The range of</label>
-  <select id="{uid}-key" bind:value={wanted}>
+  <select class="control control-mono" id="{uid}-key" bind:value={wanted}>
     {#each keys as key (key)}<option>{key}</option>{/each}
   </select>
   <button
@@ -124,16 +124,6 @@ const others = $derived(STORAGE.filter((node) => node !== range?.node));
     gap: var(--space-2);
     align-items: center;
     margin-block-start: var(--space-3);
-  }
-
-  select {
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    color: var(--ink);
   }
 
   p {

@@ -134,7 +134,7 @@ function change(rule: Partial<Rules>, everyTicks?: number): void {
   {#each shownKnobs as knob (knob.label)}
     <label>
       <span>{knob.label}</span>
-      <select value={knob.value} onchange={({ currentTarget }) => knob.set(Number(currentTarget.value))}>
+      <select class="control control-mono" value={knob.value} onchange={({ currentTarget }) => knob.set(Number(currentTarget.value))}>
         {#each choicesOf(knob) as value (value)}<option {value}>{knob.show(value)}</option>{/each}
       </select>
     </label>
@@ -204,16 +204,6 @@ function change(rule: Partial<Rules>, everyTicks?: number): void {
     align-items: center;
     gap: var(--space-2);
     color: var(--ink-soft);
-  }
-
-  .knobs select {
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    color: var(--ink);
   }
 
   .time {

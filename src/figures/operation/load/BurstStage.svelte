@@ -36,6 +36,7 @@ const queueText = (max: number | null) => (max === null ? 'any number' : String(
     <div class="hands">
       <span class="knob"><label for="{uid}-connections">Connections</label>
       <select
+        class="control"
         id="{uid}-connections"
         value={now.setup.connections}
         onchange={({ currentTarget }) => change({ connections: Number(currentTarget.value) })}
@@ -44,6 +45,7 @@ const queueText = (max: number | null) => (max === null ? 'any number' : String(
       </select></span>
       <span class="knob"><label for="{uid}-queue">May wait for one</label>
       <select
+        class="control"
         id="{uid}-queue"
         value={queueText(now.setup.queueMax)}
         onchange={({ currentTarget }) => change({ queueMax: QUEUES[currentTarget.selectedIndex] ?? null })}
@@ -84,15 +86,6 @@ const queueText = (max: number | null) => (max === null ? 'any number' : String(
     flex-wrap: wrap;
     gap: var(--space-2) var(--space-3);
     align-items: center;
-  }
-
-  select {
-    min-height: var(--target);
-    padding: 0 var(--space-3);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    color: var(--ink);
   }
 
   p {

@@ -132,13 +132,13 @@ function things(count: number): string {
       <div class="hands">
         <label>
           <span class="sr-only">Engine</span>
-          <select value={bug.id} onchange={({ currentTarget }) => choose(currentTarget.value, changed)}>
+          <select class="control" value={bug.id} onchange={({ currentTarget }) => choose(currentTarget.value, changed)}>
             {#each BUGS as { id, name } (id)}<option value={id}>{name}</option>{/each}
           </select>
         </label>
         <label>
           <span>The simulator tries</span>
-          <select bind:value={faults}>
+          <select class="control" bind:value={faults}>
             {#each Object.entries(FAULT_NAMES) as [id, text] (id)}<option value={id}>{text}</option>{/each}
           </select>
         </label>
@@ -208,15 +208,6 @@ function things(count: number): string {
     gap: var(--space-2);
     align-items: center;
     color: var(--ink-soft);
-  }
-
-  select {
-    min-height: var(--target);
-    padding: 0 var(--space-3);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    color: var(--ink);
   }
 
   .status {

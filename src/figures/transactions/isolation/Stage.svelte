@@ -35,7 +35,7 @@ const pick = (story: StoryName) => change({ story, order: STORIES[story].order }
   {#if isGallery}
     <label>
       Anomaly
-      <select value={plan.story} onchange={({ currentTarget }) => pick(currentTarget.value as StoryName)}>
+      <select class="control control-mono" value={plan.story} onchange={({ currentTarget }) => pick(currentTarget.value as StoryName)}>
         {#each STORY_NAMES as name (name)}<option>{name}</option>{/each}
       </select>
     </label>
@@ -43,6 +43,7 @@ const pick = (story: StoryName) => change({ story, order: STORIES[story].order }
   <label>
     Isolation
     <select
+      class="control control-mono"
       value={plan.isolation}
       onchange={({ currentTarget }) => change({ isolation: currentTarget.value as Isolation })}
     >
@@ -70,16 +71,6 @@ const pick = (story: StoryName) => change({ story, order: STORIES[story].order }
     display: flex;
     gap: var(--space-2);
     align-items: center;
-  }
-
-  select {
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    color: var(--ink);
   }
 
   .stage {

@@ -49,6 +49,7 @@ function change(part: Partial<CrowdSetup>): void {
   />
   <label for="{uid}-program">Program</label>
   <select
+    class="control"
     id="{uid}-program"
     value={now.setup.program}
     onchange={({ currentTarget }) => change({ program: currentTarget.value as Program })}
@@ -98,15 +99,6 @@ function change(part: Partial<CrowdSetup>): void {
     min-height: var(--target);
     margin: 0;
     accent-color: var(--accent);
-  }
-
-  select {
-    min-height: var(--target);
-    padding: 0 var(--space-3);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    color: var(--ink);
   }
 
   dl {
@@ -182,7 +174,7 @@ function change(part: Partial<CrowdSetup>): void {
       grid-template-columns: auto minmax(0, 1fr);
     }
 
-    select {
+    select.control {
       width: 100%;
       padding: 0 var(--space-1);
     }

@@ -90,7 +90,7 @@ function ask(event: SubmitEvent): void {
   {#if !fixedKeys}
     <label>
       <span>Keys</span>
-      <select value={keys} onchange={({ currentTarget }) => rebuild({ keys: Number(currentTarget.value) })}>
+      <select class="control control-mono" value={keys} onchange={({ currentTarget }) => rebuild({ keys: Number(currentTarget.value) })}>
         {#each withCurrent(KEYS, keys) as value (value)}<option {value}>{value}</option>{/each}
       </select>
     </label>
@@ -98,6 +98,7 @@ function ask(event: SubmitEvent): void {
   <label>
     <span>Bits for each key</span>
     <select
+      class="control control-mono"
       value={bitsPerKey}
       onchange={({ currentTarget }) => rebuild({ bitsPerKey: Number(currentTarget.value) })}
     >
@@ -108,7 +109,7 @@ function ask(event: SubmitEvent): void {
   </label>
   <form onsubmit={ask}>
     <label for="{uid}-key">Any key</label>
-    <input id="{uid}-key" type="text" maxlength="40" autocomplete="off" spellcheck="false" bind:value={typed} />
+    <input class="control control-mono" id="{uid}-key" type="text" maxlength="40" autocomplete="off" spellcheck="false" bind:value={typed} />
     <button class="action" type="submit">Ask</button>
   </form>
 </div>
@@ -177,17 +178,6 @@ function ask(event: SubmitEvent): void {
     align-items: center;
     gap: var(--space-2);
     color: var(--ink-soft);
-  }
-
-  select,
-  input {
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    color: var(--ink);
   }
 
   input {

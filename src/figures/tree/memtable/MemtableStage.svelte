@@ -48,7 +48,7 @@ const press = (action: MemtableAction) => player.act(action);
 {#if open}
   <form class="knobs" onsubmit={(event) => event.preventDefault()}>
     <label for="{uid}-key">Key</label>
-    <select id="{uid}-key" bind:value={key}>
+    <select class="control control-mono" id="{uid}-key" bind:value={key}>
       {#each KEYS as name (name)}<option value={name}>{name}</option>{/each}
     </select>
     <button class="action" type="button" disabled={cannotWrite !== undefined} title={cannotWrite} onclick={() => press({ do: 'put', key })}>Put</button>
@@ -119,16 +119,6 @@ const press = (action: MemtableAction) => player.act(action);
     margin-bottom: var(--space-3);
     font-size: var(--text-label);
     color: var(--ink-soft);
-  }
-
-  select {
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    color: var(--ink);
   }
 
   .lanes {

@@ -60,19 +60,19 @@ function reopen(change: { cacheBlocks?: number; bitsPerKey?: number }): void {
   <div class="knobs">
     <label>
       <span>Cache, blocks</span>
-      <select value={now.setup.cacheBlocks} onchange={({ currentTarget }) => reopen({ cacheBlocks: Number(currentTarget.value) })}>
+      <select class="control control-mono" value={now.setup.cacheBlocks} onchange={({ currentTarget }) => reopen({ cacheBlocks: Number(currentTarget.value) })}>
         {#each withCurrent(CACHES, now.setup.cacheBlocks) as value (value)}<option {value}>{value}</option>{/each}
       </select>
     </label>
     <label>
       <span>Filter bits</span>
-      <select value={now.setup.bitsPerKey} onchange={({ currentTarget }) => reopen({ bitsPerKey: Number(currentTarget.value) })}>
+      <select class="control control-mono" value={now.setup.bitsPerKey} onchange={({ currentTarget }) => reopen({ bitsPerKey: Number(currentTarget.value) })}>
         {#each withCurrent(BITS, now.setup.bitsPerKey) as value (value)}<option {value}>{value}</option>{/each}
       </select>
     </label>
     <form onsubmit={ask}>
       <label for="{uid}-key">Any key</label>
-      <input id="{uid}-key" type="text" maxlength="24" pattern="[ -~]+" placeholder="order 017" autocomplete="off" spellcheck="false" autocapitalize="off" bind:value={typed} />
+      <input class="control control-mono" id="{uid}-key" type="text" maxlength="24" pattern="[ -~]+" placeholder="order 017" autocomplete="off" spellcheck="false" autocapitalize="off" bind:value={typed} />
       <button class="action" type="submit" disabled={now.floors.tables.length === 0}>Get</button>
     </form>
   </div>
@@ -140,17 +140,6 @@ function reopen(change: { cacheBlocks?: number; bitsPerKey?: number }): void {
     gap: var(--space-2);
     font-size: var(--text-label);
     color: var(--ink-soft);
-  }
-
-  select,
-  input {
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    color: var(--ink);
   }
 
   input {

@@ -64,6 +64,7 @@ const links = $derived(
           <fieldset>
             <legend>Level {level}</legend>
             <select
+              class="control control-mono"
               aria-label="Level {level}: whose link changes"
               value={from ?? ''}
               onchange={({ currentTarget }) => set(level, { from: currentTarget.value })}
@@ -76,6 +77,7 @@ const links = $derived(
             <span>{from === NOTHING ? 'changes' : `leads to ${COMING.name}, and ${COMING.name} leads to`}</span>
             {#if from !== NOTHING}
               <select
+                class="control control-mono"
                 aria-label="Level {level}: where the new node leads"
                 value={answers[level]?.to ?? ''}
                 onchange={({ currentTarget }) => set(level, { to: currentTarget.value })}
@@ -121,15 +123,5 @@ const links = $derived(
     min-width: 4.2rem;
     padding: 0;
     color: var(--ink-soft);
-  }
-
-  select {
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    color: var(--ink);
   }
 </style>
