@@ -54,14 +54,14 @@ import { bloom, reachOnePercent } from '../src/figures/tree/bloom/scenario.ts';
 import { blocks } from '../src/figures/tree/bloom/tables.ts';
 import { oneTree } from '../src/figures/tree/compaction/one-tree.ts';
 import { beatThePicker } from '../src/figures/tree/compaction/picker-scenario.ts';
-import { keeper } from '../src/figures/tree/compaction/retention-scenario.ts';
+import { retention } from '../src/figures/tree/compaction/retention-scenario.ts';
 import { compaction } from '../src/figures/tree/compaction/scenario.ts';
 import { damage } from '../src/figures/tree/manifest/damage.ts';
 import { betweenSteps, manifest } from '../src/figures/tree/manifest/scenario.ts';
 import { probeOrder } from '../src/figures/tree/memtable/probe.ts';
 import { memtable } from '../src/figures/tree/memtable/scenario.ts';
 import { countReads } from '../src/figures/tree/read-path/check.ts';
-import { race } from '../src/figures/tree/read-path/merge-scenario.ts';
+import { mergeScan } from '../src/figures/tree/read-path/merge-scenario.ts';
 import { blockCache, readPath } from '../src/figures/tree/read-path/scenario.ts';
 import { cost } from '../src/figures/tree/skip-list/cost-scenario.ts';
 import { skipList } from '../src/figures/tree/skip-list/scenario.ts';
@@ -109,7 +109,7 @@ export const scenarios: readonly AnyScenario[] = [
   forgetful,
   groupCommit,
   hashTable,
-  keeper,
+  retention,
   bench,
   byHand,
   breakLease,
@@ -124,7 +124,7 @@ export const scenarios: readonly AnyScenario[] = [
   order,
   probeOrder,
   promise,
-  race,
+  mergeScan,
   reachOnePercent,
   readPath,
   realLog,

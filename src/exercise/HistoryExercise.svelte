@@ -14,14 +14,14 @@ import { Player } from '../player/player.svelte.ts';
 import type { AnyAction, AnyEvent, Scenario } from '../player/scenario.ts';
 import { type Check, captionOf } from './check.ts';
 import Exercise from './Exercise.svelte';
-import type { HistoryMade } from './history.ts';
+import type { HistoryResult } from './history.ts';
 
 interface Props {
   id: string;
   label: string;
   title: string;
   scenario: Scenario<W, A, S, E>;
-  check: Check<HistoryMade<A, S, E>>;
+  check: Check<HistoryResult<A, S, E>>;
   children?: Snippet | undefined;
   /** The figure. It must use this player and have its own ID. */
   arena: Snippet<[player: Player<W, A, S, E>]>;
@@ -34,7 +34,7 @@ let { scenario, check, children, arena: arenaOf, solution, ...frame }: Props = $
 // svelte-ignore state_referenced_locally (a figure keeps its scenario)
 const player = new Player(scenario);
 let stage: HTMLElement;
-let exercise: ReturnType<typeof Exercise<HistoryMade<A, S, E>>>;
+let exercise: ReturnType<typeof Exercise<HistoryResult<A, S, E>>>;
 /** A run that the reader did not produce. */
 let given: Run<A, E> | undefined;
 let judged: Run<A, E> | undefined;

@@ -52,7 +52,7 @@ async function taken(file: File): Promise<string> {
   return 'The progress in the file is added to what was here.';
 }
 
-async function ask(open: boolean): Promise<void> {
+async function setConfirming(open: boolean): Promise<void> {
   asking = open;
   await tick();
   root.querySelector<HTMLElement>(open ? '[data-keep]' : '[data-forget]')?.focus();
@@ -61,7 +61,7 @@ async function ask(open: boolean): Promise<void> {
 function forget(): void {
   progress.forget();
   said = 'Forgotten.';
-  void ask(false);
+  void setConfirming(false);
 }
 
 function countText(exercises: number): string {
@@ -108,10 +108,10 @@ function summary(): string {
     {#if asking}
       <span class="asked" role="group" aria-label="Forget everything?">
         <button class="action" type="button" data-kind="fault" onclick={forget}>Forget everything</button>
-        <button class="action" type="button" data-keep onclick={() => ask(false)}>Keep it</button>
+        <button class="action" type="button" data-keep onclick={() => setConfirming(false)}>Keep it</button>
       </span>
     {:else}
-      <button class="action" type="button" data-forget disabled={!ready || empty} onclick={() => ask(true)}
+      <button class="action" type="button" data-forget disabled={!ready || empty} onclick={() => setConfirming(true)}
         >Start over</button
       >
     {/if}

@@ -4,7 +4,7 @@ import { Fold, type Recorded } from '../../engine/index.ts';
 import { type History, type RunError, run, scriptOf } from '../player/history.ts';
 import type { AnyAction, AnyEvent, Scenario } from '../player/scenario.ts';
 
-export interface HistoryMade<A extends AnyAction, S, E extends AnyEvent> {
+export interface HistoryResult<A extends AnyAction, S, E extends AnyEvent> {
   readonly history: History<A>;
   readonly entries: readonly Recorded<E>[];
   /** The state after the last event. */
@@ -17,7 +17,7 @@ export interface HistoryMade<A extends AnyAction, S, E extends AnyEvent> {
 export function madeBy<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
   actions: readonly A[],
-): HistoryMade<A, S, E> {
+): HistoryResult<A, S, E> {
   const { entries, history, error } = run(scenario, { ...scriptOf(scenario), actions });
   const { initial, project } = scenario;
   return { history, entries, state: new Fold(initial, project, entries).at(entries.length), error };

@@ -16,22 +16,22 @@ export interface TextStorage {
 }
 
 /** `here only` means that progress is lost when the page is closed. */
-export type Kept = 'kept' | 'here only' | 'newer site';
+export type SaveStatus = 'kept' | 'here only' | 'newer site';
 
-export class ProgressKeeper {
+export class ProgressStorage {
   /** May throw: if storage is blocked, merely accessing `localStorage` throws. */
   readonly #open: () => TextStorage;
   /** The in-memory progress, which is ahead of storage while `#unsaved` is set. */
   #known: Progress = NO_PROGRESS;
   #unsaved = false;
-  #kept: Kept = 'kept';
+  #kept: SaveStatus = 'kept';
 
   constructor(open: () => TextStorage) {
     this.#open = open;
   }
 
   /** The outcome of the last read or write. */
-  get kept(): Kept {
+  get kept(): SaveStatus {
     return this.#kept;
   }
 

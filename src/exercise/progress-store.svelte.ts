@@ -11,19 +11,19 @@ import {
   withDraft,
   withHints,
 } from './progress.ts';
-import { type Kept, ProgressKeeper } from './progress-keeper.ts';
+import { ProgressStorage, type SaveStatus } from './progress-keeper.ts';
 import { PROGRESS_EVENT, PROGRESS_KEY } from './progress-key.ts';
 
 class ProgressStore {
-  readonly #keeper = new ProgressKeeper(() => localStorage);
+  readonly #storage = new ProgressStorage(() => localStorage);
   #progress: Progress = $state.raw(NO_PROGRESS);
-  #kept: Kept = $state('kept');
+  #kept: SaveStatus = $state('kept');
   #loaded = false;
 
   get all(): Progress {
     return this.#progress;
   }
-  get kept(): Kept {
+  get kept(): SaveStatus {
     return this.#kept;
   }
   of(id: string) {
@@ -34,9 +34,9 @@ class ProgressStore {
   load(): void {
     if (this.#loaded) return;
     this.#loaded = true;
-    this.#show(this.#keeper.read());
+    this.#show(this.#storage.read());
     addEventListener('storage', ({ key }) => {
-      if (key === PROGRESS_KEY) this.#show(this.#keeper.read());
+      if (key === PROGRESS_KEY) this.#show(this.#storage.read());
     });
   }
 
@@ -56,16 +56,16 @@ class ProgressStore {
     this.#change((before) => merged(before, progress));
   }
   forget(): void {
-    this.#show(this.#keeper.forget());
+    this.#show(this.#storage.forget());
   }
 
   #change(change: (progress: Progress) => Progress): void {
-    this.#show(this.#keeper.change(change));
+    this.#show(this.#storage.change(change));
   }
 
   #show(progress: Progress): void {
     this.#progress = progress;
-    this.#kept = this.#keeper.kept;
+    this.#kept = this.#storage.kept;
     document.dispatchEvent(new Event(PROGRESS_EVENT));
   }
 }

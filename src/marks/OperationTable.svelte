@@ -12,7 +12,7 @@ let { operations, shown = 6 }: Props = $props();
 
 const rows = $derived(operations.slice(-shown).reverse());
 
-function told({ outcome, value, result }: OperationView): string {
+function outcomeText({ outcome, value, result }: OperationView): string {
   if (outcome === 'open') return 'no answer yet';
   if (outcome === 'unknown') return 'gave up: it may have happened';
   if (outcome === 'failed') return 'it had no effect';
@@ -34,7 +34,7 @@ function told({ outcome, value, result }: OperationView): string {
         <td class="mono">{letterOf(one.client)}</td>
         <td class="mono">{operationText(one)}</td>
         <td class="mono">{one.attempts.map(({ to }) => letterOf(to)).join(' ')}</td>
-        <td>{told(one)}</td>
+        <td>{outcomeText(one)}</td>
         <td class="mono"
           >{one.returnedAtTicks === undefined ? '' : msText(one.returnedAtTicks - one.invokedAtTicks)}</td
         >

@@ -17,7 +17,7 @@ import {
   chordsOf,
   groupsOf,
   type Point,
-  partedBy,
+  partitionByLine,
   placeMessage,
   placeNodes,
   progressOf,
@@ -106,7 +106,7 @@ function endCut(): void {
   cutFrom = undefined;
   cutTo = undefined;
   if (!from || !to || Math.hypot(to.x - from.x, to.y - from.y) < WALL_PX_MIN) return;
-  const groups = partedBy(places, servers, from, to);
+  const groups = partitionByLine(places, servers, from, to);
   if (groups) onpartition?.(groups);
 }
 </script>

@@ -166,7 +166,7 @@ export function wallOf(
 }
 
 /** Returns the groups on either side of a drawn line, or undefined if it separates no servers. */
-export function partedBy(
+export function partitionByLine(
   places: Places,
   servers: readonly number[],
   from: Point,

@@ -4,7 +4,7 @@
 // It is also shown in place of an uncached page when the browser is offline.
 import { onDestroy, onMount } from 'svelte';
 import { ask, connect } from './client.ts';
-import type { Question, ShelfState } from './messages.ts';
+import type { OfflineCacheState, OfflineRequest } from './messages.ts';
 
 interface Props {
   /** URL of the page that contains this component. */
@@ -21,7 +21,7 @@ const FAILURES: Record<string, string> = {
 const NO_CONNECTION = 'The connection was lost. What was saved stays: go on when it is back.';
 
 let worker: ServiceWorker | undefined;
-let shelf: ShelfState | undefined = $state.raw();
+let shelf: OfflineCacheState | undefined = $state.raw();
 let refused = $state(false);
 let elsewhere = $state(false);
 let saving = $state(false);
@@ -36,7 +36,7 @@ onMount(async () => {
   elsewhere = location.pathname !== home;
   try {
     worker = await connect();
-    await tell({ ask: 'shelf' });
+    await sendAndUpdate({ ask: 'shelf' });
   } catch {
     refused = true;
   }
@@ -46,7 +46,7 @@ onDestroy(() => {
 });
 
 /** Sends a request to the service worker. Returns false on failure. */
-async function tell(question: Question): Promise<boolean> {
+async function sendAndUpdate(question: OfflineRequest): Promise<boolean> {
   const { shelf: state, failed } = await ask(worker!, question);
   if (state) shelf = state;
   if (failed) said = FAILURES[failed] ?? NO_CONNECTION;
@@ -57,12 +57,13 @@ async function save(): Promise<void> {
   said = '';
   saving = true;
   wantedBytes = shelf!.missingBytes;
-  while (saving && !isWhole) if (!(await tell({ ask: 'keep', part: shelf!.missing[0]! }))) break;
+  while (saving && !isWhole)
+    if (!(await sendAndUpdate({ ask: 'keep', part: shelf!.missing[0]! }))) break;
   saving = false;
 }
 
 async function forget(): Promise<void> {
-  await tell({ ask: 'forget' });
+  await sendAndUpdate({ ask: 'forget' });
   said = 'Removed. Your databases are untouched.';
 }
 

@@ -1,6 +1,6 @@
 // The page's client for the service worker: registers the worker and sends it requests.
 
-import type { Answer, Question } from './messages.ts';
+import type { OfflineRequest, OfflineResponse } from './messages.ts';
 
 const base = import.meta.env.BASE_URL.replace(/\/*$/, '/');
 
@@ -20,7 +20,7 @@ export async function connect(): Promise<ServiceWorker> {
   return worker;
 }
 
-export function ask(worker: ServiceWorker, question: Question): Promise<Answer> {
+export function ask(worker: ServiceWorker, question: OfflineRequest): Promise<OfflineResponse> {
   return new Promise((resolve) => {
     const { port1, port2 } = new MessageChannel();
     port1.onmessage = ({ data }) => {
@@ -32,7 +32,7 @@ export function ask(worker: ServiceWorker, question: Question): Promise<Answer> 
 }
 
 /** Removes a worker left by a preview of the built site on the development server's port. */
-export async function removeLeftOver(): Promise<void> {
+export async function removeStaleWorker(): Promise<void> {
   const registration = await navigator.serviceWorker?.getRegistration();
   await registration?.unregister();
 }

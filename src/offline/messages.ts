@@ -1,6 +1,6 @@
 // The protocol between a page and the service worker: one response per request, on its own port.
 
-export type Question =
+export type OfflineRequest =
   /** A page has opened. `edition` is its edition tag. */
   | { readonly ask: 'reading'; readonly edition: string }
   | { readonly ask: 'shelf' }
@@ -9,7 +9,7 @@ export type Question =
   | { readonly ask: 'forget' };
 
 /** The state of this browser's offline cache. */
-export interface ShelfState {
+export interface OfflineCacheState {
   readonly pages: readonly { readonly path: string; readonly title: string }[];
   readonly pagesOfBook: number;
   /** Names of the parts that are not fully cached. */
@@ -17,8 +17,8 @@ export interface ShelfState {
   readonly missingBytes: number;
 }
 
-export interface Answer {
-  readonly shelf?: ShelfState;
+export interface OfflineResponse {
+  readonly shelf?: OfflineCacheState;
   /** For 'reading': whether the page belongs to this worker's edition. */
   readonly isCurrent?: boolean;
   /** The name of the error, if the request failed. */

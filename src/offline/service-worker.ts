@@ -9,8 +9,8 @@
 // its own version of everything the reader had. Until then, the old worker serves the old cache.
 
 import type { Edition } from './edition.ts';
-import type { Answer, Question } from './messages.ts';
-import { Shelf } from './shelf.ts';
+import type { OfflineRequest, OfflineResponse } from './messages.ts';
+import { OfflineCache } from './shelf.ts';
 
 declare const EDITION: Edition; // injected by integration.mjs
 
@@ -23,17 +23,23 @@ interface Worker {
     matchAll(options: object): Promise<readonly Client[]>;
   };
   skipWaiting(): Promise<void>;
-  addEventListener(type: 'install' | 'activate', listener: (event: Lasting) => void): void;
-  addEventListener(type: 'fetch', listener: (event: Fetching) => void): void;
-  addEventListener(type: 'message', listener: (event: Lasting & MessageEvent) => void): void;
+  addEventListener(
+    type: 'install' | 'activate',
+    listener: (event: ExtendableEventLike) => void,
+  ): void;
+  addEventListener(type: 'fetch', listener: (event: FetchEventLike) => void): void;
+  addEventListener(
+    type: 'message',
+    listener: (event: ExtendableEventLike & MessageEvent) => void,
+  ): void;
 }
 interface Client {
   readonly url: string;
 }
-interface Lasting {
+interface ExtendableEventLike {
   waitUntil(work: Promise<unknown>): void;
 }
-interface Fetching {
+interface FetchEventLike {
   readonly request: Request;
   respondWith(response: Promise<Response>): void;
 }
@@ -41,12 +47,12 @@ interface Fetching {
 /** Network timeout for a page that has a cached copy. */
 const PAGE_WAIT_MS = 3000;
 /** The page that lists the cache's contents. It is served offline in place of an uncached page. */
-const SHELF_PAGE = 'start/offline/';
+const OFFLINE_PAGE = 'start/offline/';
 const ENGINE = 'ferrisdb.js';
 
 const worker = globalThis as unknown as Worker;
 const { base, engine, files } = EDITION;
-const shelf = new Shelf(EDITION);
+const shelf = new OfflineCache(EDITION);
 const paths = new Set(files.map(({ path }) => path));
 /** The edition tag of each page, by path. */
 const marks = new Map(files.flatMap(({ path, mark }) => (mark ? [[path, mark]] : [])));
@@ -55,7 +61,7 @@ worker.addEventListener('install', (event) => {
   const install = async () => {
     const open = await worker.clients.matchAll({ includeUncontrolled: true, type: 'window' });
     const pages = open.flatMap(({ url }) => pageAt(url) ?? []);
-    await shelf.renew([SHELF_PAGE, ...pages]);
+    await shelf.renew([OFFLINE_PAGE, ...pages]);
     await worker.skipWaiting();
   };
   event.waitUntil(install());
@@ -76,9 +82,11 @@ worker.addEventListener('fetch', (event) => {
 
 worker.addEventListener('message', (event) => {
   const [port] = event.ports;
-  const reply = (answer: Answer) => port?.postMessage(answer);
+  const reply = (answer: OfflineResponse) => port?.postMessage(answer);
   const fail = (error: Error) => reply({ failed: error.name });
-  event.waitUntil(answerTo(event.data, (event.source as unknown as Client).url).then(reply, fail));
+  event.waitUntil(
+    handleRequest(event.data, (event.source as unknown as Client).url).then(reply, fail),
+  );
 });
 
 /** Returns the path relative to the base, or undefined for a URL outside the site. */
@@ -103,7 +111,7 @@ async function page(request: Request): Promise<Response> {
   const kept = name === undefined ? undefined : await shelf.find(name);
   if (kept) return kept;
   return online.catch(async (error) => {
-    const instead = await shelf.find(SHELF_PAGE);
+    const instead = await shelf.find(OFFLINE_PAGE);
     if (instead) return instead;
     throw error;
   });
@@ -117,7 +125,7 @@ const sameEngine = () =>
     headers: { 'Content-Type': 'text/javascript' },
   });
 
-async function answerTo(question: Question, from: string): Promise<Answer> {
+async function handleRequest(question: OfflineRequest, from: string): Promise<OfflineResponse> {
   switch (question.ask) {
     case 'reading': {
       const name = pageAt(from);

@@ -7,7 +7,7 @@
 // No other site storage is touched: databases are in OPFS and IndexedDB.
 
 import type { BookFile, Edition } from './edition.ts';
-import type { ShelfState } from './messages.ts';
+import type { OfflineCacheState } from './messages.ts';
 
 const FETCHES_AT_ONCE = 6;
 /** Ignores the `Vary` header, which is irrelevant for these files. */
@@ -15,7 +15,7 @@ const ANY: CacheQueryOptions = { ignoreVary: true };
 /** A marker entry. If present, the next edition is also downloaded in full. */
 const WHOLE = 'whole-book';
 
-export class Shelf {
+export class OfflineCache {
   private readonly edition: Edition;
   private readonly family: string;
   private readonly name: string;
@@ -49,10 +49,10 @@ export class Shelf {
       .map((place) => files[place]!)
       .filter(({ path }) => !here.has(path))
       .values();
-    const fetchOn = async () => {
+    const fetchQueued = async () => {
       for (const file of queue) await cache.put(base + file.path, await this.copyOf(file));
     };
-    await Promise.all(Array.from({ length: FETCHES_AT_ONCE }, fetchOn));
+    await Promise.all(Array.from({ length: FETCHES_AT_ONCE }, fetchQueued));
     if ((await this.state()).missing.length === 0) await cache.put(base + WHOLE, new Response());
   }
 
@@ -65,7 +65,7 @@ export class Shelf {
     await this.keep(wanted.has(WHOLE) ? names : names.filter((name) => wanted.has(name)));
   }
 
-  async state(): Promise<ShelfState> {
+  async state(): Promise<OfflineCacheState> {
     const { files, parts } = this.edition;
     const here = await this.pathsIn(this.name);
     const isHere = (place: number) => here.has(files[place]!.path);

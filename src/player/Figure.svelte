@@ -11,7 +11,7 @@ export interface Lens<W, A extends AnyAction, S, E extends AnyEvent> {
 }
 
 /** Props that an exercise passes to reuse a page's figure with its own player and identity. */
-export interface Brought<P> {
+export interface FigureOverrides<P> {
   readonly player?: P;
   readonly id?: string;
   readonly question?: string;

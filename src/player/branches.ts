@@ -46,7 +46,7 @@ export function currentBranch<A extends AnyAction>(branches: Branches<A>): Branc
 }
 
 /** The scenario methods needed to fork: labeling an action and cutting one short. */
-interface Verbs<A> {
+interface ForkHooks<A> {
   label(action: A): string;
   shorten?(action: A, events: number): A | undefined;
 }
@@ -57,7 +57,7 @@ export function fork<A extends AnyAction, E extends AnyEvent>(
   run: Run<A, E>,
   cursor: number,
   action: A,
-  verbs: Verbs<A>,
+  verbs: ForkHooks<A>,
 ): Branches<A> {
   const from = currentBranch(branches);
   const actions = actionsAt(run, cursor, action, verbs.shorten);
@@ -77,7 +77,7 @@ export function fork<A extends AnyAction, E extends AnyEvent>(
 }
 
 /** Like `fork`, but stays on the branch. Used to interrupt an action that is still playing. */
-export function goOn<A extends AnyAction, E extends AnyEvent>(
+export function continueBranch<A extends AnyAction, E extends AnyEvent>(
   branches: Branches<A>,
   run: Run<A, E>,
   cursor: number,
@@ -93,7 +93,7 @@ export function goOn<A extends AnyAction, E extends AnyEvent>(
 function nameOf<A extends AnyAction>(
   actions: readonly A[],
   cursor: number,
-  { label }: Verbs<A>,
+  { label }: ForkHooks<A>,
 ): string {
   const last = actions.at(-1) as A;
   const cutShort = isCut(last) && (last as Cut).after !== undefined ? actions.at(-2) : undefined;

@@ -63,13 +63,13 @@ const use: ClientDirective = (load, _options, island) => {
 
   const startAhead = () =>
     fetchScripts().then(
-      () => whenSeen(island, () => void whenIdle().then(() => start())),
+      () => whenVisible(island, () => void whenIdle().then(() => start())),
       () => {}, // a failed prefetch is not an error
     );
 
   for (const sign of SIGNS) island.addEventListener(sign, start, { passive: true });
-  if (keepsProgress()) whenSeen(island, () => void start());
-  else if (!savesData()) void reading.then(() => whenSeen(island, startAhead, NEAR));
+  if (keepsProgress()) whenVisible(island, () => void start());
+  else if (!savesData()) void reading.then(() => whenVisible(island, startAhead, NEAR));
   const startIfLinked = () => isLinked(island) && start();
   addEventListener('hashchange', startIfLinked);
   startIfLinked();
@@ -103,7 +103,7 @@ function isLinked(island: HTMLElement): boolean {
 }
 
 /** Observes the island's children, because the island itself has no layout box. */
-function whenSeen(island: HTMLElement, start: () => void, rootMargin = '0px'): void {
+function whenVisible(island: HTMLElement, start: () => void, rootMargin = '0px'): void {
   const watch = new IntersectionObserver(
     (entries) => {
       if (!entries.some(({ isIntersecting }) => isIntersecting)) return;

@@ -33,7 +33,7 @@ function followMoved(id: string): void {
 }
 
 /** Handles a click on a link to the current URL, for which the browser fires no `hashchange`. */
-function followAgain({ target }: MouseEvent): void {
+function followSameLink({ target }: MouseEvent): void {
   const link =
     target instanceof Element ? target.closest<HTMLAnchorElement>('a[href*="#f="]') : null;
   if (link?.href !== location.href) return;
@@ -41,34 +41,36 @@ function followAgain({ target }: MouseEvent): void {
 }
 
 /** Returns the pressed control and its island, if the island has not hydrated yet. */
-function early(target: EventTarget | null): { pressed: HTMLElement; island: Element } | undefined {
+function unhydratedControl(
+  target: EventTarget | null,
+): { pressed: HTMLElement; island: Element } | undefined {
   const pressed = target instanceof Element ? target.closest<HTMLElement>('button, label') : null;
   const island = pressed?.closest('astro-island[ssr]');
   return pressed && island ? { pressed, island } : undefined;
 }
 
 /** Shows immediate feedback for a press that cannot be handled yet. */
-function showTaken({ target }: Event): void {
-  const { pressed, island } = early(target) ?? {};
+function showPending({ target }: Event): void {
+  const { pressed, island } = unhydratedControl(target) ?? {};
   if (!pressed) return;
   pressed.dataset.taken = '';
   const done = () => delete pressed.dataset.taken;
   island?.addEventListener('astro:hydrate', done, { once: true });
-  addEventListener('pointercancel', () => kept.has(pressed) || done(), { once: true }); // a scroll
+  addEventListener('pointercancel', () => queued.has(pressed) || done(), { once: true }); // a scroll
 }
 
-const kept = new WeakSet<HTMLElement>();
+const queued = new WeakSet<HTMLElement>();
 
 /** Queues a click on a figure that is still loading, and replays it after hydration. */
-function keepPress(event: MouseEvent): void {
-  const { pressed, island } = early(event.target) ?? {};
+function queueClick(event: MouseEvent): void {
+  const { pressed, island } = unhydratedControl(event.target) ?? {};
   if (!pressed) return;
   event.preventDefault();
   event.stopPropagation();
-  showTaken(event);
+  showPending(event);
   // A second click on Play while nothing moves yet must not be replayed as Pause.
-  if (kept.has(pressed) && pressed.dataset.control === 'play') return;
-  kept.add(pressed);
+  if (queued.has(pressed) && pressed.dataset.control === 'play') return;
+  queued.add(pressed);
   const press = () => setTimeout(() => pressed.click());
   island?.addEventListener('astro:hydrate', press, { once: true });
 }
@@ -79,7 +81,7 @@ function distancePx(figure: HTMLElement, y: number): number {
   return Math.max(top - y, y - bottom, 0);
 }
 
-function light(word: EventTarget | null, lit: boolean): void {
+function highlight(word: EventTarget | null, lit: boolean): void {
   const concept =
     word instanceof HTMLElement && word.closest<HTMLElement>('.concept[data-concept]');
   if (!concept || concept.closest('[data-figure]')) return;
@@ -92,19 +94,19 @@ function light(word: EventTarget | null, lit: boolean): void {
 }
 
 /** Makes overflowing tables and code blocks focusable, so the keyboard can scroll them. */
-function reachScrollable(): void {
+function makeScrollableFocusable(): void {
   for (const box of document.querySelectorAll<HTMLElement>('main :is(table, pre)'))
     if (box.scrollWidth > box.clientWidth && !box.hasAttribute('tabindex')) box.tabIndex = 0;
 }
 
 scrollToShared();
-reachScrollable();
-addEventListener('resize', reachScrollable);
+makeScrollableFocusable();
+addEventListener('resize', makeScrollableFocusable);
 addEventListener('hashchange', scrollToShared);
-document.addEventListener('pointerdown', showTaken, { passive: true });
-document.addEventListener('click', keepPress, true);
-document.addEventListener('click', followAgain);
+document.addEventListener('pointerdown', showPending, { passive: true });
+document.addEventListener('click', queueClick, true);
+document.addEventListener('click', followSameLink);
 for (const type of ['pointerover', 'focusin'])
-  document.addEventListener(type, (e) => light(e.target, true));
+  document.addEventListener(type, (e) => highlight(e.target, true));
 for (const type of ['pointerout', 'focusout'])
-  document.addEventListener(type, (e) => light(e.target, false));
+  document.addEventListener(type, (e) => highlight(e.target, false));

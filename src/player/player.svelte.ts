@@ -340,7 +340,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
     if (this.#t < 1) this.#t = ease((nowMs - this.#tweenFromMs) / TWEEN_MS);
     if (!this.#playing) return;
     const { ticksPerMs } = this.scenario;
-    if (ticksPerMs) this.#goOn(nowMs, ticksPerMs);
+    if (ticksPerMs) this.#advanceClock(nowMs, ticksPerMs);
     else if (nowMs < this.#dueMs) return;
     else {
       this.#dueMs = nowMs + this.#dwellMs / this.#speed;
@@ -350,7 +350,7 @@ export class Player<W, A extends AnyAction, S, E extends AnyEvent> {
   }
 
   /** Advances virtual time, and applies all events that become due. */
-  #goOn(nowMs: number, ticksPerMs: number): void {
+  #advanceClock(nowMs: number, ticksPerMs: number): void {
     const elapsedMs = Math.min(nowMs - this.#frameMs, FRAME_MS_MAX);
     this.#frameMs = nowMs;
     this.#clockTicks += elapsedMs * ticksPerMs * this.#speed;

@@ -10,12 +10,12 @@
 //
 // In each case, the new action starts on the next frame.
 
-import { type Branches, fork, goOn } from './branches.ts';
+import { type Branches, continueBranch, fork } from './branches.ts';
 import { isCut, type Run } from './history.ts';
 import type { AnyAction, AnyEvent, Scenario } from './scenario.ts';
 
 /** The player's state at the time of the press. */
-export interface Standing<S> {
+export interface PlaybackState<S> {
   readonly cursor: number;
   /** Cursor position at which the last press took effect, or 0 once the reader has moved. */
   readonly taken: number;
@@ -23,7 +23,7 @@ export interface Standing<S> {
   stateAt(cursor: number): S;
 }
 
-export interface Pressed<A extends AnyAction> {
+export interface PressResult<A extends AnyAction> {
   /** Cursor position in the old run at which the action is applied. */
   readonly at: number;
   /** Absent if the action is unavailable. */
@@ -34,18 +34,18 @@ export function press<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
   branches: Branches<A>,
   run: Run<A, E>,
-  { cursor, taken, isPlaying, stateAt }: Standing<S>,
+  { cursor, taken, isPlaying, stateAt }: PlaybackState<S>,
   action: A,
-): Pressed<A> {
-  const isUnderWay = isPlaying && taken > 0;
-  const waits = isUnderWay && !isCut(action) && !scenario.atOnce?.(action);
+): PressResult<A> {
+  const isInProgress = isPlaying && taken > 0;
+  const waits = isInProgress && !isCut(action) && !scenario.atOnce?.(action);
   const shown = Math.max(cursor, taken);
   const isInside = isCut(action) || scenario.shorten !== undefined;
   const at = waits ? run.entries.length : isInside ? shown : endOfAction(run, shown);
   const state = stateAt(at);
   if (whyEnded(scenario, run, at, state) || isRefused(scenario, state, action)) return { at };
-  return isUnderWay && !isCut(action)
-    ? { at, branches: goOn(branches, run, at, action, scenario.shorten) }
+  return isInProgress && !isCut(action)
+    ? { at, branches: continueBranch(branches, run, at, action, scenario.shorten) }
     : { at, branches: fork(branches, run, at, action, scenario) };
 }
 

@@ -239,7 +239,7 @@ function raftEvent(
   );
   const terms = projectTerms(state.terms, event, id, nowTicks);
   const told = terms === state.terms ? after : { ...after, terms };
-  return event.type === 'raft.append' ? withAsked(told, event, id, nowTicks) : told;
+  return event.type === 'raft.append' ? withRequestLabels(told, event, id, nowTicks) : told;
 }
 
 function projectTerms(
@@ -290,7 +290,7 @@ function applied(node: NodeView, index: number, stateHash: number): NodeView {
 }
 
 /** Labels new entries with the request, which a leader appends in the step that received it. */
-function withAsked(
+function withRequestLabels(
   state: ClusterState,
   { firstIndex, terms, kinds }: Extract<RaftEvent, { type: 'raft.append' }>,
   id: number,

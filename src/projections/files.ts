@@ -73,7 +73,7 @@ export function projectFiles(
     case 'disk.rot':
       return change(state, event.file, (file) => rot(file, event.offset, event.after));
     case 'power.cut':
-      return { ...state, power: 'off', files: state.files.filter(isThere), namesAsked: [] };
+      return { ...state, power: 'off', files: state.files.filter(isPresent), namesAsked: [] };
     case 'power.file':
       return powerFile(state, event, index);
     case 'power.restored':
@@ -121,7 +121,7 @@ export function conceptAt(
 }
 
 const end = ({ offset, size }: { offset: number; size: number }) => offset + size;
-const isThere = ({ named }: FileState) => named === 'durable' || named === 'volatile';
+const isPresent = ({ named }: FileState) => named === 'durable' || named === 'volatile';
 const settleName = (file: FileState): FileState =>
   file.named === 'volatile' ? { ...file, named: 'durable' } : file;
 
@@ -131,7 +131,9 @@ function unsureNames(state: FilesState): string[] {
 
 /** Updates the file that currently has this name. */
 function change(state: FilesState, name: string, how: (file: FileState) => FileState): FilesState {
-  const files = state.files.map((file) => (file.name === name && isThere(file) ? how(file) : file));
+  const files = state.files.map((file) =>
+    file.name === name && isPresent(file) ? how(file) : file,
+  );
   return { ...state, files };
 }
 
@@ -211,7 +213,7 @@ function rot(file: FileState, offset: number, after: number): FileState {
 function powerFile(state: FilesState, event: EventOf<'power.file'>, index: number): FilesState {
   if (event.outcome === 'vanished') return change(state, event.file, vanish);
   if (event.outcome === 'kept') return change(state, event.file, (file) => survive(file, event));
-  return bringBack(state, event, index);
+  return restoreFile(state, event, index);
 }
 
 function vanish(file: FileState): FileState {
@@ -220,7 +222,7 @@ function vanish(file: FileState): FileState {
 }
 
 /** Restores a deleted file, or an earlier file with the same name. */
-function bringBack(
+function restoreFile(
   state: FilesState,
   { file: name, tail }: EventOf<'power.file'>,
   index: number,

@@ -225,11 +225,11 @@ function lastWrite(
 /** Fails all pending writes after a store error. Whether they reached the log is unknown. */
 function refused(writes: readonly WriteState[]): readonly WriteState[] {
   return writes.map((write) =>
-    isUnderWay(write) ? { ...write, stage: 'refused' as const } : write,
+    isInFlight(write) ? { ...write, stage: 'refused' as const } : write,
   );
 }
 
-function isUnderWay({ stage }: WriteState): boolean {
+function isInFlight({ stage }: WriteState): boolean {
   return stage === 'asked' || stage === 'logged' || stage === 'inserted';
 }
 
@@ -273,7 +273,7 @@ function inserted(state: StoreState, event: EventOf<'memtable.insert'>): StoreSt
 
 function powerCut(state: StoreState): StoreState {
   const writes = state.writes.map((write) =>
-    isUnderWay(write) ? { ...write, stage: 'cut short' as const } : write,
+    isInFlight(write) ? { ...write, stage: 'cut short' as const } : write,
   );
   return { ...state, phase: 'off', writes, memtable: [], frozen: [], lastSequence: 0 };
 }

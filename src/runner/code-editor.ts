@@ -107,14 +107,15 @@ export class CodeEditor {
   }
 }
 
-function extensions({ label, describedBy, names, ...told }: EditorSetup): Extension {
+function extensions({ label, describedBy, names, ...callbacks }: EditorSetup): Extension {
   const listener = EditorView.updateListener.of(({ docChanged, selectionSet, state }) => {
     const code = state.doc.toString();
-    if (docChanged) told.onchange(code);
-    if (docChanged || selectionSet) told.onname(nameAt(names, code, state.selection.main.head));
+    if (docChanged) callbacks.onchange(code);
+    if (docChanged || selectionSet)
+      callbacks.onname(nameAt(names, code, state.selection.main.head));
   });
   return [
-    Prec.highest(keymap.of(runKeys(told.onrun))),
+    Prec.highest(keymap.of(runKeys(callbacks.onrun))),
     tabWhileTyping(),
     keymap.of([...defaultKeymap, ...historyKeymap, ...searchKeymap]),
     history(),

@@ -28,7 +28,7 @@ export async function judgeCode(
     }
     post({ kind: 'end' });
   } catch (thrown) {
-    post({ kind: 'broken', ...told(thrown) });
+    post({ kind: 'broken', ...describeError(thrown) });
   }
 }
 
@@ -40,12 +40,12 @@ async function runCase({ title, run }: Case, program: Program): Promise<CaseResu
     if (typeof wrong === 'string') return { title, passed: false, say: shortened(wrong) };
     return { title, passed: false, ...wrong, say: shortened(wrong.say) };
   } catch (thrown) {
-    const { message, ...where } = told(thrown);
+    const { message, ...where } = describeError(thrown);
     return { title, passed: false, say: message, ...where };
   }
 }
 
-function told(thrown: unknown): { message: string; line?: number } {
+function describeError(thrown: unknown): { message: string; line?: number } {
   const line = lineOf(thrown);
   return { message: thrownText(thrown), ...(line !== undefined && { line }) };
 }

@@ -89,8 +89,8 @@ class Rounds {
   /** The limit for this call, which is lowered if iterations are slow. */
   #countMax = ROUNDS_MAX;
   /** The count at which the limits are next checked. */
-  #nextLook = ROUNDS_TIMED;
-  #firstLookMs = 0;
+  #nextCheck = ROUNDS_TIMED;
+  #firstCheckMs = 0;
   #watched = new Map<number, number>();
   error: ProgramError | undefined;
 
@@ -99,23 +99,23 @@ class Rounds {
     if (this.error) this.#roundsMax = ROUNDS_MAX_LATER;
     this.#countMax = this.#roundsMax;
     this.#count = 0;
-    this.#nextLook = ROUNDS_TIMED;
+    this.#nextCheck = ROUNDS_TIMED;
     this.error = undefined;
   }
 
   readonly count: CountRound = (line) => {
-    if (++this.#count > this.#nextLook) this.#look(line);
+    if (++this.#count > this.#nextCheck) this.#checkLimits(line);
   };
 
-  #look(line: number): void {
+  #checkLimits(line: number): void {
     if (this.#count > this.#countMax) {
       this.#watch(line);
       return;
     }
     const nowMs = performance.now();
-    if (this.#nextLook === ROUNDS_TIMED) this.#firstLookMs = nowMs;
-    if (nowMs - this.#firstLookMs > CALL_MS_MAX) this.#countMax = this.#nextLook;
-    else this.#nextLook = Math.min(this.#nextLook + ROUNDS_TIMED, this.#countMax);
+    if (this.#nextCheck === ROUNDS_TIMED) this.#firstCheckMs = nowMs;
+    if (nowMs - this.#firstCheckMs > CALL_MS_MAX) this.#countMax = this.#nextCheck;
+    else this.#nextCheck = Math.min(this.#nextCheck + ROUNDS_TIMED, this.#countMax);
   }
 
   /** After sampling, throws on every iteration, so that a `catch` cannot keep a loop alive. */

@@ -46,7 +46,7 @@ class CodeRun {
   #end!: (report: CodeReport) => void;
   #worker: Worker | undefined;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  #underWay = '';
+  #currentCase = '';
 
   constructor(
     start: () => Worker,
@@ -61,7 +61,7 @@ class CodeRun {
     this.#onbegin = onbegin;
     this.#oncase = oncase;
     signal?.addEventListener('abort', () =>
-      this.#finish({ kind: 'cancelled', message: this.#underWay }),
+      this.#finish({ kind: 'cancelled', message: this.#currentCase }),
     );
     this.#parser.catch(() => this.#fail('A part of this page could not be loaded.'));
     try {
@@ -73,15 +73,15 @@ class CodeRun {
 
   #listen(worker: Worker): void {
     this.#worker = worker;
-    worker.onmessage = ({ data }: MessageEvent<CodeMessage>) => this.#hear(data);
+    worker.onmessage = ({ data }: MessageEvent<CodeMessage>) => this.#onMessage(data);
     worker.onerror = ({ message }) => this.#fail(message || 'The worker could not be loaded.');
-    this.#within(BOOT_MS_MAX, () => this.#fail('The worker did not start.'));
+    this.#setDeadline(BOOT_MS_MAX, () => this.#fail('The worker did not start.'));
   }
 
-  #hear(message: CodeMessage): void {
+  #onMessage(message: CodeMessage): void {
     if (message.kind === 'ready') void this.#send(message.functionName);
     if (message.kind === 'begin') {
-      this.#underWay = message.title;
+      this.#currentCase = message.title;
       this.#onbegin(message.title);
     }
     if (message.kind === 'case') {
@@ -97,13 +97,13 @@ class CodeRun {
     if (parser === undefined || this.#worker === undefined) return; // the run has already ended
     const written = parser.programText(this.#code, functionName);
     if ('message' in written) return this.#finish({ kind: 'broken', ...written });
-    this.#within(this.#limitMs, () =>
-      this.#finish({ kind: 'stopped', message: this.#underWay, limitMs: this.#limitMs }),
+    this.#setDeadline(this.#limitMs, () =>
+      this.#finish({ kind: 'stopped', message: this.#currentCase, limitMs: this.#limitMs }),
     );
     this.#worker?.postMessage(written.text);
   }
 
-  #within(ms: number, late: () => void): void {
+  #setDeadline(ms: number, late: () => void): void {
     clearTimeout(this.#timer);
     this.#timer = setTimeout(late, ms);
   }

@@ -28,11 +28,11 @@ import { validation } from '../figures/transactions/serializable/scenario.ts';
 import { both } from '../figures/tree/b-tree/scenario.ts';
 import { bloom } from '../figures/tree/bloom/scenario.ts';
 import { blocks } from '../figures/tree/bloom/tables.ts';
-import { keeper } from '../figures/tree/compaction/retention-scenario.ts';
+import { retention } from '../figures/tree/compaction/retention-scenario.ts';
 import { damage } from '../figures/tree/manifest/damage.ts';
 import { manifest } from '../figures/tree/manifest/scenario.ts';
 import { memtable } from '../figures/tree/memtable/scenario.ts';
-import { race } from '../figures/tree/read-path/merge-scenario.ts';
+import { mergeScan } from '../figures/tree/read-path/merge-scenario.ts';
 import { blockCache, readPath } from '../figures/tree/read-path/scenario.ts';
 import { skipList } from '../figures/tree/skip-list/scenario.ts';
 import { threads } from '../figures/tree/skip-list/threads-scenario.ts';
@@ -52,9 +52,9 @@ export const FIGURES: Readonly<Record<string, readonly AnyScenario[]>> = {
   'tree/table': [tableLookup],
   'tree/bloom-and-compression': [bloom],
   'tree/compressed-blocks': [blocks],
-  'tree/read-path': [readPath, race],
+  'tree/read-path': [readPath, mergeScan],
   'tree/block-cache': [blockCache],
-  'tree/compaction': [keeper],
+  'tree/compaction': [retention],
   'tree/manifest': [manifest, damage],
   'tree/b-tree': [both],
   'transactions/mvcc': [asOf, bloat],

@@ -32,7 +32,7 @@ const LIMIT_MS = 60_000;
 
 const before = $derived(number - 1);
 const gains = $derived(workshopSteps[before]?.gains);
-const keeper = new Versions();
+const versionStore = new Versions();
 let versions: readonly Version[] = $state.raw([]);
 let kept = $state(true);
 /** The reader's code that passed the previous step. */
@@ -50,12 +50,12 @@ onMount(refresh);
 
 /** Reloads the versions, because another tab may have added some. */
 async function refresh(): Promise<void> {
-  versions = await keeper.all();
-  kept = keeper.kept;
+  versions = await versionStore.all();
+  kept = versionStore.kept;
 }
 
 async function keep(code: string, outcome: Outcome): Promise<void> {
-  await keeper.add({ step: number, code, outcome, atMs: Date.now() });
+  await versionStore.add({ step: number, code, outcome, atMs: Date.now() });
   await refresh();
 }
 

@@ -29,7 +29,7 @@ const DATABASE = 'ferrisdb-workshop';
 
 export class Versions {
   /** Versions that could not be stored. */
-  #here: readonly Version[] = [];
+  #inMemory: readonly Version[] = [];
   #database: Promise<IDBPDatabase<Schema>> | undefined;
   #kept = true;
 
@@ -41,7 +41,7 @@ export class Versions {
   /** Returns all versions, newest first. */
   async all(): Promise<readonly Version[]> {
     const stored = await this.#attempt((database) => database.getAll('versions'));
-    return [...(stored ?? []), ...this.#here].sort((a, b) => b.atMs - a.atMs);
+    return [...(stored ?? []), ...this.#inMemory].sort((a, b) => b.atMs - a.atMs);
   }
 
   async add(version: Version): Promise<void> {
@@ -59,7 +59,7 @@ export class Versions {
     });
     if (added) return;
     this.#kept = false;
-    if (this.#here.at(-1)?.code !== version.code) this.#here = [...this.#here, version];
+    if (this.#inMemory.at(-1)?.code !== version.code) this.#inMemory = [...this.#inMemory, version];
   }
 
   async #attempt<T>(use: (database: IDBPDatabase<Schema>) => Promise<T>): Promise<T | undefined> {

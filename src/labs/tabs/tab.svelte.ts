@@ -32,9 +32,9 @@ class Tab {
   async start(): Promise<void> {
     if (this.phase !== 'out') return;
     const missing = missingHere();
-    if (missing !== undefined) return this.#say(missing, true);
+    if (missing !== undefined) return this.#setStatus(missing, true);
     const run = ++this.#runs;
-    this.#say('');
+    this.#setStatus('');
     this.phase = 'starts';
     history.replaceState(history.state, '', SERVING);
     this.#channel = new BroadcastChannel('ferrisdb:tabs:orders');
@@ -134,10 +134,10 @@ class Tab {
     this.report = undefined;
     this.slot = 0;
     history.replaceState(history.state, '', location.pathname + location.search);
-    this.#say(said, failed);
+    this.#setStatus(said, failed);
   }
 
-  #say(said: string, failed = false): void {
+  #setStatus(said: string, failed = false): void {
     this.said = said;
     this.failed = failed;
   }

@@ -34,7 +34,7 @@ class Bench {
   /** Opens the database if necessary, and starts the workload. */
   async start(): Promise<void> {
     const fault = validateLoad(this.load);
-    if (fault !== undefined) return this.#say(fault, true);
+    if (fault !== undefined) return this.#setStatus(fault, true);
     if (this.phase !== 'open') await this.open();
     if (this.phase === 'open' && (await this.#try('startLoad', this.load)))
       this.loadState = 'running';
@@ -42,13 +42,13 @@ class Bench {
 
   async open(): Promise<void> {
     this.phase = 'opening';
-    this.#say('Opening …');
+    this.#setStatus('Opening …');
     const calm = matchMedia('(prefers-reduced-motion: reduce)').matches;
     this.#link = new HostLink(
       (reading) => this.#read(reading),
       (why) => {
         this.loadState = 'none';
-        this.#say(`The load has ended. ${why}`, true);
+        this.#setStatus(`The load has ended. ${why}`, true);
       },
     );
     const { opening, tuning } = this;
@@ -84,7 +84,9 @@ class Bench {
     const { written, recovered, openMs } = crashed.body;
     this.#isOpen(crashed.body, 'Crashed and open again');
     const counts = `Writes: ${number(written)}. Recovered: ${number(recovered)}. Lost: ${number(written - recovered)}.`;
-    this.#say(`The store was killed. Opening it again took ${openMs.toFixed(1)} ms. ${counts}`);
+    this.#setStatus(
+      `The store was killed. Opening it again took ${openMs.toFixed(1)} ms. ${counts}`,
+    );
   }
 
   /** Reopens the database, to apply options that are read only when it opens. */
@@ -113,8 +115,8 @@ class Bench {
   async setLoad(load: LoadSettings): Promise<void> {
     this.load = load;
     const fault = validateLoad(load);
-    if (fault !== undefined) this.#say(fault, true);
-    else if (this.failed) this.#say('');
+    if (fault !== undefined) this.#setStatus(fault, true);
+    else if (this.failed) this.#setStatus('');
     if (fault === undefined && this.loadState !== 'none') await this.#try('changeLoad', load);
   }
 
@@ -123,7 +125,7 @@ class Bench {
     const beganMs = performance.now();
     if (await this.#try(call, undefined, doing)) {
       const tookMs = Math.round(performance.now() - beganMs);
-      this.#say(`${done} It took ${number(tookMs)} ms.`);
+      this.#setStatus(`${done} It took ${number(tookMs)} ms.`);
     }
   }
 
@@ -133,7 +135,7 @@ class Bench {
 
   async verify(): Promise<void> {
     const verified = await this.#try('verify', undefined, 'verifying');
-    if (verified !== undefined) this.#say(verdictOf(verified.body), !verified.body.sound);
+    if (verified !== undefined) this.#setStatus(verdictOf(verified.body), !verified.body.sound);
   }
 
   /** Creates a backup or export in the worker, and downloads it. */
@@ -144,7 +146,7 @@ class Bench {
     const link = Object.assign(document.createElement('a'), { href: url, download: fileName });
     link.click();
     setTimeout(() => URL.revokeObjectURL(url), 60_000);
-    this.#say(`${fileName} has ${number(made.body.size)} bytes.`);
+    this.#setStatus(`${fileName} has ${number(made.body.size)} bytes.`);
   }
 
   /** Suspends all work while the page is hidden. */
@@ -163,7 +165,7 @@ class Bench {
     this.tuning = opened.tuning;
     const { records, openMs } = opened;
     const found = records === 0 ? '' : ` ${number(records)} records came back from the log.`;
-    this.#say(`${how}, in ${openMs.toFixed(1)} ms.${found}`);
+    this.#setStatus(`${how}, in ${openMs.toFixed(1)} ms.${found}`);
   }
 
   #gone(said?: string): void {
@@ -171,7 +173,7 @@ class Bench {
     this.#link = undefined;
     this.phase = 'closed';
     this.loadState = 'none';
-    if (said !== undefined) this.#say(said);
+    if (said !== undefined) this.#setStatus(said);
   }
 
   #read(reading: Reading): void {
@@ -179,7 +181,7 @@ class Bench {
     this.reading = reading;
   }
 
-  #say(said: string, failed = false): void {
+  #setStatus(said: string, failed = false): void {
     this.said = said;
     this.failed = failed;
   }
@@ -195,7 +197,7 @@ class Bench {
     try {
       return { body: await this.#link.call(call, $state.snapshot(body) as Calls[N]['request']) };
     } catch (error) {
-      this.#say((error as Error).message, true);
+      this.#setStatus((error as Error).message, true);
       return undefined;
     } finally {
       this.doing = '';

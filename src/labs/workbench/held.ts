@@ -3,11 +3,11 @@
 
 import type { Database, DatabaseSnapshot } from '../../../engine/index.ts';
 
-type Standing = AsyncIterator<unknown, unknown>;
+type OpenScan = AsyncIterator<unknown, unknown>;
 
 export class Held {
   #snapshots: DatabaseSnapshot<'bytes'>[] = [];
-  #scans: Standing[] = [];
+  #scans: OpenScan[] = [];
 
   get snapshots(): number {
     return this.#snapshots.length;

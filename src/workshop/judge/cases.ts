@@ -2,7 +2,7 @@
 
 import type { Case, Failure, Program } from '../../runner/harness.ts';
 import type { RunEntry } from '../../runner/recorded-run.ts';
-import type { Call, Life, Luck, Run } from './lives.ts';
+import type { Call, Lifetime, Run, SurvivalPolicy } from './lives.ts';
 import { type Fault, play, type Rules } from './play.ts';
 import { shortened } from './shorten.ts';
 
@@ -54,7 +54,7 @@ function formOf(fault: Fault | undefined): string | undefined {
 
 /** Returns a run that restarts the program after each call. */
 export function restarted(...calls: readonly Call[]): Run {
-  const lives: Life[] = calls.map((call) => ({ calls: [call], ending: { do: 'exit' } }));
+  const lives: Lifetime[] = calls.map((call) => ({ calls: [call], ending: { do: 'exit' } }));
   return [...lives, { calls: [] }];
 }
 
@@ -63,16 +63,17 @@ export function straight(...calls: readonly Call[]): Run {
   return [{ calls }];
 }
 
-const LUCKS: readonly Luck[] = ['worst', 'best', 'end', 1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
+const POLICIES: readonly SurvivalPolicy[] = ['worst', 'best', 'end', 1, 2, 3, 4, 5, 6, 7, 8, 9, 10];
 /** Fewer crash outcomes for the second power cut, because the first already covers most cases. */
-const LUCKS_LATER: readonly Luck[] = ['worst', 'best', 1, 2, 3];
+const POLICIES_LATER: readonly SurvivalPolicy[] = ['worst', 'best', 1, 2, 3];
 
-const LUCKS_BRIEF: ReadonlySet<Luck> = new Set(['worst', 'best', 'end', 6]);
+const POLICIES_BRIEF: ReadonlySet<SurvivalPolicy> = new Set(['worst', 'best', 'end', 6]);
 
 /** Samples the runs. Among the numeric seeds, 6 catches most of the common mistakes. */
 export function* briefly(runs: Iterable<Run>): Generator<Run> {
   for (const run of runs)
-    if (run.every(({ ending }) => ending?.do !== 'cut' || LUCKS_BRIEF.has(ending.luck))) yield run;
+    if (run.every(({ ending }) => ending?.do !== 'cut' || POLICIES_BRIEF.has(ending.luck)))
+      yield run;
 }
 
 /**
@@ -86,19 +87,19 @@ export function* cutEverywhere(
   calls: readonly Call[],
   later: readonly Call[] = [],
 ): Generator<Run> {
-  const cut = (atChange: number, luck: Luck) => ({ do: 'cut', atChange, luck }) as const;
+  const cut = (atChange: number, luck: SurvivalPolicy) => ({ do: 'cut', atChange, luck }) as const;
   const changes = changesIn(program, rules, [{ calls }]);
   for (let atChange = 1; atChange <= changes + 1; atChange++)
-    for (const luck of LUCKS)
+    for (const luck of POLICIES)
       yield [
         { calls, ending: cut(atChange, luck) },
         { calls: later, ending: cut(0, luck) },
         { calls: [] },
       ];
-  const whole: Life = { calls, ending: cut(0, 'worst') };
+  const whole: Lifetime = { calls, ending: cut(0, 'worst') };
   const changesLater = changesIn(program, rules, [whole, { calls: later }]);
   for (let atChange = 1; atChange <= changesLater; atChange++)
-    for (const luck of LUCKS_LATER)
+    for (const luck of POLICIES_LATER)
       yield [whole, { calls: later, ending: cut(atChange, luck) }, { calls: [] }];
 }
 

@@ -24,7 +24,7 @@ export function costsAtMost(title: string, ...costs: readonly Cost[]): Case {
   const run = (_open: unknown, program: Program): string | undefined => {
     for (const cost of costs) {
       const bytes = measured(program, cost);
-      if (bytes > cost.bytesMax) return tooMuch(cost, bytes);
+      if (bytes > cost.bytesMax) return overBudgetText(cost, bytes);
     }
     return undefined;
   };
@@ -50,7 +50,7 @@ export function measured(program: Program, { call, writes, before, warm }: Cost)
   return bytes;
 }
 
-function tooMuch({ call, writes, before, bytesMax, hint }: Cost, bytes: number): string {
+function overBudgetText({ call, writes, before, bytesMax, hint }: Cost, bytes: number): string {
   const [found, allowed] = [bytes, bytesMax].map((count) => count.toLocaleString('en-US'));
   const after = `After ${countsText(before)}`;
   const enough = `${allowed} are enough${hint ? `: ${hint}` : ''}.`;

@@ -29,21 +29,21 @@ export type Call =
  * The unsynced data that survives a power cut: none (`worst`), all (`best`), only the end of each
  * file (`end`), or a random selection from a numeric seed.
  */
-export type Luck = 'worst' | 'best' | 'end' | number;
+export type SurvivalPolicy = 'worst' | 'best' | 'end' | number;
 
 /** The end of a life: a process exit that leaves the disk intact, or a power cut. */
 export type Ending =
   | { readonly do: 'exit' }
   /** Cuts at the `atChange`-th disk operation, or after the last call if there are fewer. */
-  | { readonly do: 'cut'; readonly atChange: number; readonly luck: Luck };
+  | { readonly do: 'cut'; readonly atChange: number; readonly luck: SurvivalPolicy };
 
-export interface Life {
+export interface Lifetime {
   readonly calls: readonly Call[];
   /** Absent for the last life. */
   readonly ending?: Ending;
 }
 
-export type Run = readonly Life[];
+export type Run = readonly Lifetime[];
 
 /** Formats a call as source code: `put("ada", "5")`. */
 export function callText(call: Call): string {

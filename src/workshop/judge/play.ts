@@ -20,11 +20,18 @@ import { type Program, ProgramError } from '../../runner/harness.ts';
 import { lineOf } from '../../runner/program.ts';
 import type { RunEntry } from '../../runner/recorded-run.ts';
 import { afterEnding, throwsText } from './context.ts';
-import { type Call, callText, type Ending, type Life, type Luck, type Run } from './lives.ts';
-import { ReaderStore, type Returned, Senseless, Wrong } from './reader-store.ts';
+import {
+  type Call,
+  callText,
+  type Ending,
+  type Lifetime,
+  type Run,
+  type SurvivalPolicy,
+} from './lives.ts';
+import { InvalidRunError, ReaderStore, type Returned, WrongBehaviorError } from './reader-store.ts';
 import { wrongReturn } from './returned.ts';
 import { Sessions } from './sessions.ts';
-import { type Cut, isSynced, whatIsLeft } from './survivors.ts';
+import { type Cut, describeSurvivors, isSynced } from './survivors.ts';
 import { Timeline } from './timeline.ts';
 
 /** The guarantees required of the store. */
@@ -53,23 +60,23 @@ export interface Fault {
   readonly isEndless?: boolean;
 }
 
-/** Executes a run and returns its failure, if any. `hear` receives every event. */
+/** Executes a run and returns its failure, if any. `onEntry` receives every event. */
 export function play(
   program: Program,
   run: Run,
   rules: Rules,
-  hear?: (entry: RunEntry) => void,
+  onEntry?: (entry: RunEntry) => void,
 ): Fault | undefined {
-  const machine = new Machine(program, rules, hear, seedOf(run[0]?.ending));
+  const machine = new Machine(program, rules, onEntry, seedOf(run[0]?.ending));
   try {
     for (const life of run) machine.live(life);
     return undefined;
   } catch (thrown) {
-    if (thrown instanceof Senseless) return undefined;
-    if (!(thrown instanceof Wrong)) throw thrown;
+    if (thrown instanceof InvalidRunError) return undefined;
+    if (!(thrown instanceof WrongBehaviorError)) throw thrown;
     const line = lineOf(thrown.cause);
     const where = line === undefined ? {} : { line };
-    hear?.({ ...where, event: { type: 'program.wrong', say: thrown.message } });
+    onEntry?.({ ...where, event: { type: 'program.wrong', say: thrown.message } });
     return { ...where, say: thrown.message, isEndless: thrown.cause instanceof ProgramError };
   }
 }
@@ -77,7 +84,7 @@ export function play(
 class Machine {
   readonly #program: Program;
   readonly #rules: Rules;
-  readonly #hear: ((entry: RunEntry) => void) | undefined;
+  readonly #onEntry: ((entry: RunEntry) => void) | undefined;
   readonly #timeline = new Timeline();
   #disk: FaultyFiles;
   #store: ReaderStore | undefined;
@@ -97,13 +104,13 @@ class Machine {
   constructor(
     program: Program,
     rules: Rules,
-    hear: ((entry: RunEntry) => void) | undefined,
+    onEntry: ((entry: RunEntry) => void) | undefined,
     seed: number,
   ) {
     this.#program = program;
     this.#rules = rules;
-    this.#hear = hear;
-    const trace = hear && ((event: EngineEvent) => this.#tell(event));
+    this.#onEntry = onEntry;
+    const trace = onEntry && ((event: EngineEvent) => this.#recordEvent(event));
     this.#disk = new FaultyFiles({
       random: new Random(seed),
       trace,
@@ -111,7 +118,7 @@ class Machine {
     });
   }
 
-  live({ calls, ending }: Life): void {
+  live({ calls, ending }: Lifetime): void {
     this.#wasSynced = true;
     if (ending?.do === 'cut' && ending.atChange > 0) this.#disk.cutAtCall(ending.atChange);
     this.#open();
@@ -121,19 +128,19 @@ class Machine {
       if (!this.#disk.isDead) this.#wasSynced = isSynced(this.#disk);
     }
     if (ending) this.#end(ending);
-    else if (calls.length > 0) this.#askEverything();
+    else if (calls.length > 0) this.#checkAllKeys();
   }
 
-  #askEverything(): void {
+  #checkAllKeys(): void {
     for (const key of this.#timeline.keys) this.#call({ do: 'get', key });
     if (this.#rules.scans) this.#call({ do: 'scan' });
   }
 
   #open(): void {
     this.#isOpening = true;
-    const trace = this.#hear && ((event: EngineEvent) => this.#tell(event));
+    const trace = this.#onEntry && ((event: EngineEvent) => this.#recordEvent(event));
     const files = trace ? tracedFiles(this.#disk, trace) : this.#disk;
-    this.#hear?.({ event: { type: 'program.start' } });
+    this.#onEntry?.({ event: { type: 'program.start' } });
     this.#sessions = new Sessions(this.#timeline);
     this.#attempt(undefined, () => {
       this.#store = new ReaderStore(this.#program, files);
@@ -143,7 +150,7 @@ class Machine {
     this.#isOpening = false;
   }
 
-  #when(): string {
+  #failureContext(): string {
     return this.#isOpening ? afterEnding(this.#ended) : '';
   }
 
@@ -151,13 +158,14 @@ class Machine {
   #readEverything(): void {
     const { keys, now } = this.#timeline;
     const found = new Map(
-      keys.map((key) => [key, this.#ask({ do: 'get', key }) as string | undefined]),
+      keys.map((key) => [key, this.#invoke({ do: 'get', key }) as string | undefined]),
     );
     if (this.#disk.isDead) return; // a store may write during a read
     const version = this.#timeline.match(found, this.#survivedSince, now);
     if (version === undefined)
-      throw new Wrong(
-        this.#when() + whatIsLeft(this.#timeline, found, this.#survivedSince, this.#cut),
+      throw new WrongBehaviorError(
+        this.#failureContext() +
+          describeSurvivors(this.#timeline, found, this.#survivedSince, this.#cut),
       );
     this.#timeline.forgetAfter(version);
     this.#survivedSince = version;
@@ -166,17 +174,20 @@ class Machine {
 
   #call(call: Call): void {
     const expected = this.#sessions.begin(call);
-    const returned = this.#ask(call);
+    const returned = this.#invoke(call);
     if (!this.#disk.isDead) {
       const say = wrongReturn(call, returned, expected);
-      if (say) throw new Wrong(this.#when() + say + this.#sessions.hint(call, returned));
+      if (say)
+        throw new WrongBehaviorError(
+          this.#failureContext() + say + this.#sessions.hint(call, returned),
+        );
       this.#sessions.end(call, returned);
       if (this.#rules.promise === 'synced') this.#survivedSince = this.#timeline.now;
     }
   }
 
   /** Makes one call to the reader's store, and records its start and result. */
-  #ask(call: Call): Returned {
+  #invoke(call: Call): Returned {
     let returned: Returned;
     this.#attempt(call, () => {
       returned = this.#store?.call(call);
@@ -187,14 +198,17 @@ class Machine {
   /** Calls `act`. An exception from the reader's code is a failure, unless the power was cut. */
   #attempt(call: Call | undefined, act: () => void): void {
     const name = () => (call ? callText(call) : 'open(files)'); // formatted only when recording
-    this.#hear?.({ event: { type: 'program.call', call: name() } });
+    this.#onEntry?.({ event: { type: 'program.call', call: name() } });
     try {
       act();
     } catch (thrown) {
-      const isOwn = thrown instanceof Wrong || thrown instanceof Senseless;
+      const isOwn = thrown instanceof WrongBehaviorError || thrown instanceof InvalidRunError;
       if (this.#disk.isDead && (isOwn || !(thrown instanceof ProgramError))) return;
       if (isOwn) throw thrown;
-      throw new Wrong(this.#when() + throwsText(name(), thrown, this.#ended), thrown);
+      throw new WrongBehaviorError(
+        this.#failureContext() + throwsText(name(), thrown, this.#ended),
+        thrown,
+      );
     }
   }
 
@@ -211,10 +225,10 @@ class Machine {
     }
   }
 
-  #tell(event: EngineEvent): void {
+  #recordEvent(event: EngineEvent): void {
     if (++this.#events > EVENTS_MAX) return;
     const line = this.#program.line();
-    this.#hear?.({ event, ...(line !== undefined && { line }) });
+    this.#onEntry?.({ event, ...(line !== undefined && { line }) });
   }
 }
 
@@ -227,7 +241,7 @@ function seedOf(ending: Ending | undefined): number {
   return typeof ending.luck === 'number' ? ending.luck : SEED_UNDONE;
 }
 
-function restartOf(luck: Luck): RestartOptions {
+function restartOf(luck: SurvivalPolicy): RestartOptions {
   if (luck === 'worst') return { policy: 'lose-all' };
   if (luck === 'best') return { policy: 'keep-all' };
   return luck === 'end' ? { policy: onlyTheEnd() } : { random: new Random(luck) };

@@ -8,7 +8,7 @@ import { checkedFiles } from './checked-files.ts';
 import { argumentsOf, type Call, callText } from './lives.ts';
 
 /** Incorrect behavior of the reader's store, with a message for the reader. */
-export class Wrong extends ProgramError {
+export class WrongBehaviorError extends ProgramError {
   constructor(message: string, cause?: unknown) {
     super(message);
     this.cause = cause;
@@ -16,7 +16,7 @@ export class Wrong extends ProgramError {
 }
 
 /** An invalid run, which uses a snapshot that was never taken. Only shrinking produces these. */
-export class Senseless extends Error {}
+export class InvalidRunError extends Error {}
 
 export type Entry = readonly [key: string, value: string];
 export type Returned = string | undefined | boolean | readonly Entry[];
@@ -38,13 +38,14 @@ export class ReaderStore {
   call(call: Call): Returned {
     const on = ('on' in call && call.on) || '';
     const object = this.#objects.get(on);
-    if (!object) throw new Senseless(on);
+    if (!object) throw new InvalidRunError(on);
     const method = object[call.do];
     const where = on === '' ? 'The store that open returns' : `What ${on} is`;
-    if (typeof method !== 'function') throw new Wrong(`${where} has no function ${call.do}.`);
+    if (typeof method !== 'function')
+      throw new WrongBehaviorError(`${where} has no function ${call.do}.`);
     return this.#program.call(() => {
       const returned = (method as Answer).apply(object, [...argumentsOf(call)]);
-      if (returned instanceof Promise) throw new Wrong(promiseText(callText(call)));
+      if (returned instanceof Promise) throw new WrongBehaviorError(promiseText(callText(call)));
       if ('as' in call) this.#objects.set(call.as, methodsOf(returned, callText(call)));
       return returnedBy(call, returned); // a generator runs here, within the loop limit
     });
@@ -52,9 +53,11 @@ export class ReaderStore {
 }
 
 function methodsOf(returned: unknown, call: string): Methods {
-  if (returned instanceof Promise) throw new Wrong(promiseText(call));
+  if (returned instanceof Promise) throw new WrongBehaviorError(promiseText(call));
   if (typeof returned === 'object' && returned !== null) return returned as Methods;
-  throw new Wrong(`${call} returns ${shown(returned)}, not an object with the functions.`);
+  throw new WrongBehaviorError(
+    `${call} returns ${shown(returned)}, not an object with the functions.`,
+  );
 }
 
 function promiseText(call: string): string {
@@ -66,25 +69,29 @@ function returnedBy(call: Call, returned: unknown): Returned {
   if (call.do === 'scan') return entriesOf(call, returned);
   if (call.do !== 'commit') return undefined;
   if (typeof returned === 'boolean') return returned;
-  throw new Wrong(`${callText(call)} returns ${shown(returned)}, not true or false.`);
+  throw new WrongBehaviorError(`${callText(call)} returns ${shown(returned)}, not true or false.`);
 }
 
 function textOf(call: Call, returned: unknown): string | undefined {
   if (returned === undefined || returned === null) return undefined;
   if (typeof returned === 'string') return returned;
-  throw new Wrong(`${callText(call)} returns ${shown(returned)}, not text or undefined.`);
+  throw new WrongBehaviorError(
+    `${callText(call)} returns ${shown(returned)}, not text or undefined.`,
+  );
 }
 
 /** Accepts any iterable of pairs, or of objects with `key` and `value`. */
 function entriesOf(call: Call, returned: unknown): Entry[] {
   const list = listOf(returned);
   if (!list)
-    throw new Wrong(`${callText(call)} returns ${shown(returned)}, not a list of entries.`);
+    throw new WrongBehaviorError(
+      `${callText(call)} returns ${shown(returned)}, not a list of entries.`,
+    );
   return list.map((entry) => {
     const { key, value } = (entry ?? {}) as { key?: unknown; value?: unknown };
     const [k, v] = Array.isArray(entry) ? entry : [key, value];
     if (typeof k === 'string' && typeof v === 'string') return [k, v];
-    throw new Wrong(
+    throw new WrongBehaviorError(
       `${callText(call)} returns ${shown(entry)} among its entries, not [key, value].`,
     );
   });

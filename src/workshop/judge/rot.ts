@@ -25,7 +25,7 @@ export function damaged(title: string, calls: readonly Call[]): Case {
     for (const place of placesOf(disk)) {
       const copy = disk.restart({ policy: 'keep-all' });
       damage(copy, place);
-      const wrong = aboutDamage(place, () => invented(program, copy, calls));
+      const wrong = withDamageContext(place, () => findPhantomValue(program, copy, calls));
       if (wrong) return recorded(program, calls, place, wrong);
     }
     return undefined;
@@ -43,13 +43,13 @@ function damage(disk: FaultyFiles, { file, bit }: Place): void {
 }
 
 /** A returned value that was never written to that key. */
-interface Invented {
+interface PhantomValue {
   readonly get: Call;
   readonly value: string;
 }
 
 /** Adds the position of the damage to the error for an infinite loop. */
-function aboutDamage<T>(place: Place, act: () => T): T {
+function withDamageContext<T>(place: Place, act: () => T): T {
   try {
     return act();
   } catch (thrown) {
@@ -62,23 +62,23 @@ const whereText = ({ file, bit }: Place) =>
   `Byte ${bit >> 3} of the file ${shown(file)} is damaged.`;
 
 /** Looks for a value that was never written. Throwing is an acceptable response to damage. */
-function invented(
+function findPhantomValue(
   program: Program,
   disk: FaultyFiles,
   calls: readonly Call[],
-): Invented | undefined {
+): PhantomValue | undefined {
   const puts = calls.filter((call): call is Put => call.do === 'put');
-  const store = orThrown(() => new ReaderStore(program, disk));
+  const store = undefinedIfThrown(() => new ReaderStore(program, disk));
   for (const key of new Set(puts.map((call) => call.key))) {
     const get: Call = { do: 'get', key };
-    const value = orThrown(() => store?.call(get) as string | undefined);
+    const value = undefinedIfThrown(() => store?.call(get) as string | undefined);
     if (value !== undefined && !puts.some((put) => put.key === key && put.value === value))
       return { get, value };
   }
   return undefined;
 }
 
-function orThrown<T>(act: () => T): T | undefined {
+function undefinedIfThrown<T>(act: () => T): T | undefined {
   try {
     return act();
   } catch (thrown) {
@@ -92,27 +92,27 @@ function recorded(
   program: Program,
   calls: readonly Call[],
   place: Place,
-  { get, value }: Invented,
+  { get, value }: PhantomValue,
 ): Failure {
   const run: RunEntry[] = [];
-  const hear = (event: RunEntry['event']) => {
+  const record = (event: RunEntry['event']) => {
     const line = program.line();
     run.push({ event, ...(line !== undefined && { line }) });
   };
   const play = (disk: FaultyFiles, asked: readonly Call[]) => {
-    hear({ type: 'program.start' });
-    const store = new ReaderStore(program, tracedFiles(disk, hear));
+    record({ type: 'program.start' });
+    const store = new ReaderStore(program, tracedFiles(disk, record));
     for (const call of asked) {
-      hear({ type: 'program.call', call: callText(call) });
+      record({ type: 'program.call', call: callText(call) });
       store.call(call);
     }
   };
-  const written = new FaultyFiles({ trace: (event: EngineEvent) => hear(event) });
+  const written = new FaultyFiles({ trace: (event: EngineEvent) => record(event) });
   play(written, calls);
   const disk = written.reopen();
   damage(disk, place);
   play(disk, [get]);
   const say = `${whereText(place)} Then ${callText(get)} returns ${shown(value)}, which was never stored there.`;
-  hear({ type: 'program.wrong', say });
+  record({ type: 'program.wrong', say });
   return { say, run };
 }

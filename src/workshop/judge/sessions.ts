@@ -23,7 +23,7 @@ export interface Decision {
 export type Expected = Returned | Decision;
 
 /** A key or key range that was read. */
-interface Looked {
+interface ReadRange {
   readonly from: string;
   readonly to: string | undefined;
   /** Keys that the transaction had already written, for which it read its own values. */
@@ -34,7 +34,7 @@ interface Session {
   readonly name: string;
   readonly version: number;
   readonly writes: Map<string, string | undefined>;
-  readonly looked: Looked[];
+  readonly looked: ReadRange[];
   /** The commit version, if the transaction has one. */
   committedAs: number | undefined;
 }
@@ -131,7 +131,7 @@ export class Sessions {
   }
 
   /** Reports whether the key was read and has since changed value. */
-  #isStale(key: string, version: number, looked: readonly Looked[]): boolean {
+  #isStale(key: string, version: number, looked: readonly ReadRange[]): boolean {
     if (this.#timeline.read(key, version) === this.#timeline.read(key)) return false;
     return looked.some(
       ({ from, to, own }) => !own.has(key) && key >= from && (to === undefined || key < to),

@@ -3,7 +3,7 @@
 //     5 puts, a restart, 3 puts, a cut, 2 puts, a cut     fails
 //     1 put, a cut                                         fails, too: this is what the reader sees
 
-import type { Life, Run } from './lives.ts';
+import type { Lifetime, Run } from './lives.ts';
 
 /** Maximum number of attempts. Most runs reach their minimum much sooner. */
 const TRIES_MAX = 400;
@@ -29,7 +29,7 @@ export function shortened(run: Run, fails: (shorter: Run) => boolean): Run {
 function* shorterThan(run: Run): Generator<Run> {
   for (const at of run.keys()) if (run.length > 1) yield lastWithoutEnding(run.toSpliced(at, 1));
   for (const [at, life] of run.entries()) {
-    const with_ = (changed: Life) => run.with(at, changed);
+    const with_ = (changed: Lifetime) => run.with(at, changed);
     const half = Math.ceil(life.calls.length / 2);
     if (half > 1) {
       yield with_({ ...life, calls: life.calls.slice(half) });

@@ -17,7 +17,7 @@ export interface Cut {
 }
 
 /** Explains why `found` matches no version from `since` to the newest. */
-export function whatIsLeft(
+export function describeSurvivors(
   timeline: Timeline,
   found: Writes,
   since: number,
@@ -33,11 +33,11 @@ export function whatIsLeft(
     const hint = isLost && cut && (cut.wasSynced || isOfThisLife) ? unsynced(cut) : '';
     return wrongValue(timeline, key, value, [...allowed]) + hint;
   }
-  return halfOfCommit(timeline, found, since) ?? mixed(timeline, found, since);
+  return partialCommit(timeline, found, since) ?? mixed(timeline, found, since);
 }
 
 /** Detects a multi-key commit that survived only in part. */
-function halfOfCommit(timeline: Timeline, found: Writes, since: number): string | undefined {
+function partialCommit(timeline: Timeline, found: Writes, since: number): string | undefined {
   for (let version = since + 1; version <= timeline.now; version++) {
     const keys = timeline.writtenAs(version);
     const changed = keys.filter(

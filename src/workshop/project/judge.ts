@@ -25,7 +25,7 @@ export async function judge(file: string, step: number): Promise<boolean> {
   const code = readFileSync(file, 'utf8');
   const report = await reportOf(code, step, file);
   const failed = report.cases.find((result) => result.run);
-  if (failed?.run) console.log(`\n${told(failed.run, code)}`);
+  if (failed?.run) console.log(`\n${describeRun(failed.run, code)}`);
   if (report.message) console.log(`${report.message}${where(file, report.line)}`);
   const { verdict, say } = codeVerdict(report);
   console.log(`\nStep ${step}: ${captionText(captionOf(say))}`);
@@ -39,13 +39,13 @@ async function reportOf(code: string, step: number, file: string): Promise<CodeR
   const cases: CaseResult[] = [];
   let report: CodeReport = { kind: 'ended', cases };
   if ('message' in program) return { ...program, kind: 'broken', cases };
-  const hear = (message: CodeMessage) => {
+  const onMessage = (message: CodeMessage) => {
     if (message.kind === 'broken') report = { ...message, cases };
     if (message.kind !== 'case') return;
     cases.push(message.result);
     console.log(line(message.result, file));
   };
-  await judgeCode(harness, async () => program, hear);
+  await judgeCode(harness, async () => program, onMessage);
   return report;
 }
 
@@ -59,7 +59,7 @@ function where(file: string, line: number | undefined): string {
 }
 
 /** Formats a run's events as captions, each below the line of code that caused it. */
-function told(run: RecordedRun, code: string): string {
+function describeRun(run: RecordedRun, code: string): string {
   const { initial, project, caption } = scenarioOf(run);
   const lines = code.split('\n');
   let state = initial;

@@ -5,13 +5,13 @@ import FileView from '../../labs/inspector/FileView.svelte';
 import { LAYOUT } from './layout-of-solution.ts';
 import { describeBy, type Layout, readLayout } from './layout-text.ts';
 import { ownProgram, run } from './own-program.ts';
-import type { FileMade } from './worker.ts';
+import type { CreatedFile } from './worker.ts';
 
 const KEPT = 'ferrisdb workshop layout';
 
 let ready = $state(false);
 let text = $state(LAYOUT);
-let files: readonly FileMade[] = $state.raw([]);
+let files: readonly CreatedFile[] = $state.raw([]);
 let name = $state('');
 let said = $state('Your store puts ten keys, flushes if it can, and changes three of them.');
 let stop: () => void = () => {};
@@ -46,10 +46,10 @@ async function fill(): Promise<void> {
   said = 'Your store is at work.';
   try {
     const { text: program, from } = await ownProgram();
-    stop = run({ do: 'files', text: program }, (told) => {
-      if (told.kind === 'failed') said = `It ended early: ${told.message}`;
-      if (told.kind !== 'files') return;
-      files = told.files;
+    stop = run({ do: 'files', text: program }, (update) => {
+      if (update.kind === 'failed') said = `It ended early: ${update.message}`;
+      if (update.kind !== 'files') return;
+      files = update.files;
       name = files[0]?.name ?? '';
       said = `These are the files of ${from}.`;
     });

@@ -43,10 +43,10 @@ async function start(): Promise<void> {
   try {
     const { text, from } = await ownProgram();
     said = `Measuring ${from}, and then the engine. It takes twelve seconds.`;
-    stop = run({ do: 'race', text, on }, (told) => {
-      if (told.kind === 'measured') measured = [...measured, told.measured];
-      if (told.kind === 'failed') end(`It ended early: ${told.message}`);
-      if (told.kind === 'end') end(`Measured: ${from}, and the engine.`);
+    stop = run({ do: 'race', text, on }, (update) => {
+      if (update.kind === 'measured') measured = [...measured, update.measured];
+      if (update.kind === 'failed') end(`It ended early: ${update.message}`);
+      if (update.kind === 'end') end(`Measured: ${from}, and the engine.`);
     });
   } catch (error) {
     end((error as Error).message);

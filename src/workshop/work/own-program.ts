@@ -4,7 +4,7 @@ import { programText } from '../../runner/program-text.ts';
 import { solutionOf } from '../solutions.ts';
 import { workshopSteps } from '../steps.ts';
 import { furthestOf, Versions } from '../versions.ts';
-import type { Job, Told } from './worker.ts';
+import type { Job, WorkerMessage } from './worker.ts';
 
 export interface OwnProgram {
   readonly text: string;
@@ -22,14 +22,14 @@ export async function ownProgram(): Promise<OwnProgram> {
 }
 
 /** Runs the job in a worker. Returns a function that stops it. */
-export function run(job: Job, hear: (told: Told) => void): () => void {
+export function run(job: Job, onMessage: (update: WorkerMessage) => void): () => void {
   const worker = new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
   const end = () => worker.terminate();
-  worker.onmessage = ({ data }: MessageEvent<Told>) => {
-    hear(data);
+  worker.onmessage = ({ data }: MessageEvent<WorkerMessage>) => {
+    onMessage(data);
     if (data.kind === 'end' || data.kind === 'failed') end();
   };
-  worker.onerror = () => hear({ kind: 'failed', message: 'The worker could not be started.' });
+  worker.onerror = () => onMessage({ kind: 'failed', message: 'The worker could not be started.' });
   worker.postMessage(job);
   return end;
 }

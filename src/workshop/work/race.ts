@@ -5,7 +5,7 @@ import { Batch, type Files, Store, text, utf8, type Volume } from '../../../engi
 import type { Program } from '../../runner/harness.ts';
 
 /** The interface that both stores are measured through. */
-interface Contestant {
+interface BenchmarkedStore {
   put(key: string, value: string): void;
   get(key: string): unknown;
   /** Iterates over the entries from `from` up to `to`. */
@@ -38,13 +38,13 @@ const scattered = (n: number, count: number) => (n * 7919) % count;
 export async function race(
   who: Measured['who'],
   volume: Volume,
-  open: (files: Files) => Contestant,
-  tell: (measured: Measured) => void,
+  open: (files: Files) => BenchmarkedStore,
+  onMeasured: (measured: Measured) => void,
 ): Promise<void> {
   let store = open(volume.files);
   const time = async (work: Work, act: (n: number) => void, most?: number, slice?: number) => {
     const { perSecond, done } = await measure(volume, act, most, slice);
-    tell({ who, work, perSecond });
+    onMeasured({ who, work, perSecond });
     return done;
   };
 
@@ -93,9 +93,9 @@ async function measure(
 }
 
 /** Opens the reader's store, restarting the program each time. */
-export function yours(program: Program): (files: Files) => Contestant {
+export function yours(program: Program): (files: Files) => BenchmarkedStore {
   return (files) => {
-    const store = program.restart()(files) as Contestant;
+    const store = program.restart()(files) as BenchmarkedStore;
     return {
       put: (key, value) => program.call(() => store.put(key, value)),
       get: (key) => program.call(() => store.get(key)),
@@ -108,7 +108,7 @@ export function yours(program: Program): (files: Files) => Contestant {
 }
 
 /** Opens the engine behind the same interface. */
-export function engine(): (files: Files) => Contestant {
+export function engine(): (files: Files) => BenchmarkedStore {
   let store: Store | undefined;
   return (files) => {
     store?.close();

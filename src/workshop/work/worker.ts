@@ -13,29 +13,29 @@ export type Job =
   | { readonly do: 'race'; readonly text: string; readonly on: 'memory' | 'opfs' }
   | { readonly do: 'files'; readonly text: string };
 
-export interface FileMade {
+export interface CreatedFile {
   readonly name: string;
   readonly bytes: Uint8Array<ArrayBuffer>;
 }
 
-export type Told =
+export type WorkerMessage =
   | { readonly kind: 'measured'; readonly measured: Measured }
-  | { readonly kind: 'files'; readonly files: readonly FileMade[] }
+  | { readonly kind: 'files'; readonly files: readonly CreatedFile[] }
   | { readonly kind: 'end' }
   | { readonly kind: 'failed'; readonly message: string };
 
-const tell = (told: Told) =>
-  (self as unknown as { postMessage(told: Told): void }).postMessage(told);
+const post = (update: WorkerMessage) =>
+  (self as unknown as { postMessage(update: WorkerMessage): void }).postMessage(update);
 
 self.onmessage = async ({ data }: MessageEvent<Job>) => {
   try {
     const url = URL.createObjectURL(new Blob([data.text], { type: 'text/javascript' }));
     const program = await loadProgram(url, 'open');
-    if (data.do === 'files') tell({ kind: 'files', files: filesOf(program) });
+    if (data.do === 'files') post({ kind: 'files', files: filesOf(program) });
     else await raceBoth(program, data.on);
-    tell({ kind: 'end' });
+    post({ kind: 'end' });
   } catch (thrown) {
-    tell({ kind: 'failed', message: thrownText(thrown) });
+    post({ kind: 'failed', message: thrownText(thrown) });
   }
 };
 
@@ -46,7 +46,7 @@ async function raceBoth(program: Program, on: 'memory' | 'opfs'): Promise<void> 
     const volume = await source.mount();
     const open = who === 'yours' ? yours(program) : engine();
     try {
-      await race(who, volume, open, (measured) => tell({ kind: 'measured', measured }));
+      await race(who, volume, open, (measured) => post({ kind: 'measured', measured }));
     } finally {
       await volume.close();
       await source.destroy();
@@ -57,7 +57,7 @@ async function raceBoth(program: Program, on: 'memory' | 'opfs'): Promise<void> 
 const NAMES = ['ada', 'bo', 'cy', 'di', 'eve', 'finn', 'gus', 'hal', 'ida', 'jo'];
 
 /** Runs a small sample workload, and returns the log and any tables that it produces. */
-function filesOf(program: Program): FileMade[] {
+function filesOf(program: Program): CreatedFile[] {
   const files = new MemoryFiles();
   const open = yours(program);
   const store = open(files);

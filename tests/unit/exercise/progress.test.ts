@@ -19,7 +19,7 @@ import {
   withDraft,
   withHints,
 } from '../../../src/exercise/progress.ts';
-import { ProgressKeeper, type TextStorage } from '../../../src/exercise/progress-keeper.ts';
+import { ProgressStorage, type TextStorage } from '../../../src/exercise/progress-keeper.ts';
 import { PROGRESS_KEY } from '../../../src/exercise/progress-key.ts';
 
 const ID = 'recovery/replay-twice';
@@ -165,17 +165,17 @@ describe('persistence', () => {
       fc.property(anyText, (text) => {
         const storage = new FakeStorage();
         storage.texts.set(PROGRESS_KEY, text);
-        const keeper = new ProgressKeeper(() => storage);
+        const keeper = new ProgressStorage(() => storage);
         expectSound(keeper.read());
         expect(keeper.change(hint).get('a/b')?.hints).toBeGreaterThanOrEqual(1);
-        expect(new ProgressKeeper(() => storage).read().has('a/b')).toBe(true);
+        expect(new ProgressStorage(() => storage).read().has('a/b')).toBe(true);
       }),
       { numRuns: 300 },
     );
   });
 
   test('progress is kept in memory when storage is blocked', () => {
-    const keeper = new ProgressKeeper(() => {
+    const keeper = new ProgressStorage(() => {
       throw new DOMException('denied', 'SecurityError');
     });
     keeper.change(solve);
@@ -186,19 +186,19 @@ describe('persistence', () => {
 
   test('a write that full storage rejected is retried once there is room', () => {
     const storage = new FakeStorage();
-    const keeper = new ProgressKeeper(() => storage);
+    const keeper = new ProgressStorage(() => storage);
     storage.full = true;
     keeper.change(solve);
     expect(keeper.kept).toBe('here only');
     storage.full = false;
     keeper.change(hint);
     expect(keeper.kept).toBe('kept');
-    expect(new ProgressKeeper(() => storage).read().size).toBe(2);
+    expect(new ProgressStorage(() => storage).read().size).toBe(2);
   });
 
   test('two tabs merge their progress, and neither restores what the other deleted', () => {
     const storage = new FakeStorage();
-    const [one, two] = [new ProgressKeeper(() => storage), new ProgressKeeper(() => storage)];
+    const [one, two] = [new ProgressStorage(() => storage), new ProgressStorage(() => storage)];
     one.change(solve);
     two.change(hint);
     expect(one.read().size).toBe(2);
@@ -210,7 +210,7 @@ describe('persistence', () => {
     const storage = new FakeStorage();
     const newer = '{"format":"ferrisdb progress","version":2}';
     storage.texts.set(PROGRESS_KEY, newer);
-    const keeper = new ProgressKeeper(() => storage);
+    const keeper = new ProgressStorage(() => storage);
     expect(keeper.change(solve).size).toBe(1);
     keeper.forget();
     expect(keeper.kept).toBe('newer site');

@@ -5,7 +5,7 @@ import { layoutMatrix, operationText } from '../../../src/marks/log-matrix.ts';
 import {
   chordsOf,
   groupsOf,
-  partedBy,
+  partitionByLine,
   placeMessage,
   placeNodes,
   RING_HEIGHT,
@@ -40,11 +40,13 @@ describe('ring', () => {
   });
 
   test('a line across the ring separates the nodes on either side; a line outside it separates none', () => {
-    expect(partedBy(places, servers, { x: 0, y: 120 }, { x: RING_WIDTH, y: 120 })).toEqual([
+    expect(partitionByLine(places, servers, { x: 0, y: 120 }, { x: RING_WIDTH, y: 120 })).toEqual([
       [2, 3, 4, 5].sort(),
       [1],
     ]);
-    expect(partedBy(places, servers, { x: 0, y: 2 }, { x: RING_WIDTH, y: 2 })).toBeUndefined();
+    expect(
+      partitionByLine(places, servers, { x: 0, y: 2 }, { x: RING_WIDTH, y: 2 }),
+    ).toBeUndefined();
   });
 
   test('a partition is drawn as two groups and a wall, but a single cut link is not', () => {
@@ -75,7 +77,7 @@ test.each([3, 4, 5])(
         expect(Math.abs(cross) / length).toBeGreaterThan(TIMER_RADIUS);
       }
       expect(
-        partedBy(ring, all, from, to)
+        partitionByLine(ring, all, from, to)
           ?.map((group) => group.length)
           .sort(),
       ).toEqual([1, count - 1]);

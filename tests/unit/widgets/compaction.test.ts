@@ -16,7 +16,10 @@ import {
 import { type PickerAction, WRITES } from '../../../src/figures/tree/compaction/picker-world.ts';
 import { entriesIn, garbageOf } from '../../../src/figures/tree/compaction/projection.ts';
 import { judge } from '../../../src/figures/tree/compaction/retention-model.ts';
-import { keeper, RETENTION_KEYS } from '../../../src/figures/tree/compaction/retention-scenario.ts';
+import {
+  RETENTION_KEYS,
+  retention,
+} from '../../../src/figures/tree/compaction/retention-scenario.ts';
 import type { RetentionAction } from '../../../src/figures/tree/compaction/retention-world.ts';
 import {
   BURST_BATCHES,
@@ -164,10 +167,10 @@ describe('the sweeps', () => {
 });
 
 describe('the keeper', () => {
-  test('rewinds', () => void checkRewind(keeper));
+  test('rewinds', () => void checkRewind(retention));
 
   test('a tombstone is kept only if an older run may hold its key', () => {
-    const { entries } = run(keeper, scriptOf(keeper));
+    const { entries } = run(retention, scriptOf(retention));
     const judged = entries.flatMap(({ event }) =>
       event.type === 'keeper.ran' && event.outputLevel === 1 ? event.judged : [],
     );
@@ -180,7 +183,7 @@ describe('the keeper', () => {
 
   test('the stated reasons agree with the engine for any actions (the world throws otherwise)', () => {
     for (let seed = 1; seed <= 60; seed++) {
-      const { error } = madeBy(keeper, anything(new Random(seed)));
+      const { error } = madeBy(retention, anything(new Random(seed)));
       expect(error, `seed ${seed}`).toBeUndefined();
     }
   });

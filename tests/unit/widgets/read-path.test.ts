@@ -20,7 +20,7 @@ import {
 } from '../../../src/figures/tree/read-path/facts.ts';
 import { layoutLevels, placeOfKey } from '../../../src/figures/tree/read-path/layout.ts';
 import { runOf, verdictOn } from '../../../src/figures/tree/read-path/merge-projection.ts';
-import { race } from '../../../src/figures/tree/read-path/merge-scenario.ts';
+import { mergeScan } from '../../../src/figures/tree/read-path/merge-scenario.ts';
 import {
   MERGE_KEYS,
   type MergeAction,
@@ -166,11 +166,11 @@ describe('the race of cursors', () => {
   });
 
   test('rewinds', () => {
-    checkRewind(race);
-    checkRewind(race, { ...scriptOf(race), actions: [...TURN, scanOf(9, true)] });
+    checkRewind(mergeScan);
+    checkRewind(mergeScan, { ...scriptOf(mergeScan), actions: [...TURN, scanOf(9, true)] });
   });
 
-  test('every event has its own caption', () => checkSentences(race, TURN));
+  test('every event has its own caption', () => checkSentences(mergeScan, TURN));
 
   test('the figure agrees with the engine on each entry, at any snapshot and in both directions', () => {
     const all = RUNS.flatMap(({ tables }) => tables.flat());
@@ -179,8 +179,8 @@ describe('the race of cursors', () => {
         .filter((version) => verdictOn(version, snapshot) === 'shown')
         .map(({ key, value }) => ({ key, value }))
         .sort((a, b) => (a.key < b.key ? -1 : 1));
-      expect(madeBy(race, [scanOf(snapshot)]).state.shown).toEqual(expected);
-      expect(madeBy(race, [scanOf(snapshot, true)]).state.shown).toEqual(expected.reverse());
+      expect(madeBy(mergeScan, [scanOf(snapshot)]).state.shown).toEqual(expected);
+      expect(madeBy(mergeScan, [scanOf(snapshot, true)]).state.shown).toEqual(expected.reverse());
     }
   });
 
@@ -201,16 +201,16 @@ describe('the race of cursors', () => {
 
   test('manual stepping: changing direction costs a seek in every other run', () => {
     expect(turnSeeks()).toBe(RUNS.length - 1);
-    const { state } = madeBy(race, TURN);
+    const { state } = madeBy(mergeScan, TURN);
     expect(state.current?.key).toBe('lobster');
-    expect(madeBy(race, [{ do: 'prev' }]).state.current?.key).toBe(MERGE_KEYS.at(-1));
-    const off = madeBy(race, [{ do: 'prev' }, { do: 'next' }, { do: 'next' }]);
+    expect(madeBy(mergeScan, [{ do: 'prev' }]).state.current?.key).toBe(MERGE_KEYS.at(-1));
+    const off = madeBy(mergeScan, [{ do: 'prev' }, { do: 'next' }, { do: 'next' }]);
     expect(off.error).toBeUndefined();
     expect(off.state.current).toBeNull();
   });
 
   test('an earlier snapshot shows different entries', () => {
-    const { shown } = madeBy(race, AS_OF_EARLIER).state;
+    const { shown } = madeBy(mergeScan, AS_OF_EARLIER).state;
     expect(shown.find(({ key }) => key === 'crab')?.value).not.toBe('9');
     expect(shown.some(({ key }) => key === 'lobster')).toBe(true);
   });

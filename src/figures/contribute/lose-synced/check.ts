@@ -2,11 +2,11 @@
 
 import type { EngineEvent } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import type { FilesState } from '../../../projections/files.ts';
 import { type DiskAction, FILE_NAME } from '../../shared/disk/scenario.ts';
 
-type Made = HistoryMade<DiskAction, FilesState, EngineEvent>;
+type Made = HistoryResult<DiskAction, FilesState, EngineEvent>;
 
 export function losesSynced({ entries }: Made): Verdict {
   let synced = 0;

@@ -3,7 +3,7 @@
 
 import { TICKS_PER_MS, type WorldEvent } from '../../../../engine/index.ts';
 import type { Check } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import { letterOf } from '../../../marks/nodes.ts';
 import { nodeOf } from '../../../projections/cluster.ts';
 import type { DatabaseAction } from '../../shared/database/actions.ts';
@@ -28,7 +28,7 @@ const areDown = (nodes: readonly number[]) =>
   `${list(nodes)} ${nodes.length === 1 ? 'is' : 'are'} down`;
 
 /** Passes when every participant has voted and is waiting for a decision that cannot arrive. */
-export const blocksTwoPhase: Check<HistoryMade<TwoPhaseAction, TwoPhaseState, WorldEvent>> = ({
+export const blocksTwoPhase: Check<HistoryResult<TwoPhaseAction, TwoPhaseState, WorldEvent>> = ({
   state,
 }) => {
   const { cluster, doubts } = state;
@@ -90,7 +90,7 @@ export const stopTheLog: DatabaseScenario = {
 
 export const STOPPED: readonly DatabaseAction[] = [...SETUP, crash(1), crash(2), TRY];
 
-export const stopsLog: Check<HistoryMade<DatabaseAction, DatabaseState, DatabaseWorldEvent>> = ({
+export const stopsLog: Check<HistoryResult<DatabaseAction, DatabaseState, DatabaseWorldEvent>> = ({
   state,
 }) => {
   const { cluster } = state;

@@ -3,7 +3,7 @@
 
 import type { WorldEvent } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import type { ClusterState } from '../../../projections/cluster.ts';
 import { isSplit, type TermView } from '../../../projections/cluster-terms.ts';
 import type { ClusterAction } from '../../shared/cluster/actions.ts';
@@ -13,7 +13,7 @@ export const SPLITS_WANTED = 3;
 
 export function splitsThrice({
   state,
-}: HistoryMade<ClusterAction, ClusterState, WorldEvent>): Verdict {
+}: HistoryResult<ClusterAction, ClusterState, WorldEvent>): Verdict {
   const run = longestRun(state.terms);
   const isBroken =
     state.network.severed.length > 0 || state.nodes.some(({ machine }) => machine !== 'up');

@@ -2,7 +2,7 @@
 
 import type { WorldEvent } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import { letterOf } from '../../../marks/nodes.ts';
 import type { ClusterState } from '../../../projections/cluster.ts';
 import type { ClusterAction } from '../../shared/cluster/actions.ts';
@@ -10,7 +10,7 @@ import { judge } from './judged.ts';
 import { breakLease, SLOW_PPM } from './lease-scenario.ts';
 import { verdictCaption } from './verdict.ts';
 
-type Made = HistoryMade<ClusterAction, ClusterState, WorldEvent>;
+type Made = HistoryResult<ClusterAction, ClusterState, WorldEvent>;
 
 export function breaksLease({ entries, state }: Made): Verdict {
   const { verdict, operations } = judge(entries);

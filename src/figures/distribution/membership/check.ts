@@ -2,7 +2,7 @@
 
 import type { WorldEvent } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import { letterOf } from '../../../marks/nodes.ts';
 import { type ClusterState, leadersOf } from '../../../projections/cluster.ts';
 import type { ClusterAction } from '../../shared/cluster/actions.ts';
@@ -11,7 +11,7 @@ import { historyOf } from './scenario.ts';
 
 export function twoLeaders({
   state,
-}: HistoryMade<ClusterAction, ClusterState, WorldEvent>): Verdict {
+}: HistoryResult<ClusterAction, ClusterState, WorldEvent>): Verdict {
   const leaders = leadersOf(state);
   if (state.violation?.invariant === 'election safety')
     return {

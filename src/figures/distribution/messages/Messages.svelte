@@ -1,11 +1,11 @@
 <script lang="ts">
 // Figure: three servers use heartbeats and a timeout to detect failures.
-import Figure, { type Brought } from '../../../player/Figure.svelte';
+import Figure, { type FigureOverrides } from '../../../player/Figure.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import Stage from './Stage.svelte';
 import { type MessagesScenario, messages } from './scenario.ts';
 
-interface Props extends Brought<PlayerOf<MessagesScenario>> {
+interface Props extends FigureOverrides<PlayerOf<MessagesScenario>> {
   fixedTimeout?: boolean;
 }
 let { fixedTimeout = false, question = 'C is silent. Is it dead?', ...brought }: Props = $props();

@@ -2,7 +2,7 @@
 
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import { letterOf, msText } from '../../../marks/nodes.ts';
 import type { MessagesAction } from './actions.ts';
 import { PERIOD_TICKS, TIMEOUT_TICKS } from './detector.ts';
@@ -10,7 +10,7 @@ import type { MessagesEvent } from './machine.ts';
 import type { MessagesState } from './projection.ts';
 import { FOR_TICKS, falseSuspicion } from './scenario.ts';
 
-type Made = HistoryMade<MessagesAction, MessagesState, MessagesEvent>;
+type Made = HistoryResult<MessagesAction, MessagesState, MessagesEvent>;
 
 /** Passes if a server that never crashed was suspected, with the timeout unchanged. */
 export function suspectsLiveServer({ entries, state }: Made): Verdict {

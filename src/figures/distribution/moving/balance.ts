@@ -2,7 +2,7 @@
 // splits do not help with monotonically increasing keys. It uses the load that the servers report.
 
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import { PER_SECOND } from './load.ts';
 import { balance, type MovingState, requestRates } from './scenario.ts';
 import type { MovingAction, MovingEvent } from './world.ts';
@@ -19,7 +19,7 @@ const ALL_OF_IT = 0.85 * PER_SECOND;
 export function balances({
   entries,
   state,
-}: HistoryMade<MovingAction, MovingState, MovingEvent>): Verdict {
+}: HistoryResult<MovingAction, MovingState, MovingEvent>): Verdict {
   const turned = entries.findIndex(
     ({ event }) => event.type === 'load.begin' && event.load !== 'products',
   );

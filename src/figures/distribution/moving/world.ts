@@ -66,8 +66,8 @@ export class MovingWorld {
 
   constructor({ seed, trace }: Context<MovingEvent>) {
     this.#trace = trace;
-    const hear = (event: WorldEvent) => this.#onEvent(event);
-    this.#small = new SmallWorld({ seed, clients: CLIENTS, hear });
+    const onEvent = (event: WorldEvent) => this.#onEvent(event);
+    this.#small = new SmallWorld({ seed, clients: CLIENTS, onEvent });
     const [first = 0] = STORAGE;
     this.#small.move('', first);
     for (const key of PRODUCT_KEYS)

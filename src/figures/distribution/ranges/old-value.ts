@@ -1,14 +1,14 @@
 // The check for the stale-read exercise, which compares the client's result with the log.
 
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import { holderIn, type RangesState, unchecked } from './scenario.ts';
 import type { RangesAction, RangesEvent } from './world.ts';
 
 export function readsOldValue({
   entries,
   state,
-}: HistoryMade<RangesAction, RangesState, RangesEvent>): Verdict {
+}: HistoryResult<RangesAction, RangesState, RangesEvent>): Verdict {
   if (entries.some(({ event }) => event.type === 'client.read' && event.isOld))
     return {
       verdict: 'right',

@@ -65,8 +65,8 @@ export class RangesWorld {
 
   /** @param checksMap if false, servers keep serving ranges that have moved away */
   constructor({ seed, trace }: Context<RangesEvent>, checksMap: boolean) {
-    const hear = (event: WorldEvent) => this.#onEvent(event);
-    this.#small = new SmallWorld({ seed, clients: 2, server: { checksMap }, hear });
+    const onEvent = (event: WorldEvent) => this.#onEvent(event);
+    this.#small = new SmallWorld({ seed, clients: 2, server: { checksMap }, onEvent });
     this.#small.layOut(STARTS);
     this.#write();
     this.#trace = trace;

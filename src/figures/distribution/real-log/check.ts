@@ -3,14 +3,14 @@
 
 import type { WorldEvent } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import { letterOf } from '../../../marks/nodes.ts';
 import type { ClusterState } from '../../../projections/cluster.ts';
 import type { ClusterAction } from '../../shared/cluster/actions.ts';
 import { withLetters } from '../../shared/cluster/violation-text.ts';
 import { A, B, C, twoLeaders } from './scenario.ts';
 
-type Made = HistoryMade<ClusterAction, ClusterState, WorldEvent>;
+type Made = HistoryResult<ClusterAction, ClusterState, WorldEvent>;
 
 export function twoInOneTerm({ entries, state }: Made): Verdict {
   const { violation, terms } = state;

@@ -5,13 +5,13 @@
 
 import { FIRST_CLIENT, type WorldEvent } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import type { ClusterState } from '../../../projections/cluster.ts';
 import type { OperationView } from '../../../projections/cluster-clients.ts';
 import type { ClusterAction } from '../../shared/cluster/actions.ts';
 import { keepOne } from './scenario.ts';
 
-type Made = HistoryMade<ClusterAction, ClusterState, WorldEvent>;
+type Made = HistoryResult<ClusterAction, ClusterState, WorldEvent>;
 
 /** The number of crashes or link cuts required between the write and the read. */
 export const FAULTS_WANTED = 3;

@@ -2,14 +2,14 @@
 
 import { FIRST_CLIENT, type Recorded, type WorldEvent } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import { letterOf } from '../../../marks/nodes.ts';
 import type { ClusterState } from '../../../projections/cluster.ts';
 import { lastIndex } from '../../../projections/cluster-log.ts';
 import type { ClusterAction } from '../../shared/cluster/actions.ts';
 import { LOSE_STEP_TICKS, loseOne } from './scenario.ts';
 
-type Made = HistoryMade<ClusterAction, ClusterState, WorldEvent>;
+type Made = HistoryResult<ClusterAction, ClusterState, WorldEvent>;
 
 export function losesOne({ entries, state }: Made): Verdict {
   const lost = lostCommand(entries);

@@ -4,7 +4,7 @@
 
 import type { WorldEvent } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
-import { type HistoryMade, madeBy } from '../../../exercise/history.ts';
+import { type HistoryResult, madeBy } from '../../../exercise/history.ts';
 import type { ClusterState } from '../../../projections/cluster.ts';
 import { lastIndex } from '../../../projections/cluster-log.ts';
 import type { ClusterAction } from '../../shared/cluster/actions.ts';
@@ -12,7 +12,7 @@ import { costFor } from './cost.ts';
 import { byLog, C, catchUp } from './scenario.ts';
 import { stage } from './stages.ts';
 
-type Made = HistoryMade<ClusterAction, ClusterState, WorldEvent>;
+type Made = HistoryResult<ClusterAction, ClusterState, WorldEvent>;
 
 export const COST_MAX_PERCENT = 50;
 

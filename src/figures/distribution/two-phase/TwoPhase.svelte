@@ -1,6 +1,6 @@
 <script lang="ts">
 // Figure: two-phase commit with a coordinator that can crash.
-import Figure, { type Brought } from '../../../player/Figure.svelte';
+import Figure, { type FigureOverrides } from '../../../player/Figure.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import Stage from './Stage.svelte';
 import { type TwoPhaseScenario, twoPhase } from './scenario.ts';
@@ -8,7 +8,7 @@ import { type TwoPhaseScenario, twoPhase } from './scenario.ts';
 let {
   question = 'Who can go on when the coordinator is gone?',
   ...brought
-}: Brought<PlayerOf<TwoPhaseScenario>> = $props();
+}: FigureOverrides<PlayerOf<TwoPhaseScenario>> = $props();
 </script>
 
 <Figure

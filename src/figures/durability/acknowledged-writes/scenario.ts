@@ -53,10 +53,10 @@ interface World {
 
 function create({ seed, trace, stamp }: Context<PromiseEvent>): World {
   let begun = false;
-  const tell = (event: StoreFigureEvent) => {
+  const onEvent = (event: StoreFigureEvent) => {
     if (begun && isShown(event)) trace(event);
   };
-  const store = openShop({ seed, trace: tell, stamp });
+  const store = openShop({ seed, trace: onEvent, stamp });
   begun = true;
   return { store, trace };
 }

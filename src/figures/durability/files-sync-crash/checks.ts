@@ -3,7 +3,7 @@
 // third fault, an unsynced directory entry, is in contribute/lose-synced/check.ts.
 
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import type { CaptionPart } from '../../../player/caption.ts';
 import type { StoreState } from '../../../projections/store.ts';
 import {
@@ -16,7 +16,7 @@ import {
 import type { Proof } from '../acknowledged-writes/prove.ts';
 import type { PromiseAction } from '../acknowledged-writes/scenario.ts';
 
-type Made = HistoryMade<PromiseAction, PromiseState, PromiseEvent>;
+type Made = HistoryResult<PromiseAction, PromiseState, PromiseEvent>;
 
 const DURABLE: CaptionPart = { concept: 'durable' };
 const LOST: CaptionPart = { concept: 'lost' };

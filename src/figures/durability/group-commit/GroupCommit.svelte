@@ -1,11 +1,11 @@
 <script lang="ts">
 // The group commit figure, which shows how long each client waits when writes share syncs.
-import Figure, { type Brought } from '../../../player/Figure.svelte';
+import Figure, { type FigureOverrides } from '../../../player/Figure.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import GroupStage from './GroupStage.svelte';
 import { groupCommit } from './scenario.ts';
 
-interface Props extends Brought<PlayerOf<typeof groupCommit>> {
+interface Props extends FigureOverrides<PlayerOf<typeof groupCommit>> {
   fixedLoad?: boolean;
 }
 let {

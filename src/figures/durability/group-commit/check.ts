@@ -1,7 +1,7 @@
 // The check for the "Meet a p99" exercise, which trades latency against the number of syncs.
 
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import { msText } from './caption.ts';
 import type { GroupEvent } from './machine.ts';
 import { type GroupState, latenciesOf, percentile, syncsDone } from './projection.ts';
@@ -11,7 +11,7 @@ export const P99_TICKS_MAX = 65;
 export const SYNCS_MAX = 14;
 
 /** Reports whether the history uses the exercise's disk and load. An easier load must not pass. */
-function isTask({ history }: HistoryMade<GroupAction, GroupState, GroupEvent>): boolean {
+function isTask({ history }: HistoryResult<GroupAction, GroupState, GroupEvent>): boolean {
   const [rules, load, ...rest] = history.actions;
   const [asked, given] = meetP99.script;
   if (rules?.do !== 'rules' || asked?.do !== 'rules' || rest.length > 0) return false;
@@ -19,7 +19,7 @@ function isTask({ history }: HistoryMade<GroupAction, GroupState, GroupEvent>): 
   return sameDisk && JSON.stringify(load) === JSON.stringify(given);
 }
 
-export function meetsP99(made: HistoryMade<GroupAction, GroupState, GroupEvent>): Verdict {
+export function meetsP99(made: HistoryResult<GroupAction, GroupState, GroupEvent>): Verdict {
   if (!isTask(made))
     return {
       verdict: 'wrong',

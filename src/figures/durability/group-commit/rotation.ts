@@ -39,11 +39,11 @@ function order(number: number): RotationAction {
 
 function create({ seed, trace, stamp }: Context<StoreFigureEvent>): World {
   let begun = false;
-  const tell = (event: StoreFigureEvent) => {
+  const onEvent = (event: StoreFigureEvent) => {
     if (begun && isShown(event)) trace(event);
   };
   const sizes = { logBytes: LOG_BYTES, memtableBytes: 1 << 20, blockBytes: 128 };
-  const store = createStoreWorld({ seed, trace: tell, stamp }, sizes);
+  const store = createStoreWorld({ seed, trace: onEvent, stamp }, sizes);
   begun = true;
   return { store };
 }

@@ -4,7 +4,7 @@
 import { untrack } from 'svelte';
 import type { Check } from '../../../exercise/check.ts';
 import Exercise from '../../../exercise/Exercise.svelte';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import Figure from '../../../player/Figure.svelte';
 import { scriptOf } from '../../../player/history.ts';
 import { Player } from '../../../player/player.svelte.ts';
@@ -14,7 +14,7 @@ import type { LogBytesState } from './projection.ts';
 import { logBytes, SCRIPT } from './scenario.ts';
 import type { LogAction, LogEvent } from './world.ts';
 
-type Made = HistoryMade<LogAction, LogBytesState, LogEvent>;
+type Made = HistoryResult<LogAction, LogBytesState, LogEvent>;
 
 interface Task {
   readonly name: keyof typeof SOLUTIONS;

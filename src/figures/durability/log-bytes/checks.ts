@@ -3,12 +3,12 @@
 
 import type { RecoveryMode } from '../../../../engine/index.ts';
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import { keptWrites } from './outcome.ts';
 import { type CaseState, caseOf, type LogBytesState, logOf } from './projection.ts';
 import type { LogAction, LogEvent } from './world.ts';
 
-type Made = HistoryMade<LogAction, LogBytesState, LogEvent>;
+type Made = HistoryResult<LogAction, LogBytesState, LogEvent>;
 
 interface Outcome {
   readonly each: CaseState;

@@ -104,7 +104,7 @@ class Subject {
     const files = tracedFiles(this.#files, (event) => {
       if (event.type === 'file.append' && WAL.test(event.file)) trace(event);
     });
-    this.#store = Store.open({ ...OPTIONS, files, trace: (event) => this.#hear(event) });
+    this.#store = Store.open({ ...OPTIONS, files, trace: (event) => this.#onEvent(event) });
   }
 
   write(write: number): void {
@@ -134,7 +134,7 @@ class Subject {
     this.#stopWriting();
     this.#trace({ type: 'log.open', case: id });
     try {
-      const trace = (event: EngineEvent) => this.#hear(event);
+      const trace = (event: EngineEvent) => this.#onEvent(event);
       const store = Store.open({ ...OPTIONS, files: this.#copy(), recovery: mode, trace });
       this.#trace({ type: 'log.outcome', case: id, entries: entriesOf(store) });
     } catch (error) {
@@ -144,7 +144,7 @@ class Subject {
     }
   }
 
-  #hear(event: EngineEvent): void {
+  #onEvent(event: EngineEvent): void {
     if (HEARD.test(event.type)) this.#trace(event);
   }
 

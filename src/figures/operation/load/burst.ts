@@ -2,7 +2,7 @@
 // requests complete and their p99 latency meets the target.
 
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import {
   type LoadAction,
   type LoadEvent,
@@ -28,7 +28,7 @@ export const burst = loadScenario('burst', SCRIPT, [
   'For half a second, five times as many requests are about to come.',
 ]);
 
-export function survives({ state }: HistoryMade<LoadAction, LoadState, LoadEvent>): Verdict {
+export function survives({ state }: HistoryResult<LoadAction, LoadState, LoadEvent>): Verdict {
   const p99 = p99Of(state);
   const { length: answered } = state.answers;
   const numbers = `${answered} requests were answered, 99 of 100 of them within ${shortMs(p99)}`;

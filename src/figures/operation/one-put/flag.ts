@@ -1,7 +1,7 @@
 // The check for the exercise in which the reader places a flag where the write is acknowledged.
 
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import type { PieceId } from './pieces.ts';
 import { type PutAction, type PutState, timeText } from './scenario.ts';
 import type { PutEvent } from './world.ts';
@@ -16,7 +16,7 @@ export const PLACES: readonly { readonly piece: PieceId; readonly label: string 
   { piece: 'group', label: 'a storage server has synced it' },
 ];
 
-export function isAnsweredInTime({ state }: HistoryMade<PutAction, PutState, PutEvent>): Verdict {
+export function isAnsweredInTime({ state }: HistoryResult<PutAction, PutState, PutEvent>): Verdict {
   const { flag, found, began } = state;
   const { majority = 0 } = began;
   const toldTicks = flag && began[flag];

@@ -2,7 +2,7 @@
 // coordinator, three storage servers and one replica per range. Ranges are split and moved only
 // manually.
 //
-//     const small = new SmallWorld({ seed: 1, hear: (event, node) => ... });
+//     const small = new SmallWorld({ seed: 1, onEvent: (event, node) => ... });
 //     small.layOut(['', 'm']);                                    a range on S1, one on S2
 //     small.ask(FIRST_CLIENT, { run: 'get', key: 'crab' });       runs until the response arrives
 //     small.move('crab', 12);                                     runs until S2 serves the key
@@ -32,7 +32,7 @@ const SILENT_TICKS = 400 * TICKS_PER_MS;
 
 export interface SmallSetup extends Pick<DatabaseSetup, 'server' | 'clients'> {
   readonly seed: number;
-  readonly hear: (event: WorldEvent, node: number) => void;
+  readonly onEvent: (event: WorldEvent, node: number) => void;
 }
 
 /** A background workload. */
@@ -50,7 +50,7 @@ export class SmallWorld {
   #load: Load | undefined;
   #loadAtTicks = 0;
 
-  constructor({ seed, clients = 1, server, hear }: SmallSetup) {
+  constructor({ seed, clients = 1, server, onEvent }: SmallSetup) {
     this.#operator = FIRST_CLIENT + clients;
     let speaker = 0;
     this.world = databaseWorld({
@@ -69,7 +69,7 @@ export class SmallWorld {
       trace: (event) => {
         const isAnswer = event.type === 'transaction.end' || event.type === 'database.change';
         if (isAnswer && speaker === this.#waitingClient) this.#waitingClient = 0;
-        hear(event, speaker);
+        onEvent(event, speaker);
       },
       stamp: (node) => {
         speaker = node;
@@ -145,11 +145,11 @@ export class SmallWorld {
       const untilTicks = this.#load ? Math.min(endTicks, this.#loadAtTicks) : endTicks;
       if (world.nextTicks <= untilTicks) world.step();
       else world.run(untilTicks - world.nowTicks);
-      if (this.#load && world.nowTicks >= this.#loadAtTicks) this.#askNext(this.#load);
+      if (this.#load && world.nowTicks >= this.#loadAtTicks) this.#sendNext(this.#load);
     }
   }
 
-  #askNext({ everyTicks, next }: Load): void {
+  #sendNext({ everyTicks, next }: Load): void {
     const { client, call } = next();
     this.world.act({ do: 'command', node: client, command: call });
     this.#loadAtTicks += everyTicks;

@@ -22,13 +22,13 @@ export const RECORD_BYTES = 384;
 export const FILE_BYTES_MAX = 3072;
 
 /** The effect of a power failure on unsynced sectors: random, or the worst allowed. */
-type Luck = 'any' | 'worst';
+type SurvivalPolicy = 'any' | 'worst';
 
 export type DiskAction =
   | { readonly do: 'append' }
   | { readonly do: 'sync' }
   | { readonly do: 'sync-directory' }
-  | { readonly do: 'restart'; readonly luck: Luck }
+  | { readonly do: 'restart'; readonly luck: SurvivalPolicy }
   | Cut;
 
 /** A machine with a faulty disk, and a program with one open file. */
@@ -62,7 +62,7 @@ class Machine {
     this.#disk.powerCut();
   }
 
-  restart(luck: Luck): void {
+  restart(luck: SurvivalPolicy): void {
     this.#disk = this.#disk.restart({ policy: luck === 'worst' ? 'lose-all' : 'random' });
     this.#files = tracedFiles(this.#disk, this.#trace);
     const there = this.#files.exists(FILE_NAME);

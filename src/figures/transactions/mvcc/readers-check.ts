@@ -2,7 +2,7 @@
 // marks with a real compaction.
 
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import {
   type Compacted,
   listed,
@@ -17,7 +17,7 @@ const TWICE = 3;
 
 export function knowsWhatMayGo({
   state: { compactions, held },
-}: HistoryMade<ReadersAction, ReadersState, ReadersEvent>): Verdict {
+}: HistoryResult<ReadersAction, ReadersState, ReadersEvent>): Verdict {
   const wrong = compactions.map(mistakeIn).find((say) => say !== undefined);
   if (wrong !== undefined)
     return { verdict: 'wrong', say: `${wrong} Go back to before the compaction, and mark again.` };

@@ -29,7 +29,7 @@ export type ClientEvent =
 
 export type BothEvent = EngineEvent | ClientEvent;
 
-const TOLD: ReadonlySet<string> = new Set<EngineEvent['type']>([
+const TRACED_TYPES: ReadonlySet<string> = new Set<EngineEvent['type']>([
   'btree.page.read',
   'btree.page.write',
   'btree.split',
@@ -67,8 +67,11 @@ export class BothWorld {
   }
 
   #open({ do: _, ...sizes }: { readonly do: 'open' } & Sizes): void {
-    this.#say({ type: 'client.open', ...sizes });
-    this.#sides = [new LsmSide(sizes, this.#tell(1)), new BTreeSide(sizes, this.#tell(2))];
+    this.#emit({ type: 'client.open', ...sizes });
+    this.#sides = [
+      new LsmSide(sizes, this.#tracerFor(1)),
+      new BTreeSide(sizes, this.#tracerFor(2)),
+    ];
     this.#measure(this.#sides);
   }
 
@@ -76,10 +79,10 @@ export class BothWorld {
     sides: readonly [Side, Side],
     { do: _, ...load }: { readonly do: 'load' } & Load,
   ): Generator<void> {
-    this.#say({ type: 'client.load', ...load });
+    this.#emit({ type: 'client.load', ...load });
     let unmeasured = 0;
     for (const step of this.#workload.steps(load)) {
-      this.#say(said(step));
+      this.#emit(said(step));
       for (const side of sides) done(side, step);
       yield;
       this.#operations += step.do === 'write' ? step.operations.length : 1;
@@ -92,7 +95,7 @@ export class BothWorld {
   }
 
   #measure([lsm, btree]: readonly [Side, Side]): void {
-    this.#say({
+    this.#emit({
       type: 'client.measure',
       operations: this.#operations,
       keys: this.#workload.keys,
@@ -100,14 +103,14 @@ export class BothWorld {
     });
   }
 
-  #say(event: ClientEvent): void {
+  #emit(event: ClientEvent): void {
     this.#context.stamp(0, this.#operations);
     this.#context.trace(event);
   }
 
-  #tell(node: number): (event: EngineEvent) => void {
+  #tracerFor(node: number): (event: EngineEvent) => void {
     return (event) => {
-      if (!TOLD.has(event.type)) return;
+      if (!TRACED_TYPES.has(event.type)) return;
       this.#context.stamp(node, this.#operations);
       this.#context.trace(event);
     };

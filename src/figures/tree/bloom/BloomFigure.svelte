@@ -1,11 +1,11 @@
 <script lang="ts">
 // The Bloom filter figure, which shows the bits that each key sets and each lookup tests.
-import Figure, { type Brought } from '../../../player/Figure.svelte';
+import Figure, { type FigureOverrides } from '../../../player/Figure.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import BloomStage from './BloomStage.svelte';
 import { bloom } from './scenario.ts';
 
-interface Props extends Brought<PlayerOf<typeof bloom>> {
+interface Props extends FigureOverrides<PlayerOf<typeof bloom>> {
   fixedKeys?: boolean;
 }
 let { fixedKeys = false, question = 'Is this key in the table?', ...brought }: Props = $props();

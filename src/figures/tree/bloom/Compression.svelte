@@ -1,6 +1,6 @@
 <script lang="ts">
 // The compression figure, which compares lookups in an uncompressed and a compressed table.
-import Figure, { type Brought } from '../../../player/Figure.svelte';
+import Figure, { type FigureOverrides } from '../../../player/Figure.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import CompressionStage from './CompressionStage.svelte';
 import { blocks } from './tables.ts';
@@ -8,7 +8,7 @@ import { blocks } from './tables.ts';
 let {
   question = 'What does a lookup read, with and without compression?',
   ...brought
-}: Brought<PlayerOf<typeof blocks>> = $props();
+}: FigureOverrides<PlayerOf<typeof blocks>> = $props();
 </script>
 
 <Figure scenario={blocks} {question} {...brought} stageLabel="Blocks" stageHeight="20rem">

@@ -1,7 +1,7 @@
 // The check for the "Reach 1 %" exercise, which limits both false positives and the filter's size.
 
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import type { FilterAction, FilterEvent } from './filter.ts';
 import type { FilterState } from './projection.ts';
 import { filterAsked, percentText } from './scenario.ts';
@@ -13,7 +13,7 @@ export const BYTES_MAX = 1300;
 
 export function reachesOnePercent({
   state,
-}: HistoryMade<FilterAction, FilterState, FilterEvent>): Verdict {
+}: HistoryResult<FilterAction, FilterState, FilterEvent>): Verdict {
   const { keys, bits, missingAsked, falsePositives } = state;
   if (keys !== KEYS)
     return { verdict: 'wrong', say: `This filter has ${keys} keys in it; the task has ${KEYS}.` };

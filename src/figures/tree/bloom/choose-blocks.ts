@@ -2,7 +2,7 @@
 // and the bytes read per get.
 
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import {
   blocks,
   orderKey,
@@ -31,7 +31,9 @@ export const chooseBlocks: typeof blocks = {
 /** The only block size that meets both limits. */
 export const SOLUTION = ordersIn(1024);
 
-export function fitsBoth({ state }: HistoryMade<TablesAction, TablesState, TablesEvent>): Verdict {
+export function fitsBoth({
+  state,
+}: HistoryResult<TablesAction, TablesState, TablesEvent>): Verdict {
   const row = state.tables.findIndex(({ number }) => number === PACKED);
   const stored = state.tables[row]?.blocks ?? [];
   const read = stored[state.read[row] ?? -1]?.size;

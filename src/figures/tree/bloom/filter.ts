@@ -62,7 +62,7 @@ export class FilterWorld {
   /** The number of missing keys generated so far, which also numbers the next one. */
   #ghosts = 0;
   /** The number of missing keys looked up, including those that the reader typed. */
-  #missingAsked = 0;
+  #missingQueries = 0;
 
   constructor({ trace }: Context<FilterEvent>) {
     this.#trace = trace;
@@ -70,15 +70,15 @@ export class FilterWorld {
 
   apply(action: FilterAction): void {
     if (action.do === 'build') this.#build(action.keys, action.bitsPerKey);
-    else if (action.do === 'ask') this.#ask(action.key, false);
-    else this.#askMany(action.there, action.count);
+    else if (action.do === 'ask') this.#query(action.key, false);
+    else this.#queryMany(action.there, action.count);
   }
 
   #build(keys: number, bitsPerKey: number): void {
     const builder = new BloomBuilder();
     this.#keys.clear();
     this.#ghosts = 0;
-    this.#missingAsked = 0;
+    this.#missingQueries = 0;
     for (let number = 1; number <= keys; number++) {
       this.#keys.add(keyOf(number));
       builder.add(utf8(keyOf(number)));
@@ -94,27 +94,27 @@ export class FilterWorld {
       this.#trace({ type: 'filter.add', key, places: bitPlacesOf(this.#filter, utf8(key)) });
   }
 
-  #askMany(there: boolean, count: number): void {
+  #queryMany(there: boolean, count: number): void {
     let maybe = 0;
     for (let number = 1; number <= count; number++) {
       const key = there ? keyOf(number) : missingKeyOf(++this.#ghosts);
-      if (this.#ask(key, count > ONE_BY_ONE_MAX)) maybe++;
+      if (this.#query(key, count > ONE_BY_ONE_MAX)) maybe++;
     }
-    const missingAsked = this.#missingAsked;
+    const missingAsked = this.#missingQueries;
     if (count > ONE_BY_ONE_MAX)
       this.#trace({ type: 'filter.asked', there, count, maybe, missingAsked });
   }
 
   /** Queries the filter. With `many`, the lookup is traced only if the answer is wrong. */
-  #ask(key: string, many: boolean): boolean {
+  #query(key: string, many: boolean): boolean {
     const bytes = utf8(key);
     const maybe = this.#filter.mayContain(bytes);
     const there = this.#keys.has(key);
-    if (!there) this.#missingAsked++;
+    if (!there) this.#missingQueries++;
     if (!many || maybe !== there) {
       const places = bitPlacesOf(this.#filter, bytes);
       const verdict = maybe ? 'maybe' : 'no';
-      const missingAsked = this.#missingAsked;
+      const missingAsked = this.#missingQueries;
       this.#trace({ type: 'filter.ask', key, places, verdict, there, many, missingAsked });
     }
     return maybe;

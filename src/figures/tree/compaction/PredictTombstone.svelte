@@ -4,7 +4,7 @@
 import Prediction from '../../../exercise/Prediction.svelte';
 import { run, scriptOf } from '../../../player/history.ts';
 import { showRun } from '../../../sweep/show-run.ts';
-import { keeper } from './retention-scenario.ts';
+import { retention } from './retention-scenario.ts';
 import type { RetentionAction } from './retention-world.ts';
 
 const steps: readonly RetentionAction[] = [
@@ -22,11 +22,11 @@ const whole: readonly RetentionAction[] = [
   { do: 'release' },
   { do: 'compact', what: 'everything' },
 ];
-const historyOf = (actions: readonly RetentionAction[]) => ({ ...scriptOf(keeper), actions });
+const historyOf = (actions: readonly RetentionAction[]) => ({ ...scriptOf(retention), actions });
 
 /** Reports, for each flush or compaction that processed the tombstone, whether it was kept. */
 function deletesKept(): boolean[] {
-  const { entries } = run(keeper, historyOf(whole));
+  const { entries } = run(retention, historyOf(whole));
   return entries.flatMap(({ event }) =>
     event.type === 'keeper.ran'
       ? event.judged.filter(({ isDelete }) => isDelete).map(({ isKept }) => isKept)
@@ -62,5 +62,5 @@ function answer(): string {
     },
   ]}
   {answer}
-  onsee={() => showRun(keeper.id, historyOf(whole))}
+  onsee={() => showRun(retention.id, historyOf(whole))}
 />

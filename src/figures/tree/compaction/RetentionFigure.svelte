@@ -2,11 +2,11 @@
 // The retention figure, which shows the entries that a compaction keeps and drops.
 import Figure from '../../../player/Figure.svelte';
 import RetentionStage from './RetentionStage.svelte';
-import { keeper } from './retention-scenario.ts';
+import { retention } from './retention-scenario.ts';
 </script>
 
 <Figure
-  scenario={keeper}
+  scenario={retention}
   question="Which of these entries can a compaction drop?"
   stageLabel="Entries"
   stageHeight="27rem"

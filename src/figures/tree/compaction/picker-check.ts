@@ -2,7 +2,7 @@
 // the limits on runs and rewrite at most half as many bytes as leveled compaction.
 
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import { runCount } from '../../../projections/levels.ts';
 import { beatThePicker, type PickerState, RUNS_MAX } from './picker-scenario.ts';
 import { leveledResult, type PickerAction, type PickerEvent, WRITES } from './picker-world.ts';
@@ -19,7 +19,7 @@ export const BYTES_MAX = Math.floor(PICKER.bytes / 2);
 
 export function beatsThePicker({
   state,
-}: HistoryMade<PickerAction, PickerState, PickerEvent>): Verdict {
+}: HistoryResult<PickerAction, PickerState, PickerEvent>): Verdict {
   const { writes, runs, runsMax, tree } = state;
   const bytes = tree.compactedBytes;
   const found = `${bytes} bytes are rewritten, of ${BYTES_MAX} that may be.`;

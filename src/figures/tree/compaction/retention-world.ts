@@ -53,7 +53,7 @@ const SINK_LEVEL = 3;
 const KIND_OF_DELETE = 0;
 
 export class RetentionWorld {
-  readonly #say: (event: RetentionEvent) => void;
+  readonly #emit: (event: RetentionEvent) => void;
   readonly #files = new MemoryFiles();
   readonly #store: Store;
   #tree: LevelsState = NO_LEVELS;
@@ -63,12 +63,12 @@ export class RetentionWorld {
   #snapshots: { readonly sequence: number; release(): void }[] = [];
 
   constructor({ seed, trace }: Context<RetentionEvent>) {
-    this.#say = trace;
-    const hear = (event: EngineEvent) => {
+    this.#emit = trace;
+    const onEvent = (event: EngineEvent) => {
       if (event.type === 'compaction.move') this.#moved = event.table;
       this.#tree = projectLevels(this.#tree, event);
     };
-    this.#store = Store.open({ files: this.#files, seed, compaction: 'none', trace: hear });
+    this.#store = Store.open({ files: this.#files, seed, compaction: 'none', trace: onEvent });
   }
 
   apply(action: RetentionAction): void {
@@ -79,12 +79,12 @@ export class RetentionWorld {
         break;
       case 'snapshot':
         this.#snapshots.push(this.#store.snapshot());
-        this.#say({ type: 'keeper.snapshot', sequence: this.#store.lastSequence });
+        this.#emit({ type: 'keeper.snapshot', sequence: this.#store.lastSequence });
         break;
       case 'release':
         for (const snapshot of this.#snapshots) snapshot.release();
         this.#snapshots = [];
-        this.#say({ type: 'keeper.release' });
+        this.#emit({ type: 'keeper.release' });
         break;
       case 'flush':
         this.#flush();
@@ -103,18 +103,18 @@ export class RetentionWorld {
     else batch.put(utf8(key), utf8(`value ${this.#store.lastSequence + 1}`));
     const entry = { key, sequence: this.#store.write(batch), isDelete };
     this.#fresh.push(entry);
-    this.#say({ type: 'keeper.write', entry });
+    this.#emit({ type: 'keeper.write', entry });
   }
 
   #flush(): void {
     if (this.#fresh.length === 0) {
-      this.#say({ type: 'keeper.nothing' });
+      this.#emit({ type: 'keeper.nothing' });
       return;
     }
     const before = this.#tree;
     const older = liveTables(before).map(({ number }) => number);
     this.#store.flush();
-    this.#tell('flush', 0, this.#fresh, older, before);
+    this.#traceDecisions('flush', 0, this.#fresh, older, before);
     this.#fresh = [];
   }
 
@@ -128,7 +128,7 @@ export class RetentionWorld {
 
   #compact(inputs: readonly number[], outputLevel: number): void {
     if (inputs.length === 0) {
-      this.#say({ type: 'keeper.nothing' });
+      this.#emit({ type: 'keeper.nothing' });
       return;
     }
     const before = this.#tree;
@@ -136,9 +136,9 @@ export class RetentionWorld {
     const older = before.levels.slice(outputLevel + 1).flat();
     this.#moved = undefined;
     this.#store.compactTables(inputs, outputLevel);
-    if (this.#moved !== undefined) this.#say({ type: 'keeper.move', outputLevel, entries });
+    if (this.#moved !== undefined) this.#emit({ type: 'keeper.move', outputLevel, entries });
     else
-      this.#tell(
+      this.#traceDecisions(
         'compaction',
         outputLevel,
         entries,
@@ -148,7 +148,7 @@ export class RetentionWorld {
   }
 
   /** Checks the model's decisions against the output tables, and traces them with their reasons. */
-  #tell(
+  #traceDecisions(
     work: 'flush' | 'compaction',
     outputLevel: number,
     entries: readonly KeyEntry[],
@@ -173,7 +173,7 @@ export class RetentionWorld {
         );
       return entry;
     });
-    this.#say({ type: 'keeper.ran', work, outputLevel, judged });
+    this.#emit({ type: 'keeper.ran', work, outputLevel, judged });
   }
 
   #entriesOf(numbers: readonly number[]): KeyEntry[] {

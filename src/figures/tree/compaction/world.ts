@@ -87,7 +87,7 @@ const BLOCK_BYTES = 1024;
 /** The number of entries that a compaction processes per slice. */
 const SLICE_ENTRIES = 24;
 
-const TOLD: ReadonlySet<string> = new Set<EngineEvent['type']>([
+const TRACED_TYPES: ReadonlySet<string> = new Set<EngineEvent['type']>([
   'table.finish',
   'manifest.edit',
   'manifest.load',
@@ -122,7 +122,7 @@ export class TreesWorld {
   /** The expected contents, according to the acknowledged writes. */
   readonly #promised = new Map<string, string>();
   /** The batch that has been sent but not yet acknowledged. */
-  #underWay: readonly Operation[] = [];
+  #inFlight: readonly Operation[] = [];
   #releases: (() => void)[] = [];
 
   /** Creates one store per policy. A figure can pass a single policy. */
@@ -131,7 +131,7 @@ export class TreesWorld {
     this.#sides = policies.map((policy) => {
       const node = POLICIES.indexOf(policy) + 1;
       const random = new Random(context.seed).fork(policy);
-      const disk = new FaultyFiles({ random, trace: this.#tell(node) });
+      const disk = new FaultyFiles({ random, trace: this.#tracerFor(node) });
       return { policy, node, disk, store: undefined, before: NOTHING };
     });
   }
@@ -175,15 +175,15 @@ export class TreesWorld {
     return this.#sides.every(({ store }) => store !== undefined);
   }
 
-  #tell(node: number): (event: EngineEvent) => void {
+  #tracerFor(node: number): (event: EngineEvent) => void {
     return (event) => {
-      if (!TOLD.has(event.type)) return;
+      if (!TRACED_TYPES.has(event.type)) return;
       this.#context.stamp(node, this.#batch);
       this.#context.trace(event);
     };
   }
 
-  #say(event: ClientEvent, node = 0): void {
+  #emit(event: ClientEvent, node = 0): void {
     this.#context.stamp(node, this.#batch);
     this.#context.trace(event);
   }
@@ -191,12 +191,12 @@ export class TreesWorld {
   #open(setup: Setup): void {
     if (this.#setup !== undefined) return;
     this.#setup = setup;
-    this.#say({ type: 'client.open', ...setup });
+    this.#emit({ type: 'client.open', ...setup });
     for (const side of this.#sides) this.#start(side, setup);
   }
 
   #start(side: Side, { runs, fanout, levelBytes, tableBytes }: Setup): void {
-    const trace = this.#tell(side.node);
+    const trace = this.#tracerFor(side.node);
     side.store = Store.open({
       files: side.disk,
       trace,
@@ -243,14 +243,14 @@ export class TreesWorld {
   #write(operations: readonly Operation[], batch: Batch, range = false): void {
     const puts = operations.filter(([, value]) => value !== null).length;
     const deletes = range ? 0 : operations.length - puts;
-    this.#say({ type: 'client.batch', puts, deletes, range });
-    this.#underWay = operations;
+    this.#emit({ type: 'client.batch', puts, deletes, range });
+    this.#inFlight = operations;
     for (const { store } of this.#sides) store?.write(batch);
     for (const [key, value] of operations) {
       if (value === null) this.#promised.delete(key);
       else this.#promised.set(key, value);
     }
-    this.#underWay = [];
+    this.#inFlight = [];
   }
 
   /** Runs alternating slices of background work until neither store has any due. */
@@ -266,7 +266,7 @@ export class TreesWorld {
   #measure(): void {
     let liveBytes = 0;
     for (const [key, value] of this.#promised) liveBytes += key.length + value.length;
-    this.#say({
+    this.#emit({
       type: 'client.measure',
       counted: this.#sides.map(countedBy),
       liveKeys: this.#promised.size,
@@ -281,13 +281,13 @@ export class TreesWorld {
       this.#releases.push(() => snapshot.release());
       sequence = (store as Store).lastSequence; // the same in both
     }
-    this.#say({ type: 'client.snapshot', sequence });
+    this.#emit({ type: 'client.snapshot', sequence });
   }
 
   #release(): void {
     if (this.#releases.length === 0) return;
     for (const release of this.#releases) release();
-    this.#say({ type: 'client.release', count: this.#releases.length / this.#sides.length });
+    this.#emit({ type: 'client.release', count: this.#releases.length / this.#sides.length });
     this.#releases = [];
   }
 
@@ -300,12 +300,12 @@ export class TreesWorld {
       this.#start(side, setup);
       this.#verify(side);
     }
-    if (this.#underWay.length > 0) this.#write(this.#underWay, pointsOf(this.#underWay));
+    if (this.#inFlight.length > 0) this.#write(this.#inFlight, pointsOf(this.#inFlight));
   }
 
   /** Reads every acknowledged or in-flight key and counts the wrong values. */
   #verify({ node, disk, store }: Side): void {
-    const doubt = new Map(this.#underWay);
+    const doubt = new Map(this.#inFlight);
     const keys = new Set([...this.#promised.keys(), ...doubt.keys()]);
     let wrong = 0;
     for (const key of keys) {
@@ -315,7 +315,7 @@ export class TreesWorld {
       if (!isPromised && found !== doubt.get(key)) wrong++;
     }
     const files = disk.list().flatMap((name) => tableNumber(name) ?? []);
-    this.#say({ type: 'client.verify', files, keys: keys.size, wrong }, node);
+    this.#emit({ type: 'client.verify', files, keys: keys.size, wrong }, node);
   }
 }
 

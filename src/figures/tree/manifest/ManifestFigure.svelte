@@ -1,13 +1,13 @@
 <script lang="ts">
 // The manifest figure, which shows how superblocks and manifest edits determine the files that make
 // up the database.
-import Figure, { type Brought } from '../../../player/Figure.svelte';
+import Figure, { type FigureOverrides } from '../../../player/Figure.svelte';
 import Lazy from '../../../player/Lazy.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import ManifestStage from './ManifestStage.svelte';
 import { manifest } from './scenario.ts';
 
-type Props = Brought<PlayerOf<typeof manifest>>;
+type Props = FigureOverrides<PlayerOf<typeof manifest>>;
 let { question = 'Which of these files are the database?', ...brought }: Props = $props();
 </script>
 

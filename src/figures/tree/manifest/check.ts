@@ -1,7 +1,7 @@
 // The check for the exercise of leaving three kinds of orphaned file with at most two power cuts.
 
 import type { Verdict } from '../../../exercise/check.ts';
-import type { HistoryMade } from '../../../exercise/history.ts';
+import type { HistoryResult } from '../../../exercise/history.ts';
 import type { ManifestState } from './projection.ts';
 import { betweenSteps } from './scenario.ts';
 import {
@@ -23,7 +23,7 @@ const WANTED: readonly (readonly [LeftoverReason, string])[] = [
 
 export function leavesThree({
   entries,
-}: HistoryMade<ManifestAction, ManifestState, ManifestEvent>): Verdict {
+}: HistoryResult<ManifestAction, ManifestState, ManifestEvent>): Verdict {
   const found = new Set<LeftoverReason>();
   let cuts = 0;
   let isLooking = false;

@@ -102,11 +102,11 @@ export class DamageWorld {
       this.#perform(action);
     } catch (error) {
       if (!isFerrisError(error)) throw error;
-      this.#say({ type: 'client.refused', code: error.code, message: error.message });
+      this.#emit({ type: 'client.refused', code: error.code, message: error.message });
     }
   }
 
-  #say(event: ClientEvent): void {
+  #emit(event: ClientEvent): void {
     this.#context.trace({ ...event, here: filesOf(this.#here), copy: filesOf(this.#copy) });
   }
 
@@ -126,14 +126,14 @@ export class DamageWorld {
         this.#damage(action.file, action.do);
         break;
       case 'read':
-        this.#say({ type: 'client.read', reading: this.#read() });
+        this.#emit({ type: 'client.read', reading: this.#read() });
         break;
       case 'verify':
-        this.#say({ type: 'client.verify', report: ended(verifyFiles(this.#here)) });
+        this.#emit({ type: 'client.verify', report: ended(verifyFiles(this.#here)) });
         break;
       case 'repair': {
         const report = repairFiles({ files: this.#here, clock });
-        this.#say({ type: 'client.repair', report });
+        this.#emit({ type: 'client.repair', report });
         break;
       }
       case 'restore':
@@ -175,7 +175,7 @@ export class DamageWorld {
     }
     this.#writes++;
     store.write(batch, 'full');
-    this.#say({ type: 'client.write', keys: WRITE_KEYS, copying });
+    this.#emit({ type: 'client.write', keys: WRITE_KEYS, copying });
   }
 
   /** Takes a checkpoint, and performs a client write after its first slice. */
@@ -188,7 +188,7 @@ export class DamageWorld {
       for (let slice = 0; !step.done; slice++, step = copying.next())
         if (slice === 0) this.#write(store, true);
       const behind = store.lastSequence - step.value.lastSequence;
-      this.#say({ type: 'client.checkpoint', report: step.value, behind });
+      this.#emit({ type: 'client.checkpoint', report: step.value, behind });
     } finally {
       pinned.release();
     }
@@ -198,7 +198,7 @@ export class DamageWorld {
     if (!this.#here.exists(file)) return;
     if (how === 'delete') this.#here.delete(file);
     else this.#here.rot(file, Math.floor(this.#here.bytesOf(file).length / 2), 0);
-    this.#say({ type: 'client.damage', file, how });
+    this.#emit({ type: 'client.damage', file, how });
   }
 
   #read(): Reading {
@@ -239,7 +239,7 @@ export class DamageWorld {
       file.close();
     }
     this.#here.syncDirectory();
-    this.#say({ type: 'client.restore', files: names.length });
+    this.#emit({ type: 'client.restore', files: names.length });
   }
 }
 

@@ -114,12 +114,12 @@ export class ManifestWorld {
   /** The expected contents of the store. */
   readonly #promised = new Map<string, string>();
   /** The unacknowledged write, which may or may not survive a power cut. */
-  #underWay: readonly (readonly [string, string])[] = [];
+  #inFlight: readonly (readonly [string, string])[] = [];
 
   constructor(context: Context<ManifestEvent>) {
     this.#context = context;
     const random = new Random(context.seed).fork('disk');
-    this.#disk = new FaultyFiles({ random, trace: this.#tell });
+    this.#disk = new FaultyFiles({ random, trace: this.#onEvent });
   }
 
   apply(action: ManifestAction): void {
@@ -167,11 +167,11 @@ export class ManifestWorld {
     this.#fills++;
     const batch = new Batch();
     for (const [key, value] of entries) batch.put(utf8(key), utf8(value));
-    this.#underWay = entries;
+    this.#inFlight = entries;
     this.#context.trace({ type: 'client.fill', keys: entries.map(([key]) => key) });
     store.write(batch, 'full');
     for (const [key, value] of entries) this.#promised.set(key, value);
-    this.#underWay = [];
+    this.#inFlight = [];
     store.flush();
   }
 
@@ -203,8 +203,8 @@ export class ManifestWorld {
   #open(): void {
     this.#loaded = undefined;
     const store = Store.open({
-      files: tracedFiles(this.#disk, this.#tell),
-      trace: this.#tell,
+      files: tracedFiles(this.#disk, this.#onEvent),
+      trace: this.#onEvent,
       seed: this.#context.seed,
       compaction: 'none',
       blockCacheBytes: 0,
@@ -213,7 +213,7 @@ export class ManifestWorld {
     this.#check(store);
   }
 
-  readonly #tell = (event: EngineEvent): void => {
+  readonly #onEvent = (event: EngineEvent): void => {
     if (event.type === 'manifest.load') {
       this.#loaded = event;
       for (const table of event.tables) this.#known.add(table);
@@ -225,11 +225,11 @@ export class ManifestWorld {
   };
 
   #check(store: Store): void {
-    for (const [key, value] of this.#underWay) {
+    for (const [key, value] of this.#inFlight) {
       const found = store.get(utf8(key));
       if (found !== undefined && text(found) === value) this.#promised.set(key, value);
     }
-    this.#underWay = [];
+    this.#inFlight = [];
     let wrong = 0;
     for (const [key, value] of this.#promised) {
       const found = store.get(utf8(key));

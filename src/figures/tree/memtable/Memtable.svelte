@@ -7,11 +7,11 @@ await prepare(memtable);
 </script>
 
 <script lang="ts">
-import Figure, { type Brought } from '../../../player/Figure.svelte';
+import Figure, { type FigureOverrides } from '../../../player/Figure.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import MemtableStage from './MemtableStage.svelte';
 
-interface Props extends Brought<PlayerOf<typeof memtable>> {
+interface Props extends FigureOverrides<PlayerOf<typeof memtable>> {
   /** Shows the controls for writing and reading. */
   open?: boolean;
 }

@@ -85,7 +85,7 @@ export class MemtableWorld {
 
   constructor(context: Context<MemtableFigureEvent>) {
     this.#trace = context.trace;
-    const trace = (event: StoreFigureEvent) => this.#hear(event);
+    const trace = (event: StoreFigureEvent) => this.#onEvent(event);
     this.store = createStoreWorld(
       { ...context, trace },
       {
@@ -155,7 +155,7 @@ export class MemtableWorld {
     this.#trace({ type: 'client.read', key, value: value === undefined ? null : text(value) });
   }
 
-  #hear(event: StoreFigureEvent): void {
+  #onEvent(event: StoreFigureEvent): void {
     if (!isShown(event)) return;
     this.#trace(event);
     if (event.type === 'table.finish') this.#readBack(event.table);

@@ -2,11 +2,11 @@
 // The merge figure, which shows how a scan merges five sorted runs into one.
 import Figure from '../../../player/Figure.svelte';
 import MergeStage from './MergeStage.svelte';
-import { race } from './merge-scenario.ts';
+import { mergeScan } from './merge-scenario.ts';
 </script>
 
 <Figure
-  scenario={race}
+  scenario={mergeScan}
   question="Five sorted runs, read as one. Whose turn is it?"
   stageLabel="Cursors"
   stageHeight="33rem"

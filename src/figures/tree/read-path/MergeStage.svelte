@@ -3,10 +3,10 @@
 // cursors move down their columns, and the one with the smallest entry advances next.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { runOf, verdictOn } from './merge-projection.ts';
-import type { race } from './merge-scenario.ts';
+import type { mergeScan } from './merge-scenario.ts';
 import { MERGE_KEYS, NEWEST, RUNS, type Version } from './merge-world.ts';
 
-let { player }: { player: PlayerOf<typeof race> } = $props();
+let { player }: { player: PlayerOf<typeof mergeScan> } = $props();
 
 const uid = $props.id();
 const now = $derived(player.state);

@@ -7,12 +7,12 @@ await prepare(readPath);
 </script>
 
 <script lang="ts">
-import Figure, { type Brought } from '../../../player/Figure.svelte';
+import Figure, { type FigureOverrides } from '../../../player/Figure.svelte';
 import Lazy from '../../../player/Lazy.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import ReadPathStage from './ReadPathStage.svelte';
 
-interface Props extends Brought<PlayerOf<typeof readPath>> {
+interface Props extends FigureOverrides<PlayerOf<typeof readPath>> {
   open?: boolean;
 }
 let {

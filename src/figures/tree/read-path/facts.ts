@@ -4,7 +4,7 @@ import { madeBy } from '../../../exercise/history.ts';
 import { run, scriptOf } from '../../../player/history.ts';
 import { cachedKeys } from '../../../projections/cache.ts';
 import { measureAll, measureAt } from '../../../sweep/sweep.ts';
-import { race } from './merge-scenario.ts';
+import { mergeScan } from './merge-scenario.ts';
 import { type MergeAction, NEWEST } from './merge-world.ts';
 import { costOf, type ReadState } from './projection.ts';
 import { blockCache, KEYS, readPath, WARM } from './scenario.ts';
@@ -79,7 +79,7 @@ export function missingWith(bitsPerKey: number): string {
   return (measureAt(readsByBits, { bitsPerKey })['reads'] ?? 0).toFixed(2);
 }
 
-const scanned = madeBy(race, race.script).state;
+const scanned = madeBy(mergeScan, mergeScan.script).state;
 /** Statistics of the merge figure's scan. */
 export const RACE = {
   keys: scanned.shown.length,
@@ -104,6 +104,6 @@ export const TURN: readonly MergeAction[] = [
 
 /** Returns the number of seeks that the last step of `TURN` needs. */
 export function turnSeeks(): number {
-  const before = madeBy(race, TURN.slice(0, -1)).state;
-  return madeBy(race, TURN).state.seeks - before.seeks;
+  const before = madeBy(mergeScan, TURN.slice(0, -1)).state;
+  return madeBy(mergeScan, TURN).state.seeks - before.seeks;
 }

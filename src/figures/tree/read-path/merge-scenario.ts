@@ -17,7 +17,7 @@ import {
   type Version,
 } from './merge-world.ts';
 
-export const race: Scenario<MergeWorld, MergeAction, MergeState, MergeEvent> = {
+export const mergeScan: Scenario<MergeWorld, MergeAction, MergeState, MergeEvent> = {
   id: 'race',
   version: 1,
   seed: 1,

@@ -254,11 +254,11 @@ function boundsOf(versions: readonly Version[]) {
 /** A cursor wrapper that reports the new position after every move. */
 class TracedCursor implements Cursor {
   readonly #inner: Cursor;
-  readonly #tell: (move: Move, at: Version | null) => void;
+  readonly #onMove: (move: Move, at: Version | null) => void;
 
-  constructor(inner: Cursor, tell: (move: Move, at: Version | null) => void) {
+  constructor(inner: Cursor, onMove: (move: Move, at: Version | null) => void) {
     this.#inner = inner;
-    this.#tell = tell;
+    this.#onMove = onMove;
   }
 
   get valid(): boolean {
@@ -283,41 +283,41 @@ class TracedCursor implements Cursor {
 
   seekToFirst(): void {
     this.#inner.seekToFirst();
-    this.#say('first');
+    this.#reportMove('first');
   }
 
   seekToLast(): void {
     this.#inner.seekToLast();
-    this.#say('last');
+    this.#reportMove('last');
   }
 
   seek(key: Uint8Array, sequence: number): void {
     this.#inner.seek(key, sequence);
-    this.#say('seek');
+    this.#reportMove('seek');
   }
 
   seekBefore(key: Uint8Array, sequence: number): void {
     this.#inner.seekBefore(key, sequence);
-    this.#say('seek before');
+    this.#reportMove('seek before');
   }
 
   next(): void {
     this.#inner.next();
-    this.#say('next');
+    this.#reportMove('next');
   }
 
   prev(): void {
     this.#inner.prev();
-    this.#say('prev');
+    this.#reportMove('prev');
   }
 
-  #say(move: Move): void {
+  #reportMove(move: Move): void {
     const { valid } = this.#inner;
-    if (!valid) this.#tell(move, null);
+    if (!valid) this.#onMove(move, null);
     else {
       const { key, sequence, kind, value } = this.#inner;
       const version = kind === KIND_DELETE ? null : text(value);
-      this.#tell(move, { key: text(key), sequence, value: version });
+      this.#onMove(move, { key: text(key), sequence, value: version });
     }
   }
 }

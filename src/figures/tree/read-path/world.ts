@@ -195,7 +195,7 @@ export class ReadWorld {
     this.#random = new Random(this.#context.seed);
     const store = Store.open({
       files: new MemoryFiles(),
-      trace: (event) => this.#hear(event),
+      trace: (event) => this.#onEvent(event),
       compaction: 'none',
       blockBytes: 128,
       tableBytes: 400,
@@ -213,7 +213,7 @@ export class ReadWorld {
     this.#isHeard = true;
   }
 
-  #hear(event: EngineEvent): void {
+  #onEvent(event: EngineEvent): void {
     if (this.#isHeard) {
       if (this.#shown.has(event.type)) this.#context.trace(event);
       return;

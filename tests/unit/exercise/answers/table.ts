@@ -3,7 +3,7 @@
 
 import type { Verdict } from '../../../../src/exercise/check.ts';
 import { type Check, captionOf } from '../../../../src/exercise/check.ts';
-import { type HistoryMade, madeBy } from '../../../../src/exercise/history.ts';
+import { type HistoryResult, madeBy } from '../../../../src/exercise/history.ts';
 import type { AnyAction, AnyEvent, Scenario } from '../../../../src/player/scenario.ts';
 import { codeVerdict } from '../../../../src/runner/code-verdict.ts';
 import type { CaseResult, CodeReport, Harness } from '../../../../src/runner/harness.ts';
@@ -41,7 +41,7 @@ export function judged({ verdict, say }: Verdict): Judged {
 /** Judges the run that these actions make. */
 export function byRun<W, A extends AnyAction, S, E extends AnyEvent>(
   scenario: Scenario<W, A, S, E>,
-  check: Check<HistoryMade<A, S, E>>,
+  check: Check<HistoryResult<A, S, E>>,
 ): (actions: readonly A[]) => Judged {
   return (actions) => judged(check(madeBy(scenario, actions)));
 }
