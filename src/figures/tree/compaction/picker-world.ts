@@ -54,7 +54,7 @@ export const WRITES: readonly Write[] = [
 ];
 export const KEYS_OF_PICKER = 288;
 
-const TOLD: ReadonlySet<string> = new Set<EngineEvent['type']>([
+const TRACED_TYPES: ReadonlySet<string> = new Set<EngineEvent['type']>([
   'table.finish',
   'manifest.edit',
   'compaction.begin',
@@ -79,7 +79,7 @@ export class PickerWorld {
       seed,
       compaction,
       ...SIZES,
-      trace: (event) => TOLD.has(event.type) && trace(event),
+      trace: (event) => TRACED_TYPES.has(event.type) && trace(event),
     });
   }
 

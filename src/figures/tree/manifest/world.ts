@@ -66,7 +66,7 @@ export type ClientEvent =
 
 export type ManifestEvent = EngineEvent | ClientEvent;
 
-const TOLD: ReadonlySet<string> = new Set<EngineEvent['type']>([
+const TRACED_TYPES: ReadonlySet<string> = new Set<EngineEvent['type']>([
   'file.create',
   'file.append',
   'file.sync',
@@ -219,7 +219,7 @@ export class ManifestWorld {
       for (const table of event.tables) this.#known.add(table);
     }
     if (event.type === 'manifest.edit') for (const table of event.added) this.#known.add(table);
-    if (!TOLD.has(event.type)) return;
+    if (!TRACED_TYPES.has(event.type)) return;
     const file = 'file' in event ? event.file : '';
     if (!file.endsWith('.wal') || OF_LOGS.has(event.type)) this.#context.trace(event);
   };
