@@ -1,7 +1,7 @@
 // Opens an empty database on each backend, for tests that must hold on all three.
 
 import { onTestFinished, vi } from 'vitest';
-import type { WorkerResponse, Request } from '../../../engine/api/worker/protocol.ts';
+import type { Request, WorkerResponse } from '../../../engine/api/worker/protocol.ts';
 import { WorkerServer } from '../../../engine/api/worker/worker-server.ts';
 import {
   type Database,

@@ -5,9 +5,9 @@ import { connect as dial, type Socket } from 'node:net';
 import { expect, onTestFinished, test } from 'vitest';
 import { DATABASE_CODEC } from '../../../engine/distributed/codec.ts';
 import { addressOf, formatAddress } from '../../../engine/drivers/tcp/address.ts';
+import { requestNodeId } from '../../../engine/drivers/tcp/discovery.ts';
 import { Endpoint, type EndpointOptions } from '../../../engine/drivers/tcp/endpoint.ts';
 import { FrameReader, frameHeader } from '../../../engine/drivers/tcp/frames.ts';
-import { requestNodeId } from '../../../engine/drivers/tcp/discovery.ts';
 import { NodeIds } from '../../../engine/drivers/tcp/node-ids.ts';
 import { keyOf } from '../../../engine/drivers/tcp/sockets.ts';
 

@@ -4,8 +4,8 @@
 import {
   type EngineEvent,
   type EventOf,
-  LookupResult,
   KIND_PUT,
+  LookupResult,
   MemoryFiles,
   Random,
   type Recorded,

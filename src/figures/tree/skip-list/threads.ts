@@ -7,9 +7,9 @@
 // always succeeds and leaves memory as a plain store would.
 
 import {
-  LookupResult,
   type InsertPhase,
   KIND_PUT,
+  LookupResult,
   NO_NODE,
   SEQUENCE_MAX,
   type SharedInsert,

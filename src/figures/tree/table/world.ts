@@ -6,8 +6,8 @@
 import {
   type EngineEvent,
   type Files,
-  LookupResult,
   KIND_PUT,
+  LookupResult,
   MemoryFiles,
   SEQUENCE_MAX,
   Table,
