@@ -57,7 +57,7 @@ function describe(index: number): string {
     lines={sweep.measures.map(pathOf)}
     width={count}
     height={1}
-    label="{sweep.measures.map(({ label }) => label).join(', ')} over {sweep.x.label}"
+    label="{sweep.measures.map(({ label }) => label).join(', ')} by {sweep.x.label}"
   >
     {#each sweep.x.values as value, index (value)}
       <a
@@ -91,7 +91,7 @@ function describe(index: number): string {
   <p class="axis" aria-hidden="true">{sweep.x.label}</p>
 </div>
 <details class="table">
-  <summary>The same as a table</summary>
+  <summary>Show as a table</summary>
   <div class="scroll">
     <table class="ledger">
       <thead>

@@ -44,7 +44,7 @@ const tintOf = (value: number | undefined) =>
 </script>
 
 <div class="scroll">
-  <table style:--columns={columns} style:--letters={lettersMax} aria-label="{measure.label} over {sweep.x.label} and {y.label}">
+  <table style:--columns={columns} style:--letters={lettersMax} aria-label="{measure.label} by {sweep.x.label} and {y.label}">
     <thead>
       <tr>
         <td class="corner">{y.label}</td>

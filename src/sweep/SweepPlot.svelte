@@ -60,12 +60,12 @@ const status = $derived.by(() => {
   const all = run.places.length;
   if (run.phase === 'known') return `${all} runs, measured when this page was built.`;
   if (run.phase === 'running') return `${run.measured} of ${all} runs measured.`;
-  if (run.phase === 'cancelled') return `Cancelled after ${run.measured} of ${all} runs.`;
+  if (run.phase === 'cancelled') return `Canceled after ${run.measured} of ${all} runs.`;
   if (run.phase === 'failed') return run.failure;
   if (!run.comparable) return `${all} runs, measured here.`;
   return run.differing === 0
-    ? `${all} runs, measured here: every number as when this page was built.`
-    : `${all} runs, measured here; ${run.differing} differ from the build.`;
+    ? `${all} runs, measured here; all results match the published values.`
+    : `${all} runs, measured here; ${run.differing} differ from the published values.`;
 });
 
 onMount(() => {

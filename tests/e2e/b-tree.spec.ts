@@ -41,7 +41,7 @@ test('workloads run on both trees and are measured', { tag: '@phone' }, async ({
   await toTheEnd(figure);
   await expect(figure.locator('figcaption')).toContainText('After 480 operations');
   await expect(figure.getByRole('img', { name: /^Level 0: \d+ leaves/ })).toBeVisible();
-  await figure.getByText('The same as a table').click();
+  await figure.getByText('Show as a table').click();
   await expect(figure.getByRole('row')).not.toHaveCount(0);
   expect(trouble).toEqual([]);
 });
@@ -116,7 +116,7 @@ test('the exercise rejects one structure for every job and accepts the right cho
   await page.goto(PAGE);
   const exercise = await startExercise(page, 'b-tree/choose-by-workload');
   const verdict = exercise.locator('.verdict');
-  const doThem = exercise.getByRole('button', { name: 'Do the jobs' });
+  const doThem = exercise.getByRole('button', { name: 'Run the workloads' });
   for (const job of Object.keys(SOLUTION))
     await exercise.locator(`[data-job="${job}"] select`).selectOption('lsm 16384');
   await press(doThem, hasTouch);

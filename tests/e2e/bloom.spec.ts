@@ -52,7 +52,7 @@ test('a sweep is measured in a worker, and a point of the map opens its run', {
   const map = await startSweep(page, 'false-positive-map');
   await press(map.getByRole('button', { name: 'Measure it here' }), hasTouch);
   await expect(map).toHaveAttribute('data-phase', 'done', { timeout: 30_000 });
-  await expect(map.getByRole('status')).toContainText('every number as when this page was built');
+  await expect(map.getByRole('status')).toContainText('all results match the published values');
   const place = map.locator('a[data-place="9"]');
   await press(place, hasTouch);
   if (hasTouch) await place.tap(); // the first tap reads, the second opens

@@ -1,5 +1,5 @@
 // Tests the compaction page: both trees under one scrubber, settings, snapshots, a power cut, the
-// keeper figure, the sweep, and picking tables by hand.
+// retention figure, the sweep, and manual compaction.
 
 import { expect, type Locator, test } from '@playwright/test';
 import {
@@ -37,7 +37,7 @@ test('one tree and one button: level 0 fills up and is merged', { tag: '@phone' 
   await expect(tree.locator('.box[data-input]')).toHaveCount(0);
 });
 
-test('both stores under one scrubber, and other settings for the same history', async ({
+test('both stores share a scrubber, and changing the settings replays the history', async ({
   page,
 }) => {
   const trouble = watchForTrouble(page);
@@ -49,13 +49,13 @@ test('both stores under one scrubber, and other settings for the same history', 
   await toTheEnd(trees);
   await expect(leveled.locator('.box[data-input]')).toHaveCount(0);
   const before = await cost(trees, 'write', 'tiered');
-  await trees.getByText('other settings').click();
+  await trees.getByText('change settings').click();
   await trees.getByLabel('Runs allowed').selectOption('10');
   await expect.poll(() => cost(trees, 'write', 'tiered')).toBeLessThan(before);
   await trees.getByLabel('Writes').selectOption('sequential');
   await expect.poll(() => cost(trees, 'write', 'leveled')).toBeLessThan(2.5);
   await trees.getByRole('tab', { name: 'Costs' }).click();
-  await trees.getByText('The same as a table').click();
+  await trees.getByText('Show as a table').click();
   await expect(trees.getByRole('region', { name: 'Costs after each batch' })).toBeVisible();
   expect(trouble).toEqual([]);
 });
@@ -67,7 +67,7 @@ test('a snapshot is held and released', async ({ page, hasTouch }) => {
   await press(trees.getByRole('button', { name: 'Take a snapshot' }), hasTouch);
   await toTheEnd(trees);
   await expect(trees.locator('.held')).toContainText('A snapshot is held at');
-  await press(trees.getByRole('button', { name: 'Release it' }), hasTouch);
+  await press(trees.getByRole('button', { name: 'Release' }), hasTouch);
   await toTheEnd(trees);
   await expect(trees.locator('.held')).toContainText('No snapshot is held');
 });
@@ -92,11 +92,11 @@ test('the inputs survive a power cut during a compaction', { tag: '@phone' }, as
   expect(await inputs.count()).toBe(0);
 });
 
-test('the keeper explains why each entry is kept', async ({ page, hasTouch }) => {
+test('the retention figure explains why each entry is kept', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const keeper = await startFigure(page, 'keeper');
   await expect(keeper.locator('tr[data-fate="dropped"]')).toHaveCount(1);
-  await press(keeper.getByRole('button', { name: 'Release it' }), hasTouch);
+  await press(keeper.getByRole('button', { name: 'Release' }), hasTouch);
   await toTheEnd(keeper);
   await press(keeper.getByRole('button', { name: 'Compact all' }), hasTouch);
   await toTheEnd(keeper);
@@ -120,7 +120,7 @@ test('predictions are answered by the engine', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   for (const [id, choice] of [
     ['in-order', 'Tiered: it merges by size'],
-    ['tombstone', 'It stays, and goes with a compaction after'],
+    ['tombstone', 'It is kept until a compaction after'],
   ] as const) {
     const prediction = await startPrediction(page, `compaction/${id}`);
     await expect(await predict(prediction, choice, hasTouch)).toHaveAttribute(
@@ -136,7 +136,7 @@ test('a sweep is measured in a worker, and a point opens its run', async ({ page
   const plot = await startSweep(page, 'against-runs');
   await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
   await expect(plot).toHaveAttribute('data-phase', 'done', { timeout: 90_000 });
-  await expect(plot.getByRole('status')).toContainText('every number as when this page was built');
+  await expect(plot.getByRole('status')).toContainText('all results match the published values');
   await page.locator('[data-trade-off] a.point').first().focus();
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/#f=compaction\./);
@@ -176,7 +176,7 @@ test('the exercise is solved by picking tables', { tag: '@phone' }, async ({ pag
   await next();
   await expect(exercise.locator('.verdict')).toHaveAttribute('data-verdict', 'open');
   await press(box(task, 18), hasTouch);
-  await press(task.getByRole('button', { name: 'Take along what overlaps' }), hasTouch);
+  await press(task.getByRole('button', { name: 'Add overlapping tables' }), hasTouch);
   await compact([]);
   await next();
   await compact([4, 21]);
@@ -195,5 +195,5 @@ test('tables are picked by the keyboard alone', async ({ page }) => {
   await page.keyboard.press('Enter');
   await toTheEnd(task);
   await expect(task.locator('.level').nth(1).locator('.box')).toHaveCount(1);
-  await expect(task.locator('figcaption')).toContainText('Not a byte of it is written');
+  await expect(task.locator('figcaption')).toContainText('without being rewritten');
 });

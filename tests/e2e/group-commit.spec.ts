@@ -44,7 +44,7 @@ test('a sweep measured in a worker matches the numbers from the build', async ({
 
   await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
   await expect(plot).toHaveAttribute('data-phase', 'done');
-  await expect(plot.getByRole('status')).toContainText('every number as when this page was built');
+  await expect(plot.getByRole('status')).toContainText('all results match the published values');
   expect(page.workers()).toHaveLength(0);
 
   await plot.getByLabel('A client').selectOption('2');
@@ -64,7 +64,7 @@ test('a sweep can be canceled and restarted', async ({ page, hasTouch }) => {
   await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
   await press(plot.getByRole('button', { name: 'Cancel' }), hasTouch);
   await expect(plot).toHaveAttribute('data-phase', 'cancelled');
-  await expect(plot.getByRole('status')).toContainText('Cancelled after');
+  await expect(plot.getByRole('status')).toContainText('Canceled after');
   await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
   await expect(plot).toHaveAttribute('data-phase', 'done');
 });

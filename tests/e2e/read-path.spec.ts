@@ -99,7 +99,7 @@ test('a sweep is measured in a worker, and a point opens its run', async ({ page
   const plot = await startSweep(page, 'reads-by-bits');
   await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
   await expect(plot).toHaveAttribute('data-phase', 'done', { timeout: 60_000 });
-  await expect(plot.getByRole('status')).toContainText('every number as when this page was built');
+  await expect(plot.getByRole('status')).toContainText('all results match the published values');
   const place = plot.locator('a[data-place="1"]').first();
   await place.focus();
   await page.keyboard.press('Enter');

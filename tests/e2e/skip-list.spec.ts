@@ -97,7 +97,7 @@ test('a point of the sweep opens its run', async ({ page, hasTouch }) => {
   const sweep = await startSweep(page, 'comparisons');
   await press(sweep.getByRole('button', { name: 'Measure it here' }), hasTouch);
   await expect(sweep).toHaveAttribute('data-phase', 'done', { timeout: 30_000 });
-  await expect(sweep.getByRole('status')).toContainText('every number as when this page was built');
+  await expect(sweep.getByRole('status')).toContainText('all results match the published values');
   const place = sweep.locator('a[data-place="8"]');
   await press(place, hasTouch);
   if (hasTouch) await place.tap();

@@ -13,7 +13,7 @@ import BothStage from './BothStage.svelte';
 
 <Figure
   scenario={both}
-  question="The same keys in two trees. Which one writes more?"
+  question="Which tree writes more for the same keys?"
   stageLabel="Both"
   stageHeight="29.5rem"
 >

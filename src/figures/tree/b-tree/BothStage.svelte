@@ -33,7 +33,7 @@ function resize(change: Partial<Sizes>): void {
   const [first, ...rest] = player.run.history.actions;
   if (first?.do !== 'open') return;
   const actions: BothAction[] = [{ ...first, ...change }, ...rest];
-  player.replace({ ...player.run.history, actions }, 'other sizes');
+  player.replace({ ...player.run.history, actions }, 'change sizes');
   player.seek(player.length);
 }
 
@@ -42,7 +42,7 @@ function regroup(keys: number): void {
   const actions = player.run.history.actions.map(
     (action): BothAction => (action.do === 'load' ? { ...action, batch: keys } : action),
   );
-  player.replace({ ...player.run.history, actions }, 'other batches');
+  player.replace({ ...player.run.history, actions }, 'change batch size');
   player.seek(player.length);
 }
 
@@ -58,14 +58,14 @@ function chosen(event: Event): number {
 
 <div class="stage">
   <p class="title batches">
-    <label for="{uid}-batch">Keys that are written and made durable at once</label>
+    <label for="{uid}-batch">Keys per durable batch</label>
     <select id="{uid}-batch" value={batch} onchange={(event) => regroup(chosen(event))}>
       {#each offered(BATCHES, batch) as keys (keys)}<option value={keys}>{keys}</option>{/each}
     </select>
   </p>
-  <div class="part" role="group" aria-label="Log-structured tree">
+  <div class="part" role="group" aria-label="LSM tree">
     <p class="title">
-      log-structured
+      LSM tree
       <label for="{uid}-memtable">memtable</label>
       <select
         id="{uid}-memtable"
@@ -100,8 +100,8 @@ function chosen(event: Event): number {
   </div>
   <div class="charts">
     <p>
-      {state.points.at(-1)?.operations ?? 0} operations, {state.keys} keys. Each tree may keep
-      {sizes.memoryBytes / 1024} KiB in memory.
+      {state.points.at(-1)?.operations ?? 0} operations, {state.keys} keys. Each tree has
+      {sizes.memoryBytes / 1024} KiB of memory.
     </p>
     <GrowthCharts points={state.points} {all} />
   </div>

@@ -22,8 +22,8 @@ let results: readonly JobResult[] = $state.raw([]);
 
 const textOf = (choice: ChoiceName) =>
   choice.startsWith('lsm')
-    ? `log-structured, memtable ${choice.slice(4)} B`
-    : `B-tree, pages of ${choice.slice(6)} B`;
+    ? `LSM tree, ${choice.slice(4)} B memtable`
+    : `B-tree, ${choice.slice(6)} B pages`;
 const resultFor = (id: string) => results.find(({ job }) => job.id === id);
 
 function doThem(): readonly JobResult[] {
@@ -50,9 +50,9 @@ function solve(): void {
   title="Choose by workload"
   check={meetsAll}
   hints={[
-    'Sensors: a B-tree writes a whole page for each key that lands in it, and keys in no order land everywhere. Which size makes the log-structured tree rewrite less?',
-    'Catalog: nearly all are reads of one key. Small pages waste fewer bytes on neighbors, but the smaller they are, the more of them there are above the leaves.',
-    'Reports has two tight bounds. The memory is one budget: what the memtable takes, the block cache doesn’t have.',
+    'Sensors: random keys land in different leaves, so a B-tree writes a whole page for almost every key. Which memtable size makes the LSM tree rewrite the least?',
+    'Catalog: almost every operation is a point lookup. Smaller pages read fewer unneeded bytes, but the tree then needs more branches.',
+    'Reports: both limits are tight. The memtable and the block cache share one memory budget, so a larger memtable means a smaller cache.',
   ]}
   {children}
 >
@@ -63,7 +63,7 @@ function solve(): void {
         <fieldset data-job={job.id} data-fits={result ? String(result.fits) : undefined}>
           <legend>{job.title}</legend>
           <p>{job.what}</p>
-          <label for="{uid}-{job.id}">Done by</label>
+          <label for="{uid}-{job.id}">Structure</label>
           <select
             id="{uid}-{job.id}"
             bind:value={choices[job.id]}
@@ -88,16 +88,16 @@ function solve(): void {
         </fieldset>
       {/each}
     </div>
-    <button class="action" type="button" onclick={() => judge(doThem())}>Do the jobs</button>
+    <button class="action" type="button" onclick={() => judge(doThem())}>Run the workloads</button>
   {/snippet}
   {#snippet solution()}
     <p>
-      Sensors: log-structured with the largest memtable; most keys are never read, so the cache is no
-      loss. Catalog: the B-tree with pages of 512 bytes, whose upper levels and hot leaves fit into
-      memory. Reports: log-structured with the middle memtable; the largest would leave too little for
-      blocks, the smallest would merge too often.
+      Sensors: use the LSM tree with the largest memtable. Most keys are never read, so the small cache
+      costs little. Catalog: use the B-tree with 512-byte pages, whose branches and hot leaves fit in
+      memory. Reports: use the LSM tree with the medium memtable. The largest leaves too little for the
+      block cache, and the smallest causes too many compactions.
     </p>
-    <button class="action" type="button" onclick={solve}>Choose these</button>
+    <button class="action" type="button" onclick={solve}>Use these choices</button>
   {/snippet}
 </Exercise>
 

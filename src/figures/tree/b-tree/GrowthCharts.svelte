@@ -17,9 +17,9 @@ let { points, all }: Props = $props();
 const CHARTS: readonly (readonly [keyof Counted, string])[] = [
   ['writtenBytes', 'Written'],
   ['readBytes', 'Read'],
-  ['spaceBytes', 'On the disk'],
+  ['spaceBytes', 'On disk'],
 ];
-const NAMES: Record<SideName, string> = { lsm: 'log-structured', btree: 'B-tree' };
+const NAMES: Record<SideName, string> = { lsm: 'LSM tree', btree: 'B-tree' };
 
 let tableOpen = $state(false);
 const width = $derived(Math.max(all.at(-1)?.operations ?? 1, 1));
@@ -77,7 +77,7 @@ function pathOf(side: SideName, chart: keyof Counted): string {
   {/each}
 </div>
 <details class="line-charts-table" bind:open={tableOpen}>
-  <summary>The same as a table</summary>
+  <summary>Show as a table</summary>
   {#if tableOpen}
     <Lazy load={() => import('./GrowthTable.svelte')} props={{ points }} />
   {/if}

@@ -7,16 +7,16 @@ let { points }: { points: readonly Point[] } = $props();
 const COLUMNS = [
   ['writtenBytes', 'written'],
   ['readBytes', 'read'],
-  ['spaceBytes', 'on the disk'],
+  ['spaceBytes', 'on disk'],
 ] as const;
 const SIDES = [
-  ['lsm', 'log-structured'],
+  ['lsm', 'LSM tree'],
   ['btree', 'B-tree'],
 ] as const;
 </script>
 
 <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
-<div class="scroll" tabindex="0" role="region" aria-label="Bytes after so many operations">
+<div class="scroll" tabindex="0" role="region" aria-label="Bytes by number of operations">
   <table>
     <thead>
       <tr>

@@ -54,12 +54,12 @@ function cells(wanted: (page: number) => boolean): string {
   {/each}
 </div>
 <p class="file">
-  the file: {tree.pages} pages, <b>{tree.live.size}</b> of them in use
+  file: {tree.pages} pages, <b>{tree.live.size}</b> in use
 </p>
 <svg
   viewBox="0 0 {COLUMNS} {lines}"
   role="img"
-  aria-label="The file: {tree.pages} pages, {tree.live.size} of them can be reached from the root"
+  aria-label="The file: {tree.pages} pages, of which {tree.live.size} are reachable from the root"
 >
   <path class="dead" d={cells((page) => !tree.live.has(page))} />
   <path class="live" d={cells((page) => tree.live.has(page) && page !== current)} />

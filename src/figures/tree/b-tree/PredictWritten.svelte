@@ -19,22 +19,22 @@ function answer(): string {
 
 <Prediction
   id="b-tree/written-at-random"
-  question="Both get the same keys in random order, eight at a time, and make each batch durable. How many bytes does the B-tree write for each byte that the log-structured tree writes?"
+  question="Both trees receive the same keys in random order, in durable batches of eight. How many bytes does the B-tree write for each byte that the LSM tree writes?"
   choices={[
     {
       id: 'same',
-      text: 'About one. The log-structured tree writes everything twice, to the log and to a table, and then merges it.',
-      why: 'It does, and more than twice, but it only writes entries. The B-tree writes a whole page for each key that is alone in its leaf, and every page above it.',
+      text: 'About one: the LSM tree writes everything to the log and to a table, and then compacts it.',
+      why: 'The LSM tree does write each entry several times, but it writes only the entries. The B-tree writes a whole leaf for one changed key, plus every branch above it.',
     },
     {
       id: 'several',
-      text: 'Several: pages are written for entries.',
-      why: 'Eight keys in random order belong to about as many leaves. Each of these pages is written as a whole, and so are the branches above them. The other tree writes a log, a flush, and a merge now and then.',
+      text: 'Several: the B-tree writes whole pages.',
+      why: 'Eight random keys fall in about eight different leaves. The B-tree writes each of those leaves in full, along with the branches above them. The LSM tree writes only its log, its flushes and an occasional compaction.',
     },
     {
       id: 'fifty',
-      text: 'Fifty or so: every key rewrites a path from leaf to root.',
-      why: 'With one key at a time and pages of 4 KiB it would be more like that. Here, eight keys share the pages above, and pages are small.',
+      text: 'About fifty: every key rewrites the path from its leaf to the root.',
+      why: 'That would be closer with one key per batch and 4 KiB pages. Here the pages are small, and the eight keys of a batch share their branches.',
     },
   ]}
   {answer}

@@ -9,4 +9,4 @@ let { known }: { known: readonly Values[] } = $props();
 const worker = () => new Worker(new URL('./sweep-worker.ts', import.meta.url), { type: 'module' });
 </script>
 
-<SweepPlot sweep={readShare} question="How many bytes does an operation move?" {known} {worker} />
+<SweepPlot sweep={readShare} question="How many bytes does an operation read and write?" {known} {worker} />

@@ -4,22 +4,34 @@ import { type EventOf, type Recorded, text } from '../../../../engine/index.ts';
 import { shortBytes } from '../../../marks/level-tree.ts';
 import type { Caption } from '../../../player/caption.ts';
 import type { BothState } from './projection.ts';
+import type { Kind } from './workload.ts';
 import type { BothEvent } from './world.ts';
+
+const WORKLOADS: Readonly<Record<Kind, string>> = {
+  inserts: 'random inserts',
+  'in order': 'sequential inserts',
+  overwrites: 'overwrites',
+  reads: 'reads',
+  scans: 'scans',
+  mixed: 'mixed reads and overwrites',
+};
 
 export function captionOfBoth({ event }: Recorded<BothEvent>, state: BothState): Caption {
   switch (event.type) {
     case 'client.open':
       return [
-        `Both are opened, empty. Each may keep ${event.memoryBytes / 1024} KiB in memory; pages of the B-tree have ${event.pageBytes} bytes.`,
+        `Both trees start empty, with ${event.memoryBytes / 1024} KiB of memory each. The B-tree uses ${event.pageBytes}-byte pages.`,
       ];
     case 'client.load':
-      return [`The client begins: ${event.kind}, ${event.operations} of them, the same for both.`];
+      return [`The client starts ${event.operations} ${WORKLOADS[event.kind]} on both trees.`];
     case 'client.write':
-      return [`The client writes ${event.keys} keys, and both must make them durable.`];
+      return [
+        `The client writes a batch of ${event.keys} keys, which both trees must make durable.`,
+      ];
     case 'client.get':
       return ['The client reads ', { code: event.key }, '.'];
     case 'client.scan':
-      return [`The client reads ${event.limit} keys in order, from `, { code: event.from }, ' on.'];
+      return [`The client scans ${event.limit} keys, starting at `, { code: event.from }, '.'];
     case 'client.measure':
       return measured(state);
     default:
@@ -32,7 +44,7 @@ function measured({ points }: BothState): Caption {
   if (last === undefined || last.operations === 0) return ['Nothing has been written or read yet.'];
   const { lsm, btree } = last;
   return [
-    `After ${last.operations} operations the log-structured tree has written ${shortBytes(lsm.writtenBytes)}, and the B-tree ${shortBytes(btree.writtenBytes)}.`,
+    `After ${last.operations} operations, the LSM tree has written ${shortBytes(lsm.writtenBytes)} and the B-tree ${shortBytes(btree.writtenBytes)}.`,
   ];
 }
 
@@ -40,27 +52,25 @@ function ofTree(event: BothEvent, { tree }: BothState): Caption {
   switch (event.type) {
     case 'btree.page.read':
       return [
-        `B-tree: ${nounOf(event.level)} ${event.page} is not in memory. Its page is read, ${event.size} bytes.`,
+        `B-tree: ${nounOf(event.level)} ${event.page} is not cached, so its ${event.size} bytes are read from disk.`,
       ];
     case 'btree.split':
       return [
-        `B-tree: a ${wordOf(event.level)} is too full for its page. ${event.left} entries stay, ${event.right} go to a new one, from `,
+        `B-tree: a ${wordOf(event.level)} overflows and splits. It keeps ${event.left} entries, and ${event.right} move to a new page that starts at `,
         { code: text(event.separator) },
-        ' on.',
+        '.',
       ];
     case 'btree.merge':
-      return [
-        `B-tree: a ${wordOf(event.level)} was nearly empty, and is one with its neighbor now.`,
-      ];
+      return [`B-tree: a nearly empty ${wordOf(event.level)} is merged with its neighbor.`];
     case 'btree.page.write':
       return pageWritten(event, tree.file);
     case 'btree.commit':
       return [
-        `B-tree: commit ${event.commit}. The root is page ${event.root} from here on; ${event.freed.length} of the pages before are garbage.`,
+        `B-tree: commit ${event.commit} makes page ${event.root} the root. Old pages that become garbage: ${event.freed.length}.`,
       ];
     case 'btree.vacuum':
       return [
-        `B-tree: a vacuum. What can be reached has been copied to a file of ${event.pages} pages, and the old one is deleted.`,
+        `B-tree: a vacuum has copied the current tree to a new file of ${event.pages} pages, and deletes the old file.`,
       ];
     default:
       return [event.type];
@@ -71,40 +81,40 @@ function pageWritten(event: EventOf<'btree.page.write'>, file: number): Caption 
   const what = `${nounOf(event.level)} ${event.page}`;
   const entries = `${event.entries} ${event.level === 0 ? 'entries' : 'children'}`;
   if (file !== 0 && event.tree !== file)
-    return [`B-tree: a vacuum writes ${what}, ${entries}, to a new file.`];
-  const instead = event.replaces === 0 ? ', a new one' : `, in place of page ${event.replaces}`;
-  return [`B-tree: ${what} is written whole, ${entries}${instead}.`];
+    return [`B-tree: a vacuum copies ${what} (${entries}) to a new file.`];
+  const instead = event.replaces === 0 ? 'as a new page' : `to replace page ${event.replaces}`;
+  return [`B-tree: ${what} (${entries}) is written in full ${instead}.`];
 }
 
 function ofStore(event: BothEvent): Caption {
-  return [`Log-structured: ${storeText(event)}.`];
+  return [`LSM tree: ${storeText(event)}.`];
 }
 
 function storeText(event: BothEvent): string {
   switch (event.type) {
     case 'store.flush.begin':
-      return `the memtable is full, and is written out as table ${event.table}`;
+      return `the memtable is full, so it is flushed to table ${event.table}`;
     case 'table.finish':
-      return `table ${event.table} is whole, ${event.entries} entries in ${event.size} bytes`;
+      return `table ${event.table} is complete (${event.entries} entries, ${event.size} bytes)`;
     case 'store.flush.end':
-      return 'the flush is done, and its log can go';
+      return 'the flush is complete, so its log can be deleted';
     case 'manifest.edit':
-      return `an edit takes out ${list(event.removed)} and puts in ${list(event.added)}`;
+      return `a manifest edit removes ${list(event.removed)} and adds ${list(event.added)}`;
     case 'compaction.begin':
-      return `${list(event.inputs)} are merged into level ${event.outputLevel}`;
+      return `a compaction merges ${list(event.inputs)} into level ${event.outputLevel}`;
     case 'compaction.move':
-      return `table ${event.table} moves to level ${event.outputLevel}, and nothing is written`;
+      return `table ${event.table} moves to level ${event.outputLevel} without being rewritten`;
     case 'compaction.end':
-      return `${event.bytesIn} bytes were merged into ${event.bytesOut}`;
+      return `the compaction read ${event.bytesIn} bytes and wrote ${event.bytesOut}`;
     case 'table.block.read':
-      return `a block of table ${event.table} is not in memory, and is read, ${event.size} bytes`;
+      return `a block of table ${event.table} is not cached, so its ${event.size} bytes are read from disk`;
     default:
       return event.type;
   }
 }
 
 const wordOf = (level: number) => (level === 0 ? 'leaf' : 'branch');
-const nounOf = (level: number) => (level === 0 ? 'leaf' : `branch of level ${level},`);
+const nounOf = (level: number) => (level === 0 ? 'leaf' : `level ${level} branch`);
 
 function list(numbers: readonly number[]): string {
   if (numbers.length === 0 || numbers.length > 6) return `${numbers.length || 'no'} tables`;

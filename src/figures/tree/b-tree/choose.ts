@@ -38,7 +38,7 @@ export const JOBS: readonly Job[] = [
   {
     id: 'sensors',
     title: 'Sensors',
-    what: '800 new keys in no order, eight at a time. In the end 40 of them are read.',
+    what: 'Insert 800 keys in random order, in batches of eight. Then read 40 of them.',
     loads: [load('inserts', 800), load('reads', 40)],
     writtenMax: 150_000,
     readMax: 150_000,
@@ -46,7 +46,7 @@ export const JOBS: readonly Job[] = [
   {
     id: 'catalog',
     title: 'Catalog',
-    what: '400 keys are put in once. Then 800 operations, of which 97 of 100 are reads of one key.',
+    what: 'Insert 400 keys. Then run 800 operations, 97% of which are point lookups.',
     loads: [load('inserts', 400, 40), load('mixed', 800, 8, 97)],
     writtenMax: 170_000,
     readMax: 60_000,
@@ -54,7 +54,7 @@ export const JOBS: readonly Job[] = [
   {
     id: 'reports',
     title: 'Reports',
-    what: '500 keys are put in, and then 120 scans read 20 keys each.',
+    what: 'Insert 500 keys. Then run 120 scans of 20 keys each.',
     loads: [load('inserts', 500, 50), load('scans', 120)],
     writtenMax: 100_000,
     readMax: 140_000,
@@ -89,20 +89,20 @@ export function resultOf(job: Job, choice: ChoiceName): JobResult {
 export function meetsAll(results: readonly JobResult[]): Verdict {
   const done = results.filter(({ fits }) => fits);
   if (results.length < JOBS.length)
-    return { verdict: 'open', say: `Choose for all ${JOBS.length} jobs.` };
+    return { verdict: 'open', say: `Choose a structure for all ${JOBS.length} workloads.` };
   if (done.length === JOBS.length)
     return {
       verdict: 'right',
-      say: 'All three jobs keep within their bounds. They were really done, just now.',
+      say: 'All three workloads ran within their limits.',
     };
   const { job, writtenBytes, readBytes } = results.find(({ fits }) => !fits) as JobResult;
   const what =
     writtenBytes > job.writtenMax
-      ? `writes ${writtenBytes} bytes, and ${job.writtenMax} must do`
-      : `reads ${readBytes} bytes, and ${job.readMax} must do`;
+      ? `writes ${writtenBytes} bytes, but the limit is ${job.writtenMax}`
+      : `reads ${readBytes} bytes, but the limit is ${job.readMax}`;
   return {
     verdict: 'wrong',
-    say: `${done.length} of ${JOBS.length} keep within their bounds. ${job.title} ${what}.`,
+    say: `${done.length} of ${JOBS.length} workloads ran within their limits. ${job.title} ${what}.`,
   };
 }
 

@@ -40,7 +40,7 @@ export const both: Scenario<BothWorld, BothAction, BothState, BothEvent> = {
   initial: NOTHING,
   project: projectBoth,
 
-  opening: ['Two empty databases on two disks. Both will get the same keys.'],
+  opening: ['Two empty trees, each on its own disk, will receive the same keys.'],
   caption: captionOfBoth,
   mark,
   label,
@@ -64,7 +64,7 @@ function mark({ event }: Recorded<BothEvent>): Mark | undefined {
     case 'btree.vacuum':
       return { kind: 'fork', label: 'a vacuum' };
     case 'btree.split':
-      return event.level > 0 ? { kind: 'sync', label: 'a branch is split' } : undefined;
+      return event.level > 0 ? { kind: 'sync', label: 'a branch split' } : undefined;
     default:
       return undefined;
   }
@@ -81,7 +81,7 @@ const LABELS: Record<Kind, string> = {
 
 function label(action: BothAction): string {
   if (action.do === 'open')
-    return `Open: pages of ${action.pageBytes}, memtable of ${action.memtableBytes}`;
+    return `Open: ${action.pageBytes} B pages, ${action.memtableBytes} B memtable`;
   return LABELS[action.kind];
 }
 
@@ -100,8 +100,9 @@ function offers({ sizes, points, keys, load }: BothState): Offer<BothAction>[] {
   const done = points.at(-1)?.operations ?? 0;
   return KINDS.map((kind): Offer<BothAction> => {
     const action = loadOf(kind, PRESSES[kind], kind === 'mixed' ? 50 : 0, load?.batch);
-    if (sizes === undefined) return { action, unavailable: 'Nothing is open yet.' };
-    if (done >= OPERATIONS_MAX) return { action, unavailable: 'The figure has no room for more.' };
+    if (sizes === undefined) return { action, unavailable: 'The trees are not open yet.' };
+    if (done >= OPERATIONS_MAX)
+      return { action, unavailable: 'The figure has reached its operation limit.' };
     const needsKeys = kind !== 'inserts' && kind !== 'in order';
     if (keys === 0 && needsKeys) return { action, unavailable: 'There are no keys yet.' };
     return { action };

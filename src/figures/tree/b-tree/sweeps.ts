@@ -10,7 +10,7 @@ const PRELOADED = 320;
 export const MIXED = 400;
 
 const bytes = (value: number) => `${Math.round(value)} B`;
-const LSM: Measure = { id: 'lsm', label: 'log-structured', show: bytes };
+const LSM: Measure = { id: 'lsm', label: 'LSM tree', show: bytes };
 const BTREE: Measure = { id: 'btree', label: 'B-tree', show: bytes };
 
 export const readShare: Sweep = {
@@ -18,13 +18,13 @@ export const readShare: Sweep = {
   scenario: both,
   x: {
     id: 'reads',
-    label: 'reads in 100 operations',
+    label: 'reads per 100 operations',
     values: [0, 20, 40, 60, 80, 90, 95, 100],
   },
   settings: [
     {
       id: 'pageBytes',
-      label: 'pages of the B-tree',
+      label: 'B-tree page size',
       values: PAGE_SIZES,
       initial: SIZES.pageBytes,
       show: bytes,
@@ -39,8 +39,8 @@ export const readShare: Sweep = {
   ],
   measures: [LSM, BTREE],
   asides: [
-    { id: 'lsmWritten', label: 'log-structured, written', show: bytes },
-    { id: 'lsmRead', label: 'log-structured, read', show: bytes },
+    { id: 'lsmWritten', label: 'LSM tree, written', show: bytes },
+    { id: 'lsmRead', label: 'LSM tree, read', show: bytes },
     { id: 'btreeWritten', label: 'B-tree, written', show: bytes },
     { id: 'btreeRead', label: 'B-tree, read', show: bytes },
   ],

@@ -11,7 +11,7 @@ const worker = () => new Worker(new URL('./sweep-worker.ts', import.meta.url), {
 
 <SweepPlot
   sweep={againstFanout}
-  question="Few big levels, or many small ones?"
+  question="How does the fanout affect the three costs?"
   {known}
   {worker}
 />

@@ -9,4 +9,4 @@ let { known }: { known: readonly Values[] } = $props();
 const worker = () => new Worker(new URL('./sweep-worker.ts', import.meta.url), { type: 'module' });
 </script>
 
-<SweepPlot sweep={againstRuns} question="What does it save to allow more runs?" {known} {worker} />
+<SweepPlot sweep={againstRuns} question="How much writing does allowing more runs save?" {known} {worker} />

@@ -16,13 +16,13 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   scenario={beatThePicker}
   check={beatsThePicker}
   hints={[
-    'The picker takes level 0 whole, so it takes new keys along that nothing overlaps. You don’t have to.',
-    'A table that overlaps nothing in level 1, and no other table of level 0, moves there by an edit alone: not a byte is rewritten.',
-    'Tables of the same hot keys are worth merging together, once there are several: most of what they hold is hidden by the newest.',
+    'The engine’s picker compacts all of level 0, including tables of new keys that overlap nothing. You can leave those out.',
+    'If a table overlaps no other table in level 0 or level 1, a manifest edit moves it to level 1 without rewriting any data.',
+    'Wait for several tables of hot keys and merge them together, because the newest table makes most of the older entries obsolete.',
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'New keys go to level 1 as soon as they come, for nothing. Four tables of hot keys are merged once. The keys of write 1 are merged with themselves alone.',
+    say: 'Move each table of new keys to level 1 immediately, which is free. Merge four tables of hot keys in one compaction, and merge the overwrite of write 1 only with the original table.',
   }}
   {children}
 >

@@ -65,7 +65,7 @@ function pathOf(policy: Policy, cost: CostName): string {
   {/each}
 </div>
 <details class="line-charts-table" bind:open={tableOpen}>
-  <summary>The same as a table</summary>
+  <summary>Show as a table</summary>
   {#if tableOpen}
     <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
     <div class="scroll" tabindex="0" role="region" aria-label="Costs after each batch">

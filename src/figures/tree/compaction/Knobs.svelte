@@ -12,8 +12,8 @@ interface Props {
 let { player, setup }: Props = $props();
 
 const NAMES: Record<Workload, string> = {
-  overwrite: 'overwrites at random',
-  sequential: 'new keys, in order',
+  overwrite: 'random overwrites',
+  sequential: 'sequential new keys',
   delete: 'puts and deletes',
 };
 const kib = (bytes: number) => `${bytes / 1024} KiB`;
@@ -32,7 +32,7 @@ function change(part: Partial<Setup>): void {
   const actions = history.actions.map(
     (action): TreesAction => (action.do === 'open' ? { ...action, ...part } : action),
   );
-  player.replace({ ...history, actions }, 'other settings');
+  player.replace({ ...history, actions }, 'change settings');
   player.seek(atEnd ? player.length : Math.round(share * player.length));
 }
 
@@ -45,7 +45,7 @@ function offered(name: ChoiceName): readonly number[] {
 </script>
 
 <details>
-<summary>{NAMES[setup.workload]}, {setup.keys} keys, {setup.runs} runs allowed: <span>other settings</span></summary>
+<summary>{NAMES[setup.workload]}, {setup.keys} keys, {setup.runs} runs allowed: <span>change settings</span></summary>
 <div class="knobs">
   <label>
     <span>Writes</span>

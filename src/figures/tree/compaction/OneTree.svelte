@@ -25,7 +25,7 @@ const place = (key: string) => Math.min(numberOf(key) / keyCountOf(SETUP, 0), 1)
   {#snippet stage(player)}
     {@const { tree, current } = player.state.leveled}
     <LevelTree state={tree} {place} slim shown={[0, 1, 2]} level0Rows={SETUP.runs + 1} {current} />
-    <p>Places that a get may have to check, with the memtable: <b>{runCount(tree)}</b></p>
+    <p>Runs that a get may check, including the memtable: <b>{runCount(tree)}</b></p>
   {/snippet}
 </Figure>
 

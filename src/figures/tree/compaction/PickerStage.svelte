@@ -39,8 +39,8 @@ function compact(level: number): void {
 
 const sums = $derived([
   ['writes', `${now.writes} of ${WRITES.length}`],
-  ['runs', `${now.runs}, at most ${RUNS_MAX}, in the end ${RUNS_LEFT_MAX}`],
-  ['rewritten', `${shortBytes(now.tree.compactedBytes)}, at most ${shortBytes(BYTES_MAX)}`],
+  ['runs', `${now.runs}, limit ${RUNS_MAX}, final limit ${RUNS_LEFT_MAX}`],
+  ['rewritten', `${shortBytes(now.tree.compactedBytes)}, limit ${shortBytes(BYTES_MAX)}`],
 ]);
 </script>
 
@@ -56,18 +56,18 @@ const sums = $derived([
 <div class="pick" role="group" aria-label="Compaction">
   <p>
     {#if picked.length > 0}
-      Picked: <code>{picked.join(' ')}</code>
+      Selected: <code>{picked.join(' ')}</code>
     {:else if now.runs >= RUNS_MAX && now.writes < WRITES.length}
-      There are {now.runs} runs: compact before the next write. Press the tables to merge.
+      There are {now.runs} runs. Select tables to compact before the next write.
     {:else}
-      Press the tables to merge, then choose where they go.
+      Select the tables to merge, then choose the output level.
     {/if}
   </p>
   <button
     class="action"
     type="button"
     disabled={picked.length === 0}
-    onclick={() => (chosen = withOverlapping(now.tree, picked))}>Take along what overlaps</button
+    onclick={() => (chosen = withOverlapping(now.tree, picked))}>Add overlapping tables</button
   >
   <span class="levels" role="group" aria-label="Compact into level">
     <span aria-hidden="true">Compact into level</span>

@@ -21,22 +21,22 @@ function answer(): string {
 
 <Prediction
   id="compaction/in-order"
-  question="Now every key is new, and they come in order, like timestamps. Which store writes more bytes?"
+  question="Now every key is new, and the keys arrive in order, like timestamps. Which store writes more bytes?"
   choices={[
     {
       id: 'leveled',
-      text: 'Leveled: it always rewrites the most.',
-      why: 'It rewrites what overlaps, and here nothing does. Tables move from level to level without being written again.',
+      text: 'Leveled: it always rewrites more.',
+      why: 'Leveled compaction rewrites only overlapping tables, and these tables don’t overlap. They move from level to level without being rewritten.',
     },
     {
       id: 'tiered',
-      text: 'Tiered: it merges by size, whatever the keys.',
-      why: 'It looks at the number and size of runs and not at their keys, so it merges what was in order already. Leveled moves the tables down and rewrites next to nothing.',
+      text: 'Tiered: it merges by size, regardless of the keys.',
+      why: 'Tiered compaction considers only the number and size of the runs, so it rewrites data that is already in order. Leveled compaction moves the tables down and rewrites almost nothing.',
     },
     {
       id: 'same',
       text: 'About the same: there is nothing to drop.',
-      why: 'There is nothing to drop, but tiered merges all the same, because it doesn’t look at keys. Leveled sees that nothing overlaps, and moves tables.',
+      why: 'There is nothing to drop, but tiered compaction merges anyway, because it ignores key ranges. Leveled compaction detects that the tables don’t overlap, and moves them.',
     },
   ]}
   {answer}

@@ -43,22 +43,22 @@ function answer(): string {
 
 <Prediction
   id="compaction/tombstone"
-  question="A snapshot is held. Then key a is deleted, and everything is compacted into one run. What happens to the tombstone?"
+  question="While a snapshot is held, key a is deleted and all tables are compacted into one run. What happens to the tombstone?"
   choices={[
     {
       id: 'at-once',
-      text: 'It goes: no older run is left that could hold the key.',
-      why: 'There is no older run, but the old value is in this very run, because the snapshot sees it. Without the tombstone every other reader would see it, too.',
+      text: 'It is dropped, because no older run can hold the key.',
+      why: 'There is no older run, but the old value is kept in this run for the snapshot. Without the tombstone, every other reader would see that value too.',
     },
     {
       id: 'after-release',
-      text: 'It stays, and goes with a compaction after the snapshot is released.',
-      why: 'The old value stays for the snapshot, so the tombstone stays to hide it from everyone else. Once it is released, the next compaction drops both.',
+      text: 'It is kept until a compaction after the snapshot is released.',
+      why: 'The old value is kept for the snapshot, so the tombstone must hide it from other readers. After the snapshot is released, the next compaction drops both.',
     },
     {
       id: 'never',
-      text: 'It stays forever: nothing is left to merge it with.',
-      why: 'It stays for now, but tables are compacted again when something newer comes, or when you ask for it.',
+      text: 'It is kept forever, because there is nothing left to merge it with.',
+      why: 'It is kept for now, but its table is compacted again when newer data arrives or when you request a compaction.',
     },
   ]}
   {answer}

@@ -37,8 +37,8 @@ const conceptOf = ({ fate, level }: RetentionEntry) =>
     <tr>
       <th scope="col" class="number" title="sequence number">seq.</th>
       {#each RETENTION_KEYS as key (key)}<th scope="col" class="key">{key}</th>{/each}
-      <th scope="col">where</th>
-      <th scope="col">what the compaction decides</th>
+      <th scope="col">location</th>
+      <th scope="col">compaction’s decision</th>
     </tr>
   </thead>
   <tbody>
@@ -64,7 +64,7 @@ const conceptOf = ({ fate, level }: RetentionEntry) =>
         </tr>
       {/if}
     {:else}
-      <tr><td colspan={RETENTION_KEYS.length + 3}>Nothing is written yet.</td></tr>
+      <tr><td colspan={RETENTION_KEYS.length + 3}>No entries yet.</td></tr>
     {/each}
   </tbody>
 </table>

@@ -15,7 +15,7 @@ import TreesStage from './TreesStage.svelte';
 
 <Figure
   scenario={compaction}
-  question="The same writes, merged in two ways. What does each cost?"
+  question="What does each compaction strategy cost for the same writes?"
   stageLabel="Trees"
   stageHeight="26rem"
   lenses={[{ id: 'costs', label: 'Costs', body: costs }]}

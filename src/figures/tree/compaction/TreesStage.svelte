@@ -40,9 +40,9 @@ const TITLES: Record<Policy, string> = { leveled: 'Leveled', tiered: 'Tiered' };
 function doing({ tree }: SideState): string {
   if (tree.compaction) {
     const { inputs, outputLevel } = tree.compaction;
-    return `compacts ${inputs.length} ${inputs.length === 1 ? 'table' : 'tables'} into level ${outputLevel}`;
+    return `compacting ${inputs.length} ${inputs.length === 1 ? 'table' : 'tables'} into level ${outputLevel}`;
   }
-  return tree.flushing ? 'flushes its memtable' : '';
+  return tree.flushing ? 'flushing its memtable' : '';
 }
 </script>
 
@@ -79,9 +79,9 @@ function doing({ tree }: SideState): string {
 </div>
 <p class="held">
   {#if now.snapshots.length > 0}
-    A snapshot is held at {now.snapshots.join(', ')}, so what it sees stays.
+    A snapshot is held at {now.snapshots.join(', ')}, so the entries that it sees are kept.
   {:else}
-    No snapshot is held. Hatched: inputs of a compaction. Dashed: written, waiting for the edit.
+    No snapshot is held. Hatched: compaction inputs. Dashed: not yet in the manifest.
   {/if}
 </p>
 

@@ -22,27 +22,27 @@ function ofClient(event: ClientEvent, who: string, state: TreesState): Caption {
       return [opened(event)];
     case 'client.batch':
       return event.range
-        ? ['The client deletes the middle half of the keys, with one range delete, in both stores.']
+        ? ['The client deletes the middle half of the keys from both stores with one range delete.']
         : [
             `The client writes a batch to both stores: ${event.puts} puts${event.deletes > 0 ? `, ${event.deletes} deletes` : ''}.`,
           ];
     case 'client.measure': {
       const point = state.points.at(-1);
       return [
-        `Batch ${state.batches} is in. For each byte of the client, leveled has written ${factor(point?.leveled.write)} bytes, tiered ${factor(point?.tiered.write)}.`,
+        `After batch ${state.batches}, write amplification is ${factor(point?.leveled.write)} for the leveled store and ${factor(point?.tiered.write)} for the tiered store.`,
       ];
     }
     case 'client.snapshot':
       return [
-        `A snapshot at sequence number ${event.sequence}: what it sees must not be dropped while it is held.`,
+        `The client takes a snapshot at sequence number ${event.sequence}. Compaction must keep the entries that the snapshot sees.`,
       ];
     case 'client.release':
-      return ['The snapshot is released. The next compaction drops what only it could see.'];
+      return ['The snapshot is released, so compaction can drop the entries that only it needed.'];
     case 'client.verify':
       return event.wrong === 0
         ? [
             who,
-            `all ${event.keys} keys are read and compared. `,
+            `the client reads and verifies all ${event.keys} keys. `,
             { concept: 'durable', text: 'Nothing is lost.' },
           ]
         : [
@@ -55,26 +55,26 @@ function ofClient(event: ClientEvent, who: string, state: TreesState): Caption {
 }
 
 function opened({ runs, fanout, levelBytes, tableBytes }: Setup): string {
-  return `Both stores are opened: ${runs} tables or runs are merged, level 1 holds ${levelBytes / 1024} KiB, each level below ${fanout} times more, tables of ${tableBytes / 1024} KiB.`;
+  return `Both stores open. Compaction starts at ${runs} runs, level 1 holds ${levelBytes / 1024} KiB, the fanout is ${fanout}, and tables hold ${tableBytes / 1024} KiB.`;
 }
 
 /** Returns the caption of a store's event, without the store's name in front. */
 export function captionOfStore(event: EngineEvent, side?: SideState): Caption {
   switch (event.type) {
     case 'store.open.begin':
-      return ['the store is opened.'];
+      return ['the store opens.'];
     case 'manifest.load':
       return [
-        `the manifest names ${plural(event.tables.length, 'table')}. Other files are garbage.`,
+        `the manifest lists ${plural(event.tables.length, 'table')}. Any other table files are garbage.`,
       ];
     case 'store.flush.begin':
       return [
-        'the memtable is full, and is written out as table ',
+        'the memtable is full, so it is flushed to table ',
         { code: String(event.table) },
         '.',
       ];
     case 'store.flush.end':
-      return [`the flush is done: ${event.size} bytes.`];
+      return [`the flush finishes after writing ${event.size} bytes.`];
     case 'table.finish':
       return finished(event, side);
     case 'manifest.edit':
@@ -85,20 +85,20 @@ export function captionOfStore(event: EngineEvent, side?: SideState): Caption {
       return [
         'table ',
         { code: String(event.table) },
-        ` overlaps nothing in level ${event.outputLevel}, so it moves there. Not a byte of it is written.`,
+        ` overlaps nothing in level ${event.outputLevel}, so it moves there without being rewritten.`,
       ];
     case 'compaction.end':
       return [
-        `${event.entriesIn} entries went in, ${event.entriesOut} came out; ${event.bytesOut} bytes were written.`,
+        `the compaction read ${event.entriesIn} entries and kept ${event.entriesOut}, writing ${event.bytesOut} bytes.`,
       ];
     case 'compaction.abandon':
-      return ['the compaction is given up. Its inputs are still there.'];
+      return ['the compaction is abandoned. Its inputs remain in use.'];
     case 'store.stall':
       return stalled(event);
     case 'store.obsolete':
       return obsolete(event.file);
     case 'power.cut':
-      return ['the power is gone, and with it everything in memory.'];
+      return ['the power fails, and everything in memory is lost.'];
     default:
       return [event.type];
   }
@@ -109,23 +109,26 @@ function finished({ table, entries, size }: EventOf<'table.finish'>, side?: Side
   return [
     'table ',
     { code: String(table) },
-    ` is whole: ${entries} entries, ${size} bytes. Until an edit names it, it is `,
-    { concept: 'volatile', text: 'waiting' },
-    isOutput ? ', and the inputs still count.' : '.',
+    ` is complete (${entries} entries, ${size} bytes). Until the manifest lists it, it is `,
+    { concept: 'volatile', text: 'pending' },
+    isOutput ? ', and reads still use the inputs.' : '.',
   ];
 }
 
 function edited({ added, removed }: EventOf<'manifest.edit'>): Caption {
-  if (removed.length === 0 && added.length === 0) return ['an edit of the manifest.'];
-  const out = removed.length > 0 ? `takes ${plural(removed.length, 'table')} out and ` : '';
+  if (removed.length === 0 && added.length === 0) return ['the manifest is updated.'];
+  const out = removed.length > 0 ? `removes ${plural(removed.length, 'table')} and ` : '';
   return [
-    `one edit of the manifest ${out}puts ${plural(added.length, 'table')} in. This is the moment that counts.`,
+    `one atomic manifest edit ${out}adds ${plural(added.length, 'table')}. The change takes effect now.`,
   ];
 }
 
 function begun({ inputs, outputLevel, reason, score }: EventOf<'compaction.begin'>): Caption {
+  // A manual compaction has no score.
+  const cause =
+    reason === 'asked for' ? 'manual compaction' : `${reason} (score ${factor(score / 100)})`;
   return [
-    `${reason}, a score of ${factor(score / 100)}. ${plural(inputs.length, 'table')} ${inputs.length === 1 ? 'goes' : 'go'} to level ${outputLevel}: `,
+    `${cause}. Merging ${plural(inputs.length, 'table')} into level ${outputLevel}: `,
     { code: inputs.join(' ') },
     '.',
   ];
@@ -134,15 +137,18 @@ function begun({ inputs, outputLevel, reason, score }: EventOf<'compaction.begin
 function stalled({ verdict, runs }: EventOf<'store.stall'>): Caption {
   const what =
     verdict === 'stop'
-      ? 'The writer works until there are fewer.'
-      : 'The writer does a share of the work first.';
-  return [{ concept: 'current', text: verdict }, `: ${plural(runs, 'run')} have piled up. ${what}`];
+      ? 'The writer must compact until there are fewer.'
+      : 'The writer must do some compaction work first.';
+  return [
+    { concept: 'current', text: verdict },
+    `: ${plural(runs, 'run')} have accumulated. ${what}`,
+  ];
 }
 
 function obsolete(file: string): Caption {
   const number = tableNumber(file);
-  if (number === undefined) return [{ code: file }, ' is no longer needed, and is deleted.'];
-  return ['table ', { code: String(number) }, ' is garbage, and its file is deleted.'];
+  if (number === undefined) return [{ code: file }, ' is no longer needed, so it is deleted.'];
+  return ['table ', { code: String(number) }, ' is no longer in use, so its file is deleted.'];
 }
 
 /** Formats an amplification factor such as `3.2`, or a dash if it is undefined. */

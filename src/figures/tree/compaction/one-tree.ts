@@ -18,7 +18,7 @@ export const oneTree: TreesScenario = {
 
   create: (context) => new TreesWorld(context, ['leveled']),
   project: projectTrees,
-  opening: ['A store is about to be written to. Its memtable is small, so it flushes often.'],
+  opening: ['The store is empty. Its memtable is small, so it will flush often.'],
   caption,
   mark: (entry) =>
     entry.event.type === 'compaction.begin' ? { kind: 'write', label: 'a compaction' } : undefined,
@@ -41,7 +41,7 @@ function beforeCompaction(entries: readonly Recorded<TreesEvent>[]): number {
 function caption({ event }: Recorded<TreesEvent>, state: TreesState): Caption {
   switch (event.type) {
     case 'client.open':
-      return [`The store is open. It merges as soon as there are ${event.runs} tables in level 0.`];
+      return [`The store is open. It compacts when level 0 has ${event.runs} tables.`];
     case 'client.batch':
       return [`The client writes ${event.puts} entries.`];
     case 'client.measure':

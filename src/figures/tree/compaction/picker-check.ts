@@ -22,16 +22,19 @@ export function beatsThePicker({
 }: HistoryResult<PickerAction, PickerState, PickerEvent>): Verdict {
   const { writes, runs, runsMax, tree } = state;
   const bytes = tree.compactedBytes;
-  const found = `${bytes} bytes are rewritten, of ${BYTES_MAX} that may be.`;
+  const found = `You have rewritten ${bytes} bytes, and the limit is ${BYTES_MAX}.`;
   if (runsMax > RUNS_MAX)
-    return { verdict: 'wrong', say: `${runsMax} runs stood at once, and ${RUNS_MAX} may.` };
+    return {
+      verdict: 'wrong',
+      say: `The store reached ${runsMax} runs, but the limit is ${RUNS_MAX}.`,
+    };
   if (bytes > BYTES_MAX)
-    return { verdict: 'wrong', say: `${found} Go back, or start over, and rewrite less.` };
+    return { verdict: 'wrong', say: `${found} Rewind or start over, and rewrite less.` };
   if (writes < WRITES.length)
-    return { verdict: 'open', say: `${writes} of ${WRITES.length} writes are in. ${found}` };
+    return { verdict: 'open', say: `${writes} of ${WRITES.length} writes are done. ${found}` };
   if (runs > RUNS_LEFT_MAX)
-    return { verdict: 'open', say: `All is written, but ${runs} runs are left. ${found}` };
-  return { verdict: 'right', say: `${runs} runs are left. ${found}` };
+    return { verdict: 'open', say: `All writes are done, but ${runs} runs remain. ${found}` };
+  return { verdict: 'right', say: `${runs} runs remain. ${found}` };
 }
 
 /** Moves tables of new keys down without rewriting them, and merges the hot tables only once. */

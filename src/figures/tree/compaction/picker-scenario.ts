@@ -54,7 +54,7 @@ export const beatThePicker: Scenario<PickerWorld, PickerAction, PickerState, Pic
   apply: (world, action) => world.apply(action),
   initial: NO_PICKER,
   project,
-  opening: [`${WRITES.length} writes are waiting, and nothing is compacted by itself.`],
+  opening: [`The client has ${WRITES.length} writes to make, and automatic compaction is off.`],
   caption,
   mark,
   label,
@@ -105,7 +105,7 @@ function caption({ event }: Recorded<PickerEvent>): Caption {
   if (event.type === 'picker.refused')
     return [
       'The engine ',
-      { concept: 'current', text: 'refuses' },
+      { concept: 'current', text: 'rejects the compaction' },
       `: ${event.message}. `,
       { code: event.code },
     ];
@@ -119,7 +119,7 @@ function mark({ event }: Recorded<PickerEvent>): Mark | undefined {
     case 'compaction.begin':
       return { kind: 'sync', label: 'a compaction' };
     case 'picker.refused':
-      return { kind: 'error', label: 'refused' };
+      return { kind: 'error', label: 'rejected' };
     default:
       return undefined;
   }
@@ -133,9 +133,9 @@ function label(action: PickerAction): string {
 function offers({ writes, runs }: PickerState): Offer<PickerAction>[] {
   const reason =
     writes >= WRITES.length
-      ? 'All is written.'
+      ? 'All writes are done.'
       : runs >= RUNS_MAX
-        ? `${runs} runs stand: compact first.`
+        ? `The store has ${runs} runs. Compact first.`
         : undefined;
   return [{ action: { do: 'next' }, ...(reason !== undefined && { unavailable: reason }) }];
 }

@@ -36,7 +36,7 @@ export interface Costs {
 export type CostName = keyof Costs;
 export const COST_NAMES: readonly CostName[] = ['write', 'read', 'space'];
 export const COST_TITLES: Readonly<Record<CostName, string>> = {
-  write: 'Bytes written per byte of the client',
+  write: 'Bytes written per client byte',
   read: 'Runs that a get may check',
   space: 'Disk space per byte of live data',
 };

@@ -61,7 +61,7 @@ export const retention: Scenario<RetentionWorld, RetentionAction, RetentionState
     apply: (world, action) => world.apply(action),
     initial: NO_RETENTION,
     project,
-    opening: ['Four keys are about to be written, some of them again and again.'],
+    opening: ['The client will write four keys, some of them several times.'],
     caption,
     mark,
     label,
@@ -117,21 +117,23 @@ function caption({ event }: Recorded<RetentionEvent>): Caption {
   switch (event.type) {
     case 'keeper.write': {
       const { key, sequence, isDelete } = event.entry;
-      const what = isDelete ? 'a tombstone: the key is deleted' : 'a value';
-      return [{ code: key }, ` gets entry ${sequence}, ${what}.`];
+      const what = isDelete ? 'a tombstone' : 'a value';
+      return [`The client writes ${what} for `, { code: key }, ` at sequence number ${sequence}.`];
     }
     case 'keeper.snapshot':
-      return [`A snapshot at ${event.sequence}: it must go on seeing what is there now.`];
+      return [
+        `The client takes a snapshot at ${event.sequence}, which must keep seeing the current values.`,
+      ];
     case 'keeper.release':
-      return ['The snapshot is released. Nothing is dropped yet: that takes a compaction.'];
+      return ['The snapshot is released. Its entries remain until the next compaction.'];
     case 'keeper.ran':
       return summary(event);
     case 'keeper.move':
       return [
-        `The table moves to level ${event.outputLevel}, by an edit alone. No entry passes the keeper.`,
+        `A manifest edit moves the table to level ${event.outputLevel}. It is not rewritten, so no entries are dropped.`,
       ];
     case 'keeper.nothing':
-      return ['There is nothing to do that with.'];
+      return ['There is nothing to flush or compact.'];
   }
 }
 
@@ -144,9 +146,9 @@ function summary({
   const gone = judged.length - kept;
   const where = work === 'flush' ? 'A flush' : `A compaction into level ${outputLevel}`;
   return [
-    `${where}: of ${judged.length} entries ${kept} are `,
+    `${where}: of ${judged.length} entries, ${kept} ${kept === 1 ? 'is' : 'are'} `,
     { concept: 'durable', text: 'kept' },
-    `, and ${gone} ${gone === 1 ? 'is' : 'are'} `,
+    ` and ${gone} ${gone === 1 ? 'is' : 'are'} `,
     { concept: 'lost', text: 'dropped' },
     '.',
   ];
@@ -166,13 +168,13 @@ function label(action: RetentionAction): string {
     case 'snapshot':
       return 'Snapshot';
     case 'release':
-      return 'Release it';
+      return 'Release';
     case 'flush':
       return 'Flush';
     case 'compact':
       return action.what === 'level0' ? 'Compact level 0' : 'Compact all';
     case 'sink':
-      return 'Sink it all';
+      return 'All to level 3';
   }
 }
 

@@ -53,7 +53,7 @@ export const compaction: TreesScenario = {
   cut: (world) => world.cut(),
   initial: NO_TREES,
   project: projectTrees,
-  opening: ['Two stores are about to get the same writes. One keeps levels, the other tiers.'],
+  opening: ['A leveled store and a tiered store will receive the same writes.'],
   caption: captionOfTrees,
   mark,
   label,
@@ -82,13 +82,13 @@ function mark({ event, node }: Recorded<TreesEvent>): Mark | undefined {
     case 'compaction.begin':
       return { kind: node === 1 ? 'write' : 'sync', label: `a compaction, ${who}` };
     case 'store.stall':
-      return { kind: 'error', label: `a writer is held back, ${who}` };
+      return { kind: 'error', label: `a write stall, ${who}` };
     case 'power.cut':
       return node === 1 ? { kind: 'crash', label: 'power cut' } : undefined;
     case 'client.snapshot':
       return { kind: 'fork', label: 'a snapshot' };
     case 'client.verify':
-      return { kind: 'fork', label: `every key is read, ${who}` };
+      return { kind: 'fork', label: `all keys verified, ${who}` };
     default:
       return undefined;
   }
@@ -97,7 +97,7 @@ function mark({ event, node }: Recorded<TreesEvent>): Mark | undefined {
 function label(action: TreesAction): string {
   switch (action.do) {
     case 'open':
-      return 'other settings';
+      return 'change settings';
     case 'burst':
       return action.hurried ? `${action.batches} fast batches` : 'Write a burst';
     case 'delete-range':
@@ -105,7 +105,7 @@ function label(action: TreesAction): string {
     case 'snapshot':
       return 'Take a snapshot';
     case 'release':
-      return 'Release it';
+      return 'Release';
     case 'cut':
       return 'Cut the power';
     case 'restart':

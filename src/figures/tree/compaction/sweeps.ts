@@ -55,8 +55,8 @@ export const againstRuns: Sweep = {
   asides: [
     measure('leveled.read', 'leveled, read', runsShown),
     measure('tiered.read', 'tiered, read', runsShown),
-    measure('leveled.space', 'leveled, space at its peak'),
-    measure('tiered.space', 'tiered, space at its peak'),
+    measure('leveled.space', 'leveled, peak space'),
+    measure('tiered.space', 'tiered, peak space'),
   ],
   actions: runAt,
   measure: measureTrees,
@@ -65,11 +65,11 @@ export const againstRuns: Sweep = {
 export const againstFanout: Sweep = {
   id: 'against-fanout',
   scenario: compaction,
-  x: { id: 'fanout', label: 'fanout of the levels', values: CHOICES.fanout },
+  x: { id: 'fanout', label: 'fanout', values: CHOICES.fanout },
   measures: [
     measure('leveled.write', 'bytes written'),
     measure('leveled.read', 'runs to check', factor),
-    measure('leveled.space', 'space at its peak'),
+    measure('leveled.space', 'peak space'),
   ],
   asides: [measure('levels', 'levels below level 0', String)],
   actions: runAt,

@@ -82,8 +82,8 @@ export const picks = answers<readonly PickerAction[]>({
     }),
   },
   wrong: {
-    'not all is written': [[next, next, next], 'writes are in'],
-    'nothing is merged': [WRITES.map(() => next), 'runs stood at once, and 5 may.'],
+    'not all is written': [[next, next, next], 'of 10 writes are done'],
+    'nothing is merged': [WRITES.map(() => next), 'runs, but the limit is 5.'],
     'everything after each write': [picking(all), 'rewrite less'],
     'everything at the limit': [
       picking((state) => (state.runs >= RUNS_MAX ? all(state) : [])),

@@ -176,9 +176,9 @@ export const chooses = answers<Chosen>({
   },
   right: { 'the solution': JOBS_DONE },
   wrong: {
-    'one is left out': [{ ...JOBS_DONE, reports: undefined }, 'Choose for all 3 jobs.'],
+    'one is left out': [{ ...JOBS_DONE, reports: undefined }, 'Choose a structure for all 3 workloads.'],
     ...Object.fromEntries(
-      CHOICES.map((choice) => [`${choice} for all`, [forAll(choice), 'must do'] as const]),
+      CHOICES.map((choice) => [`${choice} for all`, [forAll(choice), 'but the limit is'] as const]),
     ),
   },
 });
