@@ -13,9 +13,9 @@ test('a seed is found, its run is shrunk, and the missing rule is named', async 
   const exercise = await startExercise(page, 'simulation/find-rule');
   await exercise.getByRole('combobox').first().selectOption('Engine 2');
   await exercise.getByRole('button', { name: 'Find a seed' }).click();
-  await expect(exercise).toContainText(/Seed 3: .* after \d\d faults and calls/);
+  await expect(exercise).toContainText(/Seed 3: .* after \d\d faults and requests/);
   await exercise.getByRole('button', { name: 'Shrink the run' }).click();
-  await expect(exercise).toContainText(/Seed 3: .* after \d faults and calls/);
+  await expect(exercise).toContainText(/Seed 3: .* after \d faults and requests/);
   await exercise.getByRole('button', { name: 'only when its disk' }).click();
   await expect(exercise.locator('.verdict')).toContainText('Engine 2 has this rule');
   await exercise.getByRole('button', { name: 'when a majority has it' }).click();

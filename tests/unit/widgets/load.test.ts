@@ -16,7 +16,7 @@ const stateOf = (part: Partial<LoadAction>) =>
 describe('two seconds of load', () => {
   test('rewinds', () => void checkRewind(load));
 
-  test('each request is answered, refused, or still pending', () => {
+  test('each request is completed, rejected, or still pending', () => {
     const free = stateOf({ ...OVERLOAD });
     const short = stateOf({ ...OVERLOAD, queueMax: 10 });
     const all = ({ answers, refused, sent, waiting }: typeof free) =>
@@ -27,11 +27,11 @@ describe('two seconds of load', () => {
     expect(short.sent).toBe(8);
   });
 
-  test('captions report unanswered requests', () => {
+  test('captions report pending requests', () => {
     const { entries, state } = madeBy(load, [{ do: 'run', ...OVERLOAD }]);
     const last = entries.at(-1)!;
     expect(captionText(load.caption(last, state))).toMatch(
-      /^After two seconds: \d+ requests answered\. \d+ are left without one, the oldest for \d+ ms\.$/,
+      /^After two seconds: \d+ requests completed\. \d+ are pending, and the oldest has waited \d+ ms\.$/,
     );
   });
 

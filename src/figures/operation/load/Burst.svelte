@@ -21,15 +21,15 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   scenario={burst}
   check={survives}
   hints={[
-    'A request that waits behind 20 others has to wait until all of them are answered. So the length of the queue decides how long it takes.',
-    'Connections are a queue, too: the database works on what they bring one after the other.',
-    `With few connections the servers have little to do. At least ${ANSWERED_MIN} answers need about 8 of them, or a short queue.`,
+    'A request that is queued behind 20 others must wait for all of them, so the queue length determines its latency.',
+    'Connections act as a queue too, because their requests wait for one another inside the database.',
+    `Too few connections leave the servers idle. To complete ${ANSWERED_MIN} requests, you need about 8 connections, or fewer with a short queue.`,
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Let 5 requests wait for 8 connections. No accepted request has more than 12 before it. Without any queue, 8 or 16 connections will do, too.',
+    say: 'Use 8 connections and a queue limit of 5, so that no accepted request has more than 12 ahead of it. With no queue, 8 or 16 connections also work.',
   }}
-  question="Five times the load, for half a second. Who has to wait?"
+  question="The load is five times higher for half a second. How long do requests wait?"
   stageLabel="Burst"
   stageHeight="25rem"
   actions="none"

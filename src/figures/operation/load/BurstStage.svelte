@@ -24,11 +24,11 @@ const dots = $derived(
 
 function change(part: Partial<LoadAction>): void {
   const action: LoadAction = { do: 'run', ...now.setup, ...part };
-  player.replace({ ...player.run.history, actions: [action] }, 'other limits');
+  player.replace({ ...player.run.history, actions: [action] }, 'change limits');
   player.seek(player.length);
 }
 
-const queueText = (max: number | null) => (max === null ? 'any number' : String(max));
+const queueText = (max: number | null) => (max === null ? 'unbounded' : String(max));
 </script>
 
 <div class="both">
@@ -43,7 +43,7 @@ const queueText = (max: number | null) => (max === null ? 'any number' : String(
       >
         {#each CONNECTIONS as count (count)}<option value={count}>{count}</option>{/each}
       </select></span>
-      <span class="knob"><label for="{uid}-queue">May wait for one</label>
+      <span class="knob"><label for="{uid}-queue">Queue limit</label>
       <select
         class="control"
         id="{uid}-queue"
@@ -53,7 +53,7 @@ const queueText = (max: number | null) => (max === null ? 'any number' : String(
         {#each QUEUES as max (max)}<option>{queueText(max)}</option>{/each}
       </select></span>
     </div>
-    <p class="name">Each answer, by how long it took</p>
+    <p class="name">Latency of each request</p>
     <ChartFrame {ticks} width={RUN_MS} height={1}>
       {#snippet background()}<rect x={BURST_MS} width={BURST_MS} height="1" />{/snippet}
       {#snippet marks()}

@@ -9,8 +9,8 @@ import { shortMs } from './scenario.ts';
 let { curve, perSecond }: { curve: readonly CurvePoint[]; perSecond: number } = $props();
 
 const LINES = [
-  { id: 'p99', name: '99 of 100 within' },
-  { id: 'p50', name: 'half within' },
+  { id: 'p99', name: 'p99 latency' },
+  { id: 'p50', name: 'median latency' },
 ] as const;
 const scale = $derived(scaleOf([500, ...curve.map(({ p99 }) => p99)]));
 const selected = $derived(curve.findIndex((point) => point.perSecond === perSecond));

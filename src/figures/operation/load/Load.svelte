@@ -15,7 +15,7 @@ let { curves }: { curves: Curves } = $props();
 
 <Figure
   scenario={load}
-  question="How long does a request take, if more of them come?"
+  question="How does latency change as the load increases?"
   stageLabel="Load"
   stageHeight="25rem"
   actions="none"

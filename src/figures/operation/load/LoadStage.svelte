@@ -37,13 +37,13 @@ const loadAt = ({ currentTarget }: { currentTarget: HTMLInputElement }) =>
       max={LOADS.length - 1}
       step="1"
       value={LOADS.indexOf(perSecond)}
-      aria-valuetext="{perSecond} requests a second"
+      aria-valuetext="{perSecond} requests per second"
       style:--places={LOADS.length}
       onkeydown={(event) => event.stopPropagation()}
       oninput={(event) => (moved = loadAt(event))}
       onchange={(event) => change({ perSecond: loadAt(event) })}
     />
-    <label for="{uid}-load">Load: <b>{perSecond}</b> requests a second</label>
+    <label for="{uid}-load">Load: <b>{perSecond}</b> requests per second</label>
     <label class="limit">
       <input
         type="checkbox"
@@ -51,7 +51,7 @@ const loadAt = ({ currentTarget }: { currentTarget: HTMLInputElement }) =>
         onchange={({ currentTarget }) =>
           change({ queueMax: currentTarget.checked ? QUEUE_LIMIT : null })}
       />
-      <span>At most {QUEUE_LIMIT} may wait; others are refused</span>
+      <span>Queue at most {QUEUE_LIMIT} and reject the rest</span>
     </label>
   </div>
   <QueuePicture state={now} />

@@ -22,22 +22,22 @@ function answer(): string {
 
 <Prediction
   id="load/short-queue"
-  question="500 requests come in a second, and any number may wait. After two seconds, {answered} are answered. Now only {QUEUE_LIMIT} may wait, and all others are refused. How many are answered in two seconds?"
+  question="At 500 requests per second with an unbounded queue, {answered} requests complete in two seconds. How many complete if the queue holds at most {QUEUE_LIMIT} and the rest are rejected?"
   choices={[
     {
       id: 'fewer',
-      text: 'Fewer, because many are refused.',
-      why: 'Those that are refused wouldn’t have had an answer in these two seconds anyway. They would still be waiting.',
+      text: 'Fewer, because many are rejected.',
+      why: 'The rejected requests would not have completed within the two seconds anyway. They would still be in the queue.',
     },
     {
       id: 'same',
       text: 'As many as before.',
-      why: 'The servers are busy all the time in both cases. The queue only decides how long a request waits before it is their turn.',
+      why: 'The servers are fully busy in both cases, so throughput is the same. The queue length determines only how long a request waits.',
     },
     {
       id: 'more',
       text: 'More, because the servers have less to do.',
-      why: 'The requests that wait cost the servers nothing: they are still on the other side of the connections.',
+      why: 'Queued requests cost the servers nothing, because they wait in the client’s connection pool.',
     },
   ]}
   {answer}

@@ -20,8 +20,8 @@ const path = $derived(
 );
 const p99 = $derived(p99Of(now));
 const sums = $derived([
-  ['answered', String(now.answers.length), false],
-  ['refused', String(now.refused), false],
+  ['completed', String(now.answers.length), false],
+  ['rejected', String(now.refused), false],
   ['p99', shortMs(p99), limitMs !== undefined && p99 > limitMs],
 ] as const);
 </script>
@@ -32,13 +32,13 @@ const sums = $derived([
       <div data-over={isOver ? '' : undefined}><dt>{name}</dt><dd>{value}</dd></div>
     {/each}
   </dl>
-  <p><b>{now.sent + now.waiting}</b> without an answer, the oldest for <b>{shortMs(now.oldestMs)}</b></p>
+  <p><b>{now.sent + now.waiting}</b> pending; the oldest has waited <b>{shortMs(now.oldestMs)}</b></p>
   <div class="squares" aria-hidden="true">
     {#each { length: squares }, i}<i data-waits={i >= now.sent ? '' : undefined}></i>{/each}
   </div>
-  <p class="key"><i></i> on a connection <i data-waits></i> waiting for one</p>
+  <p class="key"><i></i> in flight <i data-waits></i> queued</p>
   <div class="history" aria-hidden="true">
-    <p>Age of the oldest</p>
+    <p>Age of the oldest request</p>
     <div class="ages">
       <svg viewBox="0 0 {slices} 1" preserveAspectRatio="none"><path d={path} /></svg>
       <span>{shortMs(topMs)}</span>

@@ -25,20 +25,23 @@ const SCRIPT: LoadAction = {
 };
 
 export const burst = loadScenario('burst', SCRIPT, [
-  'For half a second, five times as many requests are about to come.',
+  'The request rate will be five times higher for half a second.',
 ]);
 
 export function survives({ state }: HistoryResult<LoadAction, LoadState, LoadEvent>): Verdict {
   const p99 = p99Of(state);
   const { length: answered } = state.answers;
-  const numbers = `${answered} requests were answered, 99 of 100 of them within ${shortMs(p99)}`;
+  const numbers = `${answered} requests completed, with a p99 of ${shortMs(p99)}`;
   if (p99 > LIMIT_MS)
-    return { verdict: 'wrong', say: `${numbers}. That is too slow: accept fewer at a time.` };
+    return {
+      verdict: 'wrong',
+      say: `${numbers}. That is too slow, so accept fewer requests at a time.`,
+    };
   if (answered < ANSWERED_MIN)
-    return { verdict: 'wrong', say: `${numbers}. That is quick, but too few were accepted.` };
+    return { verdict: 'wrong', say: `${numbers}. That is fast enough, but too few were accepted.` };
   return {
     verdict: 'right',
-    say: `${numbers}. ${state.refused} were refused, and knew it at once.`,
+    say: `${numbers}. Another ${state.refused} were rejected immediately.`,
   };
 }
 

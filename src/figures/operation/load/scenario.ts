@@ -57,7 +57,7 @@ export function loadScenario(id: string, script: LoadAction, opening: Caption): 
     initial: begun(script),
     project,
     caption,
-    label: ({ perSecond }) => `${perSecond} requests a second`,
+    label: ({ perSecond }) => `${perSecond} requests per second`,
     offers: () => [], // the stage has its own controls
     parse,
   };
@@ -66,7 +66,7 @@ export function loadScenario(id: string, script: LoadAction, opening: Caption): 
 export const load = loadScenario(
   'load',
   { do: 'run', perSecond: 200, connections: 8, queueMax: null },
-  ['Requests are about to come, and each wants to write a key.'],
+  ['The load is about to start. Each request writes one key.'],
 );
 
 /** Returns a percentile of latencies given in milliseconds. */
@@ -118,19 +118,20 @@ function project(state: LoadState, { event }: Recorded<LoadEvent>): LoadState {
 }
 
 function caption({ event }: Recorded<LoadEvent>, state: LoadState): Caption {
-  if (event.type === 'load.begin') return [`${event.perSecond} requests a second begin to come.`];
+  if (event.type === 'load.begin')
+    return [`Requests start to arrive at ${event.perSecond} per second.`];
   const { nowMs, sent, waiting, oldestMs, answers } = event;
   const unanswered = sent + waiting;
   const rest =
     unanswered === 0
-      ? 'None is left without an answer.'
-      : `${unanswered} ${unanswered === 1 ? 'is' : 'are'} left without one, the oldest for ${shortMs(oldestMs)}.`;
+      ? 'No requests are pending.'
+      : `${unanswered} ${unanswered === 1 ? 'is' : 'are'} pending, and the oldest has waited ${shortMs(oldestMs)}.`;
   if (nowMs < RUN_MS)
     return [
-      `After ${nowMs} ms: ${answers.length} ${answers.length === 1 ? 'request' : 'requests'} answered in the last ${SLICE_MS} ms. ${rest}`,
+      `After ${nowMs} ms: ${answers.length} ${answers.length === 1 ? 'request' : 'requests'} completed in the last ${SLICE_MS} ms. ${rest}`,
     ];
-  const refused = state.refused > 0 ? `, ${state.refused} refused` : '';
-  return [`After two seconds: ${state.answers.length} requests answered${refused}. ${rest}`];
+  const refused = state.refused > 0 ? `, ${state.refused} rejected` : '';
+  return [`After two seconds: ${state.answers.length} requests completed${refused}. ${rest}`];
 }
 
 function parse(given: unknown): LoadAction | undefined {

@@ -15,23 +15,23 @@ function answer(): string {
 
 <Prediction
   id="one-put/copies"
-  question="You put one key, once. A second later, how many files on the six disks hold it?"
+  question="You put one key. One second later, how many files on the six disks contain it?"
   choices={[
-    { id: '1', text: 'One.', why: 'Then one broken disk could take it away.' },
+    { id: '1', text: 'One.', why: 'With only one copy, a single disk failure would lose the write.' },
     {
       id: '3',
       text: 'Three: it has three replicas.',
-      why: 'Each range has three copies, and each is in a table of a storage server. But the coordinators’ logs have it, too.',
+      why: 'Each of the three replicas has the key in a table, but the coordinators also have it in their logs.',
     },
     {
       id: '6',
       text: 'Six: in three logs and three tables.',
-      why: 'The logs of the three coordinators, and one table on each of the three storage servers. On the way there, it was written twice as often.',
+      why: 'The key is in the logs of the three coordinators, and in one table on each of the three storage servers. Six more copies were written and then deleted.',
     },
     {
       id: '12',
       text: 'Twelve: each server has it in a log and in a table.',
-      why: 'It was written twelve times. But the storage servers deleted their logs and their first tables, once the put was in a newer file.',
+      why: 'It was written twelve times, but the storage servers deleted their logs and their first tables once a newer file contained the key.',
     },
   ]}
   {answer}

@@ -18,7 +18,7 @@ let { links, insertUs }: { links: Readonly<Record<PieceId, PieceLink>>; insertUs
 
 <Figure
   scenario={onePut}
-  question="You press Put. When is it done, and when is it over?"
+  question="When is a put acknowledged, and what happens afterward?"
   stageLabel="Time"
   stageHeight="29rem"
   actions="none"

@@ -24,16 +24,16 @@ function place(player: PlayerOf<PutScenario>, { piece, label: name }: (typeof PL
 <HistoryExercise
   id="one-put/place-flag"
   {label}
-  title="When may the client be answered?"
+  title="Choose when to acknowledge a write"
   scenario={whenToAnswer}
   check={isAnsweredInTime}
   hints={[
-    'The leader is lost with its disk. Who else has the put by then?',
-    'A coordinator that has written but not synced loses it when the power fails.',
+    'The leader’s disk is lost. Which other server has the write at that point?',
+    'A coordinator that has appended the entry but not synced it loses the entry when the power fails.',
   ]}
   solution={{
     actions: answerAt('majority'),
-    say: 'Two of three coordinators have it on their disks, and any majority includes one of them.',
+    say: 'Two of the three coordinators have the write on disk, and every majority includes at least one of them.',
   }}
   {children}
 >
@@ -41,7 +41,7 @@ function place(player: PlayerOf<PutScenario>, { piece, label: name }: (typeof PL
     <Figure
       scenario={whenToAnswer}
       {player}
-      question="Where does “done” belong?"
+      question="When is it safe to acknowledge the write?"
       stageLabel="Flag"
       stageHeight="21rem"
       actions="none"
@@ -54,8 +54,8 @@ function place(player: PlayerOf<PutScenario>, { piece, label: name }: (typeof PL
             <li data-flag={player.state.flag === one.piece ? '' : undefined}>
               <span>{one.label}</span>
               <small>{at === undefined ? '' : timeText(at)}</small>
-              <button class="action" type="button" aria-label="Done, when {one.label}" onclick={() => place(player, one)}
-                >Done</button
+              <button class="action" type="button" aria-label="Ack when {one.label}" onclick={() => place(player, one)}
+                >Ack</button
               >
             </li>
           {/each}

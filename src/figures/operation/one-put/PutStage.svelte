@@ -51,16 +51,16 @@ const inserted = $derived(now.began.memtable ?? FIRST_TICKS * 0.68);
 const zooms: readonly Zoom[] = $derived([
   { label: 'one second', ticks: SECOND, magnified: [0, FIRST_TICKS / SECOND], points: late },
   {
-    label: 'its first 5 milliseconds',
+    label: 'the first 5 milliseconds',
     ticks: FIRST_TICKS,
     points: early,
     magnified: [inserted / FIRST_TICKS, inserted / FIRST_TICKS],
   },
   {
-    label: 'one microsecond of them',
+    label: 'one microsecond',
     ticks: 1,
     points: [],
-    bar: { name: `into a memtable: ${insertUs.toFixed(1)} µs`, to: insertUs },
+    bar: { name: `memtable insert: ${insertUs.toFixed(1)} µs`, to: insertUs },
   },
 ]);
 

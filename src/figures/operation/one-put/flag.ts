@@ -8,10 +8,10 @@ import type { PutEvent } from './world.ts';
 
 /** The possible positions of the flag. */
 export const PLACES: readonly { readonly piece: PieceId; readonly label: string }[] = [
-  { piece: 'message', label: 'k has sent it to A, the leader' },
-  { piece: 'log', label: 'A has written it into its log' },
+  { piece: 'message', label: 'k has sent the write to A, the leader' },
+  { piece: 'log', label: 'A has appended it to its log' },
   { piece: 'sync', label: 'A has synced its log' },
-  { piece: 'majority', label: 'A hears that another coordinator has synced it, too' },
+  { piece: 'majority', label: 'A learns that a second coordinator has synced it' },
   { piece: 'memtable', label: 'a storage server has it in its memtable' },
   { piece: 'group', label: 'a storage server has synced it' },
 ];
@@ -21,18 +21,21 @@ export function isAnsweredInTime({ state }: HistoryResult<PutAction, PutState, P
   const { majority = 0 } = began;
   const toldTicks = flag && began[flag];
   if (toldTicks === undefined || found === undefined)
-    return { verdict: 'open', say: 'Put the flag somewhere, and see what happens.' };
-  const told = `k was told “done” after ${timeText(toldTicks)}`;
+    return { verdict: 'open', say: 'Choose a point at which to acknowledge the write.' };
+  const told = `k received its acknowledgment after ${timeText(toldTicks)}`;
   if (found === 'nothing')
-    return { verdict: 'wrong', say: [`${told}, and its put is `, { concept: 'lost' }, '.'] };
+    return {
+      verdict: 'wrong',
+      say: [`Client ${told}, but its write is `, { concept: 'lost' }, '.'],
+    };
   if (flag === 'majority')
     return {
       verdict: 'right',
-      say: `${told}. One server and its disk are gone, and the put is still there.`,
+      say: `Client ${told}, and the write survived the loss of a server and its disk.`,
     };
   const waitedTicks = toldTicks - majority;
   return {
     verdict: 'wrong',
-    say: `Nothing is lost, but ${told}. The put was safe ${timeText(waitedTicks)} earlier.`,
+    say: `Nothing is lost, but client ${told}. The write was safe ${timeText(waitedTicks)} earlier.`,
   };
 }

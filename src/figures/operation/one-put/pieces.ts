@@ -5,13 +5,13 @@ import type { PutEvent } from './world.ts';
 export const PIECES = [
   { id: 'bytes', label: 'Key to bytes' },
   { id: 'message', label: 'To the leader' },
-  { id: 'log', label: 'Into its log' },
+  { id: 'log', label: 'Log append' },
   { id: 'sync', label: 'Synced' },
   { id: 'majority', label: 'On a majority' },
   { id: 'memtable', label: 'Memtable' },
-  { id: 'done', label: 'Done' },
+  { id: 'done', label: 'Client ack' },
   { id: 'group', label: 'Group sync' },
-  { id: 'table', label: 'Into a table' },
+  { id: 'table', label: 'Flushed' },
   { id: 'merge', label: 'Compacted' },
 ] as const;
 

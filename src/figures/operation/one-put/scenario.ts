@@ -72,8 +72,8 @@ function project(before: PutState, { event, timeTicks }: Recorded<PutEvent>): Pu
 }
 
 const USES = {
-  'raft log': 'its log',
-  'store log': 'the log of its store',
+  'raft log': 'its Raft log',
+  'store log': 'its write-ahead log',
   table: 'a table',
   other: 'another file',
 } as const;
@@ -83,48 +83,54 @@ function caption({ event, node }: Recorded<PutEvent>, state: PutState): Caption 
   const at = `${timeText(state.nowTicks)}: `;
   switch (event.type) {
     case 'put.begin':
-      return ['You press Put. Client k has the key ', { code: event.key }, '.'];
+      return ['Client k starts a put of the key ', { code: event.key }, '.'];
     case 'put.send':
-      return [`${at}${who} sends it to ${letterOf(event.to)}, in ${event.sizeBytes} bytes.`];
-    case 'put.write': {
-      const into = event.isMerge ? 'a merged table' : USES[event.use];
       return [
-        `${at}${who} writes it into ${into}, `,
+        `${at}${who} sends the put to ${letterOf(event.to)} in a message of ${event.sizeBytes} bytes.`,
+      ];
+    case 'put.write': {
+      const into = event.isMerge ? 'a compacted table' : USES[event.use];
+      return [
+        `${at}${who} writes the put to ${into}, `,
         { code: event.file },
-        `, with ${event.sizeBytes} bytes. It is `,
+        ` (${event.sizeBytes} bytes). This copy is `,
         { concept: 'volatile' },
         '.',
       ];
     }
     case 'put.durable':
       return [
-        `${at}${who} has it on its disk: `,
+        `${at}${who} completes a sync, so the copy in `,
         { code: event.file },
         ' is ',
         { concept: 'durable' },
         '.',
       ];
     case 'put.delete':
-      return [`${at}${who} deletes `, { code: event.file }, '. The put is in another file by now.'];
+      return [
+        `${at}${who} deletes `,
+        { code: event.file },
+        ', because a newer file contains the put.',
+      ];
     case 'put.commit':
       return [
-        `${at}${who} hears that a majority has it. It is `,
+        `${at}${who} learns that a majority has the put, so it is `,
         { concept: 'committed' },
         ` as version ${event.version}.`,
       ];
     case 'put.apply':
-      return [`${at}${who} has followed the log, and has it in its memtable. Readers can find it.`];
+      return [`${at}${who} applies the put to its memtable, where reads can find it.`];
     case 'put.answer':
-      return [`${at}client k is told “done”.`];
+      return [`${at}client k receives the acknowledgment.`];
     case 'put.count':
       return [
-        `${at}all disks are searched. ${event.files} files hold your put, and it was written ${state.written} times.`,
+        `${at}a search of all disks finds your put in ${event.files} files. It was written ${state.written} times in total.`,
       ];
     case 'flag.answer':
-      return [`${at}you tell client k that it is done.`];
+      return [`${at}you acknowledge client k’s write.`];
     case 'flag.disaster':
       return [
-        `Server ${letterOf(event.leader)} burns down. The power fails everywhere, and the others come back with what was `,
+        `Server ${letterOf(event.leader)} is destroyed. The others lose power and restart with only the data that was `,
         { concept: 'durable' },
         '.',
       ];
@@ -133,11 +139,11 @@ function caption({ event, node }: Recorded<PutEvent>, state: PutState): Caption 
         ? [
             'Another client reads ',
             { code: state.key },
-            ', and finds ',
+            ' and finds ',
             { concept: 'lost', text: 'nothing' },
             '.',
           ]
-        : ['Another client reads ', { code: state.key }, ', and finds it.'];
+        : ['Another client reads ', { code: state.key }, ' and finds the value.'];
   }
 }
 
@@ -149,11 +155,11 @@ export function timeText(ticks: number): string {
 
 function mark({ event }: Recorded<PutEvent>): Mark | undefined {
   if (event.type === 'put.answer' || event.type === 'flag.answer')
-    return { kind: 'fork', label: 'the client is answered' };
-  if (event.type === 'put.commit') return { kind: 'sync', label: 'it is committed' };
-  if (event.type === 'flag.disaster') return { kind: 'crash', label: 'the leader burns down' };
+    return { kind: 'fork', label: 'the acknowledgment' };
+  if (event.type === 'put.commit') return { kind: 'sync', label: 'the commit' };
+  if (event.type === 'flag.disaster') return { kind: 'crash', label: 'the leader is destroyed' };
   return event.type === 'put.write' && event.use === 'table'
-    ? { kind: 'write', label: 'into a table' }
+    ? { kind: 'write', label: 'written to a table' }
     : undefined;
 }
 
@@ -180,7 +186,7 @@ const common = {
   label: (action) =>
     action.do === 'put'
       ? `Put ${action.key}`
-      : `Done at “${PIECES.find(({ id }) => id === action.piece)?.label}”`,
+      : `Acknowledge at “${PIECES.find(({ id }) => id === action.piece)?.label}”`,
   offers: () => [],
   parse,
 } satisfies Partial<PutScenario>;
@@ -197,5 +203,5 @@ export const whenToAnswer: PutScenario = {
   ...common,
   id: 'when-to-answer',
   script: [],
-  opening: ['A put is about to begin. When may its client be told “done”?'],
+  opening: ['Client k is about to send a put. Choose when to acknowledge it.'],
 };

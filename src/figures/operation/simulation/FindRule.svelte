@@ -19,13 +19,13 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 
 const uid = $props.id();
 const FAULT_NAMES: Readonly<Record<Faults, string>> = {
-  everything: 'everything',
-  'no crashes': 'everything but crashes',
+  everything: 'all',
+  'no crashes': 'all except crashes',
 };
 const HINTS = [
   'Shrink the run first. If it is still long, look for another seed.',
-  'Violation has a button for each event that shows it. Go there, and then back, event by event: who voted for whom, and in which term?',
-  'Two leaders in a term have two majorities. Of three servers, one must have been counted for both.',
+  'The Violation panel has a button for each event involved. Jump to one, and then step backward. Which server voted for which candidate, and in which term?',
+  'Two leaders in the same term need two majorities, so one of the three servers must have been counted in both.',
 ];
 
 let bug: Bug = $state.raw(BUGS[0]!);
@@ -103,18 +103,18 @@ function name(rule: RuleId, judge: (made: Named) => void): void {
 
 const status = $derived.by(() => {
   if (phase === 'failed') return 'The worker could not be started.';
-  if (phase === 'working' && !report) return 'The engine is being fetched.';
-  if (report?.kind === 'searching') return `Seed ${report.seed}: nothing goes wrong.`;
+  if (phase === 'working' && !report) return 'Loading the engine.';
+  if (report?.kind === 'searching') return `Seed ${report.seed}: no violation.`;
   if (report?.kind === 'shrinking')
-    return `${report.runs} shorter runs tried. ${things(report.actions)} left.`;
-  if (report?.kind === 'nothing') return `In ${report.seeds} runs, nothing goes wrong.`;
+    return `Tried ${report.runs} shorter runs. Down to ${things(report.actions)}.`;
+  if (report?.kind === 'nothing') return `No violation in ${report.seeds} runs.`;
   if (found)
     return `Seed ${found.seed}: ${found.message}, after ${things(found.run.actions.length)}.`;
   return 'No seed tried yet.';
 });
 
 function things(count: number): string {
-  return count === 1 ? '1 fault or call' : `${count} faults and calls`;
+  return count === 1 ? '1 fault or request' : `${count} faults and requests`;
 }
 </script>
 
@@ -137,7 +137,7 @@ function things(count: number): string {
           </select>
         </label>
         <label>
-          <span>The simulator tries</span>
+          <span>Faults to inject</span>
           <select class="control" bind:value={faults}>
             {#each Object.entries(FAULT_NAMES) as [id, text] (id)}<option value={id}>{text}</option>{/each}
           </select>
@@ -164,7 +164,7 @@ function things(count: number): string {
           <ClusterFigure
             scenario={shown.player.scenario}
             player={shown.player}
-            question="What went wrong, and which rule would have kept it from happening?"
+            question="What went wrong, and which rule would have prevented it?"
           />
         {/key}
       {/if}

@@ -35,7 +35,7 @@ const timeText = (ms: number) => new Date(ms).toISOString().slice(11, 23);
 
 <div class="hands">
   <button class="action" type="button" onclick={() => runBoth(now.clocks !== undefined)}
-    >Run it twice again</button
+    >Repeat both runs</button
   >
   <label>
     <input

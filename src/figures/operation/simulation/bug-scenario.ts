@@ -16,7 +16,7 @@ export function bugScenario(id: string, make: MakeSwarm): ClusterScenario {
     make: (options) => make(everything, drawSwarm(options.seed, everything), options),
     watch: watchSymptoms,
     script: [{ do: 'run', ticks: 400 * TICKS_PER_MS }],
-    opening: ['Three servers are about to start. Their engine lacks a rule.'],
+    opening: ['Three servers are about to start on an engine that is missing one rule.'],
     offers: ['run', 'heal'],
     ticksPerMs: 100,
   });

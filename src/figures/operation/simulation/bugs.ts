@@ -4,10 +4,10 @@
 import type { MakeSwarm } from './search.ts';
 
 export const RULES = {
-  'one vote': 'In a term, a server votes for one candidate only.',
-  'this election': 'A candidate counts only the votes of its current term.',
-  'log behind': 'A server refuses its vote to a candidate whose log is behind.',
-  synced: 'A server answers only when its disk has what it promises.',
+  'one vote': 'A server votes for at most one candidate per term.',
+  'this election': 'A candidate counts only votes from its current term.',
+  'log behind': 'A server does not vote for a candidate whose log is behind its own.',
+  synced: 'A server responds only when its disk has synced the change.',
   committed: 'A command is applied only when a majority has it.',
 } as const;
 export type RuleId = keyof typeof RULES;

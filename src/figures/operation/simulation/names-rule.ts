@@ -21,10 +21,10 @@ export function namesRule({ bug, make, seed, run, rule }: Named): Verdict {
   return violation === undefined
     ? {
         verdict: 'right',
-        say: `“${RULES[rule]}” With this rule put back, nothing goes wrong in the same run.`,
+        say: `“${RULES[rule]}” With this rule restored, the same run has no violation.`,
       }
     : {
         verdict: 'wrong',
-        say: `${bug.name} has this rule. The run was made again with it, and ${violation.message}.`,
+        say: `${bug.name} has this rule, and the run still fails: ${violation.message}.`,
       };
 }

@@ -93,7 +93,9 @@ function project(state: TwinsState, { event }: Recorded<TwinsEvent>): TwinsState
 function caption({ event }: Recorded<TwinsEvent>, { count, partedAt }: TwinsState): Caption {
   if (event.type === 'twins.begin')
     return event.clocks
-      ? ['Server C takes its random numbers from the clock. Everything else has the same seed.']
+      ? [
+          'Server C takes its seed from the real clock. Everything else uses the same seed in both runs.',
+        ]
       : ['Both runs begin with the same seed.'];
   const [first, second] = event.lines;
   if (partedAt === undefined)
@@ -103,12 +105,12 @@ function caption({ event }: Recorded<TwinsEvent>, { count, partedAt }: TwinsStat
 }
 
 function said(line: Line | undefined): string {
-  return line?.text ?? 'it has ended.';
+  return line?.text ?? 'no more events.';
 }
 
 function mark({ event }: Recorded<TwinsEvent>): Mark | undefined {
   if (event.type === 'twins.begin') return undefined;
-  if (event.parts) return { kind: 'error', label: 'the runs part' };
+  if (event.parts) return { kind: 'error', label: 'the runs diverge' };
   const elected = event.lines.find((line) => line?.isElection);
   return elected && { kind: 'sync', label: `${letterOf(elected.node)} is elected` };
 }

@@ -13,9 +13,9 @@ const now = $derived(player.state);
 const near = $derived(isWhole(now.choices) ? nearest(now.choices).slice(0, NEAREST) : []);
 </script>
 
-{#each DECISIONS as { id, question, options } (id)}
+{#each DECISIONS as { id, name, question, options } (id)}
   <fieldset data-current={now.last?.decision === id ? '' : undefined}>
-    <legend><b>{id}</b> {question}</legend>
+    <legend><b>{name}</b> {question}</legend>
     <div class="options">
       {#each Object.entries(options) as [option, text] (option)}
         <label>
@@ -39,11 +39,11 @@ const near = $derived(isWhole(now.choices) ? nearest(now.choices).slice(0, NEARE
     <p data-same={differs.length === 0 ? '' : undefined}>
       <b>{product.name}</b>
       {differs.length === 0
-        ? 'has decided the same'
-        : `differs in ${differs.map(({ id }) => id).join(', ')}`}
+        ? 'makes the same choices'
+        : `differs in ${differs.map(({ name }) => name).join(', ')}`}
     </p>
   {:else}
-    <p>Decide all seven.</p>
+    <p>Make all seven decisions.</p>
   {/each}
 </div>
 

@@ -13,7 +13,7 @@ import DecisionStage from './DecisionStage.svelte';
 
 <Figure
   scenario={decisions}
-  question="Change one decision. Which database is it now?"
+  question="Change one decision. Which database is closest now?"
   stageLabel="Decisions"
   stageHeight="29rem"
   actions="none"

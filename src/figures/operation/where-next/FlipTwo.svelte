@@ -19,20 +19,20 @@ function made(): Flips {
 
 {#snippet solved()}
   <p>
-    Each promise belongs to one decision. PostgreSQL answers before its copies have a write, so one that
-    was answered can be lost with its server. And by default its transactions are read committed, so two
-    that are right alone can be wrong together.
+    Each guarantee depends on one decision. For example, PostgreSQL replicates asynchronously by default,
+    so an acknowledged write can be lost with its server. It also defaults to read committed isolation,
+    so two transactions that are correct alone can produce a wrong result when they run concurrently.
   </p>
 {/snippet}
 
 <Exercise
   id="where-next/flip-two"
   {label}
-  title="Two flips, and what they break"
+  title="Change two decisions"
   check={flipsRight}
   hints={[
-    'The table above says what each product has decided.',
-    'Look for the decision that a promise is kept by: the log is about power, copies are about servers.',
+    'The table above lists each product’s choices.',
+    'Match each guarantee to the decision that provides it. Syncing protects against power failures, and replication against the loss of a server.',
   ]}
   solution={solved}
   {children}
@@ -40,19 +40,19 @@ function made(): Flips {
   {#snippet arena(judge, changed)}
     <div class="arena not-content" onchange={changed}>
       <label class="product">
-        Towards
+        Product
         <select bind:value={name}>
           {#each PRODUCTS as one (one.name)}<option>{one.name}</option>{/each}
         </select>
       </label>
       <fieldset>
-        <legend>Two decisions to flip</legend>
+        <legend>Two decisions to change</legend>
         {#each DECISIONS as { id, question } (id)}
           <label><input type="checkbox" value={id} bind:group={flips} /> {question}</label>
         {/each}
       </fieldset>
       <fieldset>
-        <legend>Two promises that break</legend>
+        <legend>Two guarantees that you lose</legend>
         {#each PROMISES as { id, text } (id)}
           <label><input type="checkbox" value={id} bind:group={broken} /> {text}</label>
         {/each}

@@ -8,17 +8,20 @@ import { type DecisionId, differing, FERRIS, type Product } from './products.ts'
 export const PROMISES: readonly { readonly id: DecisionId; readonly text: string }[] = [
   {
     id: 'cut',
-    text: 'The data may outgrow one server, and ten neighboring keys are still on one.',
+    text: 'The data can outgrow one server, and adjacent keys still stay together.',
   },
-  { id: 'copies', text: 'An answered write survives the loss of any one server.' },
+  { id: 'copies', text: 'An acknowledged write survives the loss of any one server.' },
   { id: 'files', text: 'Your program reads and writes without a network.' },
-  { id: 'isolation', text: 'Two transactions that are right alone are right together.' },
+  {
+    id: 'isolation',
+    text: 'Transactions that are correct alone are also correct when run concurrently.',
+  },
   {
     id: 'tree',
-    text: 'A small write costs the disk little more than its own bytes, and ranges are read in order.',
+    text: 'A small write doesn’t rewrite a whole page, and ranges can be scanned in order.',
   },
-  { id: 'language', text: 'Your own code decides how data are found.' },
-  { id: 'log', text: 'A power failure loses no answered write.' },
+  { id: 'language', text: 'Your own code decides how data is looked up.' },
+  { id: 'log', text: 'An acknowledged write survives a power failure.' },
 ];
 
 export interface Flips {
@@ -31,28 +34,29 @@ const count = (ids: readonly DecisionId[]) => (ids.length === 1 ? 'one' : String
 
 export function flipsRight({ product, flips, broken }: Flips): Verdict {
   if (flips.length !== 2)
-    return { verdict: 'open', say: `Flip two decisions. You have flipped ${count(flips)}.` };
+    return { verdict: 'open', say: `Select two decisions. You have selected ${count(flips)}.` };
   if (broken.length !== 2)
     return {
       verdict: 'open',
-      say: `Say which two promises break. You have marked ${count(broken)}.`,
+      say: `Select the two guarantees that you would lose. You have selected ${count(broken)}.`,
     };
   const differs = differing(FERRIS.choices, product.choices);
   const same = flips.filter((id) => !differs.some((one) => one.id === id));
   if (same.length > 0)
     return {
       verdict: 'wrong',
-      say: `${product.name} and FerrisDB have decided ${same.length === 2 ? 'both' : 'one'} of these in the same way.`,
+      say: `${product.name} and FerrisDB make the same choice for ${same.length === 2 ? 'both' : 'one'} of these decisions.`,
     };
   const kept = broken.filter((id) => !flips.includes(id));
   if (kept.length > 0) {
     const promise = PROMISES.find(({ id }) => id === kept[0])?.text ?? '';
-    return { verdict: 'wrong', say: `Neither decision touches this promise: “${promise}”` };
+    return { verdict: 'wrong', say: `Neither decision affects this guarantee: “${promise}”` };
   }
   const left = differs.length - 2;
-  const rest = left === 0 ? 'That is all.' : `${left} more, and you have it.`;
+  const rest =
+    left === 0 ? 'The other five decisions already match.' : `Remaining differences: ${left}.`;
   return {
     verdict: 'right',
-    say: `These two lead towards ${product.name}, and break these promises. ${rest}`,
+    say: `These two changes bring FerrisDB closer to ${product.name}, and give up those guarantees. ${rest}`,
   };
 }

@@ -4,42 +4,45 @@
 export const DECISIONS = [
   {
     id: 'log',
-    question: 'When is a write answered?',
-    options: { synced: 'after its log is synced', later: 'before that' },
+    name: 'durability',
+    question: 'When is a write acknowledged?',
+    options: { synced: 'after the sync', later: 'before the sync' },
   },
   {
     id: 'tree',
-    question: 'How does a server keep its keys?',
-    options: { lsm: 'LSM tree', btree: 'B-tree', hash: 'hash table in memory' },
+    name: 'storage',
+    question: 'How are keys stored?',
+    options: { lsm: 'LSM tree', btree: 'B-tree', hash: 'in-memory hash table' },
   },
   {
     id: 'files',
-    question: 'Where do the files live?',
-    options: { program: 'with your program', server: 'on a server' },
+    name: 'deployment',
+    question: 'Where does it run?',
+    options: { program: 'in your program', server: 'on a server' },
   },
   {
     id: 'copies',
+    name: 'replication',
     question: 'How are writes replicated?',
-    options: {
-      first: 'several have it, then the answer',
-      later: 'copies follow later',
-      none: 'not at all',
-    },
+    options: { first: 'synchronously', later: 'asynchronously', none: 'not at all' },
   },
   {
     id: 'cut',
-    question: 'How are keys spread over servers?',
-    options: { ranges: 'in ranges', hashes: 'by hash', whole: 'not at all' },
+    name: 'sharding',
+    question: 'How are keys partitioned?',
+    options: { ranges: 'by range', hashes: 'by hash', whole: 'not at all' },
   },
   {
     id: 'isolation',
+    name: 'isolation',
     question: 'How are transactions isolated?',
-    options: { serializable: 'serializable', committed: 'read committed', rows: 'row by row' },
+    options: { serializable: 'serializable', committed: 'read committed', rows: 'per operation' },
   },
   {
     id: 'language',
-    question: 'What does it understand?',
-    options: { keys: 'keys and values', sql: 'SQL, or nearly' },
+    name: 'API',
+    question: 'What is the interface?',
+    options: { keys: 'keys and values', sql: 'SQL or similar' },
   },
 ] as const;
 
@@ -51,6 +54,8 @@ export type Choices = { readonly [Id in DecisionId]: OptionsOf<Id> };
 export interface Product {
   readonly name: string;
   readonly choices: Choices;
+  /** Table text for the choices that the standard option describes only approximately. */
+  readonly qualified?: Readonly<Partial<Record<DecisionId, string>>>;
   readonly docs: readonly (readonly [title: string, address: string])[];
 }
 
@@ -91,16 +96,22 @@ export const PRODUCTS: readonly Product[] = [
     ['Isolation', 'https://www.sqlite.org/isolation.html'],
     ['Appropriate Uses', 'https://www.sqlite.org/whentouse.html'],
   ),
-  product('RocksDB', 'later lsm program none whole rows keys', [
-    'Basic Operations',
-    'https://github.com/facebook/rocksdb/wiki/Basic-Operations',
-  ]),
-  product(
-    'Redis Cluster',
-    'later hash server later hashes serializable keys',
-    ['Persistence', 'https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/'],
-    ['Cluster', 'https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/'],
-  ),
+  {
+    ...product('RocksDB', 'later lsm program none whole rows keys', [
+      'Basic Operations',
+      'https://github.com/facebook/rocksdb/wiki/Basic-Operations',
+    ]),
+    qualified: { isolation: 'per operation, with atomic batches and snapshots' },
+  },
+  {
+    ...product(
+      'Redis Cluster',
+      'later hash server later hashes serializable keys',
+      ['Persistence', 'https://redis.io/docs/latest/operate/oss_and_stack/management/persistence/'],
+      ['Cluster', 'https://redis.io/docs/latest/operate/oss_and_stack/reference/cluster-spec/'],
+    ),
+    qualified: { isolation: 'serializable within one hash slot' },
+  },
   product(
     'Cassandra',
     'later lsm server later hashes rows sql',

@@ -64,7 +64,7 @@ export const decisions: Scenario<Tell, DecideAction, DecisionState, DecisionEven
     choices: { ...choices, [event.decision]: event.option },
     last: event,
   }),
-  opening: ['Seven decisions make a database. None is made yet.'],
+  opening: ['Seven decisions define a database. None has been made yet.'],
   caption,
   mark: ({ event }) => ({ kind: 'fork', label: textOf(event) }),
   label: (action) => textOf(action),
@@ -89,5 +89,5 @@ function caption({ event }: Recorded<DecisionEvent>, { choices }: DecisionState)
   const [first] = nearest(choices);
   if (first === undefined) return [said];
   const { product, differs } = first;
-  return [differs.length === 0 ? `${said} This is how ${product.name} decided.` : said];
+  return [differs.length === 0 ? `${said} These choices match ${product.name}.` : said];
 }

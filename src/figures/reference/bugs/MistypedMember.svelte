@@ -4,4 +4,4 @@ import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
 import { mistypedMember } from './mistyped-member.ts';
 </script>
 
-<ClusterFigure scenario={mistypedMember} question="A and B are well. Why can’t they go on?" />
+<ClusterFigure scenario={mistypedMember} question="A and B are healthy. Why can’t they commit?" />

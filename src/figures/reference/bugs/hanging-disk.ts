@@ -8,7 +8,7 @@ import { foundScenario, put, START } from './world.ts';
 export const hangingDisk = foundScenario({
   id: 'hanging-disk',
   make: swarmWorld,
-  opening: ['Three servers, whose leader doesn’t look after its own disk.'],
+  opening: ['Three servers start. In this version, the leader doesn’t monitor its own disk.'],
   script: [
     ...START,
     { do: 'disk', node: 1, fault: 'stuck', forTicks: 10 * TICKS_PER_MS },

@@ -7,7 +7,7 @@ import { CLIENT, foundScenario, put, START } from './world.ts';
 export const mistypedMember = foundScenario({
   id: 'mistyped-member',
   make: swarmWorld,
-  opening: ['Three servers, whose leader makes every change of members that it is asked for.'],
+  opening: ['Three servers start. In this version, the leader accepts any membership change.'],
   script: [
     ...START,
     { do: 'crash', node: 3, forTicks: 100 * TICKS_PER_MS },

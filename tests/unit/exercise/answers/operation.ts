@@ -19,10 +19,10 @@ export const placesFlag = answers<readonly PutAction[]>({
   judge: byRun(whenToAnswer, isAnsweredInTime),
   right: { 'a majority has it': at('majority'), 'another key': at('majority', 'eel') },
   wrong: {
-    'nothing is done': [[], 'Put the flag somewhere'],
-    'it was sent': [at('message'), 'and its put is lost'],
-    'the leader has written it': [at('log'), 'and its put is lost'],
-    'the leader has synced it': [at('sync'), 'and its put is lost'],
+    'nothing is done': [[], 'Choose a point at which to acknowledge'],
+    'it was sent': [at('message'), 'but its write is lost'],
+    'the leader has written it': [at('log'), 'but its write is lost'],
+    'the leader has synced it': [at('sync'), 'but its write is lost'],
     'a storage server has it': [at('memtable'), 'Nothing is lost, but'],
     'a storage server has synced it': [at('group'), /safe \d+ ms earlier/],
   },
@@ -41,13 +41,13 @@ export const flipsTwo = answers<Flips>({
     'all that differs': flip('FoundationDB', ['tree', 'files']),
   },
   wrong: {
-    'only one': [flip('SQLite', ['cut']), 'You have flipped one.'],
-    'no promise': [flip('SQLite', ['cut', 'copies'], []), 'You have marked 0.'],
-    'they agree in one': [flip('RocksDB', ['log', 'tree']), 'one of these in the same way'],
-    'they agree in both': [flip('CockroachDB', ['log', 'tree']), 'both of these in the same way'],
+    'only one': [flip('SQLite', ['cut']), 'Select two decisions. You have selected one.'],
+    'no promise': [flip('SQLite', ['cut', 'copies'], []), 'you would lose. You have selected 0.'],
+    'they agree in one': [flip('RocksDB', ['log', 'tree']), 'same choice for one of these'],
+    'they agree in both': [flip('CockroachDB', ['log', 'tree']), 'same choice for both of these'],
     'another promise': [
       flip('PostgreSQL', ['copies', 'isolation'], ['copies', 'log']),
-      'Neither decision touches this promise: “A power failure',
+      'Neither decision affects this guarantee: “An acknowledged write survives a power failure',
     ],
   },
 });

@@ -30,7 +30,7 @@ export const findsRule = answers<Answer>({
   wrong: {
     'another way to two leaders': [
       { engine: 'bug-1', seed: 1, rule: 'this election' },
-      'Engine 1 has this rule.',
+      'Engine 1 has this rule, and the run still fails',
     ],
     'the other reason for different commands': [
       { engine: 'bug-2', seed: 3, rule: 'synced' },
