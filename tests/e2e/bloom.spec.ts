@@ -20,8 +20,8 @@ test('any key can be queried, and a present key gets a maybe', { tag: '@phone' }
   const filter = await startFigure(page, 'bloom');
   await expect(filter.locator('.key')).toContainText('a false positive');
   await filter.getByLabel('Any key').fill('order 3');
-  await press(filter.getByRole('button', { name: 'Ask', exact: true }), hasTouch);
-  await expect(filter.locator('.key')).toContainText('it is there');
+  await press(filter.getByRole('button', { name: 'Query', exact: true }), hasTouch);
+  await expect(filter.locator('.key')).toContainText('a true positive');
   await filter.getByLabel('Any key').fill('no such crab');
   await page.keyboard.press('Enter');
   await expect(filter.locator('.key .name')).toHaveText('no such crab');
@@ -34,13 +34,14 @@ test('a larger filter has fewer false positives for the same queries', async ({
 }) => {
   await page.goto(PAGE);
   const filter = await startFigure(page, 'bloom');
-  await press(filter.getByRole('button', { name: 'Ask for 2,000 that are missing' }), hasTouch);
+  await press(filter.getByRole('button', { name: 'Query 2,000 missing keys' }), hasTouch);
   await filter.getByRole('slider').focus();
   await page.keyboard.press('End');
-  await expect(sum(filter, 'missing keys asked')).toHaveText('2050');
-  const wrong = async () => Number((await sum(filter, 'wrong').textContent())?.split(' ')[0]);
+  await expect(sum(filter, 'missing keys queried')).toHaveText('2050');
+  const wrong = async () =>
+    Number((await sum(filter, 'false positives').textContent())?.split(' ')[0]);
   const before = await wrong();
-  await filter.getByLabel('Bits for each key').selectOption('16');
+  await filter.getByLabel('Bits per key').selectOption('16');
   await expect.poll(wrong).toBeLessThan(before);
 });
 
@@ -59,7 +60,7 @@ test('a sweep is measured in a worker, and a point of the map opens its run', {
   await expect(page).toHaveURL(/#f=bloom\./);
   const filter = await startFigure(page, 'bloom');
   await expect(filter.getByLabel('Keys')).toHaveValue('64');
-  await expect(filter.getByLabel('Bits for each key')).toHaveValue('8');
+  await expect(filter.getByLabel('Bits per key')).toHaveValue('8');
   expect(trouble).toEqual([]);
 });
 
@@ -83,9 +84,12 @@ test('blocks of random bytes are stored as they are; text shrinks', { tag: '@pho
   await tables.getByLabel('Values').selectOption('orders');
   await expect(raw).toHaveCount(0);
   await press(tables.getByRole('button', { name: 'Get ghost 1' }), hasTouch);
-  await expect(tables.locator('figcaption')).toContainText('Not a byte is read', {
-    timeout: 30_000,
-  });
+  await expect(tables.locator('figcaption')).toContainText(
+    'rules out the key, so nothing is read',
+    {
+      timeout: 30_000,
+    },
+  );
 });
 
 test('the exercise is solved at ten bits', async ({ page }) => {
@@ -93,11 +97,11 @@ test('the exercise is solved at ten bits', async ({ page }) => {
   const task = await startFigure(page, 'reach-one-percent');
   const exercise = page.locator('[data-exercise="bloom/reach-one-percent"]');
   const verdict = exercise.locator('.verdict');
-  await task.getByLabel('Bits for each key').selectOption('8');
-  await expect(verdict).toContainText('more than 1 %');
-  await task.getByLabel('Bits for each key').selectOption('16');
-  await expect(verdict).toContainText('must do');
-  await task.getByLabel('Bits for each key').selectOption('10');
+  await task.getByLabel('Bits per key').selectOption('8');
+  await expect(verdict).toContainText('more than 1%');
+  await task.getByLabel('Bits per key').selectOption('16');
+  await expect(verdict).toContainText('The size limit is 1300 bytes');
+  await task.getByLabel('Bits per key').selectOption('10');
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   await expect(exercise.locator('.solved')).toBeVisible();
 });
@@ -107,7 +111,7 @@ test('the block size can be chosen, and a lookup reports its cost', async ({ pag
   const task = await startFigure(page, 'choose-blocks');
   const verdict = page.locator('[data-exercise="compressed-blocks/choose-size"] .verdict');
   await task.getByLabel('Blocks of').selectOption('2048');
-  await expect(verdict).toContainText('It may read 300');
+  await expect(verdict).toContainText('The read limit is 300');
   await task.getByLabel('Blocks of').selectOption('1024');
   await press(task.getByRole('button', { name: 'Get order 0040' }), hasTouch);
   await task.getByRole('slider').press('End');

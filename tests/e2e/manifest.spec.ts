@@ -36,7 +36,7 @@ test('an older version is shown, and says which of its tables are gone', { tag: 
   await press(old.getByRole('button', { name: '+8', exact: true }), hasTouch);
   await expect(figure.getByRole('img', { name: /^table 8:/ })).toBeVisible();
   await expect(figure.getByRole('note')).toContainText(
-    'are deleted, because no reader needs it any more',
+    'are deleted, because no reader needs the version anymore',
   );
   expect(trouble).toEqual([]);
 });
@@ -61,12 +61,10 @@ test('a power cut before the sync restores the input tables', { tag: '@phone' },
   await seek(figure, cutBeforeSync().cursor);
   await press(button(figure, 'Cut the power'), hasTouch);
   await seek(figure);
-  await press(button(figure, 'Restart, the rest is lost'), hasTouch);
+  await press(button(figure, 'Restart, unsynced lost'), hasTouch);
   await seek(figure);
-  await expect(figure.locator('figcaption')).toContainText('keys are read and are right');
-  await expect(figure.locator('figcaption')).toContainText(
-    '000009.sst, it was never part of a version',
-  );
+  await expect(figure.locator('figcaption')).toContainText('keys read back correctly');
+  await expect(figure.locator('figcaption')).toContainText('000009.sst (never part of a version)');
   await expect(figure.locator('[data-file="000009.sst"]')).toContainText('garbage');
   await expect(figure.locator('[data-file="000004.sst"]')).toContainText('in the version');
 });
@@ -78,10 +76,10 @@ test('a scan keeps its files', async ({ page, hasTouch }) => {
   await seek(figure);
   await press(button(figure, 'Compact'), hasTouch);
   await seek(figure);
-  await expect(figure.getByText('a scan reads it')).toHaveCount(3);
+  await expect(figure.getByText('pinned by a scan')).toHaveCount(3);
   await press(button(figure, 'End the scan'), hasTouch);
   await seek(figure);
-  await expect(figure.getByText('a scan reads it')).toHaveCount(0);
+  await expect(figure.getByText('pinned by a scan')).toHaveCount(0);
 });
 
 test('the bytes of an edit are one click away, with their names', { tag: '@phone' }, async ({
@@ -99,7 +97,7 @@ test('a shared cut is the same in a fresh browser', async ({ page, browser }) =>
   await seek(figure, FACTS.deleting);
   await button(figure, 'Cut the power').click();
   await seek(figure);
-  await button(figure, 'Restart, all got through').click();
+  await button(figure, 'Restart, unsynced kept').click();
   await seek(figure);
   const said = await figure.locator('figcaption').textContent();
   await figure.getByRole('button', { name: /share/i }).click();
@@ -125,10 +123,10 @@ test('after a table is deleted, open fails, verify names it, and repair recovers
   await seek(figure);
   await press(button(figure, 'Read all keys'), hasTouch);
   await seek(figure);
-  await expect(figure.locator('figcaption')).toContainText('doesn’t open: FERRIS_CORRUPTION');
+  await expect(figure.locator('figcaption')).toContainText('fails to open: FERRIS_CORRUPTION');
   await press(button(figure, 'Verify'), hasTouch);
   await seek(figure);
-  await expect(figure.getByLabel('What was found')).toContainText('000004.sst');
+  await expect(figure.getByLabel('Problems found')).toContainText('000004.sst');
   await expect(figure.locator('li[data-file="000004.sst"]')).toHaveAttribute(
     'data-found',
     'missing',
@@ -152,13 +150,13 @@ test('the exercise: the wrong step, then two right ones', { tag: '@phone' }, asy
     await seek(figure, cursor);
     await press(button(figure, 'Cut the power'), hasTouch);
     await seek(figure);
-    await press(button(figure, 'Restart, the rest is lost'), hasTouch);
+    await press(button(figure, 'Restart, unsynced lost'), hasTouch);
     await seek(figure);
   };
   const COMPACTION = 36;
   const begun = (await moment(figure)).length - COMPACTION;
   await cutAt(begun + (cuts[0] ?? 0));
-  await expect(verdict).toContainText('Missing: a table that a version has dropped');
+  await expect(verdict).toContainText('Missing: a table that was removed from the version');
   const before = (await moment(figure)).length;
   await press(button(figure, 'Compact'), hasTouch);
   await cutAt(before + (cuts[1] ?? 0));

@@ -30,10 +30,10 @@ test('a key is put, found and deleted, and a snapshot still sees it', async ({
     await press(button(figure, name), hasTouch);
     await toTheEnd(figure);
   }
-  await expect(answer).toContainText('tuna is not there, after 1 place');
+  await expect(answer).toContainText('tuna is not found; checked 1 source');
   await press(figure.getByRole('button', { name: /^Get as of/ }), hasTouch);
   await toTheEnd(figure);
-  await expect(answer).toContainText(/tuna is \d+, after 1\s+place/);
+  await expect(answer).toContainText(/tuna is \d+; checked 1\s+source/);
   expect(trouble).toEqual([]);
 });
 
@@ -53,7 +53,7 @@ test('a power cut in the middle of a flush loses nothing', { tag: '@phone' }, as
   await figure.getByLabel('Key', { exact: true }).selectOption('lobster');
   await press(button(figure, 'Get'), hasTouch);
   await toTheEnd(figure);
-  await expect(figure.locator('.answer')).toContainText('lobster is not there, after 1 place');
+  await expect(figure.locator('.answer')).toContainText('lobster is not found; checked 1 source');
 });
 
 test('the figure works by keyboard alone', async ({ page }) => {
@@ -66,7 +66,7 @@ test('the figure works by keyboard alone', async ({ page }) => {
   await button(figure, 'Get').focus();
   await page.keyboard.press('Enter');
   await toTheEnd(figure);
-  await expect(figure.locator('.answer')).toContainText('eel is not there');
+  await expect(figure.locator('.answer')).toContainText('eel is not found');
 });
 
 test('a shared state is the same in a fresh browser', async ({ page, browser }) => {
@@ -91,7 +91,7 @@ test('the prediction is answered by the engine, and shown', async ({ page }) => 
   await prediction.getByRole('button', { name: 'See what happens' }).click();
   await prediction.getByRole('button', { name: 'See it in the figure' }).click();
   await expect(prediction.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
-  await expect(figure.locator('figcaption')).toContainText('no eel');
+  await expect(figure.locator('figcaption')).toContainText('eel does not exist');
 });
 
 test('the exercise: a wrong order is shown, the right ones pass', { tag: '@phone' }, async ({
@@ -110,10 +110,10 @@ test('the exercise: a wrong order is shown, the right ones pass', { tag: '@phone
   const last = SOUGHT.at(-1) ?? '';
   const end = askedFor(last).at(-1)?.place ?? '';
   await press(place(last, end), hasTouch);
-  await press(exercise.getByRole('button', { name: 'Ask the engine' }), hasTouch);
+  await press(exercise.getByRole('button', { name: 'Check the order' }), hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'wrong');
   await expect(verdict).toContainText(last);
   await press(place(last, end), hasTouch);
-  await press(exercise.getByRole('button', { name: 'Ask the engine' }), hasTouch);
+  await press(exercise.getByRole('button', { name: 'Check the order' }), hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
 });

@@ -74,7 +74,7 @@ test('the prediction is answered by the engine, and shown in the cache', async (
   await prediction.getByRole('button', { name: 'See what happens' }).click();
   await prediction.getByRole('button', { name: 'See it in the figure' }).click();
   await expect(prediction.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
-  await expect(figure.locator('figcaption')).toContainText('The scan has shown');
+  await expect(figure.locator('figcaption')).toContainText('The scan returned');
   await press(figure.getByRole('button', { name: 'Scan everything' }), hasTouch);
   await toTheEnd(figure);
   await expect(sum(figure, 'kept from before the scan')).toHaveText(/^4, LRU \d$/);
@@ -114,7 +114,7 @@ test('the exercise points out a wrong number and accepts the right ones', {
   const exercise = page.locator('[data-exercise="read-path/count-reads"]');
   await start(exercise.locator('[data-figure="count-reads"]'));
   const verdict = exercise.locator('.verdict');
-  const count = exercise.getByRole('button', { name: 'Let the engine count' });
+  const count = exercise.getByRole('button', { name: 'Check the counts' });
   const field = (index: number) => exercise.locator('form input').nth(index);
   for (const [index, question] of QUESTIONS.entries())
     await field(index).fill(String(readsOf(question)));

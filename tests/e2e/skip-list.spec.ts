@@ -26,7 +26,7 @@ test('coin flips change the search path, and a letter is searched for and insert
   await press(list.getByRole('button', { name: 'Insert', exact: true }), hasTouch);
   await list.getByRole('slider').focus();
   await page.keyboard.press('End');
-  await expect(list.locator('figcaption')).toContainText('m is in');
+  await expect(list.locator('figcaption')).toContainText('m is inserted');
   await list.getByRole('tab', { name: 'Bytes' }).click();
   await list.getByLabel('Node', { exact: true }).selectOption('m');
   await expect(list.getByRole('tabpanel')).toContainText('link 0');
@@ -55,8 +55,8 @@ test('a manual insert is checked against the engine’s', { tag: '@phone' }, asy
   const exercise = await startExercise(page, 'skip-list/insert-by-hand');
   const verdict = exercise.locator('.verdict');
   const say = async (level: number, from: string, to?: string) => {
-    await exercise.getByLabel(`Level ${level}: whose link changes`).selectOption(from);
-    const where = exercise.getByLabel(`Level ${level}: where the new node leads`);
+    await exercise.getByLabel(`Level ${level}: predecessor`).selectOption(from);
+    const where = exercise.getByLabel(`Level ${level}: successor`);
     if (to) await where.selectOption(to);
   };
   const insert = exercise.getByRole('button', { name: 'Insert m' });

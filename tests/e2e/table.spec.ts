@@ -88,30 +88,30 @@ test('the exercise points out a wrong field and accepts the right ones', { tag: 
   await page.goto(PAGE);
   const exercise = page.locator('[data-exercise="table/decode-restart"]');
   await exercise.scrollIntoViewIfNeeded();
-  await exercise.getByLabel('its key').fill('hull');
+  await exercise.getByLabel('full key').fill('hull');
   await expect(page.locator('astro-island', { has: exercise })).not.toHaveAttribute('ssr');
   const verdict = exercise.locator('.verdict');
   await exercise.getByRole('button', { name: 'Check it' }).click();
-  await expect(verdict).toContainText('“begins at byte” is empty');
+  await expect(verdict).toContainText('“entry offset” is empty');
   const fields = {
-    'begins at byte': '0',
-    'bytes shared': right.shared,
-    'bytes stored': right.unshared,
+    'entry offset': '0',
+    'shared bytes': right.shared,
+    'stored bytes': right.unshared,
   };
   const more = {
-    'bytes of value': right.valueBytes,
-    'its key': right.key,
-    'key after it': right.next,
+    'value bytes': right.valueBytes,
+    'full key': right.key,
+    'next key': right.next,
   };
   for (const [label, value] of Object.entries({ ...fields, ...more }))
     await exercise.getByLabel(label).fill(String(value));
   await exercise.getByRole('button', { name: 'Check it' }).click();
   await expect(verdict).toHaveAttribute('data-verdict', 'wrong');
-  await expect(verdict).toContainText('begins elsewhere');
-  await exercise.getByLabel('begins at byte').fill(right.at.toString(16));
+  await expect(verdict).toContainText('starts at a different offset');
+  await exercise.getByLabel('entry offset').fill(right.at.toString(16));
   await exercise.getByRole('button', { name: 'Check it' }).click();
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   await expect(verdict).toContainText(right.next);
-  await exercise.getByLabel('its key').fill('eel');
+  await exercise.getByLabel('full key').fill('eel');
   await expect(verdict).toHaveAttribute('data-verdict', 'open');
 });

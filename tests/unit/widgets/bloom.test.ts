@@ -102,8 +102,8 @@ describe('the figure of a filter', () => {
   test('percentages have two significant digits', () => {
     expect([percentText(1, 0), percentText(0, 9), percentText(82, 10_000)]).toEqual([
       '–',
-      '0 %',
-      '0.82 %',
+      '0%',
+      '0.82%',
     ]);
   });
 });
@@ -132,7 +132,7 @@ describe('the sweeps of false positives', () => {
   });
 });
 
-describe('the exercise "reach 1 %"', () => {
+describe('the exercise "reach 1%"', () => {
   const judged = (bits: number, keys = 1000, asked = 10_000) =>
     reachesOnePercent(madeBy(bloom, filterAsked(keys, bits, asked))).verdict;
 

@@ -96,7 +96,7 @@ describe('the figure of the manifest', () => {
       { do: 'compact' },
     ];
     const needs = (actions: readonly ManifestAction[]) =>
-      viewOf(stateAfter(actions)).files.filter(({ need }) => need === 'a scan reads it').length;
+      viewOf(stateAfter(actions)).files.filter(({ need }) => need === 'pinned by a scan').length;
     expect(needs(before)).toBe(3);
     expect(needs([...before, { do: 'end-scan' }])).toBe(0);
     expect(stateAfter([...before, { do: 'end-scan' }, { do: 'reopen' }]).check).toMatchObject({
@@ -168,9 +168,9 @@ describe('the figure of damage', () => {
     for (const file of names)
       for (const how of ['rot', 'delete'] as const) {
         const { verified, problems } = damaged({ do: how, file }, { do: 'verify' });
-        if (file.endsWith('.wal')) continue; // of the newest log the last record may be torn
+        if (file.endsWith('.wal')) continue; // the newest log may end in a torn record
         expect(problems.length, `${how} ${file}`).toBeGreaterThan(0);
-        // Without a superblock nobody can say which files count.
+        // Without a superblock, verification cannot tell which files are live.
         const isFile = how === 'rot' && !file.startsWith('superblock');
         if (isFile) expect(verified.get(file), file).toBe('damaged');
       }
@@ -187,11 +187,13 @@ describe('the figure of damage', () => {
     const files = damaged().here.map(({ name }) => name);
     for (const file of files.filter((name) => /man$|superblock/.test(name)))
       expect(captions({ do: 'rot', file }, { do: 'repair' }), file).toMatch(
-        /^Everything could be read/,
+        /^Repair recovered everything/,
       );
     const log = files.findLast((name) => name.endsWith('.wal'))!;
-    expect(captions({ do: 'delete', file: log }, { do: 'verify' })).toMatch(`${log} is not missed`);
-    expect(captions({ do: 'rot', file: log }, { do: 'verify' })).toMatch('a power cut leaves such');
+    expect(captions({ do: 'delete', file: log }, { do: 'verify' })).toMatch(
+      `${log} goes undetected`,
+    );
+    expect(captions({ do: 'rot', file: log }, { do: 'verify' })).toMatch('an ordinary torn write');
   });
 
   test('after any damage, repair produces a database that opens and has no wrong values', () => {

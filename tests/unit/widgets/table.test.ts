@@ -62,7 +62,7 @@ describe('the figure of a table and its tree', () => {
     const last = played.entries.at(-1);
     if (!last) throw new Error('nothing happened');
     expect(captionText(tableLookup.caption(last, state))).toBe(
-      `eel:moray is 4. ${state.readBytes} bytes were read for it.`,
+      `eel:moray is 4. The lookup read ${state.readBytes} bytes.`,
     );
   });
 

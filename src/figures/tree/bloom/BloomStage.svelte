@@ -58,8 +58,11 @@ const isWrong = $derived(verdict === 'maybe' && now.shown?.there === false);
 const sums = $derived([
   ['bits set', now.bitCount ? `${setCount(now)} of ${now.bitCount}` : '–'],
   ['bytes', String(now.bits.length)],
-  ['missing keys asked', String(now.missingAsked)],
-  ['wrong', `${now.falsePositives} (${percentText(now.falsePositives, now.missingAsked)})`],
+  ['missing keys queried', String(now.missingAsked)],
+  [
+    'false positives',
+    `${now.falsePositives} (${percentText(now.falsePositives, now.missingAsked)})`,
+  ],
 ]);
 const build = $derived(player.run.history.actions.find((action) => action.do === 'build'));
 
@@ -96,7 +99,7 @@ function ask(event: SubmitEvent): void {
     </label>
   {/if}
   <label>
-    <span>Bits for each key</span>
+    <span>Bits per key</span>
     <select
       class="control control-mono"
       value={bitsPerKey}
@@ -110,7 +113,7 @@ function ask(event: SubmitEvent): void {
   <form onsubmit={ask}>
     <label for="{uid}-key">Any key</label>
     <input class="control control-mono" id="{uid}-key" type="text" maxlength="40" autocomplete="off" spellcheck="false" bind:value={typed} />
-    <button class="action" type="submit">Ask</button>
+    <button class="action" type="submit">Query</button>
   </form>
 </div>
 
@@ -119,8 +122,8 @@ function ask(event: SubmitEvent): void {
     <span class="name">{now.shown.key}</span>
     <span class="answer">{verdict === 'added' ? 'is added' : verdict}</span>
     <span class="truth"
-      >{#if verdict === 'no'}{now.shown.firstZero + 1} of {now.probes} bits looked at{:else if isWrong}a false
-        positive{:else if verdict === 'maybe'}it is there{/if}</span
+      >{#if verdict === 'no'}{now.shown.firstZero + 1} of {now.probes} bits probed{:else if isWrong}a false
+        positive{:else if verdict === 'maybe'}a true positive{/if}</span
     >
   {:else}
     <span class="truth">{now.bitCount === 0 ? 'No filter yet.' : `Each key has set ${now.probes} of the bits.`}</span>
@@ -147,8 +150,8 @@ function ask(event: SubmitEvent): void {
   {/each}
 </div>
 <p class="note">
-  {perCell === 1 ? 'A cell is a bit; filled, it is 1.' : `A cell is ${perCell} bits; the fuller, the more of them are 1.`}
-  Numbered: the bits of the key above, in the order in which they are looked at.
+  {perCell === 1 ? 'Each cell is one bit, filled if it is 1.' : `Each cell is ${perCell} bits, filled in proportion to its 1s.`}
+  The numbers mark the current key’s bits in probe order.
 </p>
 
 <dl class="sums">

@@ -11,20 +11,20 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 <HistoryExercise
   id="compressed-blocks/choose-size"
   {label}
-  title="Choose the size of a block"
+  title="Choose a block size"
   scenario={chooseBlocks}
   check={fitsBoth}
   hints={[
-    'Larger blocks shrink more. Smaller blocks mean less to read for one key.',
-    'Start with the smallest size and go up until the blocks are small enough together.',
+    'Larger blocks compress better, but a lookup has to read more.',
+    'Start with the smallest block size, and increase it until the total fits.',
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Blocks of 1,024 bytes. With 512 they don’t shrink enough, with 2,048 a get reads too much.',
+    say: 'Use 1,024-byte blocks. At 512 bytes they don’t compress enough, and at 2,048 a get reads too much.',
   }}
   {children}
 >
   {#snippet arena(player)}
-    <Compression {player} id="choose-blocks" question="Which block size is small on the disk, and quick to read?" />
+    <Compression {player} id="choose-blocks" question="Which block size saves space and keeps reads small?" />
   {/snippet}
 </HistoryExercise>

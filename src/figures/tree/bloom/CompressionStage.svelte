@@ -16,7 +16,7 @@ let { player }: { player: PlayerOf<typeof blocks> } = $props();
 const LABELS: Record<ValueKind, string> = {
   orders: 'orders, as text',
   noise: 'random bytes',
-  mixed: 'some of each',
+  mixed: 'mixed',
 };
 
 /** A block smaller than 1/12 of the row has no room for its size label on a narrow screen. */
@@ -82,15 +82,15 @@ function rewrite(change: { values?: ValueKind; blockBytes?: number }): void {
           data-raw={isRaw(table, index) ? '' : undefined}
           title="block {index}: {block.entries} entries, {block.size} bytes"
         >
-          <span>{isRaw(table, index) ? 'as is' : block.size}</span>
+          <span>{isRaw(table, index) ? 'raw' : block.size}</span>
         </li>
       {/each}
     </ol>
     <p class="reads">
       {now.lookups} {now.lookups === 1 ? 'lookup has' : 'lookups have'} read {table.readBytes} bytes{now.read[row] !== undefined
-        ? `; the last one ${table.blocks[now.read[row] ?? 0]?.size}`
+        ? `; the last one read ${table.blocks[now.read[row] ?? 0]?.size}`
         : now.verdict === 'no'
-          ? '; the last one nothing'
+          ? '; the last one read nothing'
           : ''}
     </p>
   </div>

@@ -11,7 +11,7 @@ const worker = () => new Worker(new URL('./sweep-worker.ts', import.meta.url), {
 
 <SweepPlot
   sweep={falsePositiveMap}
-  question="Does it matter how many keys there are?"
+  question="Does the number of keys affect the rate?"
   counting="log"
   {known}
   {worker}

@@ -34,22 +34,22 @@ const see = () => showRun(bloom.id, historyOf(2 * BITS));
 
 <Prediction
   id="bloom/twice-the-bits"
-  question="With 5 bits for each key, about one missing key in eleven is answered “maybe”. How many are left with 10 bits?"
+  question="At 5 bits per key, about one missing key in eleven is a false positive. How many false positives remain at 10 bits per key?"
   choices={[
     {
       id: 'half',
-      text: 'About half as many: twice the space, half the mistakes.',
-      why: 'Half of it would be so if a key had the same number of bits in a table twice as large, and that number were one. But there are more of them now, and all must be 1 by accident.',
+      text: 'About half as many: twice the space halves the errors.',
+      why: 'That would be true if each key set only one bit. The larger filter also uses more probes per key, and all of them must hit a 1 by accident.',
     },
     {
       id: 'quarter',
       text: 'About a quarter.',
-      why: 'It is better than that. With twice the bits a key has twice as many, and each of the old ones and each of the new ones must be 1 by accident.',
+      why: 'The improvement is larger. Doubling the bits per key also doubles the number of probes, and every probe must hit a 1 by accident.',
     },
     {
       id: 'tenth',
       text: 'About a tenth, or less.',
-      why: 'About half of all bits are set in either filter. A key has twice as many now, so what was a chance of one in eleven has to happen twice: one in 121, near enough.',
+      why: 'About half the bits are set in either filter, but the larger one uses twice as many probes. A one-in-eleven accident now has to happen twice, which gives about one in 121.',
     },
   ]}
   {answer}

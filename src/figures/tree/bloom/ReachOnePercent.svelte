@@ -12,20 +12,20 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 <HistoryExercise
   id="bloom/reach-one-percent"
   {label}
-  title="Reach 1 %"
+  title="Reach 1%"
   scenario={reachOnePercent}
   check={reachesOnePercent}
   hints={[
-    'The menu says how many bits each key gets. With each two bits more, the mistakes become about 0.38 of what they were.',
-    'A thousand keys at 8 bits each are 1,000 bytes. You have some to spare.',
+    'The menu sets the bits per key. Every two additional bits multiply the false positive rate by about 0.38.',
+    'A thousand keys at 8 bits per key take 1,000 bytes, so there is room for more.',
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Ten bits for each key: 1,250 bytes. Nine are too few, eleven are too many bytes.',
+    say: 'Use ten bits per key, or 1,250 bytes. Nine give too many false positives, and eleven take too much space.',
   }}
   {children}
 >
   {#snippet arena(player)}
-    <BloomFigure {player} id="reach-one-percent" question="How many bits for each key does 1 % take?" fixedKeys />
+    <BloomFigure {player} id="reach-one-percent" question="How many bits per key give a 1% rate?" fixedKeys />
   {/snippet}
 </HistoryExercise>

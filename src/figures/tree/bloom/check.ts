@@ -1,4 +1,4 @@
-// The check for the "Reach 1 %" exercise, which limits both false positives and the filter's size.
+// The check for the "Reach 1%" exercise, which limits both false positives and the filter's size.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import type { HistoryResult } from '../../../exercise/history.ts';
@@ -16,17 +16,20 @@ export function reachesOnePercent({
 }: HistoryResult<FilterAction, FilterState, FilterEvent>): Verdict {
   const { keys, bits, missingAsked, falsePositives } = state;
   if (keys !== KEYS)
-    return { verdict: 'wrong', say: `This filter has ${keys} keys in it; the task has ${KEYS}.` };
+    return {
+      verdict: 'wrong',
+      say: `This filter has ${keys} keys, but the exercise requires ${KEYS}.`,
+    };
   if (missingAsked < ASKED_MIN)
     return {
       verdict: 'open',
-      say: `Ask for ${ASKED_MIN} missing keys at least; so far it is ${missingAsked}.`,
+      say: `Query at least ${ASKED_MIN} missing keys. You have queried ${missingAsked} so far.`,
     };
-  const found = `${bits.length} bytes, and ${falsePositives} of ${missingAsked} answers are wrong: ${percentText(falsePositives, missingAsked)}.`;
+  const found = `The filter takes ${bits.length} bytes, and ${falsePositives} of ${missingAsked} queries were false positives (${percentText(falsePositives, missingAsked)}).`;
   if (falsePositives * 100 > missingAsked * PERCENT_MAX)
-    return { verdict: 'wrong', say: `${found} That is more than ${PERCENT_MAX} %.` };
+    return { verdict: 'wrong', say: `${found} That is more than ${PERCENT_MAX}%.` };
   if (bits.length > BYTES_MAX)
-    return { verdict: 'wrong', say: `${found} But ${BYTES_MAX} bytes must do.` };
+    return { verdict: 'wrong', say: `${found} The size limit is ${BYTES_MAX} bytes.` };
   return { verdict: 'right', say: found };
 }
 

@@ -22,7 +22,7 @@ export const FIRST = {
   probes: built?.probes ?? 0,
 };
 
-const percentOf = (values: Values) => `${Number((values['measured'] ?? 0).toPrecision(2))} %`;
+const percentOf = (values: Values) => `${Number((values['measured'] ?? 0).toPrecision(2))}%`;
 
 /** Returns the measured false positive rate of a filter of 1,024 keys. */
 export function measuredAt(bitsPerKey: number): string {
@@ -32,7 +32,7 @@ export function measuredAt(bitsPerKey: number): string {
 /** Returns the theoretical rate, for rates too low to measure with a few thousand lookups. */
 export function expectedAt(bitsPerKey: number, probes: number): string {
   const percent = expectedPercent(1000, probes, bitsPerKey * 1000);
-  return `${Number(percent.toPrecision(2))} %`;
+  return `${Number(percent.toPrecision(2))}%`;
 }
 
 /** Returns the total size of the blocks in the plain and in the compressed table. */
@@ -48,9 +48,9 @@ export function blockBytesOf(write: TablesAction): { plain: number; packed: numb
 export const ORDERS_SMALL = blockBytesOf({ do: 'write', values: 'orders', blockBytes: 512 });
 export const ORDERS_LARGE = blockBytesOf({ do: 'write', values: 'orders', blockBytes: 4096 });
 
-/** Formats the compressed size as a percentage of the plain size: `38 %`. */
+/** Formats the compressed size as a percentage of the plain size: `38%`. */
 export function shareText({ plain, packed }: { plain: number; packed: number }): string {
-  return `${Math.round((packed * 100) / plain)} %`;
+  return `${Math.round((packed * 100) / plain)}%`;
 }
 
 /** A small filter and a missing key whose probes all hit the same bit. */

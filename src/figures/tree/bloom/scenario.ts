@@ -40,7 +40,7 @@ export const bloom: FilterScenario = {
   apply: (world, action) => world.apply(action),
   initial: NO_FILTER,
   project: projectFilter,
-  opening: ['Fifteen keys are about to be put into a filter of a few bytes.'],
+  opening: ['Fifteen keys are about to be added to a filter of a few bytes.'],
   caption,
   mark,
   label,
@@ -54,7 +54,7 @@ export const reachOnePercent: FilterScenario = {
   ...bloom,
   id: 'reach-one-percent',
   script: filterAsked(1000, 4, ASKED_MAX),
-  opening: ['A thousand keys are about to be put into a filter.'],
+  opening: ['A thousand keys are about to be added to a filter.'],
   poster: ({ length }) => length, // shows the false positive rate that the reader must reduce
 };
 
@@ -78,22 +78,22 @@ function caption({ event }: Recorded<FilterEvent>, state: FilterState): Caption 
   switch (event.type) {
     case 'filter.build':
       return [
-        `${event.keys} keys at ${event.bitsPerKey} bits each: a filter of ${event.bitCount} bits, and every key has ${event.probes} of them.`,
+        `${event.keys} keys at ${event.bitsPerKey} bits per key give a filter of ${event.bitCount} bits, with ${event.probes} probes per key.`,
       ];
     case 'filter.add':
       return [
         { code: event.key },
-        ` sets its ${new Set(event.places).size} bits. ${setCount(state)} of ${state.bitCount} are set now.`,
+        ` sets ${new Set(event.places).size} bits, so ${setCount(state)} of ${state.bitCount} are now set.`,
       ];
     case 'filter.ask':
       return answered(event.key, event.there, state);
     case 'filter.asked':
       return event.there
         ? [
-            `${event.count} keys that are there: ${event.maybe} times “maybe”. It is never wrong here.`,
+            `The filter answers “maybe” for ${event.maybe} of ${event.count} present keys. It never gives a false negative.`,
           ]
         : [
-            `${event.count} keys that are not there: ${event.maybe} times “maybe”, which is ${percentText(event.maybe, event.count)}.`,
+            `The filter answers “maybe” for ${event.maybe} of ${event.count} missing keys, a false positive rate of ${percentText(event.maybe, event.count)}.`,
           ];
   }
 }
@@ -101,22 +101,29 @@ function caption({ event }: Recorded<FilterEvent>, state: FilterState): Caption 
 function answered(key: string, there: boolean, { shown, probes }: FilterState): Caption {
   if (shown?.verdict === 'no') {
     const looked = shown.firstZero + 1;
-    return [{ code: key }, `: bit ${looked} of its ${probes} is 0, so it was never added. No.`];
+    return [
+      { code: key },
+      `: probe ${looked} of ${probes} finds a 0, so the key was never added. The answer is “no.”`,
+    ];
   }
-  if (there) return [{ code: key }, `: all ${probes} bits are 1. Maybe. It is there indeed.`];
+  if (there)
+    return [
+      { code: key },
+      `: all ${probes} bits are 1, so the answer is “maybe.” This key is present.`,
+    ];
   return [
     { code: key },
-    `: all ${probes} bits are 1, and other keys have set them. Maybe, says the filter, and it is `,
-    { concept: 'corrupt', text: 'wrong' },
+    `: other keys have set all ${probes} of its bits, so the filter’s “maybe” is a `,
+    { concept: 'corrupt', text: 'false positive' },
     '.',
   ];
 }
 
-/** Formats a percentage with two significant digits (`0.82 %`), or three from 10% up. */
+/** Formats a percentage with two significant digits (`0.82%`), or three from 10% up. */
 export function percentText(part: number, whole: number): string {
   if (whole === 0) return '–';
   const percent = (part * 100) / whole;
-  return `${percent === 0 ? '0' : percent.toPrecision(percent < 10 ? 2 : 3)} %`;
+  return `${percent === 0 ? '0' : percent.toPrecision(percent < 10 ? 2 : 3)}%`;
 }
 
 function label(action: FilterAction): string {
@@ -124,9 +131,9 @@ function label(action: FilterAction): string {
     case 'build':
       return `${action.keys} keys, ${action.bitsPerKey} bits each`;
     case 'ask':
-      return `Ask for ${action.key}`;
+      return `Query ${action.key}`;
     case 'ask-many':
-      return `Ask for ${action.count.toLocaleString('en')} ${action.there ? 'that are there' : 'that are missing'}`;
+      return `Query ${action.count.toLocaleString('en')} ${action.there ? 'present' : 'missing'} keys`;
   }
 }
 

@@ -9,11 +9,11 @@ import { bloom, filterAsked } from './scenario.ts';
 export const ASKED = 10_000;
 
 const percent = (value: number) =>
-  `${value < 0.1 ? Number(value.toPrecision(2)) : Number(value.toPrecision(3))} %`;
+  `${value < 0.1 ? Number(value.toPrecision(2)) : Number(value.toPrecision(3))}%`;
 const MEASURED: Measure = { id: 'measured', label: 'measured', show: percent };
-const FORMULA: Measure = { id: 'formula', label: 'the formula', show: percent };
+const FORMULA: Measure = { id: 'formula', label: 'predicted', show: percent };
 const PROBES: Measure = { id: 'probes', label: 'probes', show: String };
-const BYTES: Measure = { id: 'bytes', label: 'bytes of filter', show: String };
+const BYTES: Measure = { id: 'bytes', label: 'filter bytes', show: String };
 
 /** Returns a run's measured and theoretical false positive percentages and its filter's size. */
 export function measureFilter(entries: readonly Recorded<FilterEvent>[]): Values {
@@ -44,7 +44,7 @@ const runAt = ({ keys = 1024, bitsPerKey = 10 }: Coordinates) =>
 
 const bitsAxis = (values: readonly number[]) => ({
   id: 'bitsPerKey',
-  label: 'bits for each key',
+  label: 'bits per key',
   values,
 });
 

@@ -202,20 +202,22 @@ function caption({ event }: Recorded<TablesEvent>, state: TablesState): Caption 
   switch (event.type) {
     case 'client.write':
       return [
-        `${ENTRIES} entries go to two tables, in blocks of ${event.blockBytes} bytes at most.`,
+        `${ENTRIES} entries are written to two tables, in blocks of up to ${event.blockBytes} bytes.`,
       ];
     case 'client.get':
-      return ['A lookup of ', { code: event.key }, ' goes to both tables.'];
+      return ['The client looks up ', { code: event.key }, ' in both tables.'];
     case 'table.block.write':
       return blockWritten(event, state);
     case 'table.finish':
-      return [`With filter, index and footer, ${nameOf(event.table)} has ${event.size} bytes.`];
+      return [
+        `Including its filter, index and footer, ${nameOf(event.table)} takes ${event.size} bytes.`,
+      ];
     case 'table.bloom':
       return event.verdict === 'no'
-        ? [`The filter of ${nameOf(event.table)} says no. Not a byte is read.`]
-        : [`The filter of ${nameOf(event.table)} says maybe, so a block must be read.`];
+        ? [`The filter of ${nameOf(event.table)} rules out the key, so nothing is read.`]
+        : [`The filter of ${nameOf(event.table)} answers “maybe,” so a block must be read.`];
     case 'table.block.read':
-      return [`One block of ${nameOf(event.table)} is read: ${event.size} bytes.`];
+      return [`The lookup reads one ${event.size}-byte block from ${nameOf(event.table)}.`];
     default:
       return [event.type];
   }
@@ -228,12 +230,12 @@ function blockWritten(
   const [plain, packed] = tables;
   const count = packed?.blocks.length ?? 0;
   const before = plain?.blocks[count - 1]?.size ?? 0;
-  if (table === PLAIN) return [`A block of ${entries} entries: ${size} bytes.`];
+  if (table === PLAIN) return [`An uncompressed block of ${entries} entries takes ${size} bytes.`];
   if (size === before)
     return [
-      `The same block does not shrink by an eighth, so it is stored as it is: ${size} bytes.`,
+      `Compression would save less than an eighth, so the block is stored uncompressed in ${size} bytes.`,
     ];
-  return [`The same ${entries} entries, compressed: ${size} bytes instead of ${before}.`];
+  return [`Compressed, the same ${entries} entries take ${size} bytes instead of ${before}.`];
 }
 
 function mark({ event }: Recorded<TablesEvent>): Mark | undefined {

@@ -42,10 +42,10 @@ const TOOLS = [
   ['delete', 'delete', 'Delete'],
 ] as const;
 const PARTS = [
-  ['right', 'right'],
-  ['older', 'an older value'],
-  ['missing', 'not there'],
-  ['refused', 'refused'],
+  ['right', 'correct'],
+  ['older', 'stale'],
+  ['missing', 'missing'],
+  ['refused', 'failed'],
 ] as const;
 </script>
 
@@ -74,19 +74,19 @@ const PARTS = [
           </span>
         </li>
       {:else}
-        <li class="none">no file yet</li>
+        <li class="none">no files yet</li>
       {/each}
     </ul>
   </div>
-  <div class="part" role="group" aria-label="The copy">
-    <p class="title">the copy</p>
+  <div class="part" role="group" aria-label="The backup">
+    <p class="title">the backup</p>
     <ul>
       {#each now.copy as { name, size } (name)}
         <li class="copied">
           <span class="shape path" data-concept="durable">{name}</span><span class="size">{size} B</span>
         </li>
       {:else}
-        <li class="none">no file yet</li>
+        <li class="none">no files yet</li>
       {/each}
     </ul>
   </div>
@@ -98,11 +98,11 @@ const PARTS = [
       </div>
     {/each}
   </dl>
-  <ul class="said" aria-label="What was found">
+  <ul class="said" aria-label="Problems found">
     {#each now.problems as { message }, i (i)}<li>{message}</li>{/each}
     {#each now.repaired.filter((file) => file.state !== 'sound') as { name, state: found, read, lost } (name)}
       <li>
-        {name}: {found}{found === 'salvaged' ? `, ${read} entries read, ${lost === undefined ? 'nobody knows how much' : `${lost} block${lost === 1 ? '' : 's'}`} lost` : ''}
+        {name}: {found}{found === 'salvaged' ? `, ${read} entries read, ${lost === undefined ? 'an unknown amount' : `${lost} block${lost === 1 ? '' : 's'}`} lost` : ''}
       </li>
     {/each}
   </ul>

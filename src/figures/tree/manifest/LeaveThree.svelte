@@ -16,17 +16,17 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   scenario={betweenSteps}
   check={leavesThree}
   hints={[
-    'The compaction is the first edit of its session, so it begins a new manifest. Step through it and watch the list of files: when does each new one get a durable name, and when does something begin to refer to it?',
-    'One cut can leave two kinds: before the superblock names the new manifest, neither that manifest nor the new table counts.',
-    'For the dropped table the switch must be done: cut after the new superblock is durable, before the first deletion.',
+    'The compaction makes the first edit since the store opened, so it starts a new manifest. Step through it and watch the files. When does each new file become durable, and when does another file first reference it?',
+    'One cut can leave two of the files. Until a superblock references the new manifest, neither that manifest nor the new table is part of the database.',
+    'The removed table requires a completed switch. Cut the power after the new superblock is durable but before the first deletion.',
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Cut when the new manifest is durable and no superblock names it: manifest and new table are left. Restart and compact again. Cut when the new superblock is durable: the inputs are left.',
+    say: 'Cut the power when the new manifest is durable but no superblock references it, which leaves the manifest and the new table. Restart, compact again, and cut the power when the new superblock is durable, which leaves the inputs.',
   }}
   {children}
 >
   {#snippet arena(player)}
-    <ManifestFigure {player} id="between-two-steps" question="What is left after a cut here?" />
+    <ManifestFigure {player} id="between-two-steps" question="Which files does a power cut leave behind?" />
   {/snippet}
 </HistoryExercise>

@@ -37,14 +37,14 @@ const lit = $derived(
 <p>
   <label for="{uid}-file">File</label>
   <select id="{uid}-file" bind:value={wanted}>
-    <option value="">the one that the event is about</option>
+    <option value="">the current event’s file</option>
     {#each files as { name } (name)}<option>{name}</option>{/each}
   </select>
 </p>
 {#if file}
   <HexGrid {bytes} {spans} label={file.name} conceptAt={(offset) => conceptAt(file, offset)} current={lit} rowsMax={12} />
 {:else}
-  <p>There is no file yet.</p>
+  <p>There are no files yet.</p>
 {/if}
 
 <style>

@@ -8,7 +8,7 @@ import ManifestStage from './ManifestStage.svelte';
 import { manifest } from './scenario.ts';
 
 type Props = FigureOverrides<PlayerOf<typeof manifest>>;
-let { question = 'Which of these files are the database?', ...brought }: Props = $props();
+let { question = 'Which of these files make up the database?', ...brought }: Props = $props();
 </script>
 
 <Figure

@@ -99,7 +99,7 @@ const isCurrent = (name: string) => (player.state.current.includes(name) ? '' : 
                 onkeydown={(event) => rove(event, lists[manifest.name], 'row')}>{edit.label}</button
               >
             {:else}
-              <p class="none">no edit is whole</p>
+              <p class="none">no complete edits</p>
             {/each}
           </div>
         </div>
@@ -115,9 +115,9 @@ const isCurrent = (name: string) => (player.state.current.includes(name) ? '' : 
     <div>
       <LevelTree state={tree} place={placeOfKey} deepest={1} level0Rows={3} current={currentTables} slim />
       <p class="gone" role="note">
-        {#if gone.length > 0}Of this version {gone.length === 1 ? 'table' : 'tables'}
-          {gone.join(', ')} {gone.length === 1 ? 'is' : 'are'} deleted, because no reader needs it any more.
-        {:else if !isLast && chosen}All its tables are still there.
+        {#if gone.length > 0}This version’s {gone.length === 1 ? 'table' : 'tables'}
+          {gone.join(', ')} {gone.length === 1 ? 'is' : 'are'} deleted, because no reader needs the version anymore.
+        {:else if !isLast && chosen}All of this version’s tables still exist.
         {/if}
       </p>
     </div>

@@ -18,22 +18,22 @@ const see = () => showRun(manifest.id, historyOfCut('nothing'));
 
 <Prediction
   id="manifest/edit-not-synced"
-  question="A compaction has written its table. The edit that replaces the three inputs by it is written but not yet synced, and the power goes. What does the next opening find?"
+  question="A compaction has written its output table. The power fails after the edit that replaces the three inputs is written, but before it is synced. Which tables does the store use when it reopens?"
   choices={[
     {
       id: 'inputs',
-      text: 'The three inputs, always: an edit that was not synced is gone.',
-      why: 'What isn’t synced may still be there. The disk may have written it a moment before.',
+      text: 'Always the three inputs, because an unsynced edit is lost.',
+      why: 'Unsynced data can survive, because the disk may have written it just before the power failed.',
     },
     {
       id: 'either',
-      text: 'The inputs or the output, as it happens, and the same keys either way.',
-      why: 'If the bytes of the edit reached the disk, its checksum is right and it counts. If not, the previous version does. The inputs are still there and the output has been durable since before the edit was appended, so either version can be read.',
+      text: 'The inputs or the output, with the same keys either way.',
+      why: 'If the whole edit reached the disk, its checksum matches and it takes effect. Otherwise the previous version remains current. Both versions are readable, because the inputs still exist and the output was durable before the edit was appended.',
     },
     {
       id: 'neither',
-      text: 'A mixture: some inputs, and the output, so that keys are there twice or not at all.',
-      why: 'An edit is one record with one checksum: there completely, or not at all.',
+      text: 'A mixture of inputs and output, so some keys are duplicated or missing.',
+      why: 'An edit is a single record with a single checksum, so it applies either completely or not at all.',
     },
   ]}
   {answer}

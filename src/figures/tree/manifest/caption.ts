@@ -7,7 +7,7 @@ import { plural } from '../../shared/plural.ts';
 import { editsIn } from './files.ts';
 import type { ManifestState } from './projection.ts';
 import { editText } from './view.ts';
-import type { ManifestEvent } from './world.ts';
+import type { LeftoverReason, ManifestEvent } from './world.ts';
 
 export function captionOfManifest(
   { event }: Recorded<ManifestEvent>,
@@ -15,13 +15,13 @@ export function captionOfManifest(
 ): Caption {
   switch (event.type) {
     case 'client.fill':
-      return [`The client writes ${event.keys.length} keys, and asks for a flush.`];
+      return [`The client writes ${event.keys.length} keys and requests a flush.`];
     case 'client.scan':
       return [
-        `A scan begins. It holds on to ${plural(event.tables.length, 'table')}, whatever happens to the version.`,
+        `A scan begins and pins ${plural(event.tables.length, 'table')}, even if the version changes.`,
       ];
     case 'client.scan-end':
-      return [`The scan has read ${event.keys} keys, and lets its tables go.`];
+      return [`The scan has read ${event.keys} keys and releases its tables.`];
     case 'client.check':
       return checked(event);
     case 'file.create':
@@ -31,19 +31,19 @@ export function captionOfManifest(
     case 'file.delete':
       return ofFile(event, state);
     case 'directory.sync':
-      return ['The directory is synced: names that came, names that went.'];
+      return ['The store syncs the directory to persist file creations and deletions.'];
     case 'directory.durable':
       return [
-        'All names are ',
+        'The directory is ',
         { concept: 'durable' },
-        ', and what was deleted will not come back.',
+        ', so new files will survive a crash and deleted files will not reappear.',
       ];
     case 'power.cut':
-      return ['The power is gone, and with it all that was in memory.'];
+      return ['The power fails, and everything in memory is lost.'];
     case 'power.file':
       return survived(event);
     case 'power.restored':
-      return ['The power is back. What is left are files.'];
+      return ['Power is restored. Only the files on disk remain.'];
     default:
       return ofStore(event, state);
   }
@@ -59,18 +59,18 @@ function ofFile(event: FileEvent, state: ManifestState): Caption {
     case 'file.create':
       return [
         name,
-        ` is created: ${kindOf(event.file)}. Its name is `,
+        ` is created as ${kindOf(event.file)}. Its directory entry is still `,
         { concept: 'volatile' },
         '.',
       ];
     case 'file.append':
       return appended(event, state);
     case 'file.sync':
-      return ['The store asks for ', name, ' to be put on the disk.'];
+      return ['The store requests an fsync of ', name, '.'];
     case 'file.durable':
       return [`The ${event.durableBytes} bytes of `, name, ' are ', { concept: 'durable' }, '.'];
     case 'file.delete':
-      return [name, ' is deleted. Until the directory is synced it may come back.'];
+      return [name, ' is deleted, but it can reappear until the directory is synced.'];
   }
 }
 
@@ -83,7 +83,7 @@ function appended({ file, offset, bytes }: EventOf<'file.append'>, state: Manife
     return [
       `${bytes.length} bytes are appended to `,
       name,
-      ', and are ',
+      ' and are still ',
       { concept: 'volatile' },
       '.',
     ];
@@ -93,7 +93,7 @@ function appended({ file, offset, bytes }: EventOf<'file.append'>, state: Manife
     name,
     ': ',
     { code: said },
-    `. It is ${bytes.length} bytes, and `,
+    `. Its ${bytes.length} bytes are still `,
     { concept: 'volatile' },
     '.',
   ];
@@ -108,14 +108,19 @@ function kindOf(file: string): string {
 function survived({ file, outcome, durableBytes }: EventOf<'power.file'>): Caption {
   const name = { code: file };
   if (outcome === 'vanished')
-    return ['The name ', name, ' is ', { concept: 'lost' }, ', and the file with it.'];
-  if (outcome === 'returned') return [name, ' is there again: its deletion was not durable.'];
-  return [
-    'Of ',
-    name,
-    ` the ${durableBytes} durable bytes are there, and what else got to the disk in time.`,
-  ];
+    return [name, ' is ', { concept: 'lost' }, ' because its directory entry was not durable.'];
+  if (outcome === 'returned') return [name, ' reappears because its deletion was not durable.'];
+  return [name, ` keeps its ${durableBytes} durable bytes, plus any others that reached the disk.`];
 }
+
+/** Labels for the reasons, whose values are recorded in the trace. */
+const REASONS: Readonly<Record<LeftoverReason, string>> = {
+  'it was never part of a version': 'never part of a version',
+  'a version has dropped it': 'removed from the version',
+  'no superblock names it': 'not referenced by a superblock',
+  'a newer manifest counts': 'replaced by a newer manifest',
+  'its writes are in tables': 'already flushed',
+};
 
 function checked({
   keys,
@@ -124,72 +129,84 @@ function checked({
 }: Extract<ManifestEvent, { type: 'client.check' }>): Caption {
   const read: Caption =
     wrong === 0
-      ? [keys === 0 ? 'The database is empty. ' : `All ${keys} keys are read and are right. `]
+      ? [keys === 0 ? 'The database is empty. ' : `All ${keys} keys read back correctly. `]
       : [{ concept: 'lost', text: `${wrong} of ${keys} keys are wrong. ` }];
-  if (leftovers.length === 0) return [...read, 'No file is left over.'];
-  return [...read, `Left over: ${leftovers.map(({ file, why }) => `${file}, ${why}`).join('; ')}.`];
+  if (leftovers.length === 0) return [...read, 'No files are left over.'];
+  return [
+    ...read,
+    `Left over: ${leftovers.map(({ file, why }) => `${file} (${REASONS[why]})`).join(', ')}.`,
+  ];
 }
 
 function ofStore(event: ManifestEvent, state: ManifestState): Caption {
   switch (event.type) {
     case 'store.open.begin':
-      return ['The store is opened. Which files are the database?'];
+      return ['The store starts to open and has to determine which files are live.'];
     case 'superblock.read':
       return event.valid
         ? [
-            `Superblock ${event.slot} is whole: generation ${event.generation}, manifest ${event.manifest}.`,
+            `Superblock ${event.slot} is valid. It has generation ${event.generation} and points to manifest ${event.manifest}.`,
           ]
-        : [`Superblock ${event.slot} is not whole. It doesn’t count.`];
+        : [`Superblock ${event.slot} is not valid, so the store ignores it.`];
     case 'manifest.load':
       return [
-        `Manifest ${event.manifest} is read from its start: ${plural(event.edits, 'edit')}, which come to ${plural(event.tables.length, 'table')}.`,
+        `The store replays manifest ${event.manifest}: ${plural(event.edits, 'edit')}, resulting in ${plural(event.tables.length, 'table')}.`,
       ];
     case 'store.open.end':
-      return ['The store is open. It has deleted nothing: opening writes nothing.'];
+      return ['The store is open. Opening doesn’t write or delete any files.'];
     case 'manifest.create':
-      return [`The first edit of this session begins a new manifest, number ${event.manifest}.`];
+      return [
+        `The first edit since the store opened starts a new manifest, number ${event.manifest}.`,
+      ];
     case 'superblock.write':
       return [
-        `Superblock ${event.slot} names manifest ${event.manifest} now, with generation ${event.generation}. This is the switch.`,
+        `Superblock ${event.slot} now points to manifest ${event.manifest}, with generation ${event.generation}. This write switches manifests.`,
       ];
     case 'manifest.edit':
       return edited(event);
     case 'store.flush.begin':
-      return ['The memtable is written out, as table ', { code: String(event.table) }, '.'];
+      return ['The store flushes the memtable to table ', { code: String(event.table) }, '.'];
     case 'table.create':
       return [
         'Table ',
         { code: String(event.table) },
-        ' has a number and a file. It isn’t part of the database yet.',
+        ' is created, but it isn’t part of the database yet.',
       ];
     case 'table.finish':
-      return [`Table ${event.table} is whole: ${event.entries} entries. No edit names it yet.`];
+      return [
+        `Table ${event.table} is complete, with ${event.entries} entries. No edit references it yet.`,
+      ];
     case 'store.flush.end':
-      return ['The flush is done. Its log is not needed any more.'];
+      return ['The flush is complete, so the memtable’s log is obsolete.'];
     case 'compaction.begin':
       return [
-        `Tables ${event.inputs.join(', ')} are merged into level ${event.outputLevel}. They stay as they are.`,
+        `A compaction starts merging tables ${event.inputs.join(', ')} into level ${event.outputLevel}. It doesn’t modify its inputs.`,
       ];
     case 'compaction.end':
-      return [`The compaction is done: ${event.entriesIn} entries in, ${event.entriesOut} out.`];
+      return [
+        `The compaction is complete. It read ${event.entriesIn} entries and wrote ${event.entriesOut}.`,
+      ];
     case 'store.obsolete':
       return obsolete(event.file, state);
     case 'store.close':
-      return ['The store is closed. It had nothing to write.'];
+      return ['The store closes without writing anything.'];
     default:
       return [event.type];
   }
 }
 
 function edited({ added, removed, logNumber }: EventOf<'manifest.edit'>): Caption {
-  if (added.length + removed.length === 0) return ['The manifest exists. The version is empty.'];
-  const out = removed.length > 0 ? `, and tables ${removed.join(', ')} are out` : '';
+  if (added.length + removed.length === 0) return ['The manifest now records an empty version.'];
+  const out = removed.length > 0 ? ` and removes tables ${removed.join(', ')}` : '';
   return [
-    `The edit is durable: table ${added.join(', ')} is in${out}. Logs before ${logNumber} aren’t needed any more. This is the moment that counts.`,
+    `The edit is durable, so it takes effect: it adds table ${added.join(', ')}${out}. Logs before ${logNumber} are obsolete.`,
   ];
 }
 
 function obsolete(file: string, { isScanning }: ManifestState): Caption {
-  const scan = isScanning && file.endsWith('.sst') ? ', and no scan reads it' : '';
-  return [{ code: file }, ` isn’t needed any more: the edit that says so is durable${scan}.`];
+  const scan = isScanning && file.endsWith('.sst') ? ' and no scan is reading the file' : '';
+  return [
+    { code: file },
+    ` can be deleted, because the edit that made it obsolete is durable${scan}.`,
+  ];
 }

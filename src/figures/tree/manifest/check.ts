@@ -17,8 +17,8 @@ export const CUTS_MAX = 2;
 
 const WANTED: readonly (readonly [LeftoverReason, string])[] = [
   [NEVER, 'a table that was never part of a version'],
-  [UNNAMED, 'a manifest that no superblock names'],
-  [DROPPED, 'a table that a version has dropped'],
+  [UNNAMED, 'a manifest that no superblock references'],
+  [DROPPED, 'a table that was removed from the version'],
 ];
 
 export function leavesThree({
@@ -36,18 +36,21 @@ export function leavesThree({
   if (cuts > CUTS_MAX)
     return {
       verdict: 'wrong',
-      say: `These are ${cuts} power cuts; ${CUTS_MAX} must do. Start over.`,
+      say: `You cut the power ${cuts} times, but the limit is ${CUTS_MAX}. Start over.`,
     };
   if (!isLooking)
-    return { verdict: 'open', say: 'Step back to a moment, cut the power there, and restart.' };
+    return { verdict: 'open', say: 'Step back to an event, cut the power there, and restart.' };
   const missing = WANTED.filter(([why]) => !found.has(why)).map(([, what]) => what);
   if (missing.length === 0)
-    return { verdict: 'right', say: 'All three were left over, and not one key was wrong.' };
+    return {
+      verdict: 'right',
+      say: 'All three files were left behind, and every key was still correct.',
+    };
   const there = WANTED.filter(([why]) => found.has(why)).map(([, what]) => what);
   const had =
     there.length > 0
       ? `Found after a restart: ${there.join(' and ')}. `
-      : 'Nothing of the three was left. ';
+      : 'None of the three files was left behind. ';
   const say = `${had}Missing: ${missing.join(' and ')}.`;
   return { verdict: cuts < CUTS_MAX ? 'open' : 'wrong', say };
 }

@@ -57,7 +57,7 @@ export const damage: Scenario<DamageWorld, DamageAction, DamageState, DamageEven
 
   initial: NOTHING,
   project,
-  opening: ['Two empty directories: one for a database, one for its copy.'],
+  opening: ['There are two empty directories, one for a database and one for its backup.'],
   caption,
   mark,
   label,
@@ -100,13 +100,13 @@ function caption({ event }: Recorded<DamageEvent>, state: DamageState): Caption 
     case 'client.write':
       return [
         event.copying
-          ? `While the copy is being made, the client writes ${event.keys} keys. They will not be in it.`
+          ? `The client writes ${event.keys} keys while the checkpoint is running. The checkpoint won’t include them.`
           : `The client writes ${event.keys} keys.`,
       ];
     case 'client.checkpoint': {
       const { copiedTables, copiedBytes, keptTables } = event.report;
       return [
-        `The checkpoint is whole: ${copiedTables} tables, ${copiedBytes} bytes, were copied, ${keptTables} were there already. It is ${event.behind} writes behind by now.`,
+        `The checkpoint is complete. It copied ${copiedTables} tables (${copiedBytes} bytes), reused ${keptTables}, and is already ${event.behind} writes behind.`,
       ];
     }
     case 'client.damage':
@@ -116,9 +116,9 @@ function caption({ event }: Recorded<DamageEvent>, state: DamageState): Caption 
             { code: event.file },
             ' is ',
             { concept: 'corrupt', text: 'flipped' },
-            '. So far, nothing shows it.',
+            '. Nothing has detected the corruption yet.',
           ]
-        : [{ code: event.file }, ' is ', { concept: 'lost', text: 'deleted' }, ', by mistake.'];
+        : [{ code: event.file }, ' is ', { concept: 'lost', text: 'deleted' }, ' by mistake.'];
     case 'client.read':
       return readText(event.reading);
     case 'client.verify':
@@ -126,9 +126,9 @@ function caption({ event }: Recorded<DamageEvent>, state: DamageState): Caption 
     case 'client.repair':
       return repairText(event.report.files, event.report.entries);
     case 'client.restore':
-      return [`${event.files} files of the copy are here now, in place of what was.`];
+      return [`The ${event.files} files from the backup replace the database’s files.`];
     case 'client.refused':
-      return ['The store refuses: ', event.message];
+      return ['The store rejects the request: ', event.message];
     default:
       return [event.type];
   }
@@ -136,12 +136,12 @@ function caption({ event }: Recorded<DamageEvent>, state: DamageState): Caption 
 
 function readText({ right, older, missing, refused, message }: Reading): Caption {
   const all = right + older + missing + refused;
-  if (refused === all && all > 0) return ['The store doesn’t open: ', message];
-  if (right === all) return [`All ${all} keys are read, and are right.`];
-  const parts = [`${right} of ${all} keys are right`];
+  if (refused === all && all > 0) return ['The store fails to open: ', message];
+  if (right === all) return [`All ${all} keys read back correctly.`];
+  const parts = [`${right} of ${all} keys are correct`];
   if (older > 0) parts.push(`${older} have an older value`);
-  if (missing > 0) parts.push(`${missing} are not there`);
-  if (refused > 0) parts.push(`at ${refused} the store says that it can’t tell`);
+  if (missing > 0) parts.push(`${missing} are missing`);
+  if (refused > 0) parts.push(`${refused} fail with an error`);
   return [`${parts.join(', ')}.`];
 }
 
@@ -151,9 +151,15 @@ function verifyText(
   state: DamageState,
 ): Caption {
   if (problems.length === 0)
-    return [`Every byte was read: ${entries} entries in tables, all sound.`, ...unnoticed(state)];
+    return [
+      `Verification read every byte, including ${entries} table entries, and found no problems.`,
+      ...unnoticed(state),
+    ];
   return [
-    { concept: 'corrupt', text: `${problems.length} wrong` },
+    {
+      concept: 'corrupt',
+      text: `${problems.length} ${problems.length === 1 ? 'problem' : 'problems'}`,
+    },
     ': ',
     problems[0]?.message ?? '',
   ];
@@ -165,30 +171,33 @@ function unnoticed({ damaged, here }: DamageState): Caption {
   if (log === undefined) return [];
   const isThere = here.some(({ name }) => name === log);
   return isThere
-    ? [' The end of ', { code: log }, ' can’t be read, but a power cut leaves such an end, too.']
-    : [' ', { code: log }, ' is not missed: no other file names the newest log.'];
+    ? [' The end of ', { code: log }, ' is unreadable, but that looks like an ordinary torn write.']
+    : [
+        ' The loss of ',
+        { code: log },
+        ' goes undetected, because no file references the newest log.',
+      ];
 }
 
 function repairText(files: readonly RepairedFile[], entries: number): Caption {
   const bad = files.filter(({ state }) => state !== 'sound');
-  if (bad.length === 0) return [`Everything could be read: ${entries} entries, in one table.`];
+  if (bad.length === 0)
+    return [`Repair recovered everything and wrote ${entries} entries to one table.`];
   const said = bad.map(({ name, state, read }) =>
-    state === 'missing' ? `${name} is missing` : `of ${name} ${read} could be read`,
+    state === 'missing' ? `${name} is missing` : `${name} had ${read} readable records`,
   );
-  return [
-    `What can be read is a database again, ${entries} entries in one table: ${said.join('; ')}.`,
-  ];
+  return [`Repair rebuilt the database as one table of ${entries} entries: ${said.join('; ')}.`];
 }
 
 function mark({ event }: Recorded<DamageEvent>): Mark | undefined {
   switch (event.type) {
     case 'client.checkpoint':
-      return { kind: 'sync', label: 'a copy is whole' };
+      return { kind: 'sync', label: 'a checkpoint completes' };
     case 'client.damage':
       return { kind: 'crash', label: 'damage' };
     case 'client.verify':
     case 'client.read':
-      return { kind: 'fork', label: 'a look' };
+      return { kind: 'fork', label: 'a check' };
     case 'client.repair':
     case 'client.restore':
       return { kind: 'write', label: 'a repair' };
@@ -200,7 +209,7 @@ function mark({ event }: Recorded<DamageEvent>): Mark | undefined {
 function label(action: DamageAction): string {
   switch (action.do) {
     case 'begin':
-      return 'Make a database';
+      return 'Create a database';
     case 'write':
       return 'Write';
     case 'checkpoint':
@@ -216,13 +225,13 @@ function label(action: DamageAction): string {
     case 'repair':
       return 'Repair';
     case 'restore':
-      return 'Restore the copy';
+      return 'Restore the backup';
   }
 }
 
 function offers(state: DamageState): Offer<DamageAction>[] {
   const begun = state.here.length > 0 ? {} : { unavailable: 'There is no database yet.' };
-  const copied = state.copy.length > 0 ? begun : { unavailable: 'There is no copy yet.' };
+  const copied = state.copy.length > 0 ? begun : { unavailable: 'There is no backup yet.' };
   return [
     { action: { do: 'write' }, ...begun },
     { action: { do: 'checkpoint' }, ...begun },

@@ -28,7 +28,9 @@ export const manifest: ManifestScenario = {
   initial: NOTHING_YET,
   project: projectManifest,
 
-  opening: ['An empty disk. How will the store know tomorrow which files are the database?'],
+  opening: [
+    'The disk is empty. The store will record which files belong to the database as it creates them.',
+  ],
   caption: captionOfManifest,
   mark,
   label,
@@ -44,7 +46,9 @@ export const betweenSteps: ManifestScenario = {
   ...manifest,
   id: 'between-two-steps',
   script: [{ do: 'open' }, FILL, FILL, FILL, { do: 'reopen' }, { do: 'compact' }],
-  opening: ['Three tables and a compaction to come. Where do you cut?'],
+  opening: [
+    'The store is about to write three tables and compact them. Choose where to cut the power.',
+  ],
   poster: (entries) => entries.length,
 };
 
@@ -85,13 +89,11 @@ function label(action: ManifestAction): string {
     case 'end-scan':
       return 'End the scan';
     case 'reopen':
-      return 'Close and open';
+      return 'Close and reopen';
     case 'cut':
       return 'Cut the power';
     case 'restart':
-      return action.survive === 'nothing'
-        ? 'Restart, the rest is lost'
-        : 'Restart, all got through';
+      return action.survive === 'nothing' ? 'Restart, unsynced lost' : 'Restart, unsynced kept';
   }
 }
 
@@ -109,8 +111,14 @@ function offers(state: ManifestState): Offer<ManifestAction>[] {
   return [
     { action: { do: 'fill' }, ...full },
     { action: { do: 'compact' }, ...off },
-    { action: { do: 'scan' }, ...(state.isScanning ? { unavailable: 'There is one.' } : off) },
-    { action: { do: 'end-scan' }, ...(state.isScanning ? off : { unavailable: 'There is none.' }) },
+    {
+      action: { do: 'scan' },
+      ...(state.isScanning ? { unavailable: 'A scan is already open.' } : off),
+    },
+    {
+      action: { do: 'end-scan' },
+      ...(state.isScanning ? off : { unavailable: 'No scan is open.' }),
+    },
     { action: { do: 'reopen' }, ...off },
     { action: { do: 'cut' }, kind: 'fault', ...(state.phase === 'off' ? off : {}) },
     restart('nothing'),

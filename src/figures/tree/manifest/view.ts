@@ -65,7 +65,7 @@ function slotOf(state: ManifestState, slot: number): SlotView {
   if (file === undefined) return { slot, concept: 'lost', said: 'no such file', counts: false };
   const said = superblockIn(bytesOf(file));
   const counts = state.manifest > 0 && state.named[slot] === state.manifest;
-  const text = said ? `generation ${said.generation}: manifest ${said.manifest}` : 'not whole';
+  const text = said ? `generation ${said.generation}: manifest ${said.manifest}` : 'invalid';
   return { slot, concept: conceptOf(file), said: text, counts };
 }
 
@@ -125,11 +125,11 @@ function needOf(
   if (name.startsWith('superblock')) return slots[number]?.counts ? 'current' : 'previous';
   if (name.endsWith('.man')) {
     if (number === state.manifest) return 'current';
-    return number === state.making ? 'not named yet' : undefined;
+    return number === state.making ? 'not current yet' : undefined;
   }
   const version = current && versionAfter(current.edits, current.edits.length);
   if (name.endsWith('.wal')) return number >= (version?.logNumber ?? 0) ? 'a log' : undefined;
   if (version?.tables.some((table) => table.number === number)) return 'in the version';
-  if (state.unborn.includes(number)) return 'waits for its edit';
-  return state.scanned.includes(number) ? 'a scan reads it' : undefined;
+  if (state.unborn.includes(number)) return 'awaiting its edit';
+  return state.scanned.includes(number) ? 'pinned by a scan' : undefined;
 }

@@ -15,7 +15,7 @@ interface Props extends FigureOverrides<PlayerOf<typeof memtable>> {
   /** Shows the controls for writing and reading. */
   open?: boolean;
 }
-let { open = true, question = 'You delete a key. What is deleted?', ...brought }: Props = $props();
+let { open = true, question = 'What happens when you delete a key?', ...brought }: Props = $props();
 </script>
 
 <Figure

@@ -62,19 +62,19 @@ const press = (action: MemtableAction) => player.act(action);
 
 <div class="lanes" data-off={now.phase === 'off' ? '' : undefined}>
   <div class="lane" role="group" aria-label="Memtable">
-    <p class="title">Takes the writes</p>
+    <p class="title">Accepting writes</p>
     <Place name="memtable {now.memtable.number}" note="in memory" concept="volatile" {...answerOf(`memtable ${now.memtable.number}`)} />
     {@render log(now.memtable)}
     <Rows rows={now.memtable.rows} {now} {current} />
   </div>
   <div class="lane" role="group" aria-label="Frozen memtable">
-    <p class="title">Waits for its flush</p>
+    <p class="title">Waiting for flush</p>
     {#if now.frozen}
       <Place name="memtable {now.frozen.number}" note="frozen" concept="volatile" {...answerOf(`memtable ${now.frozen.number}`)} />
       {@render log(now.frozen)}
       <Rows rows={now.frozen.rows} {now} upTo={now.writing?.upTo} />
     {:else}
-      <p class="none">None is frozen.</p>
+      <p class="none">No frozen memtable.</p>
     {/if}
   </div>
   <div class="lane level" role="group" aria-label="Level 0">
@@ -89,7 +89,7 @@ const press = (action: MemtableAction) => player.act(action);
         <div data-unnamed={table.isNamed ? undefined : ''}>
           <Place
             name="table {table.number}"
-            note={table.isNamed ? `${table.size} B` : 'not named yet'}
+            note={table.isNamed ? `${table.size} B` : 'not live yet'}
             concept={table.isNamed ? 'durable' : 'volatile'}
             {...answerOf(`table ${table.number}`)}
           />
@@ -104,10 +104,10 @@ const press = (action: MemtableAction) => player.act(action);
 <p class="answer" role="status">
   {#if now.refusal}{now.refusal}
   {:else if now.lookup && now.lookup.value !== undefined}
-    <code>{now.lookup.key}</code>{now.lookup.value === null ? ' is not there' : ` is ${now.lookup.value}`}, after {now.lookup.asked.length}
-    {now.lookup.asked.length === 1 ? 'place' : 'places'}.
-  {:else if now.snapshot !== undefined}A snapshot is held: it sees what has a number up to {now.snapshot}.
-  {:else}Struck through: hidden by something newer.{/if}
+    <code>{now.lookup.key}</code>{now.lookup.value === null ? ' is not found' : ` is ${now.lookup.value}`}; checked {now.lookup.asked.length}
+    {now.lookup.asked.length === 1 ? 'source' : 'sources'}.
+  {:else if now.snapshot !== undefined}A snapshot is open and sees entries up to #{now.snapshot}.
+  {:else}Struck-through entries are hidden by newer ones.{/if}
 </p>
 
 <style>

@@ -15,12 +15,12 @@ interface Props {
 let { name, note, concept, turn, asked, isCurrent }: Props = $props();
 
 const WORDS: Readonly<Record<Asked['answer'], string>> = {
-  put: 'here',
-  expiring: 'here',
-  merge: 'a change',
+  put: 'found',
+  expiring: 'found',
+  merge: 'an operand',
   delete: 'a tombstone',
   'range delete': 'range deleted',
-  nothing: 'nothing',
+  nothing: 'no entry',
 };
 </script>
 
@@ -30,7 +30,7 @@ const WORDS: Readonly<Record<Asked['answer'], string>> = {
 </p>
 {#if asked}
   <p class="asked" data-ends={asked.ends ? '' : undefined}>
-    <span class="turn"><span class="sr-only">asked as number </span>{turn}</span>
+    <span class="turn"><span class="sr-only">check number </span>{turn}</span>
     {WORDS[asked.answer]}{asked.ends ? ': done' : ''}
   </p>
 {/if}

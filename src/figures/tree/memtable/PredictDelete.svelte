@@ -14,18 +14,18 @@ const answer = () => (isTableChanged() ? 'removed' : 'nothing');
   choices={[
     {
       id: 'removed',
-      text: 'The entry is taken out of it.',
-      why: 'A table is never changed once it is written. To take something out of a sorted file, you would have to write the whole file again.',
+      text: 'The entry is removed.',
+      why: 'Tables are immutable. Removing an entry from a sorted file would mean rewriting the whole file.',
     },
     {
       id: 'marked',
       text: 'The entry is marked as deleted.',
-      why: 'Even one bit would be a write into a file that has been synced, and a power cut in the middle of it could damage what was safe. A table is never changed.',
+      why: 'Even setting one bit would overwrite part of a synced file, and a power failure during that write could corrupt durable data. Tables are therefore immutable.',
     },
     {
       id: 'nothing',
       text: 'Nothing.',
-      why: 'The delete is an entry of its own, in a newer place. A lookup finds it first, and stops.',
+      why: 'The delete is a separate entry in a newer table. A lookup finds that entry first and stops.',
     },
   ]}
   {answer}

@@ -46,18 +46,18 @@ function show(): void {
 <Exercise
   id="memtable/probe-order"
   {label}
-  title="Name the probe order"
+  title="Predict the lookup order"
   check={checkOrders}
   hints={[
-    'Newest first: the memtable, the frozen one, then the tables of level 0 from the highest number down.',
-    'A table is skipped if the key is before its first or after its last.',
-    'An answer ends it. A value is an answer, a tombstone is one, and so is a range delete over the key.',
+    'A get checks the newest source first: the active memtable, the frozen memtable, and then the level 0 tables in descending order.',
+    'A get skips a table if the key is outside the table’s key range.',
+    'A get stops at a value, a tombstone, or a range delete that covers the key.',
   ]}
   {solution}
   {children}
 >
   {#snippet arena(judge, changed)}
-    <Memtable {player} id="probe-order" question="Which places does a get check, and in which order?" open={false} />
+    <Memtable {player} id="probe-order" question="Which sources does a get check, and in what order?" open={false} />
     <form
       onsubmit={(event) => {
         event.preventDefault();
@@ -74,7 +74,7 @@ function show(): void {
               class="place"
               type="button"
               aria-pressed={turn > 0}
-              aria-label="{place} for {key}{turn > 0 ? `, named as number ${turn}` : ''}"
+              aria-label="{place} for {key}{turn > 0 ? `, selected as number ${turn}` : ''}"
               onclick={() => {
                 name(key, place);
                 changed();
@@ -84,7 +84,7 @@ function show(): void {
           {/each}
         </fieldset>
       {/each}
-      <button class="action" type="submit">Ask the engine</button>
+      <button class="action" type="submit">Check the order</button>
     </form>
   {/snippet}
 </Exercise>

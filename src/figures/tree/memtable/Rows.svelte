@@ -34,10 +34,10 @@ const isKept = (row: Row) =>
       <span class="key">{row.key}{#if row.end !== undefined}{' up to '}{row.end}{/if}</span>
       {#if row.value === null}<span class="stone"><span class="word">deleted</span></span>{:else}<span class="value">{row.value}</span>{/if}
       <span class="sequence">#{row.sequence}</span>
-      {#if isHidden(now, row)}<span class="sr-only">{isKept(row) ? ', hidden, the snapshot may see it' : ', hidden by a newer entry'}</span>{/if}
+      {#if isHidden(now, row)}<span class="sr-only">{isKept(row) ? ', hidden, but kept for the snapshot' : ', hidden by a newer entry'}</span>{/if}
     </li>
   {:else}
-    <li class="none">nothing</li>
+    <li class="none">empty</li>
   {/each}
 </ol>
 

@@ -8,9 +8,7 @@ import type { MemtableFigureEvent } from './world.ts';
 const DURABLE = { concept: 'durable' } as const;
 const VOLATILE = { concept: 'volatile' } as const;
 
-export const OPENING: Caption = [
-  'A store with nothing in it, and a client that is about to write.',
-];
+export const OPENING: Caption = ['The store is empty, and a client is about to write.'];
 
 type Says = {
   readonly [T in MemtableFigureEvent['type']]?: (
@@ -22,77 +20,77 @@ type Says = {
 const SENTENCES: Says = {
   'client.write': ({ operations: [operation] }) =>
     operation?.[1] === null
-      ? ['The client deletes ', { code: operation[0] }, '. A delete is a write, too.']
+      ? ['The client deletes ', { code: operation[0] }, '. The store treats a delete as a write.']
       : ['The client writes ', { code: operation?.[0] ?? '' }, ` = ${operation?.[1]}.`],
   'client.delete-range': ({ start, end }) => [
     'The client deletes all keys from ',
     { code: start },
     ' up to ',
     { code: end },
-    ', however many there are.',
+    ' with one range delete.',
   ],
   'client.get': ({ key, sequence }) => [
-    'Where is ',
+    'The client gets ',
     { code: key },
-    `? The lookup sees what has a sequence number up to ${sequence}.`,
+    `. The lookup sees entries with sequence numbers up to ${sequence}.`,
   ],
   'client.read': ({ key, value }) =>
     value === null
-      ? ['The client is told: no ', { code: key }, '.']
+      ? ['The get reports that ', { code: key }, ' does not exist.']
       : [{ code: key }, ` is ${value}.`],
   'client.snapshot': ({ sequence }) => [
-    `A snapshot is taken at ${sequence}: what can be seen now stays readable until it is released.`,
+    `The client takes a snapshot at #${sequence}. The current values stay readable until the snapshot is released.`,
   ],
   'client.release': ({ sequence }) => [
-    `The snapshot at ${sequence} is released. Old versions may be dropped.`,
+    `The snapshot at #${sequence} is released, so the store can drop old versions.`,
   ],
   'client.work': ({ entries }) => [
-    `A slice of background work: ${entries} entries of the frozen memtable at most.`,
+    `The store flushes one slice: up to ${entries} entries of the frozen memtable.`,
   ],
   'client.contents': ofContents,
-  'client.refused': ({ message }) => ['The store refuses. ', { code: message }],
+  'client.refused': ({ message }) => ['The store rejects the request. ', { code: message }],
 
   'wal.create': ({ log, previousLog }) =>
     previousLog === 0
-      ? [`Log ${log} begins, the first one.`]
-      : [`Log ${log} begins. The writes of the next memtable go there.`],
+      ? [`The store creates log ${log}, its first write-ahead log.`]
+      : [`The store creates log ${log} for the writes to the next memtable.`],
   'wal.append': ({ log, size }) => [
-    `The log comes first: ${size} bytes are appended to log ${log}. They are `,
+    `The write goes to the log first. The ${size} bytes appended to log ${log} are still `,
     VOLATILE,
     '.',
   ],
   'wal.sync': ({ log, size }) => [`Log ${log} is `, DURABLE, ` up to byte ${size}.`],
   'wal.replay.end': ({ log, records }) => [
-    `Log ${log} is replayed: ${records} ${records === 1 ? 'record is' : 'records are'} in memory again.`,
+    `Replaying log ${log} restores ${records} ${records === 1 ? 'record' : 'records'} to memory.`,
   ],
 
   'memtable.insert': ofInsert,
   'memtable.range-delete': ({ start, end, sequence }) => [
-    'One entry is enough: ',
+    'A single entry deletes the range ',
     { code: `${text(start)} to ${text(end)}` },
-    ` are deleted, with sequence number ${sequence}. No key was looked up.`,
+    ` at sequence number ${sequence}, without looking up any keys.`,
   ],
   'memtable.freeze': ({ memtable, entries, bytes }) => [
-    `Memtable ${memtable} is frozen with its ${entries} entries, ${bytes} bytes. An empty one takes the writes from now on.`,
+    `Memtable ${memtable} is frozen with ${entries} entries (${bytes} bytes). A new, empty memtable accepts further writes.`,
   ],
 
   'lookup.ask': ofAsk,
 
   'store.flush.begin': ({ memtable, table }) => [
-    `The flush of memtable ${memtable} begins. It will be table ${table}.`,
+    `The store starts flushing memtable ${memtable} to table ${table}.`,
   ],
   'table.create': ({ table }) => [
-    `The file of table ${table} is created. It isn’t part of the database yet.`,
+    `The store creates the file for table ${table}, which isn’t part of the database yet.`,
   ],
   'table.block.write': ({ table, entries, firstKey, lastKey }) => [
-    `A block of table ${table}: ${entries} entries, from `,
+    `The flush writes a block of table ${table} with ${entries} entries, from `,
     { code: text(firstKey) },
     ' to ',
     { code: text(lastKey) },
     '.',
   ],
   'table.finish': ({ table, entries, size }, { frozen }) => [
-    `Table ${table} is whole: ${entries} ${entries === 1 ? 'entry' : 'entries'} of ${frozen?.rows.length ?? 0}, ${size} bytes, and the manifest does not name it yet.`,
+    `Table ${table} is complete, with ${entries} of the memtable’s ${frozen?.rows.length ?? 0} entries in ${size} bytes. The manifest does not list it yet.`,
   ],
   'file.durable': ({ file, durableBytes }) => [
     `All ${durableBytes} bytes of `,
@@ -102,40 +100,40 @@ const SENTENCES: Says = {
     '.',
   ],
   'manifest.edit': ({ added, logNumber }) => [
-    `One record in the manifest, synced: table ${added.join(', ')} is part of the database, and logs before ${logNumber} are not needed.`,
+    `One synced manifest edit adds table ${added.join(', ')} to the database and makes the logs before ${logNumber} obsolete.`,
   ],
   'store.flush.end': ({ memtable, table }) => [
-    `Memtable ${memtable} is dropped from memory. Readers find its entries in table ${table}.`,
+    `Memtable ${memtable} is dropped from memory. Reads now find its entries in table ${table}.`,
   ],
-  'file.delete': ({ file }) => [{ code: file }, ' is deleted: a table has what it held.'],
+  'file.delete': ({ file }) => [{ code: file }, ' is deleted because its data is now in a table.'],
 
-  'power.cut': () => ['The power is gone, and with it both memtables.'],
+  'power.cut': () => ['The power fails, and both memtables are lost.'],
   'power.file': ({ file, outcome }) =>
     outcome === 'vanished'
       ? [
-          'The name of ',
+          'The directory entry for ',
           { code: file },
           ' had not been synced, so the file is ',
           { concept: 'lost' },
           '.',
         ]
       : ['The disk still has ', { code: file }, '.'],
-  'power.restored': () => ['The power is back.'],
+  'power.restored': () => ['Power is restored.'],
   'store.open.begin': (_event, { logs, tables }) =>
     logs.length + tables.length === 0
-      ? ['The store is opened, on an empty disk.']
-      : ['The store is opened again, with empty memory.'],
+      ? ['The store opens on an empty disk.']
+      : ['The store reopens with nothing in memory.'],
   'manifest.load': ({ tables }) =>
     tables.length === 0
-      ? ['The manifest names no table.']
+      ? ['The manifest lists no tables.']
       : [
-          `The manifest names ${tables.length === 1 ? 'table' : 'tables'} ${tables.join(', ')}. Other tables are leftovers.`,
+          `The manifest lists ${tables.length === 1 ? 'table' : 'tables'} ${tables.join(', ')}. Any other table files are garbage.`,
         ],
   'store.open.end': ({ tables, records, logs }) => [
     logs === 0 && tables === 0 ? 'Nothing to recover. ' : '',
-    `The store is open: ${tables} ${tables === 1 ? 'table' : 'tables'}, and ${records} ${records === 1 ? 'write' : 'writes'} from the logs in memory.`,
+    `The store is open, with ${tables} ${tables === 1 ? 'table' : 'tables'} and ${records} ${records === 1 ? 'write' : 'writes'} replayed from the logs.`,
   ],
-  'store.write.acknowledge': () => ['The client is told: done, and ', DURABLE, '.'],
+  'store.write.acknowledge': () => ['The store acknowledges the write, which is ', DURABLE, '.'],
 };
 
 export function caption({ event }: Recorded<MemtableFigureEvent>, state: MemtableState): Caption {
@@ -148,11 +146,11 @@ export function caption({ event }: Recorded<MemtableFigureEvent>, state: Memtabl
 function ofInsert({ key, kind, sequence }: EventOf<'memtable.insert'>): Caption {
   if (kind === 'delete')
     return [
-      'Nothing is taken out. A tombstone goes in: ',
+      'Instead of removing anything, the store adds a tombstone for ',
       { code: text(key) },
-      ` is deleted as of ${sequence}.`,
+      ` with sequence number ${sequence}.`,
     ];
-  return ['The memtable has ', { code: text(key) }, ` as of ${sequence}, where readers see it.`];
+  return [{ code: text(key) }, ` enters the memtable as #${sequence} and is now visible to reads.`];
 }
 
 function ofContents(
@@ -161,12 +159,17 @@ function ofContents(
 ): Caption {
   const left = (frozen?.rows.length ?? 0) - rows.length;
   const tombstones = rows.filter(({ value }) => value === null).length;
-  const stones = tombstones === 0 ? '' : `, ${tombstones} of them a delete`;
+  const stones =
+    tombstones === 0
+      ? ''
+      : `, including ${tombstones} ${tombstones === 1 ? 'tombstone' : 'tombstones'}`;
   const kept =
     left === 0
       ? '.'
-      : `. ${left} ${left === 1 ? 'entry stays' : 'entries stay'} behind, because no reader can see ${left === 1 ? 'it' : 'them'} any more${snapshot === undefined ? '' : ', not even the snapshot'}.`;
-  return [`In the file of table ${table}: ${rows.length} entries${stones}${kept}`];
+      : `. The flush dropped ${left} ${left === 1 ? 'entry' : 'entries'} that no reader can see${snapshot === undefined ? '' : ', even at the snapshot'}.`;
+  return [
+    `Table ${table} holds ${rows.length} ${rows.length === 1 ? 'entry' : 'entries'}${stones}${kept}`,
+  ];
 }
 
 const NAMES = { memtable: 'Memtable', table: 'Table' } as const;
@@ -177,11 +180,9 @@ function ofAsk(
 ): Caption {
   const isFrozen = run === 'memtable' && number === state.frozen?.number;
   const place = `${isFrozen ? 'Frozen memtable' : NAMES[run]} ${number}`;
-  if (answer === 'nothing')
-    return [`${place} knows nothing about this key. The next place is checked.`];
-  if (answer === 'delete')
-    return [`${place} has a tombstone. This is an answer, so nothing older is checked.`];
+  if (answer === 'nothing') return [`${place} has no entry for this key, so the lookup continues.`];
+  if (answer === 'delete') return [`${place} has a tombstone for this key, so the lookup ends.`];
   if (answer === 'range delete')
-    return [`${place} has a range delete that covers this key. Nothing older is checked.`];
-  return [`${place} has it${ends ? '. Nothing older is checked.' : '.'}`];
+    return [`${place} has a range delete that covers this key, so the lookup ends.`];
+  return [`${place} has the key${ends ? ', so the lookup ends.' : '.'}`];
 }

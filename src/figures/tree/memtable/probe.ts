@@ -80,11 +80,11 @@ export function firstMistake(orders: Orders): string | undefined {
 export function checkOrders(orders: Orders): Verdict {
   const missing = SOUGHT.find((key) => (orders[key] ?? []).length === 0);
   if (missing !== undefined)
-    return { verdict: 'open', say: ['Name at least one place for ', { code: missing }, '.'] };
+    return { verdict: 'open', say: ['Select at least one source for ', { code: missing }, '.'] };
   const key = firstMistake(orders);
   if (key !== undefined) return { verdict: 'wrong', say: mistakeOf(key, orders[key] ?? []) };
   const counts = SOUGHT.map((sought) => `${askedFor(sought).length} for ${sought}`);
-  return { verdict: 'right', say: `The engine checks the same places: ${counts.join(', ')}.` };
+  return { verdict: 'right', say: `The engine checks the same sources: ${counts.join(', ')}.` };
 }
 
 /** Describes the first wrong step without revealing the correct one. */
@@ -97,13 +97,13 @@ function mistakeOf(key: string, named: readonly string[]): Caption {
     return [
       'For ',
       code,
-      ` the lookup ends at the ${asked.at(-1)?.place}, because it has an answer.`,
+      `, the lookup ends at ${asked.at(-1)?.place}, which determines the result.`,
     ];
   if (named[at] === undefined)
     return [
       'For ',
       code,
-      ` the lookup isn’t over: there is no answer after ${at} ${at === 1 ? 'place' : 'places'}.`,
+      `, the lookup continues, because it has no result after ${at} ${at === 1 ? 'source' : 'sources'}.`,
     ];
-  return ['For ', code, `, place number ${at + 1} is not the ${named[at]}. See the engine ask.`];
+  return ['For ', code, `, source ${at + 1} is not ${named[at]}. The figure shows the lookup.`];
 }

@@ -73,11 +73,11 @@ function mark({ event }: Recorded<MemtableFigureEvent>): Mark | undefined {
     case 'client.delete-range':
       return { kind: 'write', label: 'a range is deleted' };
     case 'client.get':
-      return { kind: 'write', label: `looking for ${event.key}` };
+      return { kind: 'write', label: `get ${event.key}` };
     case 'power.cut':
       return { kind: 'crash', label: 'the power is cut' };
     case 'client.refused':
-      return { kind: 'error', label: 'refused' };
+      return { kind: 'error', label: 'rejected' };
     default:
       return undefined;
   }
@@ -125,7 +125,7 @@ export const noRead = stopped;
 function offers(state: MemtableState): Offer<MemtableAction>[] {
   const off = stopped(state);
   const full = noWrite(state);
-  const idle = state.frozen ? undefined : 'No memtable is frozen: write until it is full.';
+  const idle = state.frozen ? undefined : 'No memtable is frozen. Fill the active one first.';
   const isEmpty = state.memtable.rows.length === 0 && !state.frozen;
   const running = state.phase === 'off' ? undefined : 'The machine is running.';
   const snapshot: MemtableAction = { do: state.snapshot === undefined ? 'snapshot' : 'release' };

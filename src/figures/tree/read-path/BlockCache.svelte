@@ -13,7 +13,7 @@ import CacheStage from './CacheStage.svelte';
 
 <Figure
   scenario={blockCache}
-  question="A report reads everything once. What is left in the cache?"
+  question="What is left in the cache after a full scan?"
   stageLabel="Queues"
   stageHeight="22rem"
 >

@@ -24,9 +24,9 @@ const hot = $derived.by(() => {
   );
 });
 const queues = $derived([
-  { id: 'small', name: 'small queue', note: 'newcomers', blocks: now.cache.small },
-  { id: 'main', name: 'main queue', note: 'asked for again', blocks: now.cache.main },
-  { id: 'ghost', name: 'ghosts', note: 'names only', blocks: now.cache.ghost },
+  { id: 'small', name: 'small queue', note: 'new blocks', blocks: now.cache.small },
+  { id: 'main', name: 'main queue', note: 'reused blocks', blocks: now.cache.main },
+  { id: 'ghost', name: 'ghost queue', note: 'IDs only', blocks: now.cache.ghost },
 ]);
 const capacity = $derived(now.setup.cacheBlocks * CACHED_BLOCK_BYTES);
 const used = $derived(
@@ -63,8 +63,8 @@ const title = ({ table, block, hits }: CachedBlock) =>
     </div>
   {/each}
   <div class="queue lru">
-    <p class="name">an LRU list<span>for comparison</span></p>
-    <ol aria-label="LRU list, longest unused first">
+    <p class="name">LRU cache<span>for comparison</span></p>
+    <ol aria-label="LRU cache, least recently used first">
       {#each now.lru.blocks as { key } (key)}
         <li class="chip" data-hot={hot.has(key) ? '' : undefined} data-current={key === current ? '' : undefined}>{key}</li>
       {:else}
@@ -74,13 +74,13 @@ const title = ({ table, block, hits }: CachedBlock) =>
   </div>
 </div>
 <p class="note">
-  The next to be evicted is on the left. <code>8:2</code> is block 2 of table 8, and a thick edge means that it was read
-  before the scan. Dots count the uses, up to three.
+  Eviction starts on the left. <code>8:2</code> is block 2 of table 8. A thick border marks a block that was read
+  before the scan, and dots count its hits, up to three.
 </p>
 <dl class="sums">
   <div><dt>in the cache</dt><dd>{used} of {capacity} B</dd></div>
   <div><dt>hits</dt><dd>{now.cache.hits}</dd></div>
-  <div><dt>hits of the LRU list</dt><dd>{now.lru.hits}</dd></div>
+  <div><dt>LRU hits</dt><dd>{now.lru.hits}</dd></div>
   {#if hot.size > 0}<div><dt>kept from before the scan</dt><dd>{keptHere}, LRU {keptByLru}</dd></div>{/if}
 </dl>
 

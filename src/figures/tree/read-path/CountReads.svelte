@@ -45,9 +45,9 @@ function show(counts: Counts): void {
   title="Count block reads"
   check={checkCounts}
   hints={[
-    'What is in a memtable costs nothing. A filter that says no costs nothing. A block that is cached costs nothing.',
-    'A value or a tombstone ends a lookup. A change doesn’t: what is changed lies further down.',
-    'A scan has a cursor in each table of level 0 and in one table of each deeper level, if they reach so far. Each stands in a block.',
+    'A memtable hit, a “no” from a filter and a cached block each cost no reads.',
+    'A value or a tombstone ends a lookup. A merge operand doesn’t, because its base value is in an older run.',
+    'A scan places a cursor in each level 0 table and in one table per deeper level, unless the run ends before the start key. Each cursor needs one block.',
   ]}
   {solution}
   {children}
@@ -69,7 +69,7 @@ function show(counts: Counts): void {
           <input type="text" inputmode="numeric" maxlength="3" autocomplete="off" bind:value={typed[id]} />
         </label>
       {/each}
-      <button class="action" type="submit">Let the engine count</button>
+      <button class="action" type="submit">Check the counts</button>
     </form>
   {/snippet}
 </Exercise>

@@ -7,7 +7,7 @@ import { mergeScan } from './merge-scenario.ts';
 
 <Figure
   scenario={mergeScan}
-  question="Five sorted runs, read as one. Whose turn is it?"
+  question="How does a scan merge five sorted runs?"
   stageLabel="Cursors"
   stageHeight="33rem"
   source={false}

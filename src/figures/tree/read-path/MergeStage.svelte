@@ -25,10 +25,7 @@ const wasPassed = ({ sequence }: Version) => now.passed.includes(sequence);
 /** Reruns the scan at a different snapshot. */
 function rescan(snapshot: number): void {
   const { history } = player.run;
-  player.replace(
-    { ...history, actions: [{ do: 'scan', snapshot, backward }] },
-    'as of another moment',
-  );
+  player.replace({ ...history, actions: [{ do: 'scan', snapshot, backward }] }, 'another snapshot');
   player.seek(player.length);
 }
 
@@ -57,11 +54,11 @@ const describe = (version: Version) => {
     onkeydown={(event) => event.stopPropagation()}
     oninput={({ currentTarget }) => rescan(Number(currentTarget.value))}
   />
-  <span class="as-of">{now.snapshot === NEWEST ? 'everything may be seen' : `what came after #${now.snapshot} may not be seen`}</span>
+  <span class="as-of">{now.snapshot === NEWEST ? 'all entries are visible' : `entries after #${now.snapshot} are invisible`}</span>
 </div>
 
 <table>
-  <caption class="sr-only">Versions of each key by run, newest run first, and what the scan shows</caption>
+  <caption class="sr-only">Versions of each key by run, newest run first, and the result of the scan</caption>
   <thead>
     <tr>
       <th scope="col">key</th>
@@ -70,7 +67,7 @@ const describe = (version: Version) => {
           >{run.name.replace('memtable', 'mem\u00ADtable')}</th
         >
       {/each}
-      <th scope="col" class="out">shown</th>
+      <th scope="col" class="out">result</th>
     </tr>
   </thead>
   <tbody>
@@ -100,14 +97,14 @@ const describe = (version: Version) => {
   </tbody>
 </table>
 <p class="note">
-  A frame is a cursor, and the filled one is next. Struck through: hidden. Black: a tombstone. Hatched: a range delete.
-  {#if now.snapshot < NEWEST}Dotted: newer than what may be seen.{/if}
+  Outlined: a cursor. Highlighted: the next entry. Struck through: hidden. Rounded top: a tombstone. Hatched: a range delete.
+  {#if now.snapshot < NEWEST}Dotted: newer than the snapshot.{/if}
 </p>
 <dl class="sums">
   <div><dt>seeks</dt><dd>{now.seeks}</dd></div>
   <div><dt>steps</dt><dd>{now.steps}</dd></div>
   <div><dt>blocks read</dt><dd>{now.reads}</dd></div>
-  <div><dt>shown</dt><dd>{now.shown.length}</dd></div>
+  <div><dt>returned</dt><dd>{now.shown.length}</dd></div>
 </dl>
 
 <style>

@@ -15,22 +15,22 @@ function answer(): string {
 
 <Prediction
   id="read-path/scan"
-  question="The cache has room for {room} blocks. {hot} of them are used again and again. Then a report scans everything, {scanned} blocks. How many of the {hot} are still there?"
+  question="The cache holds {room} blocks, and {hot} of them are used constantly. A report then scans all {scanned} blocks of the database. How many of the {hot} remain cached?"
   choices={[
     {
       id: 'none',
-      text: 'None: more blocks came by than there is room for.',
-      why: 'This is what happens in a cache that evicts the least recently used block, because every block of the scan was used later. This cache makes new blocks wait in a small queue.',
+      text: 'None, because the scan reads more blocks than the cache can hold.',
+      why: 'That would happen under LRU eviction, because every scanned block was used more recently. This cache keeps new blocks in a separate small queue.',
     },
     {
       id: 'some',
       text: 'About half.',
-      why: 'Chance plays no part. Blocks that were used again are in the main queue, and a scan uses each block once.',
+      why: 'Eviction isn’t random. Reused blocks move to the main queue, and a scan uses each block only once.',
     },
     {
       id: 'all',
       text: 'All of them.',
-      why: 'The blocks of the scan are new. They push each other out of the small queue and never reach the main queue.',
+      why: 'The scanned blocks are new, so they evict each other from the small queue and never reach the main queue.',
     },
   ]}
   {answer}

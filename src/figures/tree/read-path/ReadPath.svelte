@@ -17,7 +17,7 @@ interface Props extends FigureOverrides<PlayerOf<typeof readPath>> {
 }
 let {
   open = true,
-  question = 'Ten tables. How many are read for one key?',
+  question = 'How many of these ten tables does a get read?',
   ...brought
 }: Props = $props();
 </script>

@@ -36,8 +36,8 @@ const withCurrent = (values: readonly number[], value: number) =>
 
 function words({ filter, answer }: AskedPlace): string {
   if (filter === 'no') return 'filter: no';
-  if (answer === 'nothing') return filter === 'maybe' ? 'filter was wrong' : 'nothing';
-  return answer === 'merge' ? 'a change' : 'found';
+  if (answer === 'nothing') return filter === 'maybe' ? 'false positive' : 'no entry';
+  return answer === 'merge' ? 'operand' : 'found';
 }
 
 function ask(event: SubmitEvent): void {
@@ -78,7 +78,7 @@ function reopen(change: { cacheBlocks?: number; bitsPerKey?: number }): void {
   </div>
 {/if}
 
-<ol class="floors" aria-label="Places, newest first">
+<ol class="floors" aria-label="Sources, newest first">
   {#each rows as row (row.id)}
     <li>
       <span class="name">{row.name}</span>
@@ -116,8 +116,8 @@ function reopen(change: { cacheBlocks?: number; bitsPerKey?: number }): void {
   {/each}
 </ol>
 <p class="note">
-  Across: keys, from the first to the last. A box is a block of a table; <span class="sample" data-cached></span> in the
-  cache, <span class="sample" data-from="file"></span> just read from the file. The line is the key.
+  Keys increase from left to right. Each box is a block: <span class="sample" data-cached></span> in the
+  cache, <span class="sample" data-from="file"></span> just read from disk. The line marks the key.
 </p>
 <dl class="sums">
   {#each sumsOf(now) as [name, value] (name)}

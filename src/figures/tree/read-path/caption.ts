@@ -16,9 +16,9 @@ export const blocks = (count: number) => `${count} ${count === 1 ? 'block' : 'bl
 
 const SENTENCES: Says = {
   'client.open': ({ floors, cacheBlocks, bitsPerKey }) => [
-    `A store with two memtables and ${floors.tables.length} tables, ${bitsPerKey} filter bits for each key, and a cache with room for about ${blocks(cacheBlocks)}. It is empty.`,
+    `The store has two memtables, ${floors.tables.length} tables with ${bitsPerKey} filter bits per key, and an empty cache that holds about ${blocks(cacheBlocks)}.`,
   ],
-  'client.get': ({ key }) => ['Where is ', { code: key }, '? Newest place first.'],
+  'client.get': ({ key }) => ['The get of ', { code: key }, ' starts with the newest source.'],
   'client.read': ({ key, value }, state) => [
     { code: key },
     value === null ? ' doesn’t exist. ' : ` is “${value}”. `,
@@ -29,39 +29,37 @@ const SENTENCES: Says = {
       ? ['A report scans everything, from the first key to the last.']
       : ['A scan begins at ', { code: from }, '.'],
   'client.scanned': ({ keys }, state) => [
-    `The scan has shown ${keys} ${keys === 1 ? 'key' : 'keys'}. ${cost(state)}`,
+    `The scan returned ${keys} ${keys === 1 ? 'key' : 'keys'}. ${cost(state)}`,
   ],
   'table.bloom': ({ table, key, verdict }) =>
     verdict === 'no'
-      ? [
-          `The filter of table ${table}: no, `,
-          { code: text(key) },
-          ' was never added. Nothing is read.',
-        ]
-      : [`The filter of table ${table}: maybe. The index names the block to read.`],
+      ? [`The filter of table ${table} rules out `, { code: text(key) }, ', so nothing is read.']
+      : [
+          `The filter of table ${table} answers “maybe,” and the index identifies the block to read.`,
+        ],
   'table.block.read': ({ table, size }) => [
-    `A block of table ${table} is read from the file and checked: ${size} bytes.`,
+    `The store reads a ${size}-byte block of table ${table} from disk and verifies its checksum.`,
   ],
   'cache.hit': ({ table, block }) => [
-    `Block ${block} of table ${table} is in the cache: nothing is read.`,
+    `Block ${block} of table ${table} is in the cache, so nothing is read.`,
   ],
   'cache.admit': ({ table, block, queue }) =>
     queue === 'small'
-      ? [`The cache keeps block ${block} of table ${table} in the small queue, on probation.`]
+      ? [`The cache admits block ${block} of table ${table} to the small queue, on probation.`]
       : [
-          `Its name was still among the ghosts, so block ${block} of table ${table} goes straight to the main queue.`,
+          `Block ${block} of table ${table} is still listed in the ghost queue, so it goes straight to the main queue.`,
         ],
   'cache.move': ({ table, block, from }) =>
     from === 'small'
       ? [
-          `Block ${block} of table ${table} was used in the meantime, so it moves on to the main queue.`,
+          `Block ${block} of table ${table} was reused while in the small queue, so it is promoted to the main queue.`,
         ]
       : [
-          `Block ${block} of table ${table} was used in the meantime, so it goes round once more, and its count goes down by one.`,
+          `Block ${block} of table ${table} was reused, so it is reinserted into the main queue and its counter is decremented.`,
         ],
   'cache.evict': ofEvict,
   'cache.forget': ({ table, block }) => [
-    `The name of block ${block} of table ${table} is forgotten as well.`,
+    `The ghost queue drops the ID of block ${block} of table ${table}.`,
   ],
   'lookup.ask': ofAsk,
 };
@@ -78,14 +76,14 @@ function cost({ reading }: ReadState): string {
   if (reads + hits === 0) return 'No block was needed.';
   const read =
     reads === 0 ? 'No block was read' : `${blocks(reads)} ${reads === 1 ? 'was' : 'were'} read`;
-  return hits === 0 ? `${read}.` : `${read}, ${hits} came from the cache.`;
+  return hits === 0 ? `${read}.` : `${read}, and ${hits} came from the cache.`;
 }
 
 function ofEvict({ table, block }: EventOf<'cache.evict'>, { cache }: ReadState): Caption {
   const isGhost = cache.ghost.some((one) => one.key === `${table}:${block}`);
   return isGhost
     ? [
-        `Block ${block} of table ${table} was hardly used, so it is evicted. Its name stays, as a ghost.`,
+        `Block ${block} of table ${table} had too few hits, so it is evicted. Its ID moves to the ghost queue.`,
       ]
     : [`Block ${block} of table ${table} wasn’t used again, so it is evicted from the main queue.`];
 }
@@ -98,14 +96,14 @@ function ofAsk({ run, number, answer, ends }: EventOf<'lookup.ask'>, state: Read
   const last = state.reading?.asked.at(-1);
   if (answer === 'nothing' && last?.filter === 'maybe')
     return [
-      `${place} doesn’t have it. The filter was `,
-      { concept: 'corrupt', text: 'wrong' },
-      ', and a block was read for nothing.',
+      `${place} doesn’t have the key. The filter gave a `,
+      { concept: 'corrupt', text: 'false positive' },
+      ', which wasted a block access.',
     ];
-  if (answer === 'nothing') return [`${place} doesn’t have it. The next place is checked.`];
+  if (answer === 'nothing') return [`${place} doesn’t have the key, so the lookup continues.`];
   if (answer === 'merge')
     return [
-      `${place} has a change to it, but not the value that is changed. So the lookup goes on, and adds up at the end.`,
+      `${place} has a merge operand for the key, so the lookup continues until it finds the base value.`,
     ];
-  return [`${place} has it${ends ? ', so the lookup ends here.' : '.'}`];
+  return [`${place} has the key${ends ? ', so the lookup ends here.' : '.'}`];
 }

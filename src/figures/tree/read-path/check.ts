@@ -17,7 +17,7 @@ export const countReads: ReadScenario = {
   id: 'count-reads',
   // These gets demonstrate a lookup without caching any block, because they hit the memtable.
   script: [OPEN, get(orderKey(11)), get(orderKey(96))],
-  opening: ['A store is about to be opened, with a cache for all of its blocks.'],
+  opening: ['A store is about to open with a cache large enough for all its blocks.'],
   poster: (entries) => entries.length,
   offers: () => [],
 };
@@ -37,43 +37,43 @@ const STEPS: readonly (readonly [id: string, ask: string, action: ReadAction, hi
     'fresh',
     `get ${KEYS.fresh}, which is in the memtable`,
     get(KEYS.fresh),
-    'What is in memory costs no block.',
+    'A key in a memtable needs no block read.',
   ],
   [
     'deep',
-    `get ${KEYS.deep}, which is in level 2 alone`,
+    `get ${KEYS.deep}, which is only in level 2`,
     get(KEYS.deep),
-    'Filters say no for every table above, and a lookup reads one block of a table at most.',
+    'Filters rule out every newer table, and a lookup reads at most one block per table.',
   ],
   [
     'again',
     `get ${KEYS.deep} again`,
     get(KEYS.deep),
-    'The block that the get before has read is in the cache.',
+    'The block that the previous get read is in the cache.',
   ],
   [
     'rewritten',
     `get ${KEYS.rewritten}, which is in levels 0 and 2`,
     get(KEYS.rewritten),
-    'The first value ends a lookup. What lies below is not looked at.',
+    'The first value ends the lookup, so older runs are not checked.',
   ],
   [
     'missing',
-    `get ${KEYS.missing}, which is nowhere`,
+    `get ${KEYS.missing}, which doesn’t exist`,
     get(KEYS.missing),
-    'No filter makes a mistake about this key. If all say no, what is there to read?',
+    'No filter gives a false positive for this key. If every filter rules it out, what is left to read?',
   ],
   [
     'counter',
     `get ${KEYS.counter}: 40 in level 2, plus 7 in level 1, plus 1 in level 0`,
     get(KEYS.counter),
-    'A change is no end: the lookup goes on until it finds what is changed.',
+    'A merge operand doesn’t end the lookup, which continues until it finds the base value.',
   ],
   [
     'scan',
-    'scan the first key from order 110 on',
+    'scan one key, starting at order 110',
     { do: 'scan', key: 'order 110', limit: 1 },
-    'No filter helps a scan: it has to place a cursor in every run that reaches so far, one block each. Blocks that are cached are not read.',
+    'Filters don’t help a scan. It needs one block from every run that extends to the start key, unless that block is cached.',
   ],
 ];
 
@@ -107,7 +107,7 @@ export function checkCounts(counts: Counts): Verdict {
   if (open)
     return {
       verdict: 'open',
-      say: ['Give a whole number for each: what of “', { code: open.ask }, '”?'],
+      say: ['Enter an integer for every read, including “', { code: open.ask }, '”.'],
     };
   const wrong = firstWrong(counts);
   if (wrong === undefined) {
@@ -115,11 +115,11 @@ export function checkCounts(counts: Counts): Verdict {
     const sum = all.reduce((total, reads) => total + reads, 0);
     return {
       verdict: 'right',
-      say: `The engine reads as many: ${all.join(', ')}, together ${sum}.`,
+      say: `The engine’s counts match: ${all.join(', ')}, for a total of ${sum}.`,
     };
   }
   return {
     verdict: 'wrong',
-    say: [`Not ${counts[wrong.id]} for “`, { code: wrong.ask }, `”. ${wrong.hint}`],
+    say: [`${counts[wrong.id]} is incorrect for “`, { code: wrong.ask }, `”. ${wrong.hint}`],
   };
 }

@@ -97,7 +97,7 @@ export function sumsOf(state: ReadState): readonly (readonly [name: string, valu
   const nos = (reading?.asked ?? []).filter(({ filter }) => filter === 'no').length;
   const each = totals.gets === 0 ? '–' : (totals.reads / totals.gets).toFixed(2);
   return [
-    ['places checked', String(reading?.asked.length ?? 0)],
+    ['sources checked', String(reading?.asked.length ?? 0)],
     ['ruled out by filters', String(nos)],
     ['blocks from the cache', String(hits)],
     ['blocks read', String(reads)],

@@ -26,7 +26,7 @@ export const mergeScan: Scenario<MergeWorld, MergeAction, MergeState, MergeEvent
   apply: (world, action) => world.apply(action),
   initial: NO_MERGE,
   project: projectMerge,
-  opening: ['Five sorted runs. Somebody is about to read them all, as one.'],
+  opening: ['A scan is about to merge five sorted runs.'],
   caption,
   mark,
   label,
@@ -42,8 +42,8 @@ function afterSome(entries: readonly Recorded<MergeEvent>[]): number {
 }
 
 function mark({ event }: Recorded<MergeEvent>): Mark | undefined {
-  if (event.type === 'race.begin') return { kind: 'fork', label: `from here ${event.direction}` };
-  if (event.type === 'race.show') return { kind: 'write', label: `${event.key} is shown` };
+  if (event.type === 'race.begin') return { kind: 'fork', label: `scan ${event.direction}` };
+  if (event.type === 'race.show') return { kind: 'write', label: `${event.key} is returned` };
   if (event.type === 'table.block.read') return { kind: 'sync', label: 'a block is read' };
   return undefined;
 }
@@ -56,16 +56,16 @@ function caption({ event }: Recorded<MergeEvent>, state: MergeState): Caption {
       return moved(event);
     case 'race.merge':
       return event.at === null
-        ? ['No cursor has an entry left: that is all.']
+        ? ['Every cursor is exhausted, so the merge ends.']
         : chosen(event.at, state);
     case 'race.show':
-      return ['The scan shows ', { code: event.key }, ` = ${event.value}.`];
+      return ['The scan returns ', { code: event.key }, ` = ${event.value}.`];
     case 'race.end':
       return [
-        `${event.keys} keys, for ${state.seeks} seeks, ${state.steps} steps of single cursors, and ${state.reads} block reads.`,
+        `The scan returned ${event.keys} keys, using ${state.seeks} seeks, ${state.steps} cursor steps and ${state.reads} block reads.`,
       ];
     case 'table.block.read':
-      return ['The cursor enters a block, which has to be read.'];
+      return ['The cursor enters a new block, which has to be read.'];
     default:
       return [event.type];
   }
@@ -77,24 +77,26 @@ function begun({
 }: Extract<MergeFigureEvent, { type: 'race.begin' }>): Caption {
   if (direction === 'by hand')
     return [
-      `The merge is moved by hand, an entry at a time. Entries up to ${snapshot} may be seen.`,
+      `You are stepping through the merge one entry at a time. Entries up to #${snapshot} are visible.`,
     ];
-  const from = direction === 'forward' ? 'first key up' : 'last key down';
-  return [`A scan from the ${from}, as of ${snapshot}: what has a higher number came later.`];
+  const from = direction === 'forward' ? 'first key' : 'last key';
+  return [
+    `A scan starts at the ${from}, as of #${snapshot}. It ignores entries with higher sequence numbers.`,
+  ];
 }
 
 const MOVES: Readonly<Record<Move, string>> = {
-  first: 'goes to its first entry',
-  last: 'goes to its last entry',
+  first: 'moves to its first entry',
+  last: 'moves to its last entry',
   seek: 'seeks',
-  'seek before': 'seeks to just before that',
-  next: 'steps on',
+  'seek before': 'seeks to the preceding entry',
+  next: 'advances',
   prev: 'steps back',
 };
 
 function moved({ run, move, at }: Extract<MergeFigureEvent, { type: 'race.cursor' }>): Caption {
-  const start = `The cursor of ${NAMES[run]} ${MOVES[move]}: `;
-  return at === null ? [`${start}nothing is left there.`] : [start, versionCode(at), '.'];
+  const start = `The cursor for ${NAMES[run]} ${MOVES[move]}: `;
+  return at === null ? [`${start}no entries remain.`] : [start, versionCode(at), '.'];
 }
 
 const NAMES = RUNS.map(({ name, isMemtable }) =>
@@ -104,18 +106,18 @@ const NAMES = RUNS.map(({ name, isMemtable }) =>
 const versionCode = ({ key, sequence }: Version) => ({ code: `${key} #${sequence}` });
 
 function chosen(at: Version, { snapshot }: MergeState): Caption {
-  const first: Caption = ['First of all is ', versionCode(at), ` of ${NAMES[runOf(at)]}`];
+  const first: Caption = ['The next entry is ', versionCode(at), ` from ${NAMES[runOf(at)]}`];
   switch (verdictOn(at, snapshot)) {
     case 'too new':
-      return [...first, `, which was written after ${snapshot}: skipped.`];
+      return [...first, `. It was written after #${snapshot}, so the scan skips it.`];
     case 'older version':
-      return [...first, ': an older version, skipped.'];
+      return [...first, '. It is an older version, so the scan skips it.'];
     case 'tombstone':
-      return [...first, ', a tombstone: the key is gone, and nothing is shown.'];
+      return [...first, '. It is a tombstone, so the scan skips the key.'];
     case 'range deleted':
-      return [...first, ': below a range delete, so it is gone.'];
+      return [...first, '. A range delete covers it, so the scan skips it.'];
     case 'shown':
-      return [...first, ': the newest version that may be seen.'];
+      return [...first, ', which is the newest visible version.'];
   }
 }
 
@@ -135,7 +137,7 @@ function label(action: MergeAction): string {
 function offers(state: MergeState): Offer<MergeAction>[] {
   const { snapshot } = state;
   const isOff = state.direction === 'by hand' && state.current === null;
-  const off = isOff ? { unavailable: 'The merge is off the end: seek first.' } : {};
+  const off = isOff ? { unavailable: 'The merge is past the end. Seek first.' } : {};
   return [
     { action: { do: 'scan', snapshot, backward: false } },
     { action: { do: 'scan', snapshot, backward: true } },

@@ -52,7 +52,7 @@ export const readPath: ReadScenario = {
   apply: (world, action) => world.apply(action),
   initial: NOTHING_READ,
   project: projectReads,
-  opening: ['A store is about to be opened. It has something on every floor.'],
+  opening: ['A store with data on every level is about to open.'],
   caption,
   mark,
   label,
@@ -77,7 +77,7 @@ export const blockCache: ReadScenario = {
   id: 'block-cache',
   script: [...WARM, SCAN, ...hotRound],
   create: (context) => new ReadWorld(context, OF_BLOCKS),
-  opening: ['A store is about to be opened, with a cache for a third of its blocks.'],
+  opening: ['A store is about to open with a cache that holds a third of its blocks.'],
   offers: (state) => [
     ...HOT_KEYS.map((key) => offer(get(key), state)),
     offer(SCAN, state),
@@ -96,9 +96,9 @@ function afterTheScan(entries: readonly Recorded<ReadEvent>[]): number {
 }
 
 function mark({ event }: Recorded<ReadEvent>): Mark | undefined {
-  if (event.type === 'client.get') return { kind: 'write', label: `looking for ${event.key}` };
+  if (event.type === 'client.get') return { kind: 'write', label: `get ${event.key}` };
   if (event.type === 'client.scan') return { kind: 'fork', label: 'a scan begins' };
-  if (event.type === 'client.scanned') return { kind: 'sync', label: 'the scan has ended' };
+  if (event.type === 'client.scanned') return { kind: 'sync', label: 'the scan ends' };
   return undefined;
 }
 
@@ -117,9 +117,9 @@ function label(action: ReadAction): string {
 }
 
 const WORDS: Readonly<Record<KeyDistribution, string>> = {
-  hot: 'mostly of hot keys',
-  there: 'of keys that are there',
-  missing: 'of missing keys',
+  hot: 'mostly hot keys',
+  there: 'existing keys',
+  missing: 'missing keys',
 };
 
 function offers(state: ReadState): Offer<ReadAction>[] {

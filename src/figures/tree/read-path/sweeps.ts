@@ -27,12 +27,12 @@ export function measureReads(entries: readonly Recorded<ReadEvent>[]): Values {
   };
 }
 
-const READS: Measure = { id: 'reads', label: 'the engine’s cache', show: perGet };
-const LRU: Measure = { id: 'lru', label: 'an LRU list', show: perGet };
+const READS: Measure = { id: 'reads', label: 'S3-FIFO', show: perGet };
+const LRU: Measure = { id: 'lru', label: 'LRU', show: perGet };
 const HITS: Measure = {
   id: 'hits',
   label: 'blocks found in the cache',
-  show: (value) => `${Number(value.toPrecision(3))} %`,
+  show: (value) => `${Number(value.toPrecision(3))}%`,
 };
 
 /** The number of gets between two full scans, when scans are enabled. */
@@ -43,16 +43,16 @@ export const readsByCache: Sweep = {
   scenario: blockCache,
   x: {
     id: 'cacheBlocks',
-    label: 'blocks that the cache has room for',
+    label: 'cache capacity in blocks',
     values: [0, 2, 4, 6, 8, 10, 12, 14, 16, 20, 24, 28],
   },
   settings: [
     {
       id: 'scanEvery',
-      label: 'Scans of everything',
+      label: 'Full scans',
       values: [0, SCAN_EVERY],
       initial: SCAN_EVERY,
-      show: (value) => (value === 0 ? 'none' : `one after ${value} gets`),
+      show: (value) => (value === 0 ? 'none' : `every ${value} gets`),
     },
   ],
   measures: [READS, LRU],
@@ -69,7 +69,7 @@ export const readsByBits: Sweep = {
   scenario: readPath,
   x: {
     id: 'bitsPerKey',
-    label: 'filter bits for each key',
+    label: 'filter bits per key',
     values: [2, 3, 4, 5, 6, 8, 10, 12, 16],
   },
   measures: [{ id: 'reads', label: 'block reads for a missing key', show: perGet }],

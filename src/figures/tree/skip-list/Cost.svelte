@@ -47,7 +47,7 @@ const total = (counts: readonly number[]) => counts.reduce((sum, count) => sum +
     </table>
     <p class="sum">
       {#if now.searches > 0}
-        This search: <strong>{total(now.compared)}</strong>. On average of {now.searches} of {SEARCHES} searches:
+        This search: <strong>{total(now.compared)}</strong>. Average over {now.searches} of {SEARCHES} searches:
         <strong>{(now.sum / now.searches).toFixed(1)}</strong>.
       {:else}No search yet.{/if}
     </p>

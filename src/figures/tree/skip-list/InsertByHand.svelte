@@ -37,9 +37,9 @@ const links = $derived(
   title="Insert by hand"
   check={checkInsert}
   hints={[
-    `Search for ${COMING.name} first, as the figure does. On each level the search stops at one node and goes down.`,
-    'Where it stops on a level, there the new node comes in: after the last node that is smaller.',
-    `The new node has height ${COMING.height}. The levels are counted from 0.`,
+    `Start by searching for ${COMING.name}, as the figure does. On each level, the search stops at one node before it drops down.`,
+    'On each level, the new node goes after the node where the search stopped, which is the last one with a smaller key.',
+    `The new node has height ${COMING.height}, and levels are numbered from 0.`,
   ]}
   {solution}
   {children}
@@ -65,20 +65,20 @@ const links = $derived(
             <legend>Level {level}</legend>
             <select
               class="control control-mono"
-              aria-label="Level {level}: whose link changes"
+              aria-label="Level {level}: predecessor"
               value={from ?? ''}
               onchange={({ currentTarget }) => set(level, { from: currentTarget.value })}
             >
-              <option value="" disabled>whose link?</option>
+              <option value="" disabled>which node?</option>
               <option value={NOTHING}>no link</option>
               <option value={HEAD}>{HEAD}</option>
               {#each onLevel(level) as name (name)}<option value={name}>{name}</option>{/each}
             </select>
-            <span>{from === NOTHING ? 'changes' : `leads to ${COMING.name}, and ${COMING.name} leads to`}</span>
+            <span>{from === NOTHING ? 'changes' : `points to ${COMING.name}, which points to`}</span>
             {#if from !== NOTHING}
               <select
                 class="control control-mono"
-                aria-label="Level {level}: where the new node leads"
+                aria-label="Level {level}: successor"
                 value={answers[level]?.to ?? ''}
                 onchange={({ currentTarget }) => set(level, { to: currentTarget.value })}
               >

@@ -33,22 +33,22 @@ function see(): void {
 
 <Prediction
   id="skip-list/all-high"
-  question="Now give every node all {LEVELS} levels, and search {SOUGHT} again. How many keys are compared?"
+  question="Give every node all {LEVELS} levels and search for {SOUGHT} again. How many comparisons does the search make?"
   choices={[
     {
       id: 'fewer',
-      text: 'Fewer than with the coins: every node is on the fast level.',
-      why: 'A level is fast because it leaves nodes out. If everyone is on it, it is the same list as the lowest one, and the search walks all of it.',
+      text: 'Fewer than with random heights, because every node is on the fastest level.',
+      why: 'A level is fast only because it omits nodes. If every node is on the top level, that level is identical to the bottom one.',
     },
     {
       id: 'between',
-      text: 'More than with the coins, fewer than with all heights 1.',
-      why: 'The highest level leaves out no key, so the search goes through it key by key, and there is nothing left to skip.',
+      text: 'More than with random heights, but fewer than with all heights 1.',
+      why: 'The top level omits no keys, so the search has to walk it one key at a time and skips nothing.',
     },
     {
       id: 'more',
       text: 'More than with all heights 1.',
-      why: 'The search walks the highest level key by key, as in a plain list. Then it goes down, and looks at the same key once more on each level.',
+      why: 'The search walks the top level one key at a time, as in a linked list. It then compares the same key again on each level as it descends.',
     },
   ]}
   {answer}

@@ -13,7 +13,7 @@ import { skipList } from './scenario.ts';
 
 <Figure
   scenario={skipList}
-  question="How many keys do you look at to find one?"
+  question="How many comparisons does it take to find a key?"
   stageLabel="Towers"
   stageHeight="26rem"
   lenses={[{ id: 'bytes', label: 'Bytes', body: bytes }]}

@@ -56,7 +56,7 @@ const searched = $derived(
 /** Reruns the history with different heights. */
 function rebuild(change: (action: ListAction) => ListAction): void {
   const { history } = player.run;
-  player.replace({ ...history, actions: history.actions.map(change) }, 'other coins');
+  player.replace({ ...history, actions: history.actions.map(change) }, 'other heights');
   player.seek(player.length);
 }
 
@@ -132,10 +132,10 @@ function insert(): void {
 />
 <p class="count">
   {#if now.target === undefined}
-    No search yet. Press a node’s coins to make it one higher.
+    No search yet. Press a node’s coins to add a level.
   {:else}
     <code>{now.target}</code>: <strong>{comparisons(now)}</strong>
-    {comparisons(now) === 1 ? 'key' : 'keys'} compared{now.found === undefined ? ' so far' : now.found ? ', found' : ', not there'}.
+    {comparisons(now) === 1 ? 'key' : 'keys'} compared{now.found === undefined ? ' so far' : now.found ? ', found' : ', not found'}.
     {#if now.steps.length > 0}
       <span>{now.steps.map(({ to, order }) => (order === 'end' ? '|' : to)).join(' ')}</span>
     {/if}

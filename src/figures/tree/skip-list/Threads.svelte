@@ -42,7 +42,7 @@ function setSwap(player: PlayerOf<typeof threads>, swap: 'compare' | 'store'): v
   const actions = history.actions.map((action) =>
     action.do === 'begin' ? { ...action, swap } : action,
   );
-  player.replace({ ...history, actions }, swap === 'store' ? 'broken' : 'whole again');
+  player.replace({ ...history, actions }, swap === 'store' ? 'broken' : 'fixed');
   player.seek(player.length);
 }
 </script>
@@ -66,7 +66,7 @@ function setSwap(player: PlayerOf<typeof threads>, swap: 'compare' | 'store'): v
         links={linksOf(now)}
         levels={THREAD_LEVELS}
         roomy
-        label="List in memory: {now.nodes.map(({ name, links }) => `${name} leads to ${links.map((to) => to ?? 'nothing yet').join(', ')}`).join('; ')}"
+        label="List in memory: {now.nodes.map(({ name, links }) => `${name} points to ${links.map((to) => to ?? 'nothing yet').join(', ')}`).join('; ')}"
       />
     </div>
     <div class="threads">
@@ -80,9 +80,9 @@ function setSwap(player: PlayerOf<typeof threads>, swap: 'compare' | 'store'): v
       {/each}
     </div>
     <p class="outcome" role="status" data-lost={now.lost && now.lost.length > 0 ? '' : undefined}>
-      {#if now.lost === undefined}Swaps that came too late: {now.retries}.
-      {:else if now.lost.length === 0}Every key is found. Swaps that came too late: {now.retries}.
-      {:else}Searched for and not found: <code>{now.lost.join(', ')}</code>.{/if}
+      {#if now.lost === undefined}Failed swaps: {now.retries}.
+      {:else if now.lost.length === 0}Every key is found. Failed swaps: {now.retries}.
+      {:else}Inserted but not found: <code>{now.lost.join(', ')}</code>.{/if}
     </p>
   {/snippet}
 </Figure>

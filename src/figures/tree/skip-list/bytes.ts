@@ -21,7 +21,7 @@ export function spansOf({ key, height }: ListNode, memory: Uint8Array, offset: n
       i,
       `link ${height - 1 - i}`,
       'header',
-      'Word address of the next node on this level; 0 is the end.',
+      'Word address of the next node on this level, or 0 at the end of the list.',
     ),
   );
   return [
@@ -30,14 +30,14 @@ export function spansOf({ key, height }: ListNode, memory: Uint8Array, offset: n
       height,
       'key bytes',
       'length',
-      'Length of the key. The address of the node is that of this word.',
+      'Length of the key. This word’s address is the address of the node.',
     ),
     span(height + 1, 'sequence, low', 'sequence', 'Low 32 bits of the sequence number.'),
     span(
       height + 2,
       'sequence high, height, kind',
       'type',
-      'Sequence high in 24 bits, height in 4, kind in 4.',
+      'High 24 bits of the sequence number, 4 bits of height and 4 bits of entry kind.',
     ),
     span(height + 3, 'value bytes', 'length', 'Length of the value.'),
     {
@@ -54,7 +54,7 @@ export function spansOf({ key, height }: ListNode, memory: Uint8Array, offset: n
       offset: (height + 5) * WORD,
       size: WORD,
       value: key.toUpperCase(),
-      doc: 'The value, padded likewise.',
+      doc: 'The value, padded with zeros to whole words.',
     },
   ];
 }

@@ -48,7 +48,7 @@ export const cost: Scenario<CostWorld, CostAction, CostState, CostEvent> = {
   apply: (world, action) => world.apply(action),
   initial: NO_COST,
   project,
-  opening: ['A list of many keys is about to be filled, and searched.'],
+  opening: ['A large skip list is about to be built and searched.'],
   caption,
   mark,
   label: ({ keys, odds }) => `${keys.toLocaleString('en')} keys, ${oddsText(odds)}`,
@@ -60,7 +60,7 @@ export const cost: Scenario<CostWorld, CostAction, CostState, CostEvent> = {
 
 export function oddsText(odds: Odds): string {
   if (odds === 1) return 'all heights 1';
-  return odds === 2 ? 'a half goes up' : 'a quarter goes up';
+  return odds === 2 ? 'probability 1/2' : 'probability 1/4';
 }
 
 function project(state: CostState, { event }: Recorded<CostEvent>): CostState {
@@ -83,17 +83,17 @@ function caption({ event }: Recorded<CostEvent>, { levels }: CostState): Caption
   switch (event.type) {
     case 'cost.list':
       return [
-        `${event.keys.toLocaleString('en')} keys, ${oddsText(event.odds)}: the list is ${event.levels.length} high.`,
+        `With ${event.keys.toLocaleString('en')} keys and ${oddsText(event.odds)}, the list has height ${event.levels.length}.`,
       ];
     case 'cost.search':
       return [
-        'To find ',
+        'Finding ',
         { code: event.key },
-        `, ${total(event.compared)} keys are compared, on ${levels.length} levels.`,
+        ` takes ${total(event.compared)} comparisons on ${levels.length} levels.`,
       ];
     case 'cost.mean':
       return [
-        `${SEARCHES} searches in ${event.keys.toLocaleString('en')} keys, ${oddsText(event.odds)}: ${event.mean.toFixed(1)} keys compared, on average.`,
+        `With ${event.keys.toLocaleString('en')} keys and ${oddsText(event.odds)}, ${SEARCHES} searches take an average of ${event.mean.toFixed(1)} comparisons.`,
       ];
   }
 }

@@ -64,7 +64,7 @@ function nameOf(list: SharedSkipList, node: number): string {
 export function checkInsert(given: Answers): Verdict {
   const real = realAnswers();
   const isOpen = given.some(({ from, to }) => !from || (from !== NOTHING && !to));
-  if (isOpen) return { verdict: 'open', say: 'Say something of every level first.' };
+  if (isOpen) return { verdict: 'open', say: 'Give an answer for every level first.' };
   const wrong = real.findIndex(({ from, to }, level) => {
     const answer = given[level];
     return answer?.from !== from || (from !== NOTHING && answer.to !== to);
@@ -73,19 +73,19 @@ export function checkInsert(given: Answers): Verdict {
   const changed = real.filter(({ from }) => from !== NOTHING).length;
   return {
     verdict: 'right',
-    say: `So does the engine: ${changed} links were changed, and ${changed} written in the new node.`,
+    say: `The engine agrees: it changed ${changed} existing links and wrote ${changed} in the new node.`,
   };
 }
 
 function whyWrong(level: number, real: readonly Answer[], { from }: Partial<Answer>): string {
   const is = real[level] as Answer;
   const on = `Look at level ${level}:`;
-  if (is.from === NOTHING) return `${on} ${COMING.name} isn’t as high as that.`;
+  if (is.from === NOTHING) return `${on} ${COMING.name} doesn’t reach that level.`;
   if (from === NOTHING)
-    return `${on} ${COMING.name} has height ${COMING.height}, so it is there too.`;
+    return `${on} ${COMING.name} has height ${COMING.height}, so it is linked on that level too.`;
   if (from !== is.from)
-    return `${on} the insert changed another link than that of ${from}. Which is the last node before ${COMING.name} that has this level?`;
-  return `${on} the link of ${from} is right. Where did it lead before? There ${COMING.name} has to lead now.`;
+    return `${on} the link from ${from} doesn’t change. Which is the last node before ${COMING.name} on that level?`;
+  return `${on} ${from} is the right predecessor, and ${COMING.name} must point to its old successor.`;
 }
 
 /** Formats the correct answers as one sentence per level. */
@@ -93,6 +93,6 @@ export function solutionLines(): string[] {
   return realAnswers().map(({ from, to }, level) =>
     from === NOTHING
       ? `Level ${level}: nothing changes.`
-      : `Level ${level}: the link of ${from} leads to ${COMING.name}, and that of ${COMING.name} to ${to}.`,
+      : `Level ${level}: ${from} points to ${COMING.name}, and ${COMING.name} points to ${to}.`,
   );
 }

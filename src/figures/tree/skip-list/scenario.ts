@@ -23,7 +23,7 @@ export const skipList: Scenario<ListWorld, ListAction, ListState, ListEvent> = {
   apply: (world, action) => world.apply(action),
   initial: NO_LIST,
   project: projectList,
-  opening: ['Twelve keys are about to be put into a list, in order. Coins decide the rest.'],
+  opening: ['Twelve keys will be inserted in sorted order, with heights chosen by coin flips.'],
   caption,
   mark,
   label,
@@ -42,9 +42,9 @@ export function flipCoins(seed: number): number[] {
 }
 
 function mark({ event }: Recorded<ListEvent>): Mark | undefined {
-  if (event.type === 'list.build') return { kind: 'write', label: 'the list' };
-  if (event.type === 'search.end') return { kind: 'sync', label: `${event.key} is searched` };
-  if (event.type === 'list.grown') return { kind: 'write', label: `${event.node.key} is in` };
+  if (event.type === 'list.build') return { kind: 'write', label: 'list built' };
+  if (event.type === 'search.end') return { kind: 'sync', label: `search for ${event.key}` };
+  if (event.type === 'list.grown') return { kind: 'write', label: `${event.node.key} inserted` };
   return undefined;
 }
 
@@ -55,14 +55,14 @@ function caption({ event }: Recorded<ListEvent>, state: ListState): Caption {
     case 'search.begin':
       return event.height === undefined
         ? [
-            'Where is ',
+            'The search for ',
             { code: event.key },
-            '? The search begins at the head, on the highest level.',
+            ' starts at the head of the list, on the top level.',
           ]
         : [
-            'Before ',
+            'To insert ',
             { code: event.key },
-            ` can go in, with height ${event.height}, its place has to be found.`,
+            ` with height ${event.height}, the list first searches for its position.`,
           ];
     case 'search.compare':
       return compareCaption(event);
@@ -70,18 +70,18 @@ function caption({ event }: Recorded<ListEvent>, state: ListState): Caption {
       return endCaption(event, state);
     case 'list.link':
       return [
-        `Level ${event.level}: the link of `,
+        `Level ${event.level}: `,
         { code: event.from },
-        ' leads to ',
+        ' now points to ',
         { code: event.key },
-        ' now, whose own link leads to ',
+        ', which points to ',
         { code: event.to },
         '.',
       ];
     case 'list.grown':
       return [
         { code: event.node.key },
-        ` is in, on ${levelsText(event.node.height)}. No other link was touched.`,
+        ` is inserted on ${levelsText(event.node.height)}. No other links changed.`,
       ];
   }
 }
@@ -89,7 +89,7 @@ function caption({ event }: Recorded<ListEvent>, state: ListState): Caption {
 function buildCaption({ nodes }: ListState): Caption {
   const links = nodes.reduce((sum, { height }) => sum + height, 0);
   return [
-    `${nodes.length} nodes with ${links} links: ${(links / nodes.length).toFixed(1)} for each, on average.`,
+    `The list has ${nodes.length} nodes and ${links} links, an average of ${(links / nodes.length).toFixed(1)} per node.`,
   ];
 }
 
@@ -98,24 +98,24 @@ const levelsText = (count: number) => `${count} ${count === 1 ? 'level' : 'level
 type Of<T extends ListEvent['type']> = Extract<ListEvent, { type: T }>;
 
 function compareCaption({ level, from, to, order }: Of<'search.compare'>): Caption {
-  const down = level > 0 ? 'Down one level.' : 'This was the lowest level.';
-  const where = `Level ${level}: after `;
-  if (order === 'end') return [where, { code: from }, ` there is nothing more. ${down}`];
-  const read: Caption = [where, { code: from }, ' comes ', { code: to }];
-  if (order === 'before') return [...read, ', which is too small. On to it.'];
-  if (order === 'after') return [...read, `, which is too large. ${down}`];
+  const down = level > 0 ? 'The search drops one level.' : 'This is the bottom level.';
+  const where = `Level ${level}: `;
+  if (order === 'end') return [where, { code: from }, ` has no successor. ${down}`];
+  const read: Caption = [where, { code: from }, ' points to ', { code: to }];
+  if (order === 'before') return [...read, ', which is smaller, so the search advances.'];
+  if (order === 'after') return [...read, `, which is larger. ${down}`];
   return [
     ...read,
     level > 0
-      ? `, the key itself; its newest version may still be before it. ${down}`
-      : ', the key itself.',
+      ? `, which matches, but a newer version could precede it. ${down}`
+      : ', which matches.',
   ];
 }
 
 function endCaption({ key, found }: Of<'search.end'>, state: ListState): Caption {
   const count = comparisons(state);
-  const what = `${count} ${count === 1 ? 'key' : 'keys'} compared, out of ${state.nodes.length} in the list.`;
-  return [{ code: key }, found ? ' is there. ' : ' is not there. ', what];
+  const what = `The search made ${count} ${count === 1 ? 'comparison' : 'comparisons'} in a list of ${state.nodes.length} keys.`;
+  return [{ code: key }, found ? ' is found. ' : ' is not in the list. ', what];
 }
 
 function label(action: ListAction): string {

@@ -6,10 +6,10 @@ import type { CostEvent } from './cost.ts';
 import { cost, withAllOdds } from './cost-scenario.ts';
 
 const show = (value: number) => value.toFixed(1);
-const HALF: Measure = { id: 'half', label: 'a half goes up', show };
-const QUARTER: Measure = { id: 'quarter', label: 'a quarter goes up', show };
+const HALF: Measure = { id: 'half', label: 'probability 1/2', show };
+const QUARTER: Measure = { id: 'quarter', label: 'probability 1/4', show };
 const NONE: Measure = { id: 'none', label: 'all heights 1', show };
-const HEIGHT: Measure = { id: 'height', label: 'height, with a half', show: String };
+const HEIGHT: Measure = { id: 'height', label: 'height at 1/2', show: String };
 
 const NAMES = { 2: 'half', 4: 'quarter', 1: 'none' } as const;
 

@@ -91,7 +91,7 @@ function isTooLate({ event }: Recorded<ThreadsEvent>): boolean {
 
 function mark(entry: Recorded<ThreadsEvent>): Mark | undefined {
   const { event } = entry;
-  if (isTooLate(entry)) return { kind: 'error', label: 'a swap comes too late' };
+  if (isTooLate(entry)) return { kind: 'error', label: 'a compare-and-swap fails' };
   if (event.type === 'thread.step' && event.op === 'cas')
     return { kind: 'write', label: `${event.value} is linked` };
   if (event.type === 'threads.end' && event.lost.length > 0)
@@ -100,7 +100,7 @@ function mark(entry: Recorded<ThreadsEvent>): Mark | undefined {
 }
 
 const linkOf = (node: string, level: number): Caption => [
-  'the link of ',
+  'the link from ',
   { code: node },
   ` on level ${level}`,
 ];
@@ -110,23 +110,23 @@ function caption({ event }: Recorded<ThreadsEvent>, { swap }: ThreadsState): Cap
   switch (event.type) {
     case 'threads.begin':
       return [
-        'Thread A brings ',
+        'Thread A inserts ',
         { code: COMING.A.name },
-        ', thread B ',
+        ' and thread B inserts ',
         { code: COMING.B.name },
-        swap === 'store' ? '. Links are changed by a plain store.' : '. Whose turn is it?',
+        swap === 'store' ? ', using plain stores.' : ', using compare-and-swap.',
       ];
     case 'thread.step':
       return [`Thread ${event.thread} `, ...stepCaption(event, swap)];
     case 'threads.end':
       return event.lost.length === 0
-        ? ['Both are done, and every key is found.']
+        ? ['Both inserts have finished, and a search finds every key.']
         : [
-            'Both are done, and ',
+            'Both inserts have finished, but ',
             { code: event.lost.join(', ') },
             ' is ',
             { concept: 'lost' },
-            ': it lies in memory, and no link leads to it.',
+            ': its node is in memory, and no link points to it.',
           ];
   }
 }
@@ -141,43 +141,43 @@ function stepCaption(
   switch (op) {
     case 'allocate':
       return [
-        'takes memory for ',
+        'allocates a node for ',
         { code: node },
-        ' and fills it. No other thread can see it yet.',
+        ' and initializes it. No other thread can see the node yet.',
       ];
     case 'load': {
       const goesOn = value !== END && value < COMING[thread].name;
       return [
         'reads ',
         ...link,
-        ': it leads to ',
+        ', which points to ',
         ...named(value),
-        goesOn ? ', so on to it.' : ', which is far enough.',
+        goesOn ? ', and advances to that node.' : '. The new key belongs here.',
       ];
     }
     case 'store':
-      return ['writes into its own node: ', ...link, ' leads to ', ...named(value), '.'];
+      return ['updates its own node: ', ...link, ' now points to ', ...named(value), '.'];
     case 'cas':
       if (swap === 'store')
         return [
           'overwrites ',
           ...link,
-          ': it leads to ',
+          ' to point to ',
           { code: value },
-          ' now, wherever it led before.',
+          ', without checking its current value.',
         ];
       return succeeded
         ? [
             'swaps ',
             ...link,
-            ': it still led where the thread had seen it lead, and leads to ',
+            ', which still has the expected value, to point to ',
             { code: value },
-            ' now.',
+            '.',
           ]
         : [
             'tries to swap ',
             ...link,
-            ', but it leads elsewhere by now. Nothing is written; read again.',
+            ', but the link has changed. Nothing is written, and the thread retries.',
           ];
   }
 }
@@ -186,15 +186,15 @@ function stepCaption(
 export function nextText({ phase, level, before, after }: NextOf[Thread], swap: string): string {
   switch (phase) {
     case 'allocate':
-      return 'take memory for its node';
+      return 'allocate its node';
     case 'load':
-      return `read the link of ${before}, level ${level}`;
+      return `read the link from ${before}, level ${level}`;
     case 'store':
       return `point its own link, level ${level}, to ${after}`;
     case 'cas':
       return swap === 'store'
-        ? `write the link of ${before}, level ${level}`
-        : `swap the link of ${before}, level ${level}, if it still leads to ${after}`;
+        ? `write the link from ${before}, level ${level}`
+        : `swap the link from ${before}, level ${level}, if it still points to ${after}`;
     default:
       return 'done';
   }
@@ -202,14 +202,16 @@ export function nextText({ phase, level, before, after }: NextOf[Thread], swap: 
 
 function label(action: ThreadsAction): string {
   if (action.do === 'step') return `Thread ${action.thread}, one step`;
-  return action.swap === 'store' ? 'Start, with plain stores' : 'Start over';
+  return action.swap === 'store' ? 'Start with plain stores' : 'Start over';
 }
 
 function offers({ next, swap }: ThreadsState): Offer<ThreadsAction>[] {
   const steps = THREADS.map((thread): Offer<ThreadsAction> => {
     const action = { do: 'step', thread } as const;
-    if (next === undefined) return { action, unavailable: 'Begin first.' };
-    return next[thread].phase === 'done' ? { action, unavailable: 'It is done.' } : { action };
+    if (next === undefined) return { action, unavailable: 'The threads have not started.' };
+    return next[thread].phase === 'done'
+      ? { action, unavailable: 'This thread has finished.' }
+      : { action };
   });
   return [...steps, { action: { do: 'begin', swap } }];
 }

@@ -7,7 +7,7 @@ import TableStage from './TableStage.svelte';
 
 <Figure
   scenario={tableLookup}
-  question="How much of a file is read to find one key?"
+  question="How much of the file does a lookup read?"
   stageLabel="Bytes and tree"
   stageHeight="36rem"
 >

@@ -52,7 +52,7 @@ const TINTS = ['key', 'value', 'length', 'sequence', 'type', 'checksum', 'header
   </p>
   <dl>
     <div>
-      <dt>looking for</dt>
+      <dt>lookup key</dt>
       <dd translate="no">{moment.key ?? 'nothing yet'}</dd>
     </div>
     <div>
@@ -64,7 +64,7 @@ const TINTS = ['key', 'value', 'length', 'sequence', 'type', 'checksum', 'header
       <dd>{moment.readBytes} of {shape.bytes.length} B</dd>
     </div>
     <div>
-      <dt>answer</dt>
+      <dt>result</dt>
       <dd translate="no">{moment.answer ? (moment.answer.value ?? 'not in this table') : '…'}</dd>
     </div>
   </dl>

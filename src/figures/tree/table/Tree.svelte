@@ -75,7 +75,7 @@ function groupsOf(shown: BlockShape) {
 <!-- svelte-ignore a11y_no_noninteractive_element_interactions -->
 <div class="tree" role="group" aria-label="The table as a tree" translate="no" bind:this={root} {onkeydown}>
   <div class="level">
-    {#snippet footer()}footer <small>{sizeOf('footer')?.size} B, read first</small>{/snippet}
+    {#snippet footer()}footer <small>{sizeOf('footer')?.size} B, read on open</small>{/snippet}
     {@render node('footer', footer)}
   </div>
   <div class="level" data-depth="1">

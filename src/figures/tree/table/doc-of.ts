@@ -13,21 +13,21 @@ export function docOf(
   if (kind === 'entry') {
     const entry = at?.entries[Number(place2)];
     const stored = entry?.shared
-      ? `${entry.shared} bytes of its key are those of the key before; “${entry.tail}” is stored`
-      : 'its key is stored whole';
+      ? `shares ${entry.shared} bytes with the previous key and stores “${entry.tail}”`
+      : 'stores its full key';
     return { name: entry?.key ?? '', doc: `${place}; ${stored}` };
   }
   if (kind === 'restart') {
     const entry = at?.entries[at.restarts[Number(place2)] ?? 0];
     return {
       name: `restart ${place2} of block ${block}`,
-      doc: `${place}; where “${entry?.key}” begins, whose key is whole`,
+      doc: `${place}; the offset of “${entry?.key}”, which stores its full key`,
     };
   }
   if (kind === 'separator') {
     const said = at?.separator ? `“${at.separator}”` : 'the empty key';
     return {
-      name: `record ${block} of the index`,
+      name: `index record ${block}`,
       doc: `${place}; block ${block} has no key before ${said}`,
     };
   }

@@ -36,7 +36,7 @@ export const tableLookup: Scenario<TableWorld, TableAction, TableState, TableFig
   project: projectTable,
 
   opening: [
-    `A table file: ${STOCK_SHAPE.bytes.length} bytes, ${STOCK.length} entries in ${STOCK_SHAPE.blocks.length} blocks. Nothing of it has been read yet.`,
+    `This table file holds ${STOCK.length} entries in ${STOCK_SHAPE.blocks.length} blocks and ${STOCK_SHAPE.bytes.length} bytes. None of it has been read yet.`,
   ],
   caption,
   mark,
@@ -48,14 +48,14 @@ export const tableLookup: Scenario<TableWorld, TableAction, TableState, TableFig
 
 const ORDERS: Readonly<Record<Order, string>> = {
   before: 'before',
-  here: 'the same as',
+  here: 'equal to',
   after: 'after',
 };
 
 const RESTARTS: Readonly<Record<Order, string>> = {
-  before: ', so begin here or later.',
-  here: '. Newer versions of it would stand before it, so begin earlier.',
-  after: ', so begin earlier.',
+  before: ', so the scan starts here or later.',
+  here: '. Newer versions could precede it, so the scan starts earlier.',
+  after: ', so the scan starts earlier.',
 };
 
 function caption({ event }: Recorded<TableFigureEvent>, state: TableState): Caption {
@@ -65,25 +65,29 @@ function caption({ event }: Recorded<TableFigureEvent>, state: TableState): Capt
       return read(event.offset, event.size, state);
     case 'table.open':
       return [
-        `The table is open. Filter, index and properties stay in memory: ${state.openBytes} bytes were read for that, once.`,
+        `The table is open, at a one-time cost of ${state.openBytes} bytes read. Its filter, index and properties stay in memory.`,
       ];
     case 'lookup.begin':
-      return ['Where is ', key, '? The table is open; no data block has been read.'];
+      return [
+        'The lookup of ',
+        key,
+        ' starts. The table is open, but no data block has been read.',
+      ];
     case 'table.bloom':
       return event.verdict === 'no'
-        ? ['The filter says no: ', key, ' is not in this table. Nothing needs to be read.']
-        : ['The filter says maybe: it is worth looking.'];
+        ? ['The filter rules out ', key, ', so the lookup reads nothing.']
+        : ['The filter answers “maybe,” so the lookup continues.'];
     case 'lookup.separator':
       return separator(event.separator, event.block, event.order, key);
     case 'table.block.read':
       return [
-        `Its `,
+        'The block’s ',
         { field: 'checksum', text: 'checksum' },
-        ` is right, for this file and this place: these ${event.size} bytes are what was written here.`,
+        ` matches for this file and offset, so these ${event.size} bytes are intact and in the right place.`,
       ];
     case 'lookup.restart':
       return [
-        `Restart point ${event.restart} leads to a key that is stored whole: `,
+        `Restart point ${event.restart} stores a full key. `,
         { code: event.key },
         ` is ${ORDERS[event.order]} `,
         key,
@@ -99,40 +103,44 @@ function caption({ event }: Recorded<TableFigureEvent>, state: TableState): Capt
 }
 
 function read(offset: number, size: number, state: TableState): Caption {
-  const where = `${size} bytes at ${offset}`;
-  if (state.isOpen) return [`One block is read from the file: ${where}.`];
-  if (offset === 0) return [`To open the table, its header is read: ${where}.`];
+  const where = `${size} bytes at offset ${offset}`;
+  if (state.isOpen) return [`The lookup reads one block from the file: ${where}.`];
+  if (offset === 0) return [`To open the table, the store reads its header: ${where}.`];
   if (state.current === 'footer')
-    return [`Then the footer, at the very end: ${where}. It says where everything else is.`];
-  return [`Then all that lies between the blocks and the footer, in one read: ${where}.`];
+    return [`The store reads the footer, which locates everything else: ${where}.`];
+  return [`One more read loads everything between the data blocks and the footer: ${where}.`];
 }
 
 function separator(there: string, block: number, order: Order, key: { code: string }): Caption {
-  const next = order === 'after' ? 'it is in a block before' : `it is in block ${block} or later`;
+  const next =
+    order === 'after'
+      ? 'the key belongs in an earlier block'
+      : `the key belongs in block ${block} or later`;
   return [
-    'The index, in memory: the separator of block ',
+    'In the index, the separator for block ',
     `${block} is `,
     { code: there },
-    `, ${ORDERS[order]} `,
+    `, which is ${ORDERS[order]} `,
     key,
     `, so ${next}.`,
   ];
 }
 
 function entry(there: string, order: Order, key: { code: string }): Caption {
-  if (order === 'here') return ['This entry is ', { code: there }, '. It is the one.'];
-  if (order === 'before') return ['', { code: there }, ' is before ', key, ': on to the next.'];
-  return ['', { code: there }, ' is after ', key, ': what comes later is after it as well.'];
+  if (order === 'here') return ['This entry is ', { code: there }, ', which matches.'];
+  if (order === 'before')
+    return ['', { code: there }, ' is before ', key, ', so the scan continues.'];
+  return ['', { code: there }, ' is after ', key, ', so no later entry can match.'];
 }
 
 function end(value: string | undefined, { key = '', reads, readBytes }: TableState): Caption {
-  const cost = reads === 0 ? 'No byte was read for it.' : `${readBytes} bytes were read for it.`;
+  const cost = reads === 0 ? 'The lookup read nothing.' : `The lookup read ${readBytes} bytes.`;
   if (value === undefined) return ['', { code: key }, ` is not in this table. ${cost}`];
   return ['', { code: key }, ' is ', { field: 'value', text: value }, `. ${cost}`];
 }
 
 function mark({ event }: Recorded<TableFigureEvent>): Mark | undefined {
-  if (event.type === 'lookup.begin') return { kind: 'write', label: `looking for ${event.key}` };
+  if (event.type === 'lookup.begin') return { kind: 'write', label: `look up ${event.key}` };
   if (event.type === 'table.block.read') return { kind: 'sync', label: 'a block is read' };
   return undefined;
 }

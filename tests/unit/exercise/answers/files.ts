@@ -36,13 +36,13 @@ export const leaves = answers<readonly ManifestAction[]>({
   },
   wrong: {
     'no cut': [script, 'cut the power there, and restart'],
-    'one cut': [[...script, cut(18), lost], 'Missing: a table that a version has dropped.'],
+    'one cut': [[...script, cut(18), lost], 'Missing: a table that was removed from the version.'],
     'a cut when all is done': [
       [...script, cut(), lost],
       'Missing: a table that was never part of a version and',
     ],
     'twice the same cut': [[...script, cut(18), lost, compact, cut(18), lost], 'Missing:'],
-    'three cuts': [[...CUTS, cut(), lost], 'These are 3 power cuts; 2 must do.'],
+    'three cuts': [[...CUTS, cut(), lost], 'You cut the power 3 times, but the limit is 2.'],
   },
 });
 

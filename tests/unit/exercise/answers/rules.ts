@@ -58,9 +58,9 @@ export const onePercent = answers<readonly FilterAction[]>({
     ],
   },
   wrong: {
-    'nine bits': [filterAsked(1000, 9, 10_000), 'That is more than 1 %.'],
-    'eleven bits': [filterAsked(1000, 11, 10_000), 'But 1300 bytes must do.'],
-    'other keys': [filterAsked(100, 10, 10_000), 'the task has 1000'],
-    'hardly asked': [filterAsked(1000, 10, 100), 'Ask for 5000 missing keys at least'],
+    'nine bits': [filterAsked(1000, 9, 10_000), 'That is more than 1%.'],
+    'eleven bits': [filterAsked(1000, 11, 10_000), 'The size limit is 1300 bytes.'],
+    'other keys': [filterAsked(100, 10, 10_000), 'the exercise requires 1000'],
+    'hardly asked': [filterAsked(1000, 10, 100), 'Query at least 5000 missing keys'],
   },
 });

@@ -54,16 +54,19 @@ export const inserts = answers<Answers>({
     '“no link”, after another choice had been made': inserting(3, NOTHING, 'end'),
   },
   wrong: {
-    'nothing is said': [NO_ANSWERS, 'Say something of every level first.'],
+    'no answers': [NO_ANSWERS, 'Give an answer for every level first.'],
     'the neighbors of level 0 on every level': [
       NO_ANSWERS.map(() => ({ from: 'l', to: 'n' })),
       'Look at level 1',
     ],
-    'a link that is too high': [inserting(3, 'h', 'end'), 'm isn’t as high as that'],
-    'a level left out': [inserting(2, NOTHING), 'm has height 3, so it is there too'],
+    'a link that is too high': [inserting(3, 'h', 'end'), 'm doesn’t reach that level'],
+    'a level left out': [
+      inserting(2, NOTHING),
+      'm has height 3, so it is linked on that level too',
+    ],
     'the right link, and a wrong end': [
       inserting(1, realAnswers()[1]?.from ?? '', 'n'),
-      'the link of j is right. Where did it lead before?',
+      'j is the right predecessor, and m must point to its old successor.',
     ],
   },
 });
@@ -78,23 +81,23 @@ export const probes = answers<Orders>({
   judge: (orders) => judged(checkOrders(orders)),
   right: { 'the solution': probed },
   wrong: {
-    'nothing is named': [{}, 'Name at least one place for eel.'],
-    'one key is left out': [{ ...probed, ray: [] }, 'Name at least one place for ray.'],
+    'no sources selected': [{}, 'Select at least one source for eel.'],
+    'one key is left out': [{ ...probed, ray: [] }, 'Select at least one source for ray.'],
     'every place for every key': [
       Object.fromEntries(SOUGHT.map((key) => [key, allPlaces()])),
       'For eel',
     ],
     'the oldest first': [
       { ...probed, shrimp: placesOf('shrimp').toReversed() },
-      'For shrimp, place number 1 is not the',
+      'For shrimp, source 1 is not',
     ],
     'on past a tombstone': [
       { ...probed, ray: [...placesOf('ray'), 'table 1'] },
-      'For ray the lookup ends at the',
+      'For ray, the lookup ends at',
     ],
     'given up too early': [
       { ...probed, shrimp: placesOf('shrimp').slice(0, -1) },
-      'For shrimp the lookup isn’t over',
+      'For shrimp, the lookup continues',
     ],
   },
 });
@@ -121,19 +124,19 @@ export const decodes = answers<Typed>({
     }),
   },
   wrong: {
-    'a field is empty': [typing({ next: ' ' }), 'Fill in all six first: “key after it” is empty.'],
-    'the first restart point': [typing({ at: '0' }), 'The entry begins elsewhere'],
+    'a field is empty': [typing({ next: ' ' }), 'Fill in all six fields: “next key” is empty.'],
+    'the first restart point': [typing({ at: '0' }), 'The entry starts at a different offset'],
     'the bytes read in the wrong order': [
       typing({ at: `00 00 00 ${decoded.at.toString(16)}` }),
       'the lowest byte first',
     ],
-    'no number': [typing({ at: 'keel' }), 'The entry begins elsewhere'],
+    'no number': [typing({ at: 'keel' }), 'The entry starts at a different offset'],
     'lengths mixed up': [typing({ shared: typed.unshared }), 'The first byte of the entry'],
     'the length of the whole key': [typing({ unshared: '8' }), 'The second byte of the entry'],
-    'another key': [typing({ key: 'hull' }), 'The key is another one.'],
+    'another key': [typing({ key: 'hull' }), 'The key is incorrect.'],
     'only what is stored of the next key': [
       typing({ next: decoded.next.slice(decoded.key.length) }),
-      'shares the beginning of its key with it',
+      'shares a prefix with its key',
     ],
   },
 });
@@ -153,12 +156,15 @@ export const counts = answers<Readonly<Record<string, string>>>({
     ),
   },
   wrong: {
-    'nothing is typed': [everywhere(''), 'Give a whole number for each'],
-    'a word': [{ ...reads, scan: 'two' }, 'what of “scan the first key'],
-    'none for each': [everywhere('0'), 'which is in level 2 alone”'],
-    'one for each': [everywhere('1'), 'What is in memory costs no block.'],
+    'nothing is typed': [everywhere(''), 'Enter an integer for every read'],
+    'a word': [{ ...reads, scan: 'two' }, 'including “scan one key'],
+    'none for each': [everywhere('0'), 'which is only in level 2”'],
+    'one for each': [everywhere('1'), 'A key in a memtable needs no block read.'],
     'the cache forgotten': [{ ...reads, again: '1' }, 'is in the cache'],
-    'a change taken for a value': [{ ...reads, counter: '1' }, 'A change is no end'],
+    'a merge operand mistaken for a value': [
+      { ...reads, counter: '1' },
+      'A merge operand doesn’t end the lookup',
+    ],
   },
 });
 
@@ -176,7 +182,10 @@ export const chooses = answers<Chosen>({
   },
   right: { 'the solution': JOBS_DONE },
   wrong: {
-    'one is left out': [{ ...JOBS_DONE, reports: undefined }, 'Choose a structure for all 3 workloads.'],
+    'one is left out': [
+      { ...JOBS_DONE, reports: undefined },
+      'Choose a structure for all 3 workloads.',
+    ],
     ...Object.fromEntries(
       CHOICES.map((choice) => [`${choice} for all`, [forAll(choice), 'but the limit is'] as const]),
     ),
@@ -198,10 +207,16 @@ export const choosesBlocks = answers<readonly TablesAction[]>({
     'another key': [blocksOf(1024), look(orderKey(90))],
   },
   wrong: {
-    'blocks that hardly shrink': [[blocksOf(512), look(orderKey(40))], 'They may take 1600'],
-    'blocks that are large to read': [[blocksOf(2048), look(orderKey(40))], 'It may read 300'],
+    'blocks that hardly shrink': [[blocksOf(512), look(orderKey(40))], 'The size limit is 1600'],
+    'blocks that are large to read': [
+      [blocksOf(2048), look(orderKey(40))],
+      'The read limit is 300',
+    ],
     'nothing is looked up': [[blocksOf(1024)], 'Look up an order'],
     'a key that isn’t there': [[blocksOf(1024), look('ghost 1')], 'Look up an order'],
-    'other values': [[blocksOf(1024, 'noise'), look(orderKey(40))], 'the task is about the orders'],
+    'other values': [
+      [blocksOf(1024, 'noise'), look(orderKey(40))],
+      'this exercise uses the orders',
+    ],
   },
 });

@@ -21,8 +21,8 @@ let typed: Record<keyof Typed, string> = $state({
 
 {#snippet solution()}
   <p>
-    Restart point {RESTART} is at byte {answer.at}, hexadecimal {answer.at.toString(16)}. There: {answer.shared} shared, {answer.unshared} stored,
-    {answer.valueBytes} of value, and the key <code>{answer.key}</code>. The next key is <code>{answer.next}</code>.
+    Restart point {RESTART} is at byte {answer.at} (hexadecimal {answer.at.toString(16)}). Its entry has {answer.shared} shared key bytes, {answer.unshared} stored key bytes,
+    {answer.valueBytes} value bytes, and the key <code>{answer.key}</code>. The next key is <code>{answer.next}</code>.
   </p>
 {/snippet}
 
@@ -32,9 +32,9 @@ let typed: Record<keyof Typed, string> = $state({
   title="Decode a restart point"
   check={checkDecoded}
   hints={[
-    'Begin at the end. The last four bytes are the number of restart points, and before them stands where each begins. All numbers are little-endian: the lowest byte comes first. The grid is hexadecimal; what you type may be either.',
-    'An entry is: bytes shared, bytes stored, bytes of value, tag, the stored bytes of the key, the value. Each of the first four is one byte here.',
-    'The characters beside the bytes are the same bytes. Keys can be read in them; the values are all tildes.',
+    'Start at the end. The last four bytes hold the number of restart points, and their offsets come just before that. All numbers are little-endian, with the lowest byte first. The grid is hexadecimal, but you can also answer in decimal.',
+    'An entry consists of the shared key length, the stored key length, the value length, a tag, the stored key bytes and the value. Each of the first four fields is one byte here.',
+    'The column beside the grid shows the same bytes as text, so you can read the keys there. The values consist of tildes.',
   ]}
   {solution}
   {children}

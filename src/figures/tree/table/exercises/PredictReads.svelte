@@ -16,22 +16,22 @@ function answer(): string {
 
 <Prediction
   id="table/reads-of-one-key"
-  question="The table is open, and you look for {key}, in the middle of it. What is read from the file?"
+  question="The table is open, and you look up {key}, which is near the middle. What does the lookup read from the file?"
   choices={[
     {
       id: 'entry',
       text: 'The bytes of that entry.',
-      why: 'Nothing in memory says where an entry is. The index knows blocks, and a block is read and checked as a whole, because its checksum is.',
+      why: 'The index locates blocks, not entries. The lookup also needs the whole block to verify its checksum.',
     },
     {
       id: 'one',
       text: 'One block.',
-      why: 'The index is in memory and names the only block that can hold the key. That block is read, and the rest of the search happens in memory.',
+      why: 'The in-memory index identifies the only block that can contain the key. The lookup reads that block and finishes the search in memory.',
     },
     {
       id: 'up-to',
-      text: 'A block in the middle, then one in the middle of the rest, and so on.',
-      why: 'That is a binary search on the disk: a read for each halving. It is done in the index instead, which is in memory.',
+      text: 'The middle block, then the middle of the remaining half, and so on.',
+      why: 'A binary search on disk would cost one read per step. The lookup searches the in-memory index instead.',
     },
   ]}
   {answer}

@@ -26,12 +26,12 @@ export type Typed = Readonly<Record<keyof Decoded, string>>;
 
 /** The label of each field. */
 export const FIELDS: Readonly<Record<keyof Decoded, string>> = {
-  at: 'begins at byte',
-  shared: 'bytes shared',
-  unshared: 'bytes stored',
-  valueBytes: 'bytes of value',
-  key: 'its key',
-  next: 'key after it',
+  at: 'entry offset',
+  shared: 'shared bytes',
+  unshared: 'stored bytes',
+  valueBytes: 'value bytes',
+  key: 'full key',
+  next: 'next key',
 };
 export const FIELD_NAMES = Object.keys(FIELDS) as (keyof Decoded)[];
 
@@ -78,18 +78,21 @@ function answerIn({ span, entries, restarts }: BlockShape): Decoded {
 const MISTAKES: readonly (readonly [field: keyof Decoded, say: string])[] = [
   [
     'at',
-    'The entry begins elsewhere. The last four bytes say how many restart points there are; their offsets stand just before, four bytes each, the lowest byte first.',
+    'The entry starts at a different offset. The last four bytes hold the number of restart points, and their offsets come just before that, four bytes each with the lowest byte first.',
   ],
-  ['shared', 'The first byte of the entry says how many bytes it shares with the key before.'],
-  ['unshared', 'The second byte of the entry says how many bytes of its key are stored.'],
-  ['valueBytes', 'The third byte of the entry says how long its value is.'],
+  [
+    'shared',
+    'The first byte of the entry is the length of the prefix shared with the previous key.',
+  ],
+  ['unshared', 'The second byte of the entry is the number of key bytes that are stored.'],
+  ['valueBytes', 'The third byte of the entry is the length of the value.'],
   [
     'key',
-    'The key is another one. After the three lengths comes the tag, of one byte here; then the key begins.',
+    'The key is incorrect. It starts after the three lengths and the tag, which is one byte here.',
   ],
   [
     'next',
-    'The entry at the restart point is right. The one after it begins behind its value, and shares the beginning of its key with it.',
+    'The entry at the restart point is correct. The next entry starts after its value and shares a prefix with its key.',
   ],
 ];
 
@@ -117,15 +120,16 @@ function isRight(typed: string, answer: string | number): boolean {
 export const checkDecoded: Check<Typed> = (typed): Verdict => {
   const { answer } = puzzle();
   const empty = FIELD_NAMES.find((field) => typed[field].trim() === '');
-  if (empty) return { verdict: 'open', say: `Fill in all six first: “${FIELDS[empty]}” is empty.` };
+  if (empty)
+    return { verdict: 'open', say: `Fill in all six fields: “${FIELDS[empty]}” is empty.` };
   const mistake = MISTAKES.find(([field]) => !isRight(typed[field], answer[field]));
   if (mistake) return { verdict: 'wrong', say: mistake[1] };
   return {
     verdict: 'right',
     say: [
-      'The engine reads it as you do: ',
+      'The engine decodes the same entries: ',
       { code: answer.key },
-      `, ${answer.valueBytes} bytes of value, and then `,
+      ` with a ${answer.valueBytes}-byte value, followed by `,
       { code: answer.next },
       '.',
     ],
