@@ -43,7 +43,7 @@ test('a message in flight is large enough to tap and does not cover the servers'
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   await page.goto(PAGE);
-  const figure = await startFigure(page, 'election'); // opens with votes asked for, and on their way
+  const figure = await startFigure(page, 'election'); // opens with vote requests in flight
   const reaches = figure.locator('.ring .reach');
   expect(await reaches.count()).toBeGreaterThanOrEqual(4);
   const least = hasTouch ? 44 : 32;

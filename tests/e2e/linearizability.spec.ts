@@ -29,7 +29,7 @@ test('an edit reverses the verdict, and a link reproduces it', {
   await expect(stamp(root)).toHaveText('not linearizable');
   await expect(root.locator('figcaption')).toContainText('c read x = 1');
 
-  const earlier = root.getByRole('button', { name: 'call of c get x earlier' });
+  const earlier = root.getByRole('button', { name: 'start of c get x earlier' });
   await press(earlier, hasTouch);
   await expect(stamp(root)).toHaveText('not linearizable');
   await press(earlier, hasTouch);
@@ -46,18 +46,18 @@ test('histories and results can be changed by keyboard', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const root = await startFigure(page, 'linearizability');
-  await root.getByRole('button', { name: 'No answer' }).press('Enter');
+  await root.getByRole('button', { name: 'No response' }).press('Enter');
   await expect(root.getByText('never')).toBeVisible();
   await toTheEnd(root);
   await expect(stamp(root)).toHaveText('linearizable');
-  await root.getByLabel('Answer of c get x at 6 ms').selectOption('2');
+  await root.getByLabel('Result of c get x at 6 ms').selectOption('2');
   await expect(stamp(root)).toHaveText('linearizable');
-  await root.getByLabel('Answer of c get x at 11 ms').selectOption('1');
+  await root.getByLabel('Result of c get x at 11 ms').selectOption('1');
   await expect(stamp(root)).toHaveText('not linearizable');
-  await root.getByRole('button', { name: 'answer of c get x later' }).last().focus();
+  await root.getByRole('button', { name: 'end of c get x later' }).last().focus();
   await page.keyboard.press('ArrowLeft');
   await page.keyboard.press('Enter');
-  await expect(root.getByRole('group', { name: 'answer of c get x' }).last()).toContainText('13');
+  await expect(root.getByRole('group', { name: 'end of c get x' }).last()).toContainText('13');
   await root.getByRole('slider').focus();
   for (let i = 0; i < 4; i++) await page.keyboard.press('ArrowLeft');
   await expect(stamp(root)).toHaveText('linearizable');
@@ -80,13 +80,13 @@ test('a lease serves a stale read where ReadIndex waits; with accurate clocks ne
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const root = await startFigure(page, 'leases');
-  const left = root.getByRole('region', { name: 'Reads from a lease' });
-  const right = root.getByRole('region', { name: 'Reads by ReadIndex' });
+  const left = root.getByRole('region', { name: 'Lease reads' });
+  const right = root.getByRole('region', { name: 'ReadIndex reads' });
   await expect(stamp(left)).toHaveText('linearizable');
   await toTheEnd(root);
   await expect(stamp(left)).toHaveText('not linearizable');
   await expect(stamp(right)).toHaveText('linearizable');
-  await page.getByRole('link', { name: 'With clocks that are right' }).click();
+  await page.getByRole('link', { name: 'With accurate clocks' }).click();
   await toTheEnd(root);
   await expect(stamp(left)).toHaveText('linearizable');
   await expect(stamp(right)).toHaveText('linearizable');
@@ -101,7 +101,7 @@ test('a lease is broken by a slow clock, and the checker says so', { tag: '@phon
   await page.goto(PAGE);
   const root = await startFigure(page, 'break-a-lease');
   const verdict = verdictOf(page, 'linearizability/break-a-lease');
-  const steps = ['Clock of B slow', 'Cut B off', 'k puts x', 'l gets x'];
+  const steps = ['B’s clock slow', 'Isolate B', 'k puts x', 'l gets x'];
   for (const name of steps) {
     await toTheEnd(root);
     await press(root.getByRole('button', { name }).first(), hasTouch);

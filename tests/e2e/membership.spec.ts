@@ -31,10 +31,10 @@ test('disjoint majorities can be selected by keyboard', async ({ page }) => {
   const e = root.getByRole('group', { name: 'Members after' }).getByRole('button', { name: 'E' });
   await e.dispatchEvent('pointerover');
   await expect(page.locator('astro-island', { has: root })).not.toHaveAttribute('ssr');
-  await expect(root).toContainText('without a server in common');
+  await expect(root).toContainText('have no server in common');
   await e.press('Enter');
-  await expect(root.locator('dd').first()).toContainText('have a server in common');
-  await expect(root.locator('dd').first()).not.toContainText('without');
+  await expect(root.locator('dd').first()).toContainText('minimal majorities overlap');
+  await expect(root.locator('dd').first()).not.toContainText('disjoint');
 });
 
 test('the search finds two leaders, and the figure shows them', { tag: '@phone' }, async ({

@@ -17,7 +17,7 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'distribution/messages/';
 
-/** A line of the diagram, by what it says of itself. */
+/** Locates a heartbeat in the diagram by its accessible name. */
 const heartbeat = (root: Locator, number: number, from: string, to: string) =>
   root.locator(`[aria-label^="heartbeat, number ${number}, from ${from} to ${to}"]`);
 
@@ -44,11 +44,11 @@ test('the initial caption describes the scene, and each step describes its event
   await page.goto(PAGE);
   const root = await startFigure(page, 'messages');
   const caption = root.locator('figcaption');
-  await expect(caption).toContainText('C has fallen silent');
+  await expect(caption).toContainText('C has stopped sending heartbeats');
   await root.getByRole('button', { name: 'Step back' }).click();
-  await expect(caption).not.toContainText('C has fallen silent');
+  await expect(caption).not.toContainText('C has stopped sending heartbeats');
   await root.getByRole('button', { name: 'Step forward' }).click();
-  await expect(caption).toContainText('C has fallen silent');
+  await expect(caption).toContainText('C has stopped sending heartbeats');
 });
 
 test('by keyboard alone a heartbeat is picked and dropped', async ({ page }) => {
@@ -72,7 +72,7 @@ test('a sweep matches the numbers from the build, and a point opens its run', {
   const plot = await startSweep(page, 'detection-time');
   await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
   await expect(plot).toHaveAttribute('data-phase', 'done');
-  await expect(plot.getByRole('status')).toContainText('every number as when this page was built');
+  await expect(plot.getByRole('status')).toContainText('all results match the published values');
   const third = plot.locator('a[data-place="2"]');
   await press(third, hasTouch);
   await expect(plot.locator('.where')).toContainText('160 ms');
@@ -89,7 +89,7 @@ test('the prediction is answered by the run itself', { tag: '@phone' }, async ({
 }) => {
   await page.goto(PAGE);
   const prediction = await startPrediction(page, 'messages/resume');
-  const verdict = await predict(prediction, 'A and B, both of them', hasTouch);
+  const verdict = await predict(prediction, 'Both A and B', hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
 });
 
@@ -134,7 +134,7 @@ test('where lines cross, the line under the pointer is selected', async ({ page 
       return { x, y, id: line.dataset['message'] };
     }),
   );
-  // The names of the lanes lie over the first 40 pixels.
+  // The lane labels cover the first 40 pixels.
   const seen = lines.filter(
     ({ x }) => diagram && x > diagram.x + 40 && x < diagram.x + diagram.width,
   );
@@ -144,5 +144,5 @@ test('where lines cross, the line under the pointer is selected', async ({ page 
     const now = root.locator('.message[aria-pressed="true"] path.reach');
     if ((await now.count()) > 0 && (await now.getAttribute('data-message')) === id) picked++;
   }
-  expect(picked / seen.length).toBeGreaterThan(0.75); // some lie on each other all the way
+  expect(picked / seen.length).toBeGreaterThan(0.75); // some lines overlap completely
 });

@@ -96,7 +96,7 @@ test('after a violation the figure explains why its buttons are disabled', async
   const trouble = watchForTrouble(page);
   await page.goto('distribution/real-log/');
   const figure = await startFigure(page, 'real-log');
-  for (const name of ['The disk of B lies', 'Run 400 ms', 'Crash B', 'Restart B']) {
+  for (const name of ['B’s disk lies', 'Run 400 ms', 'Crash B', 'Restart B']) {
     await figure.getByRole('button', { name }).click();
     await toTheEnd(figure);
   }
@@ -148,8 +148,8 @@ test('after the reader interacts with the page, a figure is ready before it is u
 test('the text being read does not shift while nearby figures start', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
-  await page.goto('distribution/election/#what-has-to-be-on-disk');
-  const heading = page.locator('#what-has-to-be-on-disk');
+  await page.goto('distribution/election/#persisting-the-vote');
+  const heading = page.locator('#persisting-the-vote');
   const top = async () => (await heading.boundingBox())?.y ?? 0;
   const before = await top();
   expect(before).toBeLessThan(200);

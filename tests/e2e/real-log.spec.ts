@@ -29,7 +29,7 @@ test('the bytes of each server are one press away, and a link reproduces the run
     'true',
   );
   await toTheEnd(root);
-  await press(root.getByRole('button', { name: 'The disk of B lies' }), hasTouch);
+  await press(root.getByRole('button', { name: 'B’s disk lies' }), hasTouch);
   await toTheEnd(root);
   await press(root.getByRole('button', { name: 'Put x' }), hasTouch);
   await toTheEnd(root);
@@ -69,16 +69,16 @@ test('the prediction is answered by the run itself', { tag: '@phone' }, async ({
 test('by keyboard alone two servers are made to lead one term', async ({ page }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'two-leaders');
-  const cutOff = async (server: string) => {
+  const isolate = async (server: string) => {
     await root.getByRole('button', { name: new RegExp(`^Server ${server}`) }).press('Enter');
-    await root.getByRole('button', { name: 'Cut off' }).press('Enter');
+    await root.getByRole('button', { name: 'Isolate', exact: true }).press('Enter');
     await toTheEnd(root);
   };
   await toTheEnd(root);
-  await cutOff('C');
+  await isolate('C');
   await root.getByRole('button', { name: 'Crash B' }).press('Enter');
   await toTheEnd(root);
-  await cutOff('A');
+  await isolate('A');
   await root.getByRole('button', { name: 'Restart B' }).press('Enter');
   await toTheEnd(root);
   await root.getByRole('button', { name: 'Run 400 ms' }).press('Enter');

@@ -10,7 +10,7 @@ const PAGE = 'distribution/replication/';
 const verdictOf = (figure: Locator, id: string) =>
   figure.page().locator(`[data-exercise="${id}"] .verdict`);
 
-/** Presses an action of the figure, and sees what comes of it to its end. */
+/** Presses one of the figure's buttons and plays the run to the end. */
 async function act(figure: Locator, name: string | RegExp, hasTouch: boolean): Promise<void> {
   await press(figure.getByRole('button', { name }).first(), hasTouch);
   await toTheEnd(figure);
@@ -62,8 +62,8 @@ test('an entry is lost by a cut, a write and a heal', { tag: '@phone' }, async (
   const figure = await startFigure(page, 'lose-one');
   await toTheEnd(figure);
   const verdict = verdictOf(figure, 'replication/lose-one');
-  // Each is seen to its end: nobody has to be quick.
-  for (const name of ['Cut C off', /^Put x = /]) {
+  // Each action plays to the end, so the exercise doesn't depend on the reader's speed.
+  for (const name of ['Isolate C', /^Put x = /]) {
     await act(figure, name, hasTouch);
     await expect(verdict).toHaveAttribute('data-verdict', 'open');
   }

@@ -39,7 +39,7 @@ test('the prediction is answered by the run itself', { tag: '@phone' }, async ({
 }) => {
   await page.goto(PAGE);
   const prediction = await startPrediction(page, 'snapshots/lost-chunk');
-  const verdict = await predict(prediction, 'The second chunk, after a while', hasTouch);
+  const verdict = await predict(prediction, 'The second chunk, after a delay', hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
 });
 

@@ -101,7 +101,9 @@ describe('a cluster in a figure', () => {
       state = telling.project(state, entry);
       return captionText(telling.caption(entry, state));
     });
-    expect(words.some((sentence) => sentence.includes('lost, because the leader'))).toBe(true);
+    expect(words.some((sentence) => sentence.includes('a conflict with the leader’s log'))).toBe(
+      true,
+    );
   });
 });
 

@@ -48,14 +48,14 @@ describe('the figures of the page on the real log', () => {
 
   test('the files of a server can be inspected after its lying disk lost them', () => {
     const player = new Player(realLog);
-    for (const button of ['The disk of B lies', 'Run 400 ms', 'Crash B', 'Restart B']) {
+    for (const button of ['B’s disk lies', 'Run 400 ms', 'Crash B', 'Restart B']) {
       const offer = player.offers.find(({ action }) => realLog.label(action) === button);
       player.act(offer?.action as ClusterAction);
       player.seek(player.length);
     }
     const { state } = player;
     expect(state.violation).toBeDefined();
-    expect(player.ended).toContain('broken');
+    expect(player.ended).toContain('an invariant was violated');
     const files = filesOn(state, B);
     expect(files.some(({ size, segments }) => size === 0 && segments.length > 0)).toBe(true);
     for (const file of files) expect(bytesOf(file)).toHaveLength(file.size);
@@ -146,7 +146,7 @@ test('a violation names servers by letter', () => {
   expect(withLetters('server 1 and 3 became leader of term 1')).toBe(
     'servers A and C became leader of term 1',
   );
-  expect(withLetters('came back with term 0 and a vote for 0')).toBe(
-    'came back with term 0 and a vote for no server',
+  expect(withLetters('restarted with term 0 and a vote for 0')).toBe(
+    'restarted with term 0 and a vote for no server',
   );
 });

@@ -36,7 +36,7 @@ describe('the same seed twice', () => {
       twins.caption(entries[state.partedAt!]!, { ...state, count: PARTED! }),
     );
     expect(said).toMatch(
-      /is the first that differs\. First run: C will wait .* Second run: C will wait/,
+      /is the first that differs\. First run: C sets its election timeout .* Second run: C sets its election timeout/,
     );
     expect(actions.map(twins.parse)).toEqual(actions);
   });

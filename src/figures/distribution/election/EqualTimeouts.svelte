@@ -4,4 +4,4 @@ import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
 import { equalTimeouts } from './scenario.ts';
 </script>
 
-<ClusterFigure scenario={equalTimeouts} question="All five wait equally long. Which one wins?" />
+<ClusterFigure scenario={equalTimeouts} question="Which server wins if all five have the same timeout?" />

@@ -13,5 +13,5 @@ import PairFigure from '../../shared/cluster/PairFigure.svelte';
 <PairFigure
   scenario={preVote}
   names={PRE_VOTE_NAMES}
-  question="A server comes back. Does the leader have to go?"
+  question="Does a rejoining server disrupt the leader?"
 />

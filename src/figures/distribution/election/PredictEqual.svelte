@@ -16,22 +16,22 @@ const see = () => showRun(equalTimeouts.id, scriptOf(equalTimeouts));
 
 <Prediction
   id="election/equal-timeouts"
-  question="Five servers have the same election timeout, and only the time that a message takes varies. What happens in the first 700 milliseconds?"
+  question="Five servers have the same election timeout, and only the network latency varies. What happens in the first 700 milliseconds?"
   choices={[
     {
       id: 'first',
-      text: 'The server whose request is the fastest wins the first term.',
-      why: 'A fast request doesn’t help: when it arrives, the others have already voted for themselves.',
+      text: 'The server whose vote requests arrive first wins the first term.',
+      why: 'By the time even the fastest request arrives, the other servers have already voted for themselves.',
     },
     {
       id: 'later',
-      text: 'The first vote is split, the second one has a winner.',
-      why: 'A split vote ends with the next timeout, but that is the same for all of them again.',
+      text: 'The first election is a split vote, and the second has a winner.',
+      why: 'The next timeout starts a new election, but it again expires on all five servers at once.',
     },
     {
       id: 'nobody',
-      text: 'Every vote is split, and there is no leader.',
-      why: 'All of them ask at nearly the same moment, when each has already voted for itself. So each has one vote. The next timeout is the same for all, too, so it happens again.',
+      text: 'Every vote is split, and no leader is elected.',
+      why: 'All five servers become candidates at almost the same time, so each gets only its own vote. Their next timeouts are also equal, so the split vote repeats.',
     },
   ]}
   {answer}

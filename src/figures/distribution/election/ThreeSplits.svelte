@@ -16,13 +16,13 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   scenario={threeSplits}
   check={splitsThrice}
   hints={[
-    'A vote is split when a second server asks before the first one’s request has arrived everywhere. What makes that likely?',
-    'Two times are compared: how long a request takes, and how far apart the timeouts are drawn. You can’t change the second one here.',
-    'Timeouts are drawn from 150 to 300 ms. Let messages take as long, and then let time go by.',
+    'A vote can split when a second server becomes a candidate before the first candidate’s requests arrive. What makes that likely?',
+    'Compare the network latency with the spread of the election timeouts. You can change only the latency here.',
+    'Timeouts range from 150 to 300 ms. Make messages take just as long, and then run the cluster.',
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'When messages take 150 to 300 ms, heartbeats, requests and votes are all late. Before the votes can be counted, another server’s timeout has run out.',
+    say: 'When messages take 150 to 300 ms, heartbeats, vote requests and responses all arrive late. Another server times out before a candidate can collect a majority.',
   }}
   {children}
 >
@@ -31,7 +31,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
       scenario={threeSplits}
       {player}
       id="three-splits"
-      question="Can you keep five healthy servers from agreeing?"
+      question="Can you keep five healthy servers from electing a leader?"
     />
   {/snippet}
 </HistoryExercise>

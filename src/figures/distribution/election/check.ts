@@ -20,15 +20,16 @@ export function splitsThrice({
   if (run >= SPLITS_WANTED && isBroken)
     return {
       verdict: 'open',
-      say: 'Three split votes in a row, but at the end a server is down or a link is cut. It can be done without that.',
+      say: 'You caused three split votes in a row, but at the end a server is down or a link is cut. Finish with a healthy cluster.',
     };
   if (run >= SPLITS_WANTED)
     return {
       verdict: 'right',
-      say: `${run} terms in a row without a leader, with all servers up and all links intact.`,
+      say: `${run} consecutive terms ended without a leader, and all servers and links are up.`,
     };
-  const most = run === 0 ? 'No term ended in a split vote' : `At most ${run} in a row so far`;
-  return { verdict: 'open', say: `${most}. It has to be three.` };
+  const most =
+    run === 0 ? 'No term has ended in a split vote' : `Consecutive split votes so far: ${run}`;
+  return { verdict: 'open', say: `${most}. You need three in a row.` };
 }
 
 /** Returns the longest sequence of consecutive terms that ended in a split vote. */

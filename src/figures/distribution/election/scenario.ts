@@ -27,15 +27,15 @@ export const election = clusterScenario({
     { do: 'crash', node: FIRST_LEADER, forTicks: ms(600) },
     { do: 'restart', node: FIRST_LEADER, forTicks: ms(200) },
   ],
-  opening: ['Five servers have just been switched on, and none of them leads.'],
+  opening: ['Five servers have just started, and there is no leader yet.'],
   offers: ['run', 'isolate leader', 'split vote', 'heal'],
   /** Opens when the candidate has sent all four vote requests and none has arrived. */
   poster: (entries) =>
     (entries.filter(({ event }) => event.type === 'net.send')[3]?.index ?? 0) + 1,
   posed: () => [
-    `${letterOf(FIRST_LEADER)} has heard from no leader. It becomes a `,
+    `${letterOf(FIRST_LEADER)} times out without hearing from a leader. It becomes a `,
     { concept: 'candidate' },
-    ', votes for itself, and asks the four others.',
+    ', votes for itself, and requests votes from the other four.',
   ],
 });
 
@@ -46,9 +46,9 @@ export const equalTimeouts = clusterScenario({
   clients: 0,
   raft: { electionTicksMin: ms(150), electionTicksMax: ms(151), preVote: false },
   script: [{ do: 'run', ticks: ms(700) }],
-  opening: ['All five wait for 150 to 151 milliseconds. Which one will lead?'],
+  opening: ['All five servers time out after 150 to 151 milliseconds. Which one becomes leader?'],
   posed: ({ terms }) => [
-    `${terms.length} terms, and no leader: all five ask at the same moment, and each has voted for itself.`,
+    `After ${terms.length} terms there is still no leader, because all five servers time out together and vote for themselves.`,
   ],
   offers: [
     'run',
@@ -75,11 +75,11 @@ export const preVote = pairScenario({
     { name: PRE_VOTE_NAMES[1], clients: 0, raft: { preVote: true } },
   ],
   script: ABSENCE,
-  opening: ['One server is cut off for a second and a half. What happens when it is back?'],
+  opening: ['One server is partitioned for 1.5 seconds. What happens when it rejoins?'],
   posed: ({ sides }) => {
     const [without, withIt] = sides.map((side) => letterOf(leadersOf(side)[0]?.id ?? 0));
     return [
-      `${letterOf(RETURNS)} was cut off, and is back. Without pre-vote, ${without} leads now. With pre-vote, it is still ${withIt}.`,
+      `${letterOf(RETURNS)} has rejoined. Without pre-vote, it forced an election, which ${without} won. With pre-vote, ${withIt} is still the leader.`,
     ];
   },
   offers: [
@@ -110,7 +110,7 @@ export const threeSplits = clusterScenario({
   clients: 0,
   raft: { preVote: false },
   script: [{ do: 'run', ticks: ms(500) }],
-  opening: ['One of them leads. Make three terms in a row end without a leader.'],
+  opening: ['The cluster has a leader. Make three consecutive terms end without one.'],
   posed: () => threeSplits.opening,
   offers: [
     'run',

@@ -7,7 +7,7 @@ import { bench } from './scenario.ts';
 
 <Figure
   scenario={bench}
-  question="Can a single copy have answered like this?"
+  question="Could a single copy have returned these results?"
   stageLabel="History"
   stageHeight="34rem"
   source={false}

@@ -29,6 +29,7 @@ const bars = $derived({
 });
 const answers = $derived(answersOf(now.calls));
 const ENDS: readonly End[] = ['call', 'answer'];
+const END_LABELS: Readonly<Record<End, string>> = { call: 'start', answer: 'end' };
 
 function act(action: BenchAction): void {
   player.act(action);
@@ -88,7 +89,7 @@ const nameOf = ({ client, kind, value }: EditableCall) =>
             <select
               class="control control-mono"
               value={call.value ?? ''}
-              aria-label="Answer of {nameOf(call)} at {call.fromMs} ms"
+              aria-label="Result of {nameOf(call)} at {call.fromMs} ms"
               onchange={({ currentTarget }) =>
                 act({ do: 'answer', call: index, value: currentTarget.value || null })}
             >
@@ -99,14 +100,14 @@ const nameOf = ({ client, kind, value }: EditableCall) =>
       </p>
       {#each ENDS as end (end)}
         {@const ms = endMs(call, end)}
-        <div class="end" role="group" aria-label="{end} of {nameOf(call)}">
-          <span>{end}</span>
+        <div class="end" role="group" aria-label="{END_LABELS[end]} of {nameOf(call)}">
+          <span>{END_LABELS[end]}</span>
           {#if ms === null}
             <span class="never">never</span>
           {:else}
-            {@render step(index, end, -1, `${end} of ${nameOf(call)} earlier`)}
+            {@render step(index, end, -1, `${END_LABELS[end]} of ${nameOf(call)} earlier`)}
             <output>{ms}</output>
-            {@render step(index, end, 1, `${end} of ${nameOf(call)} later`)}
+            {@render step(index, end, 1, `${END_LABELS[end]} of ${nameOf(call)} later`)}
           {/if}
         </div>
       {/each}

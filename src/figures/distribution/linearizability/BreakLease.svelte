@@ -21,13 +21,13 @@ const TO_TICKS = 2_200_000;
   scenario={breakLease}
   check={breaksLease}
   hints={[
-    'A stale answer has to come from a server that doesn’t know that there is a newer value: a leader that was replaced without noticing.',
-    'Cut the leader off, and let the others write. It would still notice in time that its lease has run out, by its own clock.',
-    'So its clock has to be slow before it is cut off; afterwards it is too late. Then cut it off at once, or the others replace it because its heartbeats are late. Then press Put, and let l get.',
+    'A stale read must come from a server that doesn’t know about the newer value, such as a leader that was deposed without noticing.',
+    'Isolate the leader, and write to the other servers. That isn’t enough by itself, because the old leader’s clock tells it when its lease expires.',
+    'Slow the leader’s clock first. Then isolate it immediately, before its late heartbeats trigger an election. Finally, have k put a value and l read it.',
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'The leader’s clock is slowed down, and then the leader is cut off. The others elect a new one and write. When l asks the old leader, its clock says that the lease has just begun.',
+    say: 'Slow the leader’s clock, and then isolate it. The other servers elect a new leader and commit a write. When l reads from the old leader, the slow clock shows that its lease is still valid.',
   }}
   {children}
 >
@@ -36,7 +36,7 @@ const TO_TICKS = 2_200_000;
       scenario={breakLease}
       {player}
       id="break-a-lease"
-      question="Can you get an answer that is out of date?"
+      question="Can you cause a stale read?"
       forTicks={450_000}
     >
       {#snippet beside(player)}

@@ -30,8 +30,8 @@ function saidBy(player: PlayerOf<PairScenario>, side: Side): Recorded<WorldEvent
 <div style:--ring="18rem">
   <PairFigure
     scenario={leases}
-    names={['Reads from a lease', 'Reads by ReadIndex']}
-    question="C was replaced, and doesn’t know it. What does it answer?"
+    names={['Lease reads', 'ReadIndex reads']}
+    question="C doesn’t know that it was deposed. What does it return?"
     stageHeight="37rem"
   >
     {#snippet below(player, side, { clients })}

@@ -13,22 +13,22 @@ const answer = () =>
 
 <Prediction
   id="linearizability/new-then-old"
-  question="While a’s put of 2 is under way, b reads 2. After that, and before the put is answered, c reads 1. Is that correct?"
+  question="While a’s put of 2 is in flight, b reads 2. After that, but before the put returns, c reads 1. Is that allowed?"
   choices={[
     {
       id: 'yes',
-      text: 'Yes: the put isn’t done yet, so a read may see either value.',
-      why: 'Either one is fine for a single read. But b’s answer says that the put has taken effect, and c asked after b was answered.',
+      text: 'Yes: the put hasn’t finished, so a read may return either value.',
+      why: 'A single read could return either value. But b’s result shows that the put has taken effect, and c’s read started after b’s finished.',
     },
     {
       id: 'no',
-      text: 'No: once a client has read 2, no client may read 1 any more.',
-      why: 'Each read alone would be fine. But b’s answer says that the put has taken effect, and c asked after b was answered.',
+      text: 'No: once a client has read 2, no later read may return 1.',
+      why: 'Each read is valid on its own. But b’s result shows that the put has taken effect, and c’s read started after b’s finished.',
     },
     {
       id: 'clients',
-      text: 'It depends on whether b and c talk to each other.',
-      why: 'The store can’t know whether they do. b might have called c on the phone.',
+      text: 'It depends on whether b and c communicate.',
+      why: 'The store can’t know whether its clients communicate through another channel, so it must assume that they do.',
     },
   ]}
   {answer}

@@ -17,10 +17,13 @@ export function breaksLease({ entries, state }: Made): Verdict {
   if (verdict.verdict === 'not linearizable')
     return { verdict: 'right', say: verdictCaption(verdict, operations) };
   if (verdict.verdict === 'unknown')
-    return { verdict: 'open', say: 'There are too many calls to check. Start over with fewer.' };
+    return {
+      verdict: 'open',
+      say: 'There are too many operations to check. Start over with fewer.',
+    };
   return {
     verdict: 'wrong',
-    say: `All ${operations.length} calls fit into one order. ${why(state)}`,
+    say: `All ${operations.length} operations fit into one order. ${why(state)}`,
   };
 }
 
@@ -30,11 +33,11 @@ function why({ nodes, operations }: ClusterState): string {
   const written = operations.filter(
     ({ call, outcome }) => call === 'put' && outcome === 'ok',
   ).length;
-  if (written < 2) return 'Nothing new has been written since, so no answer can be out of date.';
+  if (written < 2) return 'No new value has been written, so no read can be stale.';
   const [first, second] = leaders;
   if (first && second)
-    return `${letterOf(first.id)} and ${letterOf(second.id)} both believe that they lead at the end. Now a client has to ask the wrong one.`;
-  return 'The server that was asked knew that it no longer led, or that its lease had run out.';
+    return `${letterOf(first.id)} and ${letterOf(second.id)} both consider themselves leader. Now a client must read from the deposed one.`;
+  return 'The server that received the read knew that it was no longer leader, or that its lease had expired.';
 }
 
 /** The leader in the exercise's cluster. */

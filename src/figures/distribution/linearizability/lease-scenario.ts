@@ -49,9 +49,9 @@ const pair = pairScenario({
   id: 'leases',
   seed: SEED,
   script: [...BEGUN, SKEW, ...DEPOSED],
-  opening: ['Two clusters of three servers, which only differ in how they answer reads.'],
+  opening: ['These two clusters differ only in how they serve reads.'],
   posed: () => [
-    'x is 2 by now. Client l asks C, which was cut off and still takes itself for the leader.',
+    'x is now 2. Client l sends a read to C, which is partitioned but still considers itself leader.',
   ],
   sides: [
     { name: 'leases', ...setup, raft: { leaseReads: true } },
@@ -87,9 +87,9 @@ const alone = clusterScenario({
   ...setup,
   raft: { leaseReads: true },
   script: BEGUN,
-  opening: ['Three servers that answer reads from a lease are about to start.'],
+  opening: ['Three servers that use lease reads are about to start.'],
   posed: ({ nodes }) => [
-    `${letterOf(nodes.find(({ role }) => role === 'leader')?.id ?? 0)} leads, and answers reads from its lease. So far every answer is right.`,
+    `${letterOf(nodes.find(({ role }) => role === 'leader')?.id ?? 0)} is the leader and serves reads under its lease. So far, no read has been stale.`,
   ],
   offers: [
     'put',

@@ -99,7 +99,7 @@ export const bench: BenchScenario = {
   apply: (world, action) => world.apply(action),
   initial: EMPTY,
   project,
-  opening: ['The calls of three clients, and the answers that they got.'],
+  opening: ['This history shows the operations of three clients and their results.'],
   caption,
   label,
   offers: () => NAMES.map((name) => ({ action: { do: 'pick', name } })),
@@ -118,17 +118,17 @@ function caption({ event }: Recorded<BenchEvent>, state: BenchState): Caption {
   switch (event.type) {
     case 'history.pick':
       return [
-        'Each bar is a call, from the request to the answer. Is there an order that explains all answers?',
+        'Each bar is an operation, from call to response. Is there an order that explains every result?',
       ];
     case 'history.move': {
       const call = event.calls[event.call] as EditableCall;
       const ms = event.end === 'call' ? call.fromMs : call.toMs;
-      const what = event.end === 'call' ? 'is called' : 'is answered';
+      const what = event.end === 'call' ? 'starts' : 'ends';
       return [{ code: callText(call) }, ` now ${what} at ${ms} ms.`];
     }
     case 'history.answer':
       return [
-        'The answer is now different: ',
+        'The read now has a different result: ',
         { code: callText(event.calls[event.call] as EditableCall) },
         '.',
       ];
@@ -138,9 +138,9 @@ function caption({ event }: Recorded<BenchEvent>, state: BenchState): Caption {
 }
 
 function label(action: BenchAction): string {
-  if (action.do === 'pick') return action.name;
-  if (action.do === 'answer') return `Call ${action.call + 1} is told ${action.value ?? 'nothing'}`;
-  return `${action.end === 'call' ? 'Call' : 'Answer'} ${action.call + 1} ${action.byMs < 0 ? 'earlier' : 'later'}`;
+  if (action.do === 'pick') return action.name === 'No answer' ? 'No response' : action.name;
+  if (action.do === 'answer') return `Call ${action.call + 1} returns ${action.value ?? 'nothing'}`;
+  return `Call ${action.call + 1} ${action.end === 'call' ? 'starts' : 'ends'} ${action.byMs < 0 ? 'earlier' : 'later'}`;
 }
 
 function parse(given: unknown): BenchAction | undefined {

@@ -11,13 +11,13 @@ export function verdictCaption(verdict: Verdict, operations: readonly Operation[
       `: ${inMs(verdict.contradiction.reason)}`,
     ];
   if (verdict.verdict === 'unknown')
-    return ['The checker has given up, because there are too many orders to try.'];
+    return ['The checker gave up because there are too many orders to try.'];
   const points = verdict.witnesses.flatMap((witness) => witness.points);
   const clients = points.map(({ id }) => operations.find((one) => one.id === id)?.client);
-  if (clients.length === 0) return ['No client has asked yet.'];
+  if (clients.length === 0) return ['No client has sent a request yet.'];
   return [
     { concept: 'committed', text: 'Linearizable' },
-    `: the calls could have come one after the other, ${clients.join(', ')}, at the marked moments.`,
+    `: the operations could have taken effect at the marked points, in the order ${clients.join(', ')}.`,
   ];
 }
 

@@ -27,7 +27,7 @@ const sideOf = (id: number) =>
 
 <section class="figure not-content" data-arithmetic aria-labelledby="{uid}-question">
   <header class="figure-head">
-    <p class="figure-question" id="{uid}-question">Which majorities have no server in common?</p>
+    <p class="figure-question" id="{uid}-question">Can an old and a new majority be disjoint?</p>
   </header>
   <div class="figure-stage">
     {#snippet row(name: string, list: number[], choose: (next: number[]) => void)}
@@ -47,28 +47,28 @@ const sideOf = (id: number) =>
     {@render row('after', after, (next) => (after = next))}
     <dl aria-live="polite">
       {#if isEmpty}
-        <div><dt>Members</dt><dd>Choose at least one before, and one after.</dd></div>
+        <div><dt>Members</dt><dd>Select at least one server in each row.</dd></div>
       {:else}
         <div data-verdict={atOnce.example ? 'wrong' : 'right'}>
-          <dt>At once</dt>
+          <dt>Direct</dt>
           <dd>
             {#if atOnce.example}
-              <b>{letters(atOnce.example.a)}</b> are a majority of the old members, and
-              <b>{letters(atOnce.example.b)}</b> of the new ones, without a server in common. This is the case for
-              {atOnce.disjoint} of {atOnce.pairs} pairs of smallest majorities.
+              The old majority <b>{letters(atOnce.example.a)}</b> and the new majority
+              <b>{letters(atOnce.example.b)}</b> have no server in common. In total,
+              {atOnce.disjoint} of the {atOnce.pairs} pairs of minimal majorities are disjoint.
             {:else}
-              All {atOnce.pairs} pairs of smallest majorities have a server in common.
+              All {atOnce.pairs} pairs of minimal majorities overlap.
             {/if}
           </dd>
         </div>
         <div data-verdict={into.example || out.example ? 'wrong' : 'right'}>
-          <dt>Jointly</dt>
+          <dt>Joint</dt>
           <dd>
             {#if into.example || out.example}
-              Some pairs have no server in common.
+              Some pairs are disjoint.
             {:else}
-              Old and joint: all {into.pairs} pairs have a server in common. Joint and new: all
-              {out.pairs}, too.
+              All {into.pairs} pairs of old and joint quorums overlap, as do all
+              {out.pairs} pairs of joint and new quorums.
             {/if}
           </dd>
         </div>

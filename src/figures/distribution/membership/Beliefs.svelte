@@ -33,20 +33,20 @@ function signOf({ configuration }: Row, id: number): 'both' | 'old' | 'new' | 'l
 
 const SPOKEN = {
   both: 'a voter',
-  old: 'a voter of the old members',
-  new: 'a voter of the new members',
-  learner: 'learns',
-  none: 'no member',
+  old: 'a voter in the old configuration',
+  new: 'a voter in the new configuration',
+  learner: 'a learner',
+  none: 'not a member',
 } as const;
 </script>
 
 <table class="beliefs">
-  <caption>Which voters each server knows</caption>
+  <caption>Each server’s configuration</caption>
   <thead>
     <tr>
       <th scope="col"><span class="sr-only">Server</span></th>
       {#each rows as { id } (id)}<th scope="col">{letterOf(id)}</th>{/each}
-      <th scope="col" class="needed">needs</th>
+      <th scope="col" class="needed">quorum</th>
     </tr>
   </thead>
   <tbody>

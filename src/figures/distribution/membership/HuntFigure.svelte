@@ -57,14 +57,14 @@ function choose(name: StepName): void {
 
 const status = $derived.by(() => {
   if (phase === 'failed') return 'The worker could not be started.';
-  if (!report) return phase === 'running' ? 'The search has begun.' : 'Not searched yet.';
+  if (!report) return phase === 'running' ? 'Searching…' : 'The search has not been run yet.';
   const { states, tried, depth } = report.progress;
   const messages = Math.min(depth + 1, DEPTH_MAX);
-  const far = `${tried} arrivals tried, ${states} different states, up to ${messages} messages in a row.`;
-  if (phase === 'cancelled') return `Cancelled. ${far}`;
+  const far = `Tried ${tried} deliveries and reached ${states} distinct states, up to ${messages} messages deep.`;
+  if (phase === 'cancelled') return `Canceled. ${far}`;
   if (report.verdict === 'found') return `Found two leaders in one term. ${far}`;
   if (report.verdict === 'all tried')
-    return `No two leaders, whatever the order of the first ${DEPTH_MAX} messages. ${far}`;
+    return `No order of the first ${DEPTH_MAX} messages elects two leaders. ${far}`;
   return far;
 });
 
@@ -82,11 +82,11 @@ function show(): void {
   aria-labelledby="{uid}-question"
 >
   <header class="figure-head">
-    <p class="figure-question" id="{uid}-question">Is there an order of messages that makes two leaders?</p>
+    <p class="figure-question" id="{uid}-question">Does any message order elect two leaders?</p>
   </header>
   <div class="figure-stage">
     <label>
-      <span>The change</span>
+      <span>Change</span>
       <select class="control" value={step} onchange={({ currentTarget }) => choose(currentTarget.value as StepName)}>
         {#each names as name (name)}<option value={name}>{STEPS[name].name}</option>{/each}
       </select>

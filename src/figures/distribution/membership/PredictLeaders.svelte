@@ -15,22 +15,22 @@ const see = () => showRun(naive.id, { ...scriptOf(naive), actions: SOLUTION });
 
 <Prediction
   id="membership/how-many-leaders"
-  question="A, B and C still believe that the cluster has three servers, while D and E believe that it has five. Each server has one vote in a term. How many leaders can one term have?"
+  question="A, B and C still use the three-server configuration, while D and E use the five-server one. Each server votes once per term. How many leaders can one term have?"
   choices={[
     {
       id: '1',
       text: 'One, because each server has only one vote.',
-      why: 'One vote for each server is half of the argument. The other half is that any two majorities have a server in common, and these two may not.',
+      why: 'Election safety also requires any two majorities to overlap, and majorities of these two configurations may not.',
     },
     {
       id: '2',
       text: 'Two.',
-      why: 'A and B are a majority of three. C, D and E are a majority of five. No server is in both, so none has to vote twice.',
+      why: 'A and B are a majority of three, and C, D and E are a majority of five. The two groups are disjoint, so no server has to vote twice.',
     },
     {
       id: '3',
       text: 'Three.',
-      why: 'Two votes and three votes are all there are. None is left for a third leader.',
+      why: 'Two leaders use up all five votes, so none is left for a third.',
     },
   ]}
   {answer}

@@ -18,13 +18,13 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   scenario={byHand}
   check={twoLeaders}
   hints={[
-    'One of A, B and C needs two votes, and D or E needs three. Every server has one vote in a term, so the five votes are just enough.',
-    'Both candidates have to ask in the same term: let both timeouts run out before any message arrives.',
-    'C has the old configuration, and votes for D nevertheless: a voter doesn’t check whether the candidate is a member.',
+    'A, B or C needs two votes to win, and D or E needs three. Each server votes once per term, so five votes are just enough.',
+    'Both candidates must run in the same term, so let both time out before any message is delivered.',
+    'C will vote for D even though it has the old configuration, because a voter doesn’t check whether the candidate is a member.',
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'The timeouts of A and D run out. The request of A reaches B, those of D reach C and E, and then the answers arrive. A has two votes of three, and D three of five.',
+    say: 'A and D time out. A’s request reaches B, D’s requests reach C and E, and then the responses arrive. A has two votes out of three, and D has three out of five.',
   }}
   {children}
 >
@@ -35,7 +35,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
       id={byHand.id}
       lenses={['ring', 'logs']}
       forTicks={MOVE_TICKS}
-      question="Who votes for whom?"
+      question="Can two candidates win the same term?"
     >
       {#snippet beside(own)}
         <Beliefs state={own.state} />

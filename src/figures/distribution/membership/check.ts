@@ -16,21 +16,21 @@ export function twoLeaders({
   if (state.violation?.invariant === 'election safety')
     return {
       verdict: 'right',
-      say: `${leaders.map(({ id }) => letterOf(id)).join(' and ')} both lead term ${leaders[0]?.term}. Each has the majority that it needs by its own configuration.`,
+      say: `${leaders.map(({ id }) => letterOf(id)).join(' and ')} are both leaders in term ${leaders[0]?.term}. Each has a majority of its own configuration.`,
     };
   const [leader] = leaders;
   if (leader)
     return {
       verdict: 'open',
-      say: `${letterOf(leader.id)} leads term ${leader.term}. Which other server can still get votes in this term?`,
+      say: `${letterOf(leader.id)} is the leader in term ${leader.term}. Which other server can still get votes in this term?`,
     };
   const asks = state.nodes.filter(({ role }) => role === 'candidate');
   return {
     verdict: 'open',
     say:
       asks.length > 0
-        ? 'A server asks for votes. Let its messages arrive.'
-        : 'No server has asked for votes yet.',
+        ? 'A candidate has requested votes. Deliver its messages.'
+        : 'No server has requested votes yet.',
   };
 }
 

@@ -23,8 +23,8 @@ export interface Step {
 }
 
 export const STEPS = {
-  'at once': { name: 'Three to five, at once', servers: 5, old: OLD, next: NEW },
-  joint: { name: 'Three to five, jointly', servers: 5, old: OLD, next: JOINT },
+  'at once': { name: 'Three to five, direct', servers: 5, old: OLD, next: NEW },
+  joint: { name: 'Three to five, joint', servers: 5, old: OLD, next: JOINT },
   'one more': { name: 'Three to four', servers: 4, old: OLD, next: ONE_MORE },
 } as const satisfies Readonly<Record<string, Step>>;
 

@@ -55,7 +55,7 @@ const LIVE = clusterScenario({
   stages: { 'A leader': untilLed, [REMOVE]: dropLeader },
   watch: raftInvariants(),
   script: [{ do: 'stage', stage: 'A leader' }, configure({ voters: [1, 2, 3, 4, 5] })],
-  opening: ['A, B and C are a cluster. D and E are switched on, but don’t belong to it yet.'],
+  opening: ['A, B and C form a cluster. D and E are running, but are not members yet.'],
   caption: ({ event, node }, state) => captionOf(event, node, state),
   poster: (entries) =>
     entries.findIndex(
@@ -77,9 +77,9 @@ export const membership: ClusterScenario = {
 function removeLeader(state: ClusterState): Offer<ClusterAction> {
   const action: ClusterAction = { do: 'stage', stage: REMOVE, forTicks: SETTLE_TICKS };
   const [leader] = leadersOf(state);
-  if (!leader) return { action, unavailable: 'There is no leader at the moment.' };
+  if (!leader) return { action, unavailable: 'There is currently no leader.' };
   const isAlone = currentOf(state).voters.length <= 1;
-  return isAlone ? { action, unavailable: 'It is the only one.' } : { action };
+  return isAlone ? { action, unavailable: 'The leader is the only voter.' } : { action };
 }
 
 /** Requests the removal of the current leader. */
@@ -98,7 +98,8 @@ function labelOf(action: ClusterAction): string {
   const members = membersIn(action);
   if (members === undefined) return clusterLabel(action);
   const { voters, learners = [] } = members;
-  const also = learners.length > 0 ? `, ${letters(learners)} to learn` : '';
+  const also =
+    learners.length > 0 ? `, learner${learners.length > 1 ? 's' : ''} ${letters(learners)}` : '';
   return `Voters ${letters(voters)}${also}`;
 }
 
@@ -115,13 +116,15 @@ function captionOf(event: WorldEvent, node: number, state: ClusterState): Captio
   const who = `Client ${letterOf(node)}`;
   if (event.type === 'client.invoke' && event.call === 'configure') {
     const wanted = (event.value ?? '').split(',').map(Number);
-    return [`${who} asks that the voters be ${letters(wanted)}.`];
+    return [`${who} requests a configuration with the voters ${letters(wanted)}.`];
   }
   if (event.type !== 'client.return' || event.outcome !== 'ok') return undefined;
   const asked = state.operations.findLast(
     (one) => one.client === node && one.request === event.request,
   );
-  return asked?.call === 'configure' ? [`${who} is told that the change is made.`] : undefined;
+  return asked?.call === 'configure'
+    ? [`${who} is notified that the membership change is complete.`]
+    : undefined;
 }
 
 const FIVE = [1, 2, 3, 4, 5] as const;
@@ -140,7 +143,7 @@ const started: readonly ClusterAction[] = [{ do: 'run', ticks: START_TICKS }];
 function stillCaption(entry: Recorded<WorldEvent>, state: ClusterState): Caption | undefined {
   const { event, node } = entry;
   if (event.type === 'raft.timer')
-    return [`${letterOf(node)} waits until you let its timeout run out.`];
+    return [`${letterOf(node)} resets its election timer, which expires only when you choose.`];
   if (event.type !== 'net.send') return undefined;
   const { arrivesAtTicks: _, ...sent } = event;
   return clusterCaption({ ...entry, event: sent }, state);
@@ -183,10 +186,10 @@ function movesFrom(state: ClusterState): Offer<ClusterAction>[] {
 
 export const naive = still(
   'naive-change',
-  'A, B and C think that the cluster is A, B and C. D and E have been told that it is all five.',
+  'A, B and C use the old three-server configuration. D and E use the new five-server one.',
 );
 
 export const byHand = still(
   'both-lead',
-  'Nothing happens by itself. Make two leaders in one term.',
+  'You control every timeout and message. Elect two leaders in one term.',
 );

@@ -11,7 +11,7 @@ const worker = () => new Worker(new URL('./sweep-worker.ts', import.meta.url), {
 
 <SweepPlot
   sweep={detectionTime}
-  question="How long does it take to notice a crash?"
+  question="How long does it take to detect a crash?"
   {known}
   {worker}
 />

@@ -12,17 +12,17 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 <HistoryExercise
   id="messages/disagree"
   {label}
-  title="Two opinions"
+  title="Conflicting views"
   scenario={twoOpinions}
   check={disagree}
   hints={[
-    'Choose a sender and a receiver. The other receiver gets heartbeats of its own: each is sent twice.',
-    'Heartbeats leave every 50 ms, and the timeout is 120 ms. How many in a row must not come?',
-    'Two in a row are enough. Play on until C has sent again, pick its line to A and drop it; then the one after it.',
+    'Each server sends a separate heartbeat to each peer, so choose one sender and one receiver.',
+    'Heartbeats are sent every 50 ms, and the timeout is 120 ms. How many consecutive heartbeats must be lost?',
+    'Two in a row are enough. Play until C sends again, select its heartbeat to A, and drop it. Then drop the next one.',
   ]}
   solution={{
     actions: SOLUTION_DISAGREE,
-    say: 'The heartbeats from C to A are dropped, one after the other. Those from C to B arrive.',
+    say: 'Two consecutive heartbeats from C to A are dropped, while those from C to B still arrive.',
   }}
   {children}
 >

@@ -12,21 +12,21 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 <HistoryExercise
   id="messages/false-suspicion"
   {label}
-  title="Suspect the living"
+  title="Cause a false suspicion"
   scenario={falseSuspicion}
   check={suspectsLiveServer}
   hints={[
-    'A server is suspected when nothing of it has come for longer than the timeout. What keeps it from sending, and what keeps it from being heard?',
-    'One message isn’t enough: the next heartbeat follows before the timeout. Whatever you do has to last.',
-    'A pause of the sender will do, if it is longer than the timeout.',
+    'A server is suspected when its heartbeats are missing for longer than the timeout. What could stop it from sending them, or stop them from arriving?',
+    'Losing one heartbeat isn’t enough, because the next one arrives before the timeout expires. The fault has to last longer.',
+    'Pause a server for longer than the timeout.',
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'B is paused for longer than the timeout. It could continue at any time, but the others hear nothing from it.',
+    say: 'B is paused for longer than the timeout. It could resume at any time, but its peers receive no heartbeats from it.',
   }}
   {children}
 >
   {#snippet arena(player)}
-    <Messages {player} id="false-suspicion" question="All three servers work. Can one of them be suspected?" fixedTimeout />
+    <Messages {player} id="false-suspicion" question="Can a healthy server be suspected?" fixedTimeout />
   {/snippet}
 </HistoryExercise>

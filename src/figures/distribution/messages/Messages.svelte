@@ -8,7 +8,11 @@ import { type MessagesScenario, messages } from './scenario.ts';
 interface Props extends FigureOverrides<PlayerOf<MessagesScenario>> {
   fixedTimeout?: boolean;
 }
-let { fixedTimeout = false, question = 'C is silent. Is it dead?', ...brought }: Props = $props();
+let {
+  fixedTimeout = false,
+  question = 'C is silent. Has it crashed?',
+  ...brought
+}: Props = $props();
 </script>
 
 <Figure

@@ -14,22 +14,22 @@ const answer = () => (suspects > resumed ? 'both' : 'nobody');
 
 <Prediction
   id="messages/resume"
-  question="C was paused for 200 ms, and now continues. A and B worked all the time, and sent their heartbeats. Which of them does C suspect at that moment?"
+  question="C resumes after a 200 ms pause, during which A and B kept sending heartbeats. Which servers does C suspect at the moment it resumes?"
   choices={[
     {
       id: 'nobody',
-      text: 'Neither: their heartbeats have arrived meanwhile.',
-      why: 'They have arrived, but C hasn’t read them yet, and looks at its clock first. By its clock, it has heard nothing for longer than the timeout.',
+      text: 'Neither, because their heartbeats arrived during the pause.',
+      why: 'The heartbeats are queued, but C checks its clock before it reads them. As far as C knows, both peers have been silent for longer than the timeout.',
     },
     {
       id: 'both',
-      text: 'A and B, both of them.',
-      why: 'C doesn’t know that it was paused. By its clock, it has heard nothing for longer than the timeout, and the heartbeats that have arrived are still unread.',
+      text: 'Both A and B.',
+      why: 'C doesn’t know that it was paused. Its clock shows that the timeout has expired, and it hasn’t read the queued heartbeats yet.',
     },
     {
       id: 'itself',
-      text: 'Itself: it notices that it was paused.',
-      why: 'It could notice that its own timer is late, and some systems do that. But this program only knows when it last heard from the others.',
+      text: 'Itself, because it notices that it was paused.',
+      why: 'Some systems detect a pause by noticing that a timer fired late, but this detector only tracks when it last heard from each peer.',
     },
   ]}
   {answer}

@@ -30,7 +30,7 @@ const fate = $derived(
   message?.fate === 'flying'
     ? `arrives at ${msText(message.arrivesAtTicks)}`
     : message?.fate === 'delivered'
-      ? `taken at ${msText(message.endedAtTicks ?? 0)}`
+      ? `received at ${msText(message.endedAtTicks ?? 0)}`
       : `lost: ${message?.reason}`,
 );
 const timeouts = $derived(
@@ -82,7 +82,7 @@ const isRunning = (machine: string) => machine === 'up' || machine === 'paused';
 <div class="picked">
   {#if message}
     <p>
-      <b>Heartbeat</b> of {letterOf(message.from)} to {letterOf(message.to)}, {message.note}: sent at
+      <b>Heartbeat</b> from {letterOf(message.from)} to {letterOf(message.to)}, {message.note}: sent at
       {msText(message.sentAtTicks)}, {fate}.
     </p>
     {#each messageActions(message) as { label, action, unavailable } (label)}
@@ -100,7 +100,7 @@ const isRunning = (machine: string) => machine === 'up' || machine === 'paused';
   {/if}
 </div>
 
-<p class="head">When each server last heard from the others</p>
+<p class="head">When each server last heard from its peers</p>
 <ul class="servers">
   {#each nodes as node (node.id)}
     <li>
@@ -149,7 +149,7 @@ const isRunning = (machine: string) => machine === 'up' || machine === 'paused';
   {/if}
   <p>
     <span class="count">{now.falseCount}</span>
-    {now.falseCount === 1 ? 'suspicion was' : 'suspicions were'} false so far: of a server that had not crashed.
+    false {now.falseCount === 1 ? 'suspicion' : 'suspicions'} so far (the suspected server had not crashed).
   </p>
 </div>
 

@@ -84,11 +84,11 @@ export function labelMessages(action: MessagesAction): string {
     case 'timeout':
       return `Suspect after ${msText(action.timeoutTicks)}`;
     case 'trial':
-      return `${action.crashes} crashes of C`;
+      return `Crash C ${action.crashes} times`;
     case 'slow':
       return action.stepTicks > 0
         ? `Slow ${letterOf(action.node)}`
-        : `${letterOf(action.node)} quick again`;
+        : `Speed up ${letterOf(action.node)}`;
     default:
       return clusterLabel(action);
   }

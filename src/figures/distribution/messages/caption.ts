@@ -14,7 +14,7 @@ export function messagesCaption(entry: Recorded<MessagesEvent>, state: MessagesS
   switch (event.type) {
     case 'peer.suspect': {
       const peer = letterOf(event.peer);
-      const silent = `${who} has heard nothing from ${peer} for ${msText(event.silentTicks)}, and suspects it.`;
+      const silent = `${who} suspects ${peer} after ${msText(event.silentTicks)} without a heartbeat.`;
       return [`${silent} ${truthOf(state.cluster, event.peer, node)}`];
     }
     case 'peer.trust':
@@ -23,12 +23,12 @@ export function messagesCaption(entry: Recorded<MessagesEvent>, state: MessagesS
       ];
     case 'heartbeat.refused':
       return [
-        `${who} gets a message from ${letterOf(event.from)} that is `,
+        `${who} ignores a `,
         { concept: 'corrupt' },
-        ', and ignores it.',
+        ` message from ${letterOf(event.from)}.`,
       ];
     case 'detector.timeout':
-      return [`${who} will suspect a server that is silent for ${msText(event.timeoutTicks)}.`];
+      return [`${who} sets its timeout to ${msText(event.timeoutTicks)}.`];
     default:
       return clusterCaption(entry as Recorded<WorldEvent>, state.cluster);
   }
@@ -42,8 +42,8 @@ function truthOf(cluster: ClusterState, id: number, by: number): string {
   if (node.machine === 'paused') return `${who} is only paused.`;
   if (node.slowTicks > 0) return `${who} is only slow.`;
   if (waitsUnread(cluster, id, by))
-    return `${who} works: ${letterOf(by)} has its heartbeats, but hasn’t read them yet.`;
-  return `${who} works, but its heartbeats didn’t arrive in time.`;
+    return `${who} is healthy, but ${letterOf(by)} hasn’t read its queued heartbeats yet.`;
+  return `${who} is healthy, but its heartbeats didn’t arrive in time.`;
 }
 
 /** Reports whether a message has arrived but has not been processed yet. */

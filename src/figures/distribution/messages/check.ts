@@ -18,23 +18,23 @@ export function suspectsLiveServer({ entries, state }: Made): Verdict {
   if (crash)
     return {
       verdict: 'wrong',
-      say: `${letterOf(crash.node)} was crashed, so the others are right to suspect it. Do it without a crash.`,
+      say: `${letterOf(crash.node)} crashed, so its peers are right to suspect it. Do it without a crash.`,
     };
   if (state.timeoutTicks !== TIMEOUT_TICKS)
-    return { verdict: 'wrong', say: `The timeout has to stay at ${msText(TIMEOUT_TICKS)}.` };
+    return { verdict: 'wrong', say: `The timeout must stay at ${msText(TIMEOUT_TICKS)}.` };
   const found = state.suspicions.find(({ isFalse }) => isFalse);
   if (!found) return { verdict: 'wrong', say: `${closest(state)} No server was suspected.` };
   const { by, of, silentTicks } = found;
   return {
     verdict: 'right',
-    say: `${letterOf(by)} heard nothing from ${letterOf(of)} for ${msText(silentTicks)} and suspected it, although it was up all the time.`,
+    say: `${letterOf(by)} suspected ${letterOf(of)} after ${msText(silentTicks)} without a heartbeat, although ${letterOf(of)} never crashed.`,
   };
 }
 
 /** Reports the reader's progress as the longest current wait for a heartbeat. */
 function closest({ opinions, cluster }: MessagesState): string {
   const silences = opinions.map(({ heardTicks }) => cluster.nowTicks - (heardTicks ?? 0));
-  return `The longest silence at the end of this run is ${msText(Math.max(...silences))}, and it takes ${msText(TIMEOUT_TICKS)}.`;
+  return `At the end of this run, the longest wait for a heartbeat is ${msText(Math.max(...silences))}, and the timeout is ${msText(TIMEOUT_TICKS)}.`;
 }
 
 /**
@@ -54,13 +54,15 @@ export function disagree(made: Made): Verdict {
     const none = made.state.falseCount === 0;
     return {
       verdict: 'wrong',
-      say: none ? `No server is suspected.${lost(made.state)}` : 'They agree.',
+      say: none
+        ? `No server is suspected.${lost(made.state)}`
+        : 'Both peers suspect the same server, so they agree.',
     };
   }
   const third = 6 - found.by - found.of;
   return {
     verdict: 'right',
-    say: `${letterOf(found.by)} suspects ${letterOf(found.of)}, and ${letterOf(third)} doesn’t. Both draw the right conclusion from what they have heard.`,
+    say: `${letterOf(found.by)} suspects ${letterOf(found.of)}, but ${letterOf(third)} doesn’t. Each view is consistent with the heartbeats that the server received.`,
   };
 }
 
@@ -69,7 +71,7 @@ function lost({ cluster }: MessagesState): string {
   const gone = cluster.network.messages.filter(({ fate }) => fate === 'dropped');
   if (gone.length === 0) return '';
   const names = gone.map(({ from, to }) => `${letterOf(from)} to ${letterOf(to)}`);
-  return ` Dropped so far: ${names.join(', ')}. Two in a row have to be missing between the same two servers.`;
+  return ` Dropped so far: ${names.join(', ')}. Two consecutive heartbeats must be lost on the same link.`;
 }
 
 /** Reports whether the third server trusted the suspect then and for one more heartbeat period. */

@@ -45,8 +45,14 @@ export function decodeHeartbeat(bytes: Uint8Array): Heartbeat | undefined {
 export function describeHeartbeat(bytes: Uint8Array): Span[] {
   const { sender, number } = decodeHeartbeat(bytes) ?? { sender: 0, number: 0 };
   return [
-    { name: 'magic', kind: 'magic', offset: 0, size: 2, doc: 'FB: this is one of our messages' },
-    { name: 'version', kind: 'version', offset: 2, size: 1, doc: 'of this format' },
+    {
+      name: 'magic',
+      kind: 'magic',
+      offset: 0,
+      size: 2,
+      doc: 'FB, which identifies the message format',
+    },
+    { name: 'version', kind: 'version', offset: 2, size: 1, doc: 'the format version' },
     { name: 'sender', kind: 'type', offset: 3, size: 1, value: sender, doc: whoText(sender) },
     {
       name: 'number',
@@ -54,20 +60,20 @@ export function describeHeartbeat(bytes: Uint8Array): Span[] {
       offset: 4,
       size: 4,
       value: number,
-      doc: 'counts the sender’s heartbeats',
+      doc: 'the sender’s heartbeat sequence number',
     },
     {
       name: 'checksum',
       kind: 'checksum',
       offset: CHECKED_BYTES,
       size: 4,
-      doc: 'CRC32 of the eight bytes before it',
+      doc: 'CRC32 of the preceding eight bytes',
     },
   ];
 }
 
 function whoText(sender: number): string {
-  return `who is alive: ${sender} is server ${letterOf(sender)}`;
+  return `the sender’s node ID: ${sender} is server ${letterOf(sender)}`;
 }
 
 /** Labels a heartbeat in diagrams and event lists. */

@@ -69,13 +69,13 @@ const DELAY_TICKS = 100_000;
 /** Lists the actions available for a server. */
 export function serverActions({ id: node, machine, slowTicks }: NodeView): NamedAction[] {
   const forTicks = FOR_TICKS;
-  const down = machine === 'down' ? { unavailable: 'It is down.' } : {};
+  const down = machine === 'down' ? { unavailable: 'The server is down.' } : {};
   return [
     machine === 'paused'
       ? { label: 'Resume', action: { do: 'resume', node, forTicks }, isFault: false }
       : { label: 'Pause', action: { do: 'pause', node, forTicks }, isFault: true, ...down },
     slowTicks > 0
-      ? { label: 'Quick', action: { do: 'slow', node, stepTicks: 0, forTicks }, isFault: false }
+      ? { label: 'Fast', action: { do: 'slow', node, stepTicks: 0, forTicks }, isFault: false }
       : {
           label: 'Slow',
           action: { do: 'slow', node, stepTicks: SLOW_STEP_TICKS, forTicks: SLOW_FOR_TICKS },
@@ -97,7 +97,7 @@ export function messageActions({
 }: MessageView): NamedAction[] {
   const forTicks = FOR_TICKS;
   const never = fate === 'dropped' && endedAtTicks === sentAtTicks;
-  const why = never ? { unavailable: 'It was lost as it was sent.' } : {};
+  const why = never ? { unavailable: 'The message was dropped as soon as it was sent.' } : {};
   return [
     { label: 'Drop it', action: { do: 'drop', message, forTicks }, isFault: true, ...why },
     {

@@ -37,14 +37,16 @@ export const messages: MessagesScenario = {
   ticksPerMs: TICKS_PER_PLAYED_MS,
   initial: NOTHING_SENT,
   project: projectMessages,
-  opening: ['Three servers are about to start. Each will tell the others that it is alive.'],
+  opening: ['Three servers are about to start sending heartbeats to each other.'],
   caption: messagesCaption,
   mark,
   label: labelMessages,
   offers: () => [{ action: { do: 'run', ticks: FOR_TICKS } }],
   parse: parseMessages,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'node.resume'),
-  posed: () => ['C has fallen silent, so A and B suspect that it is dead. It is only paused.'],
+  posed: () => [
+    'C has stopped sending heartbeats, so A and B suspect a crash. In fact, C is only paused.',
+  ],
 };
 
 /** The scenario of the false-suspicion exercise, which starts without faults. */
@@ -53,7 +55,7 @@ export const falseSuspicion: MessagesScenario = {
   id: 'false-suspicion',
   seed: 21,
   script: [{ do: 'run', ticks: FOR_TICKS }],
-  opening: ['All three servers work. Make one of them suspect another one.'],
+  opening: ['All three servers are healthy. Make one of them suspect another.'],
   poster: (entries) => entries.length,
   posed: () => falseSuspicion.opening,
 };
@@ -62,7 +64,7 @@ export const falseSuspicion: MessagesScenario = {
 export const twoOpinions: MessagesScenario = {
   ...falseSuspicion,
   id: 'two-opinions',
-  opening: ['All three servers work. Make A suspect a server that B trusts.'],
+  opening: ['All three servers are healthy. Make A suspect a server that B trusts.'],
   posed: () => twoOpinions.opening,
 };
 
@@ -78,7 +80,7 @@ function mark({ event, node }: Recorded<MessagesEvent>): Mark | undefined {
     case 'node.pause':
       return { kind: 'fork', label: `${who} is paused` };
     case 'node.resume':
-      return { kind: 'fork', label: `${who} goes on` };
+      return { kind: 'fork', label: `${who} resumes` };
     default:
       return undefined;
   }

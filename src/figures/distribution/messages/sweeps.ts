@@ -12,11 +12,11 @@ export const CRASHES = 10;
 const TICKS_PER_MINUTE = 60_000_000;
 
 const wholeMs = (ticks: number) => `${Math.round(ticks / 1000)} ms`;
-const lossText = (ppm: number) => (ppm === 0 ? 'none' : `${ppm / 10_000} %`);
+const lossText = (ppm: number) => (ppm === 0 ? 'none' : `${ppm / 10_000}%`);
 
-const USUAL: Measure = { id: 'usual', label: 'noticed after, on average', show: wholeMs };
-const LONGEST: Measure = { id: 'longest', label: 'at the latest', show: wholeMs };
-const FALSE: Measure = { id: 'false', label: 'false suspicions a minute', show: String };
+const USUAL: Measure = { id: 'usual', label: 'mean detection time', show: wholeMs };
+const LONGEST: Measure = { id: 'longest', label: 'worst case', show: wholeMs };
+const FALSE: Measure = { id: 'false', label: 'false suspicions per minute', show: String };
 
 const LOSSES = [0, 10_000, 50_000, 100_000, 200_000];
 
@@ -72,7 +72,7 @@ export function measureDetection(entries: readonly Recorded<MessagesEvent>[]): V
 
 const timeoutAxis = (ms: readonly number[]) => ({
   id: 'timeoutTicks',
-  label: 'silence that makes suspicious',
+  label: 'timeout',
   values: ms.map((each) => each * 1000),
   show: wholeMs,
 });

@@ -8,7 +8,7 @@ import { DISK_NAMES, forgetful } from './scenario.ts';
   <PairFigure
     scenario={forgetful}
     names={DISK_NAMES}
-    question="B has voted and lost its power. Does it vote again?"
+    question="B votes and then loses power. Does it vote again?"
     watched
   />
 </div>

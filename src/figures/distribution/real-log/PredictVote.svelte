@@ -23,27 +23,27 @@ function see(): void {
 
 <Prediction
   id="real-log/before-a-vote"
-  question="What has to be on B’s disk before it sends its vote for A?"
+  question="What must be on B’s disk before it sends its vote for A?"
   choices={[
     {
       id: 'nothing',
-      text: 'Nothing. If B crashes, the term has one voter less.',
-      why: 'B comes back and remembers nothing. If another candidate of the same term asks, B says yes again.',
+      text: 'Nothing. If B crashes, the term just has one fewer voter.',
+      why: 'B would restart with no record of its vote, and could vote for another candidate in the same term.',
     },
     {
       id: 'term',
-      text: 'The term. A server that knows the term doesn’t vote in an older one.',
-      why: 'In this very term, it could vote again for another candidate.',
+      text: 'The term, so that B never votes in an older one.',
+      why: 'B could still vote for a second candidate in the current term.',
     },
     {
       id: 'both',
       text: 'The term, and which server it voted for.',
-      why: 'Both are in one record, so that neither is ever there without the other. Then the vote is sent.',
+      why: 'B writes both in one atomic record, and sends its vote only when that record is durable.',
     },
     {
       id: 'log',
       text: 'The candidate’s log, so that B can follow it.',
-      why: 'The log comes later, from the leader. B only has to remember its vote.',
+      why: 'B receives log entries later, from the elected leader. At this point, it only needs to persist the term and its vote.',
     },
   ]}
   {answer}

@@ -12,5 +12,5 @@ import { B, realLog } from './scenario.ts';
   lenses={['bytes', 'ring', 'space-time', 'logs']}
   pick={B}
   stageHeight="34rem"
-  question="B has decided to vote for A. What does it wait for?"
+  question="B has decided to vote for A. What is it waiting for?"
 />

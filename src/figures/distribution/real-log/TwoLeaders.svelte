@@ -16,13 +16,13 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   scenario={twoLeaders}
   check={twoInOneTerm}
   hints={[
-    'With three servers, any two majorities have one in common. Let it be B, which has to vote twice in the same term and forget in between.',
-    'The second vote has to be asked for by a server that is still in the old term, and hasn’t heard of the first election. Cut C off before there is a leader.',
-    'When B is back, it must not hear from the first leader. Which server has to be cut off before you restart B?',
+    'Any two majorities of three servers overlap. The server that they share must be B, which has to vote, lose that vote, and vote again in the same term.',
+    'The second candidate must not know about the first election. Isolate C before a leader is elected.',
+    'After B restarts, it must not hear from the first leader. Which server do you need to isolate before restarting B?',
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Cut C off, and A and B elect one of them. Crash B, whose disk has kept nothing. Cut A off, so that it can’t tell B what has happened, and restart B. B and C are both where they began, and elect a leader in the same term.',
+    say: 'Isolate C, and let A and B elect a leader. Crash B, whose disk has persisted nothing. Isolate A so that B can’t learn about the first election, and restart B. B and C are now both in their initial state, so they elect a second leader in the same term.',
   }}
   {children}
 >

@@ -40,7 +40,7 @@ export const realLog = clusterScenario({
   traceFiles: [A, B, C],
   watch: raftInvariants(),
   script: [hurry(A), put('1', ms(120)), crash, restart],
-  opening: ['A asks for votes. What does B do before it answers?'],
+  opening: ['A requests votes. What does B do before it responds?'],
   offers: ['put', 'run', lie, crash, restart],
   poster: (entries) => {
     const told = entries.findIndex(
@@ -77,11 +77,11 @@ export const forgetful = pairScenario({
     { name: DISK_NAMES[1], servers: 3, watch, disk: { syncLies: true } },
   ],
   script: TWICE,
-  opening: ['B votes for A, loses its power, and is asked again.'],
+  opening: ['B votes for A, loses power, and then receives another vote request.'],
   posed: () => [
-    'B had voted for A. Where its disk lied, that vote is ',
+    'B voted for A before it crashed. On the disk that lied, that vote is ',
     { concept: 'lost' },
-    ', and B votes for C in the same term.',
+    ', so B votes for C in the same term.',
   ],
   offers: [
     { do: 'run', ticks: ms(400) },
@@ -99,6 +99,6 @@ export const twoLeaders = clusterScenario({
   clients: 0,
   watch,
   script: [lie],
-  opening: ['The disk of B lies. Make two servers lead in one term.'],
+  opening: ['B’s disk ignores fsync. Elect two leaders in one term.'],
   offers: ['run', crash, restart, 'isolate leader', 'heal'],
 });

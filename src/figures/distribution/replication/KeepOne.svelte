@@ -16,12 +16,12 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   scenario={keepOne}
   check={keepsOne}
   hints={[
-    'Press Put, and look for the answer under Clients. Then select servers in the ring, and crash them.',
-    'Any three servers that can reach each other are enough.',
+    'Press Put, and wait for the response in the Clients tab. Then select servers in the ring and crash them.',
+    'Any three servers that can reach each other form a quorum.',
   ]}
   solution={{
     actions: KEEP_SOLUTION,
-    say: 'Crash the leader, then the next one, bring one back, and crash another. Any three servers include one that has the entry, and only such a server can win their votes.',
+    say: 'Crash the leader and then its successor, restart one server, and crash another. Any three servers include one that has the entry, and only a server with the entry can win their votes.',
   }}
   {children}
 >

@@ -16,13 +16,13 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   scenario={loseOne}
   check={losesOne}
   hints={[
-    'An entry is safe when a majority has it. So the leader needs one that only a few servers have.',
-    'A leader that is cut off accepts writes until it notices that it has no majority. That takes about 300 ms. Cut it off, and write.',
-    'Let the others elect a new leader, which writes an entry of its own. Then heal the network.',
+    'A committed entry can’t be lost, so you need an entry that reaches only a minority of the servers.',
+    'An isolated leader keeps accepting writes for about 300 ms, until it notices that it has lost its quorum. Isolate the leader, and then write.',
+    'Let the other servers elect a new leader, which appends its own entry. Then heal the network.',
   ]}
   solution={{
     actions: LOSE_SOLUTION,
-    say: 'Cut the leader off and write: the entry is only on its own disk. The others elect a leader, whose first entry has the same index. When the network is healed, the old leader sees a higher term and adopts the new leader’s log.',
+    say: 'Isolate the leader and write, so that the entry reaches only the leader’s disk. The other servers elect a new leader, whose first entry has the same index. When the network heals, the old leader sees the higher term and replaces its conflicting entry.',
   }}
   {children}
 >

@@ -24,17 +24,17 @@ const see = () =>
 
 <Prediction
   id="replication/on-a-majority"
-  question="A leads term 3. The entry at index 2, of term 1, is now durable on A, B and C: three of five. Is it committed?"
+  question="A is the leader in term 3. The entry at index 2, from term 1, is now durable on three of the five servers: A, B and C. Is it committed?"
   choices={[
     {
       id: 'committed',
       text: 'Yes: it is on a majority.',
-      why: 'E has an entry of term 2 at the same index. With votes of B, C and D it can still lead, and overwrite it.',
+      why: 'E has an entry from term 2 at the same index. It can still be elected with votes from B, C and D, and then overwrite the entry.',
     },
     {
       id: 'waits',
-      text: 'No: the leader waits until an entry of its own term is on a majority.',
-      why: 'When an entry of term 3 is on a majority, E can’t win any more, because its last entry is of term 2. Until then, a majority isn’t enough.',
+      text: 'No: the leader waits until an entry from its own term is on a majority.',
+      why: 'Once an entry from term 3 is on a majority, E can’t win an election, because its last entry is from term 2. Until then, E could overwrite the entry.',
     },
   ]}
   {answer}

@@ -10,4 +10,4 @@ await prepare(replication);
 import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
 </script>
 
-<ClusterFigure scenario={replication} stage="logs" question="When may the leader answer “done”?" />
+<ClusterFigure scenario={replication} stage="logs" question="When can the leader acknowledge a write?" />

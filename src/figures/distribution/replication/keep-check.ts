@@ -34,17 +34,17 @@ export function keepsOne({ entries, state }: Made): Verdict {
     if (blows >= FAULTS_WANTED)
       return {
         verdict: 'right',
-        say: `${blows} failures, and the key still reads ${read.result}. Every leader had the votes of a majority, and at least one of these servers had the entry.`,
+        say: `After ${blows} failures, the read still returns ${read.result}. Every leader needed votes from a majority, and every majority includes a server that has the entry.`,
       };
   }
   const written = answered.findLast(({ call }) => call === 'put');
   if (written === undefined)
-    return { verdict: 'open', say: 'Write something first, and wait for its answer.' };
+    return { verdict: 'open', say: 'Write something first, and wait for the acknowledgment.' };
   const blows = blowsBetween(written.returnedAtTicks);
   const say =
     blows < FAULTS_WANTED
       ? `${written.key} = ${written.value} is acknowledged. Failures since then: ${blows} of ${FAULTS_WANTED}. Crash servers and cut links.`
-      : 'Now let a majority of the servers talk to each other, and read the key.';
+      : 'Now let a majority of the servers communicate, and read the key.';
   return { verdict: 'open', say };
 }
 

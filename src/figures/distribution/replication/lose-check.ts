@@ -16,19 +16,19 @@ export function losesOne({ entries, state }: Made): Verdict {
   if (lost !== undefined)
     return {
       verdict: 'right',
-      say: `${letterOf(lost.node)} had a command at index ${lost.index} on its disk, and has removed it, because the leader of a later term had another entry there.`,
+      say: `${letterOf(lost.node)} discarded a durable command at index ${lost.index}, because the leader of a later term had a different entry at that index.`,
     };
   const gaveUp = gaveUpWithNothing(entries, state);
   if (gaveUp !== undefined)
     return {
       verdict: 'open',
-      say: `${letterOf(gaveUp)} no longer leads, because it had no majority for too long, and it had no entry to lose. Go back, and write sooner after the cut.`,
+      say: `${letterOf(gaveUp)} stepped down after losing its quorum, and it had no entry to lose. Go back and write sooner after isolating it.`,
     };
   const cut = entries.some(({ event }) => event.type === 'net.links' && event.severed.length > 0);
   return {
     verdict: 'open',
     say: cut
-      ? 'No entry was removed so far. The leader needs an entry that the others don’t have, before another server leads. Then it has to hear from the new leader.'
+      ? 'No entry has been discarded yet. The leader needs an entry that the others don’t have before they elect a new leader. It must then hear from the new leader.'
       : 'So far, everything that was appended is still there.',
   };
 }

@@ -38,11 +38,11 @@ export const figureEight = clusterScenario({
     stage('(c) A is back'),
     stage('(d) A is gone again'),
   ],
-  opening: ['Watch the second entry of A. How many servers have it?'],
+  opening: ['Watch the entry at index 2 in A’s log. How many servers have it?'],
   posed: () => [
     { code: 'x=old' },
-    ' was on A, B and C: three of five. E leads now, and B and C have had to ',
-    { concept: 'lost', text: 'drop' },
+    ' was on a majority: A, B and C. E is now the leader, and B and C have had to ',
+    { concept: 'lost', text: 'discard' },
     ' it.',
   ],
   offers: [stage('(e) A stays'), 'run'],
@@ -61,7 +61,7 @@ export const loseOne = clusterScenario({
   id: 'lose-one',
   ...quiet,
   forTicks: LOSE_STEP_TICKS,
-  opening: ['C leads. Make it drop an entry that was on its disk.'],
+  opening: ['C is the leader. Make it discard an entry that is already on its disk.'],
   posed: () => loseOne.opening,
   offers: ['put', 'run', 'isolate leader', 'heal'],
 });
@@ -69,7 +69,7 @@ export const loseOne = clusterScenario({
 export const keepOne = clusterScenario({
   id: 'keep-one',
   ...quiet,
-  opening: ['Write something, wait for the answer, and then try to destroy it.'],
+  opening: ['Write a value, wait for the acknowledgment, and then try to lose the write.'],
   posed: () => keepOne.opening,
   offers: ['put', 'get', 'run', 'isolate leader', 'divergent logs', 'heal'],
 });

@@ -16,13 +16,13 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   scenario={catchUp}
   check={catchesUpCheaply}
   hints={[
-    'A log grows with every write, a snapshot only with the data. When is the difference large?',
-    'Overwritten values are in the log, but not in the snapshot. One key is enough.',
-    'A snapshot is written now and then, and what comes after it is sent as entries. Write several times before you heal the network.',
+    'The log grows with every write, but a snapshot grows only with the data. Which workload makes the difference largest?',
+    'Overwritten values remain in the log but not in the snapshot, so one key is enough.',
+    'Entries after the latest snapshot are still sent individually. Write several batches before you heal the network.',
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Write x again and again, and then heal the network. The log has every value that x ever had, and the snapshot only the last one.',
+    say: 'Overwrite x many times, and then heal the network. The log contains every value that x has had, but the snapshot contains only one.',
   }}
   {children}
 >

@@ -22,18 +22,18 @@ const see = () => showRun(snapshots.id, { ...scriptOf(snapshots), actions: LOSE_
   choices={[
     {
       id: 'first',
-      text: 'The first chunk again: a file with a hole is useless.',
-      why: 'C has the first chunk, and has told the leader so. It would be a waste to send a large snapshot again because of one message.',
+      text: 'The first chunk, because the transfer must restart.',
+      why: 'C has already acknowledged the first chunk. Restarting a large transfer because of one lost message would be wasteful.',
     },
     {
       id: 'next',
       text: 'The third chunk, and the second one when C asks for it.',
-      why: 'C only accepts a chunk that continues what it has, and the leader sends one at a time.',
+      why: 'C accepts chunks only in order, and the leader has only one chunk in flight at a time.',
     },
     {
       id: 'same',
-      text: 'The second chunk, after a while.',
-      why: 'Each answer of C names the byte that it wants next. As long as there is no answer, the leader doesn’t go on, and after a heartbeat it sends the same chunk again.',
+      text: 'The second chunk, after a delay.',
+      why: 'Each response from C gives the next offset that it expects. If no response arrives, the leader resends the same chunk after a heartbeat.',
     },
   ]}
   {answer}

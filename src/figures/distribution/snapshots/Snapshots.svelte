@@ -15,5 +15,5 @@ import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
   stage="logs"
   lenses={['logs', 'ring', 'space-time', 'bytes']}
   pick={C}
-  question="C needs entries that are gone. How does it catch up?"
+  question="C needs entries that were discarded. How does it catch up?"
 />

@@ -18,19 +18,26 @@ export const COST_MAX_PERCENT = 50;
 
 export function catchesUpCheaply({ entries, state, history }: Made): Verdict {
   const isWhole = state.network.severed.length === 0;
-  if (!isWhole) return { verdict: 'open', say: 'C is still cut off.' };
+  if (!isWhole) return { verdict: 'open', say: 'C is still partitioned.' };
   if (!isCaughtUp(state)) return { verdict: 'open', say: 'C isn’t up to date yet.' };
   const { bytes, log } = costs(entries, history.actions);
   if (bytes === 0) return { verdict: 'open', say: 'C hasn’t missed anything.' };
   const percent = Math.round((100 * bytes) / log);
-  const numbers = `${bytes} bytes, where the log would have cost ${log}: ${percent} %`;
+  const numbers = `${bytes} bytes, or ${percent}% of the ${log} bytes needed without snapshots`;
   const bySnapshot = entries.some(
     ({ node, event }) => node === C && event.type === 'raft.snapshot.install',
   );
-  if (!bySnapshot) return { verdict: 'wrong', say: `C got the log, entry by entry: ${numbers}.` };
+  if (!bySnapshot)
+    return { verdict: 'wrong', say: `C caught up from the log, which took ${numbers}.` };
   return percent <= COST_MAX_PERCENT
-    ? { verdict: 'right', say: `${numbers}. The overwritten values weren’t sent.` }
-    : { verdict: 'wrong', say: `${numbers}. It has to be at most ${COST_MAX_PERCENT} %.` };
+    ? {
+        verdict: 'right',
+        say: `Catching up took ${numbers}, because the overwritten values weren’t sent.`,
+      }
+    : {
+        verdict: 'wrong',
+        say: `Catching up took ${numbers}. The target is at most ${COST_MAX_PERCENT}%.`,
+      };
 }
 
 /** Returns the bytes sent with snapshots and with log replication alone. */

@@ -34,7 +34,7 @@ export const snapshots = clusterScenario({
   raft: { chunkBytes: CHUNK_BYTES, keptEntriesMax: 0 },
   traceFiles: [A, B, C],
   script: [lead, away, stage('Write x eight times', ms(100)), heal],
-  opening: ['C will be cut off and miss some entries, and the others will delete them.'],
+  opening: ['C will be partitioned and miss some entries, which A and B will then discard.'],
   offers: [
     stage('Write x eight times', ms(100)),
     away,
@@ -58,7 +58,9 @@ const catching: ClusterOptions = {
   ...cluster,
   raft: { chunkBytes: 256, keptEntriesMax: 0 },
   script: [lead, away],
-  opening: ['C is cut off. Write, heal the network, and see what it costs to bring C up to date.'],
+  opening: [
+    'C is partitioned. Write, heal the network, and see how many bytes C needs to catch up.',
+  ],
   posed: () => catchUp.opening,
   offers: [
     stage('Write x eight times', ms(100)),

@@ -50,7 +50,7 @@ const fate = $derived(
   {:else}
     <p class="advice">
       Select a server or a message to act on it.{#if canCut}{' '}Draw a line across the ring to
-        split the network.{/if}
+        partition the network.{/if}
     </p>
   {/if}
   <Offers {offers} {act} />

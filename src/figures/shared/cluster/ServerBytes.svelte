@@ -50,7 +50,7 @@ function spansOf(name: string | undefined, all: Uint8Array | undefined): readonl
 </script>
 
 <div class="server-bytes">
-  <div class="servers" role="group" aria-label="Whose disk">
+  <div class="servers" role="group" aria-label="Disk to inspect">
     {#each cluster.nodes as { id } (id)}
       <button
         class="action"
@@ -91,7 +91,7 @@ function spansOf(name: string | undefined, all: Uint8Array | undefined): readonl
       {#if field}<b>{field.path}</b>: {field.span.doc}{/if}
     </p>
   {:else}
-    <p class="doc" data-empty role="note">{letterOf(server)} has written nothing yet, or nothing is left of it.</p>
+    <p class="doc" data-empty role="note">{letterOf(server)} has not written anything yet, or its data was lost.</p>
   {/if}
 </div>
 

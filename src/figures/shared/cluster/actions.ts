@@ -108,7 +108,7 @@ export function isAtOnce({ do: verb }: ClusterAction): boolean {
 }
 
 /** The message shown when an invariant violation has stopped the simulation. */
-export const VIOLATED = 'A rule that must always hold is broken, so the simulator has stopped.';
+export const VIOLATED = 'The simulator has stopped because an invariant was violated.';
 
 /** Returns a short label for an action's button and branch. */
 export function clusterLabel(action: ClusterAction): string {
@@ -126,16 +126,16 @@ export function clusterLabel(action: ClusterAction): string {
     case 'heal':
       return 'Heal the network';
     case 'partition':
-      return `Part ${action.groups.map((group) => group.map(letterOf).join('')).join(' | ')}`;
+      return `Partition ${action.groups.map((group) => group.map(letterOf).join('')).join(' | ')}`;
     case 'isolate':
-      return `Cut ${letterOf(action.node)} off`;
+      return `Isolate ${letterOf(action.node)}`;
     case 'disconnect':
       return `Disconnect ${letterOf(action.node)} from ${letterOf(action.peer)}`;
     case 'clock':
       return clockLabel(letterOf(action.node), action);
     case 'disk':
-      if (action.fault === 'lie') return `The disk of ${letterOf(action.node)} lies`;
-      return `Disk of ${letterOf(action.node)} ${action.fault}`;
+      if (action.fault === 'lie') return `${letterOf(action.node)}’s disk lies`;
+      return `${letterOf(action.node)}’s disk ${action.fault === 'well' ? 'healthy' : action.fault}`;
     case 'drop':
     case 'delay':
     case 'duplicate':
@@ -143,7 +143,7 @@ export function clusterLabel(action: ClusterAction): string {
       return `${action.do[0]?.toUpperCase()}${action.do.slice(1)} message ${action.message}`;
     case 'sever':
     case 'mend':
-      return `${action.do === 'sever' ? 'Cut' : 'Mend'} ${letterOf(action.from)} to ${letterOf(action.to)}`;
+      return `${action.do === 'sever' ? 'Cut' : 'Restore'} ${letterOf(action.from)} to ${letterOf(action.to)}`;
     case 'network':
       return networkLabel(action.options);
     case 'command':
@@ -161,6 +161,6 @@ function networkLabel({ latency }: { latency?: LatencyTable }): string {
 }
 
 function clockLabel(who: string, { ratePpm, jumpTicks }: { ratePpm?: number; jumpTicks?: number }) {
-  if (jumpTicks) return `Move the clock of ${who}`;
-  return ratePpm ? `Clock of ${who} ${ratePpm > 0 ? 'fast' : 'slow'}` : `Clock of ${who} right`;
+  if (jumpTicks) return `${who}’s clock jumps`;
+  return ratePpm ? `${who}’s clock ${ratePpm > 0 ? 'fast' : 'slow'}` : `${who}’s clock normal`;
 }

@@ -33,7 +33,7 @@ function ofNetwork(event: SimEvent, state: ClusterState, nowTicks: number): Capt
     case 'net.send': {
       const { from, to, name, note, arrivesAtTicks } = event;
       const when =
-        arrivesAtTicks === undefined ? '' : `; it takes ${msText(arrivesAtTicks - nowTicks)}`;
+        arrivesAtTicks === undefined ? '' : `, to arrive in ${msText(arrivesAtTicks - nowTicks)}`;
       return [
         `${letterOf(from)} sends `,
         { code: note ? `${name} (${note})` : name },
@@ -52,18 +52,18 @@ function ofNetwork(event: SimEvent, state: ClusterState, nowTicks: number): Capt
         { code: nameIn(state, event.message) },
         ` from ${letterOf(event.from)} to ${letterOf(event.to)} is `,
         { concept: 'lost' },
-        `: ${DROPPED[event.reason]}.`,
+        ` because ${DROPPED[event.reason]}.`,
       ];
     case 'net.duplicate':
       return [
-        `${letterOf(event.to)} will get `,
+        `${letterOf(event.to)} will receive `,
         { code: nameIn(state, event.message) },
         ' a second time.',
       ];
     case 'net.delay':
       return [
         { code: nameIn(state, event.message) },
-        ` is held up: it arrives at ${msText(event.arrivesAtTicks)}.`,
+        ` is delayed until ${msText(event.arrivesAtTicks)}.`,
       ];
     case 'net.corrupt':
       return [
@@ -71,7 +71,7 @@ function ofNetwork(event: SimEvent, state: ClusterState, nowTicks: number): Capt
         { code: nameIn(state, event.message) },
         ' is ',
         { concept: 'corrupt', text: 'flipped' },
-        ' on the way.',
+        ' in transit.',
       ];
     case 'net.links':
       return linksText(event, state);
@@ -81,10 +81,10 @@ function ofNetwork(event: SimEvent, state: ClusterState, nowTicks: number): Capt
 }
 
 const DROPPED: Readonly<Record<Of<'net.drop'>['reason'], string>> = {
-  loss: 'the network lost it',
+  loss: 'the network dropped it',
   severed: 'the link is cut',
   'node is down': 'the receiver is down',
-  'queue is full': 'too much was on its way already',
+  'queue is full': 'the link’s queue is full',
   'dropped by hand': 'you dropped it',
 };
 
@@ -94,9 +94,12 @@ function nameIn({ network }: ClusterState, id: number): string {
 
 function linksText({ severed }: Of<'net.links'>, { nodes }: ClusterState): Caption {
   if (severed.length === 0)
-    return ['The network is whole again: all servers can reach each other.'];
+    return ['The network has healed, and all servers can reach each other.'];
   const deaf = nodes.filter(({ id }) => severed.some(([from]) => from === id)).length;
-  return [`${severed.length} links are cut, one way each. ${deaf} servers can’t reach all others.`];
+  const links = severed.length === 1 ? 'link is' : 'links are';
+  return [
+    `${severed.length} one-way ${links} cut, so ${plural(deaf, 'server', 'servers')} can’t reach every peer.`,
+  ];
 }
 
 function ofMachine(event: SimEvent, node: number): Caption {
@@ -104,37 +107,35 @@ function ofMachine(event: SimEvent, node: number): Caption {
   const Who = who[0]?.toUpperCase() + who.slice(1);
   switch (event.type) {
     case 'node.start':
-      return event.boot > 1
-        ? [`${Who} is switched on again and reads its disk.`]
-        : [`${Who} starts.`];
+      return event.boot > 1 ? [`${Who} restarts and recovers from its disk.`] : [`${Who} starts.`];
     case 'node.crash':
-      return [`${Who} loses power. What was in its memory is `, { concept: 'lost' }, '.'];
+      return [`${Who} loses power, and its in-memory state is `, { concept: 'lost' }, '.'];
     case 'node.fail':
       return [`${Who} stops: ${event.message}`];
     case 'node.pause':
-      return [`${Who} is paused. It doesn’t notice, and its messages wait.`];
+      return [`${Who} is paused, and its incoming messages are queued.`];
     case 'node.resume':
-      return [`${Who} continues, and finds the messages that have waited.`];
+      return [`${Who} resumes and processes its queued messages.`];
     case 'node.slow':
       return event.stepTicks > 0
         ? [`${Who} is slow: each step takes ${msText(event.stepTicks)}.`]
-        : [`${Who} is as fast as before.`];
+        : [`${Who} is back to normal speed.`];
     case 'node.clock':
-      return [`The clock of ${who} ${clockText(event)}.`];
+      return [`${Who}’s clock ${clockText(event)}.`];
     case 'node.disk':
       if (event.lies)
         return [
-          `From now on the disk of ${who} lies: it says `,
+          `${Who}’s disk starts to lie: it reports writes as `,
           { concept: 'durable' },
-          ', and writes nothing.',
+          ' without persisting them.',
         ];
-      if (event.stuck) return [`The disk of ${who} is stuck: no sync ends.`];
+      if (event.stuck) return [`${Who}’s disk hangs, so no fsync completes.`];
       return event.syncTicks > 0
-        ? [`The disk of ${who} takes ${msText(event.syncTicks)} for a sync.`]
-        : [`The disk of ${who} works again.`];
+        ? [`${Who}’s disk now takes ${msText(event.syncTicks)} per fsync.`]
+        : [`${Who}’s disk is healthy again.`];
     case 'node.disk.replace':
       return [
-        `${Who} gets ${event.files === 0 ? 'an empty disk' : 'an older copy of its disk'} in place of its own.`,
+        `${Who}’s disk is replaced with ${event.files === 0 ? 'an empty one' : 'an older copy'}.`,
       ];
     case 'sim.violation':
       return [
@@ -147,10 +148,10 @@ function ofMachine(event: SimEvent, node: number): Caption {
 }
 
 function clockText({ ratePpm, jumpTicks, wallStepTicks }: Of<'node.clock'>): string {
-  if (wallStepTicks) return `changes its time of day by ${msText(wallStepTicks)}`;
+  if (wallStepTicks) return `shifts its time of day by ${msText(wallStepTicks)}`;
   if (jumpTicks) return `jumps by ${msText(jumpTicks)}`;
-  if (ratePpm === 0) return 'is right again';
-  return `runs ${Math.abs(ratePpm) / 10_000} % ${ratePpm > 0 ? 'fast' : 'slow'}`;
+  if (ratePpm === 0) return 'runs at normal speed again';
+  return `runs ${Math.abs(ratePpm) / 10_000}% ${ratePpm > 0 ? 'fast' : 'slow'}`;
 }
 
 function ofRaft(event: RaftEvent, node: number): Caption {
@@ -158,13 +159,13 @@ function ofRaft(event: RaftEvent, node: number): Caption {
   switch (event.type) {
     case 'raft.start': {
       const last = event.firstIndex + event.terms.length - 1;
-      const log = last === 0 ? 'an empty log' : `a log up to ${last}`;
-      return [`${who} is up in term ${event.term}, with ${log}.`];
+      const log = last === 0 ? 'an empty log' : `a log that ends at index ${last}`;
+      return [`${who} starts in term ${event.term} with ${log}.`];
     }
     case 'raft.role':
       return roleText(event, who);
     case 'raft.timer':
-      return [`${who} will wait ${msText(event.timeoutTicks)} for a leader.`];
+      return [`${who} sets its election timeout to ${msText(event.timeoutTicks)}.`];
     case 'raft.vote':
       return voteText(event, who);
     case 'raft.tally':
@@ -173,25 +174,25 @@ function ofRaft(event: RaftEvent, node: number): Caption {
       return appendText(event, who);
     case 'raft.truncate':
       return [
-        `${who} removes ${plural(event.removed, 'entry', 'entries')} after ${event.lastIndex}: `,
-        { concept: 'lost' },
-        ', because the leader has others there.',
+        `${who} `,
+        { concept: 'lost', text: 'discards' },
+        ` ${plural(event.removed, 'entry', 'entries')} after index ${event.lastIndex} because of a conflict with the leader’s log.`,
       ];
     case 'raft.persisted':
       return [
-        `Term ${event.term}, its vote and the log up to ${event.lastIndex} are `,
+        `${who}’s term (${event.term}), vote and log up to index ${event.lastIndex} are now `,
         { concept: 'durable' },
-        ` on ${who}.`,
+        '.',
       ];
     case 'raft.reject':
       return [
-        `${who} refuses: it has no entry ${event.previousIndex} of term ${event.previousTerm}. The leader should continue from ${event.conflictIndex}.`,
+        `${who} rejects the append because it has no entry from term ${event.previousTerm} at index ${event.previousIndex}. It asks the leader to retry from index ${event.conflictIndex}.`,
       ];
     case 'raft.progress':
       return progressText(event, who);
     case 'raft.commit':
       return [
-        `${who} knows that everything up to ${event.index} is `,
+        `${who} learns that all entries up to index ${event.index} are `,
         { concept: 'committed' },
         '.',
       ];
@@ -202,27 +203,25 @@ function ofRaft(event: RaftEvent, node: number): Caption {
 
 function roleText({ role, term, leader, reason }: Of<'raft.role'>, who: string): Caption {
   if (role === 'leader')
-    return [`${who} has a majority and is `, { concept: 'leader' }, ` of term ${term}.`];
+    return [`${who} wins a majority and becomes `, { concept: 'leader' }, ` in term ${term}.`];
   if (role === 'candidate')
     return [
-      `${who} hasn’t heard from a leader. It starts term ${term} as `,
+      `${who} starts an election for term ${term}. It becomes a `,
       { concept: 'candidate' },
       ' and votes for itself.',
     ];
   if (role === 'pre-candidate')
-    return [
-      `${who} hasn’t heard from a leader. Before it starts a term, it asks whether it could win.`,
-    ];
+    return [`${who} times out and starts a pre-vote to find out whether it could win an election.`];
   const led = leader ? ` of ${letterOf(leader)}` : '';
   const because: Partial<Record<typeof reason, string>> = {
-    'higher term': ': it has seen a higher term',
-    'lost quorum': ': too few servers answer, so another one may lead',
-    'disk hangs': ': the others have on disk what its own disk doesn’t finish',
-    'pre-vote refused': ': it couldn’t win',
-    removed: ': it is no longer a member',
+    'higher term': ', because it has seen a higher term',
+    'lost quorum': ', because it has lost contact with a majority',
+    'disk hangs': ', because its disk can’t persist entries that the others already have',
+    'pre-vote refused': ', because it lost the pre-vote',
+    removed: ', because it was removed from the cluster',
   };
   return [
-    `${who} is a `,
+    `${who} becomes a `,
     { concept: 'follower' },
     `${led} in term ${term}${because[reason] ?? ''}.`,
   ];
@@ -230,11 +229,11 @@ function roleText({ role, term, leader, reason }: Of<'raft.role'>, who: string):
 
 function tallyText(event: Of<'raft.tally'>, who: string, node: number): Caption {
   const { from, granted, pre, votes, needed } = event;
-  const has = `it has ${votes} of the ${needed} votes that it needs`;
-  if (!granted) return [`${letterOf(from)} refused ${who}: ${has}.`];
-  const what = pre ? 'yes' : 'vote';
-  if (from === node) return [`${who} counts its own ${what}: ${has}.`];
-  return [`${who} counts the ${what} of ${letterOf(from)}: ${has}.`];
+  const has = `has ${votes} of the ${needed} votes needed`;
+  if (!granted) return [`${who} is rejected by ${letterOf(from)} and ${has}.`];
+  const what = pre ? 'pre-vote' : 'vote';
+  if (from === node) return [`${who} counts its own ${what} and ${has}.`];
+  return [`${who} counts ${letterOf(from)}’s ${what} and ${has}.`];
 }
 
 function voteText(
@@ -244,18 +243,20 @@ function voteText(
   const whom = letterOf(candidate);
   if (pre)
     return granted
-      ? [`${who} tells ${whom} that it would vote for it in term ${term}.`]
-      : [`${who} wouldn’t vote for ${whom}: ${REFUSED[reason] ?? reason}.`];
+      ? [`${who} grants ${whom} a pre-vote for term ${term}.`]
+      : [`${who} denies ${whom} a pre-vote because ${REFUSED[reason] ?? reason}.`];
   return granted
-    ? [`${who} votes for ${whom} in term ${term}. That is its only vote in this term.`]
-    : [`${who} refuses ${whom} its vote in term ${term}: ${REFUSED[reason] ?? reason}.`];
+    ? [
+        `${who} votes for ${whom} in term ${term}, and can’t vote for another candidate in that term.`,
+      ]
+    : [`${who} denies ${whom} its vote in term ${term} because ${REFUSED[reason] ?? reason}.`];
 }
 
 const REFUSED: Partial<Record<Of<'raft.vote'>['reason'], string>> = {
-  'old term': 'that term is over',
-  'voted already': 'it has voted for another',
-  'log is behind': 'its own log is newer',
-  'heard from leader': 'it hears from a leader',
+  'old term': 'that term is stale',
+  'voted already': 'it has already voted for another candidate',
+  'log is behind': 'its own log is more up to date',
+  'heard from leader': 'it has recently heard from a leader',
 };
 
 function appendText({ firstIndex, terms, kinds }: Of<'raft.append'>, who: string): Caption {
@@ -266,11 +267,11 @@ function appendText({ firstIndex, terms, kinds }: Of<'raft.append'>, who: string
         ? 'a no-op'
         : 'a configuration'
       : plural(terms.length, 'entry', 'entries');
-  const where = firstIndex === last ? `at ${last}` : `at ${firstIndex} to ${last}`;
+  const where = firstIndex === last ? `at index ${last}` : `at indexes ${firstIndex} to ${last}`;
   return [
-    `${who} has ${what} ${where} in its log, `,
+    `${who} appends ${what} ${where}. The write is `,
     { concept: 'volatile' },
-    ' until its disk has it.',
+    ' until it is synced.',
   ];
 }
 
@@ -278,9 +279,11 @@ function progressText(
   { peer, state, matchIndex, nextIndex }: Of<'raft.progress'>,
   who: string,
 ): Caption {
-  const how = { probe: 'probes', replicate: 'streams to', snapshot: 'sends a snapshot to' }[state];
+  const how = { probe: 'probes', replicate: 'replicates to', snapshot: 'sends a snapshot to' }[
+    state
+  ];
   return [
-    `${who} ${how} ${letterOf(peer)}: it has everything up to ${matchIndex}, next is ${nextIndex}.`,
+    `${who} ${how} ${letterOf(peer)}. Their logs match up to index ${matchIndex}, and the next index to send is ${nextIndex}.`,
   ];
 }
 
@@ -291,51 +294,66 @@ function ofMembers(event: RaftEvent, who: string): Caption {
       const letters = (ids: readonly number[]) => ids.map(letterOf).join(', ');
       const joint = outgoing.length ? ` and a majority of ${letters(outgoing)}` : '';
       const more = learners.length
-        ? ` ${letters(learners)} learn${learners.length === 1 ? 's' : ''}.`
+        ? ` ${letters(learners)} ${learners.length === 1 ? 'is a learner' : 'are learners'}.`
         : '';
-      return [`For ${who}, decisions now need a majority of ${letters(voters)}${joint}.${more}`];
+      return [
+        `${who}’s configuration now requires a majority of ${letters(voters)}${joint}.${more}`,
+      ];
     }
     case 'raft.transfer':
-      return [`${who} asks ${letterOf(event.to)} to take over the lead.`];
+      return [`${who} transfers leadership to ${letterOf(event.to)}.`];
     case 'raft.absent': {
       const missing = event.servers.map(letterOf).join(' and ');
-      const what = `of ${event.voters.map(letterOf).join(', ')} there is no majority without ${missing}`;
+      const what = `${event.voters.map(letterOf).join(', ')} would have no quorum without ${missing}`;
       return [
         event.refused
-          ? `The members are left as they are: ${what}, and no answer has come.`
-          : `Before the leader changes anything, it asks for a sign of life: ${what}.`,
+          ? `The leader rejects the change because ${what}, which did not respond.`
+          : `The leader defers the change and waits for a response, because ${what}.`,
       ];
     }
     case 'raft.amnesia':
       return [
-        `${letterOf(event.peer)} doesn’t have entry ${event.index}, which it had reported as `,
+        `${letterOf(event.peer)} has lost entry ${event.index}, which it had reported as `,
         { concept: 'durable' },
-        `. ${who} tells it, and it has to stop.`,
+        `, so ${who} tells it to shut down.`,
       ];
     case 'raft.compact':
-      return [`${who} deletes its log before ${event.firstIndex}: a snapshot replaces it.`];
+      return [
+        `${who} discards the entries before index ${event.firstIndex}, which its snapshot now covers.`,
+      ];
     case 'raft.snapshot.send':
       return [
-        `${who} sends ${letterOf(event.to)} a chunk of its snapshot up to ${event.index}, from byte ${event.offsetBytes} of ${event.totalBytes}.`,
+        `${who} sends ${letterOf(event.to)} a chunk of its snapshot at index ${event.index}, starting at byte ${event.offsetBytes} of ${event.totalBytes}.`,
       ];
     case 'raft.snapshot.install':
-      return [`${who} replaces its data by the leader’s snapshot up to ${event.index}.`];
+      return [`${who} installs the leader’s snapshot at index ${event.index}.`];
     case 'raft.read':
       return [
         event.lease
-          ? `${who} may answer a read at once, from its lease.`
-          : `${who} is still the leader. It may answer the read when it has applied entry ${event.index}.`,
+          ? `${who} holds a lease, so it can serve the read immediately.`
+          : `${who} has confirmed the read index, and can serve the read once it has applied entry ${event.index}.`,
       ];
     case 'raft.drop':
       return [
         `${who} ignores `,
         { code: event.message },
-        ` from ${letterOf(event.from)}: ${event.reason}.`,
+        ` from ${letterOf(event.from)} because ${IGNORED[event.reason] ?? event.reason}.`,
       ];
     default:
       return [event.type];
   }
 }
+
+/** Display text for `raft.drop` reasons, which can't be reworded because traces are hashed. */
+const IGNORED: Readonly<Record<string, string>> = {
+  'it answers another election': 'it belongs to a different election',
+  'it is of an old term': 'its term is stale',
+  'its entry is here': 'the log already contains that entry',
+  'its sender is no member': 'the sender is not a member',
+  'no election is under way': 'no election is in progress',
+  'nobody waits for that read': 'that read is no longer pending',
+  'this server leads no more': 'it is no longer the leader',
+};
 
 function ofStore(event: ReplicaEvent, node: number, state: ClusterState): Caption {
   const who = letterOf(node);
@@ -343,29 +361,29 @@ function ofStore(event: ReplicaEvent, node: number, state: ClusterState): Captio
     case 'replica.apply':
       return event.duplicate
         ? [
-            `${who} finds request ${event.request} of ${nameOf(event.client)} again at ${event.index}, and skips it: it was applied already.`,
+            `${who} skips entry ${event.index} because it has already applied request ${event.request} from ${nameOf(event.client)}.`,
           ]
         : [
             `${who} applies entry ${event.index}, `,
             { code: event.call },
-            event.client ? ` of ${nameOf(event.client)}.` : '.',
+            event.client ? ` from ${nameOf(event.client)}.` : '.',
           ];
     case 'replica.full':
-      return [`${who} has no room on its disk. It stops, and will start again later.`];
+      return [`${who}’s disk is full, so it suspends itself and will retry later.`];
     case 'replica.snapshot':
-      return [`${who} has written a snapshot up to ${event.index}, ${event.sizeBytes} bytes.`];
+      return [`${who} has written a ${event.sizeBytes}-byte snapshot at index ${event.index}.`];
     case 'replica.restore':
-      return [`${who} now has the data as of entry ${event.index}.`];
+      return [`${who} restores its state machine as of index ${event.index}.`];
     case 'client.invoke':
-      return [`Client ${who} wants `, { code: callText(event) }, '.'];
+      return [`Client ${who} calls `, { code: callText(event) }, '.'];
     case 'client.send':
       return [
-        `Client ${who} asks ${letterOf(event.to)}${event.attempt > 1 ? `, in attempt ${event.attempt}` : ''}.`,
+        `Client ${who} sends its request to ${letterOf(event.to)}${event.attempt > 1 ? ` (attempt ${event.attempt})` : ''}.`,
       ];
     case 'client.return':
       return returnText(event, who, state, node);
     default:
-      return [`${who} can’t read a message, and drops it.`];
+      return [`${who} drops a message that it can’t decode.`];
   }
 }
 
@@ -383,9 +401,14 @@ function returnText(
   const asked = operations.findLast((one) => one.client === client && one.request === request);
   const what = { code: asked ? `${asked.call} ${asked.key}` : `request ${request}` };
   if (outcome === 'unknown')
-    return [`Client ${who} gives up on `, what, '. It may have taken effect, or still do so.'];
-  if (outcome === 'failed') return [`Client ${who} is told that `, what, ' had no effect.'];
+    return [
+      `Client ${who} gives up on `,
+      what,
+      '. The outcome is unknown, and it may still take effect.',
+    ];
+  if (outcome === 'failed')
+    return [`Client ${who} learns that `, what, ' failed and had no effect.'];
   if (asked?.value === null)
-    return [`Client ${who} is told: `, what, ' is ', { code: value ?? 'nothing' }, '.'];
-  return [`Client ${who} is told that `, what, ' is done.'];
+    return [`Client ${who}’s `, what, ' returns ', { code: value ?? 'nothing' }, '.'];
+  return [`Client ${who} receives an acknowledgment for `, what, '.'];
 }

@@ -8,20 +8,20 @@ export function fileCaption(event: EngineEvent, node: number): Caption {
   const who = letterOf(node);
   switch (event.type) {
     case 'file.create':
-      return [`${who} starts the file `, { code: event.file }, '.'];
+      return [`${who} creates the file `, { code: event.file }, '.'];
     case 'file.append':
       return [
-        `${who} writes ${event.bytes.length} bytes to `,
+        `${who} appends ${event.bytes.length} bytes to `,
         { code: event.file },
-        `, from byte ${event.offset}. They are `,
+        ` at offset ${event.offset}. They are still `,
         { concept: 'volatile' },
         '.',
       ];
     case 'file.sync':
-      return [`${who} asks its disk to sync `, { code: event.file }, ` up to byte ${event.size}.`];
+      return [`${who} requests an fsync of `, { code: event.file }, ` up to byte ${event.size}.`];
     case 'file.durable':
       return [
-        `The disk of ${who} says that `,
+        `${who}’s disk reports that `,
         { code: event.file },
         ' is ',
         { concept: 'durable' },
@@ -30,13 +30,9 @@ export function fileCaption(event: EngineEvent, node: number): Caption {
     case 'file.delete':
       return [`${who} deletes `, { code: event.file }, '.'];
     case 'directory.sync':
-      return [`${who} asks its disk to sync the names of its files.`];
+      return [`${who} requests an fsync of its directory.`];
     case 'directory.durable':
-      return [
-        `The disk of ${who} says that the names of its files are `,
-        { concept: 'durable' },
-        '.',
-      ];
+      return [`${who}’s disk reports that the directory entries are `, { concept: 'durable' }, '.'];
     default:
       return powerCaption(event, who);
   }
@@ -45,33 +41,32 @@ export function fileCaption(event: EngineEvent, node: number): Caption {
 function powerCaption(event: EngineEvent, who: string): Caption {
   switch (event.type) {
     case 'power.cut':
-      return [`The disk of ${who} has no power.`];
+      return [`${who}’s disk loses power.`];
     case 'power.restored':
-      return [`The disk of ${who} has power again.`];
+      return [`Power is restored to ${who}’s disk.`];
     case 'power.file': {
       const size = event.durableBytes + event.tail.length;
       if (event.outcome === 'vanished')
         return [
-          'Of ',
           { code: event.file },
-          ` of ${who} not even the name is left: it is `,
+          ` on ${who} is `,
           { concept: 'lost' },
-          '.',
+          ', because its directory entry was not durable.',
         ];
       if (event.outcome === 'kept')
-        return ['Of ', { code: event.file }, ` ${who} finds ${size} bytes.`];
-      return [`${who} finds `, { code: event.file }, ' again, which it had deleted.'];
+        return [`${size} bytes of `, { code: event.file }, ` survive on ${who}.`];
+      return [{ code: event.file }, ` reappears on ${who}, because its deletion was not durable.`];
     }
     case 'disk.rot':
       return [
         `One bit of `,
         { code: event.file },
-        ` on the disk of ${who} is `,
+        ` on ${who}’s disk is `,
         { concept: 'corrupt', text: 'flipped' },
         '.',
       ];
     case 'disk.error':
-      return [`The disk of ${who} refuses a ${event.call}: `, { code: event.code }, '.'];
+      return [`The ${event.call} call on ${who}’s disk fails with `, { code: event.code }, '.'];
     default:
       return [`${who}: ${event.type}.`];
   }

@@ -22,7 +22,7 @@ const FAULT = { kind: 'fault' } as const;
 
 function nodeOffers({ id: node, machine, ratePpm }: NodeView, forTicks: number): NamedOffer[] {
   const isUp = machine === 'up' || machine === 'paused';
-  const down = isUp ? {} : { unavailable: 'It is down.' };
+  const down = isUp ? {} : { unavailable: 'The server is down.' };
   return [
     isUp
       ? { key: 'c', label: 'Crash', action: { do: 'crash', node, forTicks }, ...FAULT }
@@ -30,23 +30,23 @@ function nodeOffers({ id: node, machine, ratePpm }: NodeView, forTicks: number):
     machine === 'paused'
       ? { key: 'p', label: 'Resume', action: { do: 'resume', node, forTicks } }
       : { key: 'p', label: 'Pause', action: { do: 'pause', node, forTicks }, ...FAULT, ...down },
-    { key: 'o', label: 'Cut off', action: { do: 'isolate', node, forTicks }, ...FAULT },
+    { key: 'o', label: 'Isolate', action: { do: 'isolate', node, forTicks }, ...FAULT },
     ratePpm === 0
       ? {
           key: 'k',
-          label: 'Clock 20 % fast',
+          label: 'Clock 20% fast',
           action: { do: 'clock', node, ratePpm: FAST_PPM, forTicks },
           ...FAULT,
           ...down,
         }
-      : { key: 'k', label: 'Clock right', action: { do: 'clock', node, ratePpm: 0, forTicks } },
+      : { key: 'k', label: 'Normal clock', action: { do: 'clock', node, ratePpm: 0, forTicks } },
   ];
 }
 
 function messageOffers(message: MessageView, forTicks: number): NamedOffer[] {
   const { id, fate, endedAtTicks, sentAtTicks } = message;
   const never = fate === 'dropped' && endedAtTicks === sentAtTicks;
-  const why = never ? { unavailable: 'It was lost when it was sent.' } : {};
+  const why = never ? { unavailable: 'The message was dropped as soon as it was sent.' } : {};
   return [
     { key: 'd', label: 'Drop', action: { do: 'drop', message: id, forTicks }, ...FAULT, ...why },
     {

@@ -125,7 +125,7 @@ export function clusterMark({ event, node }: Recorded<WorldEvent>): Mark | undef
       if (event.role === 'leader')
         return { kind: 'sync', label: `${letterOf(node)} leads term ${event.term}` };
       if (event.role === 'candidate')
-        return { kind: 'fork', label: `${letterOf(node)} asks for votes` };
+        return { kind: 'fork', label: `${letterOf(node)} requests votes` };
       return undefined;
     case 'client.invoke':
       return { kind: 'write', label: `${event.call} ${event.key}` };
@@ -177,7 +177,7 @@ function isolateLeader(state: ClusterState, forTicks: number): Offer<ClusterActi
   return {
     action,
     ...FAULT,
-    ...(newest ? {} : { unavailable: 'There is no leader at the moment.' }),
+    ...(newest ? {} : { unavailable: 'There is currently no leader.' }),
   };
 }
 

@@ -21,11 +21,11 @@ export const splits = answers<readonly ClusterAction[]>({
     ],
   },
   wrong: {
-    'time alone': [[run(3000)], 'It has to be three'],
-    'a network that is a little slower': [[latency(30, 60), run(3000)], 'It has to be three'],
+    'time alone': [[run(3000)], 'You need three in a row'],
+    'a network that is a little slower': [[latency(30, 60), run(3000)], 'You need three in a row'],
     'the leader cut off once': [
       [{ do: 'isolate', node: 1, forTicks: 400_000 }],
-      'It has to be three',
+      'You need three in a row',
     ],
     'a server is cut off at the end': [
       [slow, run(2000), { do: 'isolate', node: 1 }],

@@ -29,10 +29,10 @@ export const breaks = answers<readonly ClusterAction[]>({
     'and healed in the end': [slow(LEADER_THERE), isolate, put, get, { do: 'heal', forTicks }],
   },
   wrong: {
-    'time alone': [[run], 'Nothing new has been written since'],
+    'time alone': [[run], 'No new value has been written'],
     'right clocks': [
       [isolate, put, get],
-      'knew that it no longer led, or that its lease had run out',
+      'knew that it was no longer leader, or that its lease had expired',
     ],
     'a clock that is slowed too late': [
       [isolate, slow(LEADER_THERE), put, get],
@@ -43,9 +43,6 @@ export const breaks = answers<readonly ClusterAction[]>({
       [slow(LEADER_THERE), run, isolate, put, get],
       'fit into one order',
     ],
-    'nothing new to miss': [
-      [slow(LEADER_THERE), isolate, get],
-      'Nothing new has been written since',
-    ],
+    'nothing new to miss': [[slow(LEADER_THERE), isolate, get], 'No new value has been written'],
   },
 });

@@ -21,15 +21,15 @@ export const leadsInOneTerm = answers<readonly ClusterAction[]>({
     'B with C, D with A and E': moves('B', 'D', 'B>C', 'C>B', 'D>A', 'A>D', 'D>E', 'E>D'),
   },
   wrong: {
-    'nobody asks': [[], 'No server has asked for votes yet.'],
-    'nothing arrives': [moves('A', 'D'), 'Let its messages arrive.'],
+    'nobody asks': [[], 'No server has requested votes yet.'],
+    'nothing arrives': [moves('A', 'D'), 'Deliver its messages.'],
     'one leader': [
       moves('A', 'A>B', 'B>A'),
-      'A leads term 1. Which other server can still get votes',
+      'A is the leader in term 1. Which other server can still get votes',
     ],
     'the second asks in a later term': [
       moves('A', 'A>B', 'A>C', 'B>A', 'D', 'D>C', 'D>E', 'C>D', 'E>D'),
-      'leads term',
+      'is the leader in term',
     ],
   },
 });

@@ -54,7 +54,7 @@ export const suspects = answers<readonly MessagesAction[]>({
     ],
     'another timeout': [
       [{ do: 'timeout', timeoutTicks: ms(51), forTicks: ms(400) }],
-      'The timeout has to stay at 120',
+      'The timeout must stay at 120',
     ],
   },
 });
@@ -82,7 +82,7 @@ export const disagrees = answers<readonly MessagesAction[]>({
     ],
     'every message lost': [
       [{ do: 'network', options: { lossPpm: 1_000_000 }, forTicks: ms(300) }],
-      'They agree.',
+      'so they agree.',
     ],
   },
 });

@@ -36,15 +36,15 @@ export const leadsTwice = answers<readonly ClusterAction[]>({
     ],
   },
   wrong: {
-    'time alone': [[run], 'So far:'],
-    'a crash alone': [[run, crash(B), restart(B)], 'So far:'],
+    'time alone': [[run], 'Leaders so far:'],
+    'a crash alone': [[run, crash(B), restart(B)], 'Leaders so far:'],
     'everything got to the disk by chance': [
       [isolate(C), { do: 'crash', node: B, survive: 'everything' }, isolate(A), restart(B), run],
-      'So far:',
+      'Leaders so far:',
     ],
     'a second disk that lies': [
       [{ do: 'disk', node: A, fault: 'lie' }, ...SOLUTION.slice(twoLeaders.script.length)],
-      '2 disks lie here. It can be done with one.',
+      'You used 2 lying disks, but one is enough.',
     ],
   },
 });

@@ -69,13 +69,16 @@ export const losesOneEntry = answers<readonly ClusterAction[]>({
     ],
     'written when the leader has given up': [
       [lose.isolate(C), lose.run, lose.run, lose.run, lose.put(), lose.heal],
-      'C no longer leads, because it had no majority for too long',
+      'C stepped down after losing its quorum',
     ],
     'written before the cut': [
       [lose.put(), lose.isolate(C), lose.run, lose.heal, lose.run],
       'The leader needs an entry',
     ],
-    'not healed yet': [[lose.isolate(C), lose.put(), lose.run], 'has to hear from the new leader'],
+    'not healed yet': [
+      [lose.isolate(C), lose.put(), lose.run],
+      'must then hear from the new leader',
+    ],
   },
 });
 
@@ -109,7 +112,7 @@ export const keepsOneEntry = answers<readonly ClusterAction[]>({
     ],
     'read before the blows': [
       [keep.put(), keep.get, ...threeBlows],
-      'let a majority of the servers talk',
+      'let a majority of the servers communicate',
     ],
     'read between the blows': [
       [keep.put(), keep.crash(D), keep.get, keep.restart(D), keep.crash(D)],

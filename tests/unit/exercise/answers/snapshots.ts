@@ -34,8 +34,8 @@ export const catchesUp = answers<readonly ClusterAction[]>({
   },
   wrong: {
     'nothing is written': [[heal, run], 'C hasn’t missed anything.'],
-    'still cut off': [[same, same, same], 'C is still cut off.'],
-    'new keys each time': [[keys, keys, keys, heal], 'It has to be at most 50 %.'],
-    'one write, which the log still has': [[put, heal], 'C got the log'],
+    'still cut off': [[same, same, same], 'C is still partitioned.'],
+    'new keys each time': [[keys, keys, keys, heal], 'The target is at most 50%.'],
+    'one write, which the log still has': [[put, heal], 'C caught up from the log'],
   },
 });
