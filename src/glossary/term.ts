@@ -7,6 +7,8 @@ export interface Term {
   readonly word: string;
   /** Distinguishes the meanings of an ambiguous word, as in 'of a replicated log'. */
   readonly sense?: string;
+  /** Overrides the derived anchor, so that links keep working when the word is respelled. */
+  readonly anchor?: string;
   /** Synonyms, starting with those used in this book and its code. */
   readonly also?: readonly string[];
   /** A two-sentence definition. An optional third sentence gives the word's other meanings. */
@@ -23,7 +25,8 @@ export interface Term {
 }
 
 /** Returns a term's anchor on the Glossary page. */
-export function anchorOf({ word, sense }: Pick<Term, 'word' | 'sense'>): string {
+export function anchorOf({ word, sense, anchor }: Pick<Term, 'word' | 'sense' | 'anchor'>): string {
+  if (anchor !== undefined) return anchor;
   return `${word} ${sense ?? ''}`
     .toLowerCase()
     .replaceAll(/[^a-z\d]+/g, '-')

@@ -8,24 +8,25 @@ const SIMULATION = 'operation/simulation';
 export const operation: readonly Term[] = [
   {
     word: 'coordinated omission',
-    text: 'A client that waits for an answer before it sends the next request doesn’t measure the requests that it should have sent meanwhile. So the slowest moments are counted least.',
+    text: 'A measurement error that occurs when a load generator waits for each response before it sends the next request. The requests that it would have sent during a stall are never measured, so the results understate tail latency.',
     page: LOAD,
   },
   {
     word: 'deterministic simulation',
-    text: 'Runs real servers in a world without real time or chance, so that the same start always gives the same run. A bug that took a thousand random runs to find can then be repeated at will.',
+    also: ['DST', 'simulation testing'],
+    text: 'A testing technique that runs real server code with simulated time and seeded randomness, so that the same seed always produces the same run. A bug that takes thousands of runs to find can then be reproduced on demand.',
     page: SIMULATION,
   },
   {
     word: 'seed',
-    text: 'The number from which a program draws all its random numbers. The same seed gives the same numbers, and in a simulation the same run.',
+    text: 'The initial value of a pseudorandom number generator. The same seed produces the same numbers and, in a simulation, the same run.',
     page: SIMULATION,
     markedIn: [],
   },
   {
     word: 'shrinking',
     also: ['delta debugging'],
-    text: 'Taking away one part of a failing run after the other, and keeping what still fails. What is left is short enough to read.',
+    text: 'Reducing a failing test case by repeatedly removing parts of it and keeping each smaller version that still fails. The result is usually short enough to debug.',
     page: SIMULATION,
   },
 ];

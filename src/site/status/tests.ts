@@ -13,17 +13,17 @@ export interface Area {
 }
 
 const AREAS: readonly [area: string, what: string, patterns: string[]][] = [
-  ['tests/unit', 'one part at a time, in Node and in Chromium', ['tests/unit/**/*.test.ts']],
+  ['tests/unit', 'individual modules, in Node and in Chromium', ['tests/unit/**/*.test.ts']],
   [
     'tests/conformance',
-    'one suite, run against every place for files',
+    'one suite, run against every storage backend',
     ['tests/conformance/**/*.ts'],
   ],
-  ['tests/model', 'random operations beside a sorted map', ['tests/model/**/*.test.ts']],
-  ['tests/crash', 'a power cut at every call to the disk', ['tests/crash/**/*.test.ts']],
-  ['tests/fuzz', 'files with every byte flipped or cut off', ['tests/fuzz/**/*.test.ts']],
-  ['tests/tidy.test.ts', 'who may import whom, and what the core may not use', ['tests/*.test.ts']],
-  ['tests/e2e', 'the built site, with a mouse and on a phone', ['tests/e2e/**/*.spec.ts']],
+  ['tests/model', 'random operations, compared with a sorted map', ['tests/model/**/*.test.ts']],
+  ['tests/crash', 'a power failure at every disk operation', ['tests/crash/**/*.test.ts']],
+  ['tests/fuzz', 'files corrupted or truncated at every byte', ['tests/fuzz/**/*.test.ts']],
+  ['tests/tidy.test.ts', 'import rules, and APIs banned from the core', ['tests/*.test.ts']],
+  ['tests/e2e', 'the built site, on desktop and mobile', ['tests/e2e/**/*.spec.ts']],
 ];
 
 export function testAreas(): Area[] {
