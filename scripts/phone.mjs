@@ -194,7 +194,7 @@ async function sayFigures(browser, home, paths, hasAllTabs) {
       const tabs = await figure.locator('.figure-lens').all();
       for (const tab of hasAllTabs ? tabs : tabs.slice(0, 1)) {
         await tab.dispatchEvent('click');
-        await figure.getByText('Fetching this view.').first().waitFor({ state: 'detached' });
+        await figure.getByText('Loading this view.').first().waitFor({ state: 'detached' });
         const { frames, frameMs } = await glance(figure, devtools);
         const speed = `${frames.toFixed(0)} frames/s, ${frameMs.toFixed(1)} ms each`;
         console.log(`${name}, ${await tab.textContent()}: ${speed}`);

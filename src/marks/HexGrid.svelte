@@ -174,7 +174,7 @@ const inCurrent = (offset: number) =>
         {/if}
       {/key}
     </div>
-    {#if bytes.length === 0}<p>There are no bytes in it.</p>{/if}
+    {#if bytes.length === 0}<p>No bytes to show.</p>{/if}
     <div class="all" role="presentation" style:--halves={halves} style:--row="{ROW_PX}px">
       {#each indices(shown) as half (half)}
         {@const from = half * HALF_BYTES}

@@ -62,7 +62,7 @@ function spoken(cell: LogCell): string {
                   <small aria-hidden="true">{cell.label}</small>
                   <span class="sr-only">{spoken(cell)}</span>
                 {/if}
-                {#if cell.replacedTerm}<i title="took the place of an entry of term {cell.replacedTerm}"
+                {#if cell.replacedTerm}<i title="replaced an entry from term {cell.replacedTerm}"
                     >{cell.replacedTerm}</i
                   >{/if}
               </span>

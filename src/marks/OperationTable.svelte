@@ -13,19 +13,19 @@ let { operations, shown = 6 }: Props = $props();
 const rows = $derived(operations.slice(-shown).reverse());
 
 function outcomeText({ outcome, value, result }: OperationView): string {
-  if (outcome === 'open') return 'no answer yet';
-  if (outcome === 'unknown') return 'gave up: it may have happened';
-  if (outcome === 'failed') return 'it had no effect';
-  return value === null ? (result ?? 'nothing is there') : 'done';
+  if (outcome === 'open') return 'in flight';
+  if (outcome === 'unknown') return 'gave up: outcome unknown';
+  if (outcome === 'failed') return 'failed: no effect';
+  return value === null ? (result ?? 'not found') : 'done';
 }
 </script>
 
 <table class="ledger">
-  <caption class="sr-only">Operations of clients, the newest first</caption>
+  <caption class="sr-only">Client operations, newest first</caption>
   <thead>
     <tr>
-      <th scope="col">client</th><th scope="col">call</th><th scope="col">asked</th><th scope="col">told</th
-      ><th scope="col">after</th>
+      <th scope="col">client</th><th scope="col">call</th><th scope="col">sent to</th><th scope="col">result</th
+      ><th scope="col">latency</th>
     </tr>
   </thead>
   <tbody>
@@ -40,7 +40,7 @@ function outcomeText({ outcome, value, result }: OperationView): string {
         >
       </tr>
     {:else}
-      <tr><td colspan="5">No client has asked for anything yet.</td></tr>
+      <tr><td colspan="5">No client has sent a request yet.</td></tr>
     {/each}
   </tbody>
 </table>

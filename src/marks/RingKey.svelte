@@ -27,12 +27,12 @@ let { kinds = ['election', 'entries', 'heartbeat', 'client'] }: { kinds?: readon
   <span>
     <svg class="message" data-reply viewBox="-9 -9 18 18" width="18" height="18" aria-hidden="true"
       ><path class="mark" d={MESSAGE_SHAPES.entries} /></svg
-    >hollow: an answer</span
+    >hollow: a response</span
   >
   <span>
     <svg class="server" viewBox="-9 -9 18 18" width="18" height="18" aria-hidden="true"
       ><circle class="track" r="7" /><path d="M0-7A7 7 0 1 1-7 0" /></svg
-    >arc: how long it waits for a leader</span
+    >arc: election timeout</span
   >
   <span>
     <svg class="server" viewBox="-9 -9 18 18" width="18" height="18" aria-hidden="true"

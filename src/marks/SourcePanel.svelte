@@ -31,9 +31,9 @@ async function show(file: string, line: number): Promise<void> {
 
 <div class="source">
   <p class="place" translate="no">
-    {#if place}{place.file}<span>:{place.line}</span>{:else if type}No line of the engine says <code
+    {#if place}{place.file}<span>:{place.line}</span>{:else if type}The engine doesn’t emit <code
         >{type}</code
-      >: this figure does.{:else}Step forward: the line that emits an event is lit here.{/if}
+      >; this figure does.{:else}Step forward to highlight the line that emits each event.{/if}
   </p>
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (a scroll container has to be reachable by keyboard) -->
   <div class="code" role="region" aria-label="Source of the engine" tabindex="0" translate="no" bind:this={scroller}>

@@ -107,7 +107,7 @@ function placeLabel(
 
 /** Describes a bar for screen readers. */
 export function barText({ label, outcome, fromTicks, toTicks, mark }: HistoryBar): string {
-  const end = toTicks === undefined ? 'no answer' : `answered at ${toTicks / 1000} ms`;
+  const end = toTicks === undefined ? 'no response' : `returned at ${toTicks / 1000} ms`;
   const how =
     outcome === 'failed' ? ', it failed' : outcome === 'unknown' ? ', outcome unknown' : '';
   const blame = mark === 'none' ? '' : ', no order explains it';

@@ -60,7 +60,7 @@ const NAMES: Record<FileState['named'], readonly [Concept, string]> = {
   durable: ['durable', 'the name survives a power cut'],
   volatile: ['volatile', 'the name is not durable until the directory is synced'],
   deleted: ['lost', 'deleted, but it may come back until the directory is synced'],
-  lost: ['lost', 'the name did not survive, and so nothing of the file did'],
+  lost: ['lost', 'the name did not survive, so the whole file is lost'],
 };
 
 /** More labels than this overlap on a phone. */
@@ -130,7 +130,7 @@ function layoutLane(
 }
 
 function wordOf({ state }: Segment): string {
-  return state === 'asked' ? 'volatile, a sync is under way' : state;
+  return state === 'asked' ? 'volatile, sync in progress' : state;
 }
 
 function layoutTicks(wholeBytes: number, tickBytes: number): LaneLayout['ticks'] {

@@ -15,10 +15,11 @@ interface Props {
 const { home, base }: Props = $props();
 
 const FAILURES: Record<string, string> = {
-  QuotaExceededError: 'There is no more room in this browser. What was saved stays.',
-  OtherEdition: 'The site has a newer edition. Reload this page, then go on.',
+  QuotaExceededError: 'The browser’s storage is full. The pages already saved have been kept.',
+  OtherEdition: 'The site has been updated. Reload this page to continue.',
 };
-const NO_CONNECTION = 'The connection was lost. What was saved stays: go on when it is back.';
+const NO_CONNECTION =
+  'The connection was lost. The pages already saved have been kept, so you can resume later.';
 
 let worker: ServiceWorker | undefined;
 let shelf: OfflineCacheState | undefined = $state.raw();
@@ -73,22 +74,22 @@ async function renew(): Promise<void> {
     const registration = await navigator.serviceWorker.getRegistration();
     await registration!.update();
     said = registration!.installing
-      ? 'There is a newer edition. It is being fetched, and takes the place of this one when it is complete.'
-      : 'This is the newest edition.';
+      ? 'A newer version is downloading, and will replace this one when it is complete.'
+      : 'You have the latest version.';
   } catch {
-    said = 'The site can’t be reached now.';
+    said = 'The site can’t be reached right now.';
   }
 }
 </script>
 
 <section class="shelf not-content" aria-label="On this device" data-shelf={refused ? 'refused' : shelf ? 'ready' : 'loading'}>
   {#if elsewhere}
-    <p class="lead">There is no connection, and the page that you want isn’t on this device.</p>
+    <p class="lead">You are offline, and this page isn’t on this device.</p>
     <button class="action" type="button" onclick={() => location.reload()}>Try again</button>
   {/if}
   {#if refused}
-    <p class="lead">This browser keeps nothing of this site.</p>
-    <p>Private windows and blocked site data are the usual reasons, and addresses without https. All pages work as they do elsewhere, as long as there is a connection.</p>
+    <p class="lead">This browser can’t save the site for offline reading.</p>
+    <p>The usual causes are a private window, blocked site data or a connection without HTTPS. All pages still work while you are online.</p>
   {:else if shelf}
     <p class="lead">
       {#if isWhole}The whole book is on this device: {shelf.pagesOfBook} pages, the search and the engine.
@@ -107,7 +108,7 @@ async function renew(): Promise<void> {
         {#if !isWhole}
           <button class="action" type="button" onclick={save}>Save the whole book ({megabytes(shelf.missingBytes)})</button>
         {/if}
-        <button class="action" type="button" onclick={renew}>Look for a newer edition</button>
+        <button class="action" type="button" onclick={renew}>Check for updates</button>
         <button class="action" type="button" onclick={forget}>Remove</button>
       {/if}
     </div>
@@ -119,7 +120,7 @@ async function renew(): Promise<void> {
       </ul>
     {/if}
   {:else}
-    <p class="lead">Looking at what is on this device…</p>
+    <p class="lead">Checking for saved pages…</p>
   {/if}
   <p role="status">{said}</p>
 </section>

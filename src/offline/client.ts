@@ -8,11 +8,12 @@ const base = import.meta.env.BASE_URL.replace(/\/*$/, '/');
 export async function connect(): Promise<ServiceWorker> {
   const registration = await navigator.serviceWorker.register(`${base}service-worker.js`);
   const worker = registration.active ?? registration.waiting ?? registration.installing;
-  if (!worker) throw new Error('The browser gave no service worker.');
+  if (!worker) throw new Error('The browser did not provide a service worker.');
   await new Promise<void>((resolve, reject) => {
     const look = () => {
       if (worker.state === 'activated') resolve();
-      if (worker.state === 'redundant') reject(new Error('The site could not be kept here.'));
+      if (worker.state === 'redundant')
+        reject(new Error('The site could not be saved for offline reading.'));
     };
     worker.addEventListener('statechange', look);
     look();

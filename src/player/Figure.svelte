@@ -183,7 +183,7 @@ export interface FigureHook {
       history.replaceState(history.state, '', url);
       notice = 'The link is in the address bar.';
       await navigator.clipboard.writeText(url);
-      notice = 'Link copied: whoever opens it sees this very moment.';
+      notice = 'Link copied. It opens the figure at this exact point.';
     } catch (error) {
       if (!notice) notice = (error as Error).message;
     }
@@ -316,7 +316,7 @@ export interface FigureHook {
       {isRecording}
     />
     <p class="sr-only" id="{uid}-hint">
-      Left and Right step, with Shift to the next mark. Space plays. Up and Down move between the controls.
+      Left and Right step through events, or through marks with Shift. Space plays. Up and Down move between the controls.
     </p>
   </div>
   <div class="branches" id="{uid}-branches" role="group" aria-label="Branches" hidden={!branchesOpen}>

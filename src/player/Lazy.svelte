@@ -30,8 +30,8 @@ async function fetchCode(): Promise<void> {
   <Loaded {...props} />
 {:else if failed}
   <p role="alert">
-    This view could not be fetched. <button class="action" type="button" onclick={fetchCode}>Try again</button>
+    This view failed to load. <button class="action" type="button" onclick={fetchCode}>Try again</button>
   </p>
 {:else}
-  <p role="status">Fetching this view.</p>
+  <p role="status">Loading this view.</p>
 {/if}

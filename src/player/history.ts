@@ -239,7 +239,7 @@ class Runner<W, A extends AnyAction, S, E extends AnyEvent> {
     const message =
       kind === 'threw'
         ? (error as Error)?.message || String(error)
-        : `It has ${EVENTS_MAX} events, and a figure shows no more.`;
+        : `It has reached the limit of ${EVENTS_MAX} events.`;
     const code = error instanceof FerrisError && { code: error.code };
     this.#error = { kind, action: this.#action, message, ...code };
   }

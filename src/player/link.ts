@@ -67,11 +67,11 @@ export function decodeLink<W, A extends AnyAction, S, E extends AnyEvent>(
 }
 
 const MESSAGES: Record<RefusalKind, string> = {
-  malformed: 'This link is damaged: perhaps its end was cut off. Ask for it again.',
-  'too large': 'This link asks for more than a page can show.',
+  malformed: 'This link is damaged, possibly because its end was cut off. Ask for a new one.',
+  'too large': 'This link contains a run that is too large to show.',
   'other version':
-    'This link was made by another version of this figure, so it can’t show what it showed then.',
-  'unknown action': 'This link asks for something that this figure can’t do.',
+    'This link was created by another version of this figure, so it can’t be replayed.',
+  'unknown action': 'This link contains an action that this figure doesn’t support.',
 };
 
 function refuse(kind: RefusalKind): Opened<never> {

@@ -60,7 +60,7 @@ test('the button runs a small benchmark, by keyboard alone, and cleans up', asyn
   await run.getByRole('button', { name: 'Run it here' }).focus();
   await page.keyboard.press('Enter');
   await expect(run.getByRole('progressbar')).toBeVisible();
-  await expect(run.getByRole('status')).toContainText('Every answer was checked', {
+  await expect(run.getByRole('status')).toContainText('Every result was verified', {
     timeout: 90_000,
   });
   const rows = run.locator('tbody tr');

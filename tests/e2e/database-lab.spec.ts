@@ -29,7 +29,7 @@ test('servers are crashed and brought back, and no money is lost', { tag: '@phon
   const figure = await open(page);
   const world = labOf(5);
   expect((await moment(figure)).hash).toBe(run(world, scriptOf(world)).hash);
-  await press(copy(figure, 'S2, keys account/0002 up to account/0004: has a copy'), hasTouch);
+  await press(copy(figure, 'S2, keys account/0002 up to account/0004: has a replica'), hasTouch);
   await press(figure.getByRole('button', { name: 'Crash' }), hasTouch);
   await toTheEnd(figure);
   await expect(figure.locator('.picked')).toContainText('S2 is down');
@@ -45,14 +45,18 @@ test('a replica is moved with two presses, and a range is split with one', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const figure = await open(page);
-  await press(copy(figure, 'S2, keys account/0002 up to account/0004: has a copy'), hasTouch);
-  await press(copy(figure, 'S1, keys account/0002 up to account/0004: no copy'), hasTouch);
+  await press(copy(figure, 'S2, keys account/0002 up to account/0004: has a replica'), hasTouch);
+  await press(copy(figure, 'S1, keys account/0002 up to account/0004: no replica'), hasTouch);
   await toTheEnd(figure);
-  await expect(copy(figure, 'S1, keys account/0002 up to account/0004: has a copy')).toBeVisible();
-  await expect(copy(figure, 'S2, keys account/0002 up to account/0004: no copy')).toBeVisible();
-  await press(figure.getByRole('button', { name: 'Cut the range before 3' }), hasTouch);
+  await expect(
+    copy(figure, 'S1, keys account/0002 up to account/0004: has a replica'),
+  ).toBeVisible();
+  await expect(copy(figure, 'S2, keys account/0002 up to account/0004: no replica')).toBeVisible();
+  await press(figure.getByRole('button', { name: 'Split the range before 3' }), hasTouch);
   await toTheEnd(figure);
-  await expect(copy(figure, 'S1, keys account/0002 up to account/0003: has a copy')).toBeVisible();
+  await expect(
+    copy(figure, 'S1, keys account/0002 up to account/0003: has a replica'),
+  ).toBeVisible();
   await expect(money(figure)).toHaveText('800');
 });
 
@@ -77,7 +81,7 @@ test('the client history is checked, messages show their bytes, and servers show
 }) => {
   const trouble = watchForTrouble(page);
   const figure = await open(page);
-  await figure.getByLabel('Transactions a second').selectOption('100');
+  await figure.getByLabel('Transactions per second').selectOption('100');
   await toTheEnd(figure);
   await figure.getByRole('tab', { name: 'Clients' }).click();
   await expect(figure.locator('.stamp')).toHaveText('strictly serializable');

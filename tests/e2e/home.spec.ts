@@ -40,16 +40,16 @@ test('acknowledged orders survive a power cut', { tag: '@phone' }, async ({ page
   };
   await press('Cut the power');
   await expect(caption(figure)).toHaveText(
-    'The power is gone, and memory with it. Confirmed until now: 3 orders. Order 4 was not.',
+    'The power is off, and memory is erased. The store had confirmed 3 orders. Order 4 was still in flight.',
   );
   await expect(figure.getByRole('region', { name: 'Machine, without power' })).toContainText(
-    'Nothing. Memory needs power.',
+    'Erased by the power cut.',
   );
   await press('Turn it on again');
   await expect(caption(figure)).toHaveText(
     'Promised: 3 orders. Recovered: all 3. Order 4 was never confirmed, and it is lost.',
   );
-  await expect(figure.getByText('is there')).toHaveCount(3);
+  await expect(figure.getByText('kept')).toHaveCount(3);
   expect((await moment(figure)).branches).toBe(2);
 });
 
@@ -65,11 +65,13 @@ test('with the keyboard alone: forward two steps, cut, on again, and back to the
   const cut = figure.getByRole('button', { name: 'Cut the power' });
   await cut.focus();
   await page.keyboard.press('Enter');
-  await expect(caption(figure)).toContainText('The power is gone');
+  await expect(caption(figure)).toContainText('The power is off');
   const on = figure.getByRole('button', { name: 'Turn it on again' });
   await on.focus();
   await page.keyboard.press('Enter');
-  await expect(caption(figure)).toContainText('Order 4 was never confirmed, and yet');
+  await expect(caption(figure)).toContainText(
+    'Order 4 was never confirmed, but its record survived',
+  );
   await scrubber.focus();
   await page.keyboard.press('Home');
   await expect(caption(figure)).toContainText('Customers are about to send it orders');
@@ -78,14 +80,14 @@ test('with the keyboard alone: forward two steps, cut, on again, and back to the
 test('a link to a crash shows the same crash in another browser', async ({ page, browser }) => {
   const figure = await openHero(page);
   await figure.getByRole('button', { name: 'Cut the power' }).click();
-  await expect(caption(figure)).toContainText('The power is gone');
+  await expect(caption(figure)).toContainText('The power is off');
   await figure.getByRole('button', { name: 'Share' }).click();
   await expect.poll(() => page.evaluate(() => location.hash)).toContain('#f=crash.');
   const { state } = await moment(figure);
 
   const context = await browser.newContext();
   const other = await openHero(await context.newPage(), page.url());
-  await expect(caption(other)).toContainText('The power is gone');
+  await expect(caption(other)).toContainText('The power is off');
   expect((await moment(other)).state).toBe(state);
   await context.close();
 });

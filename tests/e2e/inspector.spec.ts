@@ -23,14 +23,14 @@ test('shows the bytes of a table created in the page, and detects a changed byte
   await inspector.getByRole('button', { name: 'Flush, compressed' }).click();
   await inspector.getByRole('button', { name: /\.sst/ }).click();
   await expect(inspector.locator('.what')).toContainText('a sorted table');
-  await expect(inspector.locator('.damage')).toContainText('Every checksum here is right');
+  await expect(inspector.locator('.damage')).toContainText('All checksums in view are valid');
   await inspector.getByRole('button', { name: 'Next part' }).click();
   await expect(inspector.getByRole('note')).toContainText('block 0');
-  await expect(inspector.getByRole('heading', { name: /unpacked/ })).toBeVisible();
+  await expect(inspector.getByRole('heading', { name: /decompressed/ })).toBeVisible();
   await inspector.getByRole('button', { name: /^Flip bit 0/ }).click();
   await expect(inspector.locator('.damage')).toContainText('checksum mismatch or invalid codec');
-  await inspector.getByRole('button', { name: 'Put every byte back' }).click();
-  await expect(inspector.locator('.damage')).toContainText('Every checksum here is right');
+  await inspector.getByRole('button', { name: 'Undo all changes' }).click();
+  await expect(inspector.locator('.damage')).toContainText('All checksums in view are valid');
   expect(trouble).toEqual([]);
 });
 
@@ -41,11 +41,11 @@ test('opens a large file of unknown format', async ({ page }) => {
     .locator('input[type="file"]')
     .setInputFiles({ name: '000001.wal', mimeType: 'application/octet-stream', buffer });
   await expect(inspector.locator('.what')).toContainText('a write-ahead log, 3,000,000 bytes');
-  await expect(inspector.locator('.damage')).toContainText('Damaged here');
+  await expect(inspector.locator('.damage')).toContainText('Corruption found');
   await inspector.getByRole('slider', { name: 'Offset' }).focus();
   await page.keyboard.press('End');
   await expect(inspector.getByRole('button', { name: 'Forward' })).toBeDisabled();
-  await expect(inspector.locator('.damage')).toContainText('Damaged here');
+  await expect(inspector.locator('.damage')).toContainText('Corruption found');
 });
 
 test('by keyboard: moves between bytes, and two digits overwrite a byte', async ({ page }) => {
@@ -63,10 +63,10 @@ test('finds a database stored in this browser and opens its log while it is in u
 }) => {
   const trouble = watchForTrouble(page);
   const inspector = await open(page);
-  const look = inspector.getByRole('button', { name: 'Look for them' });
+  const look = inspector.getByRole('button', { name: 'List databases' });
   const kept = inspector.getByRole('list', { name: 'Files of databases in this browser' });
   await look.click();
-  await expect(inspector.getByRole('status').first()).toContainText('keeps no database');
+  await expect(inspector.getByRole('status').first()).toContainText('has no databases');
   await page.evaluate(async () => {
     interface Database {
       put(key: string, value: string): Promise<void>;
@@ -80,7 +80,7 @@ test('finds a database stored in this browser and opens its log while it is in u
   await expect(kept.getByRole('button', { name: /^console\/superblock/ }).first()).toBeVisible();
   await kept.getByRole('button', { name: /^console\/.*\.wal/ }).click();
   await expect(inspector.locator('.what')).toContainText('a write-ahead log');
-  await expect(inspector.locator('.damage')).toContainText('Every checksum here is right');
+  await expect(inspector.locator('.damage')).toContainText('All checksums in view are valid');
   await expect(inspector.getByRole('list', { name: 'Fields' })).toContainText('cobalt');
   expect(trouble).toEqual([]);
 });
@@ -109,6 +109,6 @@ test('a file that is dropped is read, and a drag that goes elsewhere changes not
   await drag('drop', x, y);
   await expect(inspector.locator('.what')).toContainText('a sorted table, 3,000 bytes');
   await expect(inspector).not.toHaveAttribute('data-over');
-  await expect(inspector.locator('.damage')).toContainText('Damaged here');
+  await expect(inspector.locator('.damage')).toContainText('Corruption found');
   expect(trouble).toEqual([]);
 });

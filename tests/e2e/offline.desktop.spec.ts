@@ -61,10 +61,10 @@ test('a visited page works offline, with its figures and the console', async ({ 
   await page.goto(`${site.home}durability/files-sync-crash/`);
   await page.evaluate(async () => void (await navigator.serviceWorker.ready));
   await page.goto(site.home + SHELF);
-  await expect(shelf(page).getByRole('link', { name: 'Files, sync and crash' })).toBeVisible();
+  await expect(shelf(page).getByRole('link', { name: 'Files, syncs and crashes' })).toBeVisible();
   await site.stop();
 
-  await shelf(page).getByRole('link', { name: 'Files, sync and crash' }).click();
+  await shelf(page).getByRole('link', { name: 'Files, syncs and crashes' }).click();
   const trouble = watchForTrouble(page);
   const id = await page.locator('[data-figure]').first().getAttribute('data-figure');
   const figure = await startFigure(page, id!);
@@ -219,7 +219,9 @@ for (const [what, refuse] of Object.entries({
     const trouble = watchForTrouble(page);
     await page.addInitScript(refuse);
     await page.goto(site.home + SHELF);
-    await expect(shelf(page)).toContainText('This browser keeps nothing of this site.');
+    await expect(shelf(page)).toContainText(
+      'This browser can’t save the site for offline reading.',
+    );
     expect(await useConsole(page, 'crab')).toMatchObject({ put: 'durable' });
     expect(trouble).toEqual([]);
   });
@@ -233,7 +235,7 @@ test('saved pages are kept when there is no room for the whole book', async ({ p
   await shelf(page)
     .getByRole('button', { name: /^Save the whole book/ })
     .click();
-  await expect(shelf(page)).toContainText('There is no more room in this browser.');
+  await expect(shelf(page)).toContainText('The browser’s storage is full.');
   await site.stop();
   await page.reload();
   await expect(shelf(page)).toContainText('On this device:');

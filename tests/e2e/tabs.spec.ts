@@ -63,20 +63,20 @@ async function movesOn(page: Page): Promise<void> {
   await expect.poll(() => transfers(page), SOON).toBeGreaterThan(before + 3);
 }
 
-const hasCopy = (card: Locator) => expect(card).toContainText(/copy at version \d/, SOON);
+const hasCopy = (card: Locator) => expect(card).toContainText(/replica at version \d/, SOON);
 
 test('transfers continue and no money is lost while tabs close and reopen', async ({ context }) => {
   test.slow(); // six tabs are opened, one after the other
   const a = await firstTab(context);
   const trouble = watchForTrouble(a);
-  await expect(figureOf(a).getByRole('status')).toContainText('A majority is missing');
+  await expect(figureOf(a).getByRole('status')).toContainText('No quorum');
   const b = await anotherTab(a);
   await expect(figureOf(a).locator('.sum')).toHaveText(ALL_MONEY, SOON);
   const c = await anotherTab(a);
   const tabs = { A: a, B: b, C: c };
   for (const letter of ['A', 'B', 'C']) await hasCopy(cardOf(a, letter));
   for (const page of [a, b, c]) await watchSum(page);
-  await press(c, 'Move money');
+  await press(c, 'Start transfers');
   await movesOn(a);
 
   // The leader goes.
@@ -86,7 +86,7 @@ test('transfers continue and no money is lost while tabs close and reopen', asyn
   const [left, other] = Object.values(tabs).filter((page) => page !== tabs[letter]) as [Page, Page];
   expect(await sumsSeen(tabs[letter])).toEqual([ALL_MONEY]);
   await tabs[letter].close();
-  await expect(figureOf(left).locator('.departures')).toContainText('It led.', SOON);
+  await expect(figureOf(left).locator('.departures')).toContainText('The leader closed.', SOON);
   await movesOn(left);
 
   // Its files come back with another tab.
@@ -98,8 +98,8 @@ test('transfers continue and no money is lost while tabs close and reopen', asyn
   expect(trouble).toEqual([]);
 
   // All go, and two come back.
-  await press(left, 'Stop the money');
-  await expect(figureOf(back).getByRole('button', { name: 'Move money' })).toBeVisible(SOON);
+  await press(left, 'Stop transfers');
+  await expect(figureOf(back).getByRole('button', { name: 'Start transfers' })).toBeVisible(SOON);
   const made = await transfers(left);
   for (const page of [left, other, back]) await page.close();
   const first = await firstTab(context);
@@ -110,7 +110,10 @@ test('transfers continue and no money is lost while tabs close and reopen', asyn
   // And all of it can be deleted.
   await press(second, 'Delete all files');
   await press(second, 'Really delete them?');
-  await expect(figureOf(second).getByRole('status')).toContainText('All files are deleted.', SOON);
+  await expect(figureOf(second).getByRole('status')).toContainText(
+    'All files have been deleted.',
+    SOON,
+  );
   await expect(figureOf(first)).toHaveAttribute('data-phase', 'out');
   const kept = await second.evaluate(async () => {
     const origin = await navigator.storage.getDirectory();
@@ -126,7 +129,7 @@ test('a single tab explains what is missing, fits a phone, and passes axe', {
   tag: '@phone',
 }, async ({ context }) => {
   const page = await firstTab(context);
-  await expect(figureOf(page).getByRole('status')).toContainText('A majority is missing');
+  await expect(figureOf(page).getByRole('status')).toContainText('No quorum');
   for (const theme of THEMES) {
     await switchTheme(page, theme);
     expect.soft(await violations(page, { include: 'main' }), theme).toEqual([]);

@@ -48,18 +48,18 @@ test('a workload fills the levels, pauses and stops, and its data persists until
 }) => {
   const trouble = watchForTrouble(page);
   const bench = await open(page);
-  await press(bench, 'Overwrite at random');
+  await press(bench, 'Random overwrites');
   await option(bench, 'memtableBytes').getByRole('textbox').fill('64 KiB');
   await option(bench, 'memtableBytes').getByRole('textbox').press('Enter');
   await startLoad(bench);
   await expect.poll(() => entriesOf(bench, 'level 1')).toBeGreaterThan(0);
   await press(bench, 'Pause');
   await expect(bench).toHaveAttribute('data-load', 'paused');
-  await expect(fact(bench, 'writes a second')).toHaveText('0');
-  await press(bench, 'Go on');
-  await expect(fact(bench, 'writes a second')).not.toHaveText('0');
+  await expect(fact(bench, 'writes per second')).toHaveText('0');
+  await press(bench, 'Resume');
+  await expect(fact(bench, 'writes per second')).not.toHaveText('0');
   await press(bench, 'Stop');
-  await expect(said(bench)).toContainText('What was written is kept');
+  await expect(said(bench)).toContainText('The data has been kept');
   await expect(bench).toHaveAttribute('data-phase', 'closed');
   expect(await opfsNames(page)).toEqual(['workbench']);
 
@@ -78,7 +78,7 @@ test('options can change during a run, and rejected values are reported', async 
   await startLoad(bench);
   const memtable = option(bench, 'memtableBytes');
   await expect(memtable.getByRole('textbox')).toHaveValue('1 MiB');
-  await memtable.getByRole('button', { name: 'Memtable: half' }).click();
+  await memtable.getByRole('button', { name: 'Memtable: halve' }).click();
   await expect(memtable.getByRole('textbox')).toHaveValue('512 KiB');
   await expect(bench.getByRole('row', { name: /^memtable / })).toContainText('of 512 KiB');
   await memtable.getByRole('textbox').fill('7 B');
@@ -87,7 +87,7 @@ test('options can change during a run, and rejected values are reported', async 
   await expect(memtable.getByRole('textbox')).toHaveValue('512 KiB');
   await memtable.getByRole('textbox').fill('much');
   await memtable.getByRole('textbox').press('Enter');
-  await expect(memtable.getByRole('alert')).toContainText('is no size');
+  await expect(memtable.getByRole('alert')).toContainText('is not a size');
   await option(bench, 'stopTables').getByRole('textbox').fill('3');
   await option(bench, 'stopTables').getByRole('textbox').press('Enter');
   await expect(option(bench, 'stopTables').getByRole('alert')).toContainText('ascending');
@@ -96,9 +96,9 @@ test('options can change during a run, and rejected values are reported', async 
   await expect(bench.getByRole('row', { name: /^level 1 / })).toContainText('fullest level');
   await option(bench, 'blockCacheBytes').getByRole('textbox').fill('0');
   await option(bench, 'blockCacheBytes').getByRole('textbox').press('Enter');
-  await expect(said(bench)).toContainText('Closed and open again');
+  await expect(said(bench)).toContainText('Reopened');
   await expect(bench).toHaveAttribute('data-load', 'running');
-  await page.getByRole('button', { name: 'The engine’s defaults' }).click();
+  await page.getByRole('button', { name: 'Engine defaults' }).click();
   await expect(memtable.getByRole('textbox')).toHaveValue('4 MiB');
   await expect(option(bench, 'compaction').getByRole('combobox')).toHaveValue('leveled');
 });
@@ -114,15 +114,15 @@ test('every button does what it says, under load', { tag: '@phone' }, async ({ p
   // As long as there is little, a scan has read it all at once, and holds nothing.
   await expect(async () => {
     await press(bench, 'Hold a scan open');
-    await expect(fact(bench, 'kept for scans')).toHaveText(/^[1-9]/, { timeout: 3_000 });
+    await expect(fact(bench, 'pinned by scans')).toHaveText(/^[1-9]/, { timeout: 3_000 });
   }).toPass();
-  await press(bench, /^Let scans go/);
+  await press(bench, /^Close scans/);
   await press(bench, 'Release snapshots (1)');
   await expect(fact(bench, 'snapshots')).toHaveText('0');
   await press(bench, 'Compact everything');
-  await expect(said(bench)).toContainText('Everything is one run.', { timeout: 60_000 });
+  await expect(said(bench)).toContainText('Compacted into one run.', { timeout: 60_000 });
   await press(bench, 'Verify');
-  await expect(said(bench)).toContainText('every checksum right', { timeout: 60_000 });
+  await expect(said(bench)).toContainText('All checksums are valid', { timeout: 60_000 });
   for (const [name, fileName] of [
     ['Download a backup', 'workbench.backup'],
     ['Download an export', 'workbench.export'],
@@ -132,10 +132,10 @@ test('every button does what it says, under load', { tag: '@phone' }, async ({ p
     expect((await coming).suggestedFilename()).toBe(fileName);
     await expect(said(bench)).toContainText(/has [\d,]{5,} bytes/);
   }
-  await press(bench, 'Crash and open again');
+  await press(bench, 'Crash and reopen');
   await expect(said(bench)).toContainText(/Writes: [\d,]+\. Recovered: [\d,]+\. Lost: 0\./);
   await expect(bench).toHaveAttribute('data-load', 'running');
-  await expect(fact(bench, 'writes a second')).not.toHaveText('0');
+  await expect(fact(bench, 'writes per second')).not.toHaveText('0');
   expect(trouble).toEqual([]);
 });
 
@@ -151,7 +151,7 @@ test('the workbench works by keyboard alone', async ({ page }) => {
   await expect(bench.getByRole('spinbutton', { name: /^Clients/ })).toHaveValue('2');
   await bench.getByRole('spinbutton', { name: /^Keys/ }).fill('9999999');
   await page.keyboard.press('Tab');
-  await expect(said(bench)).toContainText('Keys must be a whole number');
+  await expect(said(bench)).toContainText('Keys must be an integer');
   await bench.getByRole('button', { name: 'Stop', exact: true }).focus();
   await page.keyboard.press('Enter');
   await expect(bench).toHaveAttribute('data-phase', 'closed');

@@ -33,7 +33,7 @@ const across = $derived(xTicks(result));
   <div class="axis" aria-hidden="true">
     {#each across as { percent, text } (text)}<span style:left="{percent}%">{text}</span>{/each}
   </div>
-  <figcaption>Overwrites so far, from left to right. At the end of each line is where it ends.</figcaption>
+  <figcaption>The horizontal axis counts overwrites. Each line is labeled with its final value.</figcaption>
 </figure>
 
 <style>

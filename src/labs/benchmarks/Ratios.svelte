@@ -31,11 +31,11 @@ const rules = $derived(
       <tr role="row">
         <th role="columnheader" scope="col">workload</th>
         <th role="columnheader" scope="col" class="ruler">
-          <span class="sr-only">on a ruler</span>
+          <span class="sr-only">ratio chart</span>
           {#each rules as at (at)}<span class="at" style:left="{x(at)}%">{at}×</span>{/each}
         </th>
         <th role="columnheader" scope="col">FerrisDB</th>
-        <th role="columnheader" scope="col">wanted</th>
+        <th role="columnheader" scope="col">target</th>
       </tr>
     </thead>
     <tbody>
@@ -58,7 +58,7 @@ const rules = $derived(
     </tbody>
   </table>
   <figcaption>
-    Filled dot: ahead of the best other store. Hollow dot: behind it. Upright bar: what was wanted.
+    Filled dot: faster than the best other store. Hollow dot: slower. Vertical bar: the target.
   </figcaption>
 </figure>
 

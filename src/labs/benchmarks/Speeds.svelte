@@ -11,7 +11,7 @@ const { suite }: { suite: SuiteResult } = $props();
     <table>
       <caption>
         <code>{workload.name}</code>
-        {workload.doc}{workload.unit === 'ops/s' ? '' : ' (less is better)'}
+        {workload.doc}{workload.unit === 'ops/s' ? '' : ' (lower is better)'}
       </caption>
       <tbody>
         {#each bars(workload) as { store, isOurs, isBest, text, share, note } (store)}

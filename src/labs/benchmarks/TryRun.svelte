@@ -37,9 +37,9 @@ async function start(): Promise<void> {
       doing = `${workload}, ${peer}, round ${round + 1} of ${ROUNDS}`;
       done++;
     }, running.signal);
-    said = `Done: ${RECORDS.toLocaleString('en')} records, the median of up to ${ROUNDS} rounds. Every answer was checked.`;
+    said = `Done: ${RECORDS.toLocaleString('en')} records, the median of up to ${ROUNDS} rounds. Every result was verified.`;
   } catch (error) {
-    said = running.signal.aborted ? 'Stopped. What it had written is removed.' : String(error);
+    said = running.signal.aborted ? 'Stopped. The test data has been deleted.' : String(error);
   } finally {
     stop = undefined;
   }
@@ -52,7 +52,7 @@ const times = (ratio: number | undefined) =>
   ratio === undefined ? '' : `${ratio.toFixed(ratio < 10 ? 2 : 1)}×`;
 </script>
 
-<section class="run not-content" aria-label="A small run here" data-try-run data-state={ready ? 'ready' : 'loading'}>
+<section class="run not-content" aria-label="Benchmark in this browser" data-try-run data-state={ready ? 'ready' : 'loading'}>
   <div class="head">
     {#if stop}
       <button class="action" onclick={cancel}>Stop</button>
@@ -62,20 +62,20 @@ const times = (ratio: number | undefined) =>
       </label>
     {:else}
       <button class="action" onclick={start}>Run it here</button>
-      <p class="quiet">Half a minute at most, in this tab, on your own disk. It cleans up after itself.</p>
+      <p class="quiet">Runs in this tab for up to 30 seconds, and then deletes its data.</p>
     {/if}
   </div>
   <p class="said" role="status">{said}</p>
   {#if rows.length > 0}
     <table>
-      <caption>Operations a second in this browser</caption>
+      <caption>Operations per second in this browser</caption>
       <thead>
         <tr>
           <th scope="col">workload</th>
           <th scope="col">FerrisDB</th>
           <th scope="col">IndexedDB</th>
-          <th scope="col">times as fast</th>
-          <th scope="col">in the kept run</th>
+          <th scope="col">speedup</th>
+          <th scope="col">recorded speedup</th>
         </tr>
       </thead>
       <tbody>

@@ -22,7 +22,7 @@ export const throughputTable: Table = {
 };
 
 export const failoverTable: Table = {
-  head: ['the leader gets', 'system', 'median pause (ms)', 'longest pause (ms)'],
+  head: ['signal to leader', 'system', 'median pause (ms)', 'longest pause (ms)'],
   rows: comparison.failover.map((row) => [row.signal, row.system, row.medianMs, row.maxMs]),
 };
 

@@ -33,10 +33,10 @@ const mib = (bytes: number | undefined) => (bytes === undefined ? undefined : by
 
 export function panels({ samples, logicalBytes }: LongResult): Panel[] {
   return [
-    panel('Overwrites a second, thousands', samples, [
-      ['a second', ({ opsPerSecond }) => opsPerSecond / 1000],
+    panel('Overwrites per second, thousands', samples, [
+      ['per second', ({ opsPerSecond }) => opsPerSecond / 1000],
     ]),
-    panel('Longest wait for one overwrite, ms', samples, [['longest', ({ maxMs }) => maxMs]]),
+    panel('Maximum latency, ms', samples, [['maximum', ({ maxMs }) => maxMs]]),
     panel('On disk, MiB', samples, [
       ['all files', ({ diskBytes }) => mib(diskBytes)],
       ['keys and values', () => mib(logicalBytes)],
@@ -98,9 +98,9 @@ export function longRows({ samples }: LongResult): (string | number)[][] {
 
 export const LONG_HEAD = [
   'overwrites',
-  'a second',
-  '1 in 100 took over',
-  'longest',
+  'per second',
+  'p99 latency',
+  'maximum',
   'files',
   'on disk',
   'whole process',

@@ -9,19 +9,19 @@ import { plain, times } from './views.ts';
 type Reason = (results: Results, mark: Mark) => string;
 
 const batches: Reason = (results, mark) =>
-  `${budget(results, mark, 'A record')} The rest is sorting it into the memtable, and writing and merging tables, which is done in the same thread.${cores(results, mark)}`;
+  `${budget(results, mark, 'A record')} The rest is spent on the memtable insert and on flushes and compactions, which run on the same thread.${cores(results, mark)}`;
 
 /** Keyed by workload. */
 const REASONS: Readonly<Record<string, Reason>> = {
   'fillrandom-100': batches,
   'fillsync-1000': batches,
   readrandom: (results, mark) =>
-    `${budget(results, mark, 'A get')} The rest is the search: for the table, the block and the entry. Each step that leaves the processor’s cache waits ${memoryWait(results, 32)} for memory.`,
+    `${budget(results, mark, 'A get')} The rest is spent finding the table, the block and the entry. Each CPU cache miss costs ${memoryWait(results, 32)}.`,
   seek: (results, mark) =>
-    `${budget(results, mark, 'A seek')} The rest is the search, at ${memoryWait(results, 8)} for each wait for memory, and putting ten keys together.`,
+    `${budget(results, mark, 'A seek')} The rest is spent on the search, at ${memoryWait(results, 8)} per CPU cache miss, and on reconstructing ten keys.`,
   reopen: opening,
   'memtable insert': (results) =>
-    `At a million keys an insert waits for memory, ${memoryWait(results, 256)} each time: for the block where the key belongs, and for the key after it. The memtable of a store never grows that large; at 4 MiB it is flushed.`,
+    `With a million keys, an insert misses the CPU cache on the key’s block and on the next key, at ${memoryWait(results, 256)} per miss. A store’s memtable never grows that large, because it is flushed at 4 MiB.`,
 };
 
 /** Returns the missed targets with their explanations. */
@@ -33,7 +33,7 @@ export function reasons(results: Results): { mark: Mark; why: string }[] {
 
 function unexplained(_results: Results, { wanted, reached }: Mark): string {
   const percent = Math.ceil(Math.abs(1 - reached / wanted) * 100);
-  return `It is missed by ${percent} %. No limit was measured for it.`;
+  return `Missed by ${percent}%. The cause was not measured.`;
 }
 
 const workloadOf = ({ workload }: Mark) => workload.split(',')[0] as string;
@@ -49,7 +49,7 @@ function cores(results: Results, mark: Mark): string {
   const peers = peersAt(results, mark);
   const [ours, theirs] = [OURS, mark.peer ?? ''].map((store) => peers?.[store]?.cores);
   if (!ours || !theirs || theirs <= ours) return '';
-  return ` ${mark.peer} does that in another thread: it kept ${plain(theirs)} cores busy, and FerrisDB ${plain(ours)}. For the same processor time FerrisDB runs at ${times((mark.reached * theirs) / ours)}.`;
+  return ` ${mark.peer} does that work on another thread, and used ${plain(theirs)} cores to FerrisDB’s ${plain(ours)}. For equal CPU time, FerrisDB runs at ${times((mark.reached * theirs) / ours)}.`;
 }
 
 /** Compares an operation's time with the target's budget and with the time without a store. */
@@ -57,14 +57,14 @@ function budget(results: Results, mark: Mark, one: string): string {
   const peers = peersAt(results, mark);
   const ns = (store: string) => 1e9 / measured(peers?.[store], store);
   const allowedNs = (ns(OURS) * mark.reached) / mark.wanted;
-  return `${one} takes ${plain(ns(OURS))} ns, and the target allows ${plain(allowedNs)}. With no store it takes ${plain(ns(NO_STORE))}.`;
+  return `${one} takes ${plain(ns(OURS))} ns, and the target allows ${plain(allowedNs)} ns. With no store, it takes ${plain(ns(NO_STORE))} ns.`;
 }
 
 function opening(results: Results, { workload }: Mark): string {
   const ms = (row: string) => `${plain(partOf(results, OPENING.name, row))} ms`;
   if (workload === 'reopen')
-    return `The browser takes ${ms(OPENING.files)} to open the files, before a byte is read. Then what was read is synced, so that it is durable before anybody relies on it.`;
-  return `Only a worker can have the files. One that does nothing answers after ${ms(OPENING.emptyWorker)}, and then the browser takes ${ms(OPENING.files)} to open the files: so much passes without a line of the engine. With the engine’s code to load, the worker answers after ${ms(OPENING.engineWorker)}, and each function is still to be compiled. Open the database early, and keep it open.`;
+    return `The browser takes ${ms(OPENING.files)} just to open the files. Recovery then syncs the data that it has read, so that the data is durable before any client depends on it.`;
+  return `Only a worker can open the files. An empty worker takes ${ms(OPENING.emptyWorker)} to start, and the browser takes another ${ms(OPENING.files)} to open the files, before any engine code runs. A worker that loads the engine takes ${ms(OPENING.engineWorker)} to start, and must still compile each function on first use. Open the database early and keep it open.`;
 }
 
 function memoryWait(results: Results, mebibytes: number): string {

@@ -87,10 +87,8 @@ const rank = (store: string) => (store === OURS ? 0 : 1);
 
 function noteOf({ cut, ops, latencies }: PeerResult): string {
   const notes = [
-    cut ? `time was up after ${ops.toLocaleString('en')} operations` : '',
-    latencies
-      ? `1 in 100 took ${micros(latencies.p99Us)} or more, the slowest ${micros(latencies.maxUs)}`
-      : '',
+    cut ? `timed out after ${ops.toLocaleString('en')} operations` : '',
+    latencies ? `p99 latency ${micros(latencies.p99Us)}, maximum ${micros(latencies.maxUs)}` : '',
   ];
   return notes.filter(Boolean).join('; ');
 }
@@ -167,7 +165,7 @@ export function plain(value: number): string {
 
 export function figure(value: number, unit: WorkloadResult['unit']): string {
   if (unit === 'ms') return `${plain(value)} ms`;
-  if (unit === 'bytes/byte') return `${plain(value)} bytes a byte`;
+  if (unit === 'bytes/byte') return `${plain(value)} bytes per byte`;
   if (value >= 1e6) return `${plain(value / 1e6)} million/s`;
   return value >= 1e4
     ? `${Math.round(value / 1000)} thousand/s`

@@ -13,7 +13,7 @@ const { committed, conflict, unknown, failed } = $derived(database.ended);
 
 <dl>
   <div class="sum">
-    <dt>All the money</dt>
+    <dt>Total balance</dt>
     <dd>{money ?? '–'}</dd>
   </div>
   <div>
@@ -25,7 +25,7 @@ const { committed, conflict, unknown, failed } = $derived(database.ended);
     <dd>{committed}</dd>
   </div>
   <div>
-    <dt>tried again</dt>
+    <dt>retried</dt>
     <dd>{conflict}</dd>
   </div>
   <div>

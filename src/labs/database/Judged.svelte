@@ -14,21 +14,21 @@ const WINDOW_TICKS = 200_000;
 
 const judged = $derived(player.playing ? undefined : judge(player.entries.slice(0, player.cursor)));
 const isRight = $derived(judged?.verdict === 'strictly serializable' && !judged.lie);
-const word = $derived(judged ? (judged.lie ? 'not the truth' : judged.verdict) : 'time goes on');
+const word = $derived(judged ? (judged.lie ? 'incorrect result' : judged.verdict) : 'running');
 </script>
 
 <Stamp verdict={judged ? (isRight ? 'right' : 'wrong') : 'open'} {word} />
 <ClientHistory picture={barsOf(player.state, player.nowTicks, WINDOW_TICKS)} />
 <p>
   {#if !judged}
-    The checker judges when time stands still.
+    Pause the simulation to check the history.
   {:else if judged.lie}
     {judged.lie}.
   {:else if judged.anomaly}
     {judged.anomaly.name}: {judged.anomaly.reasons.join('; ')}.
   {:else}
-    {judged.count} transactions, as if they had run one after the other, and none before one that had
-    ended when it began.
+    All {judged.count} transactions fit a serial order that is consistent with their start and end
+    times.
   {/if}
 </p>
 

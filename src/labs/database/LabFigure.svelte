@@ -82,7 +82,7 @@ function onkeydown(event: KeyboardEvent): void {
 
 {#snippet controls(player: LabPlayer)}
   <div class="controls">
-    <label for="{uid}-load">Transactions a second</label>
+    <label for="{uid}-load">Transactions per second</label>
     <select
       id="{uid}-load"
       value={player.state.perSecond}
@@ -131,7 +131,7 @@ function onkeydown(event: KeyboardEvent): void {
   {@const id = message?.id ?? (event && 'message' in event && typeof event.message === 'number' ? event.message : 0)}
   {@const one = player.state.cluster.network.messages.find((known) => known.id === id)}
   {#if player.playing}
-    <p>A message is shown when time stands still.</p>
+    <p>Pause the simulation to inspect a message.</p>
   {:else if one}
     <p><b>{one.name}</b>, {messageSentence(one)}</p>
     {#key id}
@@ -141,7 +141,7 @@ function onkeydown(event: KeyboardEvent): void {
       />
     {/key}
   {:else}
-    <p>Step to an event of a message, or pick a message under Space-time.</p>
+    <p>Step to a message event, or select a message under Space-time.</p>
   {/if}
 {/snippet}
 

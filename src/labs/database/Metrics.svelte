@@ -19,7 +19,7 @@ const table = $derived(metricRows(database.metrics, part));
   </select>
 </div>
 {#if table.rows.length === 0}
-  <p>None of them has said anything yet.</p>
+  <p>No metrics have been reported yet.</p>
 {:else}
   <!-- svelte-ignore a11y_no_noninteractive_tabindex (it scrolls) -->
   <div class="wide" role="group" aria-label="Metrics" tabindex="0">

@@ -70,7 +70,7 @@ function ask(command: Extract<DatabaseAction, { do: 'command' }>['command']): vo
       onclick={() => onselect({ kind: 'node', id })}
     >
       <span class="node" data-node={id}>{letterOf(id)}</span>
-      <span>{machine === 'down' ? 'down' : machine === 'paused' ? 'stands still' : role}</span>
+      <span>{machine === 'down' ? 'down' : machine === 'paused' ? 'paused' : role}</span>
       <span class="term">term {term}, log to {applied}</span>
     </button>
   {/each}
@@ -94,10 +94,10 @@ function ask(command: Extract<DatabaseAction, { do: 'command' }>['command']): vo
     {@render children()}
     <Picked state={now} {selected} {forTicks} {act}>
       {#if chosen}
-        Press an empty place beside this copy, to move it there.
+        Select an empty slot next to this replica to move it there.
       {:else if !selected}
-        Each box is a copy of a range of accounts. Press one to act on its server, or to move it. Press an
-        account’s number to split the range there.
+        Each box is a replica of a range of accounts. Select one to move it or to act on its server. Select an
+        account number to split the range there.
       {/if}
     </Picked>
   </div>

@@ -50,7 +50,7 @@ function nodeOffers(
       : { key: 'p', label: 'Pause', action: { do: 'pause', node, forTicks }, ...FAULT, ...down },
     { key: 'o', label: 'Cut off', action: { do: 'isolate', node, forTicks }, ...FAULT },
     diskSlowTicks > 0
-      ? { key: 's', label: 'Disk well', action: { do: 'disk', node, fault: 'well', forTicks } }
+      ? { key: 's', label: 'Fix disk', action: { do: 'disk', node, fault: 'well', forTicks } }
       : {
           key: 's',
           label: 'Slow disk',
@@ -61,7 +61,7 @@ function nodeOffers(
   if (!storage.some((one) => one.node === node)) return offers;
   const isWanted = !drained.includes(node);
   const command = { admin: 'drain', node, isWanted } as const;
-  const label = isWanted ? 'Drain' : 'Use again';
+  const label = isWanted ? 'Drain' : 'Undo drain';
   const action = { do: 'command', node: 100, command, forTicks } as const;
   return [...offers, { key: 'g', label, action }];
 }
@@ -72,12 +72,12 @@ export function nodeSentence(state: DatabaseState, node: NodeView): string {
   const followed = state.storage.find((one) => one.node === id);
   if (machine === 'down')
     return `is down${followed ? `. It had followed the log to ${followed.applied}` : ''}.`;
-  const is = machine === 'paused' ? 'stands still' : 'is up';
+  const is = machine === 'paused' ? 'is paused' : 'is up';
   const disk = diskSlowTicks > 0 ? ` Its disk takes ${msText(diskSlowTicks)} for a sync.` : '';
   if (followed === undefined) return `${is}, ${role} in term ${term}.${disk}`;
   const { applied, oldest } = followed;
-  const drains = state.drained.includes(id) ? ' It gives up its ranges.' : '';
-  return `${is}, and answers as of versions ${oldest} to ${applied}.${disk}${drains}`;
+  const drains = state.drained.includes(id) ? ' It is being drained.' : '';
+  return `${is}, and serves reads at versions ${oldest} to ${applied}.${disk}${drains}`;
 }
 
 export function messageSentence(message: MessageView): string {

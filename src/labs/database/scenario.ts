@@ -39,7 +39,9 @@ export function labOf(storage: number): DatabaseScenario {
       { do: 'stage', stage: 'spread' },
       { do: 'load', perSecond: 50, forTicks: 300 * TICKS_PER_MS },
     ],
-    opening: ['Coordinators, storage servers and clients, and everything that can happen to them.'],
+    opening: [
+      'Coordinators, storage servers and clients are running. Select a server to inject a fault.',
+    ],
   });
 }
 
@@ -52,7 +54,7 @@ export function consoleOf(storage: number): DatabaseScenario {
     storage,
     metricsTicks: METRICS_TICKS,
     script: [{ do: 'run', ticks: 500 * TICKS_PER_MS }],
-    opening: ['A database out of the console.'],
+    opening: ['This database was created in the console.'],
   });
 }
 

@@ -23,7 +23,7 @@ export function databaseSwarm(): DatabaseScenario {
     make: (options) => databaseWorld({ ...options, ...drawDatabase(options.seed).setup }),
     stages: { plan: follow },
     script: [{ do: 'stage', stage: 'plan' }],
-    opening: ['A swarm run of the database: everything goes wrong, and every answer is checked.'],
+    opening: ['This swarm run injects random faults into the database and checks every response.'],
     ticksPerMs: 400,
   });
 }

@@ -77,9 +77,9 @@ function mend(): void {
 <div class="file-view" bind:clientWidth={widthPx}>
   <p class="what">
     <b translate="no">{name}</b>
-    {describe ? 'a file of your store' : kind ? KINDS[kind] : 'no file of a database'}, {bytes.length.toLocaleString('en-US')} bytes
+    {describe ? 'a file from your store' : kind ? KINDS[kind] : 'not a database file'}, {bytes.length.toLocaleString('en-US')} bytes
   </p>
-  <div class="ways" role="group" aria-label="Where to look">
+  <div class="ways" role="group" aria-label="Navigation">
     <button class="action" type="button" disabled={from === 0} onclick={() => go(from - WINDOW_BYTES)}>Back</button>
     <input
       type="range"
@@ -102,7 +102,7 @@ function mend(): void {
           event.currentTarget.value = '';
         }}
       >
-        <option value="" disabled>a part here</option>
+        <option value="" disabled>choose a part</option>
         <option value="0">the beginning</option>
         {#each view.parts as { name: what, offset } (offset)}
           <option value={offset}>{what} at {offset}</option>
@@ -133,25 +133,25 @@ function mend(): void {
   </p>
   <div class="damage" role="status">
     {#if view.damage.length > 0}
-      <p>Damaged here:</p>
+      <p>Corruption found:</p>
       <ul>
         {#each view.damage as { name: what, offset, doc } (offset)}
           <li><span class="concept" data-concept="corrupt">{what}</span> at {place(offset)}: {doc}</li>
         {/each}
       </ul>
     {:else if !describe}
-      <p>{kind ? 'Every checksum here is right.' : 'There is nothing to check.'}</p>
+      <p>{kind ? 'All checksums in view are valid.' : 'There is nothing to check.'}</p>
     {/if}
   </div>
   {#if changed.length > 0}
     <p>
       {changed.length} {changed.length === 1 ? 'byte' : 'bytes'} of this copy changed.
-      <button class="action" type="button" onclick={mend}>Put every byte back</button>
+      <button class="action" type="button" onclick={mend}>Undo all changes</button>
     </p>
   {/if}
   {#if inside}
-    <h3>What is in block {packed}, unpacked: {inside.bytes.length} bytes</h3>
-    <HexGrid bytes={inside.bytes} spans={inside.span.children ?? []} label="block {packed}, unpacked" rowsMax={NARROW_ROWS} />
+    <h3>Block {packed}, decompressed: {inside.bytes.length} bytes</h3>
+    <HexGrid bytes={inside.bytes} spans={inside.span.children ?? []} label="block {packed}, decompressed" rowsMax={NARROW_ROWS} />
   {/if}
 </div>
 

@@ -22,7 +22,7 @@ function change(act: (store: OwnStore) => void): void {
   store ??= new OwnStore();
   act(store);
   own = store.list();
-  said = `The store has ${own.length} files now.`;
+  said = `The store now has ${own.length} files.`;
 }
 
 function put(event: SubmitEvent): void {
@@ -42,7 +42,7 @@ async function show(name: string, read: () => Promise<Uint8Array>): Promise<void
 function take(file: File | null | undefined): void {
   if (!file) return;
   if (file.size > FILE_BYTES_MAX) {
-    said = `${file.name} is too big for a page: look at it with npm run dump.`;
+    said = `${file.name} is too large to open in a browser. Use npm run dump instead.`;
     return;
   }
   void show(file.name, async () => new Uint8Array(await file.arrayBuffer()));
@@ -57,7 +57,7 @@ function drop(event: DragEvent): void {
 async function look(): Promise<void> {
   try {
     kept = await browseOpfs();
-    said = kept.length === 0 ? 'This browser keeps no database of this site.' : '';
+    said = kept.length === 0 ? 'This site has no databases in this browser.' : '';
   } catch (error) {
     said = (error as Error).message;
   }
@@ -86,13 +86,13 @@ async function look(): Promise<void> {
 >
   <div class="sources">
     <div>
-      <h2>A file of yours</h2>
-      <p>Drop one anywhere in this box. It is read in this page and sent nowhere.</p>
-      <button class="action" type="button" onclick={() => picker.click()}>Pick a file</button>
-      <input type="file" hidden aria-label="File to look into" bind:this={picker} onchange={() => take(picker.files?.[0])} />
+      <h2>Your own file</h2>
+      <p>Drop a file anywhere in this box. It is read locally and never uploaded.</p>
+      <button class="action" type="button" onclick={() => picker.click()}>Choose a file</button>
+      <input type="file" hidden aria-label="File to inspect" bind:this={picker} onchange={() => take(picker.files?.[0])} />
     </div>
     <div>
-      <h2>A store made here</h2>
+      <h2>A sample store</h2>
       <form onsubmit={put}>
         <input type="text" aria-label="Key" maxlength="40" required bind:value={key} />
         <input type="text" aria-label="Value" maxlength="200" bind:value />
@@ -109,9 +109,9 @@ async function look(): Promise<void> {
       </ul>
     </div>
     <div>
-      <h2>Databases of this browser</h2>
-      <p>What you wrote on <em>Getting started</em>, or in the console.</p>
-      <button class="action" type="button" onclick={look}>Look for them</button>
+      <h2>Databases in this browser</h2>
+      <p>The databases that you created in <em>Getting started</em> or in the console.</p>
+      <button class="action" type="button" onclick={look}>List databases</button>
       <ul aria-label="Files of databases in this browser">
         {#each kept ?? [] as { database, name, sizeBytes, read } (`${database}/${name}`)}
           {@render listed(name, sizeBytes, read, `${database}/`)}
@@ -128,7 +128,7 @@ async function look(): Promise<void> {
       />
     {/key}
   {:else}
-    <p class="empty">No file is open. Put some orders, flush, and open a file of the store.</p>
+    <p class="empty">No file is open. Put some orders, flush them, and open one of the store’s files.</p>
   {/if}
 </section>
 

@@ -17,7 +17,7 @@ const full = $derived(Math.max(FULL_MIN, ...(bank?.accounts ?? [])));
   <h2>Accounts</h2>
   <dl>
     <div data-wrong={sum !== undefined && sum !== ALL_MONEY}>
-      <dt>all the money</dt>
+      <dt>total balance</dt>
       <dd class="sum">{sum ?? '–'}</dd>
     </div>
     <div>
@@ -28,7 +28,7 @@ const full = $derived(Math.max(FULL_MIN, ...(bank?.accounts ?? [])));
 </div>
 <ol>
   {#each accounts as amount, i (i)}
-    <li aria-label="account {i + 1}: {amount ?? 'not known'}">
+    <li aria-label="account {i + 1}: {amount ?? 'unknown'}">
       <span class="room"><span class="bar" style="scale: 1 {(amount ?? 0) / full}"></span></span>
       <span class="amount">{amount ?? '–'}</span>
     </li>

@@ -22,26 +22,20 @@ let { slot, isThis, isHere, isNext, view, newest }: Props = $props();
 const isFrozen = $derived(isHere && view !== undefined && isSilent(view));
 const leads = $derived(isHere && !isFrozen && view?.raft?.role === 'leader');
 
-const ROLES = {
-  leader: 'leads',
-  follower: 'follows',
-  candidate: 'asks for votes',
-  'pre-candidate': 'asks for votes',
-};
 const role = $derived.by(() => {
   if (!isHere) return 'no tab';
-  if (view === undefined) return 'starts';
-  if (isFrozen) return 'silent: frozen, or too busy';
-  if (!isServer(slot)) return 'in reserve';
-  return view.raft ? `${ROLES[view.raft.role]}, term ${view.raft.term}` : 'starts';
+  if (view === undefined) return 'starting';
+  if (isFrozen) return 'frozen or overloaded';
+  if (!isServer(slot)) return 'standby';
+  return view.raft ? `${view.raft.role}, term ${view.raft.term}` : 'starting';
 });
 const copy = $derived.by(() => {
-  if (!isHere) return isNext ? 'the next one comes here' : '';
-  if (!isServer(slot)) return 'takes over when one is closed';
-  if (view === undefined || view.copy === 'none') return 'no copy yet';
-  if (view.copy === 'is made') return 'gets its copy';
+  if (!isHere) return isNext ? 'the next tab goes here' : '';
+  if (!isServer(slot)) return 'takes over when a tab closes';
+  if (view === undefined || view.copy === 'none') return 'no replica yet';
+  if (view.copy === 'is made') return 'copying data';
   const behind = newest - view.version;
-  return `copy at version ${view.version.toLocaleString('en')}${behind > 0 ? `, ${behind} behind` : ''}`;
+  return `replica at version ${view.version.toLocaleString('en')}${behind > 0 ? `, ${behind} behind` : ''}`;
 });
 </script>
 

@@ -39,10 +39,10 @@ const slots = $derived([...new Set([...SERVERS, ...(report?.taken ?? [])])].sort
 const next = $derived(report && slots.find((slot) => !report.taken.includes(slot)));
 
 const SITUATIONS = {
-  out: 'Each open tab can be a server. Begin with this one.',
-  starts: 'This tab opens its files.',
-  waits: 'Seven tabs are servers already. This one takes over as soon as one is closed.',
-  deletes: 'The tabs let go of their files, and these are deleted.',
+  out: 'Each open tab can be a server. Start with this one.',
+  starts: 'This tab is opening its files.',
+  waits: 'All seven slots are taken. This tab will take over as soon as another one closes.',
+  deletes: 'The tabs are closing their files so that the files can be deleted.',
 };
 const situation = $derived(
   phase !== 'serves'
@@ -69,7 +69,7 @@ const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
 <section
   class="figure tabs not-content"
   data-width="full"
-  aria-label="Three tabs, one database"
+  aria-label="A cluster in browser tabs"
   data-opens="tabs"
   data-tabs
   data-state={ready ? 'ready' : 'loading'}
@@ -89,7 +89,7 @@ const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
           class="action first"
           type="button"
           disabled={!isIn || !report?.bank}
-          onclick={() => tab.setMoving(!isMoving)}>{isMoving ? 'Stop the money' : 'Move money'}</button
+          onclick={() => tab.setMoving(!isMoving)}>{isMoving ? 'Stop transfers' : 'Start transfers'}</button
         >
         <a class="action" href={SERVING} target="_blank">Open another tab</a>
       {/if}
@@ -124,20 +124,20 @@ const seconds = (ms: number) => `${(ms / 1000).toFixed(2)} s`;
 
   <div class="part">
     <div class="line">
-      <h2>When a tab was closed</h2>
+      <h2>Failover</h2>
       {#if report && report.usualMs > 0}
-        <p>an answer usually takes <b>{seconds(report.usualMs)}</b></p>
+        <p>typical latency: <b>{seconds(report.usualMs)}</b></p>
       {/if}
     </div>
     <ul class="departures">
       {#each report?.departures ?? [] as { slot, led, longestMs, isOver }, i (i)}
         <li>
           <span class="node" data-node={slot}>{letterOf(slot)}</span>
-          {led ? 'It led.' : 'It followed.'} The longest wait for an answer
+          {led ? 'The leader closed.' : 'A follower closed.'} The longest wait for a response
           {isOver ? 'was' : 'is'} <b>{seconds(longestMs)}</b>{isOver ? '' : ' so far'}.
         </li>
       {:else}
-        <li class="none">Close one of the tabs, and you see here how long the others were without an answer.</li>
+        <li class="none">Close one of the tabs to see how long the others have to wait for a response.</li>
       {/each}
     </ul>
   </div>

@@ -16,7 +16,7 @@ export async function deleteFiles(askOthers: () => void): Promise<void> {
   const slots = await takeAllSlots(AbortSignal.timeout(LETTING_GO_MS), askOthers);
   if (slots === undefined) {
     const letters = (await takenSlots()).map(letterOf).join(' and ');
-    throw new Error(`Tab ${letters} keeps its files. Close it, then delete again.`);
+    throw new Error(`Tab ${letters} is still using its files. Close it and try again.`);
   }
   try {
     localStorage.setItem(MARK, 'yes');

@@ -13,15 +13,15 @@ export const isSilent = ({ silentMs }: TabView) => silentMs > SILENT_MS;
 export function situationOf({ taken, tabs, bank }: Report): string {
   const here = SERVERS.filter((slot) => taken.includes(slot));
   if (here.length < MAJORITY)
-    return 'A majority is missing: the database needs two tabs, and this is the only one. Open another.';
+    return 'No quorum: the database needs two tabs, and only this one is open. Open another.';
   const frozen = tabs.filter((tab) => here.includes(tab.slot) && isSilent(tab));
   if (here.length - frozen.length < MAJORITY)
-    return 'A majority is missing: your browser has frozen the tabs that you can’t see. Put two of them side by side, in windows of their own.';
+    return 'No quorum: your browser has frozen the background tabs. Put two of them side by side in separate windows.';
   const leader = tabs.find((tab) => tab.raft?.role === 'leader' && !isSilent(tab));
-  if (leader === undefined) return 'No tab leads at the moment: they elect a leader.';
-  const leads = `Tab ${letterOf(leader.slot)} leads.`;
-  if (bank === undefined) return `${leads} The accounts are opened.`;
+  if (leader === undefined) return 'The tabs are electing a leader.';
+  const leads = `Tab ${letterOf(leader.slot)} is the leader.`;
+  if (bank === undefined) return `${leads} The accounts are being created.`;
   return here.length === SERVERS.length
-    ? `${leads} Close any tab, and the others go on.`
-    : `${leads} Two tabs are enough, but neither can go. Open a third.`;
+    ? `${leads} Close any tab, and the others will continue.`
+    : `${leads} Two tabs are a quorum, but can’t tolerate a failure. Open a third.`;
 }

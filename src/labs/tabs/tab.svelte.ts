@@ -38,7 +38,7 @@ class Tab {
     this.phase = 'starts';
     history.replaceState(history.state, '', SERVING);
     this.#channel = new BroadcastChannel('ferrisdb:tabs:orders');
-    this.#channel.onmessage = () => this.#end('Another tab has deleted the files of all.');
+    this.#channel.onmessage = () => this.#end('Another tab has deleted all files.');
     try {
       if (isDeletionInterrupted()) await deleteFiles(() => {});
       const lock = await takeSlot(() => (this.phase = 'waits'));
@@ -75,7 +75,7 @@ class Tab {
     this.phase = 'deletes';
     try {
       await deleteFiles(() => others?.postMessage('stop'));
-      this.#end('All files are deleted.');
+      this.#end('All files have been deleted.');
     } catch (error) {
       this.#end(refusalOf(error as Error), true);
     } finally {
@@ -98,7 +98,7 @@ class Tab {
       if ('report' in data) this.#onMessage(data.report);
       else this.#end(sentenceOf(data.failed), true);
     };
-    worker.onerror = () => this.#end('The server could not be loaded. Load the page again.', true);
+    worker.onerror = () => this.#end('The server could not be loaded. Reload the page.', true);
     this.#order({ slot: lock.number, isSeen: !document.hidden });
   }
 
@@ -148,25 +148,24 @@ export const tab = new Tab();
 /** Describes a required feature that this browser or origin lacks. */
 function missingHere(): string | undefined {
   if (!globalThis.isSecureContext)
-    return 'Browsers keep files only for pages that come over https or from this machine. Open the page at such an address.';
+    return 'Browsers provide file storage only to secure pages. Open this page over HTTPS or from localhost.';
   const { locks, storage } = navigator as Partial<Navigator>;
   if (locks && storage?.getDirectory && globalThis.BroadcastChannel) return undefined;
-  return 'This browser can’t keep files for a page, or is too old. Open the page in another one.';
+  return 'This browser lacks features that the servers need. Open the page in a newer browser.';
 }
 
 /** Explains the failure of one of the page's own browser API calls. */
 function refusalOf({ name, message }: Error): string {
   if (name !== 'SecurityError') return message;
-  return 'The browser keeps no data for this site. Allow that in its settings, then load the page again.';
+  return 'The browser is blocking storage for this site. Allow site data in its settings, and then reload the page.';
 }
 
 const SENTENCES: Partial<Record<string, string>> = {
   FERRIS_UNSUPPORTED:
-    'This window keeps no files, as private windows do. Open the page in an ordinary one.',
+    'This window can’t store files, probably because it is private. Open the page in a regular window.',
   FERRIS_LOCKED:
-    'Another tab still has the files of this slot. Close the tabs that don’t answer, then start again.',
-  FERRIS_NO_SPACE:
-    'The disk, or what this browser gives the site of it, is full. Make room, then start again.',
+    'Another tab is still using this slot’s files. Close any unresponsive tabs and try again.',
+  FERRIS_NO_SPACE: 'The disk or this site’s storage quota is full. Free some space and try again.',
 };
 
 function sentenceOf({ code, message }: Failure): string {

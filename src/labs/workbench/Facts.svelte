@@ -12,11 +12,11 @@ const NONE = '–';
 type Fact = readonly [name: string, of: (reading: Reading, point: Point) => string];
 
 const FACTS: readonly Fact[] = [
-  ['writes a second', (_, { writesPerSecond }) => shortCount(writesPerSecond)],
-  ['reads a second', (_, { readsPerSecond }) => shortCount(readsPerSecond)],
+  ['writes per second', (_, { writesPerSecond }) => shortCount(writesPerSecond)],
+  ['reads per second', (_, { readsPerSecond }) => shortCount(readsPerSecond)],
   ['write amplification', ({ properties }) => properties.writeAmplification.toFixed(2)],
   ['space amplification', ({ properties }) => properties.spaceAmplification.toFixed(2)],
-  ['runs to look into', ({ properties }) => String(properties.readAmplification)],
+  ['runs to check', ({ properties }) => String(properties.readAmplification)],
   ['cache hits', ({ properties: { blockCache } }) => share(blockCache.hits, blockCache.misses)],
   ['block cache', ({ properties: { blockCache } }) => shortBytes(blockCache.bytes)],
   ['flushes', ({ properties }) => shortCount(properties.flushes)],
@@ -26,9 +26,9 @@ const FACTS: readonly Fact[] = [
   ['stops', ({ properties }) => shortCount(properties.stops)],
   ['log syncs', ({ properties }) => shortCount(properties.logSyncs)],
   ['snapshots', ({ properties }) => String(properties.snapshots)],
-  ['kept for scans', ({ properties }) => runSets(properties.pinnedRunSets)],
-  ['gets that found', ({ found, missing }) => share(found, missing)],
-  ['behind the rate', ({ behind }) => shortCount(behind)],
+  ['pinned by scans', ({ properties }) => runSets(properties.pinnedRunSets)],
+  ['keys found', ({ found, missing }) => share(found, missing)],
+  ['overdue', ({ behind }) => shortCount(behind)],
 ];
 
 const runSets = (count: number) => (count === 1 ? '1 set of runs' : `${count} sets of runs`);
@@ -44,7 +44,7 @@ function share(part: number, rest: number): string {
   {/each}
 </dl>
 {#if reading && reading.wrongAnswers > 0}
-  <p role="alert">{reading.wrongAnswers} answers were wrong. That is a bug: please report it.</p>
+  <p role="alert">{reading.wrongAnswers} responses were incorrect. This is a bug, so please report it.</p>
 {/if}
 
 <style>

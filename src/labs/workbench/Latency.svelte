@@ -16,11 +16,11 @@ const CLIENT: Record<OperationName, string> = {
   delete: 'batch of deletes',
 };
 const ENGINE: Record<MeasuredKind, string> = {
-  write: 'write, from queue to answer',
-  get: 'get, every 16th',
-  scanPage: 'page of a scan',
+  write: 'write, including queueing',
+  get: 'get, 1 in 16 sampled',
+  scanPage: 'scan page',
   flush: 'flush',
-  compactionSlice: 'slice of compaction',
+  compactionSlice: 'compaction slice',
 };
 const kinds = Object.keys(ENGINE) as MeasuredKind[];
 
@@ -39,14 +39,14 @@ const drawn = $derived(OPERATIONS.filter((name) => reading.totals[name].count > 
 <div class="latency">
   <div class="tables">
     <table>
-      <caption>How long it took</caption>
+      <caption>Latency</caption>
       <thead>
         <tr>
-          <th scope="col">seen by the load</th>
+          <th scope="col">seen by clients</th>
           <th scope="col">count</th>
-          <th scope="col">half under</th>
-          <th scope="col">99 % under</th>
-          <th scope="col">longest</th>
+          <th scope="col">p50</th>
+          <th scope="col">p99</th>
+          <th scope="col">max</th>
         </tr>
       </thead>
       <tbody>
@@ -57,12 +57,12 @@ const drawn = $derived(OPERATIONS.filter((name) => reading.totals[name].count > 
         {#each kinds as kind (kind)}{@render row(ENGINE[kind], reading.properties.latencies[kind])}{/each}
       </tbody>
     </table>
-    <p>This browser’s clock counts in steps of {shortTime(clockStepUs)}: what is faster, it can’t tell.</p>
+    <p>This browser’s timer has a resolution of {shortTime(clockStepUs)}, so it can’t measure shorter times.</p>
   </div>
   <div class="histograms">
     {#each drawn as name (name)}
       {@const bars = latencyBars(reading.totals[name].buckets, clockStepUs)}
-      <div class="histogram" role="img" aria-label="Histogram of each {CLIENT[name]}: most took {bars.find(({ height }) => height === 1)?.label}">
+      <div class="histogram" role="img" aria-label="Latency histogram for each {CLIENT[name]}: most took {bars.find(({ height }) => height === 1)?.label}">
         <p class="name">{CLIENT[name]}</p>
         <div class="bars">
           {#each bars as { label, height } (label)}

@@ -9,11 +9,11 @@ const percent = (part: number) => `${part * 100}%`;
 </script>
 
 <table>
-  <caption>What it holds, newest first</caption>
+  <caption>Stored data, newest first</caption>
   <thead>
     <tr>
-      <th scope="col">where</th>
-      <th scope="col">how full</th>
+      <th scope="col">level</th>
+      <th scope="col">usage</th>
       <th scope="col">tables</th>
       <th scope="col">entries</th>
       <th scope="col">size</th>

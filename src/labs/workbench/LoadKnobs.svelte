@@ -26,9 +26,9 @@ const NAMES: Record<OperationName, string> = {
   delete: 'Deletes',
 };
 const ORDER_NAMES: Record<KeyOrder, string> = {
-  uniform: 'any key as likely',
-  zipfian: 'a few keys often (zipfian)',
-  sequential: 'one after the other',
+  uniform: 'uniform',
+  zipfian: 'Zipfian (a few hot keys)',
+  sequential: 'sequential',
 };
 
 const numberIn = (event: Event) => (event.currentTarget as HTMLInputElement).valueAsNumber;
@@ -38,14 +38,14 @@ function setShare(name: OperationName, event: Event): void {
 }
 </script>
 
-<div class="presets" role="group" aria-label="Loads to begin with">
+<div class="presets" role="group" aria-label="Preset workloads">
   {#each PRESETS as { name, load: preset } (name)}
     <button class="action" type="button" onclick={() => onload({ ...load, ...preset })}>{name}</button>
   {/each}
 </div>
 <div class="knobs">
   <fieldset class="mix">
-    <legend>Mix, in shares</legend>
+    <legend>Operation mix (weights)</legend>
     {#each OPERATIONS as name (name)}
       <label>
         {NAMES[name]}
@@ -54,11 +54,11 @@ function setShare(name: OperationName, event: Event): void {
     {/each}
   </fieldset>
   <label class="knob">
-    <span>Order of keys</span>
+    <span>Key distribution</span>
     <select value={load.order} {disabled} onchange={(event) => onload({ ...load, order: event.currentTarget.value as KeyOrder })}>
       {#each KEY_ORDERS as order (order)}<option value={order}>{ORDER_NAMES[order]}</option>{/each}
     </select>
-    <small>Which keys are asked for.</small>
+    <small>How clients choose keys.</small>
   </label>
   {#each KNOBS as { name, label, low, high, unit, doc } (name)}
     <label class="knob">

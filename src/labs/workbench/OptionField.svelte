@@ -29,7 +29,7 @@ async function set(next: string): Promise<void> {
 async function type(field: HTMLInputElement): Promise<void> {
   const value = isBytes ? parseBytes(field.value) : Number(field.value.trim() || Number.NaN);
   if (Number.isNaN(value))
-    fault = `“${field.value}” is no ${isBytes ? 'size such as 4 MiB' : 'number'}.`;
+    fault = `“${field.value}” is not a ${isBytes ? 'size such as 4 MiB' : 'number'}.`;
   else await set(String(value));
   field.value = written;
 }
@@ -47,7 +47,7 @@ function step(up: boolean): void {
         {#each control.choices as { value, label } (value)}<option {value}>{label}</option>{/each}
       </select>
     {:else}
-      <button type="button" aria-label="{control.label}: {isBytes ? 'half' : 'one less'}" onclick={() => step(false)}>−</button>
+      <button type="button" aria-label="{control.label}: {isBytes ? 'halve' : 'decrease'}" onclick={() => step(false)}>−</button>
       <input
         id="{id}-field"
         type="text"
@@ -59,7 +59,7 @@ function step(up: boolean): void {
         aria-invalid={fault !== undefined}
         onchange={(event) => type(event.currentTarget)}
       />
-      <button type="button" aria-label="{control.label}: {isBytes ? 'double' : 'one more'}" onclick={() => step(true)}>+</button>
+      <button type="button" aria-label="{control.label}: {isBytes ? 'double' : 'increase'}" onclick={() => step(true)}>+</button>
     {/if}
   </div>
   <p id="{id}-doc">

@@ -33,8 +33,8 @@ async function setAll(options: TuningOptions): Promise<void> {
 <section class="options not-content" aria-label="Options" data-options data-state={ready ? 'ready' : 'loading'}>
   <h2>Options</h2>
   <p class="row">
-    <button class="action" type="button" onclick={() => setAll(START_TUNING)}>Small levels, as at the start</button>
-    <button class="action" type="button" onclick={() => setAll({})}>The engine’s defaults</button>
+    <button class="action" type="button" onclick={() => setAll(START_TUNING)}>Small levels (initial settings)</button>
+    <button class="action" type="button" onclick={() => setAll({})}>Engine defaults</button>
   </p>
   <p class="fault" role="alert">{fault ?? ''}</p>
   {#each GROUPS as { title, controls } (title)}
@@ -45,7 +45,7 @@ async function setAll(options: TuningOptions): Promise<void> {
       {/each}
     </div>
   {/each}
-  <h3>Read at opening: a change closes the database and opens it again</h3>
+  <h3>Changing these options reopens the database</h3>
   <div class="group">
     {#each OPENING_CONTROLS as control (control.name)}
       <OptionField

@@ -28,12 +28,12 @@ const summary = ({ title, lines }: Panel) =>
         {#each lines as { label, last }, line (label)}
           <ChartKey {line}>{label} <b>{last}</b></ChartKey>
         {/each}
-        {#if stalls.length > 0}<span class="stalled">writers held back</span>{/if}
+        {#if stalls.length > 0}<span class="stalled">write stall</span>{/if}
       </p>
     </div>
   {/each}
 </div>
-<p class="axis">From left to right, the last two minutes. What wasn’t measured is a gap.</p>
+<p class="axis">The charts show the last two minutes, with gaps where nothing was measured.</p>
 
 <style>
   .series {

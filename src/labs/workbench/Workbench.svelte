@@ -63,7 +63,7 @@ async function remove(): Promise<void> {
     {:else if bench.loadState === 'running'}
       <button class="action" type="button" disabled={isBusy} onclick={() => bench.pause()}>Pause</button>
     {:else}
-      <button class="action" type="button" disabled={isBusy} onclick={() => bench.resume()}>Go on</button>
+      <button class="action" type="button" disabled={isBusy} onclick={() => bench.resume()}>Resume</button>
     {/if}
     <button class="action" type="button" disabled={idle} onclick={() => bench.stop()}>Stop</button>
     <p class="now">
@@ -83,23 +83,23 @@ async function remove(): Promise<void> {
     {#if Shown}
       <Shown />
     {:else}
-      <p class="empty">Press Start: a database opens, the load begins, and its levels fill. You see them here, with the cache, the stalls and the latencies.</p>
+      <p class="empty">Press Start to open a database and begin the workload. Its levels, cache, stalls and latencies will appear here.</p>
     {/if}
   </div>
 
   <div class="part">
-    <h2>Do something to it</h2>
+    <h2>Actions</h2>
     <div class="actions">
       <button class="action" type="button" disabled={idle} onclick={() => bench.run('flush', 'flushing', 'Flushed.')}>Flush</button>
-      <button class="action" type="button" disabled={idle} onclick={() => bench.run('compact', 'compacting', 'Everything is one run.')}>Compact everything</button>
+      <button class="action" type="button" disabled={idle} onclick={() => bench.run('compact', 'compacting', 'Compacted into one run.')}>Compact everything</button>
       <button class="action" type="button" disabled={idle} onclick={() => bench.verify()}>Verify</button>
       <button class="action" type="button" disabled={idle} onclick={() => bench.hold('takeSnapshot')}>Take a snapshot</button>
       <button class="action" type="button" disabled={idle || held === 0} onclick={() => bench.hold('releaseSnapshots')}>Release snapshots ({held})</button>
       <button class="action" type="button" disabled={idle} onclick={() => bench.hold('holdScan')}>Hold a scan open</button>
-      <button class="action" type="button" disabled={idle || heldScans === 0} onclick={() => bench.hold('releaseScans')}>Let scans go ({heldScans})</button>
+      <button class="action" type="button" disabled={idle || heldScans === 0} onclick={() => bench.hold('releaseScans')}>Close scans ({heldScans})</button>
       <button class="action" type="button" disabled={idle} onclick={() => bench.download('backup', 'workbench.backup')}>Download a backup</button>
       <button class="action" type="button" disabled={idle} onclick={() => bench.download('export', 'workbench.export')}>Download an export</button>
-      <button class="action" type="button" data-kind="fault" disabled={idle} onclick={() => bench.crash()}>Crash and open again</button>
+      <button class="action" type="button" data-kind="fault" disabled={idle} onclick={() => bench.crash()}>Crash and reopen</button>
       <button class="action" type="button" data-kind="fault" disabled={idle} onclick={remove} onblur={() => (deleting = false)}>{deleting ? 'Really delete it?' : 'Delete the database'}</button>
     </div>
   </div>

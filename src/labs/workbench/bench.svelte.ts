@@ -68,12 +68,12 @@ class Bench {
 
   /** Stops the workload and closes the database cleanly. */
   async stop(): Promise<void> {
-    if (await this.#try('close', undefined)) this.#gone('Closed. What was written is kept.');
+    if (await this.#try('close', undefined)) this.#gone('Closed. The data has been kept.');
   }
 
   async destroy(): Promise<void> {
     if (!(await this.#try('destroy', undefined))) return;
-    this.#gone('The database is deleted, every file of it.');
+    this.#gone('The database and all its files have been deleted.');
     this.reading = undefined;
     this.points = [];
   }
@@ -82,20 +82,18 @@ class Bench {
     const crashed = await this.#try('crash', undefined, 'crashing');
     if (crashed === undefined) return;
     const { written, recovered, openMs } = crashed.body;
-    this.#isOpen(crashed.body, 'Crashed and open again');
+    this.#isOpen(crashed.body, 'Crashed and reopened');
     const counts = `Writes: ${number(written)}. Recovered: ${number(recovered)}. Lost: ${number(written - recovered)}.`;
-    this.#setStatus(
-      `The store was killed. Opening it again took ${openMs.toFixed(1)} ms. ${counts}`,
-    );
+    this.#setStatus(`The store was killed. Reopening it took ${openMs.toFixed(1)} ms. ${counts}`);
   }
 
   /** Reopens the database, to apply options that are read only when it opens. */
   async reopen(opening: OpeningOptions): Promise<string | undefined> {
     this.opening = opening;
     if (this.phase !== 'open') return undefined;
-    const opened = await this.#try('reopen', opening, 'opening again');
+    const opened = await this.#try('reopen', opening, 'reopening');
     if (opened === undefined) return this.said;
-    this.#isOpen(opened.body, 'Closed and open again');
+    this.#isOpen(opened.body, 'Reopened');
     return undefined;
   }
 
@@ -164,8 +162,8 @@ class Bench {
     this.opened = opened;
     this.tuning = opened.tuning;
     const { records, openMs } = opened;
-    const found = records === 0 ? '' : ` ${number(records)} records came back from the log.`;
-    this.#setStatus(`${how}, in ${openMs.toFixed(1)} ms.${found}`);
+    const found = records === 0 ? '' : ` ${number(records)} records were replayed from the log.`;
+    this.#setStatus(`${how} in ${openMs.toFixed(1)} ms.${found}`);
   }
 
   #gone(said?: string): void {
@@ -210,7 +208,7 @@ export const bench = new Bench();
 
 function verdictOf({ sound, files, tables, entries, bytes, problems }: VerifyReport): string {
   if (sound)
-    return `Sound: ${number(files.length)} files, ${number(tables)} tables, ${number(entries)} entries, ${number(bytes)} bytes, every checksum right.`;
+    return `Verified ${number(files.length)} files, ${number(tables)} tables, ${number(entries)} entries, ${number(bytes)} bytes. All checksums are valid.`;
   const [first] = problems;
   return `${number(problems.length)} problems. The first: ${first?.file}, ${first?.code}: ${first?.message}`;
 }

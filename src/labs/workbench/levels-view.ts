@@ -60,7 +60,7 @@ type Level = Properties['levels'][number];
 function level0Bar({ tables, entries, bytes }: Level, tuning: Tuning): LevelBar {
   const { level0Tables, slowdownTables, stopTables } = tuning;
   const marks = [
-    { at: level0Tables / stopTables, label: 'due' },
+    { at: level0Tables / stopTables, label: 'compact' },
     { at: slowdownTables / stopTables, label: 'slow down' },
   ];
   return {
@@ -69,7 +69,7 @@ function level0Bar({ tables, entries, bytes }: Level, tuning: Tuning): LevelBar 
     entries,
     bytes,
     filled: Math.min(1, tables / stopTables),
-    said: `${tables} of ${stopTables} tables, where writers stop`,
+    said: `${tables} of ${stopTables} tables before writes stop`,
     marks: marks.filter(({ at }) => at < 1),
     volatile: false,
   };
@@ -82,13 +82,13 @@ function levelBar(
 ): LevelBar {
   const base = { name: `level ${level}`, tables, entries, bytes, volatile: false };
   if (tuning.compaction !== 'leveled')
-    return { ...base, filled: bytes / most, said: 'beside the fullest level', marks: [] };
+    return { ...base, filled: bytes / most, said: 'relative to the fullest level', marks: [] };
   const target = tuning.levelBytes * tuning.levelFanout ** (level - 1);
   const filled = Math.min(1, bytes / target / HEADROOM);
   return {
     ...base,
     filled,
     said: `${Math.round((bytes / target) * 100)} % of ${shortBytes(target)}`,
-    marks: [{ at: 1 / HEADROOM, label: 'due' }],
+    marks: [{ at: 1 / HEADROOM, label: 'compact' }],
   };
 }

@@ -51,13 +51,19 @@ export interface Knob {
 }
 
 export const KNOBS: readonly Knob[] = [
-  knob('keys', 'Keys', [1, 1_000_000], '', 'How many different keys there are.'),
-  knob('valueBytes', 'Value size', [8, 65_536], 'bytes', 'Of each value.'),
-  knob('compressiblePercent', 'Compressible', [0, 100], '%', 'That share repeats one byte.'),
-  knob('batch', 'Batch', [1, 1000], 'writes', 'Applied together, or not at all.'),
-  knob('scanEntries', 'Scan length', [1, 1000], 'entries', 'From a key on.'),
-  knob('clients', 'Clients', [1, 256], '', 'Operations under way at once.'),
-  knob('rate', 'Target rate', [0, 1_000_000], 'a second', '0: as fast as it goes.'),
+  knob('keys', 'Keys', [1, 1_000_000], '', 'Number of distinct keys.'),
+  knob('valueBytes', 'Value size', [8, 65_536], 'bytes', 'Size of each value.'),
+  knob(
+    'compressiblePercent',
+    'Compressible',
+    [0, 100],
+    '%',
+    'Share of each value that repeats one byte.',
+  ),
+  knob('batch', 'Batch', [1, 1000], 'writes', 'Writes per atomic batch.'),
+  knob('scanEntries', 'Scan length', [1, 1000], 'entries', 'Entries read per scan.'),
+  knob('clients', 'Clients', [1, 256], '', 'Requests in flight.'),
+  knob('rate', 'Target rate', [0, 1_000_000], 'per second', '0 means unlimited.'),
 ];
 
 function knob(
@@ -73,9 +79,9 @@ function knob(
 /** Preset workloads. */
 export const PRESETS: readonly { readonly name: string; readonly load: Partial<LoadSettings> }[] = [
   { name: 'Half reads', load: LOAD_DEFAULT },
-  { name: 'Fill in order', load: preset([100, 0, 0, 0], { order: 'sequential', batch: 100 }) },
-  { name: 'Overwrite at random', load: preset([100, 0, 0, 0], { order: 'uniform', batch: 100 }) },
-  { name: 'Read the popular', load: preset([5, 95, 0, 0], { order: 'zipfian', batch: 1 }) },
+  { name: 'Sequential fill', load: preset([100, 0, 0, 0], { order: 'sequential', batch: 100 }) },
+  { name: 'Random overwrites', load: preset([100, 0, 0, 0], { order: 'uniform', batch: 100 }) },
+  { name: 'Read hot keys', load: preset([5, 95, 0, 0], { order: 'zipfian', batch: 1 }) },
   { name: 'Scan', load: preset([5, 0, 95, 0], { order: 'uniform', batch: 1, scanEntries: 100 }) },
 ];
 
@@ -94,13 +100,14 @@ export function validateLoad(load: LoadSettings): string | undefined {
   for (const { name, label, low, high } of KNOBS) {
     const value = load[name];
     if (!Number.isInteger(value) || value < low || value > high)
-      return `${label} must be a whole number from ${low} to ${high}.`;
+      return `${label} must be an integer from ${low} to ${high}.`;
   }
   const shares = Object.values(load.mix);
   if (shares.some((share) => !Number.isInteger(share) || share < 0 || share > 1000))
-    return 'Each share of the mix must be a whole number from 0 to 1000.';
-  if (shares.every((share) => share === 0)) return 'The mix is empty: give one operation a share.';
+    return 'Each weight in the mix must be an integer from 0 to 1000.';
+  if (shares.every((share) => share === 0))
+    return 'The mix is empty. Give at least one operation a weight.';
   if (load.keys * load.valueBytes > LOGICAL_BYTES_MAX)
-    return `Keys times value size may be ${LOGICAL_BYTES_MAX >> 20} MiB at most: it is your own disk.`;
+    return `The number of keys times the value size can’t exceed ${LOGICAL_BYTES_MAX >> 20} MiB.`;
   return undefined;
 }

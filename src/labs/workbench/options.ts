@@ -69,28 +69,22 @@ const WRITES: readonly TuningControl[] = [
     label: 'Sync',
     choices: plain('full', 'normal', 'none'),
     byDefault: 'full',
-    doc: 'Full: a write is acknowledged when it would survive a power cut. The others answer at once.',
+    doc: 'Full acknowledges a write once it is durable. The other modes acknowledge it immediately.',
   },
-  bytes('memtableBytes', 'Memtable', [256, GIB], 4 * MIB, 'At this size it is frozen and flushed.'),
-  bytes('logBytes', 'Log', [256, GIB], 16 * MIB, 'At this size a new log begins.'),
-  bytes(
-    'syncEveryBytes',
-    'Sync every',
-    [1, GIB],
-    MIB,
-    'With sync normal: how much may be unsynced.',
-  ),
+  bytes('memtableBytes', 'Memtable', [256, GIB], 4 * MIB, 'Size at which the memtable is flushed.'),
+  bytes('logBytes', 'Log', [256, GIB], 16 * MIB, 'Size at which the log is rotated.'),
+  bytes('syncEveryBytes', 'Sync every', [1, GIB], MIB, 'Maximum unsynced data in normal mode.'),
 ];
 
 const TABLES: readonly TuningControl[] = [
-  bytes('blockBytes', 'Block', [128, MIB], 4 * KIB, 'What one read of a table fetches.'),
+  bytes('blockBytes', 'Block', [128, MIB], 4 * KIB, 'Unit in which tables are read.'),
   count(
     'bloomBitsPerKey',
     'Bloom filter',
-    'bits a key',
+    'bits per key',
     [1, 64],
     10,
-    'More bits, fewer reads for nothing.',
+    'More bits mean fewer false positives.',
   ),
   {
     kind: 'choice',
@@ -98,13 +92,13 @@ const TABLES: readonly TuningControl[] = [
     label: 'Compression',
     choices: [
       { value: 'none', label: 'none' },
-      { value: 'none,none,deflate', label: 'deflate from level 2 on' },
+      { value: 'none,none,deflate', label: 'deflate from level 2 down' },
       { value: 'deflate', label: 'deflate everywhere' },
     ],
     byDefault: 'none',
-    doc: 'Of blocks in new tables; by level, if you like. Blocks that don’t shrink stay as they are.',
+    doc: 'Applies to new tables. Blocks that don’t shrink are stored uncompressed.',
   },
-  bytes('tableBytes', 'Table', [256, GIB], 4 * MIB, 'Compaction cuts its tables at this size.'),
+  bytes('tableBytes', 'Table', [256, GIB], 4 * MIB, 'Target size of compacted tables.'),
 ];
 
 const COMPACTION: readonly TuningControl[] = [
@@ -114,25 +108,25 @@ const COMPACTION: readonly TuningControl[] = [
     label: 'Policy',
     choices: plain('leveled', 'tiered', 'none'),
     byDefault: 'leveled',
-    doc: 'Leveled reads less and rewrites more, tiered the other way round; none waits for you.',
+    doc: 'Leveled favors reads, and tiered favors writes. None compacts only on request.',
   },
   count(
     'level0Tables',
-    'Level 0 due',
+    'Compact at',
     'tables',
     [1, 1024],
     4,
-    'So many tables (tiered: runs) are compacted.',
+    'Number of tables (or tiered runs) that triggers a compaction.',
   ),
-  bytes('levelBytes', 'Level 1', [256, 2 ** 40], 16 * MIB, 'What it holds before it is compacted.'),
-  count('levelFanout', 'Fan-out', 'times', [2, 1024], 10, 'How much more each deeper level holds.'),
+  bytes('levelBytes', 'Level 1', [256, 2 ** 40], 16 * MIB, 'Size at which level 1 is compacted.'),
+  count('levelFanout', 'Fan-out', 'times', [2, 1024], 10, 'Size ratio between adjacent levels.'),
   count(
     'slowdownTables',
     'Slow down at',
     'tables',
     [1, 65_536],
     8,
-    'From so many in level 0 on, writers wait a little.',
+    'Writes are delayed at this many level 0 tables.',
   ),
   count(
     'stopTables',
@@ -140,7 +134,7 @@ const COMPACTION: readonly TuningControl[] = [
     'tables',
     [2, 65_536],
     16,
-    'At so many, writers wait until there are fewer.',
+    'Writes stop at this many level 0 tables.',
   ),
 ];
 
@@ -152,20 +146,14 @@ export const GROUPS: readonly OptionGroup[] = [
 
 /** The options that are read only when a database is opened. */
 export const OPENING_CONTROLS: readonly NumberOption<keyof OpeningOptions>[] = [
-  bytes(
-    'blockCacheBytes',
-    'Block cache',
-    [0, GIB],
-    32 * MIB,
-    'What unpacked blocks may take in memory.',
-  ),
+  bytes('blockCacheBytes', 'Block cache', [0, GIB], 32 * MIB, 'Memory for decompressed blocks.'),
   count(
     'openTablesMax',
     'Open tables',
     'tables',
     [1, 2 ** 20],
     256,
-    'How many are kept open at once.',
+    'Maximum number of open tables.',
   ),
 ];
 

@@ -45,7 +45,7 @@ const MIB = 2 ** 20;
 
 const SPECS: readonly PanelSpec[] = [
   {
-    title: 'Operations a second',
+    title: 'Operations per second',
     lines: [
       ['writes', (point) => point.writesPerSecond],
       ['reads', (point) => point.readsPerSecond],
@@ -54,7 +54,7 @@ const SPECS: readonly PanelSpec[] = [
     stalls: true,
   },
   {
-    title: 'One in a hundred took longer than',
+    title: 'p99 latency',
     lines: [
       ['writes', (point) => point.writeP99Us],
       ['reads', (point) => point.readP99Us],
@@ -63,7 +63,7 @@ const SPECS: readonly PanelSpec[] = [
     log: true,
   },
   {
-    title: 'Written a second',
+    title: 'Bytes written per second',
     lines: [
       ['compaction', (point) => point.compactionBytesPerSecond / MIB],
       ['flush', (point) => point.flushBytesPerSecond / MIB],
@@ -72,7 +72,7 @@ const SPECS: readonly PanelSpec[] = [
     show: (mib) => shortBytes(mib * MIB),
   },
   {
-    title: 'Block look-ups answered by the cache',
+    title: 'Block cache hit rate',
     lines: [['hits', ({ hitShare }) => (hitShare === undefined ? undefined : hitShare * 100)]],
     show: (percent) => `${Math.round(percent)} %`,
     top: 100,

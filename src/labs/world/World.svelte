@@ -33,7 +33,7 @@ async function find(id: string): Promise<ClusterScenario | undefined> {
     <ClusterFigure
       {scenario}
       player={new Player(scenario)}
-      question="What happens next, and who is to blame?"
+      question="How does a Raft cluster respond to faults?"
     />
   {/snippet}
 </Worlds>

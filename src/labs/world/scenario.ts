@@ -14,7 +14,7 @@ export function worldOf(servers: number): ClusterScenario {
     seed: 7,
     servers,
     script: [{ do: 'run', ticks: 500 * TICKS_PER_MS }],
-    opening: ['Servers, a client, and everything that can happen to them.'],
+    opening: ['Select a server or a message to inject a fault, or step through the run.'],
     offers: [
       'run',
       'put',

@@ -43,7 +43,7 @@ test('bars report timeouts and tail latency', () => {
     latencies: { p50Us: 1, p99Us: 250, maxUs: 12_000 },
   };
   expect(bars(cut)[0]?.note).toBe(
-    'time was up after 100 operations; 1 in 100 took 250 µs or more, the slowest 12.0 ms',
+    'timed out after 100 operations; p99 latency 250 µs, maximum 12.0 ms',
   );
 });
 
@@ -81,7 +81,7 @@ test('the recorded run has an explanation for each missed target and for no othe
   expect(reasons(kept).map(({ mark }) => mark)).toEqual(missed);
   const browser = suite('browser', 20_000, fill);
   const [unexplained] = reasons({ ...results(browser), marks: judge([browser], [], []) });
-  expect(unexplained?.why).toBe('It is missed by 40 %. No limit was measured for it.');
+  expect(unexplained?.why).toBe('Missed by 40%. The cause was not measured.');
 });
 
 test('an explanation uses the measurements of its run, or is omitted', () => {
@@ -90,7 +90,7 @@ test('an explanation uses the measurements of its run, or is omitted', () => {
     return reasons({ ...results(node), marks: judge([node], [], []) })[0]?.why;
   };
   expect(why({ ferrisdb: [5e5], lmdb: [1e6], 'no store': [4e6] })).toContain(
-    'A record takes 2,000 ns, and the target allows 909. With no store it takes 250.',
+    'A record takes 2,000 ns, and the target allows 909 ns. With no store, it takes 250 ns.',
   );
   expect(() => why({ ferrisdb: [5e5], lmdb: [1e6] })).toThrow('the recorded run lacks "no store"');
 });
@@ -99,7 +99,7 @@ test('numbers have three digits and a unit', () => {
   expect(['ops/s', 'ms', 'bytes/byte'].map((unit) => figure(1.234, unit as 'ms'))).toEqual([
     '1/s',
     '1.23 ms',
-    '1.23 bytes a byte',
+    '1.23 bytes per byte',
   ]);
   expect([890, 45_678, 1_234_567].map((rate) => figure(rate, 'ops/s'))).toEqual([
     '890/s',
@@ -129,8 +129,8 @@ const long = {
 test('the long run: a panel for each quantity that was measured', () => {
   const drawn = panels(long);
   expect(drawn.map(({ lines }) => lines.map(({ label }) => label))).toEqual([
-    ['a second'],
-    ['longest'],
+    ['per second'],
+    ['maximum'],
     ['all files', 'keys and values'],
   ]);
   const [files, logical] = drawn[2]!.lines;

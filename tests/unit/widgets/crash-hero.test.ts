@@ -76,6 +76,6 @@ describe('the figure of surviving a crash', () => {
     const { state } = play([...script.actions, ...again, ...rest, ...again]);
     expect([state.cuts, sold(state)]).toEqual([2, ORDERS.length]);
     const offered = crashHero.offers(state).find(({ action }) => action.do === 'order');
-    expect(offered?.unavailable).toBe('Everything is sold.');
+    expect(offered?.unavailable).toBe('Sold out.');
   });
 });

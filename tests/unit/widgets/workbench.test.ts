@@ -164,7 +164,7 @@ test('every preset is a valid workload, and out-of-range values are reported', (
     expect(validateLoad({ ...LOAD_DEFAULT, ...load })).toBeUndefined();
   for (const { name, high } of KNOBS)
     expect(validateLoad({ ...LOAD_DEFAULT, keys: 1, valueBytes: 8, [name]: high + 1 })).toContain(
-      'whole number',
+      'integer',
     );
   expect(validateLoad({ ...LOAD_DEFAULT, mix: { put: 0, get: 0, scan: 0, delete: 0 } })).toContain(
     'empty',

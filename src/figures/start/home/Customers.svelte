@@ -13,7 +13,7 @@ interface Props {
 }
 let { state, event, order }: Props = $props();
 
-const ANSWERS = { waiting: 'waiting', confirmed: 'confirmed', none: 'no answer' } as const;
+const ANSWERS = { waiting: 'waiting', confirmed: 'confirmed', none: 'no reply' } as const;
 
 const current = $derived(
   event?.type === 'client.write' || event?.type === 'store.write.acknowledge'
@@ -24,8 +24,8 @@ const current = $derived(
 const judged = $derived(state.cuts > 0 && state.phase === 'running');
 
 function fate({ inMemory, answer }: OrderState): string {
-  if (inMemory) return 'is there';
-  return answer === 'confirmed' ? 'BROKEN PROMISE' : 'is lost';
+  if (inMemory) return 'kept';
+  return answer === 'confirmed' ? 'BROKEN PROMISE' : 'lost';
 }
 </script>
 

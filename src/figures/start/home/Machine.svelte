@@ -67,13 +67,13 @@ function spoken(order: OrderState): string {
 <section class="machine" data-power={powered ? 'on' : 'off'} aria-label="Machine, {powered ? 'on' : 'without power'}">
   <div class="inside">
     <div class="memory">
-      <p class="label"><b>Memory</b> <span>fast, and empty without power</span></p>
+      <p class="label"><b>Memory</b> <span>fast, but needs power</span></p>
       {#each slots as index (index)}<span class="hollow" style:--i={index}></span>{/each}
-      {#if state.phase === 'off'}<p class="nothing">Nothing. Memory needs power.</p>{/if}
-      {#if state.phase === 'dark'}<p class="nothing">On again, and empty.</p>{/if}
+      {#if state.phase === 'off'}<p class="nothing">Erased by the power cut.</p>{/if}
+      {#if state.phase === 'dark'}<p class="nothing">Empty after the restart.</p>{/if}
     </div>
     <div class="disk">
-      <p class="label"><b>Disk</b> <span>one log; it only grows</span></p>
+      <p class="label"><b>Disk</b> <span>an append-only log</span></p>
       {#each slots as index (index)}<span class="slot" style:--i={index}></span>{/each}
       {#each files as { log, index, name } (log)}<span class="file" style:--i={index}>{name}</span>{/each}
     </div>

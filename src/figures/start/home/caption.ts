@@ -16,12 +16,12 @@ export function caption({ event }: Recorded<StoreFigureEvent>, state: CrashState
   const order = name(newestOrder(state));
   switch (event.type) {
     case 'client.write':
-      return [`${order} is on its way to the store. Nothing has been promised yet.`];
+      return [`${order} is sent to the store. It has not been confirmed yet.`];
     case 'wal.append':
       return [
-        `The store adds ${lower(order)} to the end of its log: ${event.size} bytes. They are `,
+        `The store appends ${lower(order)} to its log. These ${event.size} bytes are `,
         { concept: 'volatile' },
-        '; the system may still have them in its cache.',
+        ', because they may exist only in the page cache.',
       ];
     case 'file.sync':
       return sync(order, state);
@@ -30,7 +30,7 @@ export function caption({ event }: Recorded<StoreFigureEvent>, state: CrashState
     case 'memtable.insert':
       return inserted(event, state);
     case 'store.write.acknowledge':
-      return [`${order} is confirmed. The store has given its word: it will not be lost.`];
+      return [`${order} is confirmed, so the store has promised not to lose it.`];
     default:
       return powerCaption(event, state);
   }
@@ -43,32 +43,32 @@ function powerCaption(event: StoreFigureEvent, state: CrashState): Caption {
     case 'power.file':
       return inDoubt(event);
     case 'power.restored':
-      return ['The power is back. Memory is empty, and all there is to go by is the log.'];
+      return ['The power is back. Memory is empty, so the store must rebuild it from the log.'];
     case 'store.open.begin':
       return state.cuts === 0
         ? ['The store opens. Its disk is empty, so there is nothing to recover.']
-        : ['The store opens. It has no other way to open than this: recover.'];
+        : ['The store opens and runs recovery, as it does on every start.'];
     case 'wal.replay.begin':
       return [
-        'It reads log ',
+        'Recovery replays log ',
         { code: String(event.log) },
-        ` from the start: ${event.size} bytes.`,
+        ` (${event.size} bytes) from the start.`,
       ];
     case 'wal.replay.record':
       return [
-        `${name(orderAt(state, event.log, event.offset))}: its record is whole, the checksum is right.`,
+        `${name(orderAt(state, event.log, event.offset))} has a complete record with a valid checksum.`,
       ];
     case 'wal.replay.bad':
       return [
-        `At byte ${event.offset} the log breaks off (${event.reason}). No later record mentions the rest, so it was never `,
+        `The log breaks off at byte ${event.offset} (${event.reason}). No later record refers to the rest, so it was never `,
         { concept: 'durable' },
-        ', and never confirmed.',
+        ' or confirmed.',
       ];
     case 'wal.replay.end':
       return [
         'Log ',
         { code: String(event.log) },
-        ` ends at byte ${event.endBytes}: ${count(event.records, 'whole record')}.`,
+        ` ends at byte ${event.endBytes}, after ${count(event.records, 'complete record')}.`,
       ];
     case 'store.open.end':
       return opened(state);
@@ -79,7 +79,7 @@ function powerCaption(event: StoreFigureEvent, state: CrashState): Caption {
 
 /** Compares the confirmed orders with the recovered ones. */
 function opened(state: CrashState): Caption {
-  if (state.cuts === 0) return ['The store is open, and waits for orders.'];
+  if (state.cuts === 0) return ['The store is open and ready for orders.'];
   const promised = confirmed(state);
   const kept = promised.filter(({ inMemory }) => inMemory).length;
   const verdict =
@@ -93,53 +93,53 @@ function opened(state: CrashState): Caption {
 function afterwards(order: OrderState): CaptionPart[] {
   const who = ` ${name(order)} was never confirmed, `;
   return order.inMemory
-    ? [`${who}and yet its record came through.`]
+    ? [`${who}but its record survived.`]
     : [`${who}and it is `, { concept: 'lost' }, '.'];
 }
 
 function powerCut(state: CrashState): Caption {
   const order = newestOrder(state);
   const promised = count(confirmed(state).length, 'order');
-  const tail = order?.answer === 'none' ? ` ${name(order)} was not.` : '';
-  return [`The power is gone, and memory with it. Confirmed until now: ${promised}.${tail}`];
+  const tail = order?.answer === 'none' ? ` ${name(order)} was still in flight.` : '';
+  return [`The power is off, and memory is erased. The store had confirmed ${promised}.${tail}`];
 }
 
 function inDoubt({ sectors }: EventOf<'power.file'>): Caption {
   const fates = sectors.map(({ fate }) => fate);
   if (fates.length === 0)
-    return ['The log lost nothing: every byte of it was ', { concept: 'durable' }, '.'];
+    return ['The log lost nothing, because all of it was ', { concept: 'durable' }, '.'];
   if (fates.every((fate) => fate === 'kept'))
-    return ['The bytes in doubt had just reached the disk when the power went.'];
+    return ['The unsynced bytes happened to reach the disk before the power failed.'];
   return fates.includes('torn')
     ? [
-        'The bytes in doubt are ',
+        'The unsynced bytes are ',
         { concept: 'corrupt', text: 'torn' },
-        ': some got to the disk, some did not.',
+        ': only some of them reached the disk.',
       ]
-    : ['The bytes in doubt never got to the disk. They are ', { concept: 'lost' }, '.'];
+    : ['The unsynced bytes never reached the disk, so they are ', { concept: 'lost' }, '.'];
 }
 
 function inserted(event: EventOf<'memtable.insert'>, state: CrashState): Caption {
   const key = new TextDecoder().decode(event.key);
   const order = name(state.orders.find((candidate) => candidate.key === key));
   return state.phase === 'recovering'
-    ? [`${order} is in memory again.`]
-    : [`Only now does ${lower(order)} go into memory, where it is quickly found.`];
+    ? [`${order} is restored to memory.`]
+    : [`The store now adds ${lower(order)} to memory, where reads can find it quickly.`];
 }
 
 function sync(order: string, { phase }: CrashState): Caption {
   return phase === 'recovering'
-    ? ['The store syncs what it has read: new orders will rely on it.']
-    : [`“Put ${lower(order)} on the disk for good.” The store asks, and waits.`];
+    ? ['The store syncs the recovered log, because new orders will depend on it.']
+    : [`The store calls fsync to force ${lower(order)} to disk, and waits for it to finish.`];
 }
 
 function durable(order: string, { phase }: CrashState): Caption {
   return phase === 'recovering'
-    ? ['The log is ', { concept: 'durable' }, ' to its last whole record.']
+    ? ['The log is ', { concept: 'durable' }, ' up to its last complete record.']
     : [
-        `The disk answers: ${lower(order)} is `,
+        `The sync completes, so ${lower(order)} is `,
         { concept: 'durable' },
-        '. It would survive a power cut.',
+        ' and would survive a power cut.',
       ];
 }
 

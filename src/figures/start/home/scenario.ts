@@ -62,7 +62,7 @@ export const crashHero: CrashScenario = {
   initial: NO_ORDERS,
   project: projectCrash,
 
-  opening: ['A store with its memory and its disk. Customers are about to send it orders.'],
+  opening: ['This store has memory and a disk. Customers are about to send it orders.'],
   caption,
   mark,
   label,
@@ -157,7 +157,7 @@ function offers({ phase, orders }: CrashState): Offer<CrashAction>[] {
     {
       action: { do: 'order' },
       ...(off && { unavailable: 'The machine is off.' }),
-      ...(!off && soldOut && { unavailable: 'Everything is sold.' }),
+      ...(!off && soldOut && { unavailable: 'Sold out.' }),
     },
     { action: { do: 'cut' }, kind: 'fault', ...(off && { unavailable: 'The power is off.' }) },
     { action: { do: 'restart' }, ...(!off && { unavailable: 'The power is on.' }) },
