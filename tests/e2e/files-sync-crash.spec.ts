@@ -40,7 +40,7 @@ test('the prediction comes first, and the figure answers it', async ({ page }) =
   await open(page, FILES, 'disk');
   const prediction = page.locator('[data-prediction="files-sync-crash/after-the-cut"]');
   await prediction.scrollIntoViewIfNeeded();
-  await prediction.getByText('all, nothing, or pieces').click();
+  await prediction.getByText('all, none or parts of C and D').click();
   await prediction.getByRole('button', { name: 'See what happens' }).click();
   await prediction.getByRole('button', { name: 'See it in the figure' }).click();
   await expect(prediction.locator('p.verdict')).toHaveAttribute('data-verdict', 'right');
@@ -59,7 +59,7 @@ test('promises: a write is acknowledged and lost, by mouse or touch', { tag: '@p
   const promises = figure(page, 'promise');
   await pressAll(page, promises, ['Cut the power', 'Restart: torn']);
   expect(await words(promises)).toEqual(['kept', 'kept', 'lost', 'lost']);
-  await expect(promises.locator('figcaption')).toContainText('2 of 4 orders are there');
+  await expect(promises.locator('figcaption')).toContainText('2 of 4 orders survived');
 });
 
 test('promises: with the keyboard alone', async ({ page }) => {
@@ -96,10 +96,10 @@ test('a shared moment is the same in a fresh browser', async ({ page, browser, b
 test('links in the prose show their moment', async ({ page }) => {
   await open(page, WRITES, 'promise');
   const promises = figure(page, 'promise');
-  await page.getByRole('link', { name: 'kept a later sector and not the one before' }).click();
+  await page.getByRole('link', { name: 'kept a later sector but lost an earlier one' }).click();
   await expect(promises).toContainText('FERRIS_CORRUPTION');
   expect((await words(promises)).filter((word) => word === 'broken')).toHaveLength(6);
-  await page.getByRole('link', { name: 'an order that was cut off while it waited' }).click();
+  await page.getByRole('link', { name: 'while an order was in flight' }).click();
   await expect(promises.locator('[data-told="nothing"]')).toHaveCount(1);
   expect(await words(promises)).toEqual(['kept', 'kept']);
 });
@@ -120,7 +120,7 @@ test('a link from before the page was split leads to the figure’s new location
 
 test('a link in the prose opens between a sync request and its completion', async ({ page }) => {
   await open(page, FILES, 'disk');
-  await page.getByRole('link', { name: 'Stand between them' }).click();
+  await page.getByRole('link', { name: 'Pause while a sync is in flight' }).click();
   await expect(figure(page, 'disk').locator('figcaption')).toContainText('syncs the first 768');
 });
 
@@ -158,10 +158,10 @@ test('synced data is lost with its file name, and the progress is saved', async 
 test('without a fault no cut loses anything; with a weaker history one does', async ({ page }) => {
   await open(page, WRITES, 'prove-safe');
   const prove = exercise(page, 'prove-safe');
-  const everywhere = prove.getByRole('button', { name: 'Cut the power everywhere' });
+  const everywhere = prove.getByRole('button', { name: 'Run the crash test' });
   await pressAll(page, figure(page, 'prove-safe'), ['Write, sync full', 'Write, sync full']);
   await everywhere.click();
-  await expect(verdict(page, 'prove-safe')).toContainText('write 3 at least');
+  await expect(verdict(page, 'prove-safe')).toContainText('write at least 3');
   await pressAll(page, figure(page, 'prove-safe'), ['Write, sync none']);
   await everywhere.click();
   await prove.getByRole('button', { name: 'Stop' }).click();
@@ -180,7 +180,7 @@ test('without a fault no cut loses anything; with a weaker history one does', as
   await expect(verdict(page, 'prove-safe')).toHaveAttribute('data-verdict', 'right', {
     timeout: 40_000,
   });
-  await expect(verdict(page, 'prove-safe')).toContainText('every time it was there');
+  await expect(verdict(page, 'prove-safe')).toContainText(/all \d+ acknowledged orders survived/);
   // The verdict was about another history.
   await pressAll(page, figure(page, 'prove-safe'), ['Write, sync none']);
   await expect(verdict(page, 'prove-safe')).toHaveAttribute('data-verdict', 'open');

@@ -19,16 +19,16 @@ test('menus change the rules, and buttons add clients', { tag: '@phone' }, async
   const groups = await startFigure(page, 'group-commit');
   await groups.getByRole('slider').focus();
   await page.keyboard.press('End');
-  await expect(sum(groups, 'answered')).toHaveText('24');
-  await groups.getByLabel('Largest group').selectOption('1');
+  await expect(sum(groups, 'completed')).toHaveText('24');
+  await groups.getByLabel('Max group size').selectOption('1');
   await expect(sum(groups, 'syncs')).toHaveText('24');
-  await groups.getByLabel('Largest group').selectOption('64');
+  await groups.getByLabel('Max group size').selectOption('64');
   await expect(sum(groups, 'syncs')).not.toHaveText('24');
 
   await press(groups.getByRole('button', { name: '10 clients at once' }), hasTouch);
   await groups.getByRole('slider').focus();
   await page.keyboard.press('End');
-  await expect(sum(groups, 'answered')).toHaveText('34');
+  await expect(sum(groups, 'completed')).toHaveText('34');
   expect(trouble).toEqual([]);
 });
 
@@ -74,12 +74,12 @@ test('a point opens its run in the figure', { tag: '@phone' }, async ({ page, ha
   const plot = await startSweep(page, 'latency-against-group');
   const second = plot.locator('a[data-place="1"]');
   await press(second, hasTouch);
-  await expect(plot.locator('.where')).toHaveText('largest group: 2');
+  await expect(plot.locator('.where')).toHaveText('max group size: 2');
   const p99 = await plot.locator('dd').nth(1).textContent();
   if (hasTouch) await second.tap(); // the first tap reads, the second opens
   await expect(page).toHaveURL(/#f=group-commit\./);
   const groups = await startFigure(page, 'group-commit');
-  await expect(groups.getByLabel('Largest group')).toHaveValue('2');
+  await expect(groups.getByLabel('Max group size')).toHaveValue('2');
   await groups.getByRole('slider').focus();
   await page.keyboard.press('End');
   await expect(sum(groups, 'p99')).toHaveText(String(p99));
@@ -110,7 +110,7 @@ test('the prediction is answered by the run itself', { tag: '@phone' }, async ({
   const verdict = await predict(prediction, 'Far more than five', hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   const groups = await startFigure(page, 'group-commit');
-  await expect(groups.getByLabel('Largest group')).toHaveValue('1');
+  await expect(groups.getByLabel('Max group size')).toHaveValue('1');
 });
 
 test('the exercise is solved by choosing rules', async ({ page }) => {
@@ -118,12 +118,12 @@ test('the exercise is solved by choosing rules', async ({ page }) => {
   const task = await startFigure(page, 'meet-p99');
   const exercise = page.locator('[data-exercise="group-commit/meet-p99"]');
   const verdict = exercise.locator('.verdict');
-  await task.getByLabel('Largest group').selectOption('64');
+  await task.getByLabel('Max group size').selectOption('64');
   await expect(verdict).toHaveAttribute('data-verdict', 'wrong');
-  await expect(verdict).toContainText('syncs are too many');
-  await task.getByLabel('Longest wait').selectOption('80');
-  await expect(verdict).toContainText('too long');
-  await task.getByLabel('Longest wait').selectOption('40');
+  await expect(verdict).toContainText(/you may use at most \d+ syncs/);
+  await task.getByLabel('Commit delay').selectOption('80');
+  await expect(verdict).toContainText('the p99 must be at most');
+  await task.getByLabel('Commit delay').selectOption('40');
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   await expect(exercise.locator('.solved')).toBeVisible();
 });

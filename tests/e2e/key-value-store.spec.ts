@@ -44,7 +44,7 @@ test('typed keys can be put, found and deleted until the page is reloaded', {
   await call('Delete');
   await expect(lastCall(figure)).toHaveText('delete("zoe")true');
   await call('Reload the page');
-  await expect(figure.locator('figcaption')).toContainText('all volatile, all lost');
+  await expect(figure.locator('figcaption')).toContainText('were volatile and are now lost');
   await call('Get');
   await expect(lastCall(figure)).toHaveText('get("zoe")undefined');
   expect(trouble).toEqual([]);
@@ -56,10 +56,10 @@ test('the table grows when it is full, and a reload during the resize also empti
 }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'hash-table');
-  await press(page.getByRole('link', { name: 'it doubles the buckets' }), hasTouch);
-  await expect(figure.locator('figcaption')).toContainText('From now on there are 8');
+  await press(page.getByRole('link', { name: 'it doubles the number of buckets' }), hasTouch);
+  await expect(figure.locator('figcaption')).toContainText('grows from 4 buckets to 8');
   await press(figure.getByRole('button', { name: 'Step forward' }), hasTouch);
-  await expect(figure.locator('figcaption')).toContainText(/it (stays|goes)/);
+  await expect(figure.locator('figcaption')).toContainText(/it (stays|moves)/);
   await press(figure.getByRole('button', { name: 'Reload the page' }), hasTouch);
   await expect(figure.locator('figcaption')).toContainText('The page is reloaded');
   await expect(figure.locator('.entry[data-concept="lost"]')).toHaveCount(4);

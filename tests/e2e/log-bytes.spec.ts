@@ -7,7 +7,7 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'durability/log-bytes/';
 
-/** What the foot of the table says of the default mode. */
+/** The table footer's verdict for the default mode. */
 const usual = (log: Locator) => log.locator('tfoot td').first();
 
 test('flipping a bit with the pointer changes the verdict at once, and every byte can be restored', {
@@ -16,14 +16,14 @@ test('flipping a bit with the pointer changes the verdict at once, and every byt
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const log = await startFigure(page, 'log-bytes');
-  await expect(usual(log)).toContainText('opens whole');
+  await expect(usual(log)).toContainText('opens intact');
 
   // The reader finds the value of the last record selected.
   await press(log.getByRole('button', { name: /^Flip bit 0/ }), hasTouch);
   await expect(usual(log)).toContainText('opens torn tail');
 
-  await press(log.getByRole('button', { name: 'Put every byte back' }), hasTouch);
-  await expect(usual(log)).toContainText('opens whole');
+  await press(log.getByRole('button', { name: 'Restore all bytes' }), hasTouch);
+  await expect(usual(log)).toContainText('opens intact');
 
   await press(log.getByRole('button', { name: '2 put eel = 7' }), hasTouch);
   await press(log.getByRole('button', { name: /^Flip bit 7/ }), hasTouch);
@@ -51,7 +51,7 @@ test('two digits typed in the grid write a byte; the keyboard alone is enough', 
   await page.keyboard.press('ArrowUp');
   await page.keyboard.press('ArrowUp');
   await page.keyboard.type('00');
-  await expect(usual(log)).not.toContainText('whole');
+  await expect(usual(log)).not.toContainText('intact');
 
   // Back through the steps of recovery, without leaving the keys.
   const before = await stateOf(log);
@@ -66,7 +66,7 @@ test('a share link shows the same damage in a fresh profile', async ({ page, bro
   await page.goto(PAGE);
   const log = await startFigure(page, 'log-bytes');
   await log.getByRole('button', { name: /^Copy record 5 to the end/ }).click();
-  await log.getByRole('button', { name: /^Cut off before byte/ }).click();
+  await log.getByRole('button', { name: /^Truncate at byte/ }).click();
   const state = await stateOf(log);
   await log.getByRole('button', { name: /^Share/ }).click();
   await expect(page).toHaveURL(/#f=log-bytes\./);

@@ -35,8 +35,8 @@ test('both structures return the same range in both directions, at different cos
   expect(await answers(figure)).toEqual(['dee eve flo gus', 'dee eve flo gus']);
   await expect(taken(figure)).toHaveCount(8);
   await expect(figure.locator('dl').first()).toContainText('buckets16');
-  await expect(figure.locator('dl').first()).toContainText('entries looked at12');
-  await expect(figure.locator('dl').last()).toContainText('entries looked at5');
+  await expect(figure.locator('dl').first()).toContainText('entries checked12');
+  await expect(figure.locator('dl').last()).toContainText('entries checked5');
 
   const ask = async (button: string) => {
     await press(figure.getByRole('button', { name: button, exact: true }), hasTouch);
@@ -44,7 +44,7 @@ test('both structures return the same range in both directions, at different cos
   };
   await figure.getByLabel('from').fill('e');
   await figure.getByLabel('up to').fill('g');
-  await ask('Scan back');
+  await ask('Reverse scan');
   expect(await answers(figure)).toEqual(['flo eve', 'flo eve']);
   await ask('Put');
   await ask('Scan');
@@ -82,5 +82,5 @@ test('the exercise: the starter code scans too far, and the solution passes', {
 }, async ({ page }) => {
   await page.goto(PAGE);
   const exercise = await startExercise(page, 'order/scan-reverse');
-  await solveByTheSolution(exercise, '5001 steps of the cursor for 10 entries');
+  await solveByTheSolution(exercise, '5001 cursor steps for 10 entries');
 });

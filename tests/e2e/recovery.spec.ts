@@ -19,7 +19,7 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'durability/recovery/';
 
-/** What the page says of all positions, once it has cut the power at each. */
+/** Returns the chart's summary once the page has tested every crash point. */
 async function sweepOf(crash: Locator): Promise<string> {
   const { length } = await moment(crash);
   const chart = crash.locator('.chart');
@@ -37,17 +37,17 @@ test('an honest disk keeps every guarantee at any power cut, but a lying disk do
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const crash = await startFigure(page, 'crash-anywhere');
-  await expect(crash.locator('.verdict')).toHaveText(/^A prefix: the first 5 of 6 writes\./);
-  for (const disk of ['nothing', 'everything', 'by chance', 'Roll again']) {
+  await expect(crash.locator('.verdict')).toHaveText(/^The first 5 of 6 writes survived\./);
+  for (const disk of ['nothing', 'everything', 'random', 'Roll again']) {
     await press(crash.getByRole('button', { name: disk, exact: true }), hasTouch);
     expect(await sweepOf(crash), disk).toContain('0 break one');
     await expect(crash.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
   }
   await press(crash.getByRole('button', { name: 'nothing', exact: true }), hasTouch);
-  await press(crash.getByRole('button', { name: 'Give it a disk that lies' }), hasTouch);
+  await press(crash.getByRole('button', { name: 'Use a lying disk' }), hasTouch);
   expect(await sweepOf(crash)).not.toContain(' 0 break one');
-  await expect(crash.locator('.verdict')).toContainText('The disk had lied');
-  await press(crash.getByRole('button', { name: 'Give it an honest disk' }), hasTouch);
+  await expect(crash.locator('.verdict')).toContainText('The disk lied');
+  await press(crash.getByRole('button', { name: 'Use an honest disk' }), hasTouch);
   await expect(crash.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
   expect(trouble).toEqual([]);
 });
@@ -70,7 +70,7 @@ test('the pointer and the keyboard both move the cut on the staircase', { tag: '
   await page.keyboard.press('Home');
   await expect(crash.locator('.verdict')).toContainText('an empty store');
   await page.keyboard.press('Shift+ArrowRight');
-  await expect(crash.locator('.verdict')).toContainText('None of the writes is there');
+  await expect(crash.locator('.verdict')).toContainText('The only write was lost');
 });
 
 test('a link brings back the disk, the position and the verdict', async ({ page, browser }) => {
@@ -97,24 +97,24 @@ test('an outcome can be inspected, and an interrupted recovery gives the same re
   const crash = await startFigure(page, 'crash-anywhere');
   await press(crash.getByRole('link', { name: 'this recovery, step by step' }), hasTouch);
   const steps = await startFigure(page, 'recovery-steps');
-  await expect(steps.locator('figcaption')).toContainText('The power is back');
+  await expect(steps.locator('figcaption')).toContainText('Power is restored');
 
   await press(steps.getByRole('button', { name: 'Next mark' }), hasTouch);
   await expect(steps.locator('figcaption')).toContainText('The store is open');
   await expect(steps.getByText('Recovery 1 replayed 5 records')).toBeVisible();
   await press(steps.getByRole('button', { name: 'Step back' }), hasTouch);
   await press(steps.getByRole('button', { name: 'Cut the power' }), hasTouch);
-  await press(steps.getByRole('button', { name: 'Restart, all kept' }), hasTouch);
+  await press(steps.getByRole('button', { name: 'Restart: all kept' }), hasTouch);
   await steps.getByRole('slider').focus();
   await page.keyboard.press('End');
-  await expect(steps.getByText('Cut short by another power cut: 1 time.')).toBeVisible();
+  await expect(steps.getByText('Interrupted by another power cut: 1 time.')).toBeVisible();
   await expect(steps.getByText('Recovery 1 replayed 5 records')).toBeVisible();
 });
 
 test('the prediction leads to the moment between the edit and the deletion', async ({ page }) => {
   await page.goto(PAGE);
   const prediction = await startPrediction(page, 'recovery/edit-then-cut');
-  const verdict = await predict(prediction, 'It doesn’t read it.', false);
+  const verdict = await predict(prediction, 'It ignores the log.', false);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   const crash = await startFigure(page, 'crash-anywhere');
   await expect(crash.getByText('not read: in a table')).toBeVisible();

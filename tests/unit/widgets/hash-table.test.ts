@@ -43,7 +43,7 @@ describe('the figure of a hash table', () => {
     const last = states.at(-1) as HashFigureState;
     expect(last.table.buckets).toHaveLength(16);
     expect(last.calls.at(-1)?.answer).toBe(`[${keysOf(last).join(', ')}]`);
-    expect(captions.at(-1)).toContain('That order means nothing.');
+    expect(captions.at(-1)).toContain('This order is arbitrary.');
     expect(hashTable.offers(last)[0]?.unavailable).toBeDefined();
   });
 
@@ -77,7 +77,7 @@ describe('the figure of a hash table', () => {
     const { states, captions } = lived([put('ann'), { do: 'cut' }, { do: 'get', key: 'ann' }]);
     const reload = states.findIndex(({ gone }) => gone);
     expect(keysOf(states[reload] as HashFigureState)).toEqual(['ann']);
-    expect(captions[reload - 1]).toContain('1 entry, all volatile, all lost');
+    expect(captions[reload - 1]).toContain('1 entry was volatile and is now lost');
     expect(hashCount((states.at(-1) as HashFigureState).table)).toBe(0);
     expect(states.at(-1)?.calls.at(-1)?.answer).toBe('undefined');
   });

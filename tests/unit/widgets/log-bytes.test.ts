@@ -83,8 +83,8 @@ describe('the figure of the log’s bytes', () => {
       .filter(({ event }) => event.type === 'log.change')
       .map((entry) => captionText(logBytes.caption(entry, state)));
     expect(said).toEqual([
-      'Byte 120 is 01 now; it was written as 00.',
-      '1 byte at 120 is back as written.',
+      'Byte 120 is now 01 instead of 00.',
+      '1 byte at offset 120 is restored.',
     ]);
   });
 
@@ -160,9 +160,9 @@ describe('what the page says of recovery', () => {
         .filter(({ right }) => !right)
         .map(({ key, value, remark }) => `${key} ${value} ${remark}`);
     };
-    expect(remarks(flipped(240))).toEqual(['ray undefined lost: it was 42']);
-    expect(remarks(flipped(175))).toEqual(['crab red an older value: it was blue at last']);
-    expect(remarks(flipped(208))).toEqual(['eel 7 deleted, and back again']);
+    expect(remarks(flipped(240))).toEqual(['ray undefined lost: should be 42']);
+    expect(remarks(flipped(175))).toEqual(['crab red stale: should be blue']);
+    expect(remarks(flipped(208))).toEqual(['eel 7 deleted, but reappeared']);
   });
 
   test('a later record that vouches for the damaged bytes proves corruption if its frame is intact', () => {

@@ -84,7 +84,7 @@ describe('a hash table compared with a sorted list', () => {
     expect(asked.range).toEqual({ from: 'd', to: 'h' });
     const last = entries[cursor - 1];
     expect(last && captionText(order.caption(last, asked))).toBe(
-      'The client wants every key from d up to h, in order: scan("d", "h").',
+      'The client requests every key from d up to h, in order: scan("d", "h").',
     );
     const full = stateAfter(
       ...Array.from({ length: KEYS_MAX }, (_, i): OrderAction => ({ do: 'put', key: `k${i}` })),

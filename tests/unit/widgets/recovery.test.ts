@@ -118,7 +118,7 @@ describe('crash anywhere', () => {
     const cursor = cursorAfter(1, 'table.finish');
     const outcome = crash(cursor, { keeps: 'everything' });
     const rows = diskRows(stateAfter(states[cursor] as CrashState, outcome), names);
-    expect(rows.find(({ file }) => file === '000004.sst')?.note).toBe('no manifest names it');
+    expect(rows.find(({ file }) => file === '000004.sst')?.note).toBe('not in the manifest');
     expect(rows.find(({ file }) => file === '000002.wal')?.note).toBe('6 replayed');
   });
 
@@ -141,7 +141,7 @@ describe('crash anywhere', () => {
     expect(outcome).toMatchObject({ asked: 6, survived: 5, promised: 5 });
     const { say } = verdictOf(outcome, state);
     expect(typeof say === 'string' ? say : captionText(say)).toBe(
-      'A prefix: the first 5 of 6 writes. Everything acknowledged as durable is there: writes 1 to 5.',
+      'The first 5 of 6 writes survived. That includes everything acknowledged as durable: writes 1 to 5.',
     );
   });
 

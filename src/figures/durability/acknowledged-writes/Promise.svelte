@@ -15,7 +15,7 @@ interface Props {
 let {
   player = new Player(promise),
   id = promise.id,
-  question = 'Which orders was the client told about, and which survive?',
+  question = 'Which orders were acknowledged, and which survive?',
 }: Props = $props();
 </script>
 

@@ -21,13 +21,13 @@ const current = $derived(currentWrite(state.store, entry));
   class="promises"
   style:--columns={WRITES_MAX}
 >
-  <p class="row-name" style:grid-area="client">the client asks</p>
-  <ol class="orders" aria-label="Orders, and what the client was told">
+  <p class="row-name" style:grid-area="client">request</p>
+  <ol class="orders" aria-label="Orders and the store’s responses">
     {#each layout.columns as column (column.write)}
       <li data-current={column.write === current ? '' : undefined}>
         <span class="order">order {column.write}</span>
         <span class="sync"><span>{'sync '}</span>{column.sync}</span>
-        <span class="sr-only">, told: </span>
+        <span class="sr-only">, response: </span>
         <span class="shape told" data-concept={column.toldConcept} data-told={column.told} data-verdict={column.verdict}
           >{column.told === 'waiting' ? '…' : column.told}</span
         >
@@ -37,11 +37,11 @@ const current = $derived(currentWrite(state.store, entry));
       <li class="none">nothing yet</li>
     {/each}
   </ol>
-  <p class="row-name told-name" style:grid-area="told">and is told</p>
+  <p class="row-name told-name" style:grid-area="told">response</p>
 
   <p class="row-name" style:grid-area="cache">page cache</p>
   <p class="row-name disk-name" style:grid-area="disk">
-    <span>{state.lies ? 'disk, it says' : 'disk'}</span>
+    <span>{state.lies ? 'disk (lying)' : 'disk'}</span>
     <span class="count"><b>{layout.watermark.label} B</b> durable</span>
   </p>
   <RecordLanes {layout} {current} isOff={state.store.phase === 'off'} lies={state.lies} />
@@ -59,7 +59,7 @@ const current = $derived(currentWrite(state.store, entry));
     {/each}
   </div>
   {#if state.store.phase === 'refused'}
-    <p class="refusal">The store does not open: <code>{state.store.refusal?.code}</code></p>
+    <p class="refusal">The store refuses to open: <code>{state.store.refusal?.code}</code></p>
   {/if}
 </div>
 

@@ -17,9 +17,9 @@ const DURABLE = { concept: 'durable' } as const;
 const VOLATILE = { concept: 'volatile' } as const;
 
 export const OPENING: Caption = [
-  'A store that is open, with a log that is ',
+  'The store is open and its log is ',
   DURABLE,
-  ' so far, and a client that is about to write orders.',
+  '. A client is about to write orders.',
 ];
 
 export function caption({ event }: Recorded<PromiseEvent>, state: PromiseState): Caption {
@@ -50,10 +50,10 @@ export function caption({ event }: Recorded<PromiseEvent>, state: PromiseState):
 }
 
 function ofDisk(event: DiskEvent): Caption {
-  if (event.type === 'disk.plan') return ['The disk is about to fail: the next sync is an error.'];
+  if (event.type === 'disk.plan') return ['The next sync will fail with a disk error.'];
   return event.lies
-    ? ['From now on the disk lies: it says ', DURABLE, ' and has written nothing.']
-    : ['From now on the disk is honest: what it calls ', DURABLE, ' is on it.'];
+    ? ['The disk now lies: it reports data as ', DURABLE, ' without writing it.']
+    : ['The disk is now honest: it writes data before reporting it as ', DURABLE, '.'];
 }
 
 type StoreSays = Extract<
@@ -72,20 +72,20 @@ function ofStore(event: StoreSays): Caption {
   switch (event.type) {
     case 'client.write':
       return [
-        `The client writes order ${event.write}, sync `,
+        `The client writes order ${event.write} with sync `,
         { code: event.sync },
-        ', and waits.',
+        ' and waits for a response.',
       ];
     case 'client.refused':
-      return ['The store refuses, ', { code: event.code }, `: ${plain(event)}.`];
+      return ['The store rejects the write with ', { code: event.code }, `: ${plain(event)}.`];
     case 'store.write.begin':
-      return [`The store gives the write sequence number ${event.firstSequence}.`];
+      return [`The store assigns sequence number ${event.firstSequence} to the write.`];
     case 'store.write.acknowledge':
       return event.durable
-        ? ['The client is told: done, and ', DURABLE, '. That is a promise.']
-        : ['The client is told: done. The order is written, and still ', VOLATILE, '.'];
+        ? ['The store acknowledges the order as ', DURABLE, ', so it must survive a crash.']
+        : ['The store acknowledges the order as written, but it is still ', VOLATILE, '.'];
     case 'store.open.begin':
-      return ['The store is opened again. It has its files, and an empty memory.'];
+      return ['The store reopens with empty memory and must recover from its files.'];
   }
 }
 
@@ -108,27 +108,27 @@ type LogSays = EventOf<
 function ofLog(event: LogSays, { store }: PromiseState): Caption {
   switch (event.type) {
     case 'wal.create':
-      return ['The new log is ready to be written to.'];
+      return ['The new log is ready for writes.'];
     case 'wal.append':
       return [
-        `The record is ${event.size} bytes at ${event.offset}. It notes that the log was `,
+        `The ${event.size}-byte record at offset ${event.offset} notes that the log was `,
         DURABLE,
-        ` up to ${event.durableBytes} when it was written.`,
+        ` up to byte ${event.durableBytes} when it was written.`,
       ];
     case 'wal.sync':
-      return [`The store now knows that ${event.size} bytes of its log are safe.`];
+      return [`The store now knows that ${event.size} bytes of its log are durable.`];
     case 'wal.replay.begin':
-      return [`Recovery reads what is left of log ${event.log}: ${event.size} bytes.`];
+      return [`Recovery reads the ${event.size} surviving bytes of log ${event.log}.`];
     case 'wal.replay.record':
-      return [`At ${event.offset} there is a whole record, its checksum right.`];
+      return [`The record at offset ${event.offset} is complete and its checksum matches.`];
     case 'wal.replay.bad':
-      return [`The record at ${event.offset} isn’t whole (${event.reason}).`];
+      return [`The record at offset ${event.offset} is invalid (${event.reason}).`];
     case 'wal.replay.end':
       return verdictOnLog(event);
     case 'memtable.insert':
       return store.phase === 'recovering'
-        ? ['Recovery puts its order back into memory.']
-        : ['The order is in memory too, where readers find it.'];
+        ? ['Recovery restores the record’s order to memory.']
+        : ['The store adds the order to memory, where readers can see it.'];
   }
 }
 
@@ -136,13 +136,13 @@ function verdictOnLog({ records, endBytes, verdict }: EventOf<'wal.replay.end'>)
   const found = `${records} ${records === 1 ? 'record' : 'records'}`;
   if (verdict === 'corrupt')
     return [
-      'A later record says that this place was ',
+      'A later record shows that the damaged bytes were already ',
       DURABLE,
-      ' already. Something that had been promised is damaged.',
+      ', so the log is corrupt.',
     ];
   if (verdict === 'torn tail')
-    return [`The log ends at ${endBytes} with ${found}. What comes after that was never promised.`];
-  return [`The log is whole: ${found}, ${endBytes} bytes.`];
+    return [`The log ends at byte ${endBytes}, after ${found}. The rest is a torn tail.`];
+  return [`The log is intact: ${found}, ${endBytes} bytes.`];
 }
 
 type FileSays = Exclude<StoreFigureEvent, StoreSays | LogSays | EventOf<'store.open.end'>>;
@@ -151,38 +151,38 @@ function ofFile(event: FileSays, { store, lies }: PromiseState): Caption {
   switch (event.type) {
     case 'file.create':
       return [
-        'A new log, ',
+        'The store creates a new log, ',
         { code: event.file },
-        ', has a name, which is ',
+        '. Its name is ',
         VOLATILE,
-        ' for now.',
+        ' until the directory is synced.',
       ];
     case 'file.append':
-      return [`${event.bytes.length} bytes are in the page cache. They are `, VOLATILE, '.'];
+      return [`${event.bytes.length} bytes are in the page cache, where they are `, VOLATILE, '.'];
     case 'file.sync':
-      return [`The store asks the disk for the first ${event.size} bytes of the log, and waits.`];
+      return [`The store syncs the first ${event.size} bytes of the log and waits for the disk.`];
     case 'file.durable':
       return [
-        `The disk says: ${event.durableBytes} bytes are `,
+        `The disk reports that ${event.durableBytes} bytes are `,
         DURABLE,
-        lies ? '. It has written none of the new ones.' : '.',
+        lies ? ', but it hasn’t written the new ones.' : '.',
       ];
     case 'directory.sync':
       return ['The store syncs the directory, which holds the names of its files.'];
     case 'directory.durable':
-      return ['The disk says: the names are ', DURABLE, '.'];
+      return ['The disk reports that the file names are ', DURABLE, '.'];
     case 'disk.error':
       return [
-        'The disk fails: ',
+        'The ',
         { code: event.call },
-        ' is an error, and what it wrote is unknown.',
+        ' call fails, so the store can’t know what reached the disk.',
       ];
     case 'power.cut':
-      return ['The power is gone, and with it all memory. What did the disk get?'];
+      return ['The power fails, and everything in memory is lost.'];
     case 'power.file':
       return afterPowerCut(event);
     case 'power.restored':
-      return ['The power is back. What is on the disk now is all there is.'];
+      return ['Power is restored. Only the data that reached the disk remains.'];
     default:
       return [`${event.type}, ${store.phase}.`];
   }
@@ -190,10 +190,10 @@ function ofFile(event: FileSays, { store, lies }: PromiseState): Caption {
 
 function afterPowerCut({ sectors, outcome }: EventOf<'power.file'>): Caption {
   if (outcome === 'vanished')
-    return ['The name of the log is ', { concept: 'lost' }, ', and with it every byte.'];
+    return ['The log’s file name is ', { concept: 'lost' }, ', and its contents with it.'];
   const count = (fate: string) => sectors.filter((sector) => sector.fate === fate).length;
   return [
-    `${sectors.length} ${sectors.length === 1 ? 'sector was' : 'sectors were'} in doubt: `,
+    `${sectors.length} ${sectors.length === 1 ? 'sector was' : 'sectors were'} unsynced: `,
     `${count('kept')} kept, ${count('lost')} `,
     { concept: 'lost' },
     `, ${count('torn')} `,
@@ -206,14 +206,14 @@ function afterPowerCut({ sectors, outcome }: EventOf<'power.file'>): Caption {
 function afterRestart(store: StoreState): Caption {
   const writes = clientWrites(store);
   const kept = writes.filter((write) => verdictOf(write, store) === 'kept').length;
-  const found = `The store is open: ${kept} of ${writes.length} orders are there. `;
+  const found = `The store is open, and ${kept} of ${writes.length} orders survived. `;
   const broken = writesWithVerdict(store, 'broken').length;
   const lost = writesWithVerdict(store, 'lost').length;
   const parts: CaptionPart[] = [found];
-  if (broken > 0) parts.push(`${broken} had been promised as `, DURABLE, ': a promise is broken. ');
+  if (broken > 0) parts.push(`It lost ${broken} that had been acknowledged as `, DURABLE, '. ');
   if (lost > 0)
     parts.push(`${lost} had been acknowledged and ${is(lost)} `, { concept: 'lost' }, '.');
-  if (broken + lost === 0) parts.push('Nothing that was acknowledged is missing.');
+  if (broken + lost === 0) parts.push('No acknowledged order is missing.');
   return parts;
 }
 

@@ -155,7 +155,7 @@ const RESTARTS: Record<Survival, string> = {
   everything: 'Restart: all kept',
   nothing: 'Restart: all lost',
   torn: 'Restart: torn',
-  chance: 'Restart: by chance',
+  chance: 'Restart: random',
 };
 
 function label(action: PromiseAction): string {
@@ -163,7 +163,7 @@ function label(action: PromiseAction): string {
     case 'write':
       return `Write, sync ${action.sync}`;
     case 'lie':
-      return action.lies ? 'Let the disk lie' : 'Let the disk be honest';
+      return action.lies ? 'Let the disk lie' : 'Make the disk honest';
     case 'fail-sync':
       return 'Fail the next sync';
     case 'restart':
@@ -177,8 +177,7 @@ function offers({ store, lies, syncWillFail }: PromiseState): Offer<PromiseActio
   const isOff = store.phase === 'off';
   const off = isOff ? 'The machine has no power.' : undefined;
   const unable = off ?? (store.phase === 'refused' ? 'The store could not be opened.' : undefined);
-  const full =
-    clientWrites(store).length >= WRITES_MAX ? 'The figure has no room for more.' : undefined;
+  const full = clientWrites(store).length >= WRITES_MAX ? 'The figure is full.' : undefined;
   const running = isOff ? undefined : 'The machine is running.';
   return [
     ...SYNCS.map((sync) => offer({ do: 'write', sync }, unable ?? full)),

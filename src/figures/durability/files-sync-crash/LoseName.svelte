@@ -13,20 +13,20 @@ const diskAtStart: typeof disk = { ...disk, script: [] };
 <HistoryExercise
   id="files-sync-crash/lose-name"
   {label}
-  title="Lose bytes that were synced"
+  title="Lose data that was synced"
   scenario={diskAtStart}
   check={losesSynced}
   hints={[
-    'A file is two things on a disk: its bytes, and its name in a directory.',
-    'Make the bytes durable, and never sync the directory.',
+    'A file is stored in two places: its contents, and its name in a directory.',
+    'Sync the file’s contents, but don’t sync the directory.',
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Append an order and sync the file, but never the directory. After the power cut its bytes are on the disk, and no name leads to them.',
+    say: 'Append an order and sync the file, but not the directory. After the power cut, the data is on disk but no directory entry refers to it.',
   }}
   {children}
 >
   {#snippet arena(player)}
-    <Disk {player} id="lose-name" question="Appended, synced, and gone: how?" />
+    <Disk {player} id="lose-name" question="How can synced data disappear?" />
   {/snippet}
 </HistoryExercise>

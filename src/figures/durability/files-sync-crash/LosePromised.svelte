@@ -12,20 +12,20 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 <HistoryExercise
   id="files-sync-crash/lose-promised"
   {label}
-  title="Lose a write that was “durable”"
+  title="Lose a “durable” write"
   scenario={promiseAtStart}
   check={losesPromised}
   hints={[
-    'With sync full the client is told “durable” only when the disk has said so. So the disk has to say it wrongly.',
+    'With sync full, the store acknowledges a write only after the disk confirms it. You need a false confirmation.',
     'Let the disk lie before you write, not after.',
   ]}
   solution={{
     actions: LIED_TO,
-    say: 'Let the disk lie, write with sync full, cut the power, and restart with all lost. The store did everything right.',
+    say: 'Let the disk lie, write with sync full, cut the power, and choose “Restart: all lost”. The store behaves correctly, but the disk doesn’t.',
   }}
   {children}
 >
   {#snippet arena(player)}
-    <Promises {player} id="lose-promised" question="Can a store keep its word on a disk that doesn’t?" />
+    <Promises {player} id="lose-promised" question="Can a store guarantee durability on a disk that lies?" />
   {/snippet}
 </HistoryExercise>

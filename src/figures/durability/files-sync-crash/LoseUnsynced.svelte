@@ -12,20 +12,20 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 <HistoryExercise
   id="files-sync-crash/lose-unsynced"
   {label}
-  title="Lose a write that was “done”"
+  title="Lose an acknowledged write"
   scenario={promiseAtStart}
   check={losesUnsynced}
   hints={[
-    'Which sync mode answers the client before it has asked the disk?',
-    'An order has to be in the page cache, and nowhere else, when the power goes. And the disk must not have been quick by chance.',
+    'Which sync mode acknowledges a write without syncing it?',
+    'The order must be only in the page cache when the power fails, and the restart must discard the unsynced data.',
   ]}
   solution={{
     actions: UNSYNCED,
-    say: 'Write with sync none, cut the power, and restart with all that was in doubt lost.',
+    say: 'Write with sync none, cut the power, and choose “Restart: all lost”.',
   }}
   {children}
 >
   {#snippet arena(player)}
-    <Promises {player} id="lose-unsynced" question="What does “done” promise?" />
+    <Promises {player} id="lose-unsynced" question="What does an acknowledgment guarantee?" />
   {/snippet}
 </HistoryExercise>

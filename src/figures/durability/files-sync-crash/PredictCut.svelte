@@ -18,22 +18,22 @@ function see(): void {
 
 <Prediction
   id="files-sync-crash/after-the-cut"
-  question="The power goes now, with A and B synced, C and D only appended. What does the program find when the machine is on again?"
+  question="A and B are synced, but C and D are only appended. If the power fails now, what does the file contain after the restart?"
   choices={[
     {
       id: 'all',
-      text: 'A, B, C and D: every append returned without an error.',
-      why: 'Append returned when the bytes were in memory. C and D were never synced.',
+      text: 'A, B, C and D, because every append succeeded.',
+      why: 'Each append returned as soon as its data was in memory. C and D were never synced.',
     },
     {
       id: 'synced',
-      text: 'A and B, and not a byte more.',
-      why: 'A and B are safe. But the system may write the rest whenever it likes, and had written some of it.',
+      text: 'Exactly A and B.',
+      why: 'A and B are safe, but the operating system can write unsynced data at any time, and it had written some here.',
     },
     {
       id: 'some',
-      text: 'A and B, and of C and D anything: all, nothing, or pieces.',
-      why: 'What was synced is there. Of the rest, a piece had reached the disk, and it ends in the middle of an order.',
+      text: 'A and B, plus all, none or parts of C and D.',
+      why: 'The synced data survived. Some unsynced data also reached the disk, so the file ends in the middle of an order.',
     },
   ]}
   answer={survivors}

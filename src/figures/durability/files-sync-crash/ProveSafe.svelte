@@ -43,7 +43,7 @@ async function tryAll(): Promise<void> {
   const runs = prove(run.history, SEEDS);
   const first = runs.next();
   if (first.value.orders < PROOF_ORDERS_MIN) return exercise.judge(first.value);
-  exercise.wait('Cutting the power everywhere.');
+  exercise.wait('Cutting the power after every event.');
   running = true;
   while (running && player.run === run) {
     const untilMs = performance.now() + SLICE_MS;
@@ -73,46 +73,46 @@ const count = (value: number) => value.toLocaleString('en-US');
 </script>
 
 {#snippet explained()}
-  <p>Three orders with sync full, on a disk that tells the truth.</p>
+  <p>Write three orders with sync full on an honest disk.</p>
   <button class="action" type="button" onclick={playSolution}>Play it in the figure</button>
 {/snippet}
 
 <Exercise
   id="files-sync-crash/prove-safe"
   {label}
-  title="Lose nothing, wherever the power is cut"
+  title="Survive a power cut at any point"
   check={losesNothing}
   hints={[
-    'A client that is told “written” has been told too little. Which sync mode waits for “durable”?',
-    'Three times sync full. Every one of them, because the first cut that comes between “written” and the next sync is enough.',
+    'A “written” response doesn’t guarantee that the order survives. Which sync mode waits until it is durable?',
+    'Use sync full for all three orders. Otherwise, a power cut between an acknowledgment and the next sync can lose an order.',
   ]}
   solution={explained}
   bind:this={exercise}
   {children}
 >
   {#snippet arena()}
-    <Promises {player} id="prove-safe" question="Can you write three orders that no power cut loses?" />
+    <Promises {player} id="prove-safe" question="Can you write three orders that survive any power cut?" />
     <div class="proof">
       <p class="buttons">
         {#if running}
           <button class="action" type="button" onclick={stop}>Stop</button>
         {:else}
           <button class="action" type="button" onclick={tryAll}
-            >Cut the power everywhere, {SEEDS} seeds</button
+            >Run the crash test, {SEEDS} seeds</button
           >
         {/if}
         {#if !running && proof?.loss}
           <button class="action" type="button" onclick={showLoss}>Show the first loss</button>
         {/if}
       </p>
-      <progress value={proof?.runs ?? 0} max={proof?.runsInAll ?? 1} aria-label="Runs done"></progress>
+      <progress value={proof?.runs ?? 0} max={proof?.runsInAll ?? 1} aria-label="Runs completed"></progress>
       <dl>
         <div>
           <dt>runs</dt>
           <dd>{count(proof?.runs ?? 0)}{running && proof ? ` of ${count(proof.runsInAll)}` : ''}</dd>
         </div>
         <div>
-          <dt>places cut at</dt>
+          <dt>crash points</dt>
           <dd>{count(proof?.cuts ?? 0)}</dd>
         </div>
         <div>
@@ -120,7 +120,7 @@ const count = (value: number) => value.toLocaleString('en-US');
           <dd>{count(proof?.acknowledged ?? 0)}</dd>
         </div>
         <div data-lost={proof?.lost ? '' : undefined}>
-          <dt>of them lost</dt>
+          <dt>of these, lost</dt>
           <dd>{count(proof?.lost ?? 0)}</dd>
         </div>
         <div>
@@ -128,7 +128,7 @@ const count = (value: number) => value.toLocaleString('en-US');
           <dd>{count(proof?.untold ?? 0)}</dd>
         </div>
         <div>
-          <dt>there all the same</dt>
+          <dt>of these, kept</dt>
           <dd>{count(proof?.untoldKept ?? 0)}</dd>
         </div>
       </dl>

@@ -37,7 +37,7 @@ function tooEarly(store: StoreState): Verdict | undefined {
   if (store.phase !== 'off' && wasRestarted(store)) return undefined;
   return {
     verdict: 'open',
-    say: 'Nothing is lost yet: the store has not been opened after a power cut.',
+    say: 'Nothing is lost yet. Cut the power and restart the store.',
   };
 }
 
@@ -49,18 +49,18 @@ export function losesUnsynced(made: Made): Verdict {
   if (hasLied(made))
     return {
       verdict: 'wrong',
-      say: 'The disk lied in this run. Here it has to be honest.',
+      say: 'The disk lied in this run. This exercise requires an honest disk.',
     };
   const [lost] = writesWithVerdict(store, 'lost');
   if (lost === undefined) return { verdict: 'wrong', say: nothingMissing(store) };
   return {
     verdict: 'right',
     say: [
-      `The client was told that order ${lost.id} is done, and it is `,
+      `Order ${lost.id} was acknowledged and then `,
       LOST,
       '. With sync ',
       { code: lost.sync },
-      ', “done” meant: in the page cache.',
+      ', the acknowledgment meant only that it was in the page cache.',
     ],
   };
 }
@@ -74,12 +74,12 @@ export function losesPromised({ state: { store } }: Made): Verdict {
     return {
       verdict: 'right',
       say: [
-        `The client was told that order ${broken.id} is `,
+        `Order ${broken.id} was acknowledged as `,
         DURABLE,
         store.phase === 'refused'
-          ? ', and the store can’t be opened any more.'
-          : ', and it is gone.',
-        ' The store had asked, and the disk had answered.',
+          ? ', but the store can no longer be opened.'
+          : ', but it is gone.',
+        ' The disk confirmed a sync that it hadn’t performed.',
       ],
     };
   const [lost] = writesWithVerdict(store, 'lost');
@@ -87,9 +87,9 @@ export function losesPromised({ state: { store } }: Made): Verdict {
   return {
     verdict: 'wrong',
     say: [
-      `Order ${lost.id} is lost, but the client was never told that it is `,
+      `Order ${lost.id} is lost, but it was never acknowledged as `,
       DURABLE,
-      '. Lose one that was promised.',
+      '. Lose an order that was.',
     ],
   };
 }
@@ -98,8 +98,8 @@ function nothingMissing(store: StoreState): string {
   const told = clientWrites(store).filter((write) =>
     /^(durable|written)$/.test(acknowledgmentOf(write)),
   );
-  if (told.length === 0) return 'No order had been acknowledged, so no client was told anything.';
-  return `Every acknowledged order is there: ${told.map(({ id }) => id).join(', ')}.`;
+  if (told.length === 0) return 'No order had been acknowledged before the power cut.';
+  return `Every acknowledged order survived: ${told.map(({ id }) => id).join(', ')}.`;
 }
 
 /** The minimum number of acknowledged orders for a meaningful crash test. */
@@ -110,7 +110,7 @@ export function losesNothing({ orders, runs, cuts, acknowledged, lost, loss }: P
   if (orders < PROOF_ORDERS_MIN)
     return {
       verdict: 'open',
-      say: `Only ${orders} acknowledged ${orders === 1 ? 'order' : 'orders'}: write ${PROOF_ORDERS_MIN} at least, then try.`,
+      say: `Only ${orders} acknowledged ${orders === 1 ? 'order' : 'orders'}: write at least ${PROOF_ORDERS_MIN}, then run the test.`,
     };
   if (loss !== undefined)
     return {
@@ -118,12 +118,12 @@ export function losesNothing({ orders, runs, cuts, acknowledged, lost, loss }: P
       say: [
         `In ${runs} runs, ${lost} acknowledged orders were `,
         LOST,
-        `. The first: order ${loss.write}, of which the client was told “${loss.told}”.`,
+        `. The first was order ${loss.write}, acknowledged as “${loss.told}”.`,
       ],
     };
   return {
     verdict: 'right',
-    say: `${runs} runs, cut at ${cuts} places: ${acknowledged} times an order had been acknowledged, and every time it was there.`,
+    say: `In ${runs} runs at ${cuts} crash points, all ${acknowledged} acknowledged orders survived.`,
   };
 }
 

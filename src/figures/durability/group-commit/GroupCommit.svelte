@@ -10,7 +10,7 @@ interface Props extends FigureOverrides<PlayerOf<typeof groupCommit>> {
 }
 let {
   fixedLoad = false,
-  question = 'Everybody wants a sync. Who waits how long?',
+  question = 'How long does each client wait for its sync?',
   ...brought
 }: Props = $props();
 </script>

@@ -53,7 +53,7 @@ const records = $derived(
 );
 const sums = $derived([
   ['waiting', String(now.clients.filter(({ answeredTicks }) => answeredTicks === NOT_YET).length)],
-  ['answered', String(latencies.length)],
+  ['completed', String(latencies.length)],
   ['syncs', String(syncsDone(now))],
   ['p50', timeText(percentile(latencies, 50))],
   ['p99', timeText(percentile(latencies, 99))],
@@ -96,14 +96,14 @@ const knobs = $derived<Knob[]>([
     set: (syncTicks: number) => change({ syncTicks }),
   },
   {
-    label: 'Largest group',
+    label: 'Max group size',
     value: rules.groupMax,
     values: [1, 2, 3, 4, 6, 8, 16, 64],
     show: String,
     set: (groupMax: number) => change({ groupMax }),
   },
   {
-    label: 'Longest wait',
+    label: 'Commit delay',
     value: rules.waitTicks,
     values: [0, 5, 10, 20, 30, 40, 60, 80],
     show: msText,
@@ -175,9 +175,9 @@ function change(rule: Partial<Rules>, everyTicks?: number): void {
   <span class="now" style:left="{placeOf(time, now.nowTicks) * 100}%"></span>
 </div>
 
-<p class="lane-label">the end of log {now.log || ''}, records by client</p>
+<p class="lane-label">tail of log {now.log || ''}, records by client</p>
 <div class="log">
-  <LogRow {records} label="the end of the log" />
+  <LogRow {records} label="the tail of the log" />
 </div>
 
 <dl class="sums">
@@ -186,9 +186,9 @@ function change(rule: Partial<Rules>, everyTicks?: number): void {
   {/each}
 </dl>
 <p class="legend">
-  Time runs to the right, in milliseconds. A thin line: in the queue. Dashed: in the log and
+  Time runs left to right, in milliseconds. Thin line: queued. Dashed: in the log but
   <span class="concept" data-concept="volatile">volatile</span>. Solid:
-  <span class="concept" data-concept="durable">durable</span> and answered, with the time that it took.
+  <span class="concept" data-concept="durable">durable</span> and acknowledged, labeled with its latency.
 </p>
 
 <style>

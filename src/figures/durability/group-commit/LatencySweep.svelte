@@ -11,7 +11,7 @@ const worker = () => new Worker(new URL('./sweep-worker.ts', import.meta.url), {
 
 <SweepPlot
   sweep={latencyAgainstGroup}
-  question="How long does a write take, against the size of its group?"
+  question="How does the maximum group size affect latency?"
   counting="log"
   {known}
   {worker}

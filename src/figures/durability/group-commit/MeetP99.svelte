@@ -12,21 +12,21 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 <HistoryExercise
   id="group-commit/meet-p99"
   {label}
-  title="Meet a p99"
+  title="Meet a p99 latency target"
   scenario={meetP99}
   check={meetsP99}
   hints={[
-    'With one write in a group the queue only grows: clients come twice as fast as syncs are done. Allow larger groups first.',
-    'Then too many syncs are left, each for two or three writes. Let the first in line wait a little for company.',
-    'A client that waits for others also waits for the sync, and may have found the disk busy before. Look at the worst case.',
+    'With one write per group, the queue keeps growing, because clients arrive twice as fast as the disk can sync. Allow larger groups first.',
+    'That still takes too many syncs, because each group has only two or three writes. Add a commit delay so that more writes can join.',
+    'A write waits for the delay and for its own sync, and possibly for a sync already in flight. Work out the worst case.',
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Groups of eight, and a wait of 4.0 ms: the worst case is the wait and one sync of 2.0 ms.',
+    say: 'Use groups of eight and a delay of 4.0 ms. The worst-case latency is the delay plus one 2.0 ms sync.',
   }}
   {children}
 >
   {#snippet arena(player)}
-    <GroupCommit {player} id="meet-p99" question="Short waits and few syncs: which rules give both?" fixedLoad />
+    <GroupCommit {player} id="meet-p99" question="Which settings give both low latency and few syncs?" fixedLoad />
   {/snippet}
 </HistoryExercise>

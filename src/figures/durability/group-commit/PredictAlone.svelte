@@ -29,22 +29,22 @@ const see = () => showRun(groupCommit.id, history);
 
 <Prediction
   id="group-commit/alone"
-  question="The same 24 clients, but every write is synced alone. How long does the last of them wait?"
+  question="The same 24 clients arrive, but each write gets its own sync. How long does the last client wait?"
   choices={[
     {
       id: 'two',
-      text: 'One sync or two, like the others: its own, and the rest of the one it meets.',
-      why: 'It would, if the disk were free. But clients come faster than it can sync, so the queue grows with each of them.',
+      text: 'One or two syncs: the one in flight, and then its own.',
+      why: 'That would require an empty queue. Clients arrive faster than the disk can sync, so the queue keeps growing.',
     },
     {
       id: 'five',
-      text: 'About five syncs: there is a queue, but it keeps its length.',
-      why: 'A queue keeps its length only if as much is done as comes. Here three clients come in the time of one sync.',
+      text: 'About five syncs, because a queue forms but stays the same length.',
+      why: 'A queue is stable only if requests complete as fast as they arrive. Here, three clients arrive during each sync.',
     },
     {
       id: 'more',
-      text: 'Far more than five, and the next one would wait longer still.',
-      why: 'Three clients come in the time of one sync, so with each sync two more stand in line. The disk never rests, and the line never gets shorter.',
+      text: 'Far more than five syncs, and a later client would wait even longer.',
+      why: 'Three clients arrive during each sync and only one is served, so every sync adds two clients to the queue.',
     },
   ]}
   {answer}

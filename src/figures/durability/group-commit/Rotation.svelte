@@ -18,7 +18,7 @@ import { rotation } from './rotation.ts';
 
 <Figure
   scenario={rotation}
-  question="The log is full. What ties the next one to it?"
+  question="When a log fills up, how is the next one linked to it?"
   stageLabel="Logs"
   stageHeight="22rem"
   lenses={[{ id: 'bytes', label: 'Bytes', body: bytes }]}

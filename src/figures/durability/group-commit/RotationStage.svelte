@@ -46,8 +46,8 @@ const tables = $derived(now.tables.filter(({ live }) => live));
       </p>
       <p class="link">
         <span class="field" data-field="header">header</span>
-        {#if log.linkA > 0}the log before is <b>{log.linkA}</b>, and ends at byte <b>{log.linkB}</b>{:else}there
-          is no log before{/if}
+        {#if log.linkA > 0}previous log <b>{log.linkA}</b> ends at byte <b>{log.linkB}</b>{:else}no
+          previous log{/if}
       </p>
       <LogRow
         records={log.records}
@@ -62,7 +62,7 @@ const tables = $derived(now.tables.filter(({ live }) => live));
 <p class="rest">
   In memory: {plural(now.memtable.length + now.frozen.length, 'entry', 'entries')}.
   {#if tables.length > 0}In {tables.length === 1 ? 'a table' : `${tables.length} tables`}:
-    {plural(tables.reduce((sum, { entries }) => sum + entries, 0), 'entry', 'entries')}; their logs aren’t needed.{:else}No table yet,
+    {plural(tables.reduce((sum, { entries }) => sum + entries, 0), 'entry', 'entries')}, whose logs are obsolete.{:else}No table yet,
     so every log is needed.{/if}
 </p>
 

@@ -11,7 +11,7 @@ const worker = () => new Worker(new URL('./sweep-worker.ts', import.meta.url), {
 
 <SweepPlot
   sweep={commitDelaySweep}
-  question="When does it pay to wait for company?"
+  question="When is a commit delay worthwhile?"
   {known}
   {worker}
 />

@@ -12,7 +12,7 @@ export function msText(ticks: number): string {
 }
 
 export const OPENING: Caption = [
-  'A store that has been open for a while, a disk that is idle, and clients on their way.',
+  'The store is open and the disk is idle. Clients are about to arrive.',
 ];
 
 const membersOf = ({ clients }: GroupState, group: number) =>
@@ -22,35 +22,35 @@ export function caption({ event }: Recorded<GroupEvent>, state: GroupState): Cap
   switch (event.type) {
     case 'client.rules':
       return [
-        `A sync of this disk takes ${msText(event.syncTicks)}. `,
+        `A sync on this disk takes ${msText(event.syncTicks)}. `,
         event.groupMax === 1
-          ? 'Every write is synced alone'
-          : `Up to ${plural(event.groupMax, 'write')} share one`,
-        event.waitTicks > 0 ? `, and the first waits ${msText(event.waitTicks)} for others.` : '.',
+          ? 'Each write gets its own sync'
+          : `Up to ${plural(event.groupMax, 'write')} share a sync`,
+        event.waitTicks > 0 ? `, with a commit delay of ${msText(event.waitTicks)}.` : '.',
       ];
     case 'client.arrive':
       return arrival(event.client, state);
     case 'client.answer':
       return [
-        `Client ${event.client} is told: `,
+        `The store acknowledges client ${event.client}’s write as `,
         { concept: 'durable' },
-        `. It has waited ${msText(event.waitedTicks)}.`,
+        ` after ${msText(event.waitedTicks)}.`,
       ];
     case 'store.write.begin':
       return [
-        `A group of ${plural(event.count, 'write')}: one append, and one sync for all of them.`,
+        `The store commits a group of ${plural(event.count, 'write')} with one append and one sync.`,
         waitingCount(state) > event.count
-          ? ` ${waitingCount(state) - event.count} have to wait.`
+          ? ` The queue still holds ${waitingCount(state) - event.count}.`
           : '',
       ];
     case 'wal.append':
       return [
-        `The write of client ${state.records.at(-1)?.client ?? '?'} is in log ${event.log}, `,
+        `Client ${state.records.at(-1)?.client ?? '?'}’s write is in log ${event.log}, but still `,
         { concept: 'volatile' },
         '.',
       ];
     case 'memtable.insert':
-      return ['It is in memory, too, so readers can see it. Its client still waits.'];
+      return ['The write is now in the memtable and visible to readers, but not yet acknowledged.'];
     default:
       return diskCaption(event, state);
   }
@@ -61,46 +61,46 @@ function arrival(client: number, state: GroupState): Caption {
   const ahead = waitingCount(state) - 1;
   if (busy)
     return [
-      `Client ${client} comes while the disk is busy`,
+      `Client ${client} arrives while the disk is busy`,
       ahead > 0
-        ? `, and waits behind ${ahead === 1 ? 'another one' : `${ahead} others`}.`
-        : ', and waits for it to be done.',
+        ? ` and queues behind ${ahead === 1 ? 'one other client' : `${ahead} others`}.`
+        : ' and waits for the sync to finish.',
     ];
-  return [`Client ${client} comes, and the disk is idle.`];
+  return [`Client ${client} arrives while the disk is idle.`];
 }
 
 function diskCaption(event: GroupEvent, state: GroupState): Caption {
   switch (event.type) {
     case 'file.create':
-      return ['The log is full, so the next one, ', { code: event.file }, ', begins.'];
+      return ['The log is full, so the store creates ', { code: event.file }, '.'];
     case 'file.append':
-      return [`${event.bytes.length} bytes go to `, { code: event.file }, ' in one append.'];
+      return [
+        `The store writes ${event.bytes.length} bytes to `,
+        { code: event.file },
+        ' in one append.',
+      ];
     case 'file.sync':
       return syncAsked(state.syncs.at(-1), { code: event.file }, state);
     case 'directory.sync':
-      return ['The name of the new log has to be on the disk as well, which takes one more sync.'];
+      return ['The new log’s name must also be durable, which takes one more sync.'];
     case 'wal.create':
       return [
-        `Log ${event.log} says in its header that log ${event.previousLog} ended at byte ${event.previousEndBytes}.`,
+        `The header of log ${event.log} records that log ${event.previousLog} ended at byte ${event.previousEndBytes}.`,
       ];
     case 'wal.sync':
-      return [`Log ${event.log} waits for the disk to confirm ${event.size} bytes.`];
+      return [`The store waits for the disk to confirm ${event.size} bytes of log ${event.log}.`];
     case 'file.durable':
       return [
-        `The disk is done: ${event.durableBytes} bytes of `,
+        `The sync completes: ${event.durableBytes} bytes of `,
         { code: event.file },
         ' are ',
         { concept: 'durable' },
         '.',
       ];
     case 'directory.durable':
-      return ['The disk is done: the name of the new log is ', { concept: 'durable' }, '.'];
+      return ['The sync completes: the new log’s name is ', { concept: 'durable' }, '.'];
     case 'store.write.acknowledge':
-      return [
-        'The store says how far it is ',
-        { concept: 'durable' },
-        `: up to write ${event.lastSequence}.`,
-      ];
+      return ['The store is now ', { concept: 'durable' }, ` up to write ${event.lastSequence}.`];
     default:
       return [event.type];
   }
@@ -111,11 +111,7 @@ function syncAsked(
   file: { readonly code: string },
   state: GroupState,
 ): Caption {
-  if (sync?.kind === 'header') return ['The header of ', file, ' must be on the disk: a sync.'];
+  if (sync?.kind === 'header') return ['The store syncs the header of ', file, '.'];
   const count = membersOf(state, state.groups - 1);
-  return [
-    `One sync for ${count === 1 ? 'this write' : `all ${count} writes`}: the disk writes `,
-    file,
-    '.',
-  ];
+  return [`One sync covers ${count === 1 ? 'this write' : `all ${count} writes`} in `, file, '.'];
 }

@@ -23,20 +23,20 @@ export function meetsP99(made: HistoryResult<GroupAction, GroupState, GroupEvent
   if (!isTask(made))
     return {
       verdict: 'wrong',
-      say: 'This is another disk, or these are other clients. Start over.',
+      say: 'The disk or the workload differs from the exercise. Start over.',
     };
   const latencies = latenciesOf(made.state);
   const p99 = percentile(latencies, 99) ?? 0;
   const syncs = syncsDone(made.state);
-  const found = `99 of 100 are answered within ${msText(p99)}, and it took ${syncs} syncs.`;
+  const found = `The p99 is ${msText(p99)}, with ${syncs} syncs.`;
   const slow = p99 > P99_TICKS_MAX;
   const costly = syncs > SYNCS_MAX;
   if (!slow && !costly) return { verdict: 'right', say: found };
   const faults = [
-    ...(slow ? [`more than ${msText(P99_TICKS_MAX)} is too long`] : []),
-    ...(costly ? [`more than ${SYNCS_MAX} syncs are too many`] : []),
+    ...(slow ? [`the p99 must be at most ${msText(P99_TICKS_MAX)}`] : []),
+    ...(costly ? [`you may use at most ${SYNCS_MAX} syncs`] : []),
   ];
-  return { verdict: 'wrong', say: `${found} But ${faults.join(', and ')}.` };
+  return { verdict: 'wrong', say: `${found} However, ${faults.join(', and ')}.` };
 }
 
 /** Settings that meet both limits. */

@@ -66,7 +66,7 @@ export const rotation: Scenario<World, RotationAction, StoreState, StoreFigureEv
   apply: ({ store }, action) => applyStoreAction(store, action),
   initial: { ...NO_STORE, phase: 'running' },
   project: projectStore,
-  opening: ['A store with a log of a few hundred bytes, and a client that writes orders.'],
+  opening: ['A client is about to write orders to a store whose logs hold a few hundred bytes.'],
   caption,
   mark,
   label: (action) => (action.do === 'flush' ? 'Flush to a table' : 'Write an order'),
@@ -81,7 +81,7 @@ function parse(given: unknown): RotationAction | undefined {
 }
 
 function offers({ writes, memtable }: StoreState): Offer<RotationAction>[] {
-  const full = { unavailable: 'The figure has no room for more.' };
+  const full = { unavailable: 'The figure is full.' };
   const empty = { unavailable: 'Nothing is in memory.' };
   return [
     { action: order(writes.length), ...(writes.length >= WRITES_MAX && full) },
@@ -107,15 +107,15 @@ function caption({ event }: Recorded<StoreFigureEvent>, state: StoreState): Capt
     case 'client.write':
       return [`The client writes order ${event.write}.`];
     case 'store.write.begin':
-      return [`The store gives it the number ${event.firstSequence}.`];
+      return [`The store assigns sequence number ${event.firstSequence} to the write.`];
     case 'store.write.acknowledge':
-      return ['The client is told: ', { concept: 'durable' }, '.'];
+      return ['The store acknowledges the write as ', { concept: 'durable' }, '.'];
     case 'memtable.insert':
-      return ['The memtable has it, so readers see it.'];
+      return ['The write is in the memtable, where readers can see it.'];
     case 'wal.create':
       return created(event);
     case 'wal.append':
-      return [`It is record ${recordCount(state, event.log)} of log ${event.log}.`];
+      return [`The write is record ${recordCount(state, event.log)} of log ${event.log}.`];
     case 'wal.sync':
       return [`Log ${event.log} is synced up to byte ${event.size}.`];
     default:
@@ -124,9 +124,9 @@ function caption({ event }: Recorded<StoreFigureEvent>, state: StoreState): Capt
 }
 
 function created({ log, previousLog, previousEndBytes }: EventOf<'wal.create'>): Caption {
-  if (previousLog === 0) return [`Log ${log} begins. It is the first one.`];
+  if (previousLog === 0) return [`Log ${log} is the store’s first log.`];
   return [
-    `Log ${log} begins. Its header says: before me was log ${previousLog}, and it ended at byte ${previousEndBytes}.`,
+    `The header of log ${log} records that the previous log, ${previousLog}, ended at byte ${previousEndBytes}.`,
   ];
 }
 
@@ -141,13 +141,13 @@ function fileCaption(event: StoreFigureEvent, state: StoreState): Caption {
     case 'file.append':
       return [
         event.offset === 0
-          ? `A header of ${event.bytes.length} bytes opens `
-          : `${event.bytes.length} bytes are appended to `,
+          ? `The store writes a header of ${event.bytes.length} bytes to `
+          : `The store appends ${event.bytes.length} bytes to `,
         { code: event.file },
         '.',
       ];
     case 'file.sync':
-      return ['The disk is asked to keep all of ', { code: event.file }, '.'];
+      return ['The store syncs ', { code: event.file }, '.'];
     case 'file.durable':
       return [
         `${event.durableBytes} bytes of `,
@@ -159,7 +159,7 @@ function fileCaption(event: StoreFigureEvent, state: StoreState): Caption {
     case 'file.delete':
       return [{ code: event.file }, ' is deleted.'];
     case 'store.obsolete':
-      return [{ code: event.file }, ' isn’t needed any more, because its writes are in a table.'];
+      return [{ code: event.file }, ' is obsolete, because its writes are now in a table.'];
     default:
       return flushCaption(event, state);
   }
@@ -168,28 +168,30 @@ function fileCaption(event: StoreFigureEvent, state: StoreState): Caption {
 function logCreated(name: string, { logs, files }: StoreState): Caption {
   const before = files.files.findLast((file) => file.name !== name);
   if (logs.length === 0 || before === undefined)
-    return ['The first write begins a log: ', { code: name }, '.'];
+    return ['The first write creates a log, ', { code: name }, '.'];
   const why =
     before.size >= LOG_BYTES
-      ? ` has ${before.size} bytes, and ${LOG_BYTES} are its limit: `
-      : ' ends with the memtable that is to be flushed: ';
-  return [{ code: before.name }, why, { code: name }, ' is made.'];
+      ? ` has reached ${before.size} bytes (limit ${LOG_BYTES}), so the store creates `
+      : ' belongs to the memtable being flushed, so the store creates ';
+  return [{ code: before.name }, why, { code: name }, '.'];
 }
 
 function flushCaption(event: StoreFigureEvent, { memtable, frozen }: StoreState): Caption {
   switch (event.type) {
     case 'memtable.freeze':
-      return [`The memtable is frozen with its ${event.entries} entries; a new one takes writes.`];
+      return [
+        `The memtable is frozen with ${event.entries} entries, and a new one accepts writes.`,
+      ];
     case 'store.flush.begin':
       return [`The ${frozen.length} entries in memory are written to table ${event.table}.`];
     case 'table.finish':
       return [`Table ${event.table} is written: ${event.entries} entries, ${event.size} bytes.`];
     case 'manifest.edit':
       return [
-        `One record in the manifest: table ${event.added.join(', ')} is in, logs before ${event.logNumber} are out.`,
+        `One manifest record adds table ${event.added.join(', ')} and marks logs before ${event.logNumber} as obsolete.`,
       ];
     case 'store.flush.end':
-      return [`The flush is done; ${memtable.length} entries are in memory.`];
+      return [`The flush is complete, and ${memtable.length} entries remain in memory.`];
     case 'client.refused':
       return [event.message];
     default:

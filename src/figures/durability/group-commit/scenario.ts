@@ -64,7 +64,7 @@ function afterArrival(entries: readonly Recorded<GroupEvent>[], count: number): 
 
 function mark({ event }: Recorded<GroupEvent>): Mark | undefined {
   if (event.type === 'store.write.begin')
-    return { kind: 'write', label: `a group of ${event.count} sets out` };
+    return { kind: 'write', label: `a group of ${event.count} starts` };
   if (event.type === 'store.write.acknowledge')
     return { kind: 'sync', label: 'a group is durable' };
   if (event.type === 'wal.create') return { kind: 'fork', label: `log ${event.log} begins` };
@@ -82,7 +82,7 @@ function offers({ clients, rules }: GroupState): Offer<GroupAction>[] {
     action: { do: 'serve', ...load },
     ...(rules === undefined && { unavailable: 'The store is not open yet.' }),
     ...(clients.length + load.clients > CLIENTS_MAX && {
-      unavailable: 'The figure has no room for more.',
+      unavailable: 'The figure is full.',
     }),
   });
   return [

@@ -17,13 +17,13 @@ import { groupCommit, loadUnder, RULES } from './scenario.ts';
 /** Enough clients for a 99th percentile, which excludes the slowest two. */
 const CLIENTS = 200;
 
-const P50: Measure = { id: 'p50', label: 'half are answered within', show: msText };
-const P99: Measure = { id: 'p99', label: '99 of 100 within', show: msText };
-const RATE: Measure = { id: 'rate', label: 'writes a second', show: String };
-const SYNCS: Measure = { id: 'syncs', label: 'syncs for 100 writes', show: String };
+const P50: Measure = { id: 'p50', label: 'p50 latency', show: msText };
+const P99: Measure = { id: 'p99', label: 'p99 latency', show: msText };
+const RATE: Measure = { id: 'rate', label: 'writes per second', show: String };
+const SYNCS: Measure = { id: 'syncs', label: 'syncs per 100 writes', show: String };
 
 const perSecond = (ticks: number) =>
-  `every ${msText(ticks)}, ${Math.round((TICKS_PER_MS * 1000) / ticks)} a second`;
+  `every ${msText(ticks)}, ${Math.round((TICKS_PER_MS * 1000) / ticks)} per second`;
 
 /** Mean times between client arrivals, in ticks. */
 const ARRIVALS = [2, 4, 6, 10, 20, 40];
@@ -50,7 +50,7 @@ function runAt(at: Coordinates) {
 export const latencyAgainstGroup: Sweep = {
   id: 'latency-against-group',
   scenario: groupCommit,
-  x: { id: 'groupMax', label: 'largest group', values: [1, 2, 3, 4, 6, 8, 16, 64] },
+  x: { id: 'groupMax', label: 'max group size', values: [1, 2, 3, 4, 6, 8, 16, 64] },
   settings: [
     { id: 'everyTicks', label: 'A client', values: ARRIVALS, initial: 6, show: perSecond },
   ],
@@ -65,7 +65,7 @@ export const commitDelaySweep: Sweep = {
   scenario: groupCommit,
   x: {
     id: 'waitTicks',
-    label: 'longest wait',
+    label: 'commit delay',
     values: [0, 5, 10, 20, 40, 80],
     show: msText,
   },

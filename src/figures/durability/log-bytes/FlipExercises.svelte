@@ -31,37 +31,37 @@ const TASKS: readonly Task[] = [
     name: 'losesNothing',
     id: 'log-bytes/loses-nothing',
     title: 'Damage that loses nothing',
-    task: 'Change one byte so that the default mode refuses to open, and skip-corrupt gives back all five writes.',
+    task: 'Change one byte so that the default mode refuses to open but skip-corrupt recovers all five writes.',
     check: losesNothing,
     hints: [
-      'Each record is covered by its own checksums. Which bytes of the file are in no record?',
-      'skip-corrupt knows where the first record begins even if it can’t read what comes before.',
+      'Every record has its own checksums. Which bytes of the file are not part of any record?',
+      'skip-corrupt can find the first record even if the bytes before it are damaged.',
     ],
-    say: 'Any bit of the first 64 bytes will do. The header has a checksum of its own, and no write is in it.',
+    say: 'Flip any bit in the first 64 bytes. The file header has its own checksum and contains no writes.',
   },
   {
     name: 'raisesTheDead',
     id: 'log-bytes/raises-the-dead',
-    title: 'Raise the dead',
-    task: 'Change one byte so that the default mode refuses, and skip-corrupt loses exactly one write and shows a key that had been deleted.',
+    title: 'Resurrect a deleted key',
+    task: 'Change one byte so that the default mode refuses to open, while skip-corrupt loses exactly one write and returns a deleted key.',
     check: raisesTheDead,
     hints: [
-      'Which write hides eel? Without it, an older one is the newest.',
-      'A record after it must still say that it had been durable, or the default mode will take it for a torn tail.',
+      'Which write deletes eel? If that write is lost, the earlier value becomes visible again.',
+      'A later record must show that the damaged record was durable, or the default mode will treat it as a torn tail.',
     ],
-    say: 'Damage any byte of record 4. skip-corrupt leaves it out, so the put of eel counts again.',
+    say: 'Damage any byte of record 4. skip-corrupt skips the delete, so the earlier put of eel is visible again.',
   },
   {
     name: 'losesTheLastTwo',
     id: 'log-bytes/loses-the-last-two',
     title: 'Lose two durable writes without an error',
-    task: 'Leave the file as long as it is, and make the default mode open with exactly the first three writes.',
+    task: 'Without changing the file’s length, make the default mode open with exactly the first three writes.',
     check: losesTheLastTwo,
     hints: [
-      'Damage in record 4 alone is corruption, because record 5 says that it was durable. So record 5 must be damaged, too.',
-      'A frame has a checksum of its own. Even if its payload is damaged, a record still says how much was durable.',
+      'Damage to record 4 alone is corruption, because record 5 shows that it was durable. You must damage record 5 as well.',
+      'The frame has its own checksum, so a record with a damaged payload still shows how much of the log was durable.',
     ],
-    say: 'Damage record 4 anywhere, and record 5 in its frame. In its payload is not enough.',
+    say: 'Damage any byte of record 4 and the frame of record 5. Damaging the payload of record 5 is not enough.',
   },
 ];
 
@@ -95,7 +95,7 @@ function playSolution(name: Task['name']): void {
   scenario={logBytes}
   {player}
   id="log-bytes-exercise"
-  question="Your log: make recovery do as you are asked"
+  question="Can you damage this log to get each outcome?"
   stageLabel="Bytes"
   stageHeight="40rem"
   actions="none"

@@ -7,7 +7,7 @@ import { logBytes } from './scenario.ts';
 
 <Figure
   scenario={logBytes}
-  question="Change one byte. Does the store notice, and what is lost?"
+  question="If one byte changes, does the store notice, and what is lost?"
   stageLabel="Bytes"
   stageHeight="40rem"
   actions="none"

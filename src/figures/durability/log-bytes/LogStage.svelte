@@ -104,13 +104,13 @@ const conceptAt = (offset: number) =>
       type="button"
       data-kind="fault"
       disabled={log.bytes.length === 0}
-      onclick={() => change({ do: 'truncate', size: at })}>Cut off before byte {at}</button
+      onclick={() => change({ do: 'truncate', size: at })}>Truncate at byte {at}</button
     >
     <button class="action" type="button" data-kind="fault" disabled={!isRecord} onclick={copyRecord}
       >Copy {isRecord ? `record ${row?.key.slice('record '.length)}` : 'this record'} to the end</button
     >
     <button class="action" type="button" disabled={isWhole} onclick={() => change({ do: 'mend' })}
-      >Put every byte back</button
+      >Restore all bytes</button
     >
     <button class="action" type="button" aria-pressed={isComparing} onclick={compare}
       >Compare four recovery modes</button

@@ -8,9 +8,9 @@ let { log, each }: { log: LogState; each: CaseState } = $props();
 
 const rows = $derived(resultOf(each, log));
 const titles = {
-  waiting: 'gives back',
-  opening: 'gives back',
-  opened: 'gives back',
+  waiting: 'recovers',
+  opening: 'recovers',
+  opened: 'recovers',
   refused: 'refuses',
 };
 </script>
@@ -29,7 +29,7 @@ const titles = {
         </dd>
       {:else}
         <dt></dt>
-        <dd>no key at all</dd>
+        <dd>no keys</dd>
       {/each}
     </dl>
   {/if}

@@ -65,13 +65,13 @@ function see(write: number): void {
           type="button"
           data-kind="fault"
           disabled={logOf(state, 'full').records.length < 5}
-          onclick={() => change(flipOf(state, 4, 'frame'))}>Also flip one in the frame of record 5</button
+          onclick={() => change(flipOf(state, 4, 'frame'))}>Also flip a bit in record 5’s frame</button
         >
         <button
           class="action"
           type="button"
           disabled={player.offers[0]?.unavailable !== undefined}
-          onclick={() => change({ do: 'mend' })}>Put every byte back</button
+          onclick={() => change({ do: 'mend' })}>Restore all bytes</button
         >
       </div>
     </div>

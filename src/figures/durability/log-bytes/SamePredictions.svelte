@@ -18,30 +18,30 @@ function outcomeOfFlip(write: number): string {
 
 const REPAIRS = {
   id: 'opens-5',
-  text: 'It opens with all five writes: the checksum says which bit was wrong.',
-  why: 'A checksum says that something is wrong, never what. Nothing can put the bit back.',
+  text: 'It opens with all five writes, because the checksum identifies the wrong bit.',
+  why: 'The store uses the checksum only to detect damage, and can’t repair it.',
 };
 </script>
 
 <Prediction
   id="log-bytes/flip-second"
-  question="Every write was synced. Then one bit of record 2 flips. What does opening the store do, in the default mode?"
+  question="Every write was synced, and then one bit in record 2 flips. What happens when you open the store in the default mode?"
   choices={[
     REPAIRS,
     {
       id: 'opens-4',
-      text: 'It opens with four writes: record 2 is left out.',
-      why: 'Then the later writes would stand on one that is missing. Only skip-corrupt does that, and only when it is asked to.',
+      text: 'It opens with four writes, skipping record 2.',
+      why: 'That would leave a gap, and later writes might depend on the missing one. Only skip-corrupt allows this.',
     },
     {
       id: 'opens-1',
-      text: 'It opens with one write: the log ends before record 2.',
-      why: 'That would throw away three good writes without a word. Records 3, 4 and 5 say that record 2 had been durable, so this is no torn tail.',
+      text: 'It opens with one write, ending the log before record 2.',
+      why: 'That would silently discard three valid writes. Records 3, 4 and 5 show that record 2 was durable, so this isn’t a torn tail.',
     },
     {
       id: 'refuses',
       text: 'It refuses to open.',
-      why: 'Records 3, 4 and 5 say that record 2 had been durable. Durable bytes don’t tear, so this is corruption.',
+      why: 'Records 3, 4 and 5 show that record 2 was durable. A power cut can’t tear durable data, so this is corruption.',
     },
   ]}
   answer={() => outcomeOfFlip(1)}
@@ -50,18 +50,18 @@ const REPAIRS = {
 
 <Prediction
   id="log-bytes/flip-last"
-  question="Now one bit of record 5 flips, the last. It was synced and acknowledged like the others. And now?"
+  question="Instead, one bit flips in record 5, the last record, which was also synced and acknowledged. What happens now?"
   choices={[
     REPAIRS,
     {
       id: 'opens-4',
       text: 'It opens with four writes.',
-      why: 'Record 5 was durable, but no record after it says so. For all that the log can tell, it is a torn tail.',
+      why: 'Record 5 was durable, but no later record shows that, so recovery can’t distinguish the damage from a torn tail.',
     },
     {
       id: 'refuses',
       text: 'It refuses to open.',
-      why: 'It would have to know that record 5 was durable. A record can’t say that about itself, because it is written before its own sync.',
+      why: 'Recovery would need to know that record 5 was durable. A record can’t show that about itself, because it is written before its own sync.',
     },
   ]}
   answer={() => outcomeOfFlip(4)}

@@ -1,5 +1,6 @@
 <script lang="ts">
 // One log drawn as a strip of records, above the durable length that each record attests to.
+import { verdictLabel } from './outcome.ts';
 import type { CaseState, LogState } from './projection.ts';
 import { vouchPicture } from './vouch.ts';
 import { WRITES } from './world.ts';
@@ -15,7 +16,7 @@ let { log, each, sizeBytes }: Props = $props();
 const picture = $derived(vouchPicture(log, each, sizeBytes));
 const percent = (part: number) => `${part * 100}%`;
 const verdict = $derived(
-  each.phase === 'opened' || each.phase === 'refused' ? (each.verdict ?? '') : '',
+  each.phase === 'opened' || each.phase === 'refused' ? verdictLabel(each.verdict) : '',
 );
 </script>
 

@@ -30,12 +30,12 @@ const open = (say: string): Verdict => ({ verdict: 'open', say });
 function tooEarly({ state, error }: Made, bytesMax = Number.POSITIVE_INFINITY) {
   if (error !== undefined) return open(`The run stopped: ${error.message}`);
   const { records, bytes, written } = logOf(state, 'full');
-  if (records.length < 5) return open('Not all five writes are in this log.');
+  if (records.length < 5) return open('This log doesn’t contain all five writes yet.');
   const longer = bytes.length > written.length ? bytes : written;
   const changed = longer.reduce((sum, _, at) => sum + (bytes[at] === written[at] ? 0 : 1), 0);
-  if (changed === 0) return open('The log is as it was written. Change a byte.');
+  if (changed === 0) return open('The log is undamaged. Change a byte.');
   if (changed <= bytesMax) return undefined;
-  return wrong(`${changed} bytes are changed, and one has to do. Put every byte back first.`);
+  return wrong(`${changed} bytes differ, but you may change only one. Restore all bytes first.`);
 }
 
 /** Passes if the default mode fails to open but 'skip-corrupt' recovers every write. */
@@ -45,11 +45,13 @@ export function losesNothing(made: Made): Verdict {
   const usual = outcome(made.state, 'tolerate-torn-tail');
   const skip = outcome(made.state, 'skip-corrupt');
   if (usual.each.phase === 'opened')
-    return wrong(`The default mode opens, with ${usual.kept} of ${usual.all} writes.`);
+    return wrong(`The default mode opens with ${usual.kept} of ${usual.all} writes.`);
   if (skip.kept < skip.all)
-    return wrong(`skip-corrupt gives back ${skip.kept} of ${skip.all} writes: a record is hit.`);
+    return wrong(
+      `skip-corrupt recovers ${skip.kept} of ${skip.all} writes, so a record is damaged.`,
+    );
   const cautious = outcome(made.state, 'point-in-time');
-  const say = `The default mode refuses, skip-corrupt gives back all ${skip.kept}, and point-in-time ${cautious.kept === 0 ? 'none' : cautious.kept}. No record was hit, only what opens the file.`;
+  const say = `The default mode refuses to open, skip-corrupt recovers all ${skip.kept} writes, and point-in-time recovers ${cautious.kept === 0 ? 'none' : cautious.kept}. Only the file header is damaged.`;
   return { verdict: 'right', say };
 }
 
@@ -60,14 +62,14 @@ export function raisesTheDead(made: Made): Verdict {
   const usual = outcome(made.state, 'tolerate-torn-tail');
   const skip = outcome(made.state, 'skip-corrupt');
   if (usual.each.phase === 'opened')
-    return wrong(`The default mode opens, with ${usual.kept} of ${usual.all} writes.`);
+    return wrong(`The default mode opens with ${usual.kept} of ${usual.all} writes.`);
   if (skip.kept !== skip.all - 1)
     return wrong(`skip-corrupt loses ${skip.all - skip.kept} writes, not one.`);
   if (!skip.each.entries.some(([key]) => key === 'eel'))
     return wrong(`skip-corrupt loses one write, but eel is still deleted.`);
   return {
     verdict: 'right',
-    say: 'Only the delete is lost, and eel is back. The store was never in this state: that is why the default mode would rather refuse.',
+    say: 'Only the delete is lost, so eel reappears. The store was never in this state, which is why the default mode refuses to open.',
   };
 }
 
@@ -79,16 +81,16 @@ export function losesTheLastTwo(made: Made): Verdict {
   const { bytes, written } = logOf(made.state, 'full');
   if (each.phase === 'refused')
     return wrong(
-      `The default mode refuses: a record after byte ${each.bad[0]?.offset} still says that what was there had been durable.`,
+      `The default mode refuses to open, because a record after byte ${each.bad[0]?.offset} still shows that the damaged bytes were durable.`,
     );
   if (kept !== all - 2) return wrong(`The default mode opens with ${kept} of ${all} writes.`);
   if (bytes.length !== written.length)
     return wrong(
-      `Three writes come back, but the file has ${bytes.length} bytes and had ${written.length}. Do it without cutting or adding.`,
+      `Three writes are recovered, but the file has ${bytes.length} bytes instead of ${written.length}. Don’t truncate it or append to it.`,
     );
   return {
     verdict: 'right',
-    say: `Two durable writes are gone, and the store opens without an error: record 5, which said that they were durable, is damaged, too.`,
+    say: `Two durable writes are lost without an error, because the frame of record 5, which showed that record 4 was durable, is also damaged.`,
   };
 }
 

@@ -78,10 +78,15 @@ export function keptWrites(each: CaseState, { records }: LogState): number {
   return records.filter(({ offset }) => each.replayed.includes(offset)).length;
 }
 
+/** Returns the display text for the engine's verdict on a log. */
+export function verdictLabel(verdict: string | undefined): string {
+  return verdict === 'whole' ? 'intact' : (verdict ?? '');
+}
+
 /** Returns the footer of a case's column: whether the store opens, and the verdict on the log. */
 export function verdictText({ phase, verdict }: CaseState): { opens: string; verdict: string } {
   if (phase === 'waiting' || phase === 'opening') return { opens: '', verdict: '' };
-  return { opens: phase === 'opened' ? 'opens' : 'refuses', verdict: verdict ?? '' };
+  return { opens: phase === 'opened' ? 'opens' : 'refuses', verdict: verdictLabel(verdict) };
 }
 
 /** A key of the recovered store, compared with its expected value. */
@@ -107,9 +112,7 @@ export function resultOf({ entries }: CaseState, { records }: LogState): ResultR
 }
 
 function remarkOn(value: string | undefined, wanted: string | undefined): string {
-  if (value === wanted) return 'as it was written';
-  if (value === undefined) return `lost: it was ${wanted}`;
-  return wanted === undefined
-    ? 'deleted, and back again'
-    : `an older value: it was ${wanted} at last`;
+  if (value === wanted) return 'as written';
+  if (value === undefined) return `lost: should be ${wanted}`;
+  return wanted === undefined ? 'deleted, but reappeared' : `stale: should be ${wanted}`;
 }

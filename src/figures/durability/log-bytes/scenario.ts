@@ -5,7 +5,7 @@ import { equalBytes, hex, RecordFrame } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
 import type { Mark, Offer, Scenario } from '../../../player/scenario.ts';
 import { plural } from '../../shared/plural.ts';
-import { keptWrites, writeText } from './outcome.ts';
+import { keptWrites, verdictLabel, writeText } from './outcome.ts';
 import {
   type CaseState,
   caseOf,
@@ -63,7 +63,7 @@ function logScenario(id: string, cases: readonly Case[]): LogScenario {
     apply: (world, action) => world.apply(action),
     initial: initialState(cases),
     project: projectLogBytes,
-    opening: ['A store that has nothing in it yet, and no log.'],
+    opening: ['The store is empty and has no log yet.'],
     caption,
     mark,
     label,
@@ -89,11 +89,11 @@ function caption({ event }: Recorded<LogEvent>, state: LogBytesState): Caption {
     case 'wal.append':
       return appendedCaption(event);
     case 'wal.sync':
-      return [`All ${event.size} bytes of the log are `, { concept: 'durable' }, ' now.'];
+      return [`All ${event.size} bytes of the log are now `, { concept: 'durable' }, '.'];
     case 'log.change':
       return changeCaption(event, state);
     case 'log.open':
-      return ['A store is opened on these bytes: ', { code: event.case }, '.'];
+      return ['The engine opens a store on this log with ', { code: event.case }, '.'];
     case 'log.outcome':
       return outcomeCaption(event, state);
     default:
@@ -103,21 +103,23 @@ function caption({ event }: Recorded<LogEvent>, state: LogBytesState): Caption {
 
 function appendCaption({ offset, bytes }: EventOf<'file.append'>): Caption {
   if (offset === 0)
-    return ['64 bytes open the file: its ', { field: 'header', text: 'header' }, '.'];
-  return [`${bytes.length} bytes are appended at ${offset}, in one call: one record.`];
+    return ['The file starts with a 64-byte ', { field: 'header', text: 'header' }, '.'];
+  return [`The store appends a record of ${bytes.length} bytes at offset ${offset} in one call.`];
 }
 
 function appendedCaption({ offset, durableBytes }: EventOf<'wal.append'>): Caption {
   return [
-    `The record at ${offset} notes that the first ${durableBytes} bytes of the log were `,
+    `The record at offset ${offset} notes that the first ${durableBytes} bytes of the log were `,
     { concept: 'durable' },
     ' when it was written.',
   ];
 }
 
 function createCaption({ log }: EventOf<'wal.create'>, { opening }: LogBytesState): Caption {
-  if (opening === undefined) return [`Log ${log} begins. It is the first.`];
-  return [`What was saved goes into a table, and log ${log} begins. The damage is left behind.`];
+  if (opening === undefined) return [`The store starts log ${log}, its first log.`];
+  return [
+    `The store saves the recovered writes in a table and replaces the damaged log with log ${log}.`,
+  ];
 }
 
 function changeCaption(
@@ -126,20 +128,20 @@ function changeCaption(
 ): Caption {
   const { written } = logOf(state, sync);
   const of: Caption = state.logs.length === 1 ? [''] : [' of the log with sync ', { code: sync }];
-  if (bytes.length === 0) return ['The file', ...of, ` ends at byte ${size} now.`];
+  if (bytes.length === 0) return ['The file', ...of, ` now ends at byte ${size}.`];
   if (offset >= written.length)
-    return [`${bytes.length} bytes are appended to the file`, ...of, `, at ${offset}.`];
+    return [`${bytes.length} bytes are appended to the file`, ...of, ` at offset ${offset}.`];
   const was = written.subarray(offset, offset + bytes.length);
   if (equalBytes(bytes, was)) {
     const are = bytes.length === 1 ? 'is' : 'are';
-    return [`${plural(bytes.length, 'byte')} at ${offset}`, ...of, ` ${are} back as written.`];
+    return [`${plural(bytes.length, 'byte')} at offset ${offset}`, ...of, ` ${are} restored.`];
   }
   return [
     `Byte ${offset}`,
     ...of,
-    ' is ',
+    ' is now ',
     { code: hex(bytes) },
-    ' now; it was written as ',
+    ' instead of ',
     { code: hex(was) },
     '.',
   ];
@@ -147,24 +149,32 @@ function changeCaption(
 
 const REASONS: Record<BadRecordReason, Caption> = {
   'header cut short': ['the file ends inside the frame'],
-  'header checksum': ['the ', { field: 'checksum', text: 'checksum' }, ' of the frame is wrong'],
+  'header checksum': ['the frame’s ', { field: 'checksum', text: 'checksum' }, ' doesn’t match'],
   'payload cut short': ['the file ends inside the payload'],
-  'payload checksum': ['the ', { field: 'checksum', text: 'checksum' }, ' of the payload is wrong'],
-  'payload refused': ['the checksums are right, and the payload makes no sense'],
-  'file header': ['the header of the file is damaged'],
+  'payload checksum': ['the payload’s ', { field: 'checksum', text: 'checksum' }, ' doesn’t match'],
+  'payload refused': ['the checksums match, but the payload is malformed'],
+  'file header': ['the file header is damaged'],
   'file missing': ['the file is missing'],
 };
 
 function replayCaption(event: LogEvent, state: LogBytesState): Caption {
   switch (event.type) {
     case 'wal.replay.begin':
-      return [`Recovery reads log ${event.log} from its start: ${event.size} bytes.`];
+      return [`Recovery reads log ${event.log} (${event.size} bytes) from the beginning.`];
     case 'wal.replay.record': {
       const what = writeAt(state, event.offset);
-      return [`The record at ${event.offset} is whole: `, { code: what }, ' is replayed.'];
+      return [
+        `The record at offset ${event.offset} is valid, so recovery replays `,
+        { code: what },
+        '.',
+      ];
     }
     case 'wal.replay.bad':
-      return [`No record at ${event.offset}: `, ...REASONS[event.reason], '.'];
+      return [
+        `There is no valid record at offset ${event.offset}: `,
+        ...REASONS[event.reason],
+        '.',
+      ];
     case 'wal.replay.end':
       return endCaption(event);
     default:
@@ -173,9 +183,10 @@ function replayCaption(event: LogEvent, state: LogBytesState): Caption {
 }
 
 function endCaption({ endBytes, records, verdict }: EventOf<'wal.replay.end'>): Caption {
-  const judged = verdict === 'corrupt' ? { concept: 'corrupt' as const } : { code: verdict };
+  const judged =
+    verdict === 'corrupt' ? { concept: 'corrupt' as const } : { code: verdictLabel(verdict) };
   return [
-    `${plural(records, 'record')} replayed, the last one ends at ${endBytes}. The log is judged: `,
+    `Recovery replayed ${plural(records, 'record')}, up to byte ${endBytes}. Verdict on the log: `,
     judged,
     '.',
   ];
@@ -210,16 +221,11 @@ function opened(id: string): Caption {
 function refusalCaption({ id, bad, verdict }: CaseState): Caption {
   const judged: Caption =
     verdict === 'corrupt'
-      ? [
-          'what was there had been ',
-          { concept: 'durable' },
-          ', so the log is ',
-          { concept: 'corrupt' },
-        ]
-      : ['this mode takes no log that is not whole'];
+      ? ['those bytes were ', { concept: 'durable' }, ', so the log is ', { concept: 'corrupt' }]
+      : ['this mode requires an intact log'];
   return [
     ...opened(id),
-    ` refuses to open: no record at byte ${bad[0]?.offset}, and `,
+    ` refuses to open. There is no valid record at byte ${bad[0]?.offset}, and `,
     ...judged,
     '.',
   ];
@@ -247,17 +253,17 @@ function label(action: LogAction): string {
     case 'set':
       return `Byte ${action.offset} to ${hex(Uint8Array.of(action.value))}`;
     case 'truncate':
-      return `Cut off at ${action.size}`;
+      return `Truncate at ${action.size}`;
     case 'copy':
       return 'Append a copy';
     case 'mend':
-      return 'Put every byte back';
+      return 'Restore all bytes';
   }
 }
 
 function offers(state: LogBytesState): Offer<LogAction>[] {
   const isChanged = state.logs.some(({ bytes, written }) => !equalBytes(bytes, written));
-  const unavailable = { unavailable: 'Every byte is as it was written.' };
+  const unavailable = { unavailable: 'The log is undamaged.' };
   return [{ action: { do: 'mend' }, ...(isChanged ? {} : unavailable) }];
 }
 

@@ -13,7 +13,7 @@ import CrashStage from './CrashStage.svelte';
 
 <Figure
   scenario={crashAnywhere}
-  question="The power goes now. What is there when it comes back?"
+  question="If the power fails now, which writes survive?"
   stageLabel="Crash"
   stageHeight="37rem"
 >

@@ -67,7 +67,7 @@ const stepsHref = $derived.by(() => {
 
 const KEEPS = [
   ['nothing', 'nothing'],
-  ['chance', 'by chance'],
+  ['chance', 'random'],
   ['everything', 'everything'],
 ] as const;
 
@@ -91,7 +91,7 @@ const roll = () =>
         rows={diskRows(before, names)}
         found={diskRows(after, names)}
         current={placeOf(player.entry?.event)}
-        title="on the disk at the cut"
+        title="on disk at the power cut"
         foundTitle="what recovery finds"
       />
     </div>
@@ -105,7 +105,7 @@ const roll = () =>
     </p>
     <p class="map">
       {#if after.map}
-        <span class="map-label">the store answers</span>
+        <span class="map-label">recovered data</span>
         {#each after.map as [key, value] (key)}
           <span class="pair"
             ><span class="field" data-field="key">{key}</span><span class="field" data-field="value">{value}</span></span
@@ -124,8 +124,8 @@ const roll = () =>
     onseek={(cursor) => player.seek(cursor)}
   />
   <div class="controls">
-    <div class="keeps" role="group" aria-label="Of what was not synced, the disk keeps">
-      <span class="group-label">Of what was not synced, the disk keeps</span>
+    <div class="keeps" role="group" aria-label="Unsynced data that the disk keeps">
+      <span class="group-label">Unsynced data that the disk keeps:</span>
       {#each KEEPS as [keeps, label] (keeps)}
         <button
           class="option"
@@ -142,7 +142,7 @@ const roll = () =>
       data-kind={disk.lies ? undefined : 'fault'}
       aria-pressed={disk.lies === true}
       onclick={() => change({ ...disk, lies: !disk.lies })}
-      >{disk.lies ? 'Give it an honest disk' : 'Give it a disk that lies'}</button
+      >{disk.lies ? 'Use an honest disk' : 'Use a lying disk'}</button
     >
   </div>
 </div>

@@ -26,7 +26,7 @@ const NAMED: Record<DiskRow['named'], string> = {
   volatile: 'its name is not synced yet',
   deleted: 'deleted, but the directory is not synced yet',
   lost: 'its name is lost',
-  absent: 'not made yet',
+  absent: 'not created yet',
 };
 </script>
 

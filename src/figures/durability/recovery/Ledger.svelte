@@ -26,10 +26,10 @@ const rows = $derived(
   <thead>
     <tr>
       <th scope="col"><span class="sr-only">number</span></th>
-      <th scope="col">the client wrote</th>
+      <th scope="col">write</th>
       <th scope="col">sync</th>
-      <th scope="col">was told</th>
-      <th scope="col">afterwards</th>
+      <th scope="col">response</th>
+      <th scope="col">outcome</th>
     </tr>
   </thead>
   <tbody>
@@ -48,9 +48,9 @@ const rows = $derived(
         </td>
         <td>
           {#if now}
-            {#if isThere}<span class="concept" data-concept="durable">there</span
+            {#if isThere}<span class="concept" data-concept="durable">kept</span
               >{:else if isBroken}<span class="concept" data-concept="corrupt">broken</span
-              >{:else}<span class="concept" data-concept="lost">gone</span>{/if}
+              >{:else}<span class="concept" data-concept="lost">lost</span>{/if}
           {/if}
         </td>
       </tr>

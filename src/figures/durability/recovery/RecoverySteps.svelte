@@ -7,7 +7,7 @@ import { recoverySteps } from './scenario.ts';
 
 <Figure
   scenario={recoverySteps}
-  question="What does a store do before it answers?"
+  question="What does a store do before it serves requests?"
   stageLabel="Steps"
   stageHeight="25rem"
 >

@@ -35,7 +35,7 @@ const broken = $derived(
   ),
 );
 const spoken = $derived(
-  `${count} places to cut the power. ${outcomes.filter((outcome) => outcome?.kept).length} keep every promise, ` +
+  `${count} crash points. ${outcomes.filter((outcome) => outcome?.kept).length} keep every guarantee, ` +
     `${broken.length} break one.`,
 );
 
@@ -87,10 +87,10 @@ const release = () => (down = false);
     {/each}
   </div>
   <p class="legend">
-    <span class="key" data-key="asked">asked for</span>
+    <span class="key" data-key="asked">requested</span>
     <span class="key" data-key="promised">acknowledged as durable</span>
     <span class="key" data-key="survivors">survives a power cut here</span>
-    {#if broken.length > 0}<span class="key" data-key="broken">broken promise</span>{/if}
+    {#if broken.length > 0}<span class="key" data-key="broken">broken guarantee</span>{/if}
     <span class="key" data-key="tick">becomes durable here</span>
   </p>
 </div>

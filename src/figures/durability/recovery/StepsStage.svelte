@@ -18,7 +18,7 @@ const WORDS: Record<Step, string> = {
   manifest: 'manifest',
   tables: 'tables',
   replay: 'replay logs',
-  sync: 'sync them',
+  sync: 'sync files',
   open: 'open',
 };
 
@@ -35,7 +35,7 @@ const outcomes = $derived(moment.outcomes.slice(1));
 </script>
 
 <div class="stage">
-  <ol class="steps" aria-label="Stages of opening">
+  <ol class="steps" aria-label="Recovery steps">
     {#each STEPS as each, index (each)}
       <li
         aria-current={each === step ? 'step' : undefined}
@@ -47,7 +47,7 @@ const outcomes = $derived(moment.outcomes.slice(1));
     <DiskRows
       rows={diskRows(moment, names)}
       current={placeOf(event)}
-      title="on the disk, in the order of reading"
+      title="on disk, in the order read"
     />
     <div class="system">
       <p class="head">in memory</p>
@@ -65,7 +65,7 @@ const outcomes = $derived(moment.outcomes.slice(1));
         {/each}
       </p>
       <p class="memory">
-        <span class="memory-label">the store answers</span>
+        <span class="memory-label">recovered data</span>
         {#if moment.map}
           {#each moment.map as [key, value] (key)}
             <span class="pair"
@@ -83,7 +83,7 @@ const outcomes = $derived(moment.outcomes.slice(1));
           </li>
         {/each}
         {#if moment.cutShort > 0}
-          <li>Cut short by another power cut: {moment.cutShort} {moment.cutShort === 1 ? 'time' : 'times'}.</li>
+          <li>Interrupted by another power cut: {moment.cutShort} {moment.cutShort === 1 ? 'time' : 'times'}.</li>
         {/if}
       </ol>
     </div>

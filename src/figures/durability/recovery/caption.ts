@@ -21,49 +21,49 @@ type Says = {
 const SENTENCES: Says = {
   'client.disk': ofDisk,
   'client.write': ({ write, operations, sync }) => [
-    `The client asks for write ${write + 1}: `,
+    `The client submits write ${write + 1}: `,
     { code: operationsText(operations) },
-    ', sync ',
+    ', with sync ',
     { code: sync },
     '.',
   ],
-  'client.refused': ({ message }) => ['The store refuses. ', { code: message }],
+  'client.refused': ({ message }) => ['The store returns an error: ', { code: message }],
   'client.map': ({ entries }) => [
-    `The client reads everything back: ${plural(entries.length, 'key')}.`,
+    `The client scans the whole store and finds ${plural(entries.length, 'key')}.`,
   ],
   'client.read': ({ key, value }) => [
     'The client reads ',
     { code: key },
-    value === null ? ': it is not there.' : ` and gets ${value}.`,
+    value === null ? ', which doesn’t exist.' : ` and gets ${value}.`,
   ],
 
-  'store.open.begin': () => ['The store is opened. First it lists its files.'],
+  'store.open.begin': () => ['The store starts recovery by listing its files.'],
   'store.open.end': ({ tables, records, lastSequence }) => [
     `The store is open: ${plural(tables, 'table')}, ${plural(records, 'record')} replayed, `,
-    `last sequence number ${lastSequence}. Not a byte was written.`,
+    `last sequence number ${lastSequence}. Recovery wrote nothing.`,
   ],
   'store.write.begin': ({ firstSequence, count }) => [
-    `The store gives it ${count === 1 ? 'sequence number' : 'the sequence numbers from'} ${firstSequence}.`,
+    `The store assigns ${count === 1 ? 'sequence number' : 'sequence numbers starting at'} ${firstSequence}.`,
   ],
   'store.write.acknowledge': ({ durable }) =>
     durable
-      ? ['The client is told: done, and ', DURABLE, '. That is a promise.']
-      : ['The client is told: done. It is written, and ', VOLATILE, '.'],
+      ? ['The store acknowledges the write as ', DURABLE, ', so it must survive a crash.']
+      : ['The store acknowledges the write, although it is still ', VOLATILE, '.'],
   'store.get': ({ key, found }) => [
-    'The store looks for ',
+    'The store looks up ',
     { code: text(key) },
-    ` and finds it: ${found}.`,
+    `. Result: ${found}.`,
   ],
   'store.flush.begin': ({ table }) => [
-    `The frozen memtable is written to table ${table}. Until the manifest lists it, it doesn’t count.`,
+    `The store writes the frozen memtable to table ${table}, which is unused until the manifest lists it.`,
   ],
   'store.flush.end': ({ table }) => [
-    `The flush is done: reads find its entries in table ${table}.`,
+    `The flush is complete, and reads now find the flushed entries in table ${table}.`,
   ],
   'store.obsolete': ({ file }) => [
-    'Nothing needs ',
+    'The store no longer needs ',
     { code: file },
-    ' any more: the edit that says so is ',
+    ', because the manifest edit that makes it obsolete is ',
     DURABLE,
     '.',
   ],
@@ -71,56 +71,60 @@ const SENTENCES: Says = {
 
   'memtable.insert': (event, state) =>
     state.step === undefined
-      ? ['Now that the log has it, it goes into memory: ', entryCode(event), '.']
-      : ['Into memory, as the first time: ', entryCode(event), '.'],
+      ? ['The write is in the log, so the store adds it to the memtable: ', entryCode(event), '.']
+      : ['Recovery adds the entry to the memtable: ', entryCode(event), '.'],
   'memtable.freeze': ({ entries }) => [
-    `The memtable is frozen with ${plural(entries, 'entry', 'entries')}; a new one and a new log begin.`,
+    `The store freezes the memtable with ${plural(entries, 'entry', 'entries')} and starts a new memtable and log.`,
   ],
 
   'wal.create': ({ log, previousLog, previousEndBytes }) =>
     previousLog === 0
-      ? [`Log ${log} begins: it is the first.`]
+      ? [`The store starts log ${log}, its first log.`]
       : [
-          `Log ${log} begins. Its header says that log ${previousLog} ended at byte ${previousEndBytes}.`,
+          `The store starts log ${log}, whose header records that log ${previousLog} ended at byte ${previousEndBytes}.`,
         ],
   'wal.append': ({ log, size, durableBytes }) => [
-    `The record has ${size} bytes. It notes that the first ${durableBytes} bytes of log ${log} were `,
+    `The ${size}-byte record notes that the first ${durableBytes} bytes of log ${log} were `,
     DURABLE,
     ' when it was written.',
   ],
   'wal.sync': ({ log, size }) => [`Log ${log} is `, DURABLE, ` up to byte ${size}.`],
   'wal.replay.begin': ({ log, size }) => [
-    `Log ${log} isn’t in a table yet, so it is read from its start: ${size} bytes.`,
+    `Log ${log} hasn’t been flushed to a table, so recovery reads all ${size} bytes of it.`,
   ],
   'wal.replay.record': ({ log, offset }, state) => [
-    `The record at ${offset} is whole: `,
+    `The record at offset ${offset} is valid, so recovery replays `,
     { code: writeAt(state, log, offset) },
-    ' is replayed.',
+    '.',
   ],
   'wal.replay.bad': ({ offset, reason }) => [
-    `The record at ${offset} isn’t whole (`,
+    `The record at offset ${offset} is invalid (`,
     { code: reason },
     ').',
   ],
   'wal.replay.end': verdictOnLog,
 
-  'table.create': ({ table }) => [`Table ${table} is begun.`],
+  'table.create': ({ table }) => [`The store starts writing table ${table}.`],
   'table.block.write': ({ entries }) => [
-    `${plural(entries, 'entry', 'entries')} make a block, in the order of their keys.`,
+    `The store writes a block of ${plural(entries, 'entry', 'entries')}, sorted by key.`,
   ],
   'table.finish': ({ table, size }) => [
     `Table ${table} is complete and synced: ${size} bytes. It isn’t in the manifest yet.`,
   ],
   'table.open': ({ table, entries }) => [
-    `Table ${table} is opened: ${plural(entries, 'entry', 'entries')}. Its blocks are read when they are needed.`,
+    `The store opens table ${table}, which has ${plural(entries, 'entry', 'entries')}. Its blocks are read on demand.`,
   ],
-  'table.bloom': ({ table, verdict }) => [`The filter of table ${table} says ${verdict}.`],
-  'table.block.read': ({ table, offset }) => [`A block of table ${table} is read, at ${offset}.`],
-  'cache.admit': ({ table }) => [`The block cache keeps that block of table ${table}.`],
-  'cache.hit': ({ table }) => [`The block cache still has that block of table ${table}.`],
+  'table.bloom': ({ table, verdict }) => [
+    `The bloom filter of table ${table} returns “${verdict}”.`,
+  ],
+  'table.block.read': ({ table, offset }) => [
+    `The store reads the block at offset ${offset} of table ${table}.`,
+  ],
+  'cache.admit': ({ table }) => [`The block cache stores that block of table ${table}.`],
+  'cache.hit': ({ table }) => [`The block of table ${table} is already in the block cache.`],
   'cache.move': ({ table }) => [`The block cache keeps a block of table ${table} for longer.`],
-  'cache.evict': ({ table }) => [`The block cache drops a block of table ${table}.`],
-  'cache.forget': ({ table }) => [`The block cache forgets a block of table ${table}.`],
+  'cache.evict': ({ table }) => [`The block cache evicts a block of table ${table}.`],
+  'cache.forget': ({ table }) => [`The block cache discards a block of table ${table}.`],
   'lookup.ask': ({ run, number, answer }) => [`The ${run} ${number} is checked: ${answer}.`],
 
   'superblock.read': ({ slot, valid, generation, manifest }) =>
@@ -128,53 +132,53 @@ const SENTENCES: Says = {
       ? [`Superblock ${slot} is valid: generation ${generation}, manifest ${manifest}.`]
       : [
           `Superblock ${slot} is `,
-          { concept: 'corrupt', text: 'not valid' },
-          ': the other one counts.',
+          { concept: 'corrupt', text: 'invalid' },
+          ', so recovery uses the other one.',
         ],
   'superblock.write': ({ slot, generation, manifest }) => [
-    `Superblock ${slot} names manifest ${manifest} now, as generation ${generation}.`,
+    `Superblock ${slot} now points to manifest ${manifest}, as generation ${generation}.`,
   ],
   'manifest.create': ({ manifest }) => [
-    `Manifest ${manifest} begins, with the whole version in it.`,
+    `The store starts manifest ${manifest} with a full list of its tables.`,
   ],
   'manifest.edit': ({ manifest, added, logNumber }) =>
     added.length === 0
-      ? [`Manifest ${manifest} is in use. It says that there are no tables yet.`]
+      ? [`Manifest ${manifest} is in use and lists no tables yet.`]
       : [
-          `The edit is `,
+          'The manifest edit is ',
           DURABLE,
-          `. This is the moment that counts: table ${added.join(', ')} is part of the database, and logs before ${logNumber} are not.`,
+          `, which commits the flush: table ${added.join(', ')} is part of the database, and logs before ${logNumber} are obsolete.`,
         ],
   'manifest.load': ({ manifest, edits, tables, logNumber }) => [
-    `Manifest ${manifest} is read: ${plural(edits, 'edit')}, ${plural(tables.length, 'table')}, `,
-    logNumber === 0 ? 'and every log counts.' : `and logs count from ${logNumber} on.`,
+    `Recovery reads manifest ${manifest}: ${plural(edits, 'edit')}, ${plural(tables.length, 'table')}. `,
+    logNumber === 0 ? 'All logs must be replayed.' : `Replay starts at log ${logNumber}.`,
   ],
 
   'file.create': ({ file }) => [
     { code: file },
-    ' is made. Its name is ',
+    ' is created. Its name is ',
     VOLATILE,
     ' until the directory is synced.',
   ],
   'file.append': ({ file, offset, bytes }) => [
-    `${bytes.length} bytes go to `,
+    `The store appends ${bytes.length} bytes to `,
     { code: file },
-    offset === 0 ? ', ' : ` at ${offset}, `,
+    offset === 0 ? '. They are ' : ` at offset ${offset}. They are `,
     VOLATILE,
     '.',
   ],
   'file.read': ({ file, offset, size }) => [
-    `${size} bytes of `,
+    `The store reads ${size} bytes of `,
     { code: file },
-    ` are read, from ${offset} on.`,
+    ` at offset ${offset}.`,
   ],
   'file.sync': ({ file, size }, state) =>
     state.step === undefined
-      ? ['The store syncs ', { code: file }, ` up to byte ${size}, and waits.`]
+      ? ['The store syncs ', { code: file }, ` up to byte ${size} and waits for the disk.`]
       : [
-          'What was read may so far only be in the page cache. New writes will rely on it, so ',
+          'The recovered data may be only in the page cache, and new writes will depend on it, so the store syncs ',
           { code: file },
-          ' is synced.',
+          '.',
         ],
   'file.durable': ({ file, durableBytes }) => [
     { code: file },
@@ -186,21 +190,19 @@ const SENTENCES: Says = {
     { code: file },
     ' is deleted. Until the directory is synced, a power cut may bring it back.',
   ],
-  'directory.sync': () => ['The store syncs the directory, which holds the names of the files.'],
-  'directory.durable': () => ['The names of all files are ', DURABLE, '.'],
-  'disk.error': ({ call, code }) => [`The disk fails: ${call}, ${code}.`],
-  'disk.rot': ({ file, offset }) => ['A bit of ', { code: file }, ` flips, at byte ${offset}.`],
+  'directory.sync': () => ['The store syncs the directory, which holds the file names.'],
+  'directory.durable': () => ['All file names are now ', DURABLE, '.'],
+  'disk.error': ({ call, code }) => [`The ${call} call fails with ${code}.`],
+  'disk.rot': ({ file, offset }) => ['A bit flips in ', { code: file }, ` at byte ${offset}.`],
   'power.cut': (_event, state) =>
     state.cutShort > 0 && state.outcomes.length > 1
-      ? ['The power is gone again, in the middle of it. Memory is empty.']
-      : ['The power is gone. Memory is empty; what was ', VOLATILE, ' is in doubt.'],
+      ? ['The power fails again during recovery, and everything in memory is lost.']
+      : ['The power fails. Memory is lost, and ', VOLATILE, ' file data may or may not survive.'],
   'power.file': ofPowerCut,
-  'power.restored': () => ['The power is back. All that the store has is its files.'],
+  'power.restored': () => ['Power is restored. The store must recover from its files.'],
 };
 
-export const OPENING: Caption = [
-  'A machine with an empty disk, on which a store is about to begin.',
-];
+export const OPENING: Caption = ['A new store is about to open on an empty disk.'];
 
 export function caption({ event }: Recorded<CrashEvent>, state: CrashState): Caption {
   const says = SENTENCES[event.type] as (event: CrashEvent, state: CrashState) => Caption;
@@ -217,15 +219,14 @@ export function operationsText(
 }
 
 function ofDisk({ keeps, lies }: DiskChoice): Caption {
-  if (lies)
-    return ['The disk of this machine lies: it says ', DURABLE, ' and has written nothing.'];
+  if (lies) return ['This disk lies: it reports data as ', DURABLE, ' without writing it.'];
   const kept = {
     nothing: 'is lost',
     torn: 'is torn in half',
-    chance: 'is kept, lost or torn by chance',
-    everything: 'is kept after all',
+    chance: 'is kept, lost or torn at random',
+    everything: 'survives',
   }[keeps];
-  return ['When the power goes, what is ', VOLATILE, ` on the disk of this machine ${kept}.`];
+  return ['When the power fails, ', VOLATILE, ` data on this disk ${kept}.`];
 }
 
 function entryCode({ key, kind, value }: EventOf<'memtable.insert'>): CaptionPart {
@@ -237,25 +238,25 @@ function verdictOnLog({ records, endBytes, verdict }: EventOf<'wal.replay.end'>)
   const found = plural(records, 'record');
   switch (verdict) {
     case 'whole':
-      return [`The log is whole: ${found}, ${endBytes} bytes.`];
+      return [`The log is intact: ${found}, ${endBytes} bytes.`];
     case 'torn tail':
       return [
-        `A torn tail: ${found}, and the log ends at ${endBytes}. No later record says that the rest was durable, so it was never promised. It stays where it is.`,
+        `The log ends at byte ${endBytes}, after ${found}. No later record shows that the rest was durable, so recovery ignores it as a torn tail.`,
       ];
     case 'ended by decree':
       return endBytes === 0
-        ? ['This log doesn’t count: the next one says that it follows an earlier one.']
-        : [`${found}. The log ends at ${endBytes}, because the header of the next log says so.`];
+        ? ['Recovery ignores this log, because the next log links to an earlier one.']
+        : [`The log ends at byte ${endBytes}, after ${found}, as the next log’s header specifies.`];
     case 'corrupt':
       return [
-        'Bytes that had been ',
+        'Bytes that were already ',
         DURABLE,
         ' are ',
         { concept: 'corrupt', text: 'damaged' },
-        '. A power cut can’t do that.',
+        ', which a power cut can’t cause.',
       ];
     case 'dropped':
-      return ['This log comes after the end of the history and proves nothing, so it is dropped.'];
+      return ['Recovery drops this log, because it comes after the end of the recovered history.'];
   }
 }
 
@@ -263,14 +264,14 @@ function ofPowerCut({ file, outcome, sectors }: EventOf<'power.file'>): Caption 
   const name = { code: file };
   if (outcome === 'vanished')
     return [name, ' is ', { concept: 'lost' }, ', because its name was not synced.'];
-  if (outcome === 'returned') return [name, ' is there again: its deletion was not synced.'];
+  if (outcome === 'returned') return [name, ' reappears, because its deletion was not synced.'];
   const count = (fate: string) => sectors.filter((sector) => sector.fate === fate).length;
   return [
-    'Of ',
+    'In ',
     name,
-    `, ${plural(sectors.length, 'sector')} had something `,
+    `, ${plural(sectors.length, 'sector')} held `,
     VOLATILE,
-    `: ${count('kept')} kept, ${count('lost')} `,
+    ` data: ${count('kept')} kept, ${count('lost')} `,
     { concept: 'lost' },
     `, ${count('torn')} `,
     { concept: 'corrupt', text: 'torn' },

@@ -88,7 +88,7 @@ function rowOf(state: CrashState, name: string): DiskRow {
 
 function wordOf({ idle }: Part, concept: DiskBox['concept']): string {
   if (concept === 'corrupt') return 'torn';
-  return idle && concept === 'durable' ? 'there, and not read' : concept;
+  return idle && concept === 'durable' ? 'present, but not read' : concept;
 }
 
 type Part = Omit<DiskBox, 'concept'>;
@@ -110,7 +110,7 @@ function partsOf(state: CrashState, file: FileState): Part[] {
 function superblockPart(state: CrashState, name: string): Part {
   const block = state.superblocks.find(({ slot }) => name.endsWith(String(slot)));
   const manifest = block ? `${padded(block.manifest)}.man` : '…';
-  const title = block ? `generation ${block.generation} names ${manifest}` : 'being written';
+  const title = block ? `generation ${block.generation} points to ${manifest}` : 'being written';
   return { key: 'body', offset: 0, size: FileHeader.size, label: manifest, idle: false, title };
 }
 
@@ -120,7 +120,7 @@ function manifestParts({ loaded }: CrashState, { number, edits }: ManifestState)
     const tables = added?.join(', ');
     const first = number === 1 ? 'empty' : 'whole';
     const label = index === 0 ? first : `+${tables ?? '…'}`;
-    const title = index === 0 ? 'the whole version' : `adds table ${tables ?? '…'}`;
+    const title = index === 0 ? 'full list of tables' : `adds table ${tables ?? '…'}`;
     return { key: `edit ${offset}`, offset, size, label, idle, title };
   });
 }
@@ -216,7 +216,7 @@ function noteOf(state: CrashState, file: FileState): string {
 function superblockNote(state: CrashState, name: string): string {
   const block = state.superblocks.find(({ slot }) => name.endsWith(String(slot)));
   if (block === undefined || block.verdict === 'unread') return '';
-  return block.verdict === 'valid' ? `generation ${block.generation}` : 'not valid';
+  return block.verdict === 'valid' ? `generation ${block.generation}` : 'invalid';
 }
 
 function manifestNote({ loaded }: CrashState, number: number): string {
@@ -228,7 +228,7 @@ function manifestNote({ loaded }: CrashState, number: number): string {
 function tableNote({ store, step }: CrashState, number: number): string {
   const live = store.tables.some((table) => table.number === number && table.live);
   if (live) return 'in use';
-  return step === undefined ? 'no manifest names it' : '';
+  return step === undefined ? 'not in the manifest' : '';
 }
 
 function logNote(state: CrashState, number: number): string {
@@ -239,5 +239,6 @@ function logNote(state: CrashState, number: number): string {
   const replayed = log.records.filter((record) => record.replayed).length;
   if (log.verdict === 'dropped') return 'dropped';
   if (log.verdict === 'whole') return `${replayed} replayed`;
-  return `${replayed} replayed, ${log.verdict}`;
+  const ending = log.verdict === 'ended by decree' ? 'ended by next log' : log.verdict;
+  return `${replayed} replayed, ${ending}`;
 }

@@ -111,7 +111,7 @@ function mark({ event }: Recorded<CrashEvent>): Mark | undefined {
     case 'store.open.end':
       return event.records + event.tables > 0 ? { kind: 'fork', label: 'recovered' } : undefined;
     case 'client.refused':
-      return { kind: 'error', label: 'the store refuses' };
+      return { kind: 'error', label: 'the store returns an error' };
     default:
       return undefined;
   }
@@ -134,20 +134,22 @@ function label(action: CrashAction): string {
     case 'rot':
       return `Flip a bit of ${action.file}`;
     case 'disk':
-      return action.lies ? 'A disk that lies' : `A disk that keeps ${action.keeps}`;
+      return action.lies
+        ? 'A disk that lies'
+        : `Unsynced data kept: ${action.keeps === 'chance' ? 'random' : action.keeps}`;
   }
 }
 
 const RESTARTS = {
-  nothing: 'Restart, all in doubt lost',
-  torn: 'Restart, sectors torn',
-  chance: 'Restart, by chance',
-  everything: 'Restart, all kept',
+  nothing: 'Restart: all lost',
+  torn: 'Restart: torn',
+  chance: 'Restart: random',
+  everything: 'Restart: all kept',
 } as const;
 
 function writeOffers({ store }: CrashState): Offer<CrashAction>[] {
   const count = store.writes.length;
-  const full = count >= WRITES_MAX ? { unavailable: 'The figure has no room for more.' } : {};
+  const full = count >= WRITES_MAX ? { unavailable: 'The figure is full.' } : {};
   const off = store.phase === 'running' ? full : { unavailable: 'The store is not running.' };
   const operation: ClientOperation = [READERS_KEY, String((count + 1) * 10)];
   return [

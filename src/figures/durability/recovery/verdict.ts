@@ -15,28 +15,28 @@ export function verdictOf(outcome: Outcome, { disk }: CrashState): Verdict {
   if (kept)
     return { verdict: 'right', say: [...prefixOf(outcome, survived), ...promiseOf(outcome)] };
   const say: Caption = [
-    `A broken promise: writes up to ${promised} had been acknowledged as `,
+    `Guarantee broken: the writes up to ${promised} were acknowledged as `,
     DURABLE,
-    `, and ${survived === 0 ? 'not one' : `only ${survived}`} of them is there.`,
-    disk.lies ? ' The disk had lied.' : '',
+    `, but ${survived === 0 ? 'none' : `only ${survived}`} of them survived.`,
+    disk.lies ? ' The disk lied.' : '',
   ];
   return { verdict: 'wrong', say };
 }
 
 function prefixOf({ asked }: Outcome, survived: number): Caption {
-  if (asked === 0) return ['Nothing had been written yet: recovery opens an empty store.'];
+  if (asked === 0) return ['Nothing has been written yet, so recovery opens an empty store.'];
   if (survived === asked)
-    return [asked === 1 ? 'The one write is there.' : `All ${asked} writes are there.`];
+    return [asked === 1 ? 'The only write survived.' : `All ${asked} writes survived.`];
   if (survived === 0)
-    return [`None of the ${asked === 1 ? 'writes' : `${asked} writes`} is there.`];
-  return [`A prefix: the first ${survived} of ${asked} writes.`];
+    return [asked === 1 ? 'The only write was lost.' : `All ${asked} writes were lost.`];
+  return [`The first ${survived} of ${asked} writes survived.`];
 }
 
 function promiseOf({ asked, promised }: Outcome): Caption {
   if (asked === 0) return [];
-  if (promised === 0) return [' The client hadn’t been told that any of them was ', DURABLE, '.'];
+  if (promised === 0) return [' No write had been acknowledged as ', DURABLE, '.'];
   const upTo = promised === 1 ? 'write 1' : `writes 1 to ${promised}`;
-  return [' Everything acknowledged as ', DURABLE, ` is there: ${upTo}.`];
+  return [' That includes everything acknowledged as ', DURABLE, `: ${upTo}.`];
 }
 
 /** Write counts at every position of a run. */

@@ -32,7 +32,7 @@ function put(event: SubmitEvent): void {
     <label>key<input bind:value={key} maxlength={KEY_CHARACTERS_MAX} autocomplete="off" autocapitalize="off" spellcheck="false" /></label>
     <label>value<input bind:value maxlength={VALUE_CHARACTERS_MAX} autocomplete="off" spellcheck="false" /></label>
     <div class="buttons">
-      <button class="action" disabled={isFull} title={isFull ? 'The figure has no room for more keys.' : undefined}
+      <button class="action" disabled={isFull} title={isFull ? 'The figure can’t hold more keys.' : undefined}
         >Put</button
       >
       <button class="action" type="button" onclick={() => act({ do: 'get', key })}>Get</button>
@@ -43,11 +43,11 @@ function put(event: SubmitEvent): void {
       >
     </div>
   </form>
-  <div class="calls" aria-label="Calls and answers" role="group">
+  <div class="calls" aria-label="Calls and results" role="group">
     {#each shown.calls as { id, call, answer } (id)}
       <p><span>{call}</span>{#if answer !== undefined}<b>{answer}</b>{/if}</p>
     {:else}
-      <p class="quiet">{shown.gone ? 'The page begins again.' : 'Nothing has been typed.'}</p>
+      <p class="quiet">{shown.gone ? 'The page has reloaded.' : 'No calls yet.'}</p>
     {/each}
   </div>
 </div>

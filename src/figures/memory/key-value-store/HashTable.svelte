@@ -17,7 +17,7 @@ interface Props {
 let {
   player = new Player(hashTable),
   id = hashTable.id,
-  question = 'Where does a key go, and how is it found again?',
+  question = 'Where is a key stored, and how is it found again?',
 }: Props = $props();
 </script>
 
@@ -31,9 +31,9 @@ let {
         <Buckets state={table} {gone} label="Buckets" />
         <p class="counts">
           {#if gone}
-            Entries that were here: {hashCount(table)}.
+            Entries lost: {hashCount(table)}.
           {:else}
-            Entries: {hashCount(table)}, in {table.buckets.length} buckets. So far: keys hashed {table.picks}, looked at {table.probes},
+            Entries: {hashCount(table)}, in {table.buckets.length} buckets. So far: keys hashed {table.picks}, checked {table.probes},
             moved {table.moves}.
           {/if}
         </p>

@@ -6,7 +6,7 @@ import { bitsOf, bitText, hashCount } from '../../../projections/hash.ts';
 import type { HashFigureEvent, HashFigureState } from './scenario.ts';
 
 export const OPENING: Caption = [
-  'An empty table with four buckets, in the memory of this page. Press play, or type.',
+  'The table is empty and has four buckets. Press play, or enter a key.',
 ];
 
 const keyPart = (key: Uint8Array): CaptionPart => ({ field: 'key', text: text(key) });
@@ -14,7 +14,7 @@ const keyPart = (key: Uint8Array): CaptionPart => ({ field: 'key', text: text(ke
 export function caption({ event }: Recorded<HashFigureEvent>, state: HashFigureState): Caption {
   switch (event.type) {
     case 'client.call':
-      return ['You type ', { code: event.call }, '.'];
+      return ['You call ', { code: event.call }, '.'];
     case 'client.list':
       return listed(event.keys);
     case 'page.reload':
@@ -29,16 +29,16 @@ export function caption({ event }: Recorded<HashFigureEvent>, state: HashFigureS
       return got(event, state);
     case 'hash.delete':
       return event.found
-        ? [keyPart(event.key), ' is taken out of its chain, which closes behind it.']
-        : ['There is no ', keyPart(event.key), ', so there is nothing to delete.'];
+        ? [keyPart(event.key), ' is unlinked from its chain.']
+        : [keyPart(event.key), ' isn’t in the table, so there is nothing to delete.'];
     case 'hash.grow':
       return [
-        `One more entry would be too many for ${event.from} buckets. From now on there are ${event.to}, and ${entries(event.entries)} may have to move.`,
+        `The table is full, so it grows from ${event.from} buckets to ${event.to}. Up to ${entries(event.entries)} may move.`,
       ];
     case 'hash.move':
       return moved(event, state);
     case 'hash.visit':
-      return [`Bucket ${event.bucket} is checked: ${entries(event.entries)}.`];
+      return [`Bucket ${event.bucket} holds ${entries(event.entries)}.`];
     default:
       return [event.type];
   }
@@ -51,75 +51,83 @@ function picked({ key, hash, bucket, buckets }: EventOf<'hash.pick'>): Caption {
     keyPart(key),
     ` ends in `,
     { code: bitText(hash, bits) },
-    `, and ${bits} bits choose among ${buckets} buckets: bucket ${bucket}.`,
+    `. With ${buckets} buckets, these ${bits} bits select bucket ${bucket}.`,
   ];
 }
 
 function probed({ key, bucket, position, found }: EventOf<'hash.probe'>): Caption {
-  const where = position === 0 ? `First in bucket ${bucket} is ` : 'Next in the chain is ';
-  return [where, keyPart(key), found ? ', the key it looks for.' : ', another key.'];
+  const where =
+    position === 0 ? `The first key in bucket ${bucket} is ` : 'The next key in the chain is ';
+  return [where, keyPart(key), found ? ', which matches.' : ', which doesn’t match.'];
 }
 
 function put({ key, value, bucket, isNew }: EventOf<'hash.put'>): Caption {
   const shown: CaptionPart = { field: 'value', text: text(value) };
-  if (!isNew) return [keyPart(key), ' is there already. Its value is now ', shown, '.'];
+  if (!isNew) return [keyPart(key), ' already exists, so its value is replaced with ', shown, '.'];
   return [
     keyPart(key),
-    ` is put at the end of bucket ${bucket}. It is `,
+    ` is appended to bucket ${bucket}. It is `,
     { concept: 'volatile' },
-    ': in memory, and nowhere else.',
+    ', because it exists only in memory.',
   ];
 }
 
 function got({ key, value }: EventOf<'hash.get'>, { table }: HashFigureState): Caption {
   const { probes = 0 } = table.look ?? {};
-  const cost = `${entries(probes)} checked, of ${hashCount(table)}.`;
+  const cost = `The lookup checked ${probes} of ${entries(hashCount(table))}.`;
   if (value === undefined && hashCount(table) === 0)
-    return ['The table is empty, so there is no ', keyPart(key), '.'];
+    return ['The table is empty, so ', keyPart(key), ' is not found.'];
   if (value === undefined)
-    return ['The chain ends here, so there is no ', keyPart(key), ` anywhere: ${cost}`];
+    return ['The chain ends without a match, so ', keyPart(key), ` isn’t in the table. ${cost}`];
   return [
     'The value of ',
     keyPart(key),
     ' is ',
     { field: 'value', text: text(value) },
-    `: ${cost}`,
+    `. ${cost}`,
   ];
 }
 
 function moved({ key, from, to }: EventOf<'hash.move'>, { table }: HashFigureState): Caption {
   const half = table.buckets.length / 2;
   const bits = bitsOf(half);
-  const count = `The hash of `;
-  const now = ` now counts with ${bits + 1} bits, and the new bit is `;
+  const count = `The table now uses ${bits + 1} bits of each hash. The new bit for `;
+  const now = ' is ';
   return to === from
-    ? [count, keyPart(key), now, { code: '0' }, `: it stays in bucket ${from}.`]
+    ? [count, keyPart(key), now, { code: '0' }, `, so it stays in bucket ${from}.`]
     : [
         count,
         keyPart(key),
         now,
         { code: '1' },
-        `: it goes to bucket ${to}, which is ${from} + ${half}.`,
+        `, so it moves to bucket ${to} (${from} + ${half}).`,
       ];
 }
 
 function listed(keys: readonly string[]): Caption {
   if (keys.length === 0) return ['There are no keys.'];
   return [
-    'All keys, in the order of the buckets: ',
+    'The keys are listed in bucket order: ',
     { field: 'key', text: keys.join(' ') },
-    '. That order means nothing.',
+    '. This order is arbitrary.',
   ];
 }
 
 function reloaded({ table }: HashFigureState): Caption {
   const count = hashCount(table);
   return [
-    'The page is reloaded, and starts with empty memory. ',
-    count === 0 ? 'There was nothing in the table.' : `${entries(count)}, all `,
+    'The page is reloaded and starts with empty memory. ',
+    count === 0
+      ? 'The table was already empty.'
+      : `The table’s ${entries(count)} ${count === 1 ? 'was' : 'were'} `,
     ...(count === 0
       ? []
-      : ([{ concept: 'volatile' }, ', all ', { concept: 'lost' }, '.'] as const)),
+      : ([
+          { concept: 'volatile' },
+          ` and ${count === 1 ? 'is' : 'are'} now `,
+          { concept: 'lost' },
+          '.',
+        ] as const)),
   ];
 }
 

@@ -180,7 +180,7 @@ function mark({ event }: Recorded<HashFigureEvent>): Mark | undefined {
 
 function offers({ table, gone }: HashFigureState): Offer<HashAction>[] {
   const isFull = !gone && hashCount(table) >= KEYS_MAX;
-  const full = isFull ? { unavailable: 'The figure has no room for more keys.' } : {};
+  const full = isFull ? { unavailable: 'The figure can’t hold more keys.' } : {};
   return [
     { action: { do: 'put', key: 'gus', value: '70' }, ...full },
     { action: { do: 'get', key: 'dee' } },

@@ -26,13 +26,13 @@ const keys = $derived(
       </label>
       <label class="pad"><input type="checkbox" bind:checked={isPadded} /> pad with zeros</label>
     </div>
-    <ol aria-label="In the order of their bytes">
+    <ol aria-label="Keys in byte order">
       {#each keys as key, i (i)}
         <li><b>{text(key)}</b> <span>{hex(key)}</span></li>
       {/each}
     </ol>
   </div>
-  <figcaption class="figure-caption">Below each key are its bytes, in hexadecimal. The first byte that differs decides.</figcaption>
+  <figcaption class="figure-caption">Each key’s bytes appear below it in hexadecimal. The first byte that differs determines the order.</figcaption>
 </figure>
 
 <style>

@@ -10,11 +10,11 @@ const rows = $derived(
     ? [
         ['keys hashed', effort.hashed],
         ['buckets', effort.buckets.size],
-        ['entries looked at', effort.compared + effort.looked],
+        ['entries checked', effort.compared + effort.looked],
       ]
     : [
         ['keys compared', effort.compared],
-        ['entries looked at', effort.looked],
+        ['entries checked', effort.looked],
       ],
 );
 </script>
@@ -24,7 +24,7 @@ const rows = $derived(
     <div><dt>{what}</dt><dd>{count}</dd></div>
   {/each}
   <div class="answer">
-    <dt>answer</dt>
+    <dt>result</dt>
     <dd>{effort.answer === undefined ? '' : effort.answer.join(' ') || 'nothing'}</dd>
   </div>
 </dl>

@@ -10,7 +10,7 @@ import { order } from './scenario.ts';
 
 <Figure
   scenario={order}
-  question="All names from d up to h, in order: where do you look?"
+  question="How do you find all the names from d up to h, in order?"
   stageLabel="Both"
   stageHeight="35rem"
   actions="none"

@@ -26,7 +26,7 @@ function scan(event: SubmitEvent): void {
 <div class="asking">
   <form onsubmit={put}>
     <label>key<input bind:value={key} maxlength={KEY_CHARACTERS_MAX} autocomplete="off" autocapitalize="off" spellcheck="false" /></label>
-    <button class="action" disabled={isFull} title={isFull ? 'The figure has no room for more keys.' : undefined}
+    <button class="action" disabled={isFull} title={isFull ? 'The figure can’t hold more keys.' : undefined}
       >Put</button
     >
     <button class="action" type="button" onclick={() => player.act({ do: 'get', key })}>Get</button>
@@ -35,7 +35,7 @@ function scan(event: SubmitEvent): void {
     <label>from<input bind:value={from} maxlength={KEY_CHARACTERS_MAX} autocomplete="off" autocapitalize="off" spellcheck="false" /></label>
     <label>up to<input bind:value={to} maxlength={KEY_CHARACTERS_MAX} autocomplete="off" autocapitalize="off" spellcheck="false" /></label>
     <button class="action">Scan</button>
-    <button class="action" type="button" onclick={() => player.act({ do: 'back', from, to })}>Scan back</button>
+    <button class="action" type="button" onclick={() => player.act({ do: 'back', from, to })}>Reverse scan</button>
   </form>
 </div>
 

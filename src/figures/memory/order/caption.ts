@@ -6,7 +6,7 @@ import { hashCount } from '../../../projections/hash.ts';
 import type { OrderState } from './projection.ts';
 import type { OrderEvent } from './world.ts';
 
-export const OPENING: Caption = ['Two structures, both empty. Each gets the same requests.'];
+export const OPENING: Caption = ['Both structures start empty and receive the same requests.'];
 
 const HASH = 'Hash table: ';
 const SORTED = 'Sorted: ';
@@ -18,7 +18,7 @@ export function caption({ event }: Recorded<OrderEvent>, state: OrderState): Cap
     case 'client.call':
       return event.range
         ? [
-            'The client wants every key from ',
+            'The client requests every key from ',
             name(event.range.from),
             ' up to ',
             name(event.range.to),
@@ -26,21 +26,21 @@ export function caption({ event }: Recorded<OrderEvent>, state: OrderState): Cap
             { code: event.call },
             '.',
           ]
-        : ['The client asks both: ', { code: event.call }, '.'];
+        : ['The client calls ', { code: event.call }, ' on both structures.'];
     case 'hash.pick':
-      return [HASH, 'the hash of ', keyOf(event.key), ` says bucket ${event.bucket}.`];
+      return [HASH, 'the hash of ', keyOf(event.key), ` selects bucket ${event.bucket}.`];
     case 'hash.probe':
       return [
         HASH,
-        'in the chain is ',
+        'the chain contains ',
         keyOf(event.key),
-        event.found ? ', the key it looks for.' : ', another key.',
+        event.found ? ', which matches.' : ', which doesn’t match.',
       ];
     case 'hash.put':
       return [
         HASH,
         keyOf(event.key),
-        ` goes into bucket ${event.bucket}, wherever its neighbors are.`,
+        ` goes into bucket ${event.bucket}, regardless of its sort order.`,
       ];
     case 'hash.get':
       return [
@@ -51,18 +51,18 @@ export function caption({ event }: Recorded<OrderEvent>, state: OrderState): Cap
     case 'hash.visit':
       return [
         HASH,
-        `bucket ${event.bucket} has ${entries(event.entries)}. Any of them could be in the range.`,
+        `bucket ${event.bucket} has ${entries(event.entries)}. Any bucket could hold keys in the range.`,
       ];
     case 'sorted.compare':
       return compared(event);
     case 'memtable.insert':
-      return [SORTED, keyOf(event.key), ' goes between its neighbors.'];
+      return [SORTED, keyOf(event.key), ' is inserted between its neighbors.'];
     case 'client.look':
       return looked(event);
     case 'client.sort':
       return [
         HASH,
-        `all ${hashCount(state.hash)} entries were checked. The client sorts the ${event.keys.length} that it kept.`,
+        `all ${hashCount(state.hash)} entries were checked. The client now sorts the matches (${event.keys.length}).`,
       ];
     case 'client.answer':
       return answered(event);
@@ -72,11 +72,11 @@ export function caption({ event }: Recorded<OrderEvent>, state: OrderState): Cap
 }
 
 function compared({ key, order }: { key: string; order: string }): Caption {
-  if (order === 'at') return [SORTED, name(key), ' is the key.'];
+  if (order === 'at') return [SORTED, name(key), ' matches the search key.'];
   const where =
     order === 'before'
-      ? ' comes before the key, so the search goes on below.'
-      : ' comes after the key, so the search goes on above.';
+      ? ' sorts before the search key, so the search continues below it.'
+      : ' sorts after the search key, so the search continues above it.';
   return [SORTED, name(key), where];
 }
 
@@ -86,14 +86,14 @@ function looked({ side, key, taken }: { side: string; key: string; taken: boolea
   return [
     SORTED,
     name(key),
-    taken ? ' is next, and in the range.' : ' is outside the range, and ends the walk.',
+    taken ? ' is the next key in the range.' : ' is outside the range, so the scan stops.',
   ];
 }
 
 function answered({ side, keys }: { side: string; keys: readonly string[] }): Caption {
   const who = side === 'hash' ? HASH : SORTED;
-  if (keys.length === 0) return [who, 'nothing is found.'];
-  return [who, 'the answer is ', name(keys.join(' ')), '.'];
+  if (keys.length === 0) return [who, 'no keys match.'];
+  return [who, 'the result is ', name(keys.join(' ')), '.'];
 }
 
 function entries(count: number): string {

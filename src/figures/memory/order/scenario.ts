@@ -43,13 +43,13 @@ export const order: Scenario<OrderWorld, OrderAction, OrderState, OrderEvent> = 
 };
 
 function mark({ event }: Recorded<OrderEvent>): Mark | undefined {
-  if (event.type === 'memtable.insert') return { kind: 'write', label: 'a key is in both' };
+  if (event.type === 'memtable.insert') return { kind: 'write', label: 'a key is added to both' };
   if (event.type === 'client.call' && !event.call.startsWith('put'))
     return { kind: 'fork', label: event.call };
   if (event.type === 'client.answer')
     return {
       kind: 'fork',
-      label: event.side === 'hash' ? 'the hash table answers' : 'the sorted list answers',
+      label: event.side === 'hash' ? 'the hash table returns' : 'the sorted list returns',
     };
   return undefined;
 }
@@ -59,7 +59,7 @@ function offers({ sorted }: OrderState): Offer<OrderAction>[] {
   return [
     {
       action: { do: 'put', key: 'fay' },
-      ...(full && { unavailable: 'The figure has no room for more keys.' }),
+      ...(full && { unavailable: 'The figure can’t hold more keys.' }),
     },
     { action: { do: 'get', key: 'gus' } },
     { action: { do: 'scan', ...RANGE } },

@@ -40,7 +40,7 @@ const input = $derived(INPUTS.find(({ hex }) => hex === now.hex));
 {/snippet}
 
 <fieldset class="languages">
-  <legend class="sr-only">Beside TypeScript</legend>
+  <legend class="sr-only">Language to compare</legend>
   {#each PORTS as { name } (name)}
     <label>
       <input class="sr-only" type="radio" name="{uid}-language" value={name} bind:group={language} onkeydown={(event) => event.stopPropagation()} />
@@ -58,9 +58,9 @@ const input = $derived(INPUTS.find(({ hex }) => hex === now.hex));
   <code>{twins.map((line) => line.trim()).join('\n') || ' '}</code>
 </div>
 <dl class="printed">
-  <dt>TypeScript, here</dt>
+  <dt>TypeScript (live)</dt>
   <dd>{now.result ?? '…'}</dd>
-  <dt>{port?.name} {port?.version} printed</dt>
+  <dt>{port?.name} {port?.version} (recorded)</dt>
   <dd>{input ? port?.printed[input.hex] : '…'}</dd>
 </dl>
 

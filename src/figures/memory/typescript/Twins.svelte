@@ -7,7 +7,7 @@ import TwinStage from './TwinStage.svelte';
 
 <Figure
   scenario={readingVarint}
-  question="Which line does the same in your language?"
+  question="How does the same function look in your language?"
   stageLabel="Code"
   stageHeight="32rem"
   source={false}

@@ -10,6 +10,6 @@ export const INPUTS: readonly Input[] = [
   { hex: '05', label: '5' },
   { hex: 'ac02', label: '300' },
   { hex: '8080808008', label: '2147483648' },
-  { hex: 'ac', label: '300, cut short' },
+  { hex: 'ac', label: '300, truncated' },
   { hex: 'ac8200', label: '300 in 3 bytes' },
 ];

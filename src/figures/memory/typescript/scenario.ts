@@ -91,7 +91,7 @@ export const readingVarint: Scenario<
     const result = event.type === 'varint.value' ? String(event.value) : event.message;
     return { ...state, line, result };
   },
-  opening: ['The function of the engine, and the same in another language.'],
+  opening: ['The engine’s function appears next to its equivalent in another language.'],
   caption,
   mark: ({ event }) => {
     if (event.type === 'varint.value') return { kind: 'sync', label: `it returns ${event.value}` };
@@ -109,16 +109,16 @@ export const readingVarint: Scenario<
 function caption({ event }: Recorded<ReadEvent>): Caption {
   switch (event.type) {
     case 'varint.given':
-      return ['The engine is given ', { code: event.hex.replace(/..(?=.)/g, '$& ') }, '.'];
+      return ['The input is ', { code: event.hex.replace(/..(?=.)/g, '$& ') }, '.'];
     case 'varint.byte': {
       const digits = hex(Uint8Array.of(event.value));
       const share = (event.value % 128) * 128 ** event.at;
       const more =
-        event.value < 128 ? 'It is the last one' : 'Its highest bit says that another follows';
+        event.value < 128 ? 'It is the last byte' : 'Its high bit means that another byte follows';
       return [
         `Byte ${event.at} is `,
         { code: digits },
-        `. ${more}, and the other seven are worth ${share}.`,
+        `. ${more}, and its low seven bits contribute ${share}.`,
       ];
     }
     case 'varint.value':

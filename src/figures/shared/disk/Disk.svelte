@@ -17,7 +17,7 @@ interface Props {
 let {
   player = new Player(disk),
   id = disk.id,
-  question = 'What survives if the power goes now?',
+  question = 'What survives if the power fails now?',
 }: Props = $props();
 </script>
 

@@ -106,7 +106,7 @@ export const disk: Scenario<Machine, DiskAction, FilesState> = {
   initial: NO_FILES,
   project: projectFiles,
 
-  opening: ['A disk, and a program that is about to write orders to it.'],
+  opening: ['A program is about to write orders to an empty disk.'],
   caption,
   mark,
   label,
@@ -127,15 +127,15 @@ function caption({ event }: Recorded<EngineEvent>, state: FilesState): Caption {
       ];
     case 'file.append':
       return [
-        `Order ${letterOf(state.appends - 1)} is in the page cache. The program can read it; it is `,
+        `Order ${letterOf(state.appends - 1)} is in the page cache, where it is readable but `,
         { concept: 'volatile' },
         '.',
       ];
     case 'file.sync':
-      return [`The program syncs the first ${event.size} bytes, and waits for the disk.`];
+      return [`The program syncs the first ${event.size} bytes and waits for the disk.`];
     case 'file.durable':
       return [
-        `The disk answers: ${event.durableBytes} bytes of `,
+        `The disk confirms that ${event.durableBytes} bytes of `,
         name,
         ' are ',
         { concept: 'durable' },
@@ -144,12 +144,18 @@ function caption({ event }: Recorded<EngineEvent>, state: FilesState): Caption {
     case 'directory.sync':
       return ['The program syncs the directory, which holds the names of its files.'];
     case 'directory.durable':
-      return ['The name ', name, ' is ', { concept: 'durable' }, ': the file will be found again.'];
+      return [
+        'The name ',
+        name,
+        ' is ',
+        { concept: 'durable' },
+        ', so the file will exist after a crash.',
+      ];
     case 'power.cut':
       return [
-        'The power is gone. What was ',
+        'The power fails. Any ',
         { concept: 'volatile' },
-        ' is in doubt until the machine is on again.',
+        ' data may or may not have reached the disk.',
       ];
     case 'power.file':
       return afterPowerCut(event);
@@ -170,12 +176,12 @@ function afterPowerCut({ file, outcome, sectors }: PowerFile): Caption {
       name,
       ' is ',
       { concept: 'lost' },
-      ', and without it the bytes can’t be found, synced or not.',
+      ', so the file’s contents are unreachable even if they were synced.',
     ];
   }
   const count = (fate: string) => sectors.filter((sector) => sector.fate === fate).length;
   return [
-    `Of the ${sectors.length} sectors in doubt, ${count('kept')} got to the disk in time, `,
+    `Of the ${sectors.length} unsynced sectors, ${count('kept')} reached the disk in time, `,
     `${count('lost')} ${count('lost') === 1 ? 'is' : 'are'} `,
     { concept: 'lost' },
     ` and ${count('torn')} `,
@@ -187,8 +193,8 @@ function afterPowerCut({ file, outcome, sectors }: PowerFile): Caption {
 function afterRestart({ files }: FilesState): Caption {
   const name = { code: FILE_NAME };
   const file = files.find(({ named }) => named !== 'lost');
-  if (!file) return ['The power is back, and there is no ', name, ' on the disk.'];
-  return ['The power is back. ', name, ` has ${file.size} bytes now.`];
+  if (!file) return ['Power is restored, and there is no ', name, ' file on the disk.'];
+  return ['Power is restored. ', name, ` has ${file.size} bytes.`];
 }
 
 function mark({ event }: Recorded<EngineEvent>): Mark | undefined {
@@ -212,7 +218,7 @@ function offers({ power, files }: FilesState): Offer<DiskAction>[] {
   const sizeBytes = files.find(({ name }) => name === FILE_NAME)?.size ?? 0;
   const off = on ? {} : { unavailable: 'The machine has no power.' };
   const running = on ? { unavailable: 'The machine is running.' } : {};
-  const full = { unavailable: 'The figure has no room for more.' };
+  const full = { unavailable: 'The figure is full.' };
   const hasRoom = sizeBytes + RECORD_BYTES <= FILE_BYTES_MAX;
   return [
     { action: { do: 'append' }, ...(on && !hasRoom ? full : off) },

@@ -33,9 +33,9 @@ export const losesUnsynced = answers<readonly PromiseAction[]>({
     ],
   },
   wrong: {
-    'not opened again': [[none, cut], 'not been opened after a power cut'],
-    'all got through': [[none, cut, kept], 'Every acknowledged order is there: 1.'],
-    'it was synced': [[full, cut, lost], 'Every acknowledged order is there: 1.'],
+    'not opened again': [[none, cut], 'Nothing is lost yet. Cut the power and restart the store.'],
+    'all got through': [[none, cut, kept], 'Every acknowledged order survived: 1.'],
+    'it was synced': [[full, cut, lost], 'Every acknowledged order survived: 1.'],
     'no client was told': [[none, { do: 'cut', after: 2 }, lost], 'No order had been acknowledged'],
     'the disk lied': [[lie, none, cut, lost], 'The disk lied in this run.'],
   },
@@ -50,8 +50,8 @@ export const losesPromised = answers<readonly PromiseAction[]>({
     'two lies': [lie, full, full, cut, lost],
   },
   wrong: {
-    'it was only written': [[none, cut, lost], 'never told that it is durable'],
-    'the lie comes too late': [[full, lie, cut, lost], 'Every acknowledged order is there: 1.'],
+    'it was only written': [[none, cut, lost], 'never acknowledged as durable'],
+    'the lie comes too late': [[full, lie, cut, lost], 'Every acknowledged order survived: 1.'],
     'the sync fails, and the client is told': [
       [{ do: 'fail-sync' }, full, cut, lost],
       'No order had been acknowledged',
@@ -77,10 +77,10 @@ export const losesNothing = answers<readonly PromiseAction[]>({
     'an honest disk again': [lie, honest, full, full, full],
   },
   wrong: {
-    'nothing is written': [[], 'Only 0 acknowledged orders: write 3 at least'],
+    'nothing is written': [[], 'Only 0 acknowledged orders: write at least 3'],
     'two orders': [[full, full], 'Only 2 acknowledged orders'],
-    'one of them is not synced': [[full, none, full], 'of which the client was told “written”'],
-    'sync normal': [[normal, normal, normal], 'of which the client was told “written”'],
-    'a lie in between': [[full, lie, full, full], 'of which the client was told “durable”'],
+    'one of them is not synced': [[full, none, full], 'acknowledged as “written”'],
+    'sync normal': [[normal, normal, normal], 'acknowledged as “written”'],
+    'a lie in between': [[full, lie, full, full], 'acknowledged as “durable”'],
   },
 });

@@ -44,7 +44,7 @@ export const deletes = answers({
     'what is there': [given.DELETE_START, /bucket 0 holds nothing\. It should hold bob, cy/],
     'it is async': [
       given.DELETE_SOLUTION.replace('function', 'async function'),
-      'remove of "ann" gives a promise (leave out the async), not true.',
+      'remove of "ann" returns a promise (leave out the async), not true.',
     ],
     'the rest of the chain is dropped': [
       given.DELETE_SOLUTION.replace('buckets[bucket] = entry.next', 'buckets[bucket] = null'),
@@ -52,7 +52,7 @@ export const deletes = answers({
     ],
     'a chain that leads back to itself': [
       given.DELETE_SOLUTION.replace('previous.next = entry.next', 'previous.next = previous'),
-      'a chain that never ends',
+      'a chain with a cycle',
     ],
     'the key of the next moves up, without its value': [
       `function remove(buckets, bucket, key) {
@@ -66,7 +66,7 @@ export const deletes = answers({
         }
         return false;
       }`,
-      'bob has the value "ann!", which was another key’s',
+      'bob has the value "ann!", which belongs to another key',
     ],
     'another name': ['function del() {}', 'Your code declares no function remove.'],
   },
@@ -116,18 +116,21 @@ export const expires = answers({
       )}`,
   },
   wrong: {
-    'what is there': [given.EXPIRE_START, '1000 ms later, get of "ann" gives "10", not undefined.'],
+    'what is there': [
+      given.EXPIRE_START,
+      '1000 ms later, get of "ann" returns "10", not undefined.',
+    ],
     'one millisecond too long': [
       given.EXPIRE_SOLUTION.replace('now() < endMs', 'now() <= endMs'),
-      '1000 ms later, get of "ann" gives "10"',
+      '1000 ms later, get of "ann" returns "10"',
     ],
     'the entry stays': [
       given.EXPIRE_SOLUTION.replace('table.delete(key);', ''),
-      'The table still holds 1 entry that nobody can read.',
+      'The table still holds 1 expired entry.',
     ],
     'a time of 0 taken for none': [
       given.EXPIRE_SOLUTION.replace('ttlMs === undefined ? null', '!ttlMs ? null'),
-      '0 ms later, get of "ann" gives "10", not undefined.',
+      '0 ms later, get of "ann" returns "10", not undefined.',
     ],
     'a separator that a value may hold': [
       expire(
@@ -138,15 +141,15 @@ export const expires = answers({
          if (end === '' || now() < Number(end)) return value;
          table.delete(key);`,
       ),
-      'get of "key-5" gives',
+      'get of "key-5" returns',
     ],
     'the real clock': [
       given.EXPIRE_SOLUTION.replaceAll('now()', 'Date.now()'),
-      '1000 ms later, get of "ann" gives "10"',
+      '1000 ms later, get of "ann" returns "10"',
     ],
     'get is async': [
       given.EXPIRE_SOLUTION.replace('get(key)', 'async get(key)'),
-      'gives a promise (leave out the async), not "10".',
+      'returns a promise (leave out the async), not "10".',
     ],
   },
 });
@@ -174,24 +177,24 @@ export const folds = answers({
     }`,
   },
   wrong: {
-    'what is there': [given.FOLD_START, 'get of "ANN" gives undefined, not "10".'],
+    'what is there': [given.FOLD_START, 'get of "ANN" returns undefined, not "10".'],
     'the spelling is lost': [
       given.FOLD_SOLUTION.replace('[key, value]', '[fold(key), value]'),
-      'keys() gives ["ann","bob"], not ["ANN","Bob"].',
+      'keys() returns ["ann","bob"], not ["ANN","Bob"].',
     ],
     'A to Z alone': [
       given.FOLD_SOLUTION.replace(
         'key.toLowerCase()',
         'key.replace(/[A-Z]/g, (letter) => letter.toLowerCase())',
       ),
-      'get of "émile" gives undefined',
+      'get of "émile" returns undefined',
     ],
     'the value is folded, too': [
       given.FOLD_SOLUTION.replace(
         'JSON.stringify([key, value])',
         'JSON.stringify([key, fold(value)])',
       ),
-      'gives "crab", not "Crab".',
+      'returns "crab", not "Crab".',
     ],
     'the first spelling wins': [
       given.FOLD_SOLUTION.replace(
@@ -205,11 +208,11 @@ export const folds = answers({
         'table.put(',
         'table.put("spelled " + fold(key), key); table.put(',
       ),
-      'One is enough for the value and the spelling.',
+      'Store the value and the spelling in one entry.',
     ],
     'delete says nothing': [
       given.FOLD_SOLUTION.replace('return table.delete', 'table.delete'),
-      'delete of "aNn" gives undefined, not true.',
+      'delete of "aNn" returns undefined, not true.',
     ],
   },
 });
@@ -236,7 +239,7 @@ export const scansPrefix = answers({
     }`,
   },
   wrong: {
-    'what is there': [given.PREFIX_START, 'gives 11 entries, not 3.'],
+    'what is there': [given.PREFIX_START, 'returns 11 entries, not 3.'],
     'whole pairs sorted as text, comma included': [
       scan('.sort()'),
       'has ["order (old)","whelk"] at 0, where ["order","all of them"] should be.',
@@ -249,7 +252,7 @@ export const scansPrefix = answers({
     'sorted as a dictionary does': [scan('.sort(([a], [b]) => a.localeCompare(b))'), 'should be.'],
     'the prefix anywhere': [
       given.PREFIX_SOLUTION.replace('startsWith', 'includes'),
-      'gives 4 entries, not 3.',
+      'returns 4 entries, not 3.',
     ],
     'keys alone': [
       given.PREFIX_SOLUTION.replace(';\n}', '.map(([key]) => key);\n}'),

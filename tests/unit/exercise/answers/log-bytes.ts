@@ -33,11 +33,11 @@ export const nothing = answers<readonly LogAction[]>({
     'after something else, put back': [set(LAST, 0xee), mend, set(5, 0xee)],
   },
   wrong: {
-    'nothing is changed': [[], 'The log is as it was written. Change a byte.'],
-    'a record is hit': [[set(DELETE, 0xee)], 'a record is hit'],
-    'the end is hit': [[set(LAST + 2, 0xee)], 'The default mode opens, with 4 of 5 writes.'],
-    'several bytes': [[set(0, 0), set(1, 0)], '2 bytes are changed, and one has to do.'],
-    'a copy at the end': [[copy], 'bytes are changed, and one has to do.'],
+    'nothing is changed': [[], 'The log is undamaged. Change a byte.'],
+    'a record is hit': [[set(DELETE, 0xee)], 'a record is damaged'],
+    'the end is hit': [[set(LAST + 2, 0xee)], 'The default mode opens with 4 of 5 writes.'],
+    'several bytes': [[set(0, 0), set(1, 0)], '2 bytes differ, but you may change only one.'],
+    'a copy at the end': [[copy], 'bytes differ, but you may change only one.'],
   },
 });
 
@@ -52,8 +52,8 @@ export const dead = answers<readonly LogAction[]>({
   wrong: {
     'the header': [[set(0, 0)], 'skip-corrupt loses 0 writes, not one.'],
     'another record': [[set(DELETE - 1, 0xee)], 'but eel is still deleted'],
-    'the last record': [[set(LAST + 2, 0xee)], 'The default mode opens, with 4 of 5 writes.'],
-    'cut off': [[truncate(DELETE)], 'bytes are changed, and one has to do.'],
+    'the last record': [[set(LAST + 2, 0xee)], 'The default mode opens with 4 of 5 writes.'],
+    'cut off': [[truncate(DELETE)], 'bytes differ, but you may change only one.'],
   },
 });
 
@@ -68,13 +68,13 @@ export const lastTwo = answers<readonly LogAction[]>({
   wrong: {
     'one of them, for which the other vouches': [
       [set(DELETE, 0xee)],
-      'still says that what was there had been durable',
+      'still shows that the damaged bytes were durable',
     ],
     'the last one alone': [[set(LAST, 0xee)], 'The default mode opens with 4 of 5 writes.'],
-    'cut off': [[truncate(DELETE)], 'Do it without cutting or adding.'],
+    'cut off': [[truncate(DELETE)], 'Don’t truncate it or append to it.'],
     'a payload, whose frame still vouches': [
       [set(DELETE, 0xee), set(LAST + 33, 0xee)],
-      'still says that what was there had been durable',
+      'still shows that the damaged bytes were durable',
     ],
   },
 });

@@ -28,7 +28,7 @@ export const scansReverse = answers({
     ),
   },
   wrong: {
-    'what is there': [START, 'is right, but took 5001 steps of the cursor for 10 entries.'],
+    'what is there': [START, 'is correct, but took 5001 cursor steps for 10 entries.'],
     'seeks the end and steps back where nothing is': [
       change('cursor.seekBefore(end);', 'cursor.seek(end); cursor.prev();'),
       'cannot use prev on an invalid cursor',
@@ -48,8 +48,8 @@ export const scansReverse = answers({
     forward: [change('cursor.prev()', 'cursor.next()'), 'not [['],
     'the last one first, forgotten': [
       change('found.push(', 'found.unshift('),
-      'gives [["dee","4"]',
+      'returns [["dee","4"]',
     ],
-    'it is async': [SOLUTION.replace('function', 'async function'), 'gives a promise'],
+    'it is async': [SOLUTION.replace('function', 'async function'), 'returns a promise'],
   },
 });

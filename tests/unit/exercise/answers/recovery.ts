@@ -28,7 +28,7 @@ export const replaysTwice = answers({
   wrong: {
     'what is there': [
       START,
-      'Cut after 1 record, and recovered again, Ada has 350 and should have 345.',
+      'With a crash after 1 record and another recovery, Ada has 350 but should have 345.',
     ],
     'the offset is kept in a variable': [
       `let last = -1;
@@ -37,7 +37,7 @@ export const replaysTwice = answers({
          last = record.offset;
          ${ADD}
        }`,
-      'Ada has 350 and should have 345.',
+      'Ada has 350 but should have 345.',
     ],
     'in a variable that is forgotten when there are no balances': [
       `let last = -1;
@@ -47,7 +47,7 @@ export const replaysTwice = answers({
          last = record.offset;
          ${ADD}
        }`,
-      'Ada has 350 and should have 345.',
+      'Ada has 350 but should have 345.',
     ],
     'two payments alike taken for one': [
       `function apply(state, record) {
@@ -57,14 +57,14 @@ export const replaysTwice = answers({
          state.seen[key] = true;
          ${ADD}
        }`,
-      'After one recovery, Ada has 5 and should have 10.',
+      'After one recovery, Ada has 5 but should have 10.',
     ],
     'records counted, not named': [
       `function apply(state, record) {
          state.count = (state.count ?? 0) + 1;
          if (state.count <= 6) ${ADD}
        }`,
-      'recovered again',
+      'and another recovery',
     ],
     'it is async': [
       SOLUTION.replace('function', 'async function'),

@@ -28,17 +28,17 @@ export const p99 = answers<readonly GroupAction[]>({
     'larger groups, which never fill': under({ groupMax: 64, waitTicks: 40 }),
   },
   wrong: {
-    'what is there': [meetP99.script, 'is too long'],
-    'groups alone': [under({ groupMax: 64 }), 'syncs are too many'],
-    'too patient': [under({ groupMax: 64, waitTicks: 80 }), 'is too long'],
-    'groups of two': [under({ groupMax: 2, waitTicks: 40 }), 'But '],
+    'what is there': [meetP99.script, 'the p99 must be at most'],
+    'groups alone': [under({ groupMax: 64 }), 'you may use at most'],
+    'too patient': [under({ groupMax: 64, waitTicks: 80 }), 'the p99 must be at most'],
+    'groups of two': [under({ groupMax: 2, waitTicks: 40 }), 'However, '],
     'a quicker disk': [
       under({ groupMax: 8, waitTicks: 40, syncTicks: 2 }),
-      'This is another disk, or these are other clients.',
+      'The disk or the workload differs from the exercise.',
     ],
     'fewer clients': [
       loadUnder({ groupMax: 8, waitTicks: 40 }, { clients: 2, everyTicks: 10 }),
-      'This is another disk, or these are other clients.',
+      'The disk or the workload differs from the exercise.',
     ],
   },
 });

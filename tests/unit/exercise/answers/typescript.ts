@@ -23,11 +23,11 @@ export const mendsPort = answers({
     }`,
   },
   wrong: {
-    'what is there': [START, 'The engine wrote 2147483648, and readVarint gives -2147483648.'],
+    'what is there': [START, 'The engine wrote 2147483648, but readVarint returns -2147483648.'],
     'the sign taken off': [
       START.replace('return value;', 'return Math.abs(value);'),
-      'The engine wrote 4294967295, and readVarint gives 1.',
+      'The engine wrote 4294967295, but readVarint returns 1.',
     ],
-    'a BigInt': [SOLUTION.replace('value >>> 0', 'BigInt(value >>> 0)'), 'readVarint gives 5n'],
+    'a BigInt': [SOLUTION.replace('value >>> 0', 'BigInt(value >>> 0)'), 'readVarint returns 5n'],
   },
 });

@@ -8,16 +8,16 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 
 const worker = () => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
 const hints = [
-  'The second recovery begins at the first record again, and the state already holds some of them. Your function has to know which.',
+  'The second recovery starts again at the first record, but the state already includes some records. Your function needs to know which ones.',
   [
-    'Two payments may look the same, so their contents do not tell. Their ',
+    'Two payments can be identical, so their contents can’t identify them. Their ',
     { code: 'offset' },
-    ' in the log does: it only grows.',
+    ' in the log can, because it always increases.',
   ],
   [
-    'Keep the ',
+    'Store the ',
     { code: 'offset' },
-    ' of the last record applied in the state, so that both are stored together. Skip every record at or below it.',
+    ' of the last applied record in the state, so that it is saved with the balances. Skip every record at or below it.',
   ],
 ];
 </script>

@@ -2,8 +2,8 @@
 
 export const START = `// Called for each record of the log, in order.
 // record: { offset, account, amount }
-// state:  { balances: {} } at first; put into it what you like. Change it, or return a
-//         new one. It is stored, whole, after each call. Your variables are not.
+// state:  initially { balances: {} }; you may add fields. Modify it or return a new
+//         one. It is saved atomically after each call. Other variables are not saved.
 function apply(state, record) {
   const before = state.balances[record.account] ?? 0;
   state.balances[record.account] = before + record.amount;

@@ -121,7 +121,7 @@ function wrong(machine: Machine, payments: readonly Payment[], what: string): st
   for (const [account, amount] of once(payments)) {
     const found = balances[account];
     if (found !== amount)
-      return `${what}, ${account} has ${found === undefined ? 'nothing' : shown(found)} and should have ${amount}.`;
+      return `${what}, ${account} has ${found === undefined ? 'nothing' : shown(found)} but should have ${amount}.`;
   }
   return undefined;
 }
@@ -145,7 +145,8 @@ function cuts(title: string, payments: readonly Payment[], runs: readonly number
       machine.log(payments);
       for (const count of counts) machine.recoverUntilCut(count);
       machine.recover();
-      const what = counts.length === 0 ? 'After one recovery' : `Cut after ${recordsText(counts)}`;
+      const what =
+        counts.length === 0 ? 'After one recovery' : `With a crash after ${recordsText(counts)}`;
       const say = wrong(machine, payments, what);
       if (say !== undefined) return say;
     }
@@ -155,7 +156,7 @@ function cuts(title: string, payments: readonly Payment[], runs: readonly number
 }
 
 function recordsText(counts: readonly number[]): string {
-  return `${counts.join(', then ')} record${counts.at(-1) === 1 ? '' : 's'}, and recovered again`;
+  return `${counts.join(', then ')} record${counts.at(-1) === 1 ? '' : 's'} and another recovery`;
 }
 
 const LATER: readonly Payment[] = [
@@ -164,7 +165,7 @@ const LATER: readonly Payment[] = [
 ];
 
 const goesOn: Case = {
-  title: 'what is logged after a recovery counts too',
+  title: 'payments logged after a recovery are applied',
   run(_apply, program) {
     const machine = new Machine(program);
     machine.log(PAYMENTS);
@@ -172,14 +173,14 @@ const goesOn: Case = {
     machine.log(LATER);
     machine.recoverUntilCut(3);
     machine.recover();
-    return wrong(machine, [...PAYMENTS, ...LATER], 'After two more payments and a cut');
+    return wrong(machine, [...PAYMENTS, ...LATER], 'After two more payments and a crash');
   },
 };
 
 export const harness: Harness = {
   functionName: 'apply',
   cases: [
-    cuts('one recovery that nothing interrupts', PAYMENTS, [[]]),
+    cuts('an uninterrupted recovery', PAYMENTS, [[]]),
     cuts('a power cut after the first record', PAYMENTS, [[1]]),
     cuts('a power cut after any number of records', PAYMENTS, [[0], [2], [3], [4], [5], [6]]),
     cuts('two power cuts, the second one earlier', PAYMENTS, [
@@ -187,7 +188,7 @@ export const harness: Harness = {
       [6, 1],
     ]),
     cuts(
-      'two payments that look the same are two',
+      'identical payments are both counted',
       [
         ['Ada', 5],
         ['Ada', 5],

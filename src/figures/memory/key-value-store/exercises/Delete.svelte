@@ -8,16 +8,16 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 
 const worker = () => new Worker(new URL('./delete-worker.ts', import.meta.url), { type: 'module' });
 const hints = [
-  'Walk the chain from its first entry until you find the key or the end. What is there now gives up after the first.',
-  'To take an entry out, let whatever leads to it lead past it. What leads to the first entry is the bucket; to any other, the entry before.',
-  'Keep two variables as you walk: the entry, and the one before it. When the key is found, set the next of the one before, or the bucket, to the next of the entry.',
+  'Walk the chain until you find the key or reach the end. The starter code checks only the first entry.',
+  'To unlink an entry, make the reference to it point to its successor. The bucket refers to the first entry, and each entry refers to the next.',
+  'Track the current entry and the previous one. When you find the key, assign entry.next to previous.next, or to the bucket if there is no previous entry.',
 ];
 </script>
 
 <CodeExercise
   id="key-value-store/delete"
   {label}
-  title="Take a key out of its chain"
+  title="Delete a key from its chain"
   start={DELETE_START}
   solution={DELETE_SOLUTION}
   {worker}

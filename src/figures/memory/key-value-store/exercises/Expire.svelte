@@ -9,16 +9,16 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 
 const worker = () => new Worker(new URL('./expire-worker.ts', import.meta.url), { type: 'module' });
 const hints = [
-  'The table keeps one text for each key. You have to keep two things in it: the value, and when it ends.',
-  'Any text may be a value, so a separator is not enough by itself. JSON.stringify of an array of two keeps them apart.',
-  'Store the time at which it ends, not how long it lasts. In get, compare that time with now(); if it has come, delete the entry and return undefined.',
+  'The table stores one string per key, so that string has to encode both the value and its expiration time.',
+  'A value can contain any character, so a separator alone is ambiguous. JSON.stringify of a two-element array keeps the parts separate.',
+  'Store the expiration time rather than the duration. In get, compare it with now(). If the value has expired, delete the entry and return undefined.',
 ];
 </script>
 
 <CodeExercise
   id="key-value-store/expire"
   {label}
-  title="Values that end"
+  title="Expiring values"
   start={EXPIRE_START}
   solution={EXPIRE_SOLUTION}
   {worker}

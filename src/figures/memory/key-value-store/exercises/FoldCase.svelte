@@ -10,16 +10,16 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 const worker = () =>
   new Worker(new URL('./fold-case-worker.ts', import.meta.url), { type: 'module' });
 const hints = [
-  'The table compares bytes. If two spellings are to be one key, it must be given the same bytes for both.',
-  'Give the table the key in lower case, always. But keys() wants the spelling back, and lower case has lost it.',
-  'Keep the spelling beside the value: JSON.stringify([key, value]) goes into the table under the key in lower case.',
+  'The table compares bytes, so you must pass it the same bytes for every spelling of a key.',
+  'Always pass the table the lowercase key. However, keys() must return the original spelling, so you need to store that too.',
+  'Store JSON.stringify([key, value]) under the lowercase key.',
 ];
 </script>
 
 <CodeExercise
   id="key-value-store/fold-case"
   {label}
-  title="Keys without case"
+  title="Case-insensitive keys"
   start={FOLD_START}
   solution={FOLD_SOLUTION}
   {worker}

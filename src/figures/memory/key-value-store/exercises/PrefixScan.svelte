@@ -10,16 +10,16 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 const worker = () =>
   new Worker(new URL('./prefix-scan-worker.ts', import.meta.url), { type: 'module' });
 const hints = [
-  'The hash of a prefix says nothing of the hashes of the keys that begin with it. There is no bucket to go to.',
-  'Look at every entry, keep those whose key startsWith the prefix, and sort what you have kept.',
-  'sort() compares the texts of whole pairs, comma included. Give it a function that compares the keys with <.',
+  'The hash of a prefix is unrelated to the hashes of the keys that start with it, so you can’t narrow the search to one bucket.',
+  'Filter all the entries with startsWith, and then sort the matches.',
+  'By default, sort() converts each pair to a string, comma included. Pass a comparator that compares the keys with <.',
 ];
 </script>
 
 <CodeExercise
   id="key-value-store/prefix-scan"
   {label}
-  title="Everything that begins with “user/”"
+  title="Prefix scan"
   start={PREFIX_START}
   solution={PREFIX_SOLUTION}
   {worker}

@@ -1,9 +1,9 @@
 // Starter code and solutions for the hash table exercises. The tests run all of them.
 
-export const DELETE_START = `// buckets: one chain each: its first entry, or null
-// entry:   { key, value, next }; next is the entry behind it, or null
-// bucket:  the one that the key's hash has chosen
-// Takes the key out and returns true, or returns false if it isn't there.
+export const DELETE_START = `// buckets: the first entry of each bucket's chain, or null
+// entry:   { key, value, next }; next is the following entry, or null
+// bucket:  the index of the bucket that the key hashes to
+// Removes the key and returns true, or returns false if the key doesn't exist.
 function remove(buckets, bucket, key) {
   const first = buckets[bucket];
   if (first === null || first.key !== key) return false;
@@ -27,10 +27,10 @@ export const DELETE_SOLUTION = `function remove(buckets, bucket, key) {
 `;
 
 export const EXPIRE_START = `// table: the engine's hash table. put(key, text), get(key), delete(key)
-// now(): the time, in milliseconds
+// now(): the current time in milliseconds
 function createCache(table, now) {
   return {
-    // With ttlMs, the value is gone that many milliseconds from now.
+    // If ttlMs is given, the value expires after that many milliseconds.
     put(key, value, ttlMs) {
       table.put(key, value);
     },
@@ -72,7 +72,7 @@ function createStore(table) {
     delete(key) {
       return table.delete(key);
     },
-    // All keys, each as it was spelled when it was last put.
+    // Returns all keys, each spelled as in its most recent put.
     keys() {
       return table.entries().map(([key]) => key);
     },

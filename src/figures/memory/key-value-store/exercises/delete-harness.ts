@@ -35,7 +35,7 @@ function chainsOf(table: HashTable): Chains {
 function keysOf(first: unknown, lengthMax: number): string {
   const keys: string[] = [];
   for (let entry = first as Entry | null | undefined; entry; entry = entry.next) {
-    if (keys.length > lengthMax) return 'a chain that never ends';
+    if (keys.length > lengthMax) return 'a chain with a cycle';
     keys.push(entry.key);
   }
   return keys.length === 0 ? 'nothing' : keys.join(', ');
@@ -55,7 +55,7 @@ function deletes(
       const bucket = table.bucketOf(utf8(key));
       const given = remove(chains, bucket, key);
       const right = table.delete(utf8(key));
-      if (given !== right) return `remove of ${shown(key)} gives ${shown(given)}, not ${right}.`;
+      if (given !== right) return `remove of ${shown(key)} returns ${shown(given)}, not ${right}.`;
       const say = difference(chains, chainsOf(table), key, keys.length);
       if (say !== undefined) return say;
     }
@@ -78,7 +78,7 @@ function difference(
       return `${after}, bucket ${bucket} holds ${found}. It should hold ${wanted}.`;
     for (let entry = chains[bucket]; entry; entry = entry.next)
       if (entry.value !== valueFor(entry.key))
-        return `${after}, ${entry.key} has the value ${shown(entry.value)}, which was another key’s.`;
+        return `${after}, ${entry.key} has the value ${shown(entry.value)}, which belongs to another key.`;
   }
   return undefined;
 }
@@ -91,11 +91,11 @@ export const harness: Harness = {
   cases: [
     deletes('a key that is alone in its bucket', ['ann'], 4, ['ann']),
     deletes('the first of three in a chain', CHAIN, 1, ['ann']),
-    deletes('the one in the middle', CHAIN, 1, ['bob']),
-    deletes('the last one', CHAIN, 1, ['cy']),
-    deletes('a key that is not there, in a chain and in an empty bucket', CHAIN, 1, ['dee']),
+    deletes('the middle of the chain', CHAIN, 1, ['bob']),
+    deletes('the end of the chain', CHAIN, 1, ['cy']),
+    deletes('a missing key, in a chain and in an empty bucket', CHAIN, 1, ['dee']),
     deletes('the same key twice', CHAIN, 1, ['bob', 'bob']),
-    deletes('two hundred keys in any order', MANY, 64, shuffled(MANY)),
+    deletes('two hundred keys in random order', MANY, 64, shuffled(MANY)),
   ],
 };
 

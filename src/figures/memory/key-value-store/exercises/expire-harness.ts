@@ -25,7 +25,7 @@ class Setup {
     this.nowMs += ms;
     const found = this.cache.get(key);
     if (found === wanted) return undefined;
-    return `${ms} ms later, get of ${shown(key)} gives ${shown(found)}, not ${shown(wanted)}.`;
+    return `${ms} ms later, get of ${shown(key)} returns ${shown(found)}, not ${shown(wanted)}.`;
   }
 }
 
@@ -39,44 +39,44 @@ function passes(title: string, run: (setup: Setup) => string | undefined): Case 
 export const harness: Harness = {
   functionName: 'createCache',
   cases: [
-    passes('without a time, a value stays', (setup) => {
+    passes('a value without a TTL never expires', (setup) => {
       setup.cache.put('ann', '10');
       return setup.after(A_YEAR_MS, 'ann', '10');
     }),
-    passes('a value is there until its time is over', (setup) => {
+    passes('a value is readable until it expires', (setup) => {
       setup.cache.put('ann', '10', 1000);
       return setup.after(0, 'ann', '10') ?? setup.after(999, 'ann', '10');
     }),
-    passes('when its time is over, it is gone', (setup) => {
+    passes('an expired value is not returned', (setup) => {
       setup.cache.put('ann', '10', 1000);
       setup.cache.put('bob', '20', 5000);
       return setup.after(1000, 'ann', undefined) ?? setup.after(0, 'bob', '20');
     }),
-    passes('a time of 0 is over at once', (setup) => {
+    passes('a TTL of 0 expires immediately', (setup) => {
       setup.cache.put('ann', '10', 0);
       return setup.after(0, 'ann', undefined);
     }),
-    passes('putting a key again begins its time again', (setup) => {
+    passes('putting a key again resets its TTL', (setup) => {
       setup.cache.put('ann', '10', 1000);
       setup.nowMs += 900;
       setup.cache.put('ann', '11', 1000);
       return setup.after(900, 'ann', '11') ?? setup.after(100, 'ann', undefined);
     }),
-    passes('a put without a time takes the time away', (setup) => {
+    passes('a put without a TTL clears the old TTL', (setup) => {
       setup.cache.put('ann', '10', 1000);
       setup.cache.put('ann', '11');
       return setup.after(A_YEAR_MS, 'ann', '11');
     }),
-    passes('any text comes back as it was', (setup) => {
+    passes('any string is returned unchanged', (setup) => {
       for (const [i, text] of TEXTS.entries()) setup.cache.put(`key-${i}`, text, 1000);
       return TEXTS.map((text, i) => setup.after(0, `key-${i}`, text)).find(Boolean);
     }),
-    passes('a get that finds a value over takes its entry out of the table', (setup) => {
+    passes('a get removes an expired entry from the table', (setup) => {
       setup.cache.put('ann', '10', 1000);
       setup.nowMs += 2000;
       setup.cache.get('ann');
       const { count } = setup.table;
-      return count === 0 ? undefined : `The table still holds ${count} entry that nobody can read.`;
+      return count === 0 ? undefined : `The table still holds ${count} expired entry.`;
     }),
   ],
 };

@@ -24,24 +24,24 @@ function getGives(store: Store, key: string, wanted: string | undefined): string
   const found = store.get(key);
   return found === wanted
     ? undefined
-    : `get of ${shown(key)} gives ${shown(found)}, not ${shown(wanted)}.`;
+    : `get of ${shown(key)} returns ${shown(found)}, not ${shown(wanted)}.`;
 }
 
 function keysAre(store: Store, wanted: readonly string[]): string | undefined {
   const keys = store.keys();
   const found = shown(listOf(keys)?.toSorted() ?? keys);
   const right = shown(wanted.toSorted());
-  return found === right ? undefined : `keys() gives ${found}, not ${right}.`;
+  return found === right ? undefined : `keys() returns ${found}, not ${right}.`;
 }
 
 export const harness: Harness = {
   functionName: 'createStore',
   cases: [
-    passes('what was put as “Ann” is found as “ANN” and “ann”', (store) => {
+    passes('a key put as “Ann” is found as “ANN” and “ann”', (store) => {
       store.put('Ann', '10');
       return ['Ann', 'ANN', 'ann'].map((key) => getGives(store, key, '10')).find(Boolean);
     }),
-    passes('two spellings are one entry', (store, table) => {
+    passes('two spellings share one entry', (store, table) => {
       store.put('Ann', '10');
       store.put('aNN', '11');
       const { count } = table;
@@ -49,27 +49,27 @@ export const harness: Harness = {
         getGives(store, 'Ann', '11') ??
         (count === 1
           ? undefined
-          : `The table holds ${count} entries. One is enough for the value and the spelling.`)
+          : `The table holds ${count} entries. Store the value and the spelling in one entry.`)
       );
     }),
-    passes('keys() has the spelling that was put last', (store) => {
+    passes('keys() returns the most recent spelling', (store) => {
       store.put('ann', '10');
       store.put('Bob', '20');
       store.put('ANN', '11');
       return keysAre(store, ['ANN', 'Bob']);
     }),
-    passes('delete takes any spelling', (store) => {
+    passes('delete accepts any spelling', (store) => {
       store.put('Ann', '10');
       store.put('Bob', '20');
       const found = store.delete('aNn');
-      if (found !== true) return `delete of "aNn" gives ${shown(found)}, not true.`;
+      if (found !== true) return `delete of "aNn" returns ${shown(found)}, not true.`;
       return getGives(store, 'Ann', undefined) ?? keysAre(store, ['Bob']);
     }),
-    passes('letters beyond A to Z have case, too', (store) => {
+    passes('non-ASCII letters are also case-insensitive', (store) => {
       store.put('Émile', '30');
       return getGives(store, 'ÉMILE', '30') ?? getGives(store, 'émile', '30');
     }),
-    passes('values keep their case, whatever is in them', (store) => {
+    passes('values are returned unchanged', (store) => {
       for (const value of ['Crab', '', '["A","b"]', '|']) {
         store.put('k', value);
         const say = getGives(store, 'K', value);

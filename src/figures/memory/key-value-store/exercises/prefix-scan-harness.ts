@@ -33,7 +33,7 @@ function scans(title: string, pairs: readonly Pair[], ...prefixes: readonly stri
     for (const prefix of prefixes) {
       const say = difference(scanPrefix(table, prefix), wantedOf(pairs, prefix), prefix);
       if (say !== undefined) return say;
-      if (table.count !== pairs.length) return 'The scan has changed the table.';
+      if (table.count !== pairs.length) return 'The scan modified the table.';
     }
     return undefined;
   };
@@ -43,10 +43,10 @@ function scans(title: string, pairs: readonly Pair[], ...prefixes: readonly stri
 function difference(result: unknown, wanted: readonly Pair[], prefix: string): string | undefined {
   const call = `scanPrefix(table, ${shown(prefix)})`;
   const given = listOf(result);
-  if (given === undefined) return `${call} gives ${shown(result)}, which is no array.`;
+  if (given === undefined) return `${call} returns ${shown(result)}, which is not an array.`;
   if (shown(given) === shown(wanted)) return undefined;
   if (given.length !== wanted.length)
-    return `${call} gives ${given.length} entries, not ${wanted.length}.`;
+    return `${call} returns ${given.length} entries, not ${wanted.length}.`;
   const at = wanted.findIndex((pair, i) => shown(pair) !== shown(given[i]));
   return `${call} has ${shown(given[at])} at ${at}, where ${shown(wanted[at])} should be.`;
 }
@@ -56,8 +56,8 @@ export const harness: Harness = {
   cases: [
     scans('users, sorted', ORDERS, 'user/'),
     scans('orders: “order/10” is before “order/2”', ORDERS, 'order/'),
-    scans('a prefix that is a key, too', ORDERS, 'order'),
-    scans('a prefix that no key has', ORDERS, 'users', 'zebra', 'user/annabel'),
+    scans('a prefix that is also a key', ORDERS, 'order'),
+    scans('a prefix with no matches', ORDERS, 'users', 'zebra', 'user/annabel'),
     scans('the empty prefix: every key', ORDERS, ''),
     scans('five hundred keys', MANY, 'k3/', 'k7/1'),
     scans('an empty table', [], 'user/', ''),

@@ -7,7 +7,7 @@ export const TABLE_NAMES: readonly KnownName[] = [
     of: 'Table',
     name: 'put',
     signature: 'put(key: string, value: string): void',
-    say: 'Keeps a value under a key, in place of the old one.',
+    say: 'Stores a value under a key, replacing any previous value.',
   },
   {
     of: 'Table',
@@ -19,13 +19,13 @@ export const TABLE_NAMES: readonly KnownName[] = [
     of: 'Table',
     name: 'delete',
     signature: 'delete(key: string): boolean',
-    say: 'Takes a key out, and says whether it was there.',
+    say: 'Removes a key and returns whether it existed.',
   },
   {
     of: 'Table',
     name: 'entries',
     signature: 'entries(): [key: string, value: string][]',
-    say: 'All keys with their values, in no order.',
+    say: 'All keys with their values, in arbitrary order.',
   },
-  { of: 'Table', name: 'count', signature: 'count: number', say: 'How many keys there are.' },
+  { of: 'Table', name: 'count', signature: 'count: number', say: 'The number of keys.' },
 ];

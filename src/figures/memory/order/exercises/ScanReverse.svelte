@@ -9,16 +9,16 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 
 const worker = () => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
 const hints = [
-  'What is there walks the whole range forward and throws most of it away. Begin at the other end.',
+  'The starter code scans the whole range forward and discards most of it. Start at the end instead.',
   [
-    'The end is not included. ',
+    'The end key is excluded. ',
     { code: 'seekBefore(end)' },
-    ' goes to the last key before it, even where no key is at the end or after it.',
+    ' moves to the last key before it, even if no key is at or after the end.',
   ],
   [
-    'Go on with ',
+    'Call ',
     { code: 'prev()' },
-    ' while the cursor is valid, its key is at or after the start, and fewer than the limit are found.',
+    ' while the cursor is valid, its key is at or after the start, and you have fewer entries than the limit.',
   ],
 ];
 </script>
@@ -26,7 +26,7 @@ const hints = [
 <CodeExercise
   id="order/scan-reverse"
   {label}
-  title="The newest ten"
+  title="The ten newest orders"
   start={START}
   solution={SOLUTION}
   {worker}

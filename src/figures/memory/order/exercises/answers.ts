@@ -1,12 +1,12 @@
 // Starter code and solution for the reverse scan exercise. The tests run both.
 
-export const START = `// cursor: a place among sorted keys.
-//   seek(key), seekBefore(key)   to the first key at or after it; to the last one before it
-//   next(), prev()               to a neighbor
-//   valid                        false beyond either end; only seeks are allowed there
-//   key, value                   of the entry it is at
-// Returns at most \`limit\` entries [key, value] from start (included) up to end (not
-// included), the last one first.
+export const START = `// cursor: a position in a sorted list of keys.
+//   seek(key), seekBefore(key)   move to the first key >= key, or the last key < key
+//   next(), prev()               move to the adjacent entry
+//   valid                        false past either end, where only seeks are allowed
+//   key, value                   the current entry
+// Returns at most \`limit\` entries [key, value] from start (inclusive) to end
+// (exclusive), in descending order.
 function scanReverse(cursor, start, end, limit) {
   const found = [];
   cursor.seek(start);

@@ -93,10 +93,10 @@ function fault(
   const result = scanReverse(cursor, start, end, limit);
   const given = listOf(result) ?? result;
   const call = `scanReverse(cursor, ${shown(start)}, ${shown(end)}, ${limit})`;
-  if (shown(given) !== shown(right)) return `${call} gives ${shown(given)}, not ${shown(right)}.`;
+  if (shown(given) !== shown(right)) return `${call} returns ${shown(given)}, not ${shown(right)}.`;
   const stepsMax = right.length + 3;
   if (cursor.steps <= stepsMax) return undefined;
-  return `${call} is right, but took ${cursor.steps} steps of the cursor for ${right.length} entries.`;
+  return `${call} is correct, but took ${cursor.steps} cursor steps for ${right.length} entries.`;
 }
 
 const NAMES = ['hal', 'cy', 'ann', 'gus', 'dee', 'bob', 'flo', 'eve'];
@@ -109,12 +109,12 @@ const ORDERS = Array.from(
 export const harness: Harness = {
   functionName: 'scanReverse',
   cases: [
-    scans('from d up to h, the last first', NAMES, { start: 'd', end: 'h' }),
+    scans('from d up to h, in descending order', NAMES, { start: 'd', end: 'h' }),
     scans('the start is included, the end is not', NAMES, { start: 'dee', end: 'gus' }),
-    scans('a range that goes beyond the last key', NAMES, { start: 'flo', end: 'zoe' }),
-    scans('a range from before the first key', NAMES, { start: '', end: 'c' }),
+    scans('a range that ends after the last key', NAMES, { start: 'flo', end: 'zoe' }),
+    scans('a range that starts before the first key', NAMES, { start: '', end: 'c' }),
     scans(
-      'ranges with nothing in them',
+      'empty ranges',
       NAMES,
       { start: 'x', end: 'z' },
       { start: '', end: 'a' },

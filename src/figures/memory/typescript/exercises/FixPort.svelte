@@ -8,15 +8,11 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 
 const worker = () => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
 const hints = [
-  'Run it. By how much is the answer wrong?',
-  [
-    'The last of the five bytes is ',
-    { code: '08' },
-    '. Run the lines about shifts above once more.',
-  ],
+  'Run the code. How far off is the result?',
+  ['The last of the five bytes is ', { code: '08' }, '. Run the shift example above again.'],
   [
     { code: 'value >>> 0' },
-    ' reads the same 32 bits without a sign. Adding and multiplying don’t make them in the first place.',
+    ' reinterprets the same 32 bits as unsigned. Alternatively, addition and multiplication avoid 32-bit integers entirely.',
   ],
 ];
 </script>
@@ -24,7 +20,7 @@ const hints = [
 <CodeExercise
   id="typescript/mend-port"
   {label}
-  title="Right for 300, wrong for 2147483648"
+  title="Fix a varint decoder"
   start={START}
   solution={SOLUTION}
   {worker}

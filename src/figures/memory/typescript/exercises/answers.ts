@@ -1,6 +1,6 @@
 // Starter code and solution for the `readVarint` exercise. The tests run both.
 
-export const START = `// Taken over from a program in C, line by line.
+export const START = `// Ported line by line from C.
 function readVarint(bytes) {
   let value = 0;
   let shift = 0;

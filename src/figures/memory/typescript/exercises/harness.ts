@@ -15,7 +15,7 @@ function all(title: string, values: readonly number[]): Case {
     for (const value of values) {
       const read = answer(bytesOf(value));
       if (!Object.is(read, value))
-        return `The engine wrote ${value}, and readVarint gives ${shown(read)}.`;
+        return `The engine wrote ${value}, but readVarint returns ${shown(read)}.`;
     }
     return undefined;
   };
@@ -28,9 +28,9 @@ export const harness: Harness = {
   functionName: 'readVarint',
   cases: [
     all('5 and 300', [5, 300]),
-    all('2147483647, the largest of 31 bits', [2 ** 31 - 1]),
+    all('2147483647, the largest 31-bit value', [2 ** 31 - 1]),
     all('2147483648', [2 ** 31]),
-    all('4294967295, the largest of all', [2 ** 32 - 1]),
+    all('4294967295, the largest 32-bit value', [2 ** 32 - 1]),
     all(
       'a thousand numbers of any size',
       Array.from({ length: 1000 }, () => random.below(2 ** 31) * 2),
