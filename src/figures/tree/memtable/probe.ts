@@ -1,5 +1,5 @@
-// The scenario and check for the "Name the probe order" exercise. The reader's answers are compared
-// with the engine's trace of each get.
+// The scenario and check for the "Predict the lookup order" exercise. The reader's answers are
+// compared with the engine's trace of each get.
 
 import type { Verdict } from '../../../exercise/check.ts';
 import type { Caption } from '../../../player/caption.ts';
