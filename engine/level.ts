@@ -65,6 +65,15 @@ interface ReadOptions {
   readonly snapshot?: AbstractSnapshot;
 }
 
+/**
+ * A Level database backed by FerrisDB. Unlike in other Level databases, a write resolves only when
+ * it is durable, unless you pass `sync: false`.
+ * @example
+ * const shop = new FerrisLevel('shop', { valueEncoding: 'json' });
+ * await shop.put('order 1', { cups: 2 });
+ * await shop.get('order 1'); // { cups: 2 }
+ * await shop.close();
+ */
 export class FerrisLevel<KDefault = string, VDefault = string> extends AbstractLevel<
   string | Uint8Array,
   KDefault,

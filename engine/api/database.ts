@@ -129,6 +129,7 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
     return this.#backend.facts.kind;
   }
 
+  /** The database's name or directory. */
   get name(): string {
     return this.#backend.facts.name;
   }
@@ -145,7 +146,10 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
 
   /**
    * Sets `key` to `value`. With `ttlMs`, the key expires after that many milliseconds.
-   * @throws FERRIS_TOO_LARGE, FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CLOSED, FERRIS_INVALID_ARGUMENT
+   * @throws FERRIS_TOO_LARGE, FERRIS_NO_SPACE, FERRIS_IO, FERRIS_CLOSED, FERRIS_INVALID_ARGUMENT;
+   *   on a cluster, also FERRIS_NO_QUORUM and FERRIS_UNKNOWN_OUTCOME
+   * @example
+   * await db.put('session/42', 'Ada', { ttlMs: 60_000 });
    */
   put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<void> {
     const { sync, ttlMs } = optionsOf('put', options, PUT_OPTIONS);
@@ -180,8 +184,11 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
   }
 
   /**
-   * Atomically adds `amount` to the 8-byte little-endian integer at `key`, modulo 2^64. A missing
-   * key counts as 0, and a negative amount subtracts. Throws the same errors as `put`.
+   * Atomically adds `amount` (default 1) to the 8-byte little-endian integer at `key`, modulo 2^64.
+   * A missing key counts as 0, and a negative amount subtracts. Throws the same errors as `put`.
+   * @example
+   * await db.add('visits', 2);
+   * await db.getNumber('visits'); // 2n
    */
   add(key: BytesLike, amount: Operand = 1, options?: WriteOptions): Promise<void> {
     return this.merge(key, 'add', amount, options);
@@ -224,6 +231,11 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
   /**
    * Applies the operations atomically: after an error or a power cut, either all of them have taken
    * effect or none has. Throws the same errors as `put`.
+   * @example
+   * await db.batch([
+   *   { type: 'delete', key: 'cart/7' },
+   *   { type: 'put', key: 'order/7', value: 'lemon cake' },
+   * ]);
    */
   batch(operations: Iterable<BatchOperation>, options?: WriteOptions): Promise<void> {
     return this.#write(checkFields(operations), syncOf('batch', options));
@@ -260,6 +272,12 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
    * snapshot plus the transaction's own writes. After a conflict, `run` is called again.
    * @throws FERRIS_CONFLICT after too many attempts; FERRIS_TOO_OLD or FERRIS_TOO_LARGE if a limit
    *   is exceeded; any error from `run`, in which case nothing is written; and the errors of `put`
+   * @example
+   * const left = await db.transact(async (tx) => {
+   *   const stock = Number((await tx.get('stock', { encoding: 'utf8' })) ?? 3);
+   *   tx.put('stock', String(stock - 1));
+   *   return stock - 1;
+   * });
    */
   transact<T>(
     run: (tx: Transaction<D>) => T | PromiseLike<T>,
@@ -278,18 +296,34 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
   /**
    * Resolves when the value of `key` differs from `seen`, which defaults to its current value. A
    * change that is reverted immediately may be missed.
+   * @throws FERRIS_CLOSED if the database is closed first; the signal's reason if it is aborted
+   * @example
+   * const changed = db.watch('status', { seen: await db.get('status') });
+   * await db.put('status', 'ready');
+   * await changed;
    */
   watch(key: BytesLike, options: WatchOptions = {}): Promise<void> {
     return watch(this.#backend, key, optionsOf('watch', options, WATCH_OPTIONS));
   }
 
-  /** Takes a snapshot, a read-only view that later writes do not affect. Release it when done. */
+  /**
+   * Takes a snapshot, a read-only view that later writes do not affect. Release it when done.
+   * @throws FERRIS_CLOSED
+   * @example
+   * const snapshot = await db.snapshot();
+   * await db.put('stock', '0');
+   * const before = await snapshot.get('stock'); // unaffected by the put
+   * await snapshot.release();
+   */
   async snapshot(): Promise<DatabaseSnapshot<D>> {
     const id = await this.#backend.snapshot();
     return new DatabaseSnapshot(this.#backend, this.#encoding, id);
   }
 
-  /** Writes the memtable to storage as a sorted table. */
+  /**
+   * Writes the memtable to storage as a sorted table.
+   * @throws FERRIS_UNSUPPORTED on a cluster
+   */
   flush(): Promise<void> {
     return this.#backend.flush();
   }
@@ -297,6 +331,7 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
   /**
    * Compacts the tables in a range (default: all keys) into one sorted run, dropping entries that
    * are no longer visible to any reader.
+   * @throws FERRIS_UNSUPPORTED on a cluster
    */
   async compact(range?: KeyRange): Promise<void> {
     const { start, end } = boundsOf(optionsOf('compact', range, KEY_RANGE));
@@ -305,7 +340,8 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
 
   /**
    * Changes options of the open database and returns all tuning options now in effect.
-   * @throws FERRIS_INVALID_ARGUMENT if a value is out of range, in which case nothing changes
+   * @throws FERRIS_INVALID_ARGUMENT if a value is out of range, in which case nothing changes;
+   *   FERRIS_UNSUPPORTED on a cluster
    */
   async setOptions(options: TuningOptions): Promise<Tuning> {
     return this.#backend.setOptions(optionsOf('setOptions', options, TUNING_OPTIONS));
@@ -332,6 +368,8 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
   /**
    * Returns a consistent backup of the whole database as a stream for `restore`, without blocking
    * reads or writes. The format is described in lsm/backup-stream.ts.
+   * @example
+   * await restore(db.backup(), nodeFiles('copy'));
    */
   backup(): ReadableStream<Uint8Array<ArrayBuffer>> {
     return toStream(backupChunks(this.#backend, this.#clock));
@@ -341,23 +379,32 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
    * Copies a consistent snapshot of the database to `target` without blocking reads or writes.
    * Repeating a checkpoint to the same target copies only the new files.
    * @throws FERRIS_EXISTS if the target contains something else; FERRIS_UNSUPPORTED if the store
-   *   runs in a worker, where `backup` works instead
+   *   runs in a worker or on a cluster, where `backup` works instead
    */
   checkpoint(target: FilesSource): Promise<CheckpointReport> {
     return this.#backend.checkpoint(target);
   }
 
-  /** Verifies every checksum, checks that the files are consistent, and reports any problems. */
+  /**
+   * Verifies every checksum, checks that the files are consistent, and reports any problems.
+   * @throws FERRIS_UNSUPPORTED on a cluster
+   */
   verify(): Promise<VerifyReport> {
     return this.#backend.verify();
   }
 
-  /** Returns the counters accumulated since the database was opened. */
+  /**
+   * Returns the counters accumulated since the database was opened.
+   * @throws FERRIS_UNSUPPORTED on a cluster
+   */
   stats(): Promise<StoreStats> {
     return this.#backend.stats();
   }
 
-  /** Returns the counters, the write, read and space amplification, and operation latencies. */
+  /**
+   * Returns the counters, the write, read and space amplification, and operation latencies.
+   * @throws FERRIS_UNSUPPORTED on a cluster
+   */
   async properties(): Promise<Properties> {
     const [stats, latencies] = await Promise.all([
       this.#backend.stats(),
@@ -383,6 +430,7 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
   /**
    * Simulates a process crash, for experiments and tests. Nothing more is synced or shut down
    * cleanly, and pending promises are rejected. The next `open` runs recovery.
+   * @throws FERRIS_UNSUPPORTED on a cluster
    */
   crash(): Promise<void> {
     return this.#backend.crash();

@@ -23,9 +23,9 @@ export interface ScanOptions<E extends Encoding = 'bytes'> {
   readonly lt?: BytesLike | undefined;
   /** Selects only keys that start with this prefix. */
   readonly prefix?: BytesLike | undefined;
-  /** Returns entries in descending key order. */
+  /** Returns entries in descending key order. Default false. */
   readonly reverse?: boolean | undefined;
-  /** The maximum number of entries to return. */
+  /** The maximum number of entries to return. Default: no limit. */
   readonly limit?: number | undefined;
   /** The encoding of the returned keys and values. Default: the database's encoding. */
   readonly encoding?: E | undefined;

@@ -27,7 +27,8 @@ export const READ_OPTIONS: KnownOptions<ReadOptions<Encoding>> = { encoding: tru
 export interface Reader<D extends Encoding> {
   /**
    * Returns the value of `key`, or undefined if the key does not exist.
-   * @throws FERRIS_CLOSED, FERRIS_CORRUPTION, FERRIS_IO, FERRIS_INVALID_ARGUMENT
+   * @throws FERRIS_CLOSED, FERRIS_CORRUPTION, FERRIS_IO, FERRIS_INVALID_ARGUMENT; on a
+   *   cluster, also FERRIS_NO_QUORUM and FERRIS_TOO_OLD
    */
   get<E extends Encoding = D>(
     key: BytesLike,
@@ -51,6 +52,9 @@ export interface Reader<D extends Encoding> {
   /**
    * Returns the entries of a range in key order, from one consistent snapshot. Throws the same
    * errors as `get`.
+   * @example
+   * for await (const [key, value] of db.scan({ prefix: 'order/' })) console.log(key, value);
+   * const lastTen = await db.scan({ prefix: 'order/', reverse: true, limit: 10 }).all();
    */
   scan<E extends Encoding = D>(options?: ScanOptions<E>): Entries<E>;
 }

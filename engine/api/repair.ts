@@ -8,6 +8,7 @@ import { WorkerClient } from './worker/worker-client.ts';
 import { functionOptionError, runsInWorker } from './worker-only-storage.ts';
 
 export interface RepairSourceOptions {
+  /** The time source for expiry and file headers. Default: the system clock. */
   readonly clock?: Clock | undefined;
   /** The merge function that the database was opened with, if any. */
   readonly merge?: UserMerge | undefined;

@@ -59,6 +59,7 @@ export interface Committed {
   readonly versionstamp: Uint8Array | undefined;
 }
 
+/** The `tx` argument of `Database.transact`. Reads return promises, and writes are buffered. */
 export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader<D> {
   /**
    * Reads the same data without adding it to the read set, so concurrent writes to it do not
@@ -86,8 +87,8 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
   }
 
   /**
-   * Sets `key` to `value`, permanently or for `ttlMs`. Either may contain a versionstamp. @throws
-   * FERRIS_TOO_LARGE, FERRIS_INVALID_ARGUMENT, FERRIS_CLOSED once the function has returned
+   * Sets `key` to `value`, permanently or for `ttlMs`. Either may contain a versionstamp.
+   * @throws FERRIS_TOO_LARGE, FERRIS_INVALID_ARGUMENT, FERRIS_CLOSED once the function has returned
    */
   put(
     key: BytesLike | Stamped,

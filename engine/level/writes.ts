@@ -12,6 +12,7 @@ import { type PageReading, Pages, type RangeOptions } from './pages.ts';
 
 /** The sync mode of a write. Level's `sync: true` means 'full', and `false` means 'none'. */
 export interface SyncOption {
+  /** Default: the database's mode, which is 'full' unless its constructor sets another. */
   readonly sync?: boolean | SyncMode | undefined;
 }
 

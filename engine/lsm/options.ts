@@ -70,8 +70,12 @@ export interface TuningOptions {
 
 export interface StoreOptions extends TuningOptions {
   readonly files: Files;
-  /** Time source for expiry and for creation times in file headers. Default: a clock fixed at 0. */
+  /**
+   * Time source for expiry and for creation times in file headers. Default: the system clock in
+   * `open`, and a clock fixed at 0 in `Store.open`.
+   */
   readonly clock?: Clock | undefined;
+  /** Called with every event that the store emits. */
   readonly trace?: Trace | undefined;
   /** Seed for the random node heights in skip lists. Default 1. */
   readonly seed?: number | undefined;
@@ -83,7 +87,7 @@ export interface StoreOptions extends TuningOptions {
   readonly openTablesMax?: number | undefined;
   /**
    * Set this if the caller runs `work` between writes and throttles them according to `pressure`.
-   * Writes then do no compaction work themselves. Default false.
+   * Writes then do no compaction work themselves. Default false. `open` always sets it.
    */
   readonly driven?: boolean | undefined;
   /** A user-defined merge operator, applied by merges with the operator 'own'. */

@@ -10,6 +10,13 @@ import { assertBinaryKey } from './binary-key.ts';
 import { pack, packStamped, range, type TupleItem, unpack } from './tuple.ts';
 import { Stamped } from './versionstamp.ts';
 
+/**
+ * A key prefix under which tuples are packed.
+ * @example
+ * const orders = new Subspace(['order']);
+ * await db.put(orders.pack([2026, 7]), 'two coffees');
+ * const entries = await db.scan({ ...orders.range([2026]), encoding: 'bytes' }).all();
+ */
 export class Subspace {
   /** The prefix of every key in the subspace. */
   readonly prefix: Uint8Array;

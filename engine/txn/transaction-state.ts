@@ -30,7 +30,13 @@ import { ReadSet, readKeySize, type ScannedRange } from './read-set.ts';
 
 export const ISOLATIONS = ['serializable', 'snapshot', 'read committed'] as const;
 
-/** The isolation level of a transaction, which determines the conflicts that abort it. */
+/**
+ * The isolation level of a transaction, which determines the conflicts that abort it.
+ *
+ * - `serializable`: a concurrent write to anything that the transaction read.
+ * - `snapshot`: a concurrent write to a key that the transaction writes.
+ * - `read committed`: none. Each read sees the latest committed data.
+ */
 export type Isolation = (typeof ISOLATIONS)[number];
 
 export class TransactionState {

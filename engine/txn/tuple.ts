@@ -97,7 +97,14 @@ const SHORT_BYTES_MAX = 8;
 /** An integer of up to this many bytes is below 2^53, so decoding it needs no bigint. */
 const SAFE_BYTES_MAX = 6;
 
-/** Encodes a tuple as a key. @throws FERRIS_INVALID_ARGUMENT for an unsupported item */
+/**
+ * Encodes a tuple as a key.
+ * @throws FERRIS_INVALID_ARGUMENT for an unsupported item
+ * @example
+ * const key = tuple.pack(['order', 2026, 7]);
+ * await db.put(key, 'two coffees');
+ * tuple.unpack(key); // ['order', 2026, 7]
+ */
 export function pack(items: readonly TupleItem[]): Uint8Array<ArrayBuffer> {
   const packer = new Packer();
   packer.all(items);
