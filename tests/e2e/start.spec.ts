@@ -1,12 +1,8 @@
-// Tests that every sample on the introductory pages runs and behaves as described.
+// Tests the manual's samples that need a browser. tests/unit/site/manual-samples.test.ts runs the
+// others in Node.
 
-import { execFile } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { pathToFileURL } from 'node:url';
-import { promisify } from 'node:util';
 import { expect, test } from '@playwright/test';
+import { ERROR_CODES } from '../../engine/index.ts';
 import { consoleOf, sample, typed } from './samples.ts';
 
 const GETTING_STARTED = 'start/getting-started/';
@@ -24,42 +20,22 @@ test('the console example does what the page says', async ({ page }) => {
   expect(said.join('\n')).toContain(await sample(page, 'What you see'));
 });
 
-test('the second sample loses the write that was not durable', async ({ page }) => {
-  await page.goto(GETTING_STARTED);
+test('the power cut sample loses the write that was not durable', async ({ page }) => {
+  await page.goto('reference/console/');
   let values: unknown[] = [];
   const said = await consoleOf(page, async () => {
-    // `open` hands out a database, which a test can't carry out of the page.
-    const code = (await sample(page, 'Lose a write')).replace(
-      /^(ferrisdb.open.*)$/m,
-      '(await $1, 0)',
-    );
+    // `open` returns a database, which cannot be serialized out of the page.
+    const code = (await sample(page, 'Lose a write'))
+      .replace(/ \/\/ .*/g, '')
+      .replace(/^(ferrisdb.open.*)$/m, '(await $1, 0)');
     values = await typed(page, code);
   });
   expect(values.slice(1, 3)).toEqual(['durable', 'not durable yet']);
-  expect(said.join('\n')).toContain(await sample(page, 'What is lost'));
+  expect(said.join('\n')).toContain('Writes: 2. Recovered: 1. Lost: 1, the newest.');
 });
 
-for (const [file, name, source] of [
-  ['orders.mjs', "'ferrisdb'", 'package/node.ts'],
-  ['tuples.mjs', "'ferrisdb'", 'package/node.ts'],
-  ['level.ts', "'ferrisdb/level'", 'engine/level.ts'],
-] as const)
-  test(`the sample ${file} prints in Node what the page says`, async ({ page }) => {
-    await page.goto(GETTING_STARTED);
-    const code = (await sample(page, file)).replace(name, `'${pathToFileURL(source).href}'`);
-    const folder = mkdtempSync(join(tmpdir(), 'ferrisdb-'));
-    try {
-      writeFileSync(join(folder, file), code);
-      const env = { ...process.env, FORCE_COLOR: '0' }; // Playwright asks for colors
-      const { stdout } = await promisify(execFile)(process.execPath, [file], { cwd: folder, env });
-      expect(stdout.trim()).toBe(await sample(page, `node ${file}`));
-    } finally {
-      rmSync(folder, { recursive: true });
-    }
-  });
-
 test('the standalone page sample works in a separate page', async ({ page }) => {
-  await page.goto(GETTING_STARTED);
+  await page.goto('start/installation/');
   const html = await sample(page, 'A page of your own');
   const address = new URL('../../own-page.html', page.url()).href;
   await page.route(address, (route) =>
@@ -72,20 +48,13 @@ test('the standalone page sample works in a separate page', async ({ page }) => 
   await expect(page.locator('body')).toContainText('two coffees');
 });
 
-test('the tables name every call, option and error', async ({ page }) => {
-  await page.goto(GETTING_STARTED);
-  const cells = await page.locator('td:first-child').allTextContents();
-  const names = cells.map((cell) => cell.trim());
-  for (const name of [
-    'put(key, value, options?)',
-    'get(key, options?)',
-    'scan(options?)',
-    'snapshot()',
-    'close()',
-  ])
-    expect(names).toContain(name);
-  for (const name of ['sync', 'recovery', 'encoding', 'prefix', 'notice', 'FERRIS_LOCKED'])
-    expect(names).toContain(name);
+test('the error table lists every code and whether it is retryable', async ({ page }) => {
+  await page.goto('reference/errors/');
+  const codes = await page.locator('td:first-child').allTextContents();
+  expect(codes.map((cell) => cell.trim())).toEqual(Object.keys(ERROR_CODES));
+  const retryable = (code: string) => page.locator('tr', { hasText: code }).locator('td').last();
+  await expect(retryable('FERRIS_LOCKED')).toHaveText('yes');
+  await expect(retryable('FERRIS_UNKNOWN_OUTCOME')).toHaveText('no');
 });
 
 test('a value survives a crash and a reload', { tag: '@phone' }, async ({ page }) => {
@@ -122,7 +91,7 @@ test('a second tab is told what to do', async ({ page, context }) => {
 test('the Status page shows correct counts', async ({ page }) => {
   await page.goto('start/status/');
   const text = (await page.locator('main').textContent()) ?? '';
-  expect(text).toMatch(/\d+ modules of the engine with [\d,]+ lines, \d+ tests/);
+  expect(text).toMatch(/\d+ modules with [\d,]+ lines, \d+ tests/);
   for (const part of [
     'engine/lsm/store.ts',
     'store.write.acknowledge',

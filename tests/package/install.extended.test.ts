@@ -8,6 +8,7 @@ import {
   mkdirSync,
   mkdtempSync,
   readdirSync,
+  readFileSync,
   realpathSync,
   rmSync,
   writeFileSync,
@@ -16,6 +17,7 @@ import { tmpdir } from 'node:os';
 import { delimiter, dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterAll, beforeAll, expect, test } from 'vitest';
+import { codeBlocks } from '../code-blocks.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const TIMEOUT_MS = 600_000; // npm, on a slow network and a shared machine
@@ -39,7 +41,7 @@ beforeAll(() => {
 afterAll(() => rmSync(scratch, { recursive: true, force: true }), TIMEOUT_MS);
 
 function run(command: string, args: readonly string[], cwd: string): string {
-  // What npm has told this process is about this project, not about the folder.
+  // The npm variables of this process describe the repository, not `cwd`.
   const env = Object.fromEntries(
     Object.entries(process.env).filter(([name]) => !/^(npm_|INIT_CWD)/i.test(name)),
   );
@@ -56,7 +58,7 @@ function install(name: string, what: string): string {
   return folder;
 }
 
-/** This Node, and others on the path. */
+/** Returns every supported Node version on the PATH, including the current one. */
 function nodes(): string[] {
   const found = new Map<string, string>();
   for (const folder of [dirname(process.execPath), ...process.env.PATH!.split(delimiter)]) {
@@ -83,8 +85,8 @@ function expectToWork(folder: string): void {
   );
 }
 
-/** The other doors: Level's interface, which asks for its package, and the worker for bundlers. */
-function expectOtherDoors(folder: string): void {
+/** Checks the Level API, which needs its peer dependency, and the worker entry for bundlers. */
+function expectOtherEntryPoints(folder: string): void {
   run('npm', ['install', '--no-audit', '--no-fund', '--prefer-offline', 'abstract-level'], folder);
   const job = `
     const shop = new FerrisLevel('shop');
@@ -113,7 +115,7 @@ export async function use(sync: SyncMode): Promise<void> {
   if (isFerrisError(error, 'FERRIS_IO')) throw error;
 }`;
 
-/** Each way in which TypeScript looks for types, with the libraries that ES2022 means. */
+/** Compiles the program under each module resolution mode, with the ES2022 libraries. */
 function expectToCompile(folder: string): void {
   const tsc = join(ROOT, 'node_modules/@typescript/native/bin/tsc');
   for (const file of ['typed.mts', 'typed.cts', 'typed.ts'])
@@ -146,7 +148,7 @@ test('installs from a tarball', { timeout: TIMEOUT_MS }, () => {
   );
   expect(packages).toEqual(['commander', 'ferrisdb', 'fflate', 'idb', 'papaparse']);
   expect(existsSync(join(folder, 'node_modules/.bin/node'))).toBe(false);
-  expectOtherDoors(folder);
+  expectOtherEntryPoints(folder);
 
   // Tools that shrink node_modules delete license files.
   const installed = join(folder, 'node_modules/ferrisdb');
@@ -156,19 +158,34 @@ test('installs from a tarball', { timeout: TIMEOUT_MS }, () => {
   expect(output).toMatch(/^\d+\.\d+\.\d+\n$/);
 });
 
+/** Copies the working tree, including uncommitted changes, into a new directory. */
+function copyWorkingTree(name: string): string {
+  const clone = join(scratch, name);
+  const listed = run('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard'], ROOT);
+  for (const path of listed.split('\0').filter((path) => path && existsSync(join(ROOT, path))))
+    cpSync(join(ROOT, path), join(clone, path));
+  return clone;
+}
+
+test.skipIf(!existsSync(join(ROOT, '.git')) || process.platform === 'win32')(
+  'the README’s installation commands and example work in a fresh clone',
+  { timeout: TIMEOUT_MS },
+  () => {
+    const blocks = codeBlocks(readFileSync(join(ROOT, 'README.md'), 'utf8'));
+    const start = blocks.findIndex(({ code }) => code.includes('npm pack'));
+    const [commands, program, output] = blocks.slice(start).map(({ code }) => code);
+    run('sh', ['-ec', commands!], copyWorkingTree('fresh'));
+    const shop = join(scratch, 'shop');
+    writeFileSync(join(shop, 'orders.mjs'), program!);
+    expect(run(process.execPath, ['orders.mjs'], shop)).toBe(output);
+  },
+);
+
 test.skipIf(!existsSync(join(ROOT, '.git')))(
   'installs from a git URL',
   { timeout: TIMEOUT_MS },
   () => {
-    // What is in this folder now, committed or not.
-    const clone = join(scratch, 'clone');
-    const listed = run(
-      'git',
-      ['ls-files', '-z', '--cached', '--others', '--exclude-standard'],
-      ROOT,
-    );
-    for (const path of listed.split('\0').filter((path) => path && existsSync(join(ROOT, path))))
-      cpSync(join(ROOT, path), join(clone, path));
+    const clone = copyWorkingTree('clone');
     const git = (...args: string[]) =>
       run('git', ['-c', 'user.name=test', '-c', 'user.email=test@localhost', ...args], clone);
     git('init', '--quiet');

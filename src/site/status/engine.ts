@@ -1,9 +1,9 @@
-// Extracts the engine's modules, events, file formats and API members from its source.
+// Extracts the engine's modules, events, error codes and file formats from its source.
 
 import ts from 'typescript';
 import { ERROR_CODES, type ErrorCode, FerrisError } from '../../../engine/index.ts';
 import { scanEngine } from '../../player/engine-scan.mjs';
-import { docOf, headSentence, nodesOf, paths, textOf, treeOf } from './source.ts';
+import { headSentence, nodesOf, paths, textOf, treeOf } from './source.ts';
 
 /** A source file, with the summary from its header comment. */
 export interface Module {
@@ -159,43 +159,4 @@ function formatOf(node: ts.ObjectLiteralExpression, path: string): FormatRow | u
   const [magic, version, noun] = ['magic', 'version', 'noun'].map(value);
   if (magic === undefined || version === undefined || noun === undefined) return undefined;
   return { magic: magic.replaceAll('\0', '\\0'), version: Number(version), noun, path };
-}
-
-/** One member of a public interface or class. */
-export interface Member {
-  readonly name: string;
-  readonly signature: string;
-  readonly doc: string;
-}
-
-/** The documented public members of `name` in a file of the engine, in order. */
-export function membersOf(path: string, name: string): Member[] {
-  const declaration = treeOf(path).statements.find(
-    (node): node is ts.InterfaceDeclaration | ts.ClassDeclaration =>
-      (ts.isInterfaceDeclaration(node) || ts.isClassDeclaration(node)) && node.name?.text === name,
-  );
-  if (!declaration) throw new Error(`${path} has no interface or class ${name}`);
-  return [...declaration.members].flatMap((member) => {
-    const isNamed = member.name && ts.isIdentifier(member.name);
-    const doc = docOf(member);
-    if (!isNamed || doc === '') return [];
-    return [
-      {
-        name: member.name.getText(),
-        signature: signatureOf(member),
-        doc: doc.replace(/\s+/g, ' '),
-      },
-    ];
-  });
-}
-
-/** Returns a method's signature, such as `put(key, value, options?)`, or a property's name. */
-function signatureOf(member: ts.ClassElement | ts.TypeElement): string {
-  const name = member.name?.getText() ?? '';
-  if (!ts.isMethodDeclaration(member) && !ts.isMethodSignature(member)) return name;
-  const parameters = member.parameters.map((parameter) => {
-    const optional = parameter.questionToken || parameter.initializer;
-    return parameter.name.getText() + (optional ? '?' : '');
-  });
-  return `${name}(${parameters.join(', ')})`;
 }

@@ -46,9 +46,3 @@ export function firstSentence(text: string): string {
   const end = /[.!?](?=\s|$)/.exec(flat);
   return end ? flat.slice(0, end.index + 1) : flat;
 }
-
-/** Returns a declaration's doc comment, without its tags. */
-export function docOf(node: ts.Node): string {
-  const [doc] = ts.getJSDocCommentsAndTags(node).filter(ts.isJSDoc);
-  return ts.getTextOfJSDocComment(doc?.comment) ?? '';
-}

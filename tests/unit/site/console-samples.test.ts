@@ -20,7 +20,7 @@ function parses(code: string): boolean {
 
 function safariTakes(code: string): boolean {
   if (parses(code)) return true;
-  if (!parses(`(async function(){${code}})`)) return false; // a remark at the end swallows the brackets
+  if (!parses(`(async function(){${code}})`)) return false; // a trailing comment hides the brackets
   const [statement, ...more] = ts.createSourceFile('x.ts', code, ts.ScriptTarget.Latest).statements;
   if (!statement || more.length > 0) return false;
   if (ts.isVariableStatement(statement)) {
@@ -45,7 +45,7 @@ test.each([
 
 const isForConsole = (code: string) => /\bferrisdb\.\w+\(|^[cd]\.\w+\(|^table = /m.test(code);
 
-/** Each block and each inline sample that is for the console, by where it stands. */
+/** Returns every block and inline sample for the console, with its location. */
 function samples(): [place: string, code: string][] {
   const pages = ['README.md', ...globSync('content/docs/**/*.mdx')].flatMap((path) => {
     const text = readFileSync(path, 'utf8');

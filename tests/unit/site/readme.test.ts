@@ -1,81 +1,70 @@
-// Tests that the README's examples run and produce the results in their comments.
+// Tests the figures, commands and links of the README and the guides that it links to.
+// manual-samples.test.ts runs their code samples.
 
-import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { inspect } from 'node:util';
-import { expect, test, vi } from 'vitest';
-import { ClusterConsole, FerrisConsole, memoryFiles } from '../../../engine/index.ts';
+import { existsSync, globSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { expect, test } from 'vitest';
+import { comparisons } from '../../../bench/compare.ts';
+import type { Results } from '../../../bench/results.ts';
+import { codeBlocks } from '../../code-blocks.ts';
 
-const root = new URL('../../../', import.meta.url);
-const readme = readFileSync(new URL('README.md', root), 'utf8');
+const read = (path: string) => readFileSync(path, 'utf8');
+const readme = read('README.md');
+const GUIDES = globSync(['*.md', 'docs/*.md', '{bench,examples}/README.md']).sort();
+const { version, scripts } = JSON.parse(read('package.json'));
 
-/** The code of the only block in this language that holds these words. */
-function block(language: string, words = ''): string {
-  const fences = readme.matchAll(new RegExp(`\`\`\`${language}\\n([\\s\\S]*?)\`\`\``, 'g'));
-  const found = [...fences].map(([, code = '']) => code).filter((code) => code.includes(words));
-  expect(found).toHaveLength(1);
-  return found[0] ?? '';
+/** Formats FerrisDB's recorded throughput relative to another store. */
+function recordedRatio(suite: string, records: number, workload: string, peer: string): string {
+  const { suites }: Results = JSON.parse(read('bench/results/recorded.json'));
+  const run = suites.find((each) => each.suite === suite && each.sizes.records === records);
+  const result = run!.workloads.find(({ name }) => name === workload);
+  const { ratio } = comparisons(result!).find((each) => each.peer === peer)!;
+  return `${ratio.toFixed(1)}×`;
 }
 
-test('the console examples return or print the results in their comments', async () => {
-  const said: string[] = [];
-  vi.spyOn(console, 'info').mockImplementation((line) => said.push(line));
-  vi.spyOn(console, 'table').mockImplementation(() => {});
-  const ferrisdb = new FerrisConsole();
-  await ferrisdb.open({ files: memoryFiles() });
-  for (const line of block('js', 'ferrisdb.put').split('\n').filter(Boolean)) {
-    const [code = '', comment = ''] = line.split(' // ');
-    if (code.includes('.open(')) {
-      await evaluate(ferrisdb, code);
-      continue;
-    }
-    const value = inspect(await evaluate(ferrisdb, code));
-    const plain = value.replaceAll('[ ', '[').replaceAll(' ]', ']');
-    if (plain !== comment) expect(said.at(-1), line).toContain(comment);
-  }
-  await ferrisdb.close();
-  vi.restoreAllMocks();
+test('the embedded figures match the recorded benchmark', () => {
+  const sqlite = recordedRatio('browser', 20_000, 'fillsync', 'sqlite-wasm');
+  const levelDb = recordedRatio('node', 1_000_000, 'readrandom', 'classic-level');
+  const lmdb = recordedRatio('node', 1_000_000, 'readrandom', 'lmdb');
+  expect(readme).toContain(`in a Chromium worker | ${sqlite} SQLite`);
+  expect(readme).toContain(`1,000,000 records in Node | ${levelDb} LevelDB, ${lmdb} LMDB |`);
 });
 
-test('the cluster examples return the results in their comments', () => {
-  expect(block('js', 'ferrisdb.cluster')).toBe(
-    'c = await ferrisdb.cluster({ nodes: 5, seed: 7 })\n',
+test('the cluster figures match the recorded benchmark', () => {
+  const rows: { workload: string; inFlight: number; system: string; perSecond: number }[] =
+    JSON.parse(read('bench/cluster/recorded.json')).throughput;
+  const writes = (name: string) =>
+    rows
+      .filter(({ workload, inFlight }) => workload === 'Writes' && inFlight === 100)
+      .find(({ system }) => system.startsWith(name))
+      ?.perSecond.toLocaleString('en');
+  expect(readme).toContain(
+    `100 in flight | ${writes('FerrisDB')} per second; etcd reaches ${writes('etcd')} |`,
   );
-  const lines = block('js', 'c.run').split('\n').filter(Boolean);
-  const cluster = new ClusterConsole({ nodes: 5, seed: 7 }, 'https://example.org/');
-  for (const line of lines) {
-    const [code = '', comment = ''] = line.split(' // ');
-    const value = new Function('c', `return ${code}`)(cluster);
-    if (comment.startsWith("'")) expect(inspect(value), line).toBe(comment);
-  }
-  expect(cluster.leader()).toBeGreaterThan(0);
 });
 
-function evaluate(ferrisdb: FerrisConsole, code: string): Promise<unknown> {
-  return new Function('ferrisdb', `return (async () => ${code})()`)(ferrisdb);
-}
-
-test.each([
-  ["'ferrisdb'", 'package/node.ts', 'order 1 = two coffees\nstock = 2\n'],
-  ["'ferrisdb/level'", 'engine/level.ts', 'order 2: 3 cups\n'],
-])('the example that imports %s prints what it should', (name, source, expected) => {
-  const folder = mkdtempSync(join(tmpdir(), 'ferrisdb-'));
-  try {
-    const code = block('ts', name).replace(name, `'${new URL(source, root).href}'`);
-    writeFileSync(join(folder, 'example.ts'), code);
-    const options = { cwd: folder, encoding: 'utf8' } as const;
-    const printed = execFileSync(process.execPath, ['example.ts'], options);
-    expect(printed).toBe(expected);
-  } finally {
-    rmSync(folder, { recursive: true });
-  }
+test('the duration of the tests matches the testing guide', () => {
+  const [, duration] = /default suite takes (\d+ minutes)/.exec(read('docs/testing.md'))!;
+  expect(readme).toContain(`about ${duration}`);
 });
 
-test('every file that the README names exists', () => {
-  const links = [...readme.matchAll(/\]\((?!https:)([^)]+)\)/g)].map(([, path = '']) => path);
-  const folders = [...readme.matchAll(/`((?:engine|src|content|tests|docs|scripts)\/[\w./-]*)`/g)];
-  for (const path of [...links, ...folders.map(([, name = '']) => name)])
-    expect(existsSync(new URL(path, root)), path).toBe(true);
+// tests/package/install.extended.test.ts runs the README's commands.
+test('the installation commands agree and name the current version', () => {
+  const gettingStarted = read('content/docs/start/getting-started.mdx');
+  const commands = (page: string) => codeBlocks(page).find(({ code }) => code.includes('npm pack'));
+  expect(commands(gettingStarted)?.code).toBe(commands(readme)!.code);
+  const pages = readme + read('content/docs/start/installation.mdx');
+  expect(new Set(pages.match(/ferrisdb-[\d.]+tgz/g))).toEqual(new Set([`ferrisdb-${version}.tgz`]));
+});
+
+test.each(GUIDES)('%s names only files and npm scripts that exist', (guide) => {
+  const text = read(guide);
+  const matches = (pattern: RegExp) => [...text.matchAll(pattern)].map(([, found = '']) => found);
+  const paths = [
+    ...matches(/\]\((?!https?:)([^)#]+)/g).map((link) => join(dirname(guide), link)),
+    ...matches(/`((?:engine|src|content|tests|docs|scripts)\/[\w./-]*)`/g),
+    ...matches(/npx node ([\w./-]+\.(?:ts|mjs))/g),
+  ];
+  expect(paths.filter((path) => !existsSync(path))).toEqual([]);
+  expect(matches(/npm run ([\w:]+)/g).filter((name) => !(name in scripts))).toEqual([]);
 });

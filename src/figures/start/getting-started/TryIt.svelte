@@ -132,11 +132,11 @@ const crash = () =>
     </div>
   </form>
   <div class="sides">
-    <div class="said" role="log" aria-label="Calls and answers">
+    <div class="said" role="log" aria-label="Calls and results">
       {#each lines as line (line.id)}
         <p data-failed={line.failed}><span>{line.call}</span><b>{line.answer}</b></p>
       {:else}
-        <p class="quiet">Nothing is loaded yet. The first press loads the engine and opens a database.</p>
+        <p class="quiet">Press a button to load the engine and open a database.</p>
       {/each}
     </div>
     <div class="held">
