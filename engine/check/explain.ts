@@ -60,11 +60,11 @@ function neverWritten(suspect: Operation, { operations, failed }: Reasons): Reas
   const failure = failed.find((other) => writes(other, value) && !isBefore(suspect, other));
   const late = writers[0];
   if (failure !== undefined) {
-    const reason = `${did(suspect)}, but ${failure.client}'s ${name(failure)} failed: it must not show.`;
+    const reason = `${did(suspect)}, but ${failure.client}'s ${name(failure)} failed, so it must not be visible.`;
     return { reason, alsoNamed: [failure] };
   }
   if (late === undefined)
-    return { reason: `${did(suspect)}, which nobody had written.`, alsoNamed: [] };
+    return { reason: `${did(suspect)}, which no client had written.`, alsoNamed: [] };
   const reason = `${did(suspect)} before ${late.client} began to ${toWrite(late)} ${when(late)}.`;
   return { reason, alsoNamed: [late] };
 }
@@ -83,7 +83,7 @@ function setTwice(suspect: Operation, { core, key }: Reasons): string | undefine
   return (
     `${first?.client} and ${second?.client} both changed ${key} from ${show(expected)} ` +
     `(to ${show(written(first))} and to ${show(written(second))}), ` +
-    `and nobody set it back to ${show(expected)}`
+    `but no client set it back to ${show(expected)}`
   );
 }
 
@@ -119,7 +119,7 @@ function sinceWhen(other: Operation, seen: Value, core: readonly Operation[]): s
     return olds.length === 0 ? '' : `, and ${had(lastReturned(olds))} before that`;
   const witness = core.find((each) => isBefore(each, other) && seenBy(each) === seen);
   if (witness === undefined || olds.length > (seen === null ? 0 : 1)) return undefined;
-  return `, and ${had(witness)} before that: nobody set it back`;
+  return `, and ${had(witness)} before that; no client set it back`;
 }
 
 function lastReturned(operations: readonly Operation[]): Operation {
@@ -130,14 +130,14 @@ function lastReturned(operations: readonly Operation[]): Operation {
 function describeLongestOrder({ core, key, longest }: Reasons): string {
   const stuck = longest?.stuck ?? [];
   if (longest === undefined || stuck.length === 0)
-    return `no order of these ${core.length} operations gives the answers that were given`;
+    return `no order of these ${core.length} operations produces the observed results`;
   const before =
     longest.order.length === 0
       ? 'at the start'
       : `after ${list(longest.order.map((each) => `${each.client}'s ${name(each)}`))},`;
   return (
     `${list(stuck.map(did))}, but ${before} ${key} is ${show(longest.value)}, ` +
-    'and no other order gets further'
+    'and no other order explains more operations'
   );
 }
 

@@ -161,7 +161,7 @@ export class RaftInvariants {
     }
     return violation(
       'persisted before sent',
-      `server ${send.from} promised ${what} in term ${fact.term}, and has persisted term ${persisted.term}, a vote for ${persisted.vote || 'nobody'} and its log up to ${persistedIndex}`,
+      `server ${send.from} promised ${what} in term ${fact.term}, and has persisted term ${persisted.term}, a vote for ${persisted.vote || 'no server'} and its log up to ${persistedIndex}`,
       persisted.event,
       index,
     );

@@ -42,7 +42,7 @@ export class AppliedCommands {
     if (known === undefined || known.apply.stateHash === stateHash) return undefined;
     return violation(
       'equal state at equal index',
-      `server ${server.node} restored a snapshot up to ${index} that differs from the state of others there`,
+      `server ${server.node} restored a snapshot up to ${index} that differs from the other servers' state at that index`,
       known.event,
       event,
     );
@@ -66,7 +66,7 @@ export class AppliedCommands {
     if (committed !== undefined && (committed < 0 || committed === term)) return undefined;
     return violation(
       'state-machine safety',
-      `server ${server.node} applied the entry ${index} of term ${term}, ${committed === undefined ? 'which nobody had committed' : `where one of term ${committed} is committed`}`,
+      `server ${server.node} applied entry ${index} of term ${term}, ${committed === undefined ? 'which no server had committed' : `where one of term ${committed} is committed`}`,
       view.committedEventAt(index),
       event,
     );
@@ -86,7 +86,7 @@ export class AppliedCommands {
     if (other.stateHash === apply.stateHash) return undefined;
     return violation(
       'equal state at equal index',
-      `after index ${apply.index} server ${server.node} is in another state than the first that applied it`,
+      `after index ${apply.index} server ${server.node} has a different state from the first server that applied it`,
       known.event,
       event,
     );

@@ -48,7 +48,7 @@ function decided(
   if (entryTerm !== term)
     return violation(
       'commit of the own term',
-      `server ${node} committed the entry ${index} of term ${entryTerm} by counting in term ${term}`,
+      `server ${node} committed entry ${index} of term ${entryTerm} by counting in term ${term}`,
       log.eventAt(index),
       event,
     );
@@ -58,7 +58,7 @@ function decided(
   const holders = [...new Set([...voters, ...outgoing])].filter(holds).join(', ') || 'nobody';
   return violation(
     'commit by a quorum',
-    `server ${node} committed the entry ${index} of term ${term}, which is durable on ${holders} of ${voters.join(', ')}${outgoing.length > 0 ? ` and ${outgoing.join(', ')}` : ''}`,
+    `server ${node} committed entry ${index} of term ${term}, which is durable on ${holders} of ${voters.join(', ')}${outgoing.length > 0 ? ` and ${outgoing.join(', ')}` : ''}`,
     log.eventAt(index),
     event,
   );
@@ -78,7 +78,7 @@ function checkLaterLeaders(
     if (later.lastIndex >= server.commitIndex && isComplete) continue;
     return violation(
       'leader completeness',
-      `server ${server.node} committed the entry ${server.commitIndex} in term ${server.term}, and server ${later.node} was elected in term ${later.term} without it`,
+      `server ${server.node} committed entry ${server.commitIndex} in term ${server.term}, and server ${later.node} was elected in term ${later.term} without it`,
       later.event,
       event,
     );
@@ -107,7 +107,7 @@ function sameEntry(
     return undefined;
   return violation(
     'state-machine safety',
-    `server ${node} committed the entry ${known} of term ${own}, where one of term ${committed} is committed`,
+    `server ${node} committed entry ${known} of term ${own}, where one of term ${committed} is committed`,
     view.committedEventAt(known),
     log.eventAt(known),
     event,

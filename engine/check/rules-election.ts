@@ -95,7 +95,7 @@ function checkComplete(
   if (server.log.lastIndex >= index && view.agreesWithCommitted(server.log)) return undefined;
   return violation(
     'leader completeness',
-    `server ${server.node} leads term ${server.term} without the committed entry ${index} of term ${view.committedTermAt(index)}`,
+    `server ${server.node} leads term ${server.term} without committed entry ${index} of term ${view.committedTermAt(index)}`,
     view.committedEventAt(index),
     event,
   );

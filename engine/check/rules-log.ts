@@ -29,7 +29,7 @@ export function seeAppend(
     if (known.previousTerm !== previousTerm && known.previousTerm >= 0 && previousTerm >= 0)
       return violation(
         'log matching',
-        `before the entry ${index} of term ${term} one log has term ${known.previousTerm}, that of server ${node} term ${previousTerm}`,
+        `entry ${index} of term ${term} follows term ${known.previousTerm} in one log, but term ${previousTerm} in the log of server ${node}`,
         known.event,
         log.eventAt(index - 1),
         event,
@@ -51,7 +51,7 @@ export function seeTruncate(
   if (role === 'leader')
     return violation(
       'leader append-only',
-      `server ${node} cut off its log after ${lastIndex} as leader of term ${server.term}`,
+      `server ${node} truncated its log after ${lastIndex} as leader of term ${server.term}`,
       server.termEvent,
       event,
     );
@@ -59,7 +59,7 @@ export function seeTruncate(
   if (term !== undefined && first <= view.committedIndex && term === view.committedTermAt(first))
     return violation(
       'state-machine safety',
-      `server ${node} cut off the committed entry ${first} of term ${term}`,
+      `server ${node} truncated committed entry ${first} of term ${term}`,
       log.eventAt(first),
       view.committedEventAt(first),
       event,
@@ -138,7 +138,7 @@ function forgottenVote(
   if (!isForgotten) return undefined;
   return violation(
     'what was persisted stays',
-    `server ${node} had persisted term ${persisted.term} and its vote for ${persisted.vote}, and came back with term ${term} and a vote for ${vote}`,
+    `server ${node} had persisted term ${persisted.term} and its vote for ${persisted.vote}, and restarted with term ${term} and a vote for ${vote}`,
     persisted.event,
     event,
   );
@@ -153,7 +153,7 @@ function forgottenEntry(
   if (promised.index > lastIndex)
     return violation(
       'what was persisted stays',
-      `server ${node} had told that its log goes to ${promised.index}, and came back with one that ends at ${lastIndex}`,
+      `server ${node} had acknowledged its log up to ${promised.index}, and restarted with a log that ends at ${lastIndex}`,
       promised.event,
       event,
     );
@@ -162,7 +162,7 @@ function forgottenEntry(
     if (index <= lastIndex && terms[index - firstIndex] === log.termAt(index)) continue;
     return violation(
       'what was persisted stays',
-      `server ${node} had persisted the entry ${index} of term ${log.termAt(index)}, and came back without it`,
+      `server ${node} had persisted entry ${index} of term ${log.termAt(index)}, and restarted without it`,
       log.eventAt(index),
       server.persisted.event,
       event,

@@ -115,7 +115,7 @@ const isWrite = ({ do: what }: Step): boolean => what === 'write' || what === 'a
 /** Describes one edge in a sentence. */
 function describeEdge({ kind, from, to, version, next, isRange }: Dependency): string {
   const what = version && `${version.key} = ${show(version.value)}`;
-  if (kind === 'rt') return `${from.client} had ended before ${to.client} began`;
+  if (kind === 'rt') return `${from.client} finished before ${to.client} began`;
   if (kind === 'wr') return `${to.client} read ${what}, which ${from.client} had written`;
   const over = next?.value === null ? 'deleted it' : `wrote ${next?.key} = ${show(next?.value)}`;
   if (kind === 'ww') return `${to.client} ${over} over ${from.client}'s ${show(version?.value)}`;
@@ -135,13 +135,15 @@ function impossibleRead({ reader, key, value, writer }: ImpossibleRead): Anomaly
       ...anomaly,
       name: 'impossible read',
       code: undefined,
-      reasons: [`${read}, which ${writer === reader ? 'it had written over' : 'nobody wrote'}`],
+      reasons: [
+        `${read}, which ${writer === reader ? 'it had already overwritten' : 'no transaction wrote'}`,
+      ],
     };
   if (writer.outcome === 'failed') {
-    const reasons = [`${read}, which ${writer.client} had written and never committed`];
+    const reasons = [`${read}, which ${writer.client} wrote but never committed`];
     return { ...anomaly, name: 'aborted read', code: 'G1a', reasons };
   }
-  const reasons = [`${read}, which ${writer.client} then wrote over itself`];
+  const reasons = [`${read}, which ${writer.client} overwrote before committing`];
   return { ...anomaly, name: 'intermediate read', code: 'G1b', reasons };
 }
 

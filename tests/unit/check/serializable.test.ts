@@ -56,7 +56,7 @@ const cases: [name: string, lines: string, verdict: string, anomaly?: string, re
     'a 0-1 wx1\n b 2-3 rx-',
     'serializable',
     'stale order',
-    'a had ended before b began',
+    'a finished before b began',
   ],
   ['lost update', 'a 0-3 rx- wx1\n b 1-2 rx- wx2', 'not serializable', 'lost update'],
   [
@@ -94,7 +94,7 @@ const cases: [name: string, lines: string, verdict: string, anomaly?: string, re
     'a 0-1 rx9',
     'not serializable',
     'impossible read',
-    'a read x = 9, which nobody wrote',
+    'a read x = 9, which no transaction wrote',
   ],
   ['own write not seen', 'a 0-1 wx1 rx-', 'not serializable', 'impossible read'],
   [
