@@ -41,7 +41,7 @@ test('dragging a step breaks the invariant, and a stronger level preserves it', 
 
   await root.getByLabel('Isolation').selectOption('serializable');
   await expect(rule(root)).toContainText('holds');
-  await expect(steps(root, 'bob').last()).toContainText('refused');
+  await expect(steps(root, 'bob').last()).toContainText('aborted');
   expect(trouble).toEqual([]);
 });
 
@@ -78,7 +78,7 @@ test('the gallery shows each story with its proof, if it has one', async ({ page
 test('the prediction is answered by the engine, and shown', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const prediction = await startPrediction(page, 'isolation/both-look-first');
-  const verdict = await predict(prediction, 'Both commit, and nobody is on call', hasTouch);
+  const verdict = await predict(prediction, 'Both commit, and no doctor is on call', hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   await expect(rule(page.locator('[data-figure="isolation"]'))).toContainText('broken');
 });
@@ -87,6 +87,6 @@ test('one doctor is kept on call by a key that both write', async ({ page }) => 
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const exercise = await startExercise(page, 'isolation/keep-one');
-  await solveByTheSolution(exercise, 'On call in the end: nobody');
+  await solveByTheSolution(exercise, 'On call at the end: nobody');
   expect(trouble).toEqual([]);
 });

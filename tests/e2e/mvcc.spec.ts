@@ -43,8 +43,8 @@ test('the exercise is judged by a compaction', { tag: '@phone' }, async ({ page,
     await toTheEnd(figure);
   };
   await compact([1, 4, 8]);
-  await expect(verdict).toContainText('Right: 1, 4 and 8.');
-  await press(figure.getByRole('button', { name: 'Close a reader of 3' }), hasTouch);
+  await expect(verdict).toContainText('Correct: 1, 4 and 8.');
+  await press(figure.getByRole('button', { name: 'Close a reader at 3' }), hasTouch);
   await toTheEnd(figure);
   await compact([]);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
@@ -61,7 +61,7 @@ test('versions are marked by keyboard, and a wrong mark is explained', async ({ 
   await figure.getByRole('button', { name: 'Compact' }).press('Enter');
   await toTheEnd(figure);
   await expect(page.locator('[data-exercise="mvcc/what-may-go"] .verdict')).toContainText(
-    'has kept 3: a reader of 3 finds version 3',
+    'compaction kept 3: a reader at 3 sees version 3',
   );
 });
 
@@ -81,7 +81,7 @@ test('closing a forgotten reader releases its versions', async ({ page, hasTouch
 test('the engine answers the prediction about the lost update', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const prediction = await startPrediction(page, 'mvcc/lost-update');
-  const choice = await predict(prediction, '6: one of the two is lost', hasTouch);
+  const choice = await predict(prediction, '6: one of the two updates is lost', hasTouch);
   await expect(choice).toHaveAttribute('data-verdict', 'right');
 });
 

@@ -24,14 +24,14 @@ test('a longer think time lowers the count, and add wastes no attempts', { tag: 
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'crowd');
-  const think = figure.getByRole('slider', { name: /^Each thinks/ });
+  const think = figure.getByRole('slider', { name: /^Think time/ });
   await think.fill('0');
   const quick = await sum(figure, 'increments');
   await think.fill('5');
   await expect.poll(() => sum(figure, 'increments')).toBeLessThan(quick / 2);
-  expect(await sum(figure, 'tries thrown away')).toBeGreaterThan(quick);
+  expect(await sum(figure, 'aborted attempts')).toBeGreaterThan(quick);
   await figure.getByLabel('Program').selectOption('add');
-  await expect.poll(() => sum(figure, 'tries thrown away')).toBe(0);
+  await expect.poll(() => sum(figure, 'aborted attempts')).toBe(0);
   expect(await sum(figure, 'increments')).toBeGreaterThan(quick / 2);
   expect(trouble).toEqual([]);
 });
@@ -41,10 +41,10 @@ test('the plot is measured in a worker, and a point opens its run', async ({ pag
   const plot = await startSweep(page, 'against-thinking');
   await press(plot.getByRole('button', { name: 'Measure it here' }), hasTouch);
   await expect(plot).toHaveAttribute('data-phase', 'done', { timeout: 60_000 });
-  await expect(plot.getByRole('status')).toContainText('every number as when this page was built');
+  await expect(plot.getByRole('status')).toContainText('all results match the published values');
   await plot.getByRole('link', { name: 'Open this run in the figure' }).press('Enter');
   const figure = await startFigure(page, 'crowd');
-  await expect(figure.getByText('Each thinks for 0 ms')).toBeVisible();
+  await expect(figure.getByText('Think time 0 ms')).toBeVisible();
 });
 
 test('the prediction is answered by the engine', async ({ page, hasTouch }) => {
@@ -60,7 +60,7 @@ test('clicks are counted over a network that loses responses', async ({ page, ha
   const exercise = await startExercise(page, 'retries/exactly-once');
   await press(exercise.getByRole('button', { name: 'Run' }), hasTouch);
   await expect(exercise.locator('.verdict')).toHaveAttribute('data-verdict', 'wrong');
-  await expect(exercise).toContainText('no answer: the connection was lost');
+  await expect(exercise).toContainText('no response: the connection was lost');
   expect(trouble).toEqual([]);
 });
 

@@ -24,13 +24,13 @@ test('a booking inside the read range conflicts, and one outside it does not', {
   const caption = root.locator('figcaption');
   await expect(caption).toContainText('asks to commit');
   await toTheEnd(root);
-  await expect(caption).toContainText('Refused');
+  await expect(caption).toContainText('Aborted');
   const eleven = root.getByRole('button', { name: 'Another transaction books 11:00' });
   await press(eleven, hasTouch);
   await expect(eleven).toHaveAttribute('aria-pressed', 'false');
   await expect(caption).toContainText('committed');
-  await root.getByLabel('It reads').selectOption('scan the whole day');
-  await expect(caption).toContainText('Refused: what it has seen of 15:00');
+  await root.getByLabel('Read set').selectOption('scan the whole day');
+  await expect(caption).toContainText('Aborted: 15:00 changed after the transaction read it');
   const there = await sharesItsMoment(root, browser);
   await expect(there.locator('figcaption')).toContainText('15:00');
   await there.page().context().close();
@@ -40,9 +40,9 @@ test('a booking inside the read range conflicts, and one outside it does not', {
 test('the prediction is answered by the engine, and shown', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const prediction = await startPrediction(page, 'serializable/a-key-that-was-not-there');
-  const verdict = await predict(prediction, 'No: 11:00 lies in the range', hasTouch);
+  const verdict = await predict(prediction, 'No: 11:00 is in the range', hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
-  await expect(page.locator('[data-figure="validation"] figcaption')).toContainText('Refused');
+  await expect(page.locator('[data-figure="validation"] figcaption')).toContainText('Aborted');
 });
 
 test('overlapping meetings are caught by the range that is read', async ({ page }) => {

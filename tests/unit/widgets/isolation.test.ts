@@ -105,8 +105,8 @@ test('the isolation level determines which transaction aborts, and why', () => {
     const { entries, state } = madeBy(isolation, [action]);
     return entries.map((entry) => captionText(isolation.caption(entry, state))).join('\n');
   };
-  expect(said('snapshot')).toContain('bob may not commit: balance, which it wants to write,');
-  expect(said('serializable')).toContain('bob may not commit: balance, which it has read,');
+  expect(said('snapshot')).toContain('bob cannot commit: balance, which it writes,');
+  expect(said('serializable')).toContain('bob cannot commit: balance, which it read,');
 });
 
 test('the cycle is drawn within its bounds, with each arrow from one box to the next', () => {

@@ -72,8 +72,8 @@ describe('readers and compaction', () => {
     const { entries, state } = madeBy(readers, SOLUTION);
     expect(state.dropped).toEqual([1, 4, 8]);
     const said = entries.map((entry) => captionText(readers.caption(entry, state)));
-    expect(said.at(-3)).toBe('The compaction has dropped 1, 4 and 8.');
-    expect(said.at(-1)).toBe('The compaction has dropped nothing.');
+    expect(said.at(-3)).toBe('The compaction dropped 1, 4 and 8.');
+    expect(said.at(-1)).toBe('The compaction dropped nothing.');
   });
 
   test.each([{}, { do: 'put', key: 'cow' }, { do: 'compact', marked: ['1'] }, { do: 'close' }])(

@@ -60,7 +60,7 @@ describe('twenty clients for one second', () => {
       return entry === undefined ? '' : captionText(crowd.caption(entry, state));
     };
     expect(said(0)).toContain('thinks for 1 ms');
-    expect(said(1)).toMatch(/^Client \d+, try 1, from [\d.]+ to [\d.]+ ms: committed\.$/);
+    expect(said(1)).toMatch(/^Client \d+, attempt 1, from [\d.]+ to [\d.]+ ms: committed\.$/);
     expect(said(-1)).toContain(`the counter is ${state.committed}.`);
   });
 

@@ -47,8 +47,8 @@ test('the read range ends where the scan ended', () => {
 test('the reason names the hour that was written', () => {
   const { entries, state } = madeBy(validation, validation.script);
   const said = entries.map((entry) => captionText(validation.caption(entry, state)));
-  expect(said.at(-2)).toBe('In 9:00 up to 12:00, 11:00 was written after version 1.');
-  expect(said.at(-1)).toContain('Refused: what it has seen of 11:00 is no longer true.');
+  expect(said.at(-2)).toBe('In the range 9:00 up to 12:00, 11:00 was written after version 1.');
+  expect(said.at(-1)).toContain('Aborted: 11:00 changed after the transaction read it');
 });
 
 test('invalid actions in a link are rejected', () => {

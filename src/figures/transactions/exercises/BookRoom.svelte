@@ -10,16 +10,16 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 const worker = () =>
   new Worker(new URL('./book-room-worker.ts', import.meta.url), { type: 'module' });
 const hints = [
-  'A meeting at 10:00 overlaps with one that begins at 9:30, at 10:00 or at 10:30. The program looks at one of these keys.',
-  'tx.scan({ gt, lt }) reads the keys between two bounds, without the bounds, and also remembers that there were none. Its all() gives them as a list.',
-  'Read from an hour before the start to an hour after it, and leave both ends out. If you read more, meetings that don’t overlap stand in each other’s way.',
+  'A meeting at 10:00 overlaps any meeting that starts at 9:30, 10:00 or 10:30. The program reads only one of these keys.',
+  'tx.scan({ gt, lt }) reads the keys between two exclusive bounds and adds the range to the read set, even if it is empty. Call all() to get an array.',
+  'Scan from an hour before the start to an hour after it, excluding both ends. If you read more, meetings that don’t overlap will conflict.',
 ];
 </script>
 
 <CodeExercise
   id="serializable/book-room"
   {label}
-  title="Book a room once"
+  title="Prevent a double booking"
   start={BOOK_ROOM_START}
   solution={BOOK_ROOM_SOLUTION}
   {worker}

@@ -10,9 +10,9 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 const worker = () =>
   new Worker(new URL('./keep-one-worker.ts', import.meta.url), { type: 'module' });
 const hints = [
-  'Run it as it is. The second case names the order of reads and commits after which nobody is on call.',
-  'Snapshot isolation refuses a commit if another transaction has written the same key meanwhile. Ann and Bob write different ones.',
-  'So give them a key that both write when they leave. What is in it doesn’t matter.',
+  'Run the program unchanged. The second case shows an order of reads and commits that leaves no doctor on call.',
+  'Snapshot isolation aborts a transaction only if a concurrent transaction wrote the same key. Ann and Bob write different keys.',
+  'Make both transactions write a shared key when their doctor leaves. The value doesn’t matter.',
 ];
 </script>
 

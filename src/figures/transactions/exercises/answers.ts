@@ -20,8 +20,8 @@ export const KEEP_ONE_SOLUTION = `async function leave(tx, me) {
 }
 `;
 
-export const BOOK_ROOM_START = `// start: when the meeting begins, in minutes since midnight: 600 is 10:00.
-// A meeting lasts an hour. It may begin at every half hour.
+export const BOOK_ROOM_START = `// start: the meeting's start time, in minutes since midnight (600 is 10:00).
+// A meeting lasts an hour and can start on any half hour.
 const keyOf = (minutes) => 'room/' + String(minutes).padStart(4, '0');
 
 async function book(tx, start) {
@@ -33,7 +33,7 @@ async function book(tx, start) {
 export const BOOK_ROOM_SOLUTION = `const keyOf = (minutes) => 'room/' + String(minutes).padStart(4, '0');
 
 async function book(tx, start) {
-  // Whatever begins less than an hour before or after would overlap.
+  // Any meeting that starts less than an hour before or after this one overlaps it.
   const range = { gt: keyOf(start - 60), lt: keyOf(start + 60) };
   const overlapping = await tx.scan(range).all();
   if (overlapping.length === 0) tx.put(keyOf(start), 'booked');

@@ -80,19 +80,23 @@ export const harness: Harness = {
   functionName: 'book',
   cases: [
     inTurn(
-      'a meeting that overlaps with none is booked',
+      'meetings that don’t overlap are booked',
       [TEN, TEN + HOUR, TEN - HOUR],
       [TEN - HOUR, TEN, TEN + HOUR],
     ),
-    inTurn('one that would overlap is not', [TEN, TEN + 30, TEN - 30, TEN], [TEN]),
-    atOnce('10:00 and 10:30 at the same time: one of them is booked', [TEN, TEN + 30], oneOfThem),
+    inTurn('an overlapping meeting is not booked', [TEN, TEN + 30, TEN - 30, TEN], [TEN]),
     atOnce(
-      '9:00 and 15:00 at the same time: neither has to run again',
+      'concurrent requests for 10:00 and 10:30: only one is booked',
+      [TEN, TEN + 30],
+      oneOfThem,
+    ),
+    atOnce(
+      'concurrent requests for 9:00 and 15:00: neither is retried',
       [9 * HOUR, 15 * HOUR],
       (found, { runs, told }) => {
         if (found.length < 2) return `Booked: ${found.map(clock).join(', ') || 'none'}.`;
         if (runs === 2) return undefined;
-        return `One was refused and ran again, because it had read what the other wrote. The order was: ${told}.`;
+        return `One transaction aborted and was retried, because the other wrote to its read set. The order was: ${told}.`;
       },
     ),
   ],

@@ -28,7 +28,7 @@ async function bothOnCall(db: Database<'utf8'>): Promise<void> {
 }
 
 const oneAfterTheOther: Case = {
-  title: 'one after the other: the first leaves, and the second stays',
+  title: 'one at a time: the first doctor leaves, and the second stays',
   run: (leave: Answer) =>
     withDatabase(async (db) => {
       for (const order of [DOCTORS, DOCTORS.toReversed()]) {
@@ -44,14 +44,14 @@ const oneAfterTheOther: Case = {
 };
 
 const atOnce: Case = {
-  title: 'at the same time, in any order: one leaves, and one stays',
+  title: 'concurrently, in any order: one doctor leaves, and one stays',
   run: (leave: Answer) =>
     withDatabase((db) => {
       const judge = async ({ told }: InterleavingResult) => {
         const left = await onCall(db);
         return left.length === 1
           ? undefined
-          : `On call in the end: ${left.join(' and ') || 'nobody'}. The order was: ${told}.`;
+          : `On call at the end: ${left.join(' and ') || 'nobody'}. The order was: ${told}.`;
       };
       const callers = { db, isolation: 'snapshot', names: DOCTORS, run: leave } as const;
       return inEveryOrder(callers, () => bothOnCall(db), judge);

@@ -85,7 +85,7 @@ function onpointermove(event: PointerEvent, key: string, place: number): void {
     <span class="sheet">
       <span class="text">{textOf(client, step)}</span>
       <span class="said">{state.said[place] ?? ' '}</span>
-      <span class="sr-only">, step {place + 1} of {places.length} of all; Up and Down move it</span>
+      <span class="sr-only">, step {place + 1} of {places.length}; press Up or Down to move it</span>
     </span>
     <svg class="grip" viewBox="0 0 16 24" aria-hidden="true"
       ><path d="M4 9l4-4 4 4M4 15l4 4 4-4" /></svg

@@ -19,22 +19,22 @@ const see = () => showRun(isolation.id, made.history);
 
 <Prediction
   id="isolation/both-look-first"
-  question="Both look before either has left. Under snapshot isolation, what happens?"
+  question="Both transactions read before either commits. What happens under snapshot isolation?"
   choices={[
     {
       id: 'waits',
       text: 'Bob’s transaction waits until Ann’s has ended.',
-      why: 'Nothing is locked here. Each transaction reads from its own snapshot, in which both are on call.',
+      why: 'No locks are taken. Each transaction reads from its own snapshot, in which both doctors are on call.',
     },
     {
       id: 'refused',
-      text: 'The second commit is refused.',
-      why: 'Snapshot isolation refuses a commit only if another transaction has written the same key. Ann writes ann, and Bob writes bob.',
+      text: 'The second transaction aborts.',
+      why: 'Snapshot isolation aborts a transaction only if a concurrent one wrote the same key. Ann writes ann, and Bob writes bob.',
     },
     {
       id: 'broken',
-      text: 'Both commit, and nobody is on call.',
-      why: 'Each saw two doctors on call, and they wrote different keys, so neither stood in the other’s way.',
+      text: 'Both commit, and no doctor is on call.',
+      why: 'Each transaction saw two doctors on call. They wrote different keys, so there was no conflict.',
     },
   ]}
   {answer}

@@ -9,15 +9,15 @@ import type { IsolationEvent } from './world.ts';
 
 /** Explains what each isolation level validated before a successful commit. */
 const COMPARED: Readonly<Record<Isolation, string>> = {
-  'read committed': 'At this level nothing is compared.',
+  'read committed': 'This level does not check for conflicts.',
   snapshot: 'No other transaction has written the same keys since it began.',
-  serializable: 'Nothing that it read has changed.',
+  serializable: 'No key in its read set has changed.',
 };
 
 const IN_THE_WAY: Readonly<Record<Isolation, string>> = {
   'read committed': '',
-  snapshot: ', which it wants to write, was written by another transaction since it began.',
-  serializable: ', which it has read, was written by another transaction since.',
+  snapshot: ', which it writes, was changed by a concurrent transaction.',
+  serializable: ', which it read, was changed by a concurrent transaction.',
 };
 
 export function isolationCaption(
@@ -29,7 +29,7 @@ export function isolationCaption(
   switch (event.type) {
     case 'schedule.begin':
       return [
-        `${plan.order.length} steps, in this order, with isolation `,
+        `${plan.order.length} steps run in this order, at isolation level `,
         { code: plan.isolation },
         '.',
       ];
@@ -38,14 +38,14 @@ export function isolationCaption(
       return [`${name}: `, { code: step?.text ?? '' }, ` → ${event.said}.`];
     }
     case 'transaction.commit':
-      return [`${name} may commit. ${COMPARED[plan.isolation]}`];
+      return [`${name} can commit. ${COMPARED[plan.isolation]}`];
     case 'transaction.conflict':
-      return [`${name} may not commit: `, { code: text(event.key) }, IN_THE_WAY[plan.isolation]];
+      return [`${name} cannot commit: `, { code: text(event.key) }, IN_THE_WAY[plan.isolation]];
     case 'client.end':
-      if (event.end === 'committed') return [`${name} is `, { concept: 'committed' }, '.'];
+      if (event.end === 'committed') return [`${name} has `, { concept: 'committed' }, '.'];
       if (event.end === 'refused')
-        return [`${name} is refused: none of its writes count, and the program may start over.`];
-      return [`${name} rolls back. Its writes never left the transaction.`];
+        return [`${name} aborts. Its writes are discarded, and the program can retry.`];
+      return [`${name} rolls back. Its writes were never visible to other transactions.`];
     case 'rule.check': {
       const broken: Caption = [{ concept: 'corrupt', text: 'The rule is broken' }];
       return [...(event.holds ? ['The rule holds'] : broken), `: ${event.found}. (${rule})`];
@@ -56,10 +56,10 @@ export function isolationCaption(
         const committed = placed(plan.order).filter(({ client }) => ends[client] === 'committed');
         const isOne = new Set(committed.map(({ client }) => client)).size < 2;
         return [
-          { concept: 'committed', text: 'Serializable' },
+          { concept: 'committed', text: 'This order is serializable' },
           isOne
             ? ': only one transaction has committed.'
-            : ': running the transactions one after the other gives the same result.',
+            : ': running the transactions one at a time gives the same result.',
         ];
       }
       return [

@@ -28,6 +28,8 @@ export type IsolationScenario = Scenario<
   IsolationEvent
 >;
 
+const endLabel = (end: End) => (end === 'refused' ? 'aborted' : end);
+
 function isolationScenario(id: string, plan: IsolationAction): IsolationScenario {
   return {
     id,
@@ -38,11 +40,11 @@ function isolationScenario(id: string, plan: IsolationAction): IsolationScenario
     apply: (world, action) => world.run(action),
     initial: begun(plan),
     project,
-    opening: ['Each column is a program in a transaction. The steps are done from top to bottom.'],
+    opening: ['Each column is a program in a transaction. The steps run from top to bottom.'],
     caption: isolationCaption,
     mark: ({ event }) =>
       event.type === 'client.end'
-        ? { kind: event.end === 'committed' ? 'sync' : 'error', label: event.end }
+        ? { kind: event.end === 'committed' ? 'sync' : 'error', label: endLabel(event.end) }
         : undefined,
     label: ({ story, isolation, order }) => `${story}, ${isolation}, ${order}`,
     // The controls are on the stage, because they replace the run instead of extending it.
@@ -83,7 +85,7 @@ function project(state: IsolationState, { event }: Recorded<IsolationEvent>): Is
       return { ...state, said: [...state.said, event.said] };
     case 'client.end': {
       const ends = { ...state.ends, [event.at.client]: event.end };
-      return { ...state, said: [...state.said, event.end], ends };
+      return { ...state, said: [...state.said, endLabel(event.end)], ends };
     }
     case 'rule.check':
       return { ...state, finding: { holds: event.holds, found: event.found } };

@@ -121,7 +121,7 @@ export const STORIES = {
   'Lost update': {
     initial: { balance: '100' },
     clients: [deposit('ann', 20), deposit('bob', 30)],
-    rule: 'No deposit gets lost.',
+    rule: 'No deposit is lost.',
     judge({ value, committed }) {
       const sum = 100 + (committed('ann') ? 20 : 0) + (committed('bob') ? 30 : 0);
       const found = `the balance is ${value('balance')}, and should be ${sum}`;
@@ -172,7 +172,7 @@ export const STORIES = {
       },
       reader('bob', 'price'),
     ],
-    rule: 'A price that was taken back is never seen.',
+    rule: 'A rolled-back price is never read.',
     judge: ({ read }) => ({
       holds: read('bob', 'price') !== '7',
       found: `bob saw ${read('bob', 'price')}`,

@@ -46,7 +46,7 @@ const answer = $derived(
   isSolid={isFound}
 />
 <p class="answer">
-  The reader finds <output for="{uid}-as-of">{answer || 'nothing'}</output>.
+  The reader sees <output for="{uid}-as-of">{answer || 'nothing'}</output>.
 </p>
 
 <style>

@@ -13,7 +13,7 @@ import BloatStage from './BloatStage.svelte';
 
 <Figure
   scenario={bloat}
-  question="What does it cost to forget one reader?"
+  question="How much space does a forgotten reader cost?"
   stageLabel="Bytes"
   stageHeight="20rem"
   source={false}

@@ -6,8 +6,8 @@ let { state }: { state: BloatState } = $props();
 
 const TITLES: Record<Rule, readonly [title: string, keeps: string]> = {
   none: ['No reader', 'keeps the newest version of each key'],
-  exact: ['One forgotten reader', 'keeps what that reader finds, too'],
-  oldest: ['The same, with PostgreSQL’s rule', 'keeps all that is newer than the reader, too'],
+  exact: ['One forgotten reader', 'also keeps the versions that it sees'],
+  oldest: ['The same, with PostgreSQL’s rule', 'also keeps every version newer than the reader'],
 };
 
 const last = $derived(state.rounds.at(-1));
@@ -31,7 +31,7 @@ const written = (bytes = 0) => `${bytes.toLocaleString('en')} B`;
     </div>
   {/each}
 </div>
-<p class="note">A column for each round of writes; hatched while the reader is open.</p>
+<p class="note">One column per round of writes, hatched while the reader is open.</p>
 
 <style>
   .stores {

@@ -14,22 +14,22 @@ function answer(): string {
 
 <Prediction
   id="mvcc/lost-update"
-  question="A counter is {BEFORE}. Two clients read it, each from a snapshot, and each writes what it has read plus one. What is the counter then?"
+  question="A counter is {BEFORE}. Two clients each read it from a snapshot, add one, and write the result. What is the final value?"
   choices={[
     {
       id: 'both',
-      text: `${both}: there are versions, so the second write is a new one.`,
-      why: `There are two new versions, and both of them say ${one}. The second client wrote what it had worked out from an old value.`,
+      text: `${both}: each write adds its own version.`,
+      why: `There are two new versions, but both contain ${one}, because the second client computed its result from a stale value.`,
     },
     {
       id: 'one',
-      text: `${one}: one of the two is lost.`,
-      why: `Both found ${BEFORE} and both wrote ${one}. Neither had to wait, and no error told them.`,
+      text: `${one}: one of the two updates is lost.`,
+      why: `Both clients read ${BEFORE} and wrote ${one}. Neither waited or got an error.`,
     },
     {
       id: 'refused',
       text: `${one}, and the second client gets an error.`,
-      why: `The counter is ${one}, but there is no error: a plain write doesn’t say what it was worked out from. A transaction does.`,
+      why: `The counter is ${one}, but there is no error. Outside a transaction, the database doesn’t know which reads a write depends on.`,
     },
   ]}
   {answer}

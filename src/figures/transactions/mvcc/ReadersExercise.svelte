@@ -13,19 +13,19 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 <FigureExercise
   id="mvcc/what-may-go"
   {label}
-  title="Drop what no reader can find"
+  title="Drop the versions that no reader can see"
   scenario={readers}
   check={knowsWhatMayGo}
   hints={[
-    'Take one reader, and go down its column: the bars that it meets must stay. Then the next reader.',
-    'There is one reader more than those three: the one who comes now and finds the newest versions.',
-    'What is left lies between two readers and meets neither. And of two readers who hold the same version, each needs all of it.',
+    'Follow each reader’s column down. Every bar that it crosses must be kept.',
+    'Remember that a new reader can start at any time, and it sees the newest versions.',
+    'A version can be dropped if no reader’s column crosses it. Two readers at the same version need exactly the same data.',
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Versions 1, 4 and 8 of crab: each was replaced before the next reader came. Closing one of two readers of 3 frees nothing.',
+    say: 'Drop versions 1, 4 and 8 of crab, because each was overwritten before the next reader started. Closing one of the two readers at 3 frees nothing.',
   }}
-  question="Which versions can no reader find?"
+  question="Which versions are invisible to every reader?"
   stageLabel="Versions"
   stageHeight="18rem"
   {children}

@@ -47,8 +47,8 @@ function compact(): void {
 />
 <div class="compact">
   <p>
-    {#if marked.length > 0}To be dropped: <code>{listed(marked)}</code>{:else}Nothing is marked. Press
-      the versions that may go.{/if}
+    {#if marked.length > 0}To be dropped: <code>{listed(marked)}</code>{:else}Nothing is marked. Select
+      the versions that can be dropped.{/if}
   </p>
   <button class="action" type="button" disabled={now.versions.length < COLUMNS} onclick={compact}
     >Compact</button

@@ -85,7 +85,7 @@ export const asOf: Scenario<AsOfWorld, AsOfAction, AsOfState, AsOfEvent> = {
     versions: [...versions, event.version],
     found: event.found,
   }),
-  opening: ['A price list, still empty. Each write gets the next number.'],
+  opening: ['The price list starts empty. Each write gets the next sequence number.'],
   caption,
   mark: ({ event: { version } }) =>
     version.value === null ? { kind: 'write', label: `${version.key} is deleted` } : undefined,
@@ -101,9 +101,9 @@ function caption({ event: { version } }: Recorded<AsOfEvent>, { versions }: AsOf
     value === null
       ? [`Write ${sequence} deletes `, { code: key }]
       : [`Write ${sequence} sets `, { code: key }, ` to ${value}`];
-  if (older === 0) return [...what, ': its first ', { concept: 'version' }, '.'];
-  const rest = older === 1 ? 'the older one stays' : `${older} older ones stay`;
-  return [...what, ', in a new ', { concept: 'version' }, `; ${rest}.`];
+  if (older === 0) return [...what, ', creating its first ', { concept: 'version' }, '.'];
+  const rest = older === 1 ? 'the older one is kept' : `${older} older ones are kept`;
+  return [...what, ', creating a new ', { concept: 'version' }, `; ${rest}.`];
 }
 
 function offers({ versions }: AsOfState): Offer<AsOfAction>[] {

@@ -125,7 +125,7 @@ export const bloat: Scenario<BloatWorld, BloatAction, BloatState, BloatEvent> = 
   apply: (world, action) => world.apply(action),
   initial: { rounds: [], isHeld: false },
   project,
-  opening: ['Three empty stores, which will all get the same writes.'],
+  opening: ['Three stores start empty and receive the same writes.'],
   caption,
   mark,
   label: ({ do: what }) => LABELS[what],
@@ -151,15 +151,15 @@ function caption({ event }: Recorded<BloatEvent>, { rounds }: BloatState): Capti
     return event.type === 'reader.open'
       ? [`A reader opens at version ${event.version}, and its program forgets to close it.`]
       : [
-          'The reader is closed. The old ',
+          'The reader is closed, so the next compaction drops the old ',
           { concept: 'version', text: 'versions' },
-          ' go with the next compaction.',
+          '.',
         ];
   }
   const { none, exact, oldest } = event.versions;
   const writes = KEYS_WRITTEN * WRITES_PER_KEY;
   return [
-    `Round ${rounds.length}: ${writes} writes to ${KEYS_WRITTEN} keys, and a compaction. It leaves `,
+    `Round ${rounds.length}: ${writes} writes to ${KEYS_WRITTEN} keys, then a compaction, which leaves `,
     exact === none && oldest === none
       ? `${none} versions in each store.`
       : `${none}, ${exact} and ${oldest} versions.`,
@@ -168,7 +168,10 @@ function caption({ event }: Recorded<BloatEvent>, { rounds }: BloatState): Capti
 
 function mark({ event }: Recorded<BloatEvent>): Mark | undefined {
   if (event.type === 'client.round') return undefined;
-  return { kind: 'fork', label: event.type === 'reader.open' ? 'a reader opens' : 'it is closed' };
+  return {
+    kind: 'fork',
+    label: event.type === 'reader.open' ? 'a reader opens' : 'the reader closes',
+  };
 }
 
 function offers({ rounds, isHeld }: BloatState): Offer<BloatAction>[] {

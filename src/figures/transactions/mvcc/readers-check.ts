@@ -20,20 +20,27 @@ export function knowsWhatMayGo({
 }: HistoryResult<ReadersAction, ReadersState, ReadersEvent>): Verdict {
   const wrong = compactions.map(mistakeIn).find((say) => say !== undefined);
   if (wrong !== undefined)
-    return { verdict: 'wrong', say: `${wrong} Go back to before the compaction, and mark again.` };
+    return { verdict: 'wrong', say: `${wrong} Rewind to before the compaction and try again.` };
   const last = compactions.at(-1);
   if (last === undefined) return { verdict: 'open', say: 'Mark versions, then press Compact.' };
   const readersOf = (at: readonly number[]) => at.filter((version) => version === TWICE).length;
-  const right = last.dropped.length === 0 ? 'Right: nothing.' : `Right: ${listed(last.dropped)}.`;
+  const right =
+    last.dropped.length === 0 ? 'Correct: nothing.' : `Correct: ${listed(last.dropped)}.`;
   if (compactions.some((one) => readersOf(one.held) === 1))
     return {
       verdict: 'right',
-      say: `${right} The other reader of ${TWICE} still needs what the first one needed.`,
+      say: `${right} The other reader at ${TWICE} still needs the same versions.`,
     };
   if (readersOf(held) === 0)
-    return { verdict: 'open', say: `Both readers of ${TWICE} are closed. Go back, and close one.` };
-  const next = readersOf(held) === 2 ? `Now close one reader of ${TWICE}, mark` : 'Now mark';
-  return { verdict: 'open', say: `${right} ${next} what may go by that, and compact again.` };
+    return {
+      verdict: 'open',
+      say: `Both readers at ${TWICE} are closed. Rewind and close only one.`,
+    };
+  const next = readersOf(held) === 2 ? `Now close one reader at ${TWICE}, mark` : 'Now mark';
+  return {
+    verdict: 'open',
+    say: `${right} ${next} any versions that this frees, and compact again.`,
+  };
 }
 
 /** Describes a version that was marked but kept, or dropped but not marked. */
@@ -43,11 +50,11 @@ function mistakeIn({ marked, dropped, held }: Compacted): string | undefined {
   if (kept.length > 0) {
     const [version = 0] = kept;
     const reader = held.find((one) => one >= version);
-    const who = reader === undefined ? 'a reader who comes now' : `a reader of ${reader}`;
-    return `The compaction has kept ${listed(kept)}: ${who} finds version ${version}.`;
+    const who = reader === undefined ? 'a new reader' : `a reader at ${reader}`;
+    return `The compaction kept ${listed(kept)}: ${who} sees version ${version}.`;
   }
   if (missed.length === 0) return undefined;
-  return `The compaction has also dropped ${listed(missed)}, which no reader can find.`;
+  return `The compaction also dropped ${listed(missed)}, which no reader can see.`;
 }
 
 export const SOLUTION: readonly ReadersAction[] = [

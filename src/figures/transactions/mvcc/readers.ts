@@ -109,13 +109,15 @@ export const readers: Scenario<ReadersWorld, ReadersAction, ReadersState, Reader
   apply: (world, action) => world.apply(action),
   initial: { versions: [], held: [], dropped: [], compactions: [] },
   project,
-  opening: ['A price list, still empty. Readers will come while it is written.'],
+  opening: ['The price list starts empty. Readers will open between the writes.'],
   caption,
   mark,
   label,
   offers,
   parse,
-  posed: () => ['Two readers hold version 3, and one holds version 7. New readers get the newest.'],
+  posed: () => [
+    'Two readers hold version 3, and one holds version 7. New readers see the newest versions.',
+  ],
 };
 
 function project(state: ReadersState, { event }: Recorded<ReadersEvent>): ReadersState {
@@ -149,17 +151,13 @@ function caption({ event }: Recorded<ReadersEvent>, { held }: ReadersState): Cap
       return [`A reader opens and holds version ${event.version}.`];
     case 'reader.close': {
       const others = held.filter((version) => version === event.version).length;
-      const rest = others === 0 ? 'No reader holds it now.' : `${others} more still holds it.`;
-      return [`A reader of version ${event.version} closes. ${rest}`];
+      const rest = others === 0 ? 'No reader holds it now.' : `It is still held by ${others} more.`;
+      return [`A reader at version ${event.version} closes. ${rest}`];
     }
     case 'client.compact':
       return event.dropped.length === 0
-        ? ['The compaction has dropped nothing.']
-        : [
-            'The compaction has ',
-            { concept: 'lost', text: 'dropped' },
-            ` ${listed(event.dropped)}.`,
-          ];
+        ? ['The compaction dropped nothing.']
+        : ['The compaction ', { concept: 'lost', text: 'dropped' }, ` ${listed(event.dropped)}.`];
   }
 }
 
@@ -181,7 +179,7 @@ function label(action: ReadersAction): string {
     case 'open':
       return 'Open a reader';
     case 'close':
-      return `Close a reader of ${action.version}`;
+      return `Close a reader at ${action.version}`;
     case 'compact':
       return 'Compact';
   }

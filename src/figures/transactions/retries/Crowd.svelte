@@ -13,7 +13,7 @@ import CrowdStage from './CrowdStage.svelte';
 
 <Figure
   scenario={crowd}
-  question="Twenty clients count together. What if each of them thinks longer?"
+  question="Twenty clients increment one counter. What if their transactions take longer?"
   stageLabel="Clients"
   stageHeight="25rem"
   actions="none"

@@ -13,8 +13,8 @@ const startMs = $derived(Math.max(0, now.nowMs - WINDOW_MS));
 const busyShare = $derived(Math.round((100 * now.busyMs) / Math.max(now.nowMs, 1)));
 const sums = $derived([
   ['increments', String(now.committed)],
-  ['tries thrown away', String(now.refused)],
-  ['store busy', `${Math.min(busyShare, 100)} %`],
+  ['aborted attempts', String(now.refused)],
+  ['store busy', `${Math.min(busyShare, 100)}%`],
 ]);
 const placeOf = ({ client, beganMs, endedMs }: Try) => {
   const fromMs = Math.max(beganMs - startMs, 0);
@@ -35,7 +35,7 @@ function change(part: Partial<CrowdSetup>): void {
 </script>
 
 <div class="knobs">
-  <label for="{uid}-think">Each thinks for <b>{now.setup.thinkMs} ms</b></label>
+  <label for="{uid}-think">Think time <b>{now.setup.thinkMs} ms</b></label>
   <input
     id="{uid}-think"
     type="range"
@@ -75,9 +75,9 @@ function change(part: Partial<CrowdSetup>): void {
 <p class="note">
   <span>{startMs.toFixed(0)} ms</span>
   <span class="key">
-    A row for each client{now.setup.longMs === undefined ? '' : `; the first thinks for ${now.setup.longMs} ms`}.
+    One row per client{now.setup.longMs === undefined ? '' : `; the first thinks for ${now.setup.longMs} ms`}.
     <span class="concept" data-concept="version">committed</span>
-    <span class="concept" data-concept="aborted">thrown away</span>
+    <span class="concept" data-concept="aborted">aborted</span>
   </span>
   <span>{Math.min(Math.max(now.nowMs, WINDOW_MS), RUN_MS).toFixed(0)} ms</span>
 </p>

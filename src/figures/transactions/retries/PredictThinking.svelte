@@ -23,22 +23,22 @@ function answer(): string {
 
 <Prediction
   id="retries/thinking"
-  question="Each client thinks for {THINK_MS} ms between reading the counter and writing it, and rests about {REST_MS} ms after each success. How many increments do {CLIENTS} clients get through in a second?"
+  question="Each client thinks for {THINK_MS} ms between reading the counter and writing it, and rests about {REST_MS} ms after each commit. How many increments per second do {CLIENTS} clients achieve?"
   choices={[
     {
       id: 'all',
       text: `About ${allAtOnce}: they all think at the same time.`,
-      why: 'They do think at the same time, but about the same counter. The first to write makes the others’ reading worthless.',
+      why: 'They do run concurrently, but they all read the same counter. The first commit invalidates the other clients’ reads.',
     },
     {
       id: 'one',
-      text: `Fewer than ${oneByOne}: one for each ${THINK_MS} ms, at best.`,
-      why: `Only a client that has read after the last commit can be the next. So commits are at least ${THINK_MS} ms apart, however many clients there are.`,
+      text: `Fewer than ${oneByOne}: at most one every ${THINK_MS} ms.`,
+      why: `A client can commit only if it read the counter after the previous commit, so commits are at least ${THINK_MS} ms apart, however many clients there are.`,
     },
     {
       id: 'none',
       text: 'Hardly any: they keep each other from committing.',
-      why: 'In each crowd one client is first, and it does commit. A conflict always means that another transaction has got through.',
+      why: 'One client is always first, and it commits. A conflict means that another transaction succeeded.',
     },
   ]}
   {answer}

@@ -47,7 +47,7 @@ export const crowd: Scenario<Context<CrowdEvent>, CrowdAction, CrowdState, Crowd
   apply: ({ seed, trace }, { do: _, ...setup }) => new Crowd(setup, seed, trace).run(),
   initial: begun(SCRIPT),
   project,
-  opening: ['Twenty clients are about to add one to the same counter, again and again.'],
+  opening: ['Twenty clients are about to increment the same counter repeatedly.'],
   caption,
   label: ({ thinkMs, program }) => `${thinkMs} ms, ${PROGRAM_NAMES[program]}`,
   offers: () => [],
@@ -56,7 +56,7 @@ export const crowd: Scenario<Context<CrowdEvent>, CrowdAction, CrowdState, Crowd
 
 export const PROGRAM_NAMES: Readonly<Record<Program, string>> = {
   pauses: 'get and put',
-  'at-once': 'get and put, no pauses',
+  'at-once': 'get and put, no backoff',
   add: 'add, without reading',
 };
 
@@ -90,21 +90,25 @@ function project(state: CrowdState, { event }: Recorded<CrowdEvent>): CrowdState
 
 function caption({ event }: Recorded<CrowdEvent>, state: CrowdState): Caption {
   if (event.type === 'crowd.begin')
-    return [`The clients begin. Each thinks for ${event.thinkMs} ms between reading and writing.`];
+    return [`The clients start. Each thinks for ${event.thinkMs} ms between reading and writing.`];
   if (event.type === 'crowd.end') {
     const { counter, busyMs } = event;
     const busy = Math.round((busyMs / RUN_MS) * 100);
     return [
-      `After a second the counter is ${counter}. `,
-      { concept: 'aborted', text: 'Thrown away' },
-      `: ${state.refused} tries. The store was busy for ${busy} % of the time.`,
+      `After one second, the counter is ${counter}. `,
+      { concept: 'aborted', text: 'Aborted' },
+      `: ${state.refused} attempts. The store was busy ${busy}% of the time.`,
     ];
   }
   const { client, beganMs, endedMs, isCommitted, number } = event;
-  const who = `Client ${client + 1}, try ${number}, from ${beganMs.toFixed(1)} to ${endedMs.toFixed(1)} ms: `;
+  const who = `Client ${client + 1}, attempt ${number}, from ${beganMs.toFixed(1)} to ${endedMs.toFixed(1)} ms: `;
   return isCommitted
     ? [who, { concept: 'version', text: 'committed' }, '.']
-    : [who, { concept: 'aborted', text: 'refused' }, ', because the counter has changed since.'];
+    : [
+        who,
+        { concept: 'aborted', text: 'aborted' },
+        ', because the counter changed after the read.',
+      ];
 }
 
 function parse(given: unknown): CrowdAction | undefined {

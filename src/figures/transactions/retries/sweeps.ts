@@ -15,28 +15,28 @@ export function measureCrowd(entries: readonly Recorded<CrowdEvent>[]): Values {
 export const againstThinking: Sweep = {
   id: 'against-thinking',
   scenario: crowd,
-  x: { id: 'thinkMs', label: 'thinking time in ms', values: THINK_MS },
+  x: { id: 'thinkMs', label: 'think time in ms', values: THINK_MS },
   settings: [
     {
       id: 'program',
-      label: 'The clients',
+      label: 'Program',
       values: PROGRAMS.map((_, index) => index),
       initial: 0,
       show: (index) => PROGRAM_NAMES[programAt(index)],
     },
     {
       id: 'requestMs',
-      label: 'A request takes the store',
+      label: 'Service time per request',
       values: REQUEST_MS,
       initial: REQUEST_MS[0],
       show: (ms) => `${ms} ms`,
     },
   ],
   measures: [
-    { id: 'committed', label: 'increments in a second', show: String },
-    { id: 'refused', label: 'tries thrown away', show: String },
+    { id: 'committed', label: 'increments per second', show: String },
+    { id: 'refused', label: 'aborted attempts', show: String },
   ],
-  asides: [{ id: 'busy', label: 'store busy', show: (share) => `${share} %` }],
+  asides: [{ id: 'busy', label: 'store busy', show: (share) => `${share}%` }],
   actions: ({ thinkMs = 0, program = 0, requestMs = REQUEST_MS[0] }): CrowdAction[] => [
     { do: 'run', thinkMs, program: programAt(program), requestMs },
   ],

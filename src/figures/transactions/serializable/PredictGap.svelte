@@ -13,22 +13,22 @@ const answer = () => (made.state.result === 'refused' ? 'refused' : 'commits');
 
 <Prediction
   id="serializable/a-key-that-was-not-there"
-  question="The transaction found no booking between 9:00 and 12:00. Meanwhile another one has booked 11:00. Now the first one wants to book 10:00. May it?"
+  question="A transaction finds no bookings between 9:00 and 12:00. Another transaction then books 11:00. Can the first one still book 10:00 and commit?"
   choices={[
     {
       id: 'commits',
-      text: 'Yes: it has read no key that was changed, since there was none.',
-      why: 'It has read that there was none. That is an answer, too, and it is no longer true.',
+      text: 'Yes: its scan returned no keys, so none of them changed.',
+      why: 'The scan showed that the range was empty, and that result is no longer true.',
     },
     {
       id: 'other',
       text: 'Yes: the two bookings are different keys.',
-      why: 'Which keys are written plays no part here. What counts is what was read, and 11:00 lies in that range.',
+      why: 'Validation checks what the transaction read, not what it writes, and 11:00 is in the scanned range.',
     },
     {
       id: 'refused',
-      text: 'No: 11:00 lies in the range that it has read.',
-      why: 'It looked at the whole range, gaps included, and the new key lies in one of the gaps.',
+      text: 'No: 11:00 is in the range that it read.',
+      why: 'The read set covers the whole range, including the gaps, and the new key falls in a gap.',
     },
   ]}
   {answer}

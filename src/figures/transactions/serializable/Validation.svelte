@@ -7,7 +7,7 @@ import ValidationStage from './ValidationStage.svelte';
 
 <Figure
   scenario={validation}
-  question="Has anything changed that it has read?"
+  question="Has anything that the transaction read changed?"
   stageLabel="Keys"
   stageHeight="20rem"
   actions="none"

@@ -44,7 +44,7 @@ function toggle(hour: number): void {
 {#snippet said(word: string, hour: number)}<span class="word">{word}</span><span class="short">{hour}</span>{/snippet}
 
 <label class="read">
-  It reads
+  Read set
   <select value={plan.read} onchange={({ currentTarget }) => change({ read: currentTarget.value as ReadName })}>
     {#each READ_NAMES as name (name)}<option>{name}</option>{/each}
   </select>

@@ -37,13 +37,13 @@ export const validation: ValidationScenario = {
   apply: (world, action) => world.run(action),
   initial: planned(SCRIPT),
   project,
-  opening: ['The calendar of a room. A transaction is about to look at it and to book 10:00.'],
+  opening: ['A transaction is about to check a room’s calendar and book 10:00.'],
   caption,
   mark: ({ event }) =>
     event.type === 'client.other'
       ? { kind: 'write', label: `${clock(event.hour)} is booked` }
       : event.type === 'transaction.conflict'
-        ? { kind: 'error', label: 'refused' }
+        ? { kind: 'error', label: 'aborted' }
         : undefined,
   label: ({ read, others }) => `${read}; others: ${others.map(clock).join(', ') || 'none'}`,
   // The controls are on the stage, because they replace the whole run.
@@ -89,34 +89,39 @@ function caption({ event }: Recorded<ValidationEvent>, { plan }: ValidationState
   switch (event.type) {
     case 'client.begin':
       return [
-        `A transaction begins. It reads as of version ${event.since}, whatever is written later.`,
+        `A transaction begins. It reads at version ${event.since} and does not see later writes.`,
       ];
     case 'client.read': {
-      if (event.spans.length === 0) return ['It reads nothing before it writes.'];
+      if (event.spans.length === 0) return ['The transaction reads nothing before it writes.'];
       const found = event.found === 1 ? '1 booking' : `${event.found || 'no'} bookings`;
       const what = event.spans.map(spanText).join(' and ');
-      return [{ code: plan.read }, `: ${found}. It has now read ${what}, free hours included.`];
+      return [
+        { code: plan.read },
+        `: ${found}. The read set now covers ${what}, including free hours.`,
+      ];
     }
     case 'client.other':
       return [
-        `Another transaction books ${clock(event.hour)} and commits: version ${event.version}.`,
+        `Another transaction books ${clock(event.hour)} and commits at version ${event.version}.`,
       ];
     case 'client.ask':
       return [
-        `It books ${clock(WANTED_HOUR)} and asks to commit. Has anything changed that it has read?`,
+        `The transaction books ${clock(WANTED_HOUR)} and asks to commit, so its read set is validated.`,
       ];
     case 'transaction.check': {
       const read = spanText(hourSpan(event.start, event.end));
       return event.changed
-        ? [`In ${read}, ${clock(hourAt(event.changed))} was written after version ${event.since}.`]
-        : [`In ${read}, nothing was written after version ${event.since}.`];
+        ? [
+            `In the range ${read}, ${clock(hourAt(event.changed))} was written after version ${event.since}.`,
+          ]
+        : [`In the range ${read}, nothing was written after version ${event.since}.`];
     }
     case 'transaction.commit':
-      return ['It is ', { concept: 'committed' }, ` as version ${event.version}.`];
+      return ['The transaction is ', { concept: 'committed' }, ` at version ${event.version}.`];
     case 'transaction.conflict':
       return [
-        { concept: 'corrupt', text: 'Refused' },
-        `: what it has seen of ${clock(hourAt(event.key))} is no longer true. Its function runs again.`,
+        { concept: 'corrupt', text: 'Aborted' },
+        `: ${clock(hourAt(event.key))} changed after the transaction read it, so the transaction must be retried.`,
       ];
   }
 }

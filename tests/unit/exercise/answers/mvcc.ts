@@ -23,20 +23,23 @@ export const mayGo = answers<readonly ReadersAction[]>({
   wrong: {
     'all but the newest': [
       after(drop(1, 2, 3, 4, 5, 6, 8)),
-      'has kept 2, 3, 5 and 6: a reader of 3 finds version 2.',
+      'compaction kept 2, 3, 5 and 6: a reader at 3 sees version 2.',
     ],
     'what is older than the oldest reader': [
       after(drop(1, 2)),
-      'has kept 2: a reader of 3 finds version 2.',
+      'compaction kept 2: a reader at 3 sees version 2.',
     ],
-    'only what lies before all readers': [after(drop(1)), 'has also dropped 4 and 8'],
-    'the newest version': [after(drop(1, 4, 8, 10)), 'a reader who comes now finds version 10'],
+    'only what lies before all readers': [after(drop(1)), 'also dropped 4 and 8'],
+    'the newest version': [after(drop(1, 4, 8, 10)), 'a new reader sees version 10'],
     'a reader that is closed frees its versions': [
       after(drop(1, 4, 8), close(3), drop(2, 3)),
-      'has kept 2 and 3: a reader of 3 finds version 2.',
+      'compaction kept 2 and 3: a reader at 3 sees version 2.',
     ],
-    'half of it': [after(drop(1, 4, 8)), 'Now close one reader of 3'],
-    'both readers are closed': [after(drop(1, 4, 8), close(3), close(3)), 'Go back, and close one'],
+    'half of it': [after(drop(1, 4, 8)), 'Now close one reader at 3'],
+    'both readers are closed': [
+      after(drop(1, 4, 8), close(3), close(3)),
+      'Rewind and close only one',
+    ],
     'nothing was done': [readers.script, 'Mark versions'],
   },
 });

@@ -59,20 +59,20 @@ export const exactlyOnce = answers({
       }`,
   },
   wrong: {
-    'what is there': [START, 'no answer: the connection was lost'],
+    'what is there': [START, 'no response: the connection was lost'],
     '“no answer” taken for “failed”': [
       `async function count(db, click) {
         for (;;) {
           try { return await db.transact((tx) => tx.add('clicks', 1)); } catch {}
         }
       }`,
-      'the counter is 21. Something was counted twice.',
+      'the counter is 21. A click was counted twice.',
     ],
     '“no answer” taken for “done”': [
       `async function count(db, click) {
         try { await db.transact((tx) => tx.add('clicks', 1)); } catch {}
       }`,
-      'the counter is 19. Something was never counted.',
+      'the counter is 19. A click was never counted.',
     ],
     'the counter is asked whether it has grown': [
       `async function count(db, click) {
@@ -81,7 +81,7 @@ export const exactlyOnce = answers({
           try { await db.transact((tx) => tx.add('clicks', 1)); } catch {}
         }
       }`,
-      'and 6 of others, but the counter is 25. Something was never counted.',
+      'plus 6 from other clients, but the counter is 25. A click was never counted.',
     ],
     'the sign is written afterwards': [
       `async function count(db, click) {
@@ -92,7 +92,7 @@ export const exactlyOnce = answers({
           } catch {}
         }
       }`,
-      'Something was counted twice.',
+      'A click was counted twice.',
     ],
     'the sign is written before': [
       `async function count(db, click) {
@@ -101,11 +101,11 @@ export const exactlyOnce = answers({
           try { await db.transact((tx) => tx.add('clicks', 1)); } catch {}
         }
       }`,
-      'Something was never counted.',
+      'A click was never counted.',
     ],
     'no await': [
       `function count(db, click) { db.transact((tx) => tx.add('clicks', 1)).catch(() => {}); }`,
-      'Something was never counted.',
+      'A click was never counted.',
     ],
   },
 });

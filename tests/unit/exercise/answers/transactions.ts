@@ -42,16 +42,16 @@ export const keepOne = answers({
     }`,
   },
   wrong: {
-    'as it is found': [KEEP_ONE_START, 'On call in the end: nobody. The order was: ann reads bob'],
+    'as it is found': [KEEP_ONE_START, 'On call at the end: nobody. The order was: ann reads bob'],
     'looks twice': [
       leaving("if ((await tx.get(other)) !== 'on call') tx.put(me, 'on call');"),
-      'On call in the end: nobody',
+      'On call at the end: nobody',
     ],
     'a counter that is added to, which is no conflict': [
       leaving("tx.add('shift', 1);"),
-      'On call in the end: nobody',
+      'On call at the end: nobody',
     ],
-    'a key of its own': [leaving("tx.put('left ' + me, '1');"), 'On call in the end: nobody'],
+    'a key of its own': [leaving("tx.put('left ' + me, '1');"), 'On call at the end: nobody'],
     'nobody ever leaves': ['async function leave() {}', 'on call: ann and bob'],
     'without await': [
       "async function leave(tx, me) { if (tx.get('ann') === tx.get('bob')) tx.put(me, 'at home'); }",
@@ -102,7 +102,7 @@ export const bookRoom = answers({
       bookingIf(`
         const all = await tx.scan({ prefix: 'room/' }).all();
         const isFree = all.every(([key]) => Math.abs(Number(key.slice(5)) - start) >= 60);`),
-      'One was refused and ran again',
+      'One transaction aborted and was retried',
     ],
     'the right range, read so that it doesn’t count': [
       bookingIf(`

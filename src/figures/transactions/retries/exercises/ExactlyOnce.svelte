@@ -11,13 +11,13 @@ const hints = [
   [
     'When ',
     { code: 'transact' },
-    ' throws here, the click is counted or it isn’t. You have to try again, and the second try has to notice if the first one got through.',
+    ' throws here, the click may or may not have been counted. You have to retry, and the retry must detect whether an earlier attempt committed.',
   ],
-  'The counter can’t tell you, because others count, too. So leave a sign that belongs to this click alone.',
+  'The counter can’t tell you, because other clients increment it too. Write a marker key that is unique to this click.',
   [
-    'Write the sign in the same transaction as the ',
+    'Write the marker in the same transaction as the ',
     { code: 'add' },
-    ': then both are there or neither is. Look for it first.',
+    ', so that both commit or neither does. Check for the marker first.',
   ],
 ];
 </script>

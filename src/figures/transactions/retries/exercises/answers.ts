@@ -1,6 +1,6 @@
 // Starter code and solution for the exactly-once exercise. The tests run both.
 
-export const START = `// Called once for each of twenty clicks, with a name that no other click has.
+export const START = `// Called once for each of twenty clicks, with a unique ID for the click.
 // db is a real database. The counter 'clicks' is a number: tx.add, tx.getNumber.
 async function count(db, click) {
   await db.transact(async (tx) => {
@@ -18,7 +18,7 @@ export const SOLUTION = `async function count(db, click) {
         tx.add('clicks', 1);
       });
     } catch {
-      // It may have been made or not. The next try finds out.
+      // The outcome is unknown. The next attempt checks the key to find out.
     }
   }
 }

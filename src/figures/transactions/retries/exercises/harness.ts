@@ -22,14 +22,14 @@ const FINE: Fate = 'arrives';
 
 const NETWORKS: readonly Network[] = [
   { title: 'nothing is lost', fates: [] },
-  { title: 'the third answer is lost', fates: [FINE, FINE, ANSWER] },
+  { title: 'the third response is lost', fates: [FINE, FINE, ANSWER] },
   { title: 'the third request is lost', fates: [FINE, FINE, REQUEST] },
   {
-    title: 'three answers in a row are lost, and a request between two others',
+    title: 'several responses and a request are lost in a row',
     fates: [ANSWER, ANSWER, ANSWER, FINE, FINE, ANSWER, REQUEST, ANSWER],
   },
   {
-    title: 'others count too, just when an answer is lost',
+    title: 'other clients increment the counter while a message is lost',
     fates: [FINE, ANSWER, FINE, REQUEST, FINE, ANSWER],
     others: 2,
   },
@@ -57,8 +57,8 @@ async function wrong(db: Db, byOthers: number): Promise<string | undefined> {
   const counted = Number((await db.getNumber(COUNTER)) ?? 0n);
   const expected = CLICKS + byOthers;
   if (counted === expected) return undefined;
-  const whose = byOthers === 0 ? '' : `, and ${byOthers} of others`;
-  const why = counted > expected ? 'Something was counted twice.' : 'Something was never counted.';
+  const whose = byOthers === 0 ? '' : `, plus ${byOthers} from other clients`;
+  const why = counted > expected ? 'A click was counted twice.' : 'A click was never counted.';
   return `There were ${CLICKS} clicks${whose}, but the counter is ${counted}. ${why}`;
 }
 

@@ -22,7 +22,7 @@ export function behindNetwork(db: Db, fates: readonly Fate[], whenLost: () => un
     const result = fate === 'request lost' ? undefined : await db.transact(run, options);
     if (fate === 'arrives') return result as Awaited<ReturnType<typeof run>>;
     await whenLost();
-    throw new Error('no answer: the connection was lost');
+    throw new Error('no response: the connection was lost');
   };
   return new Proxy(db, {
     get(target, name) {
