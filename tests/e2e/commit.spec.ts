@@ -22,7 +22,7 @@ test('the money is preserved whichever server dies, at any time', { tag: '@phone
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'transfer');
-  const counted = figure.getByText('Counted afterwards: 200');
+  const counted = figure.getByText('Total afterward: 200');
   await expect(counted).toBeVisible();
   const after = figure.getByRole('slider', { name: 'after message' });
   for (const [victim, isMade] of [
@@ -46,7 +46,7 @@ test('the slider can be moved with the keyboard', async ({ page }) => {
   await expect(figure.getByText(/^1 of \d+: k sends begin/)).toBeVisible();
   await after.press('ArrowRight');
   await expect(after).toHaveValue('1');
-  await expect(figure.getByText('Counted afterwards: 200')).toBeVisible();
+  await expect(figure.getByText('Total afterward: 200')).toBeVisible();
 });
 
 test('the prediction is answered by the engine', async ({ page, hasTouch }) => {
@@ -86,7 +86,7 @@ test('stopping a replicated log takes two crashes', { tag: '@phone' }, async ({
   };
   await act(/^Crash A$/);
   await act(/^Transfer/);
-  await expect(verdict).toContainText('committed all the same');
+  await expect(verdict).toContainText('the transfer still committed');
   await act(/^Crash B$/);
   await act(/^Transfer/);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');

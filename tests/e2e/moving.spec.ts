@@ -51,7 +51,7 @@ test('the exercise is judged by the load that servers report', { tag: '@phone' }
   await expect(verdict).toContainText('more than 16');
   await change(figure, 'dab', 'Move to S2', hasTouch);
   await change(figure, 'fly', 'Move to S3', hasTouch);
-  await expect(verdict).toContainText('Now let the load turn');
+  await expect(verdict).toContainText('Now switch the workload');
   await press(figure.getByRole('button', { name: 'Load: new orders' }), hasTouch);
   await toTheEnd(figure);
   for (const key of ['order 100', 'order 200']) await change(figure, key, 'Split before', hasTouch);

@@ -23,11 +23,13 @@ test('a client with a stale map is redirected', { tag: '@phone' }, async ({ page
   await press(figure.getByRole('button', { name: 'Client k reads cod' }), hasTouch);
   await toTheEnd(figure);
   await expect(
-    figure.getByRole('list', { name: 'Whom client k asks' }).getByRole('listitem'),
+    figure.getByRole('list', { name: 'Client k’s requests' }).getByRole('listitem'),
   ).toHaveText([/S1\s*moved/, /the coordinator\s*S2/, /S2\s*cod = 10/]);
   await press(figure.getByRole('button', { name: 'Move its range to S3' }), hasTouch);
   await toTheEnd(figure);
-  await expect(figure.getByRole('img', { name: 'S3, keys before dab: has a copy' })).toBeVisible();
+  await expect(
+    figure.getByRole('img', { name: 'S3, keys before dab: has a replica' }),
+  ).toBeVisible();
   expect(trouble).toEqual([]);
 });
 
@@ -49,7 +51,7 @@ test('a stale value is read, and checked against the log', { tag: '@phone' }, as
   await act(/l writes/);
   await act(/k reads/);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
-  await expect(figure.getByText('An old value.')).toBeVisible();
+  await expect(figure.getByText('A stale value.')).toBeVisible();
 });
 
 test('the figure works by keyboard', async ({ page }) => {
@@ -67,6 +69,6 @@ test('the figure works by keyboard', async ({ page }) => {
 test('the engine answers the prediction about the stale map', async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const prediction = await startPrediction(page, 'ranges/old-map');
-  const choice = await predict(prediction, 'S1 refuses, and the client finds', hasTouch);
+  const choice = await predict(prediction, 'S1 rejects the read, and the client finds', hasTouch);
   await expect(choice).toHaveAttribute('data-verdict', 'right');
 });

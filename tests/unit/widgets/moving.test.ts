@@ -30,7 +30,7 @@ test('a split transfers no data, and a move transfers the moved half', () => {
   const { entries, state } = madeBy(moving, SPLIT_AND_MOVE);
   const said = entries.map((entry) => captionText(moving.caption(entry, state)));
   expect(said).toContain(
-    'The range is split before eel: one entry in the log, and 0 bytes between storage servers.',
+    'The range is split before eel, which takes one log entry and copies 0 bytes.',
   );
 });
 

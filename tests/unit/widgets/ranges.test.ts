@@ -28,7 +28,7 @@ describe('a client with a stale range map', () => {
     expect(state.read).toEqual({ value: 10, isOld: false });
     expect(holderIn(state.known)).toBe(holderIn(state.ranges));
     const said = entries.map((entry) => captionText(ranges.caption(entry, state)));
-    expect(said).toContain('S1 sees that the range has left it, and answers moved.');
+    expect(said).toContain('S1 no longer owns the range, so it responds with moved.');
     expect(QUESTIONS).toEqual({ corrected: 3, again: 1 });
   });
 

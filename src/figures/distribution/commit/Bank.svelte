@@ -20,7 +20,7 @@ const money = $derived(moneyIn(state));
     {#each coordinatorsIn(state) as { id, machine, role } (id)}
       <span class="copy coordinator" data-down={machine === 'down' ? '' : undefined}>
         <span class="node" data-node={id}>{letterOf(id)}</span>
-        {#if machine === 'down'}<s>down</s>{:else if role === 'leader'}leads{/if}
+        {#if machine === 'down'}<s>down</s>{:else if role === 'leader'}leader{/if}
       </span>
     {/each}
   </div>

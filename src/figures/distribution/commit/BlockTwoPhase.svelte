@@ -12,16 +12,16 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 <HistoryExercise
   id="commit/block-two-phase"
   {label}
-  title="Stop two-phase commit"
+  title="Block two-phase commit"
   scenario={twoPhase}
   check={blocksTwoPhase}
   hints={[
-    'A participant that hasn’t voted may still abort by itself. One that has voted yes may not.',
-    'Pick the vote that leaves last, and crash the coordinator right after it was sent.',
+    'A participant that hasn’t voted can still abort on its own. A participant that has voted yes cannot.',
+    'Select the last vote, and crash the coordinator right after it is sent.',
   ]}
   solution={{
     actions: BLOCKED,
-    say: 'The coordinator dies when both have voted, and before either is told what was decided.',
+    say: 'Crash the coordinator after both participants have voted, but before either learns the decision.',
   }}
   {children}
 >

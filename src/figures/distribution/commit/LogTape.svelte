@@ -11,7 +11,7 @@ const TRANSACTIONS = 2;
 </script>
 
 <Tape {...tapeOf(state, TRANSACTIONS)} />
-<p>The log, and how far each storage server has followed it</p>
+<p>The log, and each storage server’s position in it</p>
 
 <style>
   p {

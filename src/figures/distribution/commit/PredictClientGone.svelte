@@ -25,22 +25,22 @@ function answer(): string {
 
 <Prediction
   id="commit/client-gone"
-  question="Client k has read both accounts and sends the transfer to the coordinators. Then k dies, before any server has been told to change a balance. What happens to the transfer?"
+  question="Client k reads both accounts and sends the transfer to the coordinators. It then crashes before any storage server has changed a balance. What happens to the transfer?"
   choices={[
     {
       id: 'committed',
       text: 'It is committed.',
-      why: 'The message holds the whole transfer: what was read, and both new balances. Once it is in the log, the client isn’t needed.',
+      why: 'The request contains the whole transfer: the read set and both new balances. Once it is in the log, the client isn’t needed.',
     },
     {
       id: 'nothing',
       text: 'It is dropped, because its client can’t finish it.',
-      why: 'There is nothing left to finish. The message holds the whole transfer, with both new balances.',
+      why: 'The client has nothing left to do. Its request contains the whole transfer, including both new balances.',
     },
     {
       id: 'half',
-      text: 'One account may change and the other may not.',
-      why: 'Both new balances stand in the same entry of the log, and an entry is there or it isn’t.',
+      text: 'One account might change without the other.',
+      why: 'Both new balances are in the same log entry, which commits atomically.',
     },
   ]}
   {answer}

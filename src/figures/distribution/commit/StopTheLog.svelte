@@ -14,16 +14,16 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 <HistoryExercise
   id="commit/stop-the-log"
   {label}
-  title="Stop the log"
+  title="Block the replicated log"
   scenario={stopTheLog}
   check={stopsLog}
   hints={[
-    'When the leader is down, the other coordinators elect a new one. How many does an election take?',
-    'An entry counts once a majority has it. Leave fewer than that.',
+    'When the leader is down, the other coordinators elect a new one. How many votes does an election need?',
+    'An entry commits once a majority of the coordinators has it. Leave fewer than a majority running.',
   ]}
   solution={{
     actions: STOPPED,
-    say: 'With A and B down, C is one of three coordinators. It can’t win an election, and nothing is added to the log.',
+    say: 'With A and B down, C is the only one of the three coordinators left. It can’t win an election, so no entry can commit.',
   }}
   {children}
 >
@@ -31,7 +31,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
     <Figure
       scenario={stopTheLog}
       player={own}
-      question="How many servers have to die before a transfer gets stuck?"
+      question="How many servers must crash to block a transfer?"
       stageLabel="Money"
       stageHeight="17rem"
       source={false}

@@ -13,7 +13,7 @@ const WINDOW_TICKS = 16_000;
 
 <Figure
   scenario={transfer}
-  question="A server dies in the middle of a transfer. Is the money still there?"
+  question="A server crashes during a transfer. Is any money lost?"
   stageLabel="Money"
   stageHeight="24rem"
   actions="none"

@@ -68,7 +68,7 @@ function change(changed: Partial<typeof kill>): void {
 
 <p class="counted">
   The transfer is {version === undefined ? 'not in the log' : `version ${version} of the log`}.
-  {#if counted !== undefined}Counted afterwards: <b>{counted}</b>{/if}
+  {#if counted !== undefined}Total afterward: <b>{counted}</b>{/if}
 </p>
 
 <style>

@@ -42,19 +42,22 @@ export const blocksTwoPhase: Check<HistoryResult<TwoPhaseAction, TwoPhaseState, 
   if (HOLDERS.some(isDown))
     return {
       verdict: 'wrong',
-      say: `${areDown(HOLDERS.filter(isDown))}. The task is to stop the servers that hold accounts while they are up.`,
+      say: `${areDown(HOLDERS.filter(isDown))}. The goal is to block the participants while they are still up.`,
     };
   if (waiting.length === HOLDERS.length)
     return {
       verdict: 'right',
-      say: `${list(waiting)} are up, and have voted yes. Neither may commit, and neither may abort, because only ${list(down)} can know the decision. Both accounts stay locked.`,
+      say: `${list(waiting)} are up and have voted yes. They can neither commit nor abort, because only ${list(down)} can know the decision. Both accounts stay locked.`,
     };
   if (waiting.length > 0)
     return {
       verdict: 'wrong',
-      say: `Only ${list(waiting)} waits for a decision. Crash the coordinator when both have voted, and none has been told.`,
+      say: `Only ${list(waiting)} is waiting for a decision. Crash the coordinator after both participants have voted, but before either learns the decision.`,
     };
-  return { verdict: 'wrong', say: `No participant waits for ${list(down)}. ${outcomeOf(state)}` };
+  return {
+    verdict: 'wrong',
+    say: `No participant is waiting for ${list(down)}. ${outcomeOf(state)}`,
+  };
 };
 
 function outcomeOf({ transactions }: TwoPhaseState): string {
@@ -78,7 +81,9 @@ export const stopTheLog: DatabaseScenario = {
     ...SERVERS.map((node) => ({
       action: crash(node),
       kind: 'fault' as const,
-      ...(nodeOf(cluster, node)?.machine === 'down' && { unavailable: 'It is down already.' }),
+      ...(nodeOf(cluster, node)?.machine === 'down' && {
+        unavailable: 'This server is already down.',
+      }),
     })),
     { action: TRY },
   ],
@@ -105,10 +110,10 @@ export const stopsLog: Check<HistoryResult<DatabaseAction, DatabaseState, Databa
   if (last.outcome === 'open')
     return {
       verdict: 'right',
-      say: `It took ${down.length} crashes: without ${list(down)} the transfer can’t go on. No account is locked, and it goes on when one of them is back.`,
+      say: `It took ${down.length} crashes: without ${list(down)}, the transfer is blocked. No account is locked, and the transfer can continue once enough servers restart.`,
     };
   return {
     verdict: 'wrong',
-    say: `${areDown(down)}, and the transfer is committed all the same, as version ${last.version}.`,
+    say: `${areDown(down)}, but the transfer still committed, at version ${last.version}.`,
   };
 };

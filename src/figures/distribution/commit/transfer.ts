@@ -120,7 +120,7 @@ export const transfer = databaseScenario({
   ],
   poster: whenCounted,
   posed: (state) => [
-    `${letterOf(leader)} was killed in the middle of the transfer. Afterwards another client counts the money: ${countedIn(state)}.`,
+    `${letterOf(leader)} was killed during the transfer. Afterward, another client adds up the balances: ${countedIn(state)}.`,
   ],
 });
 

@@ -23,15 +23,15 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   scenario={balance}
   check={balances}
   hints={[
-    'Three servers share 40 requests. So none can have much less than 14, and none should have much more.',
-    'A split alone changes nothing for a server. But only after it can half of the range move.',
-    'Below the controls stands where the server itself would split the range of the chosen key.',
+    'Three servers share 40 requests per second, so each should get about 14.',
+    'A split alone doesn’t change a server’s load, but it lets you move half of the range.',
+    'The line below the controls shows where the server itself would split the selected range.',
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Split before eel, dab and fly. Move the range of dab to one server, and that of fly to the other. Then let the load turn, and split the range of the new orders twice.',
+    say: 'Split before eel, dab and fly. Move dab’s range to one idle server and fly’s range to the other. Then switch to new orders, and split their range twice.',
   }}
-  question="Can three servers share the work, with {LIMIT} requests a second at most?"
+  question="Can three servers share the load, with at most {LIMIT} requests per second each?"
   stageLabel="Heat map"
   stageHeight="34rem"
   {children}

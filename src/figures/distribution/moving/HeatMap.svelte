@@ -67,7 +67,7 @@ function isNews(range: BusyRange, column: number): boolean {
     </span>
   {/each}
 </div>
-<p class="legend" aria-hidden="true">A column for each second. The stronger its color, the more requests</p>
+<p class="legend" aria-hidden="true">One column per second. A stronger color means more requests.</p>
 
 <style>
   .map {

@@ -14,7 +14,7 @@ import MovingStage from './MovingStage.svelte';
 
 <Figure
   scenario={moving}
-  question="One server does all the work. How does it give some away?"
+  question="One server does all the work. How can the others share it?"
   stageLabel="Heat map"
   stageHeight="25rem"
   actions="none"

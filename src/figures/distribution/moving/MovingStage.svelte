@@ -51,7 +51,7 @@ const others = $derived(STORAGE.filter((node) => node !== range?.node));
     class="action"
     type="button"
     disabled={isStart}
-    title={isStart ? 'A range begins there already.' : undefined}
+    title={isStart ? 'A range already starts at this key.' : undefined}
     onclick={() => player.act({ do: 'split', key: wanted })}>Split before {wanted}</button
   >
   {#each others as node (node)}
@@ -67,7 +67,7 @@ const others = $derived(STORAGE.filter((node) => node !== range?.node));
   {#if !range?.perSecond}
     This range has no requests.
   {:else if range.middle}
-    Its server proposes to split this range before <code>{range.middle}</code>.
+    Its server suggests splitting this range before <code>{range.middle}</code>.
   {:else}
     All requests to this range are for one key.
   {/if}

@@ -21,7 +21,7 @@ function answer(): string {
 
 <Prediction
   id="moving/split"
-  question="The range is split in the middle. How much data goes from one server to another?"
+  question="The range is split in the middle. How much data moves between servers?"
   choices={[
     {
       id: 'half',
@@ -31,12 +31,12 @@ function answer(): string {
     {
       id: 'all',
       text: 'All of it, because both new ranges have to be written.',
-      why: 'A range isn’t a file. It is a line on the map, and its keys stay where they are in the server’s store.',
+      why: 'A range isn’t a file. It is an entry in the range map, and its keys stay where they are in the server’s store.',
     },
     {
       id: 'none',
       text: 'None.',
-      why: 'A split is one entry in the coordinators’ log. It changes the map, and no key.',
+      why: 'A split is one entry in the coordinators’ log. It changes only the range map.',
     },
   ]}
   {answer}

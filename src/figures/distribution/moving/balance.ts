@@ -29,7 +29,7 @@ export function balances({
     ? afterTheTurn(state, before)
     : {
         verdict: 'wrong',
-        say: `The load has turned too early: one server still had ${busiest(before)} requests a second. Go back to before that.`,
+        say: `You switched the workload too early. The busiest server had ${busiest(before)} requests per second, and the goal is at most ${LIMIT} with no more than ${SPLITS} splits and ${MOVES} moves. Rewind and try again.`,
       };
 }
 
@@ -39,14 +39,17 @@ function beforeTheTurn(state: MovingState): Verdict {
   if (isBalanced(state))
     return {
       verdict: 'open',
-      say: `The busiest server has ${most} requests a second. Now let the load turn to new orders, and split their range.`,
+      say: `The busiest server has ${most} requests per second. Now switch the workload to new orders, and split their range.`,
     };
   if (splits > SPLITS || moves > MOVES || (splits === SPLITS && moves === MOVES))
     return {
       verdict: 'wrong',
-      say: `After ${splits} splits and ${moves} moves, one server has ${most} requests a second. Go back a few steps, and split somewhere else.`,
+      say: `After ${splits} splits and ${moves} moves, one server has ${most} requests per second. Rewind a few steps and split somewhere else.`,
     };
-  return { verdict: 'open', say: `One server has ${most} requests a second, more than ${LIMIT}.` };
+  return {
+    verdict: 'open',
+    say: `One server has ${most} requests per second, more than ${LIMIT}.`,
+  };
 }
 
 function afterTheTurn(state: MovingState, before: MovingState): Verdict {
@@ -55,16 +58,16 @@ function afterTheTurn(state: MovingState, before: MovingState): Verdict {
   if (splits < SPLITS_IN_VAIN)
     return {
       verdict: 'open',
-      say: `One server has ${most} requests a second again. Split the range of the new orders, as often as you like.`,
+      say: `One server has ${most} requests per second again. Split the range of the new orders, as often as you like.`,
     };
   if (most < ALL_OF_IT)
     return {
       verdict: 'open',
-      say: 'In this second the orders went from one range to the next. Wait for another second.',
+      say: 'During this second, the orders crossed from one range into the next. Wait another second.',
     };
   return {
     verdict: 'right',
-    say: `${splits} more splits, and one server still has ${most} requests a second: the next order always belongs into the same range as the one before it.`,
+    say: `After ${splits} more splits, one server still has ${most} requests per second, because consecutive orders go to the same range.`,
   };
 }
 

@@ -41,7 +41,7 @@ const movingScenario = (told: Variant) =>
 /** Starts with one range on one server, and two idle servers. */
 export const moving: MovingScenario = movingScenario({
   id: 'moving',
-  opening: ['Three storage servers. All keys are in one range, and that is on S1.'],
+  opening: ['There are three storage servers, but all keys are in one range on S1.'],
   script: [{ do: 'wait' }, { do: 'wait' }, { do: 'wait' }],
   offers: () => [], // the stage has its own controls
 });
@@ -55,7 +55,7 @@ export const balance: MovingScenario = movingScenario({
     { action: { do: 'wait' } },
     {
       action: { do: 'load', load: 'orders' },
-      ...(load === 'orders' && { unavailable: 'It has turned already.' }),
+      ...(load === 'orders' && { unavailable: 'This workload is already running.' }),
     },
   ],
 });
@@ -83,32 +83,32 @@ function project(state: MovingState, { event }: Recorded<MovingEvent>): MovingSt
 
 export const LOAD_NAMES: Readonly<Record<LoadName, string>> = {
   products: 'reads and writes of products',
-  orders: 'new orders, numbered in order',
-  'hashed orders': 'new orders, with a hash in front',
-  'one key': 'reads of dab alone',
+  orders: 'new orders, sequential keys',
+  'hashed orders': 'new orders, with a hash prefix',
+  'one key': 'reads of dab only',
 };
 
 function caption({ event }: Recorded<MovingEvent>, state: MovingState): Caption {
   switch (event.type) {
     case 'load.begin':
-      return [`The load: ${LOAD_NAMES[event.load]}.`];
+      return [`The workload is ${LOAD_NAMES[event.load]}.`];
     case 'load.second': {
       const busy = requestRates(state);
       const most = Math.max(...busy);
       const who = letterOf(STORAGE[busy.indexOf(most)] as number);
-      return [`A second later. The busiest server is ${who}, with ${most} requests.`];
+      return [`One second later, the busiest server is ${who}, with ${most} requests.`];
     }
     case 'range.split':
       return [
         'The range is split before ',
         { code: event.key },
-        `: one entry in the log, and ${event.bytes} bytes between storage servers.`,
+        `, which takes one log entry and copies ${event.bytes} bytes.`,
       ];
     case 'range.move':
       return [
         'The range of ',
         { code: event.key },
-        ` moves from ${letterOf(event.from)} to ${letterOf(event.to)}: ${event.bytes.toLocaleString('en')} bytes are copied, and what is written meanwhile comes from the log.`,
+        ` moves from ${letterOf(event.from)} to ${letterOf(event.to)}: ${event.bytes.toLocaleString('en')} bytes are copied, and concurrent writes arrive through the log.`,
       ];
   }
 }

@@ -12,19 +12,19 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 <FigureExercise
   id="ranges/old-value"
   {label}
-  title="Read an old value"
+  title="Cause a stale read"
   scenario={unchecked}
   check={readsOldValue}
   hints={[
-    'Client k has read once, so it remembers which server has the range.',
-    'What it remembers has to become wrong.',
-    'Then the server that it will ask has to miss something.',
+    'Client k has already read the key, so it has cached the range’s location.',
+    'First make that cached location stale.',
+    'Then make the old server miss a write.',
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Move the range, so that k’s map is wrong. Write, which only the new server hears of. Then let k read.',
+    say: 'Move the range so that k’s map is stale. Write a new value, which only the new server receives. Then let k read.',
   }}
-  question="What if servers didn’t check?"
+  question="What if servers didn’t check range ownership?"
   stageLabel="Ranges"
   stageHeight="19rem"
   {children}

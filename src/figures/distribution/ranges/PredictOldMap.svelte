@@ -19,27 +19,27 @@ function answer(): string {
 
 <Prediction
   id="ranges/old-map"
-  question="The range has moved from S1 to S2. Client k still remembers S1, and reads. What happens?"
+  question="The range has moved from S1 to S2. Client k still has S1 cached. What happens when it reads?"
   choices={[
     {
       id: 'old',
       text: 'It reads from S1, which still has the data.',
-      why: 'S1 still has the bytes for a while. But it knows that the range has left it, and says so.',
+      why: 'S1 keeps the data for a while, but it knows that it no longer owns the range and rejects the read.',
     },
     {
       id: 'corrected',
-      text: 'S1 refuses, and the client finds the right server.',
-      why: 'S1 answers “moved”. The client then asks the coordinator, and remembers what it learns.',
+      text: 'S1 rejects the read, and the client finds the right server.',
+      why: 'S1 responds with “moved”. The client then asks the coordinator and caches the new location.',
     },
     {
       id: 'told',
-      text: 'Nothing special: all clients were told when the range moved.',
-      why: 'No client was told. There may be thousands of them, and some are away at that moment.',
+      text: 'Nothing special: all clients were notified when the range moved.',
+      why: 'Clients are not notified. There may be thousands of them, and some may be disconnected.',
     },
     {
       id: 'error',
       text: 'The program gets an error.',
-      why: 'The client library deals with it. The program only waits a little longer.',
+      why: 'The client library handles the redirect. The program sees only slightly higher latency.',
     },
   ]}
   {answer}

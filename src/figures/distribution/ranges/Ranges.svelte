@@ -13,7 +13,7 @@ import RangesStage from './RangesStage.svelte';
 
 <Figure
   scenario={ranges}
-  question="The range has moved, and the client doesn’t know. Who tells it?"
+  question="How does a client find out that a range has moved?"
   stageLabel="Ranges"
   stageHeight="19rem"
 >

@@ -33,13 +33,13 @@ function answerOf({ answer }: Asked): string {
         class="shape"
         data-concept={node === holder ? undefined : 'corrupt'}
         style:grid-column={placeOf(range)}
-        >{letterOf(node)}{#if node !== holder}<span class="old">, no longer</span>{/if}</span
+        >{letterOf(node)}{#if node !== holder}<span class="old">, stale</span>{/if}</span
       >
     {/each}
   </div>
 </div>
 
-<ol aria-label="Whom client k asks">
+<ol aria-label="Client k’s requests">
   {#each now.asked as one, i (i)}
     <li data-answer={one.answer}>
       <span>k asks {one.node === undefined ? 'the coordinator' : letterOf(one.node)}</span>
@@ -49,7 +49,7 @@ function answerOf({ answer }: Asked): string {
 </ol>
 <p class="result">
   {#if now.read?.isOld}
-    <span class="concept" data-concept="corrupt">An old value.</span> The newest is {now.value}.
+    <span class="concept" data-concept="corrupt">A stale value.</span> The latest is {now.value}.
   {/if}
 </p>
 

@@ -62,7 +62,7 @@ function rangesScenario({ checksMap, canWrite, ...rest }: Options): RangesScenar
 export const ranges: RangesScenario = rangesScenario({
   id: 'ranges',
   script: [{ do: 'read' }, { do: 'move', to: 12 }],
-  opening: ['Nine keys, cut into three ranges, on three servers.'],
+  opening: ['Nine keys are divided into three ranges on three servers.'],
   checksMap: true,
   canWrite: false,
 });
@@ -70,9 +70,7 @@ export const ranges: RangesScenario = rangesScenario({
 export const unchecked: RangesScenario = rangesScenario({
   id: 'unchecked',
   script: [{ do: 'write' }, { do: 'read' }],
-  opening: [
-    'The same servers, but they answer whatever they are asked, without a look at the map.',
-  ],
+  opening: ['These servers respond to every read without checking that they own the range.'],
   checksMap: false,
   canWrite: true,
 });
@@ -126,7 +124,7 @@ function caption({ event }: Recorded<RangesEvent>, state: RangesState): Caption 
       return [
         `Each server has one range. `,
         { code: KEY },
-        ` is on ${holder}, and is ${event.value}.`,
+        ` is on ${holder}, and its value is ${event.value}.`,
       ];
     case 'map.change': {
       const joins = rangeAt(event.ranges, KEY)?.copies.find(({ serves }) => !serves);
@@ -134,39 +132,39 @@ function caption({ event }: Recorded<RangesEvent>, state: RangesState): Caption 
         return [
           `${letterOf(joins.node)} copies the range of `,
           { code: KEY },
-          `. Meanwhile ${holder} still answers.`,
+          `. Meanwhile, ${holder} still serves reads.`,
         ];
-      return [`The copy is complete. From this version on, ${holder} has the range, and it alone.`];
+      return [`The copy is complete. From this version on, only ${holder} owns the range.`];
     }
     case 'client.begin':
       return ['Client k wants to read ', { code: KEY }, '.'];
     case 'client.ask':
-      return [`It asks ${letterOf(event.node)} for `, { code: KEY }, '.'];
+      return [`Client k asks ${letterOf(event.node)} for `, { code: KEY }, '.'];
     case 'client.moved':
       return [
-        `${letterOf(event.node)} sees that the range has left it, and answers `,
+        `${letterOf(event.node)} no longer owns the range, so it responds with `,
         { concept: 'aborted', text: 'moved' },
         '.',
       ];
     case 'client.learn':
       return [
-        `It asks the coordinator who has `,
+        `Client k asks the coordinator which server has `,
         { code: KEY },
-        `, and remembers the answer: ${letterOf(holderIn(event.known))}.`,
+        `, and caches the result: ${letterOf(holderIn(event.known))}.`,
       ];
     case 'client.read':
       if (event.isOld)
         return [
-          'It gets ',
-          { concept: 'corrupt', text: `${event.value}, an old value` },
-          `: the newest is ${state.value}.`,
+          'Client k gets ',
+          { concept: 'corrupt', text: `${event.value}, a stale value` },
+          `. The latest is ${state.value}.`,
         ];
-      return [`It gets ${event.value}, which is right.`];
+      return [`Client k gets ${event.value}, the latest value.`];
     case 'client.write':
       return [
         `Client l writes `,
         { code: `${KEY} = ${event.value}` },
-        ` to ${letterOf(event.node)}, which has the range.`,
+        ` to ${letterOf(event.node)}, which owns the range.`,
       ];
   }
 }
@@ -174,7 +172,7 @@ function caption({ event }: Recorded<RangesEvent>, state: RangesState): Caption 
 function mark({ event }: Recorded<RangesEvent>): Mark | undefined {
   if (event.type === 'client.moved') return { kind: 'fork', label: 'moved' };
   if (event.type === 'client.read')
-    return event.isOld ? { kind: 'error', label: 'an old value' } : { kind: 'sync', label: 'read' };
+    return event.isOld ? { kind: 'error', label: 'stale read' } : { kind: 'sync', label: 'read' };
   if (event.type === 'client.write') return { kind: 'write', label: `${KEY} = ${event.value}` };
   return undefined;
 }

@@ -78,7 +78,7 @@ function actThen(action: TwoPhaseAction): void {
   {/each}
   <p class="sum">
     {#if money.onTheirWay !== 0}
-      <span>{money.onAccounts} {money.onTheirWay > 0 ? '+' : '−'} {Math.abs(money.onTheirWay)} on the way =</span>
+      <span>{money.onAccounts} {money.onTheirWay > 0 ? '+' : '−'} {Math.abs(money.onTheirWay)} in transit =</span>
     {/if}
     sum <b>{money.sum}</b>
   </p>
@@ -131,14 +131,14 @@ function actThen(action: TwoPhaseAction): void {
       class="action"
       type="button"
       disabled={isQuiet(now)}
-      title={isQuiet(now) ? 'Nothing is under way.' : undefined}
+      title={isQuiet(now) ? 'Nothing is in flight.' : undefined}
       onclick={() => player.act(WAIT)}>{labelTwoPhase(WAIT)}</button>
   </div>
   <ul>
     {#each now.requests as one (`${one.client} ${one.request}`)}
       <li>
         Through {letterOf(COORDINATORS.find((id) => clientOf(id) === one.client) ?? 0)}, {paymentText(one)}:
-        <b>{one.outcome}</b>
+        <b>{one.outcome === 'no answer yet' ? 'no response yet' : one.outcome}</b>
       </li>
     {/each}
   </ul>

@@ -6,7 +6,7 @@ import Stage from './Stage.svelte';
 import { type TwoPhaseScenario, twoPhase } from './scenario.ts';
 
 let {
-  question = 'Who can go on when the coordinator is gone?',
+  question = 'What can the participants do if the coordinator crashes?',
   ...brought
 }: FigureOverrides<PlayerOf<TwoPhaseScenario>> = $props();
 </script>

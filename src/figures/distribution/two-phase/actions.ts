@@ -117,8 +117,8 @@ export function momentActions(
       label: `Crash ${letterOf(node)} right after it was sent`,
       action: { do: 'crash', node, forTicks },
       isFault: true,
-      ...(then?.machine === 'down' && { unavailable: 'It was down already.' }),
+      ...(then?.machine === 'down' && { unavailable: 'This server was already down.' }),
     },
-    { label: 'Lose it', action: { do: 'drop', message, forTicks }, isFault: true },
+    { label: 'Drop it', action: { do: 'drop', message, forTicks }, isFault: true },
   ];
 }

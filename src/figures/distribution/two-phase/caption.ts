@@ -27,7 +27,7 @@ function withNames(part: CaptionPart): CaptionPart {
 const REFUSALS: Readonly<Record<RefusalReason, string>> = {
   'no such account': 'it has no such account',
   'account is locked': 'another transaction has locked the account',
-  'not enough money': 'there isn’t enough money on the account',
+  'not enough money': 'there isn’t enough money in the account',
 };
 
 function captionOf(event: TwoPhaseEvent, node: number, state: TwoPhaseState): Caption {
@@ -39,28 +39,32 @@ function captionOf(event: TwoPhaseEvent, node: number, state: TwoPhaseState): Ca
       return answerCaption(event.outcome, who);
     case 'two-phase.coordinate':
       return event.committed.length === 0
-        ? [`${who} is ready to coordinate. What its log doesn’t know is aborted.`]
-        : [`${who} finds a commit in its log, and will tell the participants again.`];
+        ? [
+            `${who} is ready to coordinate. It presumes that any transaction missing from its log has aborted.`,
+          ]
+        : [`${who} finds a commit in its log, and will resend the decision to the participants.`];
     case 'two-phase.begin':
       return [
-        `${who} coordinates: can ${event.participants.map(letterOf).join(' and ')} commit to a transfer of ${paymentText(event)}?`,
+        `${who} asks ${event.participants.map(letterOf).join(' and ')} to prepare a transfer of ${paymentText(event)}.`,
       ];
     case 'two-phase.decide':
       return event.commit
         ? [
-            `All have voted yes. ${who} writes the decision down; it isn’t `,
+            `Every participant voted yes. ${who} logs its decision to commit, which isn’t `,
             { concept: 'durable' },
             ' yet.',
           ]
-        : [`${who} decides to abort: ${event.reason}. It writes nothing down.`];
+        : [`${who} decides to abort because ${event.reason}. Aborts are not logged.`];
     case 'two-phase.commit':
       return [
-        `The decision is durable on the disk of ${who}. At this moment the transfer is `,
+        `The decision is durable on ${who}’s disk, so the transfer is now `,
         { concept: 'committed' },
         '.',
       ];
     case 'two-phase.end':
-      return [`Every participant has acknowledged the commit. ${who} may forget it.`];
+      return [
+        `Every participant has acknowledged the commit, so ${who} can forget the transaction.`,
+      ];
     default:
       return participantCaption(event, node, state);
   }
@@ -68,7 +72,7 @@ function captionOf(event: TwoPhaseEvent, node: number, state: TwoPhaseState): Ca
 
 function answerCaption(outcome: 'committed' | 'aborted' | 'unknown', who: string): Caption {
   return outcome === 'unknown'
-    ? [`Client ${who} gives up. It doesn’t know what became of its transfer.`]
+    ? [`Client ${who} gives up without knowing the outcome of its transfer.`]
     : [`Client ${who} learns that its transfer is ${outcome}.`];
 }
 
@@ -86,19 +90,21 @@ function participantCaption(
   switch (event.type) {
     case 'two-phase.recover':
       return event.inDoubt.length === 0
-        ? [`${who} has read its log, and holds its accounts.`]
-        : [`${who} finds its promise in its log. It is in doubt, and its accounts stay locked.`];
+        ? [`${who} has recovered its accounts from its log.`]
+        : [
+            `${who} finds a prepared transaction in its log. It is in doubt, so its accounts stay locked.`,
+          ];
     case 'two-phase.prepare': {
       const { from = 0, to = 0 } = transactions.find(({ id }) => id === event.transaction) ?? {};
       const its = [from, to].filter((account) => holderOf(account) === node).map(accountName);
-      return [`${who} locks ${its.join(' and ')}, and writes down that it can commit.`];
+      return [`${who} locks ${its.join(' and ')} and logs a prepare record.`];
     }
     case 'two-phase.vote':
       return event.refusal === undefined
-        ? [`The promise is durable, so ${who} votes yes. From now on it is in doubt.`]
+        ? [`The prepare record is durable, so ${who} votes yes. It is now in doubt.`]
         : [`${who} votes no: ${REFUSALS[event.refusal]}.`];
     case 'two-phase.inquire':
-      return [`${who} is still in doubt, and asks what was decided.`];
+      return [`${who} is still in doubt, so it asks for the decision.`];
     case 'two-phase.apply':
       return event.commit
         ? [`${who} is told to commit. It changes its balance and unlocks the account.`]

@@ -43,18 +43,20 @@ export const twoPhase: TwoPhaseScenario = {
   ticksPerMs: TICKS_PER_PLAYED_MS,
   initial: NOTHING_PAID,
   project: projectTwoPhase,
-  opening: ['Two servers hold two accounts each. A transfer has to happen on both, or on neither.'],
+  opening: [
+    'Two servers hold two accounts each. A transfer must commit on both servers or on neither.',
+  ],
   caption: twoPhaseCaption,
   mark,
   label: labelTwoPhase,
   offers: (state) => [
-    { action: WAIT, ...(isQuiet(state) && { unavailable: 'Nothing is under way.' }) },
+    { action: WAIT, ...(isQuiet(state) && { unavailable: 'Nothing is in flight.' }) },
   ],
   parse: parseTwoPhase,
   posed: () => [
     'The transfer is ',
     { concept: 'committed' },
-    '. On the way, A and B were in doubt until C told them. What if C is gone by then?',
+    '. A and B were in doubt until C sent its decision. What if C had crashed first?',
   ],
 };
 

@@ -24,7 +24,7 @@ let {
   servers,
   keys,
   nameOf = (key) => key,
-  label = 'Ranges of keys, and their copies',
+  label = 'Key ranges and their replicas',
   chosen,
   onpress,
   oncut,
@@ -53,7 +53,7 @@ const columnsOfRange = ({ start, end }: KeyRange) =>
   `${columnAt(columns, start) + 2} / ${columnAt(columns, end) + 2}`;
 const stateOf = (copy: KeyCopy | undefined) =>
   copy === undefined ? 'none' : copy.serves ? 'serves' : 'joins';
-const SAID = { none: 'no copy', serves: 'has a copy', joins: 'is being copied' } as const;
+const SAID = { none: 'no replica', serves: 'has a replica', joins: 'is being copied' } as const;
 </script>
 
 <div
@@ -70,7 +70,7 @@ const SAID = { none: 'no copy', serves: 'has a copy', joins: 'is being copied' }
         class="key"
         type="button"
         style:grid-column={index + 2}
-        aria-label="Cut the range before {nameOf(key)}"
+        aria-label="Split the range before {nameOf(key)}"
         onclick={() => oncut(key)}>{nameOf(key)}</button
       >
     {:else}

@@ -34,9 +34,9 @@ const CONCEPTS = {
   other: undefined,
 } as const;
 const SPOKEN = {
-  appended: 'not on a majority yet',
+  appended: 'not yet on a majority',
   committed: 'committed',
-  refused: 'refused',
+  refused: 'aborted',
   other: '',
 };
 
@@ -48,7 +48,7 @@ const ago = (version: number) => Math.max(0, newest - version);
 {#snippet wordsOf({ readVersion, end }: TapeTransaction)}
   <span class="read">{readVersion === 0 ? 'read nothing' : `read as of ${readVersion}`}</span>{#if end && end.outcome !== 'read'}<span
       class="read">,&nbsp;</span
-    >{end.outcome} at {end.version}{/if}
+    >{end.outcome === 'refused' ? 'aborted' : end.outcome} at {end.version}{/if}
 {/snippet}
 
 <div class="tape">

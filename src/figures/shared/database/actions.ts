@@ -131,9 +131,9 @@ export function shortenDatabase(action: DatabaseAction, events: number): Databas
 /** Returns a short label for an action's button and branch. */
 export function databaseLabel(action: DatabaseAction): string {
   if (action.do === 'load')
-    return action.perSecond === 0 ? 'No load' : `${action.perSecond} transactions a second`;
+    return action.perSecond === 0 ? 'No load' : `${action.perSecond} transactions per second`;
   if (action.do === 'link')
-    return `${action.isCut ? 'Cut' : 'Mend'} ${action.between.map(letterOf).join(' – ')}`;
+    return `${action.isCut ? 'Cut' : 'Restore'} ${action.between.map(letterOf).join(' – ')}`;
   if (action.do !== 'command') return clusterLabel(action);
   const { command } = action;
   if ('ask' in command) return 'Read /system';
@@ -147,7 +147,7 @@ function runLabel(call: ProgramCall): string {
     case 'transfer':
       return `Transfer ${call.amount} from ${call.from} to ${call.to}`;
     case 'sum':
-      return 'Count the money';
+      return 'Sum the accounts';
     case 'swap':
       return `Swap ${call.keys.join(' and ')}`;
     case 'append':
@@ -156,7 +156,7 @@ function runLabel(call: ProgramCall): string {
     case 'return':
       return `Doctor ${call.doctor} ${call.run === 'leave' ? 'goes off call' : 'is on call'}`;
     case 'scratch':
-      return 'Change this and that';
+      return 'Random changes';
     case 'put expiring':
       return `Put ${call.key} for ${call.ttlMs} ms`;
     case 'exists':

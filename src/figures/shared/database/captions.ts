@@ -31,34 +31,39 @@ export function databaseCaption(
     case 'storage.rebuild':
       return [`${who} ${REBUILD_STAGES[event.stage]}.`];
     case 'storage.start':
-      return [`${who} is a storage server, and has the log up to version ${event.version}.`];
+      return [`${who} starts as a storage server at version ${event.version}.`];
     case 'storage.apply': {
       const { after, upTo, versions } = event;
-      return [`${who} follows the log from ${after} to ${upTo}: ${versions} of it for its ranges.`];
+      return [
+        `${who} applies the log from version ${after} to ${upTo}. Entries for its ranges: ${versions}.`,
+      ];
     }
     case 'storage.read':
       return [
-        `${who} answers as of version ${event.version}: `,
+        `${who} serves a read at version ${event.version}: `,
         { code: `${show(event.start)} to ${event.end ? show(event.end) : 'the end'}` },
         '.',
       ];
     case 'storage.trimmed':
-      return [`${who} was away for too long: the log goes on without it, and it begins again.`];
+      return [
+        `${who} needs log entries that have been trimmed, so it starts over with an empty store.`,
+      ];
     case 'database.change':
       return [`The operator’s “${event.change}”: ${event.outcome}.`];
     case 'watch.begin':
       return [`Client ${who} watches `, { code: show(event.key) }, '.'];
     case 'watch.end':
-      return [`Client ${who} is told that what it watches has changed.`];
+      return [`Client ${who} is notified that its watched key has changed.`];
     case 'backup.end': {
       const { version, outcome, sum } = event;
-      const became = outcome === 'ok' ? `is complete, with ${sum} in all accounts` : 'has failed';
+      const became =
+        outcome === 'ok' ? `is complete, with a total balance of ${sum}` : 'has failed';
       return [`The backup of client ${who}, as of version ${version}, ${became}.`];
     }
     case 'transaction.begin':
       return [`Client ${who} begins a transaction: ${event.call}.`];
     case 'transaction.version':
-      return [`${who} reads as of `, { concept: 'version', text: `version ${event.version}` }, '.'];
+      return [`${who} reads at `, { concept: 'version', text: `version ${event.version}` }, '.'];
     case 'transaction.end':
       return ended(event, who);
     default:
@@ -77,7 +82,7 @@ export function keysText({ start, end }: KeysView): string {
 function applied({ version }: Of<'coordinator.apply'>, node: number, state: DatabaseState) {
   const who = letterOf(node);
   const entry = state.log.findLast((one) => one.version === version);
-  if (entry?.node !== node) return [`${who} applies version ${version} as well.`];
+  if (entry?.node !== node) return [`${who} also applies version ${version}.`];
   return [`${who} applies version ${version}: `, ...versionCaption(entry, state), '.'];
 }
 
@@ -86,7 +91,7 @@ export function versionCaption(entry: VersionView, state: DatabaseState): Captio
   const { record, outcome, writes, transaction } = entry;
   if (record !== 'commit') return [`${RECORDS[record] ?? record}${OUTCOMES[outcome] ?? ''}`];
   if (outcome !== 'done')
-    return ['a commit is ', { concept: 'aborted', text: 'refused' }, OUTCOMES[outcome] ?? ''];
+    return ['a transaction is ', { concept: 'aborted', text: 'aborted' }, OUTCOMES[outcome] ?? ''];
   const one = state.transactions.find(
     ({ client, id }) => client === transaction?.client && id === transaction.id,
   );
@@ -103,27 +108,27 @@ const REBUILD_STAGES: Readonly<Record<Of<'storage.rebuild'>['stage'], string>> =
 
 const RECORDS: Readonly<Record<string, string>> = {
   open: 'a client opens a session',
-  floor: 'old versions can’t be read any more',
-  trim: 'the beginning of the log isn’t needed any more',
-  enlist: 'a storage server reports itself',
-  found: 'the first map, one range for all keys',
+  floor: 'old versions can no longer be read',
+  trim: 'the start of the log can be discarded',
+  enlist: 'a storage server registers',
+  found: 'the initial map has one range for all keys',
   join: 'a server begins to copy a range',
-  serve: 'a copy is complete, and answers reads',
-  leave: 'a server gives up a range',
+  serve: 'a new replica is complete and serves reads',
+  leave: 'a server drops a replica',
   split: 'a range is split',
-  merge: 'two ranges become one',
+  merge: 'two ranges are merged',
   lost: 'a server has lost its disk',
-  drain: 'a server is to give up its ranges, or may have some again',
+  drain: 'a server starts or stops draining',
   time: 'cluster time advances, so that values can expire',
-  'no-op': 'nothing, as at the beginning of a term',
+  'no-op': 'a no-op, as at the start of a term',
 };
 
 const OUTCOMES: Readonly<Record<string, string>> = {
-  conflict: ': what it read has changed since',
-  'too old': ': it read too long ago',
-  'session expired': ': its session is gone',
-  'no effect': ', which changes nothing by now',
-  stale: ', and no client waits for it',
+  conflict: ' because a key that it read has changed',
+  'too old': ' because its read version is too old',
+  'session expired': ' because its session has expired',
+  'no effect': ', which no longer has any effect',
+  stale: ', and no client is waiting for it',
 };
 
 function ended({ call, outcome, version, value }: Of<'transaction.end'>, who: string): Caption {
@@ -133,12 +138,12 @@ function ended({ call, outcome, version, value }: Of<'transaction.end'>, who: st
       return [`${who}: its ${call} is `, { concept: 'committed' }, ` at ${version}${given}.`];
     case 'conflict':
       return [
-        `${who}: its ${call} has met a `,
+        `${who}: its ${call} has hit a `,
         { concept: 'aborted', text: 'conflict' },
-        ', and starts over.',
+        ' and will be retried.',
       ];
     case 'unknown':
-      return [`${who} gives up. Whether its ${call} is committed, it doesn’t know.`];
+      return [`${who} gives up without knowing whether its ${call} committed.`];
     case 'failed':
       return [`${who}: its ${call} has failed${given}.`];
   }
@@ -151,32 +156,32 @@ function looked(event: LookEvent, who: string): Caption {
         (range) =>
           `${keysText(range)} on ${range.copies.map(({ node }) => letterOf(node)).join(', ')}`,
       );
-      return [`The map of version ${event.version}: ${parts.join('; ')}.`];
+      return [`The range map at version ${event.version}: ${parts.join('; ')}.`];
     }
     case 'look.floor':
-      return [`Transactions can read as of version ${event.floor} and later.`];
+      return [`Transactions can read at version ${event.floor} or later.`];
     case 'look.drained': {
       const { nodes } = event;
-      if (nodes.length === 0) return ['Every storage server may have ranges.'];
-      return [`${nodes.map(letterOf).join(', ')} is to give up its ranges.`];
+      if (nodes.length === 0) return ['No storage server is draining.'];
+      return [`Draining: ${nodes.map(letterOf).join(', ')}.`];
     }
     case 'look.followed':
-      return [`${who} has followed the log to ${event.version}; nothing new was for it.`];
+      return [`${who} advances to version ${event.version}, with no new writes for its ranges.`];
     case 'look.oldest':
-      return [`${who} forgets all versions before ${event.version}.`];
+      return [`${who} discards all versions before ${event.version}.`];
     case 'look.copies':
       return copiesCaption(event, who);
     case 'look.load':
-      if (event.perSecond === 0) return ['Clients ask for nothing more.'];
-      return [`Clients begin ${event.perSecond} transactions a second.`];
+      if (event.perSecond === 0) return ['Clients stop starting transactions.'];
+      return [`Clients start ${event.perSecond} transactions per second.`];
     case 'look.metrics':
-      return ['All nodes that are up tell their metrics.'];
+      return ['Every running node reports its metrics.'];
   }
 }
 
 function copiesCaption({ copies }: Extract<LookEvent, { type: 'look.copies' }>, who: string) {
   const here = copies.filter(({ until }) => until === undefined);
-  if (here.length === 0) return [`${who} has no range.`];
+  if (here.length === 0) return [`${who} has no ranges.`];
   const told = here.map((copy) => {
     if (copy.copiedTo === undefined) return keysText(copy);
     return `${keysText(copy)} (copied up to ${copy.copiedTo || 'nothing yet'})`;

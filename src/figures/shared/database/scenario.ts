@@ -119,13 +119,13 @@ export function databaseMark(entry: Recorded<DatabaseWorldEvent>): Mark | undefi
       if (event.outcome === 'committed') return { kind: 'write', label: `${event.call} commits` };
       return { kind: 'error', label: `${event.call}: ${event.outcome}` };
     case 'storage.trimmed':
-      return { kind: 'error', label: `${letterOf(node)} begins again` };
+      return { kind: 'error', label: `${letterOf(node)} starts over` };
     case 'storage.corrupt':
       return { kind: 'error', label: `${letterOf(node)} finds corruption` };
     case 'coordinator.evict':
       return { kind: 'error', label: `${letterOf(event.node)} is evicted` };
     case 'look.map':
-      return { kind: 'fork', label: `the map of version ${event.version}` };
+      return { kind: 'fork', label: `range map at version ${event.version}` };
     default:
       return clusterMark(entry as Recorded<WorldEvent>);
   }

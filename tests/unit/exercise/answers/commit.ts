@@ -29,9 +29,9 @@ export const blocks = answers<readonly TwoPhaseAction[]>({
   },
   wrong: {
     'nothing is crashed': [twoPhase.script, 'Every server is up. The transfer is committed.'],
-    'too late': [[...twoPhase.script, crashed(coordinator)], 'No participant waits for C'],
-    'too early': [[start, after(5), crashed(coordinator)], 'No participant waits for C'],
-    'a participant': [[start, after(32), crashed(1)], 'A is down. The task is'],
+    'too late': [[...twoPhase.script, crashed(coordinator)], 'No participant is waiting for C'],
+    'too early': [[start, after(5), crashed(coordinator)], 'No participant is waiting for C'],
+    'a participant': [[start, after(32), crashed(1)], 'A is down. The goal is'],
     'it comes back': [[...BLOCKED, switchOf(coordinator, true).action], 'Every server is up.'],
   },
 });
@@ -52,8 +52,11 @@ export const stops = answers<readonly DatabaseAction[]>({
   wrong: {
     'nothing is crashed': [[attempt], 'Every server is up.'],
     'nothing is tried': [crash(1, 2), 'Now try a transfer.'],
-    'the leader alone': [[...crash(1), attempt], 'A is down, and the transfer is committed'],
-    'a storage server of each account': [[...crash(11, 13), attempt], 'committed all the same'],
+    'the leader alone': [[...crash(1), attempt], 'A is down, but the transfer still committed'],
+    'a storage server of each account': [
+      [...crash(11, 13), attempt],
+      'the transfer still committed',
+    ],
     'tried before the crash': [[attempt, ...crash(1, 2)], 'Now try a transfer.'],
   },
 });

@@ -28,7 +28,7 @@ export const balanced = answers<readonly MovingAction[]>({
     'split ahead of the load, and moved': [...ahead, wait],
   },
   wrong: {
-    'nothing was done': [[wait], /^One server has (39|40) requests a second, more than 16\.$/],
+    'nothing was done': [[wait], /^One server has (39|40) requests per second, more than 16\.$/],
     'splits without moves': [[wait, ...split('eel', 'dab', 'fly')], 'more than 16'],
     'halves of halves': [
       [wait, ...split('eel', 'dab', 'gnu'), move('eel', 12), move('gnu', 13)],
@@ -38,8 +38,11 @@ export const balanced = answers<readonly MovingAction[]>({
       [wait, ...split('bee', 'dab', 'eel', 'fly'), move('dab', 12), move('fly', 13)],
       'After 4 splits and 2 moves',
     ],
-    'the load turns too early': [[wait, ...split('eel'), ...inVain], 'has turned too early'],
-    'the orders reach another server in this very second': [ahead, 'Wait for another second'],
+    'the load turns too early': [
+      [wait, ...split('eel'), ...inVain],
+      'switched the workload too early',
+    ],
+    'the orders reach another server in this very second': [ahead, 'Wait another second'],
     'the load has turned, and nothing is tried': [[...BALANCED, turn], 'as often as you like'],
   },
 });
