@@ -84,7 +84,7 @@ function opened(event: Event, count: number): void {
   <h3 id="{uid}-title">{title}</h3>
   <div class="exercise-task">{@render children?.()}</div>
   <p class="without-scripts">
-    Your answer is checked by running the engine in this page, which needs scripts.
+    Your answer is checked by running the engine in your browser, which requires JavaScript.
   </p>
   <div class="exercise-arena not-content">{@render arena((made) => judge(made), () => wait())}</div>
   <p class="verdict" data-verdict={shown.verdict} role="status" bind:this={verdictElement}>

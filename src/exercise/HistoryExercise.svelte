@@ -50,7 +50,7 @@ function look(run: Run<A, E>, seen: boolean): void {
   if (run === judged) return;
   const { history, entries, error } = run;
   if (history.actions === scenario.script) exercise.wait();
-  else if (!seen) exercise.wait('See it to its end.');
+  else if (!seen) exercise.wait('Play the run to the end to see the result.');
   else {
     judged = run;
     exercise.judge({ history, entries, state: player.state, error }, run !== given);

@@ -94,13 +94,13 @@ export interface Choice {
         />
         <span><CaptionText caption={captionOf(choice.text)} /></span>
         {#if choice === committed}<span class="mark">your answer</span>{:else if verdictOn(choice)}<span
-            class="mark">this happens</span
+            class="mark">correct</span
           >{/if}
       </label>
     {/each}
   </div>
   <p class="without-scripts">
-    The answer is shown by running the engine in this page, which needs scripts.
+    The answer is shown by running the engine in your browser, which requires JavaScript.
   </p>
   <div class="predict-foot not-content">
     <button class="action" type="button" aria-disabled={!committed && !picked} onclick={commit}
@@ -110,12 +110,12 @@ export interface Choice {
   <p class="verdict" data-verdict={committed ? (committed.id === right ? 'right' : 'wrong') : 'open'} role="status">
     {#if committed}
       <span
-        >{committed.id === right ? 'Right. ' : 'No. '}<CaptionText
+        >{committed.id === right ? 'Correct. ' : 'Incorrect. '}<CaptionText
           caption={captionOf(committed.why)}
         /></span
       >
     {:else}
-      <span>Choose what you expect, then see.</span>
+      <span>Choose the outcome that you expect.</span>
     {/if}
   </p>
 </section>

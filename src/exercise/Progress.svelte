@@ -42,14 +42,14 @@ async function load(): Promise<void> {
 /** Merges a progress file into the stored progress, and returns a status message. */
 async function taken(file: File): Promise<string> {
   if (file.size > FILE_BYTES_MAX)
-    return 'This file is too big to be one of ours. Nothing was changed.';
+    return 'This file is too large to be a progress file. Nothing was changed.';
   const parsed = parseProgressFile(await file.text());
   if (parsed.kind === 'newer')
     return 'This file was saved by a newer version of the site. Reload the page and try again.';
   if (parsed.kind === 'unreadable')
-    return 'This is no file of progress that was saved here. Nothing was changed.';
+    return 'This is not a FerrisDB progress file. Nothing was changed.';
   progress.add(parsed.progress);
-  return 'The progress in the file is added to what was here.';
+  return 'The file was merged with your existing progress.';
 }
 
 async function setConfirming(open: boolean): Promise<void> {
@@ -81,17 +81,17 @@ function summary(): string {
 
 <section class="progress" aria-labelledby="{uid}-title" bind:this={root}>
   <p class="block-label" id="{uid}-title">Your progress</p>
-  <p class="without-scripts">Progress is kept by this page in your browser, which needs scripts.</p>
+  <p class="without-scripts">Progress is stored in your browser, which requires JavaScript.</p>
   <p class="count">{summary()}</p>
   <p class="where">
     {#if progress.kept === 'here only'}
-      This browser does not let the page keep anything, so it is forgotten when you close the page.
-      Save it as a file to take it along.
+      Browser storage is unavailable, so your progress is lost when you close the page.
+      Save it as a file to keep it.
     {:else if progress.kept === 'newer site'}
-      A newer version of this site has stored your progress. This page leaves it alone; reload to see it.
+      Your progress was saved by a newer version of this site and is unchanged. Reload the page to see it.
     {:else}
-      It is kept in this browser and sent nowhere. To take it to another one, save it as a file and
-      load it there; code that you wrote stays here.
+      Your progress is stored only in this browser. To move it to another browser, save it as a file and
+      load the file there. The file does not include your code.
     {/if}
   </p>
   <div class="buttons not-content">
@@ -101,14 +101,14 @@ function summary(): string {
       type="file"
       accept="application/json,.json"
       hidden
-      aria-label="File of progress"
+      aria-label="Progress file"
       bind:this={picker}
       onchange={load}
     />
     {#if asking}
-      <span class="asked" role="group" aria-label="Forget everything?">
-        <button class="action" type="button" data-kind="fault" onclick={forget}>Forget everything</button>
-        <button class="action" type="button" data-keep onclick={() => setConfirming(false)}>Keep it</button>
+      <span class="asked" role="group" aria-label="Delete all progress?">
+        <button class="action" type="button" data-kind="fault" onclick={forget}>Delete all progress</button>
+        <button class="action" type="button" data-keep onclick={() => setConfirming(false)}>Cancel</button>
       </span>
     {:else}
       <button class="action" type="button" data-forget disabled={!ready || empty} onclick={() => setConfirming(true)}

@@ -63,7 +63,7 @@ const shown = $derived(all.filter((result) => !folded.includes(result)));
         <span>passes</span>
         <details>
           <summary>
-            {folded.length === 1 ? 'One case' : `${folded.length} cases`} of earlier steps
+            {folded.length === 1 ? 'One case' : `${folded.length} cases`} from earlier steps
           </summary>
           <ul class="cases">
             {#each folded as result, index (index)}<li>{result.title}</li>{/each}

@@ -52,7 +52,7 @@ interface Props {
 let {
   id,
   start,
-  beginnings = [{ label: 'Begin again', code: start }],
+  beginnings = [{ label: 'Reset code', code: start }],
   worker,
   limitMs,
   names,

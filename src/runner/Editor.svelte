@@ -123,8 +123,8 @@ function onkeydown(event: KeyboardEvent): void {
   </p>
 {/if}
 <p class="keys" id="{uid}-keys">
-  JavaScript or TypeScript. <kbd>Ctrl</kbd> + <kbd>Enter</kbd> runs it, and <kbd>Escape</kbd> stops it. While you type, <kbd>Tab</kbd> takes a suggestion
-  or indents; after <kbd>Escape</kbd> it leaves.
+  JavaScript or TypeScript. <kbd>Ctrl</kbd> + <kbd>Enter</kbd> runs the code, and <kbd>Escape</kbd> stops it. <kbd>Tab</kbd> accepts a suggestion
+  or indents. To leave the editor, press <kbd>Escape</kbd> and then <kbd>Tab</kbd>.
 </p>
 
 <style>

@@ -24,7 +24,7 @@ const isFolded = ({ kind, lines }: Stretch) => kind === 'same' && lines.length >
   {#each stretches as stretch, index (index)}
     {#if isFolded(stretch)}
       <details>
-        <summary>{stretch.lines.length} lines that you have, too</summary>
+        <summary>{stretch.lines.length} identical lines</summary>
         {@render block(stretch)}
       </details>
     {:else}

@@ -8,12 +8,12 @@ export function codeVerdict({ kind, cases, message, line, limitMs = 0 }: CodeRep
   if (kind === 'failed') return { verdict: 'open', say: `Your code was not run. ${message}` };
   if (kind === 'broken') {
     const where = line === undefined ? '' : ` at line ${line}`;
-    return { verdict: 'wrong', say: `The code stops${where} before any case can run.` };
+    return { verdict: 'wrong', say: `Your code fails${where} before any case can run.` };
   }
   const during = message ? ` in the case “${message}”` : '';
-  if (kind === 'cancelled') return { verdict: 'open', say: `You stopped it${during}.` };
+  if (kind === 'cancelled') return { verdict: 'open', say: `You stopped the run${during}.` };
   if (kind === 'stopped') {
-    const say = `Stopped after ${limitMs / 1000} seconds${during}. What takes so long?`;
+    const say = `Your code timed out after ${limitMs / 1000} seconds${during}.`;
     return { verdict: 'wrong', say };
   }
   const passed = cases.filter((result) => result.passed).length;

@@ -113,7 +113,7 @@ const MESSAGE_CHARACTERS_MAX = 300;
 /** Formats a thrown value, truncated for display. */
 export function thrownText(thrown: unknown): string {
   if (thrown instanceof ProgramError) return thrown.message;
-  if (isEndlessRecursion(thrown)) return 'Functions call one another without end.';
+  if (isEndlessRecursion(thrown)) return 'The call stack overflowed. Check for infinite recursion.';
   const text = thrown instanceof Error ? `${thrown.name}: ${thrown.message}` : String(thrown);
   return shortened(text);
 }

@@ -35,10 +35,10 @@ export function programText(code: string, functionName: string): ProgramText {
 }
 
 const NO_IMPORT =
-  'Nothing can be imported here: what your code needs, it is given or has to declare. ' +
-  'For types alone, write `import type`.';
+  'Imports are not supported here, so your code must declare everything that it uses. ' +
+  'For types, use `import type`.';
 const NO_AWAIT =
-  'There is no `await` outside of functions here. Put it into an async function, or do without it.';
+  'Top-level `await` is not supported here. Move it into an async function, or remove it.';
 
 class Writer {
   readonly #code: string;

@@ -131,5 +131,8 @@ class Rounds {
 function endlessLoop(watched: ReadonlyMap<number, number>, countMax: number): ProgramError {
   const [line] = [...watched].reduce((least, one) => (one[1] < least[1] ? one : least));
   const rounds = countMax.toLocaleString('en-US');
-  return new ProgramError(`The loop on line ${line} has not ended after ${rounds} rounds.`, line);
+  return new ProgramError(
+    `The loop on line ${line} is still running after ${rounds} iterations.`,
+    line,
+  );
 }

@@ -63,7 +63,7 @@ class CodeRun {
     signal?.addEventListener('abort', () =>
       this.#finish({ kind: 'cancelled', message: this.#currentCase }),
     );
-    this.#parser.catch(() => this.#fail('A part of this page could not be loaded.'));
+    this.#parser.catch(() => this.#fail('Part of this page could not be loaded.'));
     try {
       this.#listen(start());
     } catch (error) {

@@ -81,11 +81,11 @@ const AROUND = new Set([
 const CODE: Readonly<Record<string, string>> = {
   TSEnumDeclaration: 'An enum',
   TSModuleDeclaration: 'A namespace',
-  TSParameterProperty: 'A parameter that declares a property',
+  TSParameterProperty: 'A parameter property',
 };
 
 const MORE_THAN_TYPE =
-  'is code and not only a type. The editor leaves types out, and compiles nothing.';
+  'is not supported, because the editor only strips types and does not compile TypeScript.';
 
 const MODIFIERS = /\b(?:abstract|declare|override|private|protected|public|readonly)\b/g;
 

@@ -18,7 +18,7 @@ let said = $state('');
 let picker: HTMLInputElement;
 
 async function download(): Promise<void> {
-  said = 'Making a project of your code.';
+  said = 'Packaging your code as a project.';
   try {
     const { zipOf } = await import('./project/project.ts');
     const name = `my-store-step-${step}.zip`;
@@ -28,10 +28,10 @@ async function download(): Promise<void> {
     link.download = name;
     link.click();
     setTimeout(() => URL.revokeObjectURL(url));
-    said = `Saved as ${name}. Unpack it, and run “node test.js” in its folder.`;
+    said = `Saved as ${name}. Unzip it and run “node test.js” in its folder.`;
   } catch {
     said =
-      'The project could not be made: a part of this page is missing. Reload it and try again.';
+      'The download failed because part of this page did not load. Reload the page and try again.';
   }
 }
 
@@ -68,7 +68,7 @@ async function load(): Promise<void> {
 </div>
 {#if !kept}
   <p role="status">
-    This browser keeps nothing for the page: earlier versions are gone when you close it. Download
+    Browser storage is unavailable, so earlier versions are lost when you close the page. Download
     your code to keep it.
   </p>
 {/if}

@@ -41,7 +41,7 @@ const solutionBefore = $derived(solutionOf(before));
 const beginnings = $derived([
   ...(own === undefined ? [] : [{ label: `My code from step ${before}`, code: own }]),
   {
-    label: before === 0 ? 'Begin again' : `The solution of step ${before}`,
+    label: before === 0 ? 'Reset code' : `Solution to step ${before}`,
     code: solutionBefore,
   },
 ]);

@@ -22,11 +22,11 @@ const time = new Intl.DateTimeFormat('en-US', { dateStyle: 'medium', timeStyle: 
       {#if version.code === code}
         <span class="here">in the editor</span>
       {:else}
-        <button type="button" onclick={() => take(version.code)}>Bring it back</button>
+        <button type="button" onclick={() => take(version.code)}>Restore</button>
       {/if}
     </li>
   {:else}
-    <li>Each version that you run is kept here.</li>
+    <li>Every version that you run is saved here.</li>
   {/each}
 </ol>
 

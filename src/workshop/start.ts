@@ -11,12 +11,12 @@ class Store {
     this.log = files.exists('log') ? files.open('log') : files.create('log');
   }
 
-  /** Writes a line at the end of the file: ada=5 */
+  /** Appends a line such as ada=5 to the file. */
   put(key: string, value: string) {
     this.log.append(new TextEncoder().encode(`${key}=${value}\n`));
   }
 
-  /** Reads the whole file and looks for the line of this key. */
+  /** Reads the whole file and searches it for the key. */
   get(key: string): string | undefined {
     const bytes = new Uint8Array(this.log.size);
     this.log.read(0, bytes);

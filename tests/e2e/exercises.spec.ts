@@ -80,11 +80,13 @@ test('code exercise, by keyboard: a wrong answer, an infinite loop, and a correc
   await writeCode(exercise, 'function encodeVarint() {\n  for (;;);\n}');
   await page.keyboard.press('Control+Enter');
   const message = editor.locator('.cm-wrong + .cm-message');
-  await expect(message).toHaveText('The loop on line 2 has not ended after 5,000,000 rounds.');
+  await expect(message).toHaveText(
+    'The loop on line 2 is still running after 5,000,000 iterations.',
+  );
 
   await writeCode(exercise, 'function encodeVarint(n: number): number[] {\n  return [n;\n}');
   await page.keyboard.press('Control+Enter');
-  await expect(verdict).toContainText('The code stops at line 2');
+  await expect(verdict).toContainText('Your code fails at line 2');
   await expect(message).toHaveText('SyntaxError: Unexpected ;');
 
   await page.keyboard.press('Control+A');
@@ -143,7 +145,7 @@ test('opening a page runs no code, wherever the code came from', async ({ page }
   let workers = 0;
   page.on('worker', () => workers++);
   await open(page);
-  await expect(code(page).getByText('which needs scripts')).toBeHidden();
+  await expect(code(page).getByText('which requires JavaScript')).toBeHidden();
   await expect(editorOf(code(page))).toHaveValue(/postMessage/);
   expect(workers).toBe(0);
 });
@@ -180,8 +182,8 @@ test('progress is saved, cleared and loaded; an invalid file changes nothing', a
   const file = readFileSync(await download.path());
 
   await panel.getByRole('button', { name: 'Start over' }).click();
-  await expect(panel.getByRole('button', { name: 'Keep it' })).toBeFocused();
-  await panel.getByRole('button', { name: 'Forget everything' }).click();
+  await expect(panel.getByRole('button', { name: 'Cancel' })).toBeFocused();
+  await panel.getByRole('button', { name: 'Delete all progress' }).click();
   await expect(panel).toContainText('not tried an exercise');
 
   const load = async (buffer: Buffer) =>
@@ -200,7 +202,7 @@ test('without scripts, the task and a note are shown', async ({ browser, baseURL
   const page = await context.newPage();
   await page.goto(PAGE);
   await expect(code(page)).toContainText('The engine writes lengths as varints');
-  await expect(code(page).getByText('which needs scripts')).toBeVisible();
+  await expect(code(page).getByText('which requires JavaScript')).toBeVisible();
   await expect(figure(page)).toContainText('Not solved yet.');
   await context.close();
 });

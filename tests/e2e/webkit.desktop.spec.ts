@@ -118,7 +118,7 @@ test('WebKit: a reader’s code runs, and errors report their line', async ({ ba
     return [...exercise.querySelectorAll('.cases p')].map(({ textContent }) => textContent);
   });
   expect(said[0]).toContain('line 2');
-  expect(said[1]).toContain('The loop on line 3 has not ended after 5,000,000 rounds.');
+  expect(said[1]).toContain('The loop on line 3 is still running after 5,000,000 iterations.');
 });
 
 test('WebKit without popovers, as on iOS 16: the menu does not cover a phone’s page', async ({

@@ -9,7 +9,7 @@ test('the store can also be measured on the workbench page', async ({ page }) =>
   const race = page.locator('[data-race]');
   await race.hover();
   await race.getByRole('button', { name: 'Start' }).click();
-  await expect(race).toContainText('Measuring the solution of step 12');
+  await expect(race).toContainText('Measuring the solution to step 12');
   await race.getByRole('button', { name: 'Stop' }).click();
   await expect(race).toContainText('Stopped.');
 });
@@ -20,17 +20,17 @@ test('the store is compared with the engine, and a layout parses its files', asy
   const race = page.locator('[data-race]');
   await race.hover();
   await race.getByRole('button', { name: 'Start' }).click();
-  await expect(race).toContainText('Measuring the solution of step 12');
-  await expect(race.locator('[data-who="yours"]').first()).toContainText(/\d a second/);
+  await expect(race).toContainText('Measuring the solution to step 12');
+  await expect(race.locator('[data-who="yours"]').first()).toContainText(/\d ops\/s/);
   await race.getByRole('button', { name: 'Stop' }).click();
   await expect(race).toContainText('Stopped.');
 
   const own = page.locator('[data-own-files]');
   await own.hover();
-  await own.getByRole('button', { name: 'Fill it' }).click();
+  await own.getByRole('button', { name: 'Write sample data' }).click();
   await own.getByRole('button', { name: /\.table$/ }).click();
   await expect(own).toContainText('1 crabs');
-  await own.getByRole('textbox', { name: 'Their layout' }).fill('.table frames*');
-  await expect(own).toContainText('Line 1: No line says what frames is.');
+  await own.getByRole('textbox', { name: 'File layout' }).fill('.table frames*');
+  await expect(own).toContainText('Line 1: The structure frames is not defined.');
   expect(trouble).toEqual([]);
 });

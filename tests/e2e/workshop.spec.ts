@@ -9,7 +9,7 @@ import { watchForTrouble } from './pages.ts';
 
 const SOLUTION = readFileSync('src/workshop/solutions/01-append-and-find.ts', 'utf8');
 const MINE = '// My first store.';
-/** Takes for ever, and has no loop that could be counted. */
+/** Runs practically forever, without a loop whose iterations could be counted. */
 const SLOW = `export const open = () => /^(a+)+$/.test('${'a'.repeat(50)}b');`;
 
 async function open(page: Page) {
@@ -32,7 +32,7 @@ test('a failing run is stepped through, and the step is solved by typing', {
   await expect(figure.locator('.source')).toContainText('this.log.read(0, bytes);');
   await expect(figure.getByRole('button', { name: 'Step forward' })).toBeInViewport();
   await tap('Step forward');
-  await expect(figure.locator('figcaption')).toContainText('and should return "5"');
+  await expect(figure.locator('figcaption')).toContainText('but should return "5"');
   const { cursor, length } = await moment(figure);
   expect(cursor).toBe(length);
 
@@ -52,11 +52,11 @@ test('a run is stopped by the button that started it, or by Escape', {
   const run = step.getByRole('button', { name: /^(Run|Stop)$/ });
   await writeCode(step, SLOW);
 
-  await run.dblclick(); // whose second half doesn't stop what the first has begun
+  await run.dblclick(); // the second click must not stop the run
   await expect(run).toHaveText('Stop');
   await expect(verdict).toContainText('Running: ');
-  await run.dblclick(); // nor does it begin again
-  await expect(verdict).toContainText('You stopped it in the case “');
+  await run.dblclick(); // the second click must not restart it
+  await expect(verdict).toContainText('You stopped the run in the case “');
   await expect(run).toHaveText('Run');
   await expect(run).toBeFocused();
   await expect(step.getByRole('list', { name: 'Cases' })).toHaveCount(0);
@@ -65,7 +65,7 @@ test('a run is stopped by the button that started it, or by Escape', {
   await page.keyboard.press('Enter');
   await expect(run).toHaveText('Stop');
   await page.keyboard.press('Escape');
-  await expect(verdict).toContainText('You stopped it in the case “');
+  await expect(verdict).toContainText('You stopped the run in the case “');
   await expect(run).toBeFocused();
 
   await writeCode(step, SOLUTION);
@@ -82,16 +82,16 @@ test('a version is restored, and a project is exported and imported', async ({ p
   await writeCode(step, `${MINE}\n${SOLUTION}`);
   await tap('Run');
   await expect(step.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
-  await tap('Begin again');
+  await tap('Reset code');
   await expect(editor).not.toContainText(MINE);
 
   await tap('Earlier versions');
   await expect(step.getByRole('listitem').filter({ hasText: 'passed' })).toHaveCount(1);
-  await tap('Bring it back');
+  await tap('Restore');
   await expect(editor).toContainText(MINE);
 
   const [download] = await Promise.all([page.waitForEvent('download'), tap('Download')]);
-  await tap('Begin again');
+  await tap('Reset code');
   await step.locator('input[type="file"]').setInputFiles({
     name: download.suggestedFilename(),
     mimeType: 'application/zip',

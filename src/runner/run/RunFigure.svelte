@@ -95,7 +95,7 @@ onMount(() => {
       }}
     />
   {:else}
-    <p class="name">No file was used yet.</p>
+    <p class="name">No file has been used yet.</p>
   {/if}
 {/snippet}
 

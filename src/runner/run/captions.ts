@@ -15,7 +15,7 @@ export function caption({ event }: Recorded<RunEvent>, state: RunState): Caption
     case 'program.start':
       return state.starts === 1
         ? ['Your program starts. The disk is empty.']
-        : ['Your program starts again. All that it knows is on the disk.'];
+        : ['Your program restarts with only the data on disk.'];
     case 'program.call':
       return [call, ' is called.'];
     case 'program.return':
@@ -32,28 +32,28 @@ export function caption({ event }: Recorded<RunEvent>, state: RunState): Caption
         ...[event.bytes.length === 1 ? '. It is ' : '. They are ', VOLATILE, '.'],
       ];
     case 'file.read':
-      return [call, ` reads ${bytes(event.size)} of `, { code: event.file }, '.'];
+      return [call, ` reads ${bytes(event.size)} from `, { code: event.file }, '.'];
     case 'file.sync':
-      return [call, ' syncs ', { code: event.file }, ', and waits for the disk.'];
+      return [call, ' syncs ', { code: event.file }, ' and waits for the disk.'];
     case 'file.durable':
       return [`${bytes(event.durableBytes)} of `, { code: event.file }, ' are ', DURABLE, '.'];
     case 'file.delete':
       return [
         ...[call, ' deletes ', { code: event.file }],
-        '. Until the directory is synced, it may come back.',
+        '. Until the directory is synced, a power cut can undo the deletion.',
       ];
     case 'directory.sync':
-      return [call, ' syncs the directory, which holds the names of the files.'];
+      return [call, ' syncs the directory, which holds the file names.'];
     case 'directory.durable':
-      return ['The names of all files are ', DURABLE, '.'];
+      return ['All file names are ', DURABLE, '.'];
     case 'disk.error':
-      return ['The disk refuses: ', { code: event.code }, '.'];
+      return ['The disk returns an error: ', { code: event.code }, '.'];
     case 'power.cut':
       return powerCut(event, state);
     case 'power.file':
       return afterPowerCut(event);
     case 'power.restored':
-      return ['The power is back. This is what the disk has kept.'];
+      return ['Power is restored. The figure shows the data that survived.'];
     default:
       return [event.type];
   }
@@ -67,12 +67,12 @@ function powerCut({ line }: RunEvent, { files, call, deleted }: RunState): Capti
     .reduce((sum, { size }) => sum + size, 0);
   const created = files.files.filter(({ named }) => named === 'volatile').map(({ name }) => name);
   const when: Caption =
-    line === undefined ? ['The power goes. '] : ['The power goes during ', { code: call }, '. '];
-  const unsynced = 'The directory was not synced: ';
+    line === undefined ? ['The power fails. '] : ['The power fails during ', { code: call }, '. '];
+  const unsynced = 'The directory was not synced, so ';
   if (created.length > 0) return [...when, unsynced, ...list(created), ' may be lost.'];
   if (volatile > 0) return [...when, `${bytes(volatile)} were `, VOLATILE, '.'];
   if (deleted.length > 0)
-    return [...when, unsynced, ...list(deleted), ' may come back, though deleted.'];
+    return [...when, unsynced, ...list(deleted), ' may reappear after being deleted.'];
   return [...when, 'All bytes were ', DURABLE, '.'];
 }
 
@@ -83,20 +83,22 @@ function list(names: readonly string[]): Caption {
 function afterPowerCut({ file, outcome, sectors, tail }: PowerFile): Caption {
   const name = { code: file };
   if (outcome === 'vanished')
-    return ['The file ', name, ' is ', { concept: 'lost' }, ': its name was not on the disk.'];
+    return ['The file ', name, ' is ', { concept: 'lost' }, ' because its name was not synced.'];
   if (outcome === 'returned')
-    return ['The file ', name, ' is there again: that it was deleted was not on the disk.'];
-  if (sectors.length === 0) return ['All of ', name, ' was ', DURABLE, ' and is there.'];
+    return ['The file ', name, ' reappears because its deletion was not synced.'];
+  if (sectors.length === 0) return ['All of ', name, ' was ', DURABLE, ' and survived.'];
   const torn = sectors.some(({ fate }) => fate === 'torn');
-  if (torn) return [`A part of what was volatile in `, name, ' is ', { concept: 'corrupt' }, '.'];
+  if (torn) return ['Some of the unsynced data in ', name, ' is ', { concept: 'corrupt' }, '.'];
   const kept = sectors.filter(({ fate }) => fate === 'kept').length;
   if (kept === sectors.length)
-    return [
-      `${bytes(tail.length)} of `,
-      name,
-      ' got to the disk in time, though nothing was synced.',
-    ];
-  return ['What was volatile in ', name, ' is ', { concept: 'lost' }, kept > 0 ? ' in part.' : '.'];
+    return [`${bytes(tail.length)} of `, name, ' happened to reach the disk without a sync.'];
+  return [
+    'The unsynced data in ',
+    name,
+    kept > 0 ? ' is partly ' : ' is ',
+    { concept: 'lost' },
+    '.',
+  ];
 }
 
 function bytes(count: number): string {

@@ -89,6 +89,6 @@ function mark({ event }: Recorded<RunEvent>): Mark | undefined {
   if (event.type === 'file.append') return { kind: 'write', label: 'bytes are appended' };
   if (event.type === 'file.durable') return { kind: 'sync', label: 'a file is durable' };
   if (event.type === 'power.cut') return { kind: 'crash', label: 'the power is cut' };
-  if (event.type === 'program.wrong') return { kind: 'error', label: 'what is wrong' };
+  if (event.type === 'program.wrong') return { kind: 'error', label: 'the test fails' };
   return undefined;
 }

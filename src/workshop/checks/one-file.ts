@@ -31,28 +31,28 @@ export const CLOSE = [put('a', '5'), put('b', '2000'), put('c', ''), put('a', '7
 export const oneFile: readonly Check[] = [
   {
     since: 1,
-    ...holds('get finds what was put', SYNCED, () => [
+    ...holds('get returns the value that was put', SYNCED, () => [
       straight(put('ada', '5'), get('ada')),
       straight(put('ada', '5'), put('bo', '2'), get('ada'), get('bo')),
     ]),
   },
   {
     since: 1,
-    ...holds('the newest value of a key counts', SYNCED, () => [
+    ...holds('get returns the newest value of a key', SYNCED, () => [
       straight(put('ada', '5'), put('ada', '7')),
       straight(...FEW, put('bo', '3'), put('ada', '5')),
     ]),
   },
   {
     since: 1,
-    ...holds('a key that was never put has no value', SYNCED, () => [
+    ...holds('get returns undefined for a missing key', SYNCED, () => [
       straight(get('ada')),
       straight(put('adam', '1'), get('ada'), get('adam1'), get('a')),
     ]),
   },
   {
     since: 1,
-    ...holds('it is all there when the program is started again', SYNCED, () => [
+    ...holds('the data survives a restart', SYNCED, () => [
       restarted(put('ada', '5')),
       restarted(...FEW, put('cy', '1')),
       restarted(...Array.from({ length: 12 }, (_, n) => put('ada', String(n)))),
@@ -60,7 +60,7 @@ export const oneFile: readonly Check[] = [
   },
   {
     since: 2,
-    ...holds('any text can be a key or a value', SYNCED, () => [
+    ...holds('any string can be a key or a value', SYNCED, () => [
       ...ANY_TEXT.map((call) => straight(call)),
       straight(put('ada=', 'x'), get('ada'), get('constructor')),
       restarted(...ANY_TEXT),
@@ -69,7 +69,7 @@ export const oneFile: readonly Check[] = [
   {
     since: 3,
     ...holds(
-      'after a power cut, it is the store of an earlier moment',
+      'after a power cut, the store recovers to an earlier state',
       NEWEST,
       function* (program) {
         const long = put('cy', 'ab '.repeat(300)); // spans two sectors, either of which may be lost
@@ -83,16 +83,16 @@ export const oneFile: readonly Check[] = [
       },
     ),
   },
-  { since: 3, ...damaged('a damaged byte never becomes a wrong value', CLOSE) },
+  { since: 3, ...damaged('a corrupt byte never produces a wrong value', CLOSE) },
   {
     since: 4,
-    ...holds('what put has returned for survives a power cut', SYNCED, (program) =>
+    ...holds('an acknowledged put survives a power cut', SYNCED, (program) =>
       cutEverywhere(program, SYNCED, FEW),
     ),
   },
   {
     since: 4,
-    ...holds('the store goes on after a power cut, and after the next', SYNCED, (program) =>
+    ...holds('writes made after recovery survive the next power cut', SYNCED, (program) =>
       cutEverywhere(program, SYNCED, FEW, [put('di', '1'), put('ada', '8')]),
     ),
   },

@@ -28,7 +28,7 @@ export const many = (count: number, salt = ''): Call[] =>
 export const tables: readonly Check[] = [
   {
     since: 5,
-    ...holds('scan returns the entries in the order of their keys', SORTED, () => [
+    ...holds('scan returns the entries in key order', SORTED, () => [
       straight(scan()),
       straight(...NAMES, scan()),
       straight(put('b', '1'), put('a', '2'), put('B', '3'), put('10', '4'), put('9', '5'), scan()),
@@ -38,14 +38,14 @@ export const tables: readonly Check[] = [
   },
   {
     since: 5,
-    ...holds('scan(from, to) begins with from and ends before to', SORTED, () => [
+    ...holds('scan(from, to) includes from and excludes to', SORTED, () => [
       straight(...NAMES, scan('bo'), scan('bo', 'di'), scan('b', 'd'), scan('x'), scan('d', 'b')),
     ]),
   },
   {
     since: 5,
     until: 5,
-    ...costsAtMost('get reads no file', {
+    ...costsAtMost('get does not read from disk', {
       call: get(numbered(7)),
       before: many(100),
       bytesMax: 0,
@@ -54,7 +54,7 @@ export const tables: readonly Check[] = [
   },
   {
     since: 6,
-    ...holds('flush changes nothing that can be read', SORTED, () => [
+    ...holds('flush does not change the results of reads', SORTED, () => [
       straight(flush, put('ada', '5'), flush, get('ada'), scan()),
       restarted(...NAMES, flush, put('bo', '4'), flush, flush, put('ada', '9')),
       restarted(...Array.from({ length: 12 }, (_, n) => [put('ada', String(n)), flush]).flat()),
@@ -62,7 +62,7 @@ export const tables: readonly Check[] = [
   },
   {
     since: 6,
-    ...damaged('a damaged byte in a sorted file never becomes a wrong value', [...CLOSE, flush]),
+    ...damaged('a corrupt byte in a table never produces a wrong value', [...CLOSE, flush]),
   },
   {
     since: 6,
@@ -77,21 +77,21 @@ export const tables: readonly Check[] = [
   },
   {
     since: 6,
-    ...costsAtMost('after a flush, the files take what is in the store', {
+    ...costsAtMost('a flush reclaims the space of overwritten values', {
       call: 'size',
       before: [...Array.from({ length: 300 }, (_, n) => put('ada', String(n))), flush],
       bytesMax: 1_000,
-      hint: 'the old log can go once the sorted file is durable',
+      hint: 'delete the old log once the table is durable',
     }),
   },
   {
     since: 6,
     until: 6,
-    ...costsAtMost('after a flush, opening reads little', {
+    ...costsAtMost('after a flush, open reads little data', {
       call: 'open',
       before: [...many(500), flush],
       bytesMax: 1_000,
-      hint: 'read a sorted file when a key is looked up, not before',
+      hint: 'do not read a table until a lookup needs it',
     }),
   },
   {
@@ -103,23 +103,23 @@ export const tables: readonly Check[] = [
         warm: get(numbered(700)),
         before: [...many(1_500), flush],
         bytesMax: 10_000,
-        hint: 'an index says which part of the table to read',
+        hint: 'use an index to find the part of the table to read',
       })),
     ),
   },
   {
     since: 7,
     // A dense index is allowed, even if it is read on open.
-    ...costsAtMost('opening reads an index at most', {
+    ...costsAtMost('open reads no more than the index', {
       call: 'open',
       before: [...many(500, 'x'.repeat(100)), flush],
       bytesMax: 30_000,
-      hint: 'keep the index in a file, so that it does not have to be made again from the table',
+      hint: 'store the index in a file instead of rebuilding it from the table',
     }),
   },
   {
     since: 7,
-    ...holds('every key of a large table is found, and no other', SORTED, () => [
+    ...holds('reads of a large table find exactly the keys that it contains', SORTED, () => [
       straight(
         ...[...many(300), flush, get('a'), get(`${numbered(7)}!`), get('zoe')],
         ...[scan(numbered(40), numbered(60)), scan('a', 'b'), scan(`${numbered(298)}!`)],
@@ -128,7 +128,7 @@ export const tables: readonly Check[] = [
   },
   {
     since: 8,
-    ...holds('what was deleted is gone, in whichever file it is', SORTED, () => [
+    ...holds('a delete hides the key in every file', SORTED, () => [
       straight(remove('ada'), put('ada', '5'), remove('ada'), get('ada'), scan()),
       restarted(put('ada', '5'), put('bo', '2'), flush, remove('ada'), flush, remove('bo')),
       restarted(put('ada', '5'), flush, remove('ada'), flush, put('ada', '7'), flush, flush),
@@ -136,7 +136,7 @@ export const tables: readonly Check[] = [
   },
   {
     since: 8,
-    ...holds('a power cut brings nothing back that was deleted', SORTED, (program) =>
+    ...holds('a deleted key does not reappear after a power cut', SORTED, (program) =>
       cutEverywhere(
         program,
         SORTED,
@@ -147,22 +147,22 @@ export const tables: readonly Check[] = [
   },
   {
     since: 8,
-    ...costsAtMost('a flush writes only what is new', {
+    ...costsAtMost('a flush writes only the new entries', {
       call: flush,
       writes: true,
       before: [...many(1_000), flush, put('ada', '5'), remove(numbered(3))],
       bytesMax: 5_000,
-      hint: 'leave the older tables as they are, and write a new one beside them',
+      hint: 'leave the older tables as they are, and write an additional one',
     }),
   },
   {
     since: 8,
-    ...costsAtMost('a scan of a few keys reads little of many tables', {
+    ...costsAtMost('a short scan reads a small part of each table', {
       call: scan(numbered(500), numbered(510)),
       warm: scan(numbered(0), numbered(1)), // loads every table's index
       before: ['a', 'b', 'c'].flatMap((salt) => [...many(1_000, salt), flush]),
       bytesMax: 40_000,
-      hint: 'of each table, read only the part between from and to',
+      hint: 'read only the part of each table between from and to',
     }),
   },
 ];

@@ -17,7 +17,7 @@ const together = (read: Call, one: Call, two: Call): Call[] => [
 export const transactions: readonly Check[] = [
   {
     since: 12,
-    ...holds('a transaction writes all or nothing, when it commits', SORTED, () => [
+    ...holds('a transaction applies its writes atomically when it commits', SORTED, () => [
       straight(
         ...[put('ada', '5'), begin('t'), on('t', put('ada', '6')), get('ada')],
         ...[on('t', get('ada')), on('t', put('bo', '1')), on('t', scan), commit('t'), scan],
@@ -32,7 +32,7 @@ export const transactions: readonly Check[] = [
   },
   {
     since: 12,
-    ...holds('a transaction reads as of its beginning', SORTED, () => [
+    ...holds('a transaction reads from a snapshot taken at begin', SORTED, () => [
       straight(
         ...[put('ada', '5'), put('bo', '1'), begin('t'), put('ada', '6'), on('t', get('ada'))],
         ...[remove('bo'), flush, compact, on('t', get('bo')), on('t', scan), commit('t')],
@@ -41,7 +41,7 @@ export const transactions: readonly Check[] = [
   },
   {
     since: 12,
-    ...holds('a transaction notices what was written since it began', SORTED, () => [
+    ...holds('a transaction aborts if data that it read has changed', SORTED, () => [
       // Lost update: both increment the same number.
       straight(put('ada', '5'), ...together(get('ada'), put('ada', '6'), put('ada', '7'))),
       // Both read a missing key, then both insert it.
@@ -77,7 +77,7 @@ export const transactions: readonly Check[] = [
   },
   {
     since: 12,
-    ...holds('a transaction is refused only for what it has touched', SORTED, () => [
+    ...holds('a transaction without conflicts commits', SORTED, () => [
       straight(
         ...[begin('t1'), on('t1', get('ada')), on('t1', put('bo', '1')), put('cy', '9')],
         commit('t1'),
@@ -91,7 +91,7 @@ export const transactions: readonly Check[] = [
   },
   {
     since: 12,
-    ...holds('a power cut during a commit leaves all of it or nothing', SORTED, (program) =>
+    ...holds('a power cut during a commit keeps all of its writes or none', SORTED, (program) =>
       cutEverywhere(
         program,
         SORTED,
@@ -105,7 +105,7 @@ export const transactions: readonly Check[] = [
   },
   {
     since: 12,
-    ...costsAtMost('a transaction that is over takes no space', {
+    ...costsAtMost('a finished transaction holds no disk space', {
       call: 'size',
       before: [
         ...[...many(200), flush, begin('t'), on('t', get('ada')), on('t', put('ada', '5'))],
@@ -113,7 +113,7 @@ export const transactions: readonly Check[] = [
         ...[flush, compact, compact, put('bo', '1'), flush, compact, compact, compact],
       ],
       bytesMax: 3_000,
-      hint: 'close the snapshot of a transaction when it commits',
+      hint: 'close the transaction’s snapshot in commit',
     }),
   },
 ];

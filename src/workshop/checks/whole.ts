@@ -43,7 +43,7 @@ const compactAll: readonly Call[] = Array.from({ length: ROUNDS + 5 }, () => com
 export const whole: readonly Check[] = [
   {
     since: 9,
-    ...holds('compact changes nothing that can be read', SORTED, () => [
+    ...holds('compact does not change the results of reads', SORTED, () => [
       straight(compact, put('ada', '5'), compact, get('ada')),
       restarted(...DELETED, compact, put('cy', '1'), compact, compact),
       straight(put('ada', '5'), flush, remove('ada'), compact, get('ada'), scan),
@@ -61,17 +61,17 @@ export const whole: readonly Check[] = [
   },
   {
     since: 9,
-    ...costsAtMost('after compact, the files take what is in the store', {
+    ...costsAtMost('compact reclaims the space of overwritten and deleted values', {
       call: 'size',
       before: [...GONE, ...compactAll],
       bytesMax: 8_000,
-      hint: 'of each key the newest value is needed, and of a deleted one nothing, once no older table has it',
+      hint: 'keep only the newest value of each key, and drop a tombstone once no older table contains its key',
     }),
   },
   {
     since: 10,
     ...holds(
-      'a power cut during compact loses nothing and brings nothing back',
+      'a power cut during compact loses no writes and undoes no deletes',
       SORTED,
       function* (program) {
         yield* cutEverywhere(program, SORTED, [...DELETED, compact], [put('cy', '1'), compact]);
@@ -83,7 +83,7 @@ export const whole: readonly Check[] = [
   },
   {
     since: 11,
-    ...holds('a snapshot stays as it was', SORTED, () => [
+    ...holds('later writes do not affect a snapshot', SORTED, () => [
       straight(
         ...[put('ada', '5'), snapshot('snap'), put('ada', '7')],
         ...[on('snap', get('ada')), get('ada')],
@@ -106,7 +106,7 @@ export const whole: readonly Check[] = [
   },
   {
     since: 11,
-    ...holds('a snapshot stays as it was while files are flushed and compacted', SORTED, () => [
+    ...holds('flushes and compactions do not affect a snapshot', SORTED, () => [
       straight(put('ada', '5'), snapshot('snap'), flush, on('snap', get('ada'))),
       straight(put('ada', '5'), snapshot('snap'), put('ada', '6'), flush, on('snap', scan)),
       straight(
@@ -121,14 +121,14 @@ export const whole: readonly Check[] = [
   },
   {
     since: 11,
-    ...costsAtMost('the space of a snapshot comes back after its close', {
+    ...costsAtMost('closing a snapshot releases its disk space', {
       call: 'size',
       before: [
         ...[...GONE.slice(0, -1), snapshot('snap'), flush, compact, close('snap')],
         ...[put('ada', '5'), flush, ...compactAll],
       ],
       bytesMax: 8_000,
-      hint: 'a file that only a closed snapshot has read can be deleted',
+      hint: 'delete the files that only closed snapshots were using',
     }),
   },
   ...transactions,

@@ -14,7 +14,7 @@ const OTHER_NAMES_OF_FILES = {
   readFile: 'open(name).read(at, bytes)',
   writeFile: 'create(name).append(bytes)',
   append: 'open(name).append(bytes)',
-  rename: 'create(name), and write it anew',
+  rename: 'create(name) and write the contents again',
 };
 const OTHER_NAMES_OF_FILE = {
   length: 'size',
@@ -69,7 +69,7 @@ function checkedFile(file: File): File {
     read(offset, into) {
       if (typeof offset !== 'number' || !(into instanceof Uint8Array))
         throw new TypeError(
-          'read(offset, bytes) fills the Uint8Array that you give it, and returns how many bytes it found.',
+          'read(offset, bytes) fills the Uint8Array that you pass, and returns the number of bytes read.',
         );
       return file.read(offset, into);
     },
@@ -83,7 +83,7 @@ function checkedFile(file: File): File {
 function throwing(what: string, names: Readonly<Record<string, string>>): object {
   const none = (name: string, here: string) => ({
     get(): never {
-      throw new TypeError(`${what} no ${name}. Write ${here}.`);
+      throw new TypeError(`${what} no property ${name}. Use ${here}.`);
     },
   });
   const all = Object.entries(names).map(([name, here]) => [name, none(name, here)] as const);
@@ -91,6 +91,7 @@ function throwing(what: string, names: Readonly<Record<string, string>>): object
 }
 
 function wrongAppend(given: unknown): string {
-  const how = typeof given === 'string' ? ' new TextEncoder().encode(text) makes one of text.' : '';
+  const how =
+    typeof given === 'string' ? ' Convert a string with new TextEncoder().encode(text).' : '';
   return `append takes a Uint8Array, not ${shown(given)}.${how}`;
 }

@@ -8,7 +8,7 @@ import type { Ending } from './lives.ts';
 /** Describes the exit or power cut before the current open. Returns '' for the first open. */
 export function afterEnding(ended: Ending | undefined): string {
   if (!ended) return '';
-  return ended.do === 'cut' ? 'After the power cut, ' : 'After the program was started again, ';
+  return ended.do === 'cut' ? 'After the power cut, ' : 'After a restart, ';
 }
 
 export function throwsText(call: string, thrown: unknown, ended: Ending | undefined): string {
@@ -16,7 +16,7 @@ export function throwsText(call: string, thrown: unknown, ended: Ending | undefi
   const isNameLost =
     ended?.do === 'cut' && thrown instanceof FerrisError && thrown.code === 'FERRIS_NOT_FOUND';
   const hint = isNameLost
-    ? ' The name of a new file survives a power cut once syncDirectory was called.'
+    ? ' The name of a new file is not durable until you call syncDirectory.'
     : '';
   return `${call} throws: ${text}${/[.!?…]$/.test(text) ? '' : '.'}${hint}`;
 }

@@ -1,5 +1,4 @@
 // Test cases that limit the bytes that a call reads or writes, or the size of the store's files.
-// its files take.
 
 import { FaultyFiles, tracedFiles } from '../../../engine/index.ts';
 import type { Case, Program } from '../../runner/harness.ts';
@@ -53,11 +52,11 @@ export function measured(program: Program, { call, writes, before, warm }: Cost)
 function overBudgetText({ call, writes, before, bytesMax, hint }: Cost, bytes: number): string {
   const [found, allowed] = [bytes, bytesMax].map((count) => count.toLocaleString('en-US'));
   const after = `After ${countsText(before)}`;
-  const enough = `${allowed} are enough${hint ? `: ${hint}` : ''}.`;
-  if (call === 'size') return `${after}, the files take ${found} bytes. ${enough}`;
+  const limit = `The limit is ${allowed}${hint ? `: ${hint}` : ''}.`;
+  if (call === 'size') return `${after}, the files occupy ${found} bytes. ${limit}`;
   const what = call === 'open' ? 'open' : callText(call);
-  const does = writes ? `writes ${found} bytes to` : `reads ${found} bytes of`;
-  return `${after}, ${what} ${does} the files. ${enough}`;
+  const does = writes ? `writes ${found} bytes to` : `reads ${found} bytes from`;
+  return `${after}, ${what} ${does} disk. ${limit}`;
 }
 
 /** Summarizes calls by count: `1,000 × put, 2 × flush`. */

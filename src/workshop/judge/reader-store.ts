@@ -40,9 +40,9 @@ export class ReaderStore {
     const object = this.#objects.get(on);
     if (!object) throw new InvalidRunError(on);
     const method = object[call.do];
-    const where = on === '' ? 'The store that open returns' : `What ${on} is`;
+    const where = on === '' ? 'The store that open returns' : `The object ${on}`;
     if (typeof method !== 'function')
-      throw new WrongBehaviorError(`${where} has no function ${call.do}.`);
+      throw new WrongBehaviorError(`${where} has no method ${call.do}.`);
     return this.#program.call(() => {
       const returned = (method as Answer).apply(object, [...argumentsOf(call)]);
       if (returned instanceof Promise) throw new WrongBehaviorError(promiseText(callText(call)));
@@ -55,13 +55,11 @@ export class ReaderStore {
 function methodsOf(returned: unknown, call: string): Methods {
   if (returned instanceof Promise) throw new WrongBehaviorError(promiseText(call));
   if (typeof returned === 'object' && returned !== null) return returned as Methods;
-  throw new WrongBehaviorError(
-    `${call} returns ${shown(returned)}, not an object with the functions.`,
-  );
+  throw new WrongBehaviorError(`${call} returns ${shown(returned)}, not an object with methods.`);
 }
 
 function promiseText(call: string): string {
-  return `${call} returns a promise. Everything here is done when the call returns: leave out async and await.`;
+  return `${call} returns a promise. The store must be synchronous, so remove async and await.`;
 }
 
 function returnedBy(call: Call, returned: unknown): Returned {
@@ -76,7 +74,7 @@ function textOf(call: Call, returned: unknown): string | undefined {
   if (returned === undefined || returned === null) return undefined;
   if (typeof returned === 'string') return returned;
   throw new WrongBehaviorError(
-    `${callText(call)} returns ${shown(returned)}, not text or undefined.`,
+    `${callText(call)} returns ${shown(returned)}, not a string or undefined.`,
   );
 }
 

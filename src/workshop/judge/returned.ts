@@ -17,7 +17,7 @@ export function wrongReturn(
   if (Array.isArray(expected)) return wrongEntries(text, returned as readonly Entry[], expected);
   if (call.do === 'commit') return wrongCommit(text, returned, expected as Decision);
   if (returned === expected) return undefined;
-  return `${text} returns ${shown(returned)}, and should return ${shown(expected)}.`;
+  return `${text} returns ${shown(returned)}, but should return ${shown(expected)}.`;
 }
 
 function wrongCommit(
@@ -27,8 +27,8 @@ function wrongCommit(
 ): string | undefined {
   if (commits === undefined || returned === commits) return undefined;
   return commits
-    ? `${text} returns false, though ${because}. It should return true.`
-    : `${text} returns true, though ${because}. It should write nothing and return false.`;
+    ? `${text} returns false, although ${because}. It should return true.`
+    : `${text} returns true, although ${because}. It should write nothing and return false.`;
 }
 
 function wrongEntries(
@@ -42,8 +42,8 @@ function wrongEntries(
   if (at < 0 && returned.length === expected.length) return undefined;
   const key = expected[at]?.[0];
   if (at >= ENTRIES_SHOWN_MAX && !returned.some(([one]) => one === key))
-    return `${text} returns ${returned.length} entries, and leaves out ${shown(key)}.`;
-  return `${text} returns ${listText(returned)}, and should return ${listText(expected)}.`;
+    return `${text} returns ${returned.length} entries, but omits ${shown(key)}.`;
+  return `${text} returns ${listText(returned)}, but should return ${listText(expected)}.`;
 }
 
 /** `ada "5", bo "2", and 7 more`. */

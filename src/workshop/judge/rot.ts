@@ -59,7 +59,7 @@ function withDamageContext<T>(place: Place, act: () => T): T {
 }
 
 const whereText = ({ file, bit }: Place) =>
-  `Byte ${bit >> 3} of the file ${shown(file)} is damaged.`;
+  `Byte ${bit >> 3} of the file ${shown(file)} is corrupt.`;
 
 /** Looks for a value that was never written. Throwing is an acceptable response to damage. */
 function findPhantomValue(
@@ -112,7 +112,7 @@ function recorded(
   const disk = written.reopen();
   damage(disk, place);
   play(disk, [get]);
-  const say = `${whereText(place)} Then ${callText(get)} returns ${shown(value)}, which was never stored there.`;
+  const say = `${whereText(place)} Then ${callText(get)} returns ${shown(value)}, which was never written to that key.`;
   record({ type: 'program.wrong', say });
   return { say, run };
 }

@@ -73,8 +73,8 @@ export class Sessions {
     if (call.do !== 'get' && call.do !== 'scan') return '';
     const session = call.on === undefined ? undefined : this.#open.get(call.on);
     if (session) {
-      const own = session.writes.size > 0 ? ', with its own writes over that' : '';
-      return ` That is what the store held when ${session.name} was made${own}.`;
+      const own = session.writes.size > 0 ? ', plus its own writes' : '';
+      return ` Reads must see the store as it was when ${session.name} was created${own}.`;
     }
     const entries = call.do === 'get' ? [[call.key, returned] as const] : (returned as Entry[]);
     const early = [...this.#open.values()].find(
@@ -82,7 +82,7 @@ export class Sessions {
         committedAs === undefined &&
         entries.some(([key, value]) => writes.has(key) && writes.get(key) === value),
     );
-    return early ? ` Only ${early.name} has written that, and it has not committed.` : '';
+    return early ? ` That write belongs to ${early.name}, which has not committed.` : '';
   }
 
   #get(key: string, session: Session | undefined): string | undefined {
@@ -120,13 +120,13 @@ export class Sessions {
     const read = (key: string) =>
       looked.some(({ from, to }) => key >= from && (to === undefined || key < to));
     if (!written.some((key) => writes.has(key) || read(key))) {
-      const because = `no key that ${name} has read or written was written by others since it began`;
+      const because = `no key that ${name} read or wrote has changed since it began`;
       return { commits: true, because };
     }
     const stale = written.find((key) => this.#isStale(key, version, looked));
     if (stale === undefined || writes.size === 0) return { commits: undefined, because: '' };
     const [then, now] = [version, undefined].map((at) => shown(this.#timeline.read(stale, at)));
-    const because = `${name} has read ${shown(stale)} as ${then}, and it is ${now} by now`;
+    const because = `${name} read ${shown(stale)} as ${then}, and the value is now ${now}`;
     return { commits: false, because };
   }
 

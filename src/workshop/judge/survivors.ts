@@ -46,7 +46,7 @@ function partialCommit(timeline: Timeline, found: Writes, since: number): string
     const has = changed.find((key) => found.get(key) === timeline.read(key, version));
     const lacks = changed.find((key) => found.get(key) === timeline.read(key, version - 1));
     if (has === undefined || lacks === undefined) continue;
-    return `only a part of what commit wrote is there: ${shown(has)} has ${shown(found.get(has))}, but ${shown(lacks)} still has ${shown(found.get(lacks))}. It should be all of it or nothing.`;
+    return `only part of a commit survived: ${shown(has)} is ${shown(found.get(has))}, but ${shown(lacks)} is still ${shown(found.get(lacks))}. A commit must be atomic.`;
   }
   return undefined;
 }
@@ -60,12 +60,13 @@ function wrongValue(
   const got = `get(${shown(key)}) returns ${shown(value)}`;
   const should = allowed.map(shown).join(' or ');
   const isOld = value !== undefined && versionsOf(timeline, key).includes(value);
-  if (value === undefined) return `${got}. put had returned, so it should be ${should}.`;
+  if (value === undefined)
+    return `${got}. The put was acknowledged, so the value should be ${should}.`;
   if (isOld && allowed.every((one) => one === undefined))
-    return `${got}, though it was deleted. It should be undefined.`;
+    return `${got}, although the key was deleted. It should be undefined.`;
   return isOld
     ? `${got}, an old value. It should be ${should}.`
-    : `${got}, which was never stored there. It should be ${should}.`;
+    : `${got}, which was never written to that key. It should be ${should}.`;
 }
 
 function versionsOf(timeline: Timeline, key: string): (string | undefined)[] {
@@ -84,12 +85,12 @@ export function isSynced(disk: FaultyFiles): boolean {
 /** Returns a sentence that describes the data that was unsynced at the cut. */
 function unsynced({ disk, wasSynced }: Cut): string {
   const [before, later] = wasSynced
-    ? [' That was on the disk. But the', ', which came later,']
+    ? [' The value was durable earlier, but the', ', written later,']
     : [' The', ''];
   const names = disk.namesNow;
   const unnamed = names.find((name) => !disk.durableNames.includes(name));
   if (unnamed !== undefined)
-    return `${before} name of the file ${shown(unnamed)}${later} had not been synced: that takes syncDirectory.`;
+    return `${before} name of the file ${shown(unnamed)}${later} had not been synced with syncDirectory.`;
   for (const name of names) {
     const count = disk.bytesOf(name).length - disk.durableBytesOf(name);
     if (count > 0)
@@ -109,5 +110,5 @@ function mixed(timeline: Timeline, found: Writes, since: number): string {
   const [old = '', recent = ''] = [keys[0], keys.at(-1)];
   const was = shown(found.get(old));
   const is = shown(found.get(recent));
-  return `${shown(old)} has ${was} and ${shown(recent)} has ${is}, which the store never held together: an earlier write is lost, and a later one is there.`;
+  return `${shown(old)} is ${was} and ${shown(recent)} is ${is}. The store was never in this state: an earlier write was lost, but a later one survived.`;
 }

@@ -19,7 +19,7 @@ export { nodeFiles };
 
 export async function judge(file: string, step: number): Promise<boolean> {
   if (!(step >= 1 && step <= STEPS)) {
-    console.log(`There are steps 1 to ${STEPS}: node test.js 3`);
+    console.log(`Specify a step from 1 to ${STEPS}, for example: node test.js 3`);
     return false;
   }
   const code = readFileSync(file, 'utf8');

@@ -24,7 +24,7 @@ export async function codeIn(file: File): Promise<Loaded> {
   if (size > (isZip ? FILE_BYTES_MAX : CODE_BYTES_MAX)) return refused(`${name} is too large.`);
   const bytes = new Uint8Array(await file.arrayBuffer());
   const code = isZip ? storeIn(bytes) : bytes;
-  if (!code) return refused(`${name} has no file store.ts that could be read.`);
+  if (!code) return refused(`${name} contains no readable store.ts.`);
   return { code: strFromU8(code), say: `${name} is in the editor. Press Run to see if it passes.` };
 }
 

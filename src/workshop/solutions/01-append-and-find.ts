@@ -11,12 +11,12 @@ class Store {
     this.log = files.exists('log') ? files.open('log') : files.create('log');
   }
 
-  /** Writes a line at the end of the file. */
+  /** Appends a line to the file. */
   put(key: string, value: string) {
     this.log.append(new TextEncoder().encode(`${key}=${value}\n`));
   }
 
-  /** Reads the whole file. The last line with this key counts. */
+  /** Reads the whole file. The last line for the key has its newest value. */
   get(key: string): string | undefined {
     const bytes = new Uint8Array(this.log.size);
     this.log.read(0, bytes);

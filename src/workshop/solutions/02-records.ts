@@ -22,7 +22,7 @@ class Store {
   }
 }
 
-/** Two lengths of four bytes each, then the key, then the value. */
+/** Encodes a record: key length (4 bytes), value length (4 bytes), key, value. */
 function encode(key: string, value: string): Uint8Array {
   const [k, v] = [new TextEncoder().encode(key), new TextEncoder().encode(value)];
   const bytes = new Uint8Array(8 + k.length + v.length);

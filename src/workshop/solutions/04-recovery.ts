@@ -5,7 +5,7 @@ export function open(files: Files) {
 }
 
 class Store {
-  /** One for each start, oldest first. All but the last may end in a torn frame. */
+  /** One log per open, oldest first. Any log but the last may have a torn tail. */
   logs: File[];
 
   constructor(files: Files) {
@@ -30,7 +30,7 @@ class Store {
   }
 }
 
-/** Two lengths of four bytes each, then the key, then the value. */
+/** Encodes a record: key length (4 bytes), value length (4 bytes), key, value. */
 function encode(key: string, value: string): Uint8Array {
   const [k, v] = [new TextEncoder().encode(key), new TextEncoder().encode(value)];
   const bytes = new Uint8Array(8 + k.length + v.length);
@@ -54,7 +54,7 @@ function* decode(bytes: Uint8Array): Generator<[key: string, value: string]> {
   }
 }
 
-/** A checksum and a length of four bytes each, then the bytes. */
+/** Wraps a payload in a frame: checksum (4 bytes), length (4 bytes), payload. */
 function frame(bytes: Uint8Array): Uint8Array {
   const framed = new Uint8Array(8 + bytes.length);
   const view = new DataView(framed.buffer);
@@ -64,7 +64,7 @@ function frame(bytes: Uint8Array): Uint8Array {
   return framed;
 }
 
-/** What is in the frames, up to the first that is damaged or cut off. */
+/** Yields each frame's payload, and stops at the first corrupt or truncated frame. */
 function* unframe(bytes: Uint8Array): Generator<Uint8Array> {
   const view = new DataView(bytes.buffer, bytes.byteOffset);
   for (let at = 0; at + 8 <= bytes.length; ) {
@@ -76,14 +76,14 @@ function* unframe(bytes: Uint8Array): Generator<Uint8Array> {
   }
 }
 
-/** FNV-1a: every byte changes all that follows. The length is in it, so zeros are no empty frame. */
+/** FNV-1a, seeded with the length. A run of zeros does not pass as an empty frame. */
 function checksum(bytes: Uint8Array): number {
   let sum = 0x811c9dc5 ^ bytes.length;
   for (const byte of bytes) sum = Math.imul(sum ^ byte, 0x01000193);
   return sum >>> 0;
 }
 
-/** Names in the order of their numbers: 000007.log */
+/** Returns a name such as 000007.log, zero-padded so that names sort in numeric order. */
 function numbered(number: number, kind: string): string {
   return `${String(number).padStart(6, '0')}.${kind}`;
 }

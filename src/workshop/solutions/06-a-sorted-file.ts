@@ -7,7 +7,7 @@ export function open(files: Files) {
 class Store {
   files: Files;
   log: File;
-  /** What the logs say; older entries are in the tables. */
+  /** The memtable, which mirrors the logs. Older entries are in the tables. */
   memory = new Map<string, string>();
   /** Oldest first. */
   tables: Table[] = [];
@@ -18,7 +18,7 @@ class Store {
       const file = files.open(name);
       if (name.endsWith('.log')) this.replay(file);
       else if (isWhole(file)) {
-        // It holds all that the logs before it say.
+        // The table supersedes all earlier logs.
         this.tables.push(new Table(file));
         this.memory.clear();
       }
@@ -52,14 +52,14 @@ class Store {
     return this.memory.get(key) ?? inTables.findLast((value) => value !== undefined);
   }
 
-  /** All entries from `from` up to `to`, in the order of their keys. */
+  /** Returns the entries from `from` (inclusive) to `to` (exclusive), in key order. */
   scan(from = '', to?: string): [key: string, value: string][] {
     const all = new Map(this.tables.flatMap((table) => [...table.entries()]));
     for (const [key, value] of this.memory) all.set(key, value);
     return sorted(all).filter(([key]) => key >= from && (!to || key < to));
   }
 
-  /** Moves what is in memory to a file of its own, which never changes again. */
+  /** Writes the memtable to a new, immutable table. */
   flush() {
     if (this.memory.size === 0) return;
     this.tables.push(writeTable(this.files, this.newName('table'), sorted(this.memory)));
@@ -83,7 +83,7 @@ class Table {
   }
 }
 
-/** The last frame of a table is its name. It is written when all others are on the disk. */
+/** A table's footer is a frame with its name, written once all other frames are durable. */
 function writeTable(files: Files, name: string, entries: [string, string][]): Table {
   const file = files.create(name);
   for (const [key, value] of entries) file.append(frame(encode(key, value)));
@@ -108,7 +108,7 @@ function sorted(entries: Map<string, string>): [key: string, value: string][] {
   return [...entries].sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** Two lengths of four bytes each, then the key, then the value. */
+/** Encodes a record: key length (4 bytes), value length (4 bytes), key, value. */
 function encode(key: string, value: string): Uint8Array {
   const [k, v] = [new TextEncoder().encode(key), new TextEncoder().encode(value)];
   const bytes = new Uint8Array(8 + k.length + v.length);
@@ -132,7 +132,7 @@ function* decode(bytes: Uint8Array): Generator<[key: string, value: string]> {
   }
 }
 
-/** A checksum and a length of four bytes each, then the bytes. */
+/** Wraps a payload in a frame: checksum (4 bytes), length (4 bytes), payload. */
 function frame(bytes: Uint8Array): Uint8Array {
   const framed = new Uint8Array(8 + bytes.length);
   const view = new DataView(framed.buffer);
@@ -142,7 +142,7 @@ function frame(bytes: Uint8Array): Uint8Array {
   return framed;
 }
 
-/** What is in the frames, up to the first that is damaged or cut off. */
+/** Yields each frame's payload, and stops at the first corrupt or truncated frame. */
 function* unframe(bytes: Uint8Array): Generator<Uint8Array> {
   const view = new DataView(bytes.buffer, bytes.byteOffset);
   for (let at = 0; at + 8 <= bytes.length; ) {
@@ -154,14 +154,14 @@ function* unframe(bytes: Uint8Array): Generator<Uint8Array> {
   }
 }
 
-/** FNV-1a: every byte changes all that follows. The length is in it, so zeros are no empty frame. */
+/** FNV-1a, seeded with the length. A run of zeros does not pass as an empty frame. */
 function checksum(bytes: Uint8Array): number {
   let sum = 0x811c9dc5 ^ bytes.length;
   for (const byte of bytes) sum = Math.imul(sum ^ byte, 0x01000193);
   return sum >>> 0;
 }
 
-/** Names in the order of their numbers: 000007.log */
+/** Returns a name such as 000007.log, zero-padded so that names sort in numeric order. */
 function numbered(number: number, kind: string): string {
   return `${String(number).padStart(6, '0')}.${kind}`;
 }

@@ -1,6 +1,6 @@
 import type { File, Files } from 'ferrisdb';
 
-/** What is written: null in place of a value says that the key was deleted. */
+/** A key and its value. A null value is a tombstone. */
 type Entry = [key: string, value: string | null];
 
 export function open(files: Files) {
@@ -10,7 +10,7 @@ export function open(files: Files) {
 class Store {
   files: Files;
   log: File;
-  /** What the logs say; older entries are in the tables. */
+  /** The memtable, which mirrors the logs. Older entries are in the tables. */
   memory = new Map<string, string | null>();
   /** Oldest first. */
   tables: Table[] = [];
@@ -21,7 +21,7 @@ class Store {
       const file = files.open(name);
       if (name.endsWith('.log')) this.replay(file);
       else if (indexOffset(file) !== undefined) {
-        // It holds all that the logs before it say.
+        // The table supersedes all earlier logs.
         this.tables.push(new Table(file));
         this.memory.clear();
       }
@@ -65,7 +65,7 @@ class Store {
     return found ?? undefined;
   }
 
-  /** All entries from `from` up to `to`, in the order of their keys. */
+  /** Returns the entries from `from` (inclusive) to `to` (exclusive), in key order. */
   scan(from = '', to?: string): [key: string, value: string][] {
     const newest = new Map(this.tables.flatMap((table) => table.scan(from, to)));
     for (const [key, value] of this.memory) newest.set(key, value);
@@ -73,7 +73,7 @@ class Store {
     return there as [string, string][];
   }
 
-  /** Moves what is in memory to a file of its own, which never changes again. */
+  /** Writes the memtable to a new, immutable table. */
   flush() {
     if (this.memory.size === 0) return;
     this.tables.push(writeTable(this.files, this.newName('table'), sorted(this.memory)));
@@ -84,10 +84,10 @@ class Store {
   }
 }
 
-/** Blocks of sorted entries, then an index of them, then where the index is. */
+/** An SSTable: blocks of sorted entries, an index, and a footer with the index's offset. */
 class Table {
   file: File;
-  /** The first key of each block, and where the block begins. */
+  /** The first key and the offset of each block. */
   index: [firstKey: string, offset: number][] | undefined;
 
   constructor(file: File) {
@@ -98,7 +98,7 @@ class Table {
     return new Map(this.scan(key, `${key}\0`)).get(key);
   }
 
-  /** Reads the blocks that may have keys from `from` up to `to`. */
+  /** Reads only the blocks that can contain keys between `from` and `to`. */
   scan(from: string, to?: string): Entry[] {
     this.index ??= this.readIndex();
     const first = Math.max(
@@ -137,17 +137,17 @@ function writeTable(files: Files, name: string, entries: Entry[]): Table {
   const ending = `${name} ${String(file.size).padStart(10, '0')}`;
   file.append(frame(joined(index)));
   file.sync();
-  // Only now, because a table that ends so is taken for whole.
+  // The footer marks the table as complete, so it is written after the sync.
   file.append(frame(new TextEncoder().encode(ending)));
   file.sync();
   files.syncDirectory();
   return new Table(file);
 }
 
-/** A frame with a name like 000007.table, and a number of ten digits. */
+/** The footer's size: a frame with a name such as 000007.table and a ten-digit offset. */
 const ENDING_BYTES = 8 + 12 + 1 + 10;
 
-/** Undefined if the table was never finished. */
+/** Returns undefined if the table is incomplete. */
 function indexOffset(file: File): number | undefined {
   const [ending] = unframe(read(file, Math.max(0, file.size - ENDING_BYTES)));
   const [name, offset] = new TextDecoder().decode(ending).split(' ');
@@ -162,10 +162,10 @@ function sorted(entries: Map<string, string | null>): Entry[] {
   return [...entries].sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** What a deleted key has in place of the length of a value. */
+/** The value length that marks a tombstone. */
 const DELETED = 0xffffffff;
 
-/** Two lengths of four bytes each, then the key, then the value. */
+/** Encodes a record: key length (4 bytes), value length (4 bytes), key, value. */
 function encode(key: string, value: string | null): Uint8Array {
   const [k, v] = [new TextEncoder().encode(key), new TextEncoder().encode(value ?? '')];
   const bytes = new Uint8Array(8 + k.length + v.length);
@@ -190,7 +190,7 @@ function* decode(bytes: Uint8Array): Generator<Entry> {
   }
 }
 
-/** A checksum and a length of four bytes each, then the bytes. */
+/** Wraps a payload in a frame: checksum (4 bytes), length (4 bytes), payload. */
 function frame(bytes: Uint8Array): Uint8Array {
   const framed = new Uint8Array(8 + bytes.length);
   const view = new DataView(framed.buffer);
@@ -200,7 +200,7 @@ function frame(bytes: Uint8Array): Uint8Array {
   return framed;
 }
 
-/** What is in the frames, up to the first that is damaged or cut off. */
+/** Yields each frame's payload, and stops at the first corrupt or truncated frame. */
 function* unframe(bytes: Uint8Array): Generator<Uint8Array> {
   const view = new DataView(bytes.buffer, bytes.byteOffset);
   for (let at = 0; at + 8 <= bytes.length; ) {
@@ -212,14 +212,14 @@ function* unframe(bytes: Uint8Array): Generator<Uint8Array> {
   }
 }
 
-/** FNV-1a: every byte changes all that follows. The length is in it, so zeros are no empty frame. */
+/** FNV-1a, seeded with the length. A run of zeros does not pass as an empty frame. */
 function checksum(bytes: Uint8Array): number {
   let sum = 0x811c9dc5 ^ bytes.length;
   for (const byte of bytes) sum = Math.imul(sum ^ byte, 0x01000193);
   return sum >>> 0;
 }
 
-/** Names in the order of their numbers: 000007.log */
+/** Returns a name such as 000007.log, zero-padded so that names sort in numeric order. */
 function numbered(number: number, kind: string): string {
   return `${String(number).padStart(6, '0')}.${kind}`;
 }

@@ -1,6 +1,6 @@
 import type { File, Files } from 'ferrisdb';
 
-/** What is written: null in place of a value says that the key was deleted. */
+/** A key and its value. A null value is a tombstone. */
 type Entry = [key: string, value: string | null];
 
 export function open(files: Files) {
@@ -9,9 +9,9 @@ export function open(files: Files) {
 
 class Store {
   files: Files;
-  /** One for each start since the last flush; the newest is written to. */
+  /** One log per open since the last flush. Writes go to the newest. */
   logs: File[] = [];
-  /** What the logs say; older entries are in the tables. */
+  /** The memtable, which mirrors the logs. Older entries are in the tables. */
   memory = new Map<string, string | null>();
   /** Oldest first. */
   tables: Table[] = [];
@@ -38,10 +38,10 @@ class Store {
     return this.files.create(numbered(Number.parseInt(newest, 10) + 1, kind));
   }
 
-  /** Writes down which files count. From then on, and not before, the others can go. */
+  /** Writes a new manifest (a .list file), and only then deletes the obsolete files. */
   publish() {
     const names = [...this.tables.map(({ file }) => file), ...this.logs].map(({ name }) => name);
-    // The files have to be there for good before a list names them.
+    // The files must be durable before a manifest refers to them.
     this.files.syncDirectory();
     const list = this.create('list');
     list.append(frame(new TextEncoder().encode([list.name, ...names].join())));
@@ -73,7 +73,7 @@ class Store {
     return found ?? undefined;
   }
 
-  /** All entries from `from` up to `to`, in the order of their keys. */
+  /** Returns the entries from `from` (inclusive) to `to` (exclusive), in key order. */
   scan(from = '', to?: string): [key: string, value: string][] {
     const newest = new Map(this.tables.flatMap((table) => table.scan(from, to)));
     for (const [key, value] of this.memory) newest.set(key, value);
@@ -81,12 +81,12 @@ class Store {
     return there as [string, string][];
   }
 
-  /** Moves what is in memory to a file of its own, which never changes again. */
+  /** Writes the memtable to a new, immutable table. */
   flush() {
     if (this.memory.size > 0) this.replace([...this.tables, this.table(sorted(this.memory))]);
   }
 
-  /** Makes one table of all. Nothing is older than it, so it needs no deleted keys. */
+  /** Merges everything into one table. No older table remains, so tombstones are dropped. */
   compact() {
     this.replace([this.table(this.scan())]);
   }
@@ -95,7 +95,7 @@ class Store {
     return writeTable(this.create('table'), entries);
   }
 
-  /** These tables have all that was in memory. */
+  /** Switches to these tables, which must include the contents of the memtable. */
   replace(tables: Table[]) {
     this.tables = tables;
     this.memory.clear();
@@ -104,7 +104,7 @@ class Store {
   }
 }
 
-/** The names in the newest list that is whole. It begins with its own. */
+/** Returns the files in the newest intact manifest. A manifest starts with its own name. */
 function newestList(files: Files): string[] {
   const lists = files.list().filter((name) => name.endsWith('.list'));
   for (const name of lists.toReversed()) {
@@ -115,10 +115,10 @@ function newestList(files: Files): string[] {
   return [];
 }
 
-/** Blocks of sorted entries, then an index of them, then where the index is. */
+/** An SSTable: blocks of sorted entries, an index, and a footer with the index's offset. */
 class Table {
   file: File;
-  /** The first key of each block, and where the block begins. */
+  /** The first key and the offset of each block. */
   index: [firstKey: string, offset: number][] | undefined;
 
   constructor(file: File) {
@@ -129,7 +129,7 @@ class Table {
     return new Map(this.scan(key, `${key}\0`)).get(key);
   }
 
-  /** Reads the blocks that may have keys from `from` up to `to`. */
+  /** Reads only the blocks that can contain keys between `from` and `to`. */
   scan(from: string, to?: string): Entry[] {
     this.index ??= this.readIndex();
     const first = Math.max(
@@ -172,7 +172,7 @@ function writeTable(file: File, entries: Entry[]): Table {
   return new Table(file);
 }
 
-/** The last bytes of a table say where its index is. */
+/** The size of the footer, which holds the offset of the index. */
 const ENDING_BYTES = 4;
 
 function indexOffset(file: File): number {
@@ -187,10 +187,10 @@ function sorted(entries: Map<string, string | null>): Entry[] {
   return [...entries].sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** What a deleted key has in place of the length of a value. */
+/** The value length that marks a tombstone. */
 const DELETED = 0xffffffff;
 
-/** Two lengths of four bytes each, then the key, then the value. */
+/** Encodes a record: key length (4 bytes), value length (4 bytes), key, value. */
 function encode(key: string, value: string | null): Uint8Array {
   const [k, v] = [new TextEncoder().encode(key), new TextEncoder().encode(value ?? '')];
   const bytes = new Uint8Array(8 + k.length + v.length);
@@ -215,7 +215,7 @@ function* decode(bytes: Uint8Array): Generator<Entry> {
   }
 }
 
-/** A checksum and a length of four bytes each, then the bytes. */
+/** Wraps a payload in a frame: checksum (4 bytes), length (4 bytes), payload. */
 function frame(bytes: Uint8Array): Uint8Array {
   const framed = new Uint8Array(8 + bytes.length);
   const view = new DataView(framed.buffer);
@@ -225,7 +225,7 @@ function frame(bytes: Uint8Array): Uint8Array {
   return framed;
 }
 
-/** What is in the frames, up to the first that is damaged or cut off. */
+/** Yields each frame's payload, and stops at the first corrupt or truncated frame. */
 function* unframe(bytes: Uint8Array): Generator<Uint8Array> {
   const view = new DataView(bytes.buffer, bytes.byteOffset);
   for (let at = 0; at + 8 <= bytes.length; ) {
@@ -237,14 +237,14 @@ function* unframe(bytes: Uint8Array): Generator<Uint8Array> {
   }
 }
 
-/** FNV-1a: every byte changes all that follows. The length is in it, so zeros are no empty frame. */
+/** FNV-1a, seeded with the length. A run of zeros does not pass as an empty frame. */
 function checksum(bytes: Uint8Array): number {
   let sum = 0x811c9dc5 ^ bytes.length;
   for (const byte of bytes) sum = Math.imul(sum ^ byte, 0x01000193);
   return sum >>> 0;
 }
 
-/** Names in the order of their numbers: 000007.log */
+/** Returns a name such as 000007.log, zero-padded so that names sort in numeric order. */
 function numbered(number: number, kind: string): string {
   return `${String(number).padStart(6, '0')}.${kind}`;
 }

@@ -1,6 +1,6 @@
 import type { File, Files } from 'ferrisdb';
 
-/** What is written: null in place of a value says that the key was deleted. */
+/** A key and its value. A null value is a tombstone. */
 type Entry = [key: string, value: string | null];
 
 export function open(files: Files) {
@@ -10,9 +10,9 @@ export function open(files: Files) {
 class Store {
   files: Files;
   snapshots = new Set<View>();
-  /** The keys of every commit since the program was started. */
+  /** The keys written by each commit since the store was opened. */
   commits: string[][] = [];
-  /** One for each start since the last flush; the newest is written to. */
+  /** One log per open since the last flush. Writes go to the newest. */
   logs: File[] = [];
   now = new View(new Map(), []);
 
@@ -38,7 +38,7 @@ class Store {
     return this.files.create(numbered(Number.parseInt(newest, 10) + 1, kind));
   }
 
-  /** Writes down which files count. From then on, and not before, the others can go. */
+  /** Writes a new manifest (a .list file), and only then deletes the obsolete files. */
   publish() {
     const names = [...this.now.tables.map(({ file }) => file), ...this.logs].map(
       ({ name }) => name,
@@ -46,7 +46,7 @@ class Store {
     const read = new Set(
       [...this.snapshots].flatMap(({ tables }) => tables.map(({ file }) => file.name)),
     );
-    // The files have to be there for good before a list names them.
+    // The files must be durable before a manifest refers to them.
     this.files.syncDirectory();
     const list = this.create('list');
     list.append(frame(new TextEncoder().encode([list.name, ...names].join())));
@@ -64,7 +64,7 @@ class Store {
     this.write([key, null]);
   }
 
-  /** All of them are in one frame: the log has the whole or nothing. */
+  /** Writes all entries in one frame, so that they survive a crash together or not at all. */
   write(...entries: Entry[]) {
     const log = this.logs.at(-1) as File;
     log.append(frame(joined(entries)));
@@ -81,7 +81,7 @@ class Store {
     return this.now.scan(from, to);
   }
 
-  /** Tables never change, so a copy of what is in memory is enough. */
+  /** Tables are immutable, so only the memtable has to be copied. */
   snapshot(): View {
     const { memory, tables } = this.now;
     const snapshot = new View(new Map(memory), tables, () => this.snapshots.delete(snapshot));
@@ -93,13 +93,13 @@ class Store {
     return new Transaction(this);
   }
 
-  /** Moves what is in memory to a file of its own, which never changes again. */
+  /** Writes the memtable to a new, immutable table. */
   flush() {
     const { memory, tables } = this.now;
     if (memory.size > 0) this.replace([...tables, this.table(sorted(memory))]);
   }
 
-  /** Makes one table of all. Nothing is older than it, so it needs no deleted keys. */
+  /** Merges everything into one table. No older table remains, so tombstones are dropped. */
   compact() {
     this.replace([this.table(this.scan())]);
   }
@@ -108,7 +108,7 @@ class Store {
     return writeTable(this.create('table'), entries);
   }
 
-  /** These tables have all that was in memory. */
+  /** Switches to these tables, which must include the contents of the memtable. */
   replace(tables: Table[]) {
     this.now = new View(new Map(), tables);
     this.logs = [this.create('log')];
@@ -116,13 +116,13 @@ class Store {
   }
 }
 
-/** What the store held at one moment. */
+/** The contents of the store at one point in time. */
 class View {
-  /** What the logs said; older entries are in the tables. */
+  /** The memtable. Older entries are in the tables. */
   memory: Map<string, string | null>;
   /** Oldest first. */
   tables: Table[];
-  /** The files that only this view reads can go. */
+  /** Releases the view, so that files that only it uses can be deleted. */
   close: () => void;
 
   constructor(memory: Map<string, string | null>, tables: Table[], close = () => {}) {
@@ -138,7 +138,7 @@ class View {
     return found ?? undefined;
   }
 
-  /** All entries from `from` up to `to`, in the order of their keys. */
+  /** Returns the entries from `from` (inclusive) to `to` (exclusive), in key order. */
   scan(from = '', to?: string): [key: string, value: string][] {
     const newest = new Map(this.tables.flatMap((table) => table.scan(from, to)));
     for (const [key, value] of this.memory) newest.set(key, value);
@@ -147,11 +147,11 @@ class View {
   }
 }
 
-/** Reads from a snapshot, and keeps its writes to itself until it commits. */
+/** Reads from a snapshot, and buffers its writes until it commits. */
 class Transaction {
   store: Store;
   snapshot: View;
-  /** How many commits it knows of. */
+  /** The number of commits that the snapshot includes. */
   known: number;
   writes = new Map<string, string | null>();
   looked: [from: string, to?: string][] = [];
@@ -180,7 +180,7 @@ class Transaction {
     return new View(new Map([...memory, ...this.writes]), tables).scan(from, to);
   }
 
-  /** False, and nothing is written, if something that it has read was written since. */
+  /** Aborts and returns false if a later commit wrote to any range that was read. */
   commit(): boolean {
     this.snapshot.close();
     const written = this.store.commits.slice(this.known).flat();
@@ -190,7 +190,7 @@ class Transaction {
   }
 }
 
-/** The names in the newest list that is whole. It begins with its own. */
+/** Returns the files in the newest intact manifest. A manifest starts with its own name. */
 function newestList(files: Files): string[] {
   const lists = files.list().filter((name) => name.endsWith('.list'));
   for (const name of lists.toReversed()) {
@@ -201,10 +201,10 @@ function newestList(files: Files): string[] {
   return [];
 }
 
-/** Blocks of sorted entries, then an index of them, then where the index is. */
+/** An SSTable: blocks of sorted entries, an index, and a footer with the index's offset. */
 class Table {
   file: File;
-  /** The first key of each block, and where the block begins. */
+  /** The first key and the offset of each block. */
   index: [firstKey: string, offset: number][] | undefined;
 
   constructor(file: File) {
@@ -215,7 +215,7 @@ class Table {
     return new Map(this.scan(key, `${key}\0`)).get(key);
   }
 
-  /** Reads the blocks that may have keys from `from` up to `to`. */
+  /** Reads only the blocks that can contain keys between `from` and `to`. */
   scan(from: string, to?: string): Entry[] {
     this.index ??= this.readIndex();
     const first = Math.max(
@@ -258,7 +258,7 @@ function writeTable(file: File, entries: Entry[]): Table {
   return new Table(file);
 }
 
-/** The last bytes of a table say where its index is. */
+/** The size of the footer, which holds the offset of the index. */
 const ENDING_BYTES = 4;
 
 function indexOffset(file: File): number {
@@ -273,10 +273,10 @@ function sorted(entries: Map<string, string | null>): Entry[] {
   return [...entries].sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-/** What a deleted key has in place of the length of a value. */
+/** The value length that marks a tombstone. */
 const DELETED = 0xffffffff;
 
-/** Two lengths of four bytes each, then the key, then the value. */
+/** Encodes a record: key length (4 bytes), value length (4 bytes), key, value. */
 function encode(key: string, value: string | null): Uint8Array {
   const [k, v] = [new TextEncoder().encode(key), new TextEncoder().encode(value ?? '')];
   const bytes = new Uint8Array(8 + k.length + v.length);
@@ -301,7 +301,7 @@ function* decode(bytes: Uint8Array): Generator<Entry> {
   }
 }
 
-/** A checksum and a length of four bytes each, then the bytes. */
+/** Wraps a payload in a frame: checksum (4 bytes), length (4 bytes), payload. */
 function frame(bytes: Uint8Array): Uint8Array {
   const framed = new Uint8Array(8 + bytes.length);
   const view = new DataView(framed.buffer);
@@ -311,7 +311,7 @@ function frame(bytes: Uint8Array): Uint8Array {
   return framed;
 }
 
-/** What is in the frames, up to the first that is damaged or cut off. */
+/** Yields each frame's payload, and stops at the first corrupt or truncated frame. */
 function* unframe(bytes: Uint8Array): Generator<Uint8Array> {
   const view = new DataView(bytes.buffer, bytes.byteOffset);
   for (let at = 0; at + 8 <= bytes.length; ) {
@@ -323,14 +323,14 @@ function* unframe(bytes: Uint8Array): Generator<Uint8Array> {
   }
 }
 
-/** FNV-1a: every byte changes all that follows. The length is in it, so zeros are no empty frame. */
+/** FNV-1a, seeded with the length. A run of zeros does not pass as an empty frame. */
 function checksum(bytes: Uint8Array): number {
   let sum = 0x811c9dc5 ^ bytes.length;
   for (const byte of bytes) sum = Math.imul(sum ^ byte, 0x01000193);
   return sum >>> 0;
 }
 
-/** Names in the order of their numbers: 000007.log */
+/** Returns a name such as 000007.log, zero-padded so that names sort in numeric order. */
 function numbered(number: number, kind: string): string {
   return `${String(number).padStart(6, '0')}.${kind}`;
 }

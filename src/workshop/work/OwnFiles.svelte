@@ -13,7 +13,9 @@ let ready = $state(false);
 let text = $state(LAYOUT);
 let files: readonly CreatedFile[] = $state.raw([]);
 let name = $state('');
-let said = $state('Your store puts ten keys, flushes if it can, and changes three of them.');
+let said = $state(
+  'The sample workload puts ten keys, flushes if your store supports it, and updates three keys.',
+);
 let stop: () => void = () => {};
 
 const understood = $derived(readLayout(text));
@@ -43,15 +45,15 @@ function keep(): void {
 }
 
 async function fill(): Promise<void> {
-  said = 'Your store is at work.';
+  said = 'Running your store.';
   try {
     const { text: program, from } = await ownProgram();
     stop = run({ do: 'files', text: program }, (update) => {
-      if (update.kind === 'failed') said = `It ended early: ${update.message}`;
+      if (update.kind === 'failed') said = `The run failed: ${update.message}`;
       if (update.kind !== 'files') return;
       files = update.files;
       name = files[0]?.name ?? '';
-      said = `These are the files of ${from}.`;
+      said = `These files were written by ${from}.`;
     });
   } catch (error) {
     said = (error as Error).message;
@@ -59,10 +61,10 @@ async function fill(): Promise<void> {
 }
 </script>
 
-<section class="own not-content" aria-label="The files of your store" data-own-files={ready ? 'ready' : 'loading'}>
+<section class="own not-content" aria-label="Your store’s files" data-own-files={ready ? 'ready' : 'loading'}>
   <p class="question">What is in your files?</p>
   <label class="layout">
-    Their layout, one structure a line
+    File layout, one structure per line
     <textarea
       bind:value={text}
       onchange={keep}
@@ -77,7 +79,7 @@ async function fill(): Promise<void> {
     {'message' in understood ? `Line ${understood.line}: ${understood.message}` : ''}
   </p>
   <div class="bar">
-    <button class="action" type="button" onclick={fill}>Fill it, and show its files</button>
+    <button class="action" type="button" onclick={fill}>Write sample data</button>
     {#each files as one (one.name)}
       <button class="action" type="button" aria-pressed={one.name === name} onclick={() => (name = one.name)}
         >{one.name}</button

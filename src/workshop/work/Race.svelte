@@ -7,7 +7,7 @@ import type { Measured, Work } from './race.ts';
 
 const WORKS: readonly { readonly work: Work; readonly label: string; readonly does: string }[] = [
   { work: 'put', label: 'put', does: 'synced, one at a time' },
-  { work: 'get', label: 'get', does: 'of any key' },
+  { work: 'get', label: 'get', does: 'of one key' },
   { work: 'scan', label: 'scan', does: 'of 100 entries' },
   { work: 'open', label: 'open', does: 'and the first get' },
 ];
@@ -19,7 +19,7 @@ const WHO = [
 let ready = $state(false);
 let running = $state(false);
 let on: 'memory' | 'opfs' = $state('memory');
-let said = $state('Nothing was measured yet.');
+let said = $state('No results yet.');
 let measured: readonly Measured[] = $state.raw([]);
 let stop: () => void = () => {};
 
@@ -42,11 +42,11 @@ async function start(): Promise<void> {
   said = 'Loading your store.';
   try {
     const { text, from } = await ownProgram();
-    said = `Measuring ${from}, and then the engine. It takes twelve seconds.`;
+    said = `Measuring ${from}, and then the engine. This takes up to 12 seconds.`;
     stop = run({ do: 'race', text, on }, (update) => {
       if (update.kind === 'measured') measured = [...measured, update.measured];
-      if (update.kind === 'failed') end(`It ended early: ${update.message}`);
-      if (update.kind === 'end') end(`Measured: ${from}, and the engine.`);
+      if (update.kind === 'failed') end(`The run failed: ${update.message}`);
+      if (update.kind === 'end') end(`Finished measuring ${from} and the engine.`);
     });
   } catch (error) {
     end((error as Error).message);
@@ -59,15 +59,15 @@ function end(what: string): void {
   said = what;
 }
 
-/** Formats a result as a rate (`12,300 a second`), or as a duration if the operation is slow. */
+/** Formats a result as a rate (`12,300 ops/s`), or as a duration if the operation is slow. */
 function shown({ perSecond }: Measured): string {
   if (perSecond < 10) return `${(1000 / perSecond).toFixed(0)} ms each`;
   const digits = Number(perSecond.toPrecision(3));
-  return `${digits.toLocaleString('en-US')} a second`;
+  return `${digits.toLocaleString('en-US')} ops/s`;
 }
 </script>
 
-<section class="race not-content" aria-label="Your store beside the engine" data-race={ready ? 'ready' : 'loading'}>
+<section class="race not-content" aria-label="Your store compared with the engine" data-race={ready ? 'ready' : 'loading'}>
   <p class="question">How fast is your store?</p>
   <div class="bar">
     <RunButton label="Start" {running} onrun={start} onstop={() => end('Stopped.')} />
@@ -80,7 +80,7 @@ function shown({ perSecond }: Measured): string {
     </label>
   </div>
   <table>
-    <thead><tr><th scope="col">what</th><th scope="col">how often</th></tr></thead>
+    <thead><tr><th scope="col">operation</th><th scope="col">throughput</th></tr></thead>
     <tbody>
       {#each WORKS as { work, label, does } (work)}
         <tr>

@@ -47,9 +47,11 @@ export function readLayout(text: string): ReadLayout {
     const fields = words.map(fieldOf);
     const wrong = fields.indexOf(undefined);
     const say = (message: string) => ({ line: index + 1, message });
-    if (words.length === 0) return say(`What is in ${name}? Write its fields after it.`);
+    if (words.length === 0) return say(`${name} has no fields. List them after its name.`);
     if (wrong >= 0)
-      return say(`“${words[wrong]}” is no field. Write length:4, key:text*length or frame*.`);
+      return say(
+        `“${words[wrong]}” is not a valid field. Use a form such as length:4, key:text*length or frame*.`,
+      );
     layout.set(name, fields as Field[]);
   }
   return unknownIn(layout, lines) ?? { layout };
@@ -73,7 +75,7 @@ function unknownIn(layout: Layout, lines: readonly string[]): ReadLayout | undef
     for (const { type } of fields)
       if (type !== '' && !PLAIN.has(type) && !layout.has(type)) {
         const line = lines.findIndex((text) => text.split(/\s/)[0] === owner) + 1;
-        return { line, message: `No line says what ${type} is.` };
+        return { line, message: `The structure ${type} is not defined.` };
       }
   return undefined;
 }
@@ -194,6 +196,6 @@ function span(
   size: number,
   value?: string | number,
 ): Span {
-  const doc = value === undefined ? 'as your layout has it' : `a ${typeof value}`;
+  const doc = value === undefined ? 'defined by your layout' : `a ${typeof value}`;
   return { name, kind, offset, size, doc, ...(value !== undefined && { value }) };
 }

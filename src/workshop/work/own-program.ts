@@ -17,7 +17,7 @@ export async function ownProgram(): Promise<OwnProgram> {
   const steps = workshopSteps.length;
   const written = programText(own?.code ?? solutionOf(steps), 'open');
   if ('message' in written) throw new Error(written.message);
-  const from = own ? `your store of step ${own.step}` : `the solution of step ${steps}`;
+  const from = own ? `your store from step ${own.step}` : `the solution to step ${steps}`;
   return { text: written.text, from };
 }
 

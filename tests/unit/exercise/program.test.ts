@@ -55,11 +55,11 @@ describe('the function is found', () => {
 });
 
 test.each([
-  ["\nimport { open } from 'node:fs';", 2, 'Nothing can be imported here'],
-  ["import 'ferrisdb';", 1, 'Nothing can be imported here'],
-  ["export * from 'ferrisdb';", 1, 'Nothing can be imported here'],
-  ['const a = 1;\nconst b = await a;', 2, 'There is no `await` outside of functions here'],
-  ['for await (const a of []);', 1, 'There is no `await` outside of functions here'],
+  ["\nimport { open } from 'node:fs';", 2, 'Imports are not supported here'],
+  ["import 'ferrisdb';", 1, 'Imports are not supported here'],
+  ["export * from 'ferrisdb';", 1, 'Imports are not supported here'],
+  ['const a = 1;\nconst b = await a;', 2, 'Top-level `await` is not supported here'],
+  ['for await (const a of []);', 1, 'Top-level `await` is not supported here'],
 ])(
   'code that cannot run is reported with its line and an explanation: %s',
   async (code, line, message) => {
@@ -88,7 +88,8 @@ test('the current line is available from deep within the engine', async () => {
 });
 
 describe('an infinite loop is stopped and correctly identified', () => {
-  const says = (line: number) => `The loop on line ${line} has not ended after 5,000,000 rounds.`;
+  const says = (line: number) =>
+    `The loop on line ${line} is still running after 5,000,000 iterations.`;
 
   test.each([
     ['while', 1, 'while (true);'],
@@ -108,7 +109,7 @@ describe('an infinite loop is stopped and correctly identified', () => {
     const program = await load('export function open() { for (;;); }');
     let nowMs = 0;
     const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1000));
-    expect(() => program.restart()()).toThrow('The loop on line 1 has not ended after 350,000');
+    expect(() => program.restart()()).toThrow('The loop on line 1 is still running after 350,000');
     clock.mockRestore();
   });
 

@@ -87,7 +87,7 @@ test('slow code is stopped, and the page stays responsive', async () => {
   });
   clearInterval(heart);
   expect(report).toMatchObject({ kind: 'stopped', message: '0 to 127 take one byte', cases: [] });
-  expect(codeVerdict(report).say).toContain('Stopped after 0.5 seconds');
+  expect(codeVerdict(report).say).toContain('timed out after 0.5 seconds');
   expect(begun).toEqual(['0 to 127 take one byte']);
   expect(codeVerdict(report).verdict).toBe('wrong');
   expect(beats).toBeGreaterThan(10);
@@ -105,7 +105,7 @@ test('stopping a run keeps its partial results', async () => {
   expect(report).toMatchObject({ kind: 'cancelled', cases: [{ passed: true }] });
   const { verdict, say } = codeVerdict(report);
   expect(verdict).toBe('open');
-  expect(say).toMatch(/^You stopped it in the case “.+”\.$/);
+  expect(say).toMatch(/^You stopped the run in the case “.+”\.$/);
 });
 
 test('an infinite loop is stopped and reported with its line, and the other cases still run', async () => {
@@ -115,7 +115,7 @@ test('an infinite loop is stopped and reported with its line, and the other case
   expect(cases).toHaveLength(5);
   for (const [index, result] of cases.entries()) {
     const rounds = index === 0 ? '5,000,000' : '500,000';
-    const say = `The loop on line 2 has not ended after ${rounds} rounds.`;
+    const say = `The loop on line 2 is still running after ${rounds} iterations.`;
     expect(result).toMatchObject({ say, line: 2 });
   }
 });
@@ -129,7 +129,9 @@ test('infinite recursion is reported with the function or the call', async () =>
     start,
     'function encodeVarint(value) {\n  return encodeVarint(value);\n}',
   );
-  expect(cases[0]).toMatchObject({ say: 'Functions call one another without end.' });
+  expect(cases[0]).toMatchObject({
+    say: 'The call stack overflowed. Check for infinite recursion.',
+  });
   expect([1, 2]).toContain(cases[0]?.line);
 });
 

@@ -25,16 +25,16 @@ test('a store that never syncs: the figure opens at the power cut and ends with 
     'open(files) creates the file log. Its name is volatile.',
     'put("ada", "7") is called.',
     'put("ada", "7") appends 20 bytes to log. They are volatile.',
-    'The power goes. The directory was not synced: log may be lost.',
-    'The file log is lost: its name was not on the disk.',
-    'The power is back. This is what the disk has kept.',
-    'Your program starts again. All that it knows is on the disk.',
+    'The power fails. The directory was not synced, so log may be lost.',
+    'The file log is lost because its name was not synced.',
+    'Power is restored. The figure shows the data that survived.',
+    'Your program restarts with only the data on disk.',
     'open(files) is called.',
     'open(files) creates the file log. Its name is volatile.',
     'get("ada") is called.',
-    'get("ada") reads 0 bytes of log.',
-    'After the power cut, get("ada") returns undefined. put had returned, so it should be "7". ' +
-      'The name of the file "log" had not been synced: that takes syncDirectory.',
+    'get("ada") reads 0 bytes from log.',
+    'After the power cut, get("ada") returns undefined. The put was acknowledged, so the value should be "7". ' +
+      'The name of the file "log" had not been synced with syncDirectory.',
   ]);
 });
 
@@ -50,6 +50,6 @@ test('a store that reads incorrectly: the figure opens at the line of the last r
 test('deleted files that reappear are named', async () => {
   const player = await playerOf(10, 'solutions/09-compaction');
   expect(captionText(player.caption)).toMatch(
-    /^The power goes\. The directory was not synced: .*000002\.table.* may come back, though deleted\.$/,
+    /^The power fails\. The directory was not synced, so .*000002\.table.* may reappear after being deleted\.$/,
   );
 });

@@ -19,7 +19,7 @@ const layoutOf = (text: string): Layout => {
 
 const leaves = (span: Span) => leavesOf([span]).map((leaf) => leaf.span);
 
-/** Every byte is in one field, and in one only. */
+/** Checks that every byte belongs to exactly one field. */
 function expectTiled(span: Span, sizeBytes: number): void {
   let at = 0;
   for (const { offset, size } of leaves(span)) {
@@ -54,9 +54,9 @@ test('the files of the last solution are parsed to the last byte', async () => {
 
 describe('a layout error is reported with its line', () => {
   test.each([
-    ['.log frame*', 1, 'No line says what frame is.'],
-    ['.log a:4\nframe what?', 2, '“what?” is no field.'],
-    ['\n# files\n.log', 3, 'What is in .log?'],
+    ['.log frame*', 1, 'The structure frame is not defined.'],
+    ['.log a:4\nframe what?', 2, '“what?” is not a valid field.'],
+    ['\n# files\n.log', 3, '.log has no fields.'],
   ])('%j', (text, line, message) => {
     expect(readLayout(text)).toEqual({ line, message: expect.stringContaining(message) });
   });

@@ -40,7 +40,7 @@ describe('in Node', () => {
   test('test.js prints the failing run with the responsible lines', () => {
     const { stdout, status } = node('test.js', '4');
     expect(stdout).toContain('this.log.append(frame(encode(key, value)));');
-    expect(stdout).toContain('The power goes. The directory was not synced: log may be lost.');
+    expect(stdout).toContain('The power fails. The directory was not synced, so log may be lost.');
     expect(status).toBe(1);
   });
 
@@ -65,9 +65,17 @@ describe('importing a project', () => {
 
   test.each([
     ['a picture', new File(['GIF89a'], 'crab.gif'), /neither a zip nor a \.ts or \.js file/],
-    ['a damaged zip', new File([zip.slice(0, 2_000)], 'half.zip'), /has no file store\.ts/],
-    ['no zip at all', new File(['text'], 'text.zip'), /has no file store\.ts/],
-    ['another zip', new File([zipSync({ 'a.txt': strToU8('a') })], 'a.zip'), /has no file store/],
+    [
+      'a damaged zip',
+      new File([zip.slice(0, 2_000)], 'half.zip'),
+      /contains no readable store\.ts/,
+    ],
+    ['no zip at all', new File(['text'], 'text.zip'), /contains no readable store\.ts/],
+    [
+      'another zip',
+      new File([zipSync({ 'a.txt': strToU8('a') })], 'a.zip'),
+      /contains no readable store/,
+    ],
     ['a huge program', new File(['x'.repeat(100_001)], 'huge.js'), /is too large/],
   ])('%s is rejected with an explanation and changes nothing', async (_, file, say) => {
     const loaded = await codeIn(file);

@@ -8,18 +8,18 @@ let { children }: { children?: Snippet | undefined } = $props();
 
 const worker = () => new Worker(new URL('./worker.ts', import.meta.url), { type: 'module' });
 const hints = [
-  ['300 is 2 times 128 and 44 more. The first byte holds the 44, the second the 2.'],
+  ['300 is 2 × 128 + 44. The first byte holds the 44, and the second holds the 2.'],
   [
-    'The first byte of 300 must also say that another follows: add 128 to it, which gives ',
+    'The first byte must also indicate that another byte follows. Adding 128 to 44 gives ',
     { code: 'ac' },
     '.',
   ],
   [
-    'If your code is right up to 2147483647 and wrong above it: ',
+    'If your code fails only above 2147483647, the cause is that ',
     { code: '>>' },
-    ' sees a negative number there. ',
+    ' treats those numbers as negative. Use ',
     { code: '>>>' },
-    ' or a division does not.',
+    ' or division instead.',
   ],
 ];
 </script>
@@ -27,7 +27,7 @@ const hints = [
 <CodeExercise
   id="exercises/encode-varint"
   label="Exercise"
-  title="Write a number in as few bytes as it needs"
+  title="Encode a varint"
   start={START}
   solution={SOLUTION}
   {worker}

@@ -1,7 +1,7 @@
 // Starter code and solution for the varint exercise. The tests run both.
 
-export const START = `// Gives the bytes of a number from 0 to 4294967295, lowest seven bits first.
-// All but the last byte have their highest bit set.
+export const START = `// Encodes an integer from 0 to 4294967295 as bytes, lowest seven bits first.
+// Every byte except the last has its high bit set.
 function encodeVarint(value) {
   return [value];
 }

@@ -10,16 +10,16 @@ function wrong(value: number, answer: Answer): string | undefined {
   const result = answer(value);
   const given = listOf(result);
   if (given === undefined)
-    return `encodeVarint(${value}) gives ${shown(result)}, and not an array of bytes.`;
+    return `encodeVarint(${value}) returns ${shown(result)}, not an array of bytes.`;
   const bytes = Uint8Array.from(given as number[]);
-  const gave = `encodeVarint(${value}) gives ${hexText(bytes)}`;
+  const gave = `encodeVarint(${value}) returns ${hexText(bytes)}`;
   const odd = given.findIndex((byte, index) => byte !== bytes[index]);
-  if (odd >= 0) return `encodeVarint(${value}) gives ${shown(given[odd])}, which is no byte.`;
+  if (odd >= 0) return `encodeVarint(${value}) returns ${shown(given[odd])}, which is not a byte.`;
   let read: number;
   try {
     read = readVarint(bytes, 0);
   } catch (error) {
-    return `${gave}. The engine refuses it: ${(error as Error).message}`;
+    return `${gave}. The engine rejects it: ${(error as Error).message}`;
   }
   if (read !== value) return `${gave}, which the engine reads as ${read}.`;
   if (bytes.length !== varintSize(value)) return `${gave}: some of these bytes are never read.`;
@@ -54,8 +54,8 @@ export const harness: Harness = {
   cases: [
     all('0 to 127 take one byte', [0, 1, 127]),
     all('300 takes two bytes', [300]),
-    all('numbers at the edge of one more byte', EDGES),
-    all('the largest, 4294967295', [2 ** 31, 2 ** 32 - 1]),
-    all('a thousand numbers of any size', someNumbers(1000)),
+    all('values at each length boundary', EDGES),
+    all('large values, up to 4294967295', [2 ** 31, 2 ** 32 - 1]),
+    all('1,000 values of all sizes', someNumbers(1000)),
   ],
 };

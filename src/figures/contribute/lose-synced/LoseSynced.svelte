@@ -16,12 +16,12 @@ let { children }: { children?: Snippet | undefined } = $props();
   scenario={disk}
   check={losesSynced}
   hints={[
-    'In the script, the directory is synced first. Go back to before that.',
-    'A file is two things on a disk: its bytes, and its name in a directory. Make one of them durable and not the other.',
+    'The script syncs the directory first. Rewind to before that sync.',
+    'A file’s contents and its directory entry are synced separately. Make only one of them durable.',
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Append an order and sync the file, but never the directory. After a power cut the bytes are on the disk, and no name leads to them.',
+    say: 'Append an order and sync the file, but not the directory. After a power cut, the bytes are on disk, but no directory entry refers to them.',
   }}
   {children}
 >

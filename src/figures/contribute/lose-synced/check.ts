@@ -20,16 +20,19 @@ export function losesSynced({ entries }: Made): Verdict {
   if (restarts === 0)
     return {
       verdict: 'open',
-      say: 'Nothing is lost yet: the disk has not been asked after a power cut.',
+      say: 'Nothing is lost yet. Cut the power and restart to see what survives.',
     };
   if (synced === 0)
-    return { verdict: 'wrong', say: 'No byte had been synced, so nothing was promised.' };
+    return {
+      verdict: 'wrong',
+      say: 'No bytes had been synced, so none were guaranteed to survive.',
+    };
   return {
     verdict: 'wrong',
     say: [
-      `${synced} bytes were synced, and they are still there: `,
+      `${synced} bytes were synced, and they survived because the file name `,
       { code: FILE_NAME },
-      ' was found again.',
+      ' was also on disk.',
     ],
   };
 }
@@ -40,9 +43,9 @@ function lost(synced: number): Verdict {
     say: [
       `${synced} bytes were `,
       { concept: 'durable' },
-      ' and are gone, because the name ',
+      ' but are lost, because the file name ',
       { code: FILE_NAME },
-      ' was not.',
+      ' was never synced.',
     ],
   };
 }

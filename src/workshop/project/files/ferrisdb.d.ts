@@ -1,29 +1,29 @@
-// What your store is given to keep its bytes in. A file only grows: no byte is ever overwritten.
+// The file API that your store uses. Files are append-only: no byte is ever overwritten.
 
 /** A directory of files. */
 export interface Files {
-  /** The names of all files, sorted. */
+  /** Returns the names of all files, sorted. */
   list(): string[];
   exists(name: string): boolean;
-  /** Makes an empty file. Throws if there is one of this name. */
+  /** Creates an empty file. Throws if the file already exists. */
   create(name: string): File;
-  /** Opens a file to read and to append. Throws if there is none. */
+  /** Opens a file for reading and appending. Throws if the file does not exist. */
   open(name: string): File;
-  /** Removes a file. It may be back after a power cut, until the directory is synced. */
+  /** Deletes a file. A power cut can undo the deletion until the directory is synced. */
   delete(name: string): void;
-  /** Makes sure that created files are there after a power cut, and deleted ones are not. */
+  /** Makes all earlier file creations and deletions durable. */
   syncDirectory(): void;
 }
 
 export interface File {
   readonly name: string;
-  /** Bytes in the file. */
+  /** The size of the file in bytes. */
   readonly size: number;
-  /** Adds bytes at the end. A power cut may take them, until the file is synced. */
+  /** Appends bytes. They are not durable until the file is synced. */
   append(bytes: Uint8Array): void;
-  /** Fills `into` with what begins at `offset`. Returns how many bytes there were. */
+  /** Reads into `into`, starting at `offset`. Returns the number of bytes read. */
   read(offset: number, into: Uint8Array): number;
-  /** Makes sure that all bytes of the file survive a power cut. */
+  /** Makes all appended bytes durable, like fsync. */
   sync(): void;
   close(): void;
 }

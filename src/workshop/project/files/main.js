@@ -1,4 +1,4 @@
-// node main.js put ada 5      uses your store on real files, in the folder data
+// node main.js put ada 5      runs your store on real files, in the data directory
 // node main.js get ada
 
 import { nodeFiles } from './judge.js';
@@ -11,6 +11,6 @@ if (typeof store[name] === 'function') {
   const returned = store[name](...given);
   if (name === 'get' || returned !== undefined) console.log(returned);
 } else {
-  console.log('Say what to do: node main.js put ada 5');
+  console.log('Specify a method and its arguments, for example: node main.js put ada 5');
 }
 await disk.close();

@@ -1,5 +1,5 @@
-// node test.js        judges store.ts as the page does
-// node test.js 4      by what another step asks for
+// node test.js        runs the workshop's tests on store.ts
+// node test.js 4      runs the tests for step 4
 
 import { judge } from './judge.js';
 import project from './package.json' with { type: 'json' };

@@ -26,30 +26,30 @@ export const encodesVarint = answers({
     }`,
   },
   wrong: {
-    'what is there': [START, 'encodeVarint(300) gives 300, which is no byte.'],
+    'what is there': [START, 'encodeVarint(300) returns 300, which is not a byte.'],
     'a shift that keeps the sign': [
       `function encodeVarint(value) {
          const bytes = [];
          while (value > 127) { bytes.push((value & 127) | 128); value >>= 7; }
          return [...bytes, value];
        }`,
-      /encodeVarint\(2147483648\) gives/,
+      /encodeVarint\(2147483648\) returns/,
     ],
     'the highest bits first': [
       VARINT.replace('return bytes', 'return bytes.reverse()'),
-      'encodeVarint(300) gives 02 ac, which the engine reads as 2.',
+      'encodeVarint(300) returns 02 ac, which the engine reads as 2.',
     ],
     'the bit that says “more” forgotten': [
       VARINT.replace('+ 128);', ');'),
-      'encodeVarint(300) gives 2c 02, which the engine reads as 44.',
+      'encodeVarint(300) returns 2c 02, which the engine reads as 44.',
     ],
     'a byte that is never read': [
       VARINT.replace('return bytes', 'return [...bytes, 0]'),
       'some of these bytes are never read',
     ],
     'more bytes than it needs': ['const encodeVarint = () => [0x80, 0];', 'longer than it need be'],
-    'it is async': [VARINT.replace('function', 'async function'), 'gives a promise'],
-    text: ['const encodeVarint = (n) => n.toString(2);', 'gives "0", and not an array of bytes.'],
+    'it is async': [VARINT.replace('function', 'async function'), 'returns a promise'],
+    text: ['const encodeVarint = (n) => n.toString(2);', 'returns "0", not an array of bytes.'],
   },
 });
 
@@ -59,7 +59,7 @@ const [append, sync, directory] = (['append', 'sync', 'sync-directory'] as const
   (verb): DiskAction => ({ do: verb }),
 ) as [DiskAction, DiskAction, DiskAction];
 
-/** The same task stands on two pages. */
+/** The same exercise appears on two pages. */
 const losesSyncedBytes = {
   judge: byRun(disk, losesSynced),
   right: {
@@ -71,14 +71,14 @@ const losesSyncedBytes = {
   wrong: {
     'nothing is cut': [[append, sync], 'Nothing is lost yet'],
     'the machine is still off': [[append, sync, cut], 'Nothing is lost yet'],
-    'nothing was synced': [[append, cut, worst], 'No byte had been synced'],
+    'nothing was synced': [[append, cut, worst], 'No bytes had been synced'],
     'the name was synced as well': [
       [directory, append, sync, cut, worst],
-      '384 bytes were synced, and they are still there',
+      '384 bytes were synced, and they survived',
     ],
     'only what came after the sync is lost': [
       [directory, append, sync, append, cut, worst],
-      'they are still there',
+      'they survived',
     ],
   },
 } as const;

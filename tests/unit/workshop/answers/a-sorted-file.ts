@@ -78,10 +78,10 @@ export const aSortedFile: StepAnswers = {
     ]),
   },
   wrong: {
-    'as before': [solutionOf(5), 'The store that open returns has no function flush.'],
+    'as before': [solutionOf(5), 'The store that open returns has no method flush.'],
     'flush does nothing': [
       changed(solutionOf(5), ['get(key', 'flush() {}\n  get(key']),
-      'After 300 × put, 1 × flush, the files take 6,490 bytes. 1,000 are enough: the old log can go once',
+      'After 300 × put, 1 × flush, the files occupy 6,490 bytes. The limit is 1,000: delete the old log once',
     ],
     'the log is deleted before the table is durable': [
       changed(
@@ -92,7 +92,7 @@ export const aSortedFile: StepAnswers = {
           'for (const name of this.files.list()) if (name.endsWith(".log")) this.files.delete(name);\n    this.files.syncDirectory();\n    this.tables.push(writeTable',
         ],
       ),
-      'After the power cut, get("ada") returns undefined. put had returned, so it should be "5".',
+      'After the power cut, get("ada") returns undefined. The put was acknowledged, so the value should be "5".',
     ],
     'the table is not synced': [
       changed(
@@ -119,22 +119,22 @@ export const aSortedFile: StepAnswers = {
     ],
     'an older table hides a newer one': [
       changed(SOLUTION, ['inTables.findLast(', 'inTables.find(']),
-      /get\("(?:ada|bo)"\) returns "\d", and should return|an old value/,
+      /get\("(?:ada|bo)"\) returns "\d", but should return|an old value/,
     ],
     'scan forgets the tables': [
       changed(SOLUTION, [
         /const all = new Map\(this\.tables.*/,
         'const all = new Map<string, string>();',
       ]),
-      /scan\(\) returns nothing, and should return ada "5"/,
+      /scan\(\) returns nothing, but should return ada "5"/,
     ],
     'the tables are read when it opens': [
       changed(SOLUTION, [
         'this.tables.push(new Table(file));',
         'this.tables.push(new Table(file)); read(file);',
       ]),
-      /open reads [\d,]+ bytes of the files/,
+      /open reads [\d,]+ bytes from disk/,
     ],
-    'the log stays': [changed(SOLUTION, [DELETE, '\n']), /the files take [\d,]+ bytes/],
+    'the log stays': [changed(SOLUTION, [DELETE, '\n']), /the files occupy [\d,]+ bytes/],
   },
 };

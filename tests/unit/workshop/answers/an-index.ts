@@ -39,26 +39,26 @@ export const anIndex: StepAnswers = {
   wrong: {
     'as before': [
       solutionOf(6),
-      /1,500 × put, 1 × flush, get\(".*"\) reads [\d,]+ bytes of the files\. 10,000 are enough: an index/,
+      /1,500 × put, 1 × flush, get\(".*"\) reads [\d,]+ bytes from disk\. The limit is 10,000: use an index/,
     ],
     'the first key of a block is not found': [
       changed(SOLUTION, ['first <= key', 'first < key']),
-      /get\(".*"\) returns undefined, and should return "/,
+      /get\(".*"\) returns undefined, but should return "/,
     ],
     'some keys are in no block': [
       changed(SOLUTION, ['at += ENTRIES_IN_BLOCK', 'at += ENTRIES_IN_BLOCK + 1']),
-      /scan\("user-00040", "user-00060"\) returns \d+ entries, and leaves out "user-000\d\d"\./,
+      /scan\("user-00040", "user-00060"\) returns \d+ entries, but omits "user-000\d\d"\./,
     ],
     'the index is made from the whole table': [
       changed(SOLUTION, [
         'this.file = file;',
         'this.file = file; this.index = this.readIndex(); this.entries();',
       ]),
-      /open reads [\d,]+ bytes of the files\. 30,000 are enough: keep the index in a file/,
+      /open reads [\d,]+ bytes from disk\. The limit is 30,000: store the index in a file/,
     ],
     'a search that does not get over a damaged line break': [
       changed(halves, ['(end > 0 || isAll)', 'end > 0']),
-      /Byte \d+ of the file "000003\.table" is damaged\. The loop on line \d+ has not ended/,
+      /Byte \d+ of the file "000003\.table" is corrupt\. The loop on line \d+ is still running/,
     ],
     'the index is durable before its blocks are': [
       changed(versions, [/file\.sync\(\); \/\/ a table.*/, '']),

@@ -92,25 +92,25 @@ export const appendAndFind: StepAnswers = {
       }`,
   },
   wrong: {
-    'what is there': [START, 'get("ada") returns "ada=5", and should return "5".'],
+    'what is there': [START, 'get("ada") returns "ada=5", but should return "5".'],
     'the first line, not the last': [
       changed(SOLUTION, ['findLast', 'find']),
-      'get("ada") returns "5", and should return "7".',
+      'get("ada") returns "5", but should return "7".',
     ],
     'a key that only begins like it': [
       changed(SOLUTION, [/startsWith\(.*?\)/, 'startsWith(key)']),
-      'get("ada") returns "=1", and should return undefined.',
+      'get("ada") returns "=1", but should return undefined.',
     ],
     'only in memory': [
       `export function open() {
          const map = new Map();
          return { put: (key, value) => { map.set(key, value); }, get: (key) => map.get(key) };
        }`,
-      'After the program was started again, get("ada") returns undefined. put had returned, so it should be "5".',
+      'After a restart, get("ada") returns undefined. The put was acknowledged, so the value should be "5".',
     ],
     'a new file at each start': [
       changed(SOLUTION, [/this\.log = files.*/, "this.log = files.create('log');"]),
-      'After the program was started again, open(files) throws: FerrisError: FERRIS_EXISTS: "log" already exists',
+      'After a restart, open(files) throws: FerrisError: FERRIS_EXISTS: "log" already exists',
     ],
     'a file that nothing has created': [
       changed(SOLUTION, [/this\.log = files.*/, "this.log = files.open('log');"]),
@@ -121,49 +121,49 @@ export const appendAndFind: StepAnswers = {
         'return line?.slice(key.length + 1)',
         "return line?.slice(key.length + 1) ?? ''",
       ]),
-      'get("ada") returns "", and should return undefined.',
+      'get("ada") returns "", but should return undefined.',
     ],
     'text is appended': [
       changed(SOLUTION, [/new TextEncoder.*?(`.*`)\)/, "key + '=' + value + '\\n'"]),
-      'append takes a Uint8Array, not "ada=5\\n". new TextEncoder().encode(text) makes one of text.',
+      'append takes a Uint8Array, not "ada=5\\n". Convert a string with new TextEncoder().encode(text).',
     ],
     'length for size': [
       changed(SOLUTION, ['this.log.size', 'this.log.length']),
-      'get("ada") throws: TypeError: A file has no length. Write size.',
+      'get("ada") throws: TypeError: A file has no property length. Use size.',
     ],
     'a file that is flushed': [
       changed(SOLUTION, ['this.log = files', 'files.sync();\n this.log = files']),
-      'open(files) throws: TypeError: files has no sync. Write syncDirectory().',
+      'open(files) throws: TypeError: files has no property sync. Use syncDirectory().',
     ],
     'read as Node does it': [
       changed(SOLUTION, ['this.log.read(0, bytes)', 'this.log.read()']),
-      'read(offset, bytes) fills the Uint8Array that you give it',
+      'read(offset, bytes) fills the Uint8Array that you pass',
     ],
-    'put is async': [changed(SOLUTION, ['put(', 'async put(']), 'leave out async and await'],
-    'get is async': [changed(SOLUTION, ['get(', 'async get(']), 'leave out async and await'],
+    'put is async': [changed(SOLUTION, ['put(', 'async put(']), 'remove async and await'],
+    'get is async': [changed(SOLUTION, ['get(', 'async get(']), 'remove async and await'],
     'open is async': [
       changed(SOLUTION, ['function open', 'async function open']),
-      'leave out async and await',
+      'remove async and await',
     ],
     'open returns nothing': [
       changed(SOLUTION, ['return new Store', 'new Store']),
-      'open(files) returns undefined, not an object with the functions.',
+      'open(files) returns undefined, not an object with methods.',
     ],
     'get has another name': [
       changed(SOLUTION, ['get(', 'find(']),
-      'The store that open returns has no function get.',
+      'The store that open returns has no method get.',
     ],
     'a loop that never ends': [
       find('let at = 0; while (at < lines.length) if (lines[at].startsWith(key)) at++;'),
-      /The loop on line \d+ has not ended after/,
+      /The loop on line \d+ is still running after/,
     ],
     'a file that is read for ever': [
       find('let at = 0; while (lines.length > 0) this.log.read(at++, bytes);'),
-      /The loop on line \d+ has not ended after/,
+      /The loop on line \d+ is still running after/,
     ],
     'Node’s own files': [
       `import { appendFileSync } from 'node:fs';\n${SOLUTION}`,
-      'Nothing can be imported here',
+      'Imports are not supported here',
     ],
   },
 };

@@ -63,7 +63,7 @@ export const checksums: StepAnswers = {
       ),
   },
   wrong: {
-    'as before': [solutionOf(2), /Byte \d+ of the file "log" is damaged\. Then get\("a"\) returns/],
+    'as before': [solutionOf(2), /Byte \d+ of the file "log" is corrupt\. Then get\("a"\) returns/],
     'a sum of the value alone': [
       changed(
         SOLUTION,
@@ -76,7 +76,7 @@ export const checksums: StepAnswers = {
           'checksum(inside.slice(8 + new DataView(inside.slice().buffer).getUint32(0)))',
         ],
       ),
-      /is damaged\. Then get\("\w"\) returns ".*", which was never stored there/,
+      /is corrupt\. Then get\("\w"\) returns ".*", which was never written to that key/,
     ],
     'a damaged record is skipped, not the end': [
       SUM +
@@ -89,7 +89,7 @@ export const checksums: StepAnswers = {
            if (k === key) found = v;
          }`,
         ),
-      'an earlier write is lost, and a later one is there',
+      'an earlier write was lost, but a later one survived',
     ],
     'zeros have the sum zero': [
       `export function open(files) {
@@ -118,7 +118,7 @@ export const checksums: StepAnswers = {
            },
          };
        }`,
-      'After the power cut, get("") returns "", which was never stored there.',
+      'After the power cut, get("") returns "", which was never written to that key.',
     ],
     'a length that is believed before it is checked': [
       changed(
@@ -136,7 +136,7 @@ export const checksums: StepAnswers = {
         const [k, v] = JSON.parse(line); if (k === key) found = v;
       } catch { break; }`,
       ),
-      'is damaged. Then get("b") returns',
+      'is corrupt. Then get("b") returns',
     ],
   },
 };

@@ -21,7 +21,7 @@ export const compaction: StepAnswers = {
     ),
   },
   wrong: {
-    'as before': [solutionOf(8), /The store that open returns has no function compact\./],
+    'as before': [solutionOf(8), /The store that open returns has no method compact\./],
     'files are deleted before they are read': [
       changed(
         SOLUTION,
@@ -32,22 +32,22 @@ export const compaction: StepAnswers = {
     ],
     'what is in memory is forgotten': [
       changed(SOLUTION, [ONE_TABLE, `this.memory.clear(); ${ONE_TABLE}`]),
-      /get\("ada"\) returns undefined, and should return "5"/,
+      /get\("ada"\) returns undefined, but should return "5"/,
     ],
     'deleted keys are kept for good': [
       changed(SOLUTION, [
         'this.scan())];',
         `sorted(new Map([...this.tables.flatMap((table) => table.scan('')), ...this.memory])))];`,
       ]),
-      /25 × compact, the files take [\d,]+ bytes\. 8,000 are enough: .* of a deleted one nothing/,
+      /25 × compact, the files occupy [\d,]+ bytes\. The limit is 8,000: .* drop a tombstone once/,
     ],
     'the old files stay': [
       changed(SOLUTION, [DELETE_REPLACED, '']),
-      /the files take [\d,]+ bytes\. 8,000 are enough/,
+      /the files occupy [\d,]+ bytes\. The limit is 8,000/,
     ],
     'deleted keys are dropped while an older table has the key': [
       changed(versions, ['const isOldest = this.tables.length === 2;', 'const isOldest = true;']),
-      /scan\(\) returns ada "5", .* and should return \w+ "\d"\./,
+      /scan\(\) returns ada "5", .* but should return \w+ "\d"\./,
     ],
   },
 };

@@ -22,14 +22,14 @@ export const manyFilesAsOne: StepAnswers = {
     ),
   },
   wrong: {
-    'as before': [solutionOf(7), /The store that open returns has no function delete\./],
+    'as before': [solutionOf(7), /The store that open returns has no method delete\./],
     'a deleted key is only left out': [
       changed(
         SOLUTION,
         ['this.memory.set(...entry);', 'this.memory.delete(entry[0]);'],
         [/write\(key, null\)/, 'memory.delete(key)'],
       ),
-      /get\("\w+"\) returns "\d", though it was deleted/,
+      /get\("\w+"\) returns "\d", although the key was deleted/,
     ],
     'a flush leaves deleted keys out': [
       changed(SOLUTION, [
@@ -47,7 +47,7 @@ export const manyFilesAsOne: StepAnswers = {
     ],
     'the oldest value wins': [
       changed(SOLUTION, ['this.tables.toReversed()', 'this.tables']),
-      /get\("\w+"\) returns "\d", (?:an old value|and should return)/,
+      /get\("\w+"\) returns "\d", (?:an old value|but should return)/,
     ],
     'a flush writes everything again': [
       changed(SOLUTION, [
@@ -57,11 +57,11 @@ export const manyFilesAsOne: StepAnswers = {
          this.tables = [writeTable(this.files, this.newName('table'), sorted(all))];
          for (const { file } of old) this.files.delete(file.name);`,
       ]),
-      /flush\(\) writes [\d,]+ bytes to the files\. 5,000 are enough: leave the older tables as they are/,
+      /flush\(\) writes [\d,]+ bytes to disk\. The limit is 5,000: leave the older tables as they are/,
     ],
     'a scan reads every table': [
       changed(SOLUTION, ['table.scan(from, to)', "table.scan('')"]),
-      /scan\(.*\) reads [\d,]+ bytes of the files\. 40,000 are enough/,
+      /scan\(.*\) reads [\d,]+ bytes from disk\. The limit is 40,000/,
     ],
   },
 };

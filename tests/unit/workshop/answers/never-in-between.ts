@@ -64,15 +64,15 @@ export const neverInBetween: StepAnswers = {
   wrong: {
     'as before': [
       solutionOf(9),
-      /After the power cut, get\("ada"\) returns "5", though it was deleted/,
+      /After the power cut, get\("ada"\) returns "5", although the key was deleted/,
     ],
     'old files are deleted before the list is durable': [
       changed(SOLUTION, [`list.sync();\n    ${SYNC_NAMES}`, 'list.sync();\n']),
-      /After the power cut, get\("\w+"\) returns undefined\. put had returned, so it should be/,
+      /After the power cut, get\("\w+"\) returns undefined\. The put was acknowledged, so the value should be/,
     ],
     'a list of files whose names are not durable': [
       changed(SOLUTION, [`${SYNC_NAMES}    const list`, 'const list']),
-      /After the power cut, open\(files\) throws: .*there is no file .* once syncDirectory was called/,
+      /After the power cut, open\(files\) throws: .*there is no file .* until you call syncDirectory/,
     ],
     'the list is not synced': [
       changed(SOLUTION, ['list.sync();', '']),

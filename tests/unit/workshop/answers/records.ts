@@ -86,7 +86,7 @@ export const records: StepAnswers = {
   wrong: {
     'as before': [
       solutionOf(1),
-      'get("two\\nlines") returns undefined, and should return "one\\r\\ntwo\\n".',
+      'get("two\\nlines") returns undefined, but should return "one\\r\\ntwo\\n".',
     ],
     'an = in the key': [
       inText(
@@ -96,7 +96,7 @@ export const records: StepAnswers = {
         if (k === key) found = JSON.parse(v.join('='));
       }`,
       ),
-      'get("ada=") returns undefined, and should return "x=y".',
+      'get("ada=") returns undefined, but should return "x=y".',
     ],
     'a separator that is only unlikely': [
       inText(
@@ -110,7 +110,7 @@ export const records: StepAnswers = {
     ],
     'lengths in characters, places in bytes': [
       changed(SOLUTION, ['setUint32(0, k.length)', 'setUint32(0, key.length)']),
-      /get\(".*"\) returns undefined, and should return|throws/,
+      /get\(".*"\) returns undefined, but should return|throws/,
     ],
     'two bytes for a length': [
       changed(
@@ -118,7 +118,7 @@ export const records: StepAnswers = {
         ['setUint32(4, v.length)', 'setUint16(4, v.length)'],
         ['view.getUint32(at + 4)', 'view.getUint16(at + 4)'],
       ),
-      /get\("long"\) returns .* \(9,464 characters\), and should return .* \(75,000 characters\)/,
+      /get\("long"\) returns .* \(9,464 characters\), but should return .* \(75,000 characters\)/,
     ],
     'an object, which has names of its own': [
       inText(
@@ -137,18 +137,18 @@ export const records: StepAnswers = {
         if (k === key) found = v;
       }`,
       ),
-      'get("line") returns undefined, and should return "a line\\u2028and one more".',
+      'get("line") returns undefined, but should return "a line\\u2028and one more".',
     ],
     'an empty value taken for none': [
       changed(SOLUTION, ['return found;', 'return found || undefined;']),
-      'get("empty") returns undefined, and should return "".',
+      'get("empty") returns undefined, but should return "".',
     ],
     'each character as a byte': [
       changed(SOLUTION, [
         /const \[k, v\] = .*/,
         'const [k, v] = [key, value].map((text) => Uint8Array.from(text, (c) => c.charCodeAt(0)));',
       ]),
-      /get\("Zoë .*"\) returns undefined, and should return/,
+      /get\("Zoë .*"\) returns undefined, but should return/,
     ],
   },
 };

@@ -100,11 +100,11 @@ export const recovery: StepAnswers = {
   wrong: {
     'as before': [
       solutionOf(3),
-      'The name of the file "log" had not been synced: that takes syncDirectory.',
+      'The name of the file "log" had not been synced with syncDirectory.',
     ],
     'no sync': [
       changed(SOLUTION, ['log.sync();', '']),
-      /put had returned, so it should be "5"\. The last \d+ bytes of the file "000001\.log" had not been synced\./,
+      /The put was acknowledged, so the value should be "5"\. The last \d+ bytes of the file "000001\.log" had not been synced\./,
     ],
     'the sync comes before the append': [
       changed(SOLUTION, [
@@ -115,7 +115,7 @@ export const recovery: StepAnswers = {
     ],
     'without the name': [
       changed(SOLUTION, ['files.syncDirectory();', '']),
-      'The name of the file "000001.log" had not been synced: that takes syncDirectory.',
+      'The name of the file "000001.log" had not been synced with syncDirectory.',
     ],
     'behind a torn tail': [
       changed(
@@ -126,25 +126,25 @@ export const recovery: StepAnswers = {
           "this.log = files.exists('log') ? files.open('log') : files.create('log'); files.syncDirectory();",
         ],
       ),
-      'After the power cut, get("ada") returns undefined. put had returned, so it should be "8".',
+      'After the power cut, get("ada") returns undefined. The put was acknowledged, so the value should be "8".',
     ],
     'a line break before each record, and none behind it': [
       changed(skipping, [
         "return encoder.encode(sumOf(text) + ' ' + text + '\\n');",
         "return encoder.encode('\\n' + sumOf(text) + ' ' + text);",
       ]),
-      /put had returned, so it should be "5"\. That was on the disk\. But the last \d+ bytes of the file "log", which came later, had not been synced\./,
+      /The put was acknowledged, so the value should be "5"\. The value was durable earlier, but the last \d+ bytes of the file "log", written later, had not been synced\./,
     ],
     'the old log is deleted before the new one is durable': [
       changed(copying, [
         /(log\.sync\(\);\s*files\.syncDirectory\(\);)\s*(for .*)/,
         'for (const name of old) files.delete(name); files.syncDirectory(); log.sync();',
       ]),
-      /put had returned, so it should be/,
+      /The put was acknowledged, so the value should be/,
     ],
     'numbers that are sorted as text': [
       changed(SOLUTION, [".padStart(6, '0')", '']),
-      'After the program was started again, get("ada") returns "10", an old value. It should be "11".',
+      'After a restart, get("ada") returns "10", an old value. It should be "11".',
     ],
     'a sync of the directory alone': [
       changed(

@@ -25,10 +25,10 @@ export const snapshots: StepAnswers = {
     ),
   },
   wrong: {
-    'as before': [solutionOf(10), /The store that open returns has no function snapshot\./],
+    'as before': [solutionOf(10), /The store that open returns has no method snapshot\./],
     'the store itself': [
       changed(SOLUTION, [SNAPSHOT, 'return this.now;']),
-      /snap\.get\("ada"\) returns "7", and should return .* what the store held when snap was made\./,
+      /snap\.get\("ada"\) returns "7", but should return .* the store as it was when snap was created\./,
     ],
     'it shares what is in memory': [
       changed(SOLUTION, [COPY, 'new View(memory, tables']),
@@ -47,7 +47,7 @@ export const snapshots: StepAnswers = {
     ],
     'close does nothing': [
       changed(SOLUTION, ['() => this.snapshots.delete(snapshot)', '() => {}']),
-      /the files take [\d,]+ bytes\. 8,000 are enough: a file that only a closed snapshot has read/,
+      /the files occupy [\d,]+ bytes\. The limit is 8,000: delete the files that only closed snapshots were using/,
     ],
     'the tables of a snapshot are deleted': [
       changed(halves, ['pinned.push(...then.tables);', '']),

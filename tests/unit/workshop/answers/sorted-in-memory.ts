@@ -58,24 +58,24 @@ export const sortedInMemory: StepAnswers = {
       return found;`),
   },
   wrong: {
-    'as before': [solutionOf(4), 'The store that open returns has no function scan.'],
+    'as before': [solutionOf(4), 'The store that open returns has no method scan.'],
     'in the order in which they came': [
       scan('return [...this.memory].filter(([key]) => key >= from && (!to || key < to));'),
-      /scan\(\) returns cy "3", .* and should return/,
+      /scan\(\) returns cy "3", .* but should return/,
     ],
     'pairs sorted as text': [
       scan('return [...this.memory].sort().filter(([key]) => key >= from && (!to || key < to));'),
-      /scan\(\) returns .* and should return/,
+      /scan\(\) returns .* but should return/,
     ],
     'as a dictionary sorts': [
       scan(`return [...this.memory].sort(([a], [b]) => a.localeCompare(b))
         .filter(([key]) => key >= from && (!to || key < to));`),
-      /scan\(\) returns .*b "1".*, and should return .*B "3"/,
+      /scan\(\) returns .*b "1".*, but should return .*B "3"/,
     ],
     'the end is part of it': [
       scan(`return [...this.memory].sort(([a], [b]) => (a < b ? -1 : 1))
         .filter(([key]) => key >= from && (!to || key <= to));`),
-      /scan\("bo", "di"\) returns bo "2", cy "3", di "1", and should return bo "2", cy "3"\./,
+      /scan\("bo", "di"\) returns bo "2", cy "3", di "1", but should return bo "2", cy "3"\./,
     ],
     'keys alone': [
       scan(
@@ -92,11 +92,11 @@ export const sortedInMemory: StepAnswers = {
       },
       get:`,
       ]),
-      /get\("user-00007"\) reads [\d,]+ bytes of the files/,
+      /get\("user-00007"\) reads [\d,]+ bytes from disk/,
     ],
     'memory begins empty': [
       changed(SOLUTION, [/for \(const name of names\)[\s\S]*?;\n/, '']),
-      'After the program was started again, get("ada") returns undefined.',
+      'After a restart, get("ada") returns undefined.',
     ],
   },
 };

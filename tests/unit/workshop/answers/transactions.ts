@@ -22,24 +22,24 @@ export const transactions: StepAnswers = {
     ]),
   },
   wrong: {
-    'as before': [solutionOf(11), /The store that open returns has no function begin\./],
+    'as before': [solutionOf(11), /The store that open returns has no method begin\./],
     'each write is a record': [
       changed(SOLUTION, [
         'this.store.write(...this.writes);',
         'for (const entry of this.writes) this.store.write(entry);',
       ]),
-      /only a part of what commit wrote is there: "ada" has "60", but "bo" still has "0"/,
+      /only part of a commit survived: "ada" is "60", but "bo" is still "0"/,
     ],
     'it writes at once': [
       changed(SOLUTION, [
         'put(key: string, value: string) {\n    this.writes',
         'put(key: string, value: string) {\n this.store.put(key, value);\n this.writes',
       ]),
-      /Only \w+ has written that, and it has not committed\./,
+      /That write belongs to \w+, which has not committed\./,
     ],
     'it reads what the store holds now': [
       changed(SOLUTION, ['= this.snapshot;', '= this.store.now;']),
-      /t\.get\("ada"\) returns "6".*what the store held when t was made/,
+      /t\.get\("ada"\) returns "6".*the store as it was when t was created/,
     ],
     'a write is compared with what was read before it, and not after': [
       changed(
@@ -57,19 +57,19 @@ export const transactions: StepAnswers = {
           'const reads: Range[] = []; const isRead = (key: string) => reads.some(([from, to]) => from <= key && (to === undefined || key < to));',
         ],
       ),
-      't1.commit() returns true, though t1 has read "ada" as "5", and it is "6" by now.',
+      't1.commit() returns true, although t1 read "ada" as "5", and the value is now "6".',
     ],
     'a range without an end has nothing in it': [
       changed(halves, ['(to === undefined || key < to)', 'key < to']),
-      /commit\(\) returns true, though t\d has read/,
+      /commit\(\) returns true, although t\d read/,
     ],
     'the last one wins': [
       changed(SOLUTION, [/if \(written\.some.*return false;/, '']),
-      /t2\.commit\(\) returns true, though t2 has read "ada" as .*write nothing and return false/,
+      /t2\.commit\(\) returns true, although t2 read "ada" as .*write nothing and return false/,
     ],
     'only keys that both have written are in conflict': [
       changed(SOLUTION, [CONFLICT, 'written.some((key) => this.writes.has(key))']),
-      /commit\(\) returns true, though t\d has read/,
+      /commit\(\) returns true, although t\d read/,
     ],
     'a scan remembers only the keys that it found': [
       changed(versions, [
@@ -79,15 +79,15 @@ export const transactions: StepAnswers = {
            for (const key of all.keys()) this.ranges.push([key, key + '\\0']);
         `,
       ]),
-      /commit\(\) returns true, though t\d has read "\w+" as undefined, and it is "1" by now/,
+      /commit\(\) returns true, although t\d read "\w+" as undefined, and the value is now "1"/,
     ],
     'any commit since is a conflict': [
       changed(SOLUTION, [CONFLICT, 'written.length > 0']),
-      /t1\.commit\(\) returns false, though no key that t1 has read or written was written/,
+      /t1\.commit\(\) returns false, although no key that t1 read or wrote has changed/,
     ],
     'it never closes its snapshot': [
       changed(SOLUTION, ['this.snapshot.close();', '']),
-      /3,000 are enough: close the snapshot of a transaction when it commits/,
+      /The limit is 3,000: close the transaction’s snapshot in commit/,
     ],
     'commit returns nothing': [
       changed(SOLUTION, ['return true;\n  }\n}', '}\n}']),
