@@ -37,6 +37,7 @@ import { DirectoryLock, throwIfLocked } from './directory-lock.ts';
 import { attempt, failureOf, readOnlyError } from './errors.ts';
 import { NodeFile } from './file.ts';
 import { type Syncable, SyncQueue } from './sync-queue.ts';
+import { unlinkInBackground } from './unlink.ts';
 
 export interface NodeFilesOptions {
   /**
@@ -46,7 +47,8 @@ export interface NodeFilesOptions {
   readonly readOnly?: boolean | undefined;
   /**
    * With 'later', a sync returns immediately and `durableBytes` advances when it completes, so a
-   * server can handle other requests in the meantime. Default 'now'.
+   * server can handle other requests in the meantime. The space of deleted files is also freed in
+   * the background. Default 'now'.
    */
   readonly syncs?: 'now' | 'later' | undefined;
 }
@@ -186,7 +188,8 @@ class NodeFiles extends Directory<NodeFile> {
 
   protected discard(file: NodeFile): void {
     if (this.failure !== undefined) throw this.failure;
-    attempt(`delete "${file.name}"`, { file: file.name }, () => unlinkSync(file.path));
+    const unlink = this.syncs === undefined ? unlinkSync : unlinkInBackground;
+    attempt(`delete "${file.name}"`, { file: file.name }, () => unlink(file.path));
   }
 }
 
