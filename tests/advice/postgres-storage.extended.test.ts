@@ -1,0 +1,231 @@
+// Runs the book's statements about PostgreSQL's settings, indexes, disk space and client library on
+// a real server. Each test is named after the page that makes the statement.
+
+import pg from 'pg';
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { POSTGRES_BIN, Postgres, type Session } from './postgres.ts';
+
+let server: Postgres;
+let db: Session;
+
+const sizeOf = (relation: string) => db.number(`SELECT pg_relation_size('${relation}')`);
+const majorVersion = async () => Math.floor((await db.number('SHOW server_version_num')) / 10_000);
+
+describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', () => {
+  beforeAll(() => {
+    server = new Postgres().create().start('autovacuum=off');
+  });
+  afterAll(() => server[Symbol.asyncDispose]());
+  beforeEach(async () => {
+    db = await server.session();
+    await db.run(`
+      DROP SCHEMA public CASCADE; CREATE SCHEMA public;
+      CREATE TABLE t AS SELECT id, md5(id::text) AS name FROM generate_series(1, 20000) id;
+      ANALYZE t`);
+  });
+  afterEach(() => server.closeSessions());
+
+  test.each([
+    ['durability/acknowledged-writes', 'data_sync_retry', 'off'],
+    ['durability/files-sync-crash', 'synchronous_commit', 'on'],
+    ['durability/files-sync-crash', 'fsync', 'on'],
+    ['durability/group-commit', 'commit_delay', '0'],
+    ['durability/group-commit', 'commit_siblings', '5'],
+    ['durability/recovery', 'max_wal_size', '1GB'],
+    ['tree/b-tree', 'full_page_writes', 'on'],
+    ['tree/block-cache', 'shared_buffers', '128MB'],
+    ['tree/compaction', 'autovacuum_vacuum_scale_factor', '0.2'],
+    ['tree/compressed-blocks', 'default_toast_compression', 'pglz'],
+    ['transactions/mvcc', 'idle_in_transaction_session_timeout', '0'],
+    ['transactions/serializable', 'max_pred_locks_per_transaction', '64'],
+    ['distribution/replication', 'synchronous_standby_names', ''],
+    ['distribution/snapshots', 'max_slot_wal_keep_size', '-1'],
+    ['distribution/commit', 'max_prepared_transactions', '0'],
+  ])('%s: %s defaults to "%s"', async (_, setting, value) => {
+    expect(await db.value(`SHOW ${setting}`)).toBe(value);
+  });
+
+  test('memory/order: outside the C locale, LIKE needs text_pattern_ops to use an index', async () => {
+    const usesIndex = async (collation: string, operatorClass = '') => {
+      await db.run(`BEGIN; ALTER TABLE t ALTER name TYPE text COLLATE "${collation}";
+        CREATE INDEX ON t (name ${operatorClass}); ANALYZE t`);
+      const plan = await db.text("EXPLAIN SELECT * FROM t WHERE name LIKE 'abc%'");
+      await db.run('ROLLBACK');
+      return plan.includes('Index Cond');
+    };
+    expect(await usesIndex('C')).toBe(true);
+    expect(await usesIndex('en-x-icu')).toBe(false);
+    expect(await usesIndex('en-x-icu', 'text_pattern_ops')).toBe(true);
+  });
+
+  test('memory/order: OFFSET reads the rows that it skips, and keyset pagination does not', async () => {
+    await db.run('CREATE INDEX ON t (id)');
+    const rowsRead = async (query: string) =>
+      /Index Scan.*actual.*rows=(\d+)/.exec(await db.text(`EXPLAIN ANALYZE ${query}`))?.[1];
+    expect(await rowsRead('SELECT * FROM t ORDER BY id LIMIT 20 OFFSET 10000')).toBe('10020');
+    expect(await rowsRead('SELECT * FROM t WHERE id > 10000 ORDER BY id LIMIT 20')).toBe('20');
+  });
+
+  test('memory/typescript: pg returns int8 as a string until a parser is set', async () => {
+    expect(await db.value('SELECT count(*) FROM t')).toBe('20000');
+    const original = pg.types.getTypeParser(20);
+    pg.types.setTypeParser(20, BigInt);
+    const count = await db.value('SELECT count(*) FROM t');
+    pg.types.setTypeParser(20, original);
+    expect(count).toBe(20000n);
+  });
+
+  test('durability/acknowledged-writes: SET LOCAL lasts for one transaction', async () => {
+    const inside = 'BEGIN; SET LOCAL synchronous_commit = off; SHOW synchronous_commit';
+    expect(await db.value(inside)).toBe('off');
+    expect(await db.value('COMMIT; SHOW synchronous_commit')).toBe('on');
+  });
+
+  test('durability/group-commit: with autocommit, every INSERT flushes the WAL', async () => {
+    const insert = async () => {
+      const before = await db.value('SELECT pg_current_wal_insert_lsn()');
+      await db.run('INSERT INTO t VALUES (0)');
+      return db.value(`SELECT pg_current_wal_flush_lsn() > '${before}'`);
+    };
+    const flushes = async () => {
+      let count = 0;
+      for (let i = 0; i < 50; i++) if (await insert()) count++;
+      return count;
+    };
+    expect(await flushes()).toBe(50);
+    await db.run('BEGIN');
+    expect(await flushes()).toBeLessThan(25); // the WAL writer flushes in the background
+  });
+
+  test('tree/memtable: VACUUM reuses the space of deleted rows, and VACUUM FULL returns it', async () => {
+    const size = await sizeOf('t');
+    await db.run('DELETE FROM t WHERE id % 2 = 0');
+    await db.run('VACUUM t');
+    expect(await sizeOf('t')).toBe(size);
+    await db.run("INSERT INTO t SELECT 0, md5('') FROM generate_series(1, 5000)");
+    expect(await sizeOf('t')).toBe(size);
+    await db.run('VACUUM FULL t');
+    expect(await sizeOf('t')).toBeLessThan(size * 0.8);
+  });
+
+  test('tree/memtable: VACUUM truncates only empty pages at the end of a table', async () => {
+    const size = await sizeOf('t');
+    await db.run('DELETE FROM t WHERE id > 10000');
+    await db.run('VACUUM t');
+    expect(await sizeOf('t')).toBeLessThan(size * 0.6);
+  });
+
+  test('tree/table: an index deduplicates equal keys but not common prefixes', async () => {
+    await db.run(`
+      CREATE INDEX deduplicated ON t ((id % 3));
+      CREATE INDEX plain ON t ((id % 3)) WITH (deduplicate_items = off);
+      CREATE INDEX prefixed ON t (('a long prefix that all keys share/' || name));
+      CREATE INDEX suffixed ON t ((name || '/a long suffix that all keys share'))`);
+    expect(await sizeOf('deduplicated')).toBeLessThan((await sizeOf('plain')) / 2);
+    expect(await sizeOf('prefixed')).toBe(await sizeOf('suffixed'));
+  });
+
+  test('tree/compressed-blocks: only large values are compressed', async () => {
+    await db.run("INSERT INTO t VALUES (-1, repeat('a', 500)), (-2, repeat('a', 5000))");
+    const methods = 'SELECT pg_column_compression(name) FROM t WHERE id < 0 ORDER BY id';
+    expect(await db.run(methods)).toEqual([['pglz'], [null]]);
+  });
+
+  test('tree/read-path: BUFFERS reports cache misses as read and cache hits as hit', async () => {
+    server.stop().start('autovacuum=off');
+    db = await server.session();
+    const buffers = async () =>
+      /Buffers: (.*)/.exec(await db.text('EXPLAIN (ANALYZE, BUFFERS) TABLE t'))?.[1];
+    expect(await buffers()).toMatch(/^shared read=\d+/);
+    expect(await buffers()).toMatch(/^shared hit=\d+$/);
+  });
+
+  test('tree/compaction: the autovacuum threshold can be set for one table', async () => {
+    await db.run('ALTER TABLE t SET (autovacuum_vacuum_scale_factor = 0.01)');
+    const options = await db.value("SELECT reloptions FROM pg_class WHERE relname = 't'");
+    expect(options).toEqual(['autovacuum_vacuum_scale_factor=0.01']);
+  });
+
+  test('tree/b-tree: the default fillfactor is 90, and a lower one avoids splits', async () => {
+    await db.run(`CREATE INDEX standard ON t (name);
+      CREATE INDEX ninety ON t (name) WITH (fillfactor = 90);
+      CREATE INDEX sparse ON t (name) WITH (fillfactor = 60)`);
+    const [standard, sparse] = [await sizeOf('standard'), await sizeOf('sparse')];
+    expect(await sizeOf('ninety')).toBe(standard);
+    await db.run('INSERT INTO t SELECT id, md5(id::text) FROM generate_series(20001, 24000) id');
+    expect(await sizeOf('standard')).toBeGreaterThan(standard * 1.5);
+    expect(await sizeOf('sparse')).toBe(sparse);
+  });
+
+  test('tree/b-tree: a half-empty index keeps its size until REINDEX', async () => {
+    await db.run('CREATE INDEX by_id ON t (id); DELETE FROM t WHERE id % 2 = 0');
+    await db.run('VACUUM t');
+    const size = await sizeOf('by_id');
+    await db.run('REINDEX INDEX by_id');
+    expect(await sizeOf('by_id')).toBeLessThan(size * 0.6);
+  });
+
+  test('tree/b-tree: the first change after a checkpoint logs the whole page', async () => {
+    const update = 'EXPLAIN (ANALYZE, WAL) UPDATE t SET name = name WHERE id = 20000';
+    await db.run('VACUUM FREEZE t');
+    await db.run('CHECKPOINT');
+    expect(await db.text(update)).toMatch(/fpi=[1-9]/);
+    expect(await db.text(update)).not.toMatch(/fpi=[1-9]/);
+  });
+
+  test('tree/b-tree: uuidv7() exists from version 18', async () => {
+    const exists = await db.value("SELECT EXISTS (SELECT FROM pg_proc WHERE proname = 'uuidv7')");
+    expect(exists).toBe((await majorVersion()) >= 18);
+  });
+
+  test('durability/log-bytes: data checksums are on from version 18, and can be added', async () => {
+    const isOn = (await majorVersion()) >= 18;
+    expect(await db.value('SHOW data_checksums')).toBe(isOn ? 'on' : 'off');
+    expect(() => server.program('pg_checksums', '--enable')).toThrow('must be shut down');
+    server.stop();
+    if (isOn) server.program('pg_checksums', '--disable', '--no-sync');
+    server.program('pg_checksums', '--enable', '--no-sync');
+    db = await server.start('autovacuum=off').session();
+    expect(await db.value('SHOW data_checksums')).toBe('on');
+  });
+
+  test('operation/load: a pool queues requests without a limit unless it has a timeout', async () => {
+    const pool = new pg.Pool({ ...server.connection, max: 1 });
+    expect(pool.options.connectionTimeoutMillis ?? 0).toBe(0);
+    const client = await pool.connect();
+    const waiting = pool.query('SELECT 1');
+    expect(pool.waitingCount).toBe(1);
+    pool.options.connectionTimeoutMillis = 20;
+    await expect(pool.query('SELECT 1')).rejects.toThrow('timeout');
+    client.release();
+    await waiting;
+    await pool.end();
+  });
+
+  test('operation/simulation: a function wrongly marked IMMUTABLE returns stale results', async () => {
+    await db.run(`
+      CREATE FUNCTION total() RETURNS bigint IMMUTABLE LANGUAGE sql AS 'SELECT count(*) FROM t';
+      PREPARE query AS SELECT total()`);
+    await db.run('EXECUTE query');
+    await db.run('DELETE FROM t');
+    expect(await db.number('EXECUTE query')).toBe(20000);
+  });
+
+  test('workshop/an-index: EXPLAIN shows Seq Scan until there is an index', async () => {
+    const plan = () => db.text('EXPLAIN SELECT * FROM t WHERE id = 7');
+    expect(await plan()).toContain('Seq Scan');
+    await db.run('CREATE INDEX ON t (id)');
+    expect(await plan()).toContain('Index Scan');
+  });
+
+  test('workshop/records: text cannot contain NUL, but bytea can', async () => {
+    await expect(db.client.query('SELECT $1::text', ['a\0'])).rejects.toThrow('0x00');
+    expect(await db.value("SELECT '\\x6100'::bytea")).toEqual(Buffer.from('a\0'));
+  });
+
+  test('workshop/sorted-in-memory: COLLATE "C" sorts by bytes', async () => {
+    const first = (collation: string) =>
+      db.value(`SELECT n FROM unnest(ARRAY['a', 'B']) n ORDER BY n COLLATE "${collation}"`);
+    expect([await first('en-x-icu'), await first('C')]).toEqual(['a', 'B']);
+  });
+});

@@ -1,0 +1,216 @@
+// Runs the book's statements about PostgreSQL's transactions on a real server. Each test is named
+// after the page that makes the statement.
+
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { POSTGRES_BIN, Postgres, type Session } from './postgres.ts';
+
+const SERIALIZATION_FAILURE = '40001';
+
+let server: Postgres;
+let ann: Session;
+let bob: Session;
+let admin: Session;
+
+/** Returns 'committed', or the SQLSTATE with which the transaction aborted. */
+function outcome(transaction: Promise<unknown>): Promise<string> {
+  return transaction.then(
+    () => 'committed',
+    (error) => error.code,
+  );
+}
+
+async function begin(level: string): Promise<void> {
+  for (const session of [ann, bob]) await session.run(`BEGIN ISOLATION LEVEL ${level}`);
+}
+
+function untilBlocked(): Promise<void> {
+  return expect.poll(() => admin.number('SELECT count(*) FROM pg_locks WHERE NOT granted')).toBe(1);
+}
+
+describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', () => {
+  beforeAll(() => {
+    server = new Postgres().create().start('autovacuum=off');
+  });
+  afterAll(() => server[Symbol.asyncDispose]());
+  beforeEach(async () => {
+    [ann, bob, admin] = [await server.session(), await server.session(), await server.session()];
+    await admin.run(`
+      DROP SCHEMA public CASCADE; CREATE SCHEMA public;
+      CREATE TABLE doctors (name text PRIMARY KEY, on_call bool);
+      INSERT INTO doctors VALUES ('ann', true), ('bob', true);
+      CREATE TABLE counter (n int); INSERT INTO counter VALUES (0);
+      CREATE TABLE rooms (id int PRIMARY KEY, version int); INSERT INTO rooms VALUES (1, 0);
+      CREATE TABLE bookings (room int, hour int)`);
+  });
+  afterEach(() => server.closeSessions());
+
+  describe('transactions/isolation', () => {
+    const ON_CALL = 'SELECT name FROM doctors WHERE on_call';
+    const leave = (name: string) => `UPDATE doctors SET on_call = false WHERE name = '${name}'`;
+
+    test('the default level is READ COMMITTED', async () => {
+      expect(await ann.value('SHOW transaction_isolation')).toBe('read committed');
+    });
+
+    test.each([
+      ['READ COMMITTED', 'committed', 1],
+      ['REPEATABLE READ', SERIALIZATION_FAILURE, 1],
+    ])('%s: the second read-modify-write ends as %s', async (level, expected, total) => {
+      await begin(level);
+      const reads = [await ann.number('TABLE counter'), await bob.number('TABLE counter')];
+      await ann.run(`UPDATE counter SET n = ${reads[0]! + 1}; COMMIT`);
+      const second = bob.run(`UPDATE counter SET n = ${reads[1]! + 1}; COMMIT`);
+      expect(await outcome(second)).toBe(expected);
+      expect(await admin.number('TABLE counter')).toBe(total);
+    });
+
+    test('a single UPDATE loses no update under READ COMMITTED', async () => {
+      await begin('READ COMMITTED');
+      await ann.run('UPDATE counter SET n = n + 1');
+      const second = bob.run('UPDATE counter SET n = n + 1; COMMIT');
+      await untilBlocked();
+      await Promise.all([ann.run('COMMIT'), second]);
+      expect(await admin.number('TABLE counter')).toBe(2);
+    });
+
+    test.each([
+      ['REPEATABLE READ', 'committed', 0],
+      ['SERIALIZABLE', SERIALIZATION_FAILURE, 1],
+    ])('%s: the second doctor to leave ends as %s', async (level, expected, onCall) => {
+      await begin(level);
+      for (const session of [ann, bob]) expect(await session.run(ON_CALL)).toHaveLength(2);
+      await ann.run(`${leave('ann')}; COMMIT`);
+      expect(await outcome(bob.run(`${leave('bob')}; COMMIT`))).toBe(expected);
+      expect(await admin.run(ON_CALL)).toHaveLength(onCall);
+    });
+
+    test.each([
+      ['READ COMMITTED', [['bob']]],
+      ['REPEATABLE READ', SERIALIZATION_FAILURE],
+    ])('%s: FOR UPDATE prevents write skew on existing rows', async (level, expected) => {
+      await begin(level);
+      await ann.run(`${ON_CALL} FOR UPDATE`);
+      const second = bob.run(`${ON_CALL} FOR UPDATE`).catch((error) => error.code);
+      await untilBlocked();
+      await ann.run(`${leave('ann')}; COMMIT`);
+      expect(await second).toEqual(expected);
+    });
+
+    const LOCK_BOOKINGS = 'SELECT FROM bookings WHERE room = 1 FOR UPDATE';
+    const LOCK_ROOM = 'SELECT FROM rooms WHERE id = 1 FOR UPDATE';
+    const UPDATE_ROOM = 'UPDATE rooms SET version = version + 1 WHERE id = 1';
+    const BOOK = `INSERT INTO bookings SELECT 1, 9
+      WHERE NOT EXISTS (SELECT FROM bookings WHERE room = 1 AND hour = 9)`;
+
+    test.each([
+      ['READ COMMITTED', 2],
+      ['REPEATABLE READ', 2],
+      ['SERIALIZABLE', 1],
+    ])('%s: locking absent bookings leaves %i', async (level, bookings) => {
+      await begin(level);
+      for (const session of [ann, bob]) await session.run(`${LOCK_BOOKINGS}; ${BOOK}`);
+      for (const session of [ann, bob]) await outcome(session.run('COMMIT'));
+      expect(await admin.run('TABLE bookings')).toHaveLength(bookings);
+    });
+
+    test.each([
+      ['READ COMMITTED', LOCK_ROOM, 1],
+      ['REPEATABLE READ', LOCK_ROOM, 2],
+      ['READ COMMITTED', UPDATE_ROOM, 1],
+      ['REPEATABLE READ', UPDATE_ROOM, 1],
+    ])('%s: %s leaves %i bookings', async (level, guard, bookings) => {
+      await begin(level);
+      await ann.run(`${guard}; ${BOOK}`);
+      const second = outcome(bob.run(`${guard}; ${BOOK}; COMMIT`));
+      await untilBlocked();
+      await Promise.all([ann.run('COMMIT'), second]);
+      expect(await admin.run('TABLE bookings')).toHaveLength(bookings);
+    });
+  });
+
+  test.each([
+    ['a sequential scan', '', SERIALIZATION_FAILURE],
+    ['an index scan', 'CREATE INDEX ON bookings (room)', 'committed'],
+  ])('transactions/serializable: unrelated bookings with %s', async (_, index, expected) => {
+    await admin.run(`INSERT INTO bookings SELECT generate_series(1, 10000), 8; ${index}; ANALYZE`);
+    await begin('SERIALIZABLE');
+    await ann.run('SELECT * FROM bookings WHERE room = 1');
+    await bob.run('SELECT * FROM bookings WHERE room = 9000');
+    await ann.run('INSERT INTO bookings VALUES (1, 9); COMMIT');
+    const second = bob.run('INSERT INTO bookings VALUES (9000, 9); COMMIT');
+    expect(await outcome(second)).toBe(expected);
+  });
+
+  test('transactions/serializable: max_pred_locks_per_transaction delays merging locks', async () => {
+    await admin.run(
+      'INSERT INTO bookings SELECT generate_series(1, 20000); CREATE INDEX ON bookings (room); ANALYZE',
+    );
+    const tableLocks = async (session: Session) => {
+      await session.run('BEGIN ISOLATION LEVEL SERIALIZABLE');
+      for (let i = 1; i <= 50; i++)
+        await session.run(`SELECT * FROM bookings WHERE room = ${i * 300}`);
+      return session.number(
+        "SELECT count(*) FROM pg_locks WHERE mode = 'SIReadLock' AND locktype = 'relation'",
+      );
+    };
+    expect(await tableLocks(ann)).toBeGreaterThan(0);
+    server.stop().start('autovacuum=off', 'max_pred_locks_per_transaction=256');
+    expect(await tableLocks(await server.session())).toBe(0);
+  });
+
+  test('transactions/retries: after 40001, only the whole transaction can be retried', async () => {
+    await bob.run('BEGIN ISOLATION LEVEL SERIALIZABLE; TABLE counter');
+    await ann.run('UPDATE counter SET n = 1');
+    const update = 'UPDATE counter SET n = n + 1';
+    expect(await outcome(bob.run(update))).toBe(SERIALIZATION_FAILURE);
+    await expect(bob.run(update)).rejects.toThrow('current transaction is aborted');
+    await bob.run('ROLLBACK');
+    await bob.run(`BEGIN ISOLATION LEVEL SERIALIZABLE; ${update}; COMMIT`);
+    expect(await admin.number('TABLE counter')).toBe(2);
+  });
+
+  /** Updates one row 100 times and returns the number of dead versions that VACUUM must keep. */
+  async function versionsKept(): Promise<number> {
+    for (let i = 0; i < 100; i++) await admin.run('UPDATE counter SET n = n + 1');
+    let report = '';
+    admin.client.on('notice', ({ message }) => (report += message));
+    await admin.run('VACUUM VERBOSE counter');
+    return Number(/(\d+) are dead but not yet removable/.exec(report)?.[1]);
+  }
+
+  test('transactions/mvcc: an old snapshot keeps every newer version and can be found', async () => {
+    const pid = await ann.value('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT pg_backend_pid()');
+    expect(await versionsKept()).toBe(100);
+    const oldest = 'SELECT pid FROM pg_stat_activity WHERE age(backend_xmin) >= 100';
+    expect(await admin.run(oldest)).toEqual([[pid]]);
+  });
+
+  test('transactions/mvcc: an idle writer is found by backend_xid, not backend_xmin', async () => {
+    const pid = await ann.value('BEGIN; UPDATE rooms SET version = 1; SELECT pg_backend_pid()');
+    expect(await versionsKept()).toBe(100);
+    const olderThan = (column: string) =>
+      admin.run(`SELECT pid FROM pg_stat_activity WHERE age(${column}) >= 100`);
+    expect(await olderThan('backend_xid')).toEqual([[pid]]);
+    expect(await olderThan('backend_xmin')).not.toContainEqual([pid]);
+  });
+
+  test('transactions/mvcc: idle_in_transaction_session_timeout ends the session', async () => {
+    const failed = new Promise((resolve) => ann.client.once('error', resolve));
+    await ann.run('SET idle_in_transaction_session_timeout = 50; BEGIN');
+    expect(await failed).toMatchObject({ code: '25P03' });
+  });
+
+  test('distribution/commit: a prepared transaction holds locks and blocks VACUUM', async () => {
+    const prepare = "BEGIN; UPDATE rooms SET version = 1; PREPARE TRANSACTION 'transfer'";
+    await expect(ann.run(prepare)).rejects.toThrow('prepared transactions are disabled');
+    server.stop().start('autovacuum=off', 'max_prepared_transactions=1');
+    await (await server.session()).run(prepare);
+    await server.closeSessions();
+    admin = await server.session();
+    expect(await admin.run('SELECT gid FROM pg_prepared_xacts')).toEqual([['transfer']]);
+    await expect(admin.run('SELECT FROM rooms FOR UPDATE NOWAIT')).rejects.toThrow('lock');
+    expect(await versionsKept()).toBe(100);
+    await admin.run("COMMIT PREPARED 'transfer'");
+    expect(await versionsKept()).toBe(0);
+  });
+});
