@@ -19,16 +19,16 @@ export type {
   RestoreProgress,
 } from '../engine/api/cluster/cluster-restore.ts';
 // A cluster on a network that the application provides.
-export { joinCluster } from '../engine/api/cluster/join-cluster.ts';
+export { type ClusterMembership, joinCluster } from '../engine/api/cluster/join-cluster.ts';
 // Argument and result types.
 export type { Database, PutOptions, WriteOptions } from '../engine/api/database.ts';
 export type { BytesLike, Encoding } from '../engine/api/encoding.ts';
-export type { ScanOptions } from '../engine/api/entry-scan.ts';
+export type { EntryScan, ScanOptions } from '../engine/api/entry-scan.ts';
 // Opening a database.
 export { type OpenOptions, open } from '../engine/api/open.ts';
-export type { BatchOperation, KeyRange } from '../engine/api/operations.ts';
+export type { BatchOperation, KeyRange, Operand } from '../engine/api/operations.ts';
 export type { DatabaseSnapshot, Reader, ReadOptions } from '../engine/api/reader.ts';
-export { repair } from '../engine/api/repair.ts';
+export { type RepairSourceOptions, repair } from '../engine/api/repair.ts';
 // Transactions, for `db.transact`.
 export type { TransactOptions } from '../engine/api/transact.ts';
 export { type Committed, type Transaction, withVersionstamp } from '../engine/api/transaction.ts';
@@ -36,17 +36,22 @@ export type { WatchOptions } from '../engine/api/watch.ts';
 // Errors.
 export { type ErrorCode, FerrisError, isFerrisError } from '../engine/base/errors.ts';
 // A cluster in virtual time, for tests.
-export { SimulatedCluster } from '../engine/console/simulated-cluster.ts';
+export {
+  SimulatedCluster,
+  type SimulatedClusterOptions,
+} from '../engine/console/simulated-cluster.ts';
 
 // Storage backends. node.ts and browser.ts export `nodeFiles`.
-export type { FilesSource } from '../engine/env/files.ts';
-export { memoryFiles } from '../engine/env/files-memory.ts';
+export type { FilesKind, FilesSource } from '../engine/env/files.ts';
+export { type MemoryOptions, memoryFiles } from '../engine/env/files-memory.ts';
 export { idbFiles } from '../engine/env/idb/files-idb.ts';
 export { opfsFiles } from '../engine/env/opfs/files-opfs.ts';
+export type { CheckpointReport } from '../engine/lsm/backup.ts';
 export type { RestoreReport } from '../engine/lsm/backup-stream.ts';
 export type { SyncMode } from '../engine/lsm/options.ts';
 export type { RepairReport } from '../engine/lsm/repair.ts';
 export type { VerifyReport } from '../engine/lsm/verify.ts';
+export type { RecoveryReport } from '../engine/lsm/wal/recovery-report.ts';
 // Composite keys.
 export { Subspace } from '../engine/txn/subspace.ts';
 export type { Isolation } from '../engine/txn/transaction-state.ts';

@@ -3,7 +3,7 @@
 // the same names.
 
 export { type ConnectOptions, connect } from '../engine/api/cluster/connect.ts';
-export { nodeFiles } from '../engine/env/node/files-node.ts';
+export { type NodeFilesOptions, nodeFiles } from '../engine/env/node/files-node.ts';
 export * from './common.ts';
 
 declare global {

@@ -1,8 +1,8 @@
 // node scripts/site.mjs dev|library|build|preview [options for astro]
 //
-//   dev      builds the library, then serves the site with live reload and prints its address
+//   dev      builds the library and the API reference, then serves the site with live reload
 //   library  builds engine/ into public/: ferrisdb.js, its worker, and the types beside it
-//   build    builds the library and the site, then checks every link of the result
+//   build    builds the library, the API reference and the site, then checks every link
 //   preview  serves what `build` wrote
 //
 // Address and folders come from the environment: see address.mjs. COI=1 adds the headers that
@@ -33,6 +33,7 @@ const [verb, ...options] = process.argv.slice(2);
 switch (verb) {
   case 'dev':
     buildLibrary();
+    run('node', 'scripts/api-reference.mjs');
     run('astro', 'dev', ...options);
     break;
   case 'library':
@@ -40,6 +41,7 @@ switch (verb) {
     break;
   case 'build':
     buildLibrary();
+    run('node', 'scripts/api-reference.mjs');
     run('astro', 'build', ...options);
     run('node', 'scripts/check-links.mjs');
     if (!process.env.SITE_URL)
@@ -51,6 +53,6 @@ switch (verb) {
     run('astro', 'preview', ...options);
     break;
   default:
-    console.error('Say what to do: node scripts/site.mjs dev|library|build|preview');
+    console.error('Usage: node scripts/site.mjs dev|library|build|preview');
     process.exit(2);
 }

@@ -1,84 +1,76 @@
-/**
- * The book's planned table of contents. Unwritten pages are listed without a `slug`. When you
- * write a page, add its `slug` here and its entry in the sidebar.
- */
+// The book's table of contents, which the sidebar, the home page and the Status page share.
 
-/** A page's number and title, and its path relative to the base if the page exists. */
-export type Chapter = { number: string; title: string; slug?: string };
+import { titleOf } from './title-of.ts';
 
-/** A part of the book. */
-export type Part = { letter: string; title: string; chapters: Chapter[] };
+export interface Chapter {
+  /** A chapter that was split has a number such as `4b`, so that later chapters keep theirs. */
+  readonly number: string;
+  /** The path relative to the base. */
+  readonly slug: string;
+  readonly title: string;
+}
 
-/**
- * Builds a part from its chapter titles. The second half of a split page has an explicit number,
- * such as `4b`, so that later chapters keep their numbers.
- */
-function part(
-  letter: string,
-  title: string,
-  first: number,
-  chapters: (string | [title: string, slug: string, number?: string])[],
-): Part {
-  let next = first;
+export interface Part {
+  readonly letter: string;
+  readonly title: string;
+  readonly chapters: readonly Chapter[];
+}
+
+function part(letter: string, title: string, chapters: [number: string, slug: string][]): Part {
   return {
     letter,
     title,
-    chapters: chapters.map((chapter) => {
-      if (typeof chapter === 'string') return { number: String(next++), title: chapter };
-      const [title, slug, number = String(next++)] = chapter;
-      return { number, title, slug };
-    }),
+    chapters: chapters.map(([number, slug]) => ({ number, slug, title: titleOf(slug) })),
   };
 }
 
-export const parts: Part[] = [
-  part('A', 'One node, in memory', 1, [
-    ['Build a key-value store', 'memory/key-value-store'],
-    ['Order', 'memory/order'],
-    ['TypeScript by example', 'memory/typescript'],
+export const parts: readonly Part[] = [
+  part('A', 'In-memory stores', [
+    ['1', 'memory/key-value-store'],
+    ['2', 'memory/order'],
+    ['3', 'memory/typescript'],
   ]),
-  part('B', 'Durability', 4, [
-    ['Files, sync and crash', 'durability/files-sync-crash'],
-    ['Acknowledged writes', 'durability/acknowledged-writes', '4b'],
-    ['The log’s bytes', 'durability/log-bytes'],
-    ['Group commit and rotation', 'durability/group-commit'],
-    ['Recovery', 'durability/recovery'],
+  part('B', 'Durability', [
+    ['4', 'durability/files-sync-crash'],
+    ['4b', 'durability/acknowledged-writes'],
+    ['5', 'durability/log-bytes'],
+    ['6', 'durability/group-commit'],
+    ['7', 'durability/recovery'],
   ]),
-  part('C', 'The LSM tree', 8, [
-    ['Skip list', 'tree/skip-list'],
-    ['Memtable freeze and flush', 'tree/memtable'],
-    ['SSTable', 'tree/table'],
-    ['Bloom filter', 'tree/bloom-and-compression'],
-    ['Compressed blocks', 'tree/compressed-blocks', '11b'],
-    ['Read path and iterators', 'tree/read-path'],
-    ['Block cache', 'tree/block-cache', '12b'],
-    ['Compaction', 'tree/compaction'],
-    ['Manifest, garbage, backup', 'tree/manifest'],
-    ['LSM against B-tree', 'tree/b-tree'],
+  part('C', 'The LSM tree', [
+    ['8', 'tree/skip-list'],
+    ['9', 'tree/memtable'],
+    ['10', 'tree/table'],
+    ['11', 'tree/bloom-and-compression'],
+    ['11b', 'tree/compressed-blocks'],
+    ['12', 'tree/read-path'],
+    ['12b', 'tree/block-cache'],
+    ['13', 'tree/compaction'],
+    ['14', 'tree/manifest'],
+    ['15', 'tree/b-tree'],
   ]),
-  part('D', 'Transactions', 16, [
-    ['MVCC', 'transactions/mvcc'],
-    ['Isolation and its anomalies', 'transactions/isolation'],
-    ['Serializable by validation', 'transactions/serializable'],
-    ['Retries and long transactions', 'transactions/retries'],
+  part('D', 'Transactions', [
+    ['16', 'transactions/mvcc'],
+    ['17', 'transactions/isolation'],
+    ['18', 'transactions/serializable'],
+    ['19', 'transactions/retries'],
   ]),
-  part('E', 'Distribution', 20, [
-    ['Messages, time, failure detection', 'distribution/messages'],
-    ['Election', 'distribution/election'],
-    ['Replication and commit', 'distribution/replication'],
-    ['Raft on a real log', 'distribution/real-log'],
-    ['Snapshots', 'distribution/snapshots'],
-    ['Membership', 'distribution/membership'],
-    ['Linearizability', 'distribution/linearizability'],
-    ['Ranges and routing', 'distribution/ranges'],
-    ['Distributed commit', 'distribution/commit'],
-    ['Splitting and moving ranges', 'distribution/moving'],
+  part('E', 'Distribution', [
+    ['20', 'distribution/messages'],
+    ['21', 'distribution/election'],
+    ['22', 'distribution/replication'],
+    ['23', 'distribution/real-log'],
+    ['24', 'distribution/snapshots'],
+    ['25', 'distribution/membership'],
+    ['26', 'distribution/linearizability'],
+    ['27', 'distribution/ranges'],
+    ['28', 'distribution/commit'],
+    ['29', 'distribution/moving'],
   ]),
-  part('F', 'The whole machine', 30, [
-    ['Metrics, load, back-pressure', 'operation/load'],
-    ['Deterministic simulation', 'operation/simulation'],
-    ['One put, from keystroke to bytes', 'operation/one-put'],
-    ['Where it could go', 'operation/where-next'],
-    ['Lab', 'lab/benchmarks'],
+  part('F', 'The whole system', [
+    ['30', 'operation/load'],
+    ['31', 'operation/simulation'],
+    ['32', 'operation/one-put'],
+    ['33', 'operation/where-next'],
   ]),
 ];

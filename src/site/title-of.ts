@@ -9,7 +9,7 @@ export function titleOf(page: string): string {
   const known = titles.get(page);
   if (known !== undefined) return known;
   const source = readFileSync(`content/docs/${page}.mdx`, 'utf8');
-  const title = /^title: (.*)$/m.exec(source)?.[1] ?? page;
+  const title = /^title: (['"]?)(.*)\1$/m.exec(source)?.[2] ?? page;
   titles.set(page, title);
   return title;
 }

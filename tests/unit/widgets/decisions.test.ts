@@ -30,8 +30,8 @@ describe('seven decisions', () => {
   });
 
   test('the effect of a decision comes from the engine', () => {
-    expect(tryOut('log', 'synced')).toContain('200 are left');
-    expect(tryOut('log', 'later')).toContain(': 0 are left');
+    expect(tryOut('log', 'synced')).toContain('200 survive');
+    expect(tryOut('log', 'later')).toContain(': 0 survive');
     expect(tryOut('isolation', 'serializable')).toContain('one of them is on call');
     expect(tryOut('isolation', 'committed')).toContain('nobody is on call');
     const times = (tree: 'lsm' | 'btree') =>

@@ -27,7 +27,7 @@ export function watchSymptoms(): Watch {
       return (
         other && {
           invariant: 'election safety',
-          message: `${letterOf(other.node)} and ${letterOf(node)} both lead in term ${term}`,
+          message: `${letterOf(other.node)} and ${letterOf(node)} are both leaders in term ${term}`,
           entries: [other.event, at],
         }
       );
@@ -41,7 +41,7 @@ export function watchSymptoms(): Watch {
         invariant: 'state-machine safety',
         message:
           other.node === node
-            ? `${letterOf(node)} has applied another command at entry ${place} than before`
+            ? `${letterOf(node)} has applied two different commands at entry ${place}`
             : `${letterOf(other.node)} and ${letterOf(node)} have applied different commands at entry ${place}`,
         entries: [other.event, at],
       }

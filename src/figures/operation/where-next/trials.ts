@@ -49,7 +49,7 @@ function afterPowerFailure(sync: 'full' | 'none'): string {
   let left = 0;
   while (scan.next()) left++;
   scan.close();
-  return `${WRITES} writes are answered, then the power fails: ${left} are left.`;
+  return `${WRITES} writes are acknowledged, and then the power fails: ${left} survive.`;
 }
 
 /** Measures write amplification: the bytes written to files per byte of user data. */
@@ -60,7 +60,7 @@ function written(write: (files: Files, all: readonly Uint8Array[]) => void): str
   });
   write(files, keys());
   const times = bytes / (WRITES * (8 + VALUE.length));
-  return `${WRITES} writes of 100 bytes, one after the other: the disk gets ${times.toFixed(1)} times as much.`;
+  return `For ${WRITES} separate writes of 100 bytes, the engine writes ${times.toFixed(1)} times as much to disk.`;
 }
 
 function inLsmTree(files: Files, all: readonly Uint8Array[]): void {
@@ -89,7 +89,7 @@ function doctors(isolation: Isolation): string {
   });
   const refused = leave.filter((transaction) => transaction.commit() !== undefined).length;
   const left = refused === 0 ? 'nobody is' : 'one of them is';
-  return `Ann and Bob go off call if the other stays. Both look, both go: ${left} on call.`;
+  return `Ann and Bob each see the other on call and try to leave. Afterward, ${left} on call.`;
 }
 
 /** Shows that a range query on a hash table must examine every entry. */
@@ -97,14 +97,14 @@ function looked(): string {
   const table = new HashTable();
   for (const key of keys()) table.put(key, VALUE);
   const all = [...table.entries()].length;
-  return `To find ${NEIGHBORS} neighboring keys, all ${all} have to be looked at.`;
+  return `A scan of ${NEIGHBORS} adjacent keys must examine all ${all} entries.`;
 }
 
 function scanned(): string {
   const places = new Set(
     Array.from({ length: NEIGHBORS }, (_, i) => crc32(utf8(`order/${i}`)) % SERVERS),
   );
-  return `${NEIGHBORS} neighboring keys are on ${places.size} of ${SERVERS} servers, so a scan asks them all.`;
+  return `${NEIGHBORS} adjacent keys are on ${places.size} of ${SERVERS} servers, so a scan must query every server.`;
 }
 
 const TRIALS: { readonly [Id in DecisionId]: Readonly<Record<Choices[Id], () => string>> } = {
@@ -115,19 +115,20 @@ const TRIALS: { readonly [Id in DecisionId]: Readonly<Record<Choices[Id], () => 
     hash: looked,
   },
   files: {
-    program: () =>
-      'No network is between your program and its data, and no other machine has them.',
-    server: () => 'Many machines share the data, and none can read them without a network.',
+    program: () => 'Your program needs no network, but other machines cannot access the data.',
+    server: () => 'Many machines can share the data, but every request crosses the network.',
   },
   copies: {
-    first: () => 'A server and its disk are lost, and no answered write is.',
-    later: () => 'A server is lost, and with it what it had answered and not passed on.',
-    none: () => 'A disk is lost, and with it everything since your last backup.',
+    first: () => 'Acknowledged writes survive the loss of a server and its disk.',
+    later: () => 'Losing a server loses the acknowledged writes that it had not yet replicated.',
+    none: () => 'Losing the disk loses every write since your last backup.',
   },
   cut: {
-    ranges: () => `${NEIGHBORS} neighboring keys are on one server, and so is the load on them.`,
+    ranges: () =>
+      `${NEIGHBORS} adjacent keys are on one server, which speeds up scans but can create a hotspot.`,
     hashes: scanned,
-    whole: () => 'One server has all keys. There is nothing to route, until it is full.',
+    whole: () =>
+      'One server holds every key, so requests need no routing, but the data must fit on it.',
   },
   isolation: {
     serializable: () => doctors('serializable'),
@@ -135,8 +136,8 @@ const TRIALS: { readonly [Id in DecisionId]: Readonly<Record<Choices[Id], () => 
     rows: () => doctors('read committed'),
   },
   language: {
-    keys: () => 'You choose how data are found, in your own code.',
-    sql: () => 'You say what you want, and the database chooses how to find it.',
+    keys: () => 'Your own code decides how to look up the data.',
+    sql: () => 'You describe the result, and the database plans the query.',
   },
 };
 

@@ -1,0 +1,112 @@
+// Generates the two API reference pages from the package's types and doc comments, using TypeDoc.
+// site.mjs runs this before it builds or serves the site. The pages are not in git.
+
+import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { Application, Converter, ReflectionKind, TSConfigReader } from 'typedoc';
+
+const PAGES = [
+  {
+    slug: 'api',
+    module: 'package/node',
+    title: 'API reference',
+    description: 'Every function, class and option that the ferrisdb package exports.',
+    introduction:
+      'This page lists everything that `ferrisdb` exports. Start with [`open`](#open), which returns a [`Database`](#database), or see [Getting started](/start/getting-started/). [Error codes](/reference/errors/) explains the errors that the methods throw.',
+  },
+  {
+    slug: 'level',
+    module: 'engine/level',
+    title: 'Level API reference',
+    description: 'The class and options that ferrisdb/level exports.',
+    introduction:
+      'This page lists what `ferrisdb/level` adds to [abstract-level](https://github.com/Level/abstract-level), which documents the inherited methods. For an introduction, see [the Level API](/start/level/).',
+  },
+];
+
+/** Sections that only repeat the signature above them. */
+const REDUNDANT = [
+  /^#+ (Type Parameters|Implementation of|Inherited from|Overrides|Implements)\n[^#]*?(?=^#|^\*\*\*|^<a id)/gm,
+  /^#+ Returns\n\n.*\n\n(?=#|\*\*\*|<a id)/gm,
+  /^#+ Parameters\n\n\| Parameter \| Type \|\n(\|.*\n)+\n/gm,
+  /^#+ (Get|Call) Signature\n\n/gm,
+  /^\*\*\*\n\n/gm,
+  /^## Namespaces\n\n.*\n\n/gm,
+];
+
+/** Removes the hooks that abstract-level calls, and methods that are documented on a base class. */
+function removeNoise({ project }) {
+  const members = project.getReflectionsByKind(ReflectionKind.Method | ReflectionKind.Accessor);
+  for (const member of members) {
+    const isInherited = member.inheritedFrom && member.parent.extendedTypes?.[0]?.reflection;
+    if (isInherited || /^[_[]/.test(member.name)) project.removeReflection(member);
+  }
+}
+
+async function generate(out) {
+  const options = {
+    plugin: ['typedoc-plugin-markdown'],
+    entryPoints: PAGES.map(({ module }) => `${module}.ts`),
+    tsconfig: 'tsconfig.package.json',
+    out,
+    logLevel: 'Warn',
+    readme: 'none',
+    router: 'module',
+    groupOrder: ['Functions', 'Constructors', 'Properties', 'Methods', 'Interfaces', '*'],
+    skipErrorChecking: true, // `npm test` checks the types
+    excludeExternals: true,
+    excludeInternal: true,
+    excludeProtected: true,
+    disableSources: true,
+    hideBreadcrumbs: true,
+    hidePageHeader: true,
+    hidePageTitle: true,
+    useCodeBlocks: true,
+    expandParameters: true,
+    expandObjects: true,
+    parametersFormat: 'table',
+    tableColumnSettings: { hideInherited: true, hideModifiers: true, hideOverrides: true },
+    propertiesFormat: 'table',
+    typeDeclarationFormat: 'table',
+    // TypeDoc and Astro number repeated headings differently, so TypeDoc's links get their own anchors.
+    useHTMLAnchors: true,
+    anchorPrefix: 'ref-',
+  };
+  const app = await Application.bootstrapWithPlugins(options, [new TSConfigReader()]);
+  app.converter.on(Converter.EVENT_RESOLVE_END, removeNoise);
+  const project = await app.convert();
+  if (project === undefined) throw new Error('TypeDoc could not read the package; see above.');
+  await app.generateOutputs(project);
+}
+
+/** Joins the files of a module, with each namespace as a further section. */
+function readModule(out, module) {
+  const read = (path) => `${readFileSync(join(out, path), 'utf8')}\n`;
+  const [main] = globSync([`${module}.md`, `${module}/README.md`], { cwd: out });
+  const namespaces = globSync(`${module}/namespaces/*.md`, { cwd: out }).map((path) => {
+    const name = /(\w+)\.md$/.exec(path)[1];
+    const members = read(path).replaceAll(/^## .*\n\n/gm, '');
+    return `## The ${name} namespace\n\n${members.replaceAll(/(id="|#)ref-/g, `$1ref-${name}-`)}`;
+  });
+  return `${[read(main), ...namespaces].join('')}***\n\n`;
+}
+
+function tidy(markdown) {
+  return REDUNDANT.reduce((text, section) => text.replaceAll(section, ''), markdown)
+    .replaceAll(/^#+ (Throws|Example|Examples|Parameters|Returns|Extends|Extended by)$/gm, '**$1**')
+    .replaceAll(/\]\([./]*package\/node\/README\.md/g, '](/reference/api/')
+    .replaceAll(/\]\([./]*README\.md/g, '](');
+}
+
+const out = mkdtempSync(join(tmpdir(), 'ferrisdb-api-'));
+try {
+  await generate(out);
+  for (const { slug, module, title, description, introduction } of PAGES) {
+    const frontMatter = `title: ${title}\ndescription: ${description}\neditUrl: false\nlastUpdated: false\ntableOfContents:\n  maxHeadingLevel: 3`;
+    const page = `---\n${frontMatter}\n---\n\n${introduction}\n\n${tidy(readModule(out, module))}`;
+    writeFileSync(`content/docs/reference/${slug}.md`, page);
+  }
+} finally {
+  rmSync(out, { recursive: true });
+}
