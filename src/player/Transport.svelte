@@ -73,6 +73,7 @@ function onfocusin({ target }: FocusEvent): void {
 {#snippet button(
   control: string,
   label: string,
+  text: string,
   icon: 'back' | 'forward' | 'prev-mark' | 'next-mark',
   shortcut: string,
   unavailable: boolean,
@@ -87,7 +88,7 @@ function onfocusin({ target }: FocusEvent): void {
     title={label}
     aria-keyshortcuts={shortcut}
     aria-disabled={unavailable}
-    onclick={press}><Icon name={icon} /></button
+    onclick={press}><Icon name={icon} size={20} />{text}</button
   >
 {/snippet}
 
@@ -102,26 +103,25 @@ function onfocusin({ target }: FocusEvent): void {
   {onfocusin}
 >
   <div class="transport-keys">
-    {@render button('prev-mark', 'Previous mark', 'prev-mark', SHORTCUTS.previousMark, atStart, () =>
+    {@render button('prev-mark', 'Skip to the previous mark', 'Skip', 'prev-mark', SHORTCUTS.previousMark, atStart, () =>
       player.previousMark(),
     )}
-    {@render button('back', 'Step back', 'back', SHORTCUTS.back, atStart, () => player.back())}
+    {@render button('back', 'Step back', 'Back', 'back', SHORTCUTS.back, atStart, () => player.back())}
     <button
       class="transport-button"
       type="button"
       data-primary
       data-control="play"
       tabindex={tabindex('play')}
-      aria-label={player.playing ? 'Pause' : 'Play'}
-      title={player.playing ? 'Pause' : 'Play'}
       aria-keyshortcuts={SHORTCUTS.toggle}
       aria-disabled={player.length === 0}
-      onclick={() => player.toggle()}><Icon name={player.playing ? 'pause' : 'play'} /></button
+      onclick={() => player.toggle()}
+      ><Icon name={player.playing ? 'pause' : 'play'} size={20} />{player.playing ? 'Pause' : 'Play'}</button
     >
-    {@render button('forward', 'Step forward', 'forward', SHORTCUTS.forward, atEnd, () =>
+    {@render button('forward', 'Step forward', 'Step', 'forward', SHORTCUTS.forward, atEnd, () =>
       player.forward(),
     )}
-    {@render button('next-mark', 'Next mark', 'next-mark', SHORTCUTS.nextMark, atEnd, () =>
+    {@render button('next-mark', 'Skip to the next mark', 'Skip', 'next-mark', SHORTCUTS.nextMark, atEnd, () =>
       player.nextMark(),
     )}
   </div>
@@ -158,8 +158,7 @@ function onfocusin({ target }: FocusEvent): void {
       data-control="speed"
       tabindex={tabindex('speed')}
       aria-label="Speed {player.speed} times"
-      title="Speed"
-      onclick={() => player.changeSpeed()}>{player.speed === 0.5 ? '½' : player.speed}×</button
+      onclick={() => player.changeSpeed()}><b>{player.speed === 0.5 ? '½' : player.speed}×</b>Speed</button
     >
     {#if !isRecording}
       <button
@@ -168,10 +167,9 @@ function onfocusin({ target }: FocusEvent): void {
         data-control="branches"
         tabindex={tabindex('branches')}
         aria-label="Branches: {player.branches.list.length}"
-        title="Branches"
         aria-expanded={branchesOpen}
         aria-controls={branchesId}
-        onclick={ontoggle}><Icon name="branch" /></button
+        onclick={ontoggle}><Icon name="branch" size={20} />Branches</button
       >
       <button
         class="transport-button"
@@ -180,7 +178,7 @@ function onfocusin({ target }: FocusEvent): void {
         tabindex={tabindex('share')}
         aria-label="Share a link to this moment"
         title="Share a link to this moment"
-        onclick={onshare}><Icon name="share" /></button
+        onclick={onshare}><Icon name="share" size={20} />Share</button
       >
     {/if}
   </div>
@@ -198,9 +196,11 @@ function onfocusin({ target }: FocusEvent): void {
     background: var(--line-strong);
   }
 
-  .transport-pace {
+  .transport-pace b {
     font-family: var(--font-mono);
-    font-size: var(--text-label);
+    font-size: var(--text-ui);
+    font-weight: 400;
+    line-height: 20px;
   }
 
   @container figure (width < 23.5rem) {

@@ -49,7 +49,7 @@ async function checkButtons(figure: Locator, hasTouch: boolean): Promise<void> {
   expect(await cursor()).toBe(2);
   await press(button('Step back'), hasTouch);
   expect(await cursor()).toBe(1);
-  await press(button('Next mark'), hasTouch);
+  await press(button('Skip to the next mark'), hasTouch);
   expect(await cursor()).toBeGreaterThan(1);
   const box = await button('Step forward').boundingBox();
   expect(Math.min(box?.width ?? 0, box?.height ?? 0)).toBeGreaterThanOrEqual(TARGET_PX);

@@ -99,7 +99,7 @@ test('an outcome can be inspected, and an interrupted recovery gives the same re
   const steps = await startFigure(page, 'recovery-steps');
   await expect(steps.locator('figcaption')).toContainText('Power is restored');
 
-  await press(steps.getByRole('button', { name: 'Next mark' }), hasTouch);
+  await press(steps.getByRole('button', { name: 'Skip to the next mark' }), hasTouch);
   await expect(steps.locator('figcaption')).toContainText('The store is open');
   await expect(steps.getByText('Recovery 1 replayed 5 records')).toBeVisible();
   await press(steps.getByRole('button', { name: 'Step back' }), hasTouch);
