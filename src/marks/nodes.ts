@@ -5,14 +5,16 @@ import type { NodeView } from '../projections/cluster-node.ts';
 
 const CLIENTS_FROM = 100;
 const STORAGE_FROM = 11;
+/** Omits l and o, which look like 1 and 0. */
+const CLIENT_LETTERS = 'kmnpqrstuvwxyzgh';
 
 export function isClient(id: number): boolean {
   return id >= CLIENTS_FROM;
 }
 
-/** Returns A, B, C for servers, S1, S2 for storage servers, and k, l, m for clients. */
+/** Returns A, B, C for servers, S1, S2 for storage servers, and k, m, n for clients. */
 export function letterOf(id: number): string {
-  if (isClient(id)) return String.fromCharCode(107 + ((id - CLIENTS_FROM) % 16));
+  if (isClient(id)) return CLIENT_LETTERS.charAt((id - CLIENTS_FROM) % CLIENT_LETTERS.length);
   return id < STORAGE_FROM ? String.fromCharCode(64 + id) : `S${id - STORAGE_FROM + 1}`;
 }
 

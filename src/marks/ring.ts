@@ -3,7 +3,7 @@
 //              A                 servers on a circle, A on top, clockwise
 //          E       B             clients outside of it, left and right, below
 //            D   C
-//        k           l           messages travel on the right of their chord
+//        k           m           messages travel on the right of their chord
 //
 // Only messages move.
 

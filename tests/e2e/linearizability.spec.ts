@@ -101,12 +101,12 @@ test('a lease is broken by a slow clock, and the checker says so', { tag: '@phon
   await page.goto(PAGE);
   const root = await startFigure(page, 'break-a-lease');
   const verdict = verdictOf(page, 'linearizability/break-a-lease');
-  const steps = ['B’s clock slow', 'Isolate B', 'k puts x', 'l gets x'];
+  const steps = ['B’s clock slow', 'Isolate B', 'k puts x', 'm gets x'];
   for (const name of steps) {
     await toTheEnd(root);
     await press(root.getByRole('button', { name }).first(), hasTouch);
     await toTheEnd(root);
-    if (name !== 'l gets x') await expect(verdict).toHaveAttribute('data-verdict', 'wrong');
+    if (name !== 'm gets x') await expect(verdict).toHaveAttribute('data-verdict', 'wrong');
   }
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   await expect(stamp(root)).toHaveText('not linearizable');

@@ -48,7 +48,7 @@ test('a stale value is read, and checked against the log', { tag: '@phone' }, as
   await act(/^Move/);
   await act(/k reads/);
   await expect(verdict).toContainText('What would that server miss?');
-  await act(/l writes/);
+  await act(/m writes/);
   await act(/k reads/);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   await expect(figure.getByText('A stale value.')).toBeVisible();

@@ -2,7 +2,7 @@
 // after sending a message. A second client then sums the balances.
 //
 //     ann   S1, S2        k   transfers 30 from ann to bob
-//     bob   S3, S4        l   counts
+//     bob   S3, S4        m   counts
 //
 // A moment is a simulation step that sends messages. All messages of a step leave together.
 

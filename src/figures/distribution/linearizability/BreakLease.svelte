@@ -23,11 +23,11 @@ const TO_TICKS = 2_200_000;
   hints={[
     'A stale read must come from a server that doesn’t know about the newer value, such as a leader that was deposed without noticing.',
     'Isolate the leader, and write to the other servers. That isn’t enough by itself, because the old leader’s clock tells it when its lease expires.',
-    'Slow the leader’s clock first. Then isolate it immediately, before its late heartbeats trigger an election. Finally, have k put a value and l read it.',
+    'Slow the leader’s clock first. Then isolate it immediately, before its late heartbeats trigger an election. Finally, have k put a value and m read it.',
   ]}
   solution={{
     actions: SOLUTION,
-    say: 'Slow the leader’s clock, and then isolate it. The other servers elect a new leader and commit a write. When l reads from the old leader, the slow clock shows that its lease is still valid.',
+    say: 'Slow the leader’s clock, and then isolate it. The other servers elect a new leader and commit a write. When m reads from the old leader, the slow clock shows that its lease is still valid.',
   }}
   {children}
 >

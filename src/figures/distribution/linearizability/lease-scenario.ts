@@ -2,7 +2,7 @@
 // switches to the other servers, and one keeps using the old leader.
 //
 //     k     put x=1        put x=2, to the new leader
-//     l            get x                          get x, from the old one: 1 or 2?
+//     m            get x                          get x, from the old one: 1 or 2?
 //
 // For comparison, a second cluster confirms leadership with a majority before serving a read.
 
@@ -51,7 +51,7 @@ const pair = pairScenario({
   script: [...BEGUN, SKEW, ...DEPOSED],
   opening: ['These two clusters differ only in how they serve reads.'],
   posed: () => [
-    'x is now 2. Client l sends a read to C, which is partitioned but still considers itself leader.',
+    'x is now 2. Client m sends a read to C, which is partitioned but still considers itself leader.',
   ],
   sides: [
     { name: 'leases', ...setup, raft: { leaseReads: true } },

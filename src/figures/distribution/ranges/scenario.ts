@@ -162,7 +162,7 @@ function caption({ event }: Recorded<RangesEvent>, state: RangesState): Caption 
       return [`Client k gets ${event.value}, the latest value.`];
     case 'client.write':
       return [
-        `Client l writes `,
+        `Client m writes `,
         { code: `${KEY} = ${event.value}` },
         ` to ${letterOf(event.node)}, which owns the range.`,
       ];
@@ -182,7 +182,7 @@ function label(action: RangesAction): string {
     case 'read':
       return `Client k reads ${KEY}`;
     case 'write':
-      return `Client l writes ${KEY}`;
+      return `Client m writes ${KEY}`;
     case 'move':
       return `Move its range to ${letterOf(action.to)}`;
   }

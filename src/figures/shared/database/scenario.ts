@@ -14,7 +14,7 @@
 //     player.state                              a DatabaseState: see state.ts
 //     player.act({ do: 'crash', node: 11 })     any action in actions.ts
 //
-// Coordinators are 1, 2, 3 (A, B, C), storage servers 11, 12, ... (S1, S2), clients 100, ... (k, l).
+// Coordinators are 1, 2, 3 (A, B, C), storage servers 11, 12, ... (S1, S2), clients 100, ... (k, m).
 // Test the scenario with `checkRewind(readAsOf)`.
 
 import {
