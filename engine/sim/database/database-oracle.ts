@@ -40,9 +40,12 @@ export class DatabaseOracle {
   version = 0;
   /** The newest cluster time of any read so far. */
   #timeMs = 0;
+  /** Versions before this one have been forgotten, and are not checked. */
+  #oldest = 0;
 
   /** Records an applied version. Returns an error message if two coordinators have diverged. */
   apply({ version, stateHash, writes }: Applied): string | undefined {
+    if (version < this.#oldest) return undefined;
     const known = this.#hashes.get(version);
     if (known !== undefined)
       return known === stateHash ? undefined : `two coordinators differ at version ${version}`;
@@ -55,6 +58,7 @@ export class DatabaseOracle {
   /** Checks a read. Returns an error message if its result is wrong. */
   check(answer: Answered): string | undefined {
     const { version, timeMs, entries, more } = answer;
+    if (version < this.#oldest) return undefined;
     this.#timeMs = Math.max(this.#timeMs, timeMs);
     const wanted = this.#read(answer);
     const found = entriesOf(entries);
@@ -70,6 +74,18 @@ export class DatabaseOracle {
     const missing = more ? undefined : wanted[at];
     if (missing !== undefined) wrong ??= `${show(missing.key)} is missing`;
     return wrong && `an answer as of version ${version} is wrong: ${wrong}`;
+  }
+
+  /** Bounds the memory of an endless run by keeping only about `count` of the newest versions. */
+  keepNewest(count: number): void {
+    if (this.version < this.#oldest + 2 * count) return;
+    const oldest = this.version - count;
+    this.#oldest = oldest;
+    for (const version of this.#hashes.keys()) if (version < oldest) this.#hashes.delete(version);
+    for (const { changes } of this.#keys.values()) {
+      const base = changes.findLastIndex((one) => one.version <= oldest && one.kind !== KIND_MERGE);
+      if (base > 0) changes.splice(0, base);
+    }
   }
 
   /** Returns the key's value at the newest version. */

@@ -81,6 +81,8 @@ export interface DatabaseOptions extends NodesSetup {
   readonly stages?: Readonly<Record<string, (machine: DatabaseMachine) => void>>;
   /** The interval at which metrics are sampled. By default they are not sampled. */
   readonly metricsTicks?: number;
+  /** Checks only reads of about this many of the newest versions. By default all are checked. */
+  readonly checkedVersions?: number;
 }
 
 type CoordinatorState = NonNullable<CoordinatorView['machine']>['state'];
@@ -103,6 +105,7 @@ export class DatabaseMachine {
   readonly #stamp: (node: number, timeTicks: number) => void;
   readonly #truth = new DatabaseOracle();
   readonly #random: Random;
+  readonly #checkedVersions: number;
   #wrong: string | undefined;
   #eventCount = 0;
   #eventCountMax = Number.POSITIVE_INFINITY;
@@ -125,6 +128,7 @@ export class DatabaseMachine {
   constructor({ seed, trace, stamp }: Context<DatabaseWorldEvent>, options: DatabaseOptions) {
     const { stages = {}, make = databaseWorld, metricsTicks, ...setup } = options;
     this.#metricsTicks = metricsTicks;
+    this.#checkedVersions = options.checkedVersions ?? Number.POSITIVE_INFINITY;
     this.#stages = stages;
     this.#trace = (event) => {
       this.#eventCount++;
@@ -235,6 +239,7 @@ export class DatabaseMachine {
     else if (event.type === 'storage.read') this.#wrong ??= this.#truth.check(event);
     else if (event.type === 'storage.apply') this.#storedOn(node).applied = event.upTo;
     else if (event.type === 'storage.start') this.#storedOn(node).applied = event.version;
+    this.#truth.keepNewest(this.#checkedVersions);
     this.#trace(event);
   }
 

@@ -1,0 +1,31 @@
+// The definition of a live cluster: its nodes, the actions that prepare it, and its workload.
+
+import type { Random } from '../../../../engine/index.ts';
+import type { DatabaseAction } from '../../../figures/shared/database/actions.ts';
+import type { DatabaseOptions } from '../../../figures/shared/database/machine.ts';
+import type { Transfer, TransferOrder } from './transfers.ts';
+
+export interface LiveSetup {
+  /** Names the setup in share links: lowercase letters, digits and hyphens. */
+  readonly id: string;
+  readonly seed: number;
+  readonly options: DatabaseOptions;
+  /** Storage servers that stay off and hidden until a `restart` action adds them. */
+  readonly spares?: readonly number[];
+  /** Prepares the cluster. Unlike the reader's actions, these may advance time. */
+  readonly opening: readonly DatabaseAction[];
+  /** Starts after the opening. Without it, use the machine's `load` action. */
+  readonly workload?: Workload;
+  /** How long the cluster runs after the opening before it is shown, which fills the chart. */
+  readonly warmTicks: number;
+  /** Virtual ticks per millisecond of playback. */
+  readonly ticksPerMs: number;
+  /** The length of one throughput and latency sample. */
+  readonly sampleTicks: number;
+}
+
+export interface Workload {
+  readonly everyTicks: number;
+  /** Returns the next transfer to start, if any. `latest` has each client's latest transfer. */
+  next(latest: readonly Transfer[], random: Random, nowTicks: number): TransferOrder | undefined;
+}
