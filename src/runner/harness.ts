@@ -18,6 +18,7 @@
 // An infinite loop is interrupted by an error that names its line, which fails the case.
 
 import type { RecordedRun } from './recorded-run.ts';
+import type { VirtualTime } from './virtual-time.ts';
 
 /** The reader's function, whose signature is unknown. */
 // biome-ignore lint/suspicious/noExplicitAny: a reader may write anything
@@ -35,6 +36,8 @@ export interface Program {
   call<T>(act: () => T): T;
   /** Returns the line of the reader's code that is executing, or undefined if none is. */
   line(): number | undefined;
+  /** The program's timers and clocks. */
+  readonly time: VirtualTime;
 }
 
 export interface Case {

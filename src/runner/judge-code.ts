@@ -35,7 +35,7 @@ export async function judgeCode(
 /** Runs one case. An exception from the reader's code fails the case. */
 async function runCase({ title, run }: Case, program: Program): Promise<CaseResult> {
   try {
-    const wrong = await run(program.restart(), program);
+    const wrong = await program.time.skipDelays(() => run(program.restart(), program));
     if (wrong === undefined) return { title, passed: true };
     if (typeof wrong === 'string') return { title, passed: false, say: shortened(wrong) };
     return { title, passed: false, ...wrong, say: shortened(wrong.say) };

@@ -1,7 +1,7 @@
 // Transforms the reader's code into a module that is loaded once and can be started many times.
 //
 //     in the editor                         in the module
-//     1  export function open(files) {      export default (ferrisRound, open) => () => {let ... function open(files) {
+//     1  export function open(files) {      export default (ferrisRound, {...}, open) => () => {let ... function open(files) {
 //     2    for (const name of files.list())   for (const name of files.list())
 //     3      read(name);                      {ferrisRound(2);read(name);}
 //     4  }                                  }
@@ -12,6 +12,7 @@
 // 3. Every loop iteration is counted, along with the line on which the loop starts.
 // 4. `open` is a parameter of the outer function. It shadows any global of that name, so it is
 //    undefined if the reader does not declare it.
+// 5. Parameters also shadow the timers and clocks, which run in virtual time (virtual-time.ts).
 
 import { type AnyNode, Fault, withoutTypes } from './without-types.ts';
 
@@ -33,6 +34,8 @@ export function programText(code: string, functionName: string): ProgramText {
   const read = withoutTypes(code, (node, isInFunction) => writer.visit(node, isInFunction));
   return 'code' in read ? { text: writer.write(read.code) } : read;
 }
+
+const TIME_GLOBALS = '{setTimeout, clearTimeout, performance, Date}';
 
 const NO_IMPORT =
   'Imports are not supported here, so your code must declare everything that it uses. ' +
@@ -68,8 +71,8 @@ class Writer {
 
   /** @param code the source with its types blanked out and all offsets preserved */
   write(code: string): string {
-    const head = `export default (ferrisRound, ${this.#functionName}) => () => {let ferrisDefault;`;
-    let text = head;
+    const parameters = `ferrisRound, ${TIME_GLOBALS}, ${this.#functionName}`;
+    let text = `export default (${parameters}) => () => {let ferrisDefault;`;
     let at = 0;
     for (const edit of this.#edits.toSorted((a, b) => a.start - b.start || a.end - b.end)) {
       text += code.slice(at, edit.start) + edit.text;

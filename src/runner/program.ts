@@ -2,6 +2,7 @@
 // URL in Node.js. The module loads once, and each start is a call with fresh variables.
 
 import { type Answer, type Program, ProgramError } from './harness.ts';
+import { VirtualTime } from './virtual-time.ts';
 
 /** The file name of the reader's code in Node.js stack traces. Browsers show the blob URL. */
 export const SOURCE_NAME = 'your-code.js';
@@ -27,14 +28,18 @@ type CountRound = (line: number) => void;
 
 interface ProgramModule {
   /** Starts the program, and returns the candidates for the reader's function. */
-  readonly default: (countRound: CountRound) => () => readonly unknown[];
+  readonly default: (
+    countRound: CountRound,
+    globals: VirtualTime['globals'],
+  ) => () => readonly unknown[];
 }
 
 /** Loads the program. Rejects if the runtime cannot parse it. */
 export async function loadProgram(address: string, functionName: string): Promise<Program> {
   const { default: load } = (await import(/* @vite-ignore */ address)) as ProgramModule;
   const rounds = new Rounds();
-  const start = load(rounds.count);
+  const time = new VirtualTime();
+  const start = load(rounds.count, time.globals);
 
   function call<T>(act: () => T): T {
     rounds.begin();
@@ -55,7 +60,7 @@ export async function loadProgram(address: string, functionName: string): Promis
     return (...given) => call(() => (isClass(found) ? new found(...given) : found(...given)));
   }
 
-  return { restart, call, line: () => lineOf(deepError()) };
+  return { restart, call, line: () => lineOf(deepError()), time };
 }
 
 /** Returns the innermost 1-based line of the reader's code in a thrown error's stack. */
