@@ -23,6 +23,7 @@ const hints = [
   start={BOOK_ROOM_START}
   solution={BOOK_ROOM_SOLUTION}
   {worker}
+  limitMs={10_000}
   names={TRANSACTION_NAMES}
   {hints}
   {children}

@@ -10,7 +10,7 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
 const worker = () =>
   new Worker(new URL('./keep-one-worker.ts', import.meta.url), { type: 'module' });
 const hints = [
-  'Run the program unchanged. The second case shows an order of reads and commits that leaves no doctor on call.',
+  'Run the program unchanged. The second case shows an order of snapshots and commits that leaves no doctor on call.',
   'Snapshot isolation aborts a transaction only if a concurrent transaction wrote the same key. Ann and Bob write different keys.',
   'Make both transactions write a shared key when their doctor leaves. The value doesn’t matter.',
 ];

@@ -1,102 +1,116 @@
 // The test harness of the room-booking exercise. Meetings last an hour and can start every half
-// hour, so bookings with different keys can overlap. The reader's function must scan exactly the
-// range in which an overlap is possible.
+// hour, so bookings with different keys can overlap. The reader's function must read exactly the
+// keys at which an overlap is possible. Each request runs a separate instance of the program.
 
-import { type Database, memoryFiles, open } from '../../../../engine/index.ts';
-import type { Answer, Case, Harness } from '../../../runner/harness.ts';
-import { type InterleavingResult, inEveryOrder } from './every-order.ts';
+import type { Case, Harness, Program } from '../../../runner/harness.ts';
+import { inEveryOrder, type OrderResult } from './every-order.ts';
+import { type Db, firstFailure, sequencesOf, withDatabase } from './trial.ts';
+import { type Calls, noCalls, watched } from './watched-transaction.ts';
 
-const PREFIX = 'room/';
 const HOUR = 60;
+const TEN = 10 * HOUR;
+/** A start on the hour and one on the half hour. */
+const TYPICAL = [TEN, TEN + 30];
+/** Adds both ends of the day, and the last start time with three digits. */
+const WITH_EXTREMES = [...TYPICAL, 0, 23 * HOUR, 990];
+const AROUND_TEN = [TEN, TEN + 30, TEN - 30, TEN + HOUR, TEN - HOUR];
+
 const clock = (minutes: number) =>
   `${Math.floor(minutes / HOUR)}:${String(minutes % HOUR).padStart(2, '0')}`;
+const listed = (starts: readonly number[]) => starts.map(clock).join(' and ') || 'none';
+const ascending = (starts: readonly number[]) => starts.toSorted((a, b) => a - b);
 
-/** Returns the start times of the booked meetings, in minutes. */
-async function booked(db: Database<'utf8'>): Promise<number[]> {
-  const entries = await db.scan({ prefix: PREFIX }).all();
-  return entries.map(([key]) => Number(key.slice(PREFIX.length)));
-}
+/** Returns the start time in a booking's key, or NaN for any other key. */
+const startOf = (key: string) => Number(/^room\/(\d+)$/.exec(key)?.[1]);
 
-async function withDatabase(
-  use: (db: Database<'utf8'>) => Promise<string | undefined>,
-): Promise<string | undefined> {
-  const db = await open({ files: memoryFiles(), encoding: 'utf8' });
-  try {
-    return await use(db);
-  } finally {
-    await db.close();
-  }
-}
-
-/** A test case with sequential bookings. */
-function inTurn(title: string, starts: readonly number[], right: readonly number[]): Case {
-  const run = (book: Answer) =>
-    withDatabase(async (db) => {
-      for (const start of starts) await db.transact((tx) => book(tx, start) as Promise<void>);
-      const found = await booked(db);
-      if (found.join() === right.join()) return undefined;
-      return `After requests for ${starts.map(clock).join(', ')}, these are booked: ${found.map(clock).join(', ') || 'none'}.`;
-    });
-  return { title, run };
+/** Returns pairs of start times that are the given distances apart, in both orders. */
+function pairs(firsts: readonly number[], ...distances: number[]): number[][] {
+  return firsts.flatMap((first) =>
+    [...new Set(distances.flatMap((distance) => [distance, -distance]))]
+      .map((distance) => [first, first + distance])
+      .filter(([, second = 0]) => second >= 0 && second <= 23 * HOUR),
+  );
 }
 
 /**
- * A test case with two concurrent bookings, in every interleaving.
- * @param judge receives the resulting bookings
+ * Returns the booked start times in order. A time appears once for each request that wrote its key,
+ * because overwriting a booking gives the room to two people.
  */
-function atOnce(
-  title: string,
-  starts: readonly [number, number],
-  judge: (found: readonly number[], ran: InterleavingResult) => string | undefined,
-): Case {
-  const run = (book: Answer) =>
-    withDatabase((db) =>
-      inEveryOrder(
-        {
-          db,
-          isolation: 'serializable',
-          names: starts.map(clock),
-          run: (tx, name) =>
-            book(
-              tx,
-              starts.find((start) => clock(start) === name),
-            ),
-        },
-        () => db.deleteRange({ prefix: PREFIX }).then(() => {}),
-        async (ran) => judge(await booked(db), ran),
-      ),
-    );
-  return { title, run };
+async function booked(db: Db, starts: readonly number[], calls: readonly Calls[]) {
+  const entries = await db.scan({ prefix: 'room/' }).all();
+  const stored = entries.map(([key]) => startOf(key)).filter(Number.isFinite);
+  const written = starts.filter((start, i) =>
+    [...(calls[i]?.puts ?? [])].some((key) => startOf(key) === start),
+  );
+  const again = written.filter((start, i) => written.indexOf(start) < i && stored.includes(start));
+  return ascending([...stored, ...again]);
 }
 
-const oneOfThem = (found: readonly number[], { told }: InterleavingResult) =>
-  found.length === 1
-    ? undefined
-    : `Booked: ${found.map(clock).join(' and ') || 'none'}. The order was: ${told}.`;
+function bookedText(found: readonly number[]): string {
+  const twice = found.find((start, i) => start === found[i + 1]);
+  if (twice === undefined) return `Booked: ${listed(found)}.`;
+  return `${clock(twice)} was booked twice: the second booking overwrote the first.`;
+}
 
-const TEN = 10 * HOUR;
+/** Books the meetings one at a time. Each must succeed unless it overlaps an earlier booking. */
+function inTurn(program: Program, starts: readonly number[]): Promise<string | undefined> {
+  return withDatabase(async (db) => {
+    const calls: Calls[] = [];
+    const expected: number[] = [];
+    for (const start of starts) {
+      const own = noCalls();
+      calls.push(own);
+      await db.transact((tx) => program.restart()(watched(tx, own), start));
+      if (expected.every((other) => Math.abs(other - start) >= HOUR)) expected.push(start);
+    }
+    const found = await booked(db, starts, calls);
+    if (found.join() === ascending(expected).join()) return undefined;
+    const requests = starts.map(clock).join(', then ');
+    return `Requests: ${requests}. ${bookedText(found)} Expected: ${listed(ascending(expected))}.`;
+  });
+}
+
+function sequential(title: string, trials: readonly (readonly number[])[]): Case {
+  return { title, run: (_, program) => firstFailure(trials, (starts) => inTurn(program, starts)) };
+}
+
+type Judge = (found: readonly number[], result: OrderResult) => string | undefined;
+
+/** A test case in which Ann and Bob book each pair of times concurrently, in every order. */
+function concurrent(title: string, trials: readonly (readonly number[])[], judge: Judge): Case {
+  const trial = (program: Program, starts: readonly number[]) =>
+    inEveryOrder({
+      program,
+      isolation: 'serializable',
+      clients: starts.map((argument, i) => ({ name: i === 0 ? 'Ann' : 'Bob', argument })),
+      async judge(db, result) {
+        const failure = judge(await booked(db, starts, result.committed), result);
+        const requests = `Ann requests ${starts.map(clock).join(' and Bob ')}.`;
+        return failure && `${requests} ${failure} The order was: ${result.story}.`;
+      },
+    });
+  return { title, run: (_, program) => firstFailure(trials, (starts) => trial(program, starts)) };
+}
 
 export const harness: Harness = {
   functionName: 'book',
   cases: [
-    inTurn(
-      'meetings that don’t overlap are booked',
-      [TEN, TEN + HOUR, TEN - HOUR],
-      [TEN - HOUR, TEN, TEN + HOUR],
+    sequential('meetings that don’t overlap are booked', pairs(WITH_EXTREMES, HOUR, HOUR + 30)),
+    sequential('an overlapping meeting is not booked', [
+      ...pairs(WITH_EXTREMES, 30, 0),
+      ...sequencesOf(AROUND_TEN, 3),
+    ]),
+    concurrent(
+      'concurrent requests that overlap: only one is booked',
+      pairs(TYPICAL, 30, 0),
+      (found) => (found.length === 1 ? undefined : bookedText(found)),
     ),
-    inTurn('an overlapping meeting is not booked', [TEN, TEN + 30, TEN - 30, TEN], [TEN]),
-    atOnce(
-      'concurrent requests for 10:00 and 10:30: only one is booked',
-      [TEN, TEN + 30],
-      oneOfThem,
-    ),
-    atOnce(
-      'concurrent requests for 9:00 and 15:00: neither is retried',
-      [9 * HOUR, 15 * HOUR],
-      (found, { runs, told }) => {
-        if (found.length < 2) return `Booked: ${found.map(clock).join(', ') || 'none'}.`;
-        if (runs === 2) return undefined;
-        return `One transaction aborted and was retried, because the other wrote to its read set. The order was: ${told}.`;
+    concurrent(
+      'concurrent requests that don’t overlap: neither is retried',
+      pairs(TYPICAL, HOUR, HOUR + 30),
+      (found, { aborts }) => {
+        if (found.length !== 2) return bookedText(found);
+        return aborts === 0 ? undefined : 'One transaction aborted, because it read too much.';
       },
     ),
   ],

@@ -1,167 +1,149 @@
-// Runs a function in several concurrent transactions, in every interleaving of their reads and
-// commits.
+// Runs concurrent transactions in every order that can affect their result.
 //
-//     ann   get   commit            choices 0 0 1 1      then again with the last choice changed,
-//     bob               get   commit                     until every sequence has been tried
+//     Ann   run   commit                choices 0 0 1 1; then the last choice is changed,
+//     Bob               run   commit    until every sequence has been tried
 //
-// 1. Each read and commit waits for its turn, and a turn completes before the next begins. The
-//    interleaving therefore does not depend on the speed of the reader's function.
-// 2. The real `db.transact` is used, so an aborted transaction is retried. The reads of a retry
-//    also wait for turns.
+// 1. All reads of an attempt use one snapshot, and its writes are buffered. Only two moments matter
+//    to other transactions: the snapshot and the commit. An attempt therefore takes two turns, one
+//    to run the reader's function and one to commit.
+// 2. The real `db.transact` is used, so an aborted transaction is retried and takes two more turns.
+// 3. Each order starts with a new database, and each client with a new instance of the program.
 
-import type { Database, Isolation, Transaction } from '../../../../engine/index.ts';
+import type { Isolation } from '../../../../engine/index.ts';
+import type { Program } from '../../../runner/harness.ts';
+import { type Db, withDatabase } from './trial.ts';
+import { type Calls, noCalls, watched } from './watched-transaction.ts';
 
-type Tx = Transaction<'utf8'>;
-
-export interface Callers {
-  readonly db: Database<'utf8'>;
-  readonly isolation: Isolation;
-  /** The callers, each of which runs one transaction. */
-  readonly names: readonly string[];
-  run(tx: Tx, name: string): unknown;
+export interface Concurrent {
+  readonly program: Program;
+  readonly isolation: Exclude<Isolation, 'read committed'>;
+  /** Each client passes its `argument` to the reader's function, after the transaction. */
+  readonly clients: readonly { readonly name: string; readonly argument: unknown }[];
+  /** Writes the initial data. */
+  prepare?(db: Db): Promise<void>;
+  /** Returns a failure message, or undefined if the result is correct. */
+  judge(db: Db, result: OrderResult): Promise<string | undefined>;
 }
 
-/** The result of one interleaving. */
-export interface InterleavingResult {
-  /** The operations in order: `ann get bob, bob get ann, …`. */
-  readonly told: string;
-  /** The total number of attempts by all callers. */
-  readonly runs: number;
+export interface OrderResult {
+  /** The turns in order: `Ann takes a snapshot and reads bob; Ann commits; …`. */
+  readonly story: string;
+  /** The number of attempts that aborted. */
+  readonly aborts: number;
+  /** The calls of each client's committed attempt. */
+  readonly committed: readonly Calls[];
 }
 
-interface Turn {
-  readonly what: string;
-  take(): Promise<void>;
+/** The client that took a turn, as an index into the clients that were waiting for one. */
+interface Choice {
+  readonly index: number;
+  readonly waiting: number;
 }
 
-/** More interleavings than a reasonable solution has, and enough to check one that reads more. */
-const ORDERS_MAX = 400;
-
-/** Runs `before`, the callers and `judge` for each interleaving, until `judge` finds a failure. */
-export async function inEveryOrder(
-  callers: Callers,
-  before: () => Promise<void>,
-  judge: (ran: InterleavingResult) => Promise<string | undefined>,
-): Promise<string | undefined> {
-  let choices: number[] | undefined = [];
-  for (let n = 0; choices !== undefined && n < ORDERS_MAX; n++) {
-    await before();
-    const order = new Order(callers, choices);
-    const say = await judge(await order.run());
-    if (say !== undefined) return say;
-    choices = order.next();
+/** Returns the failure message of the first order that fails. */
+export async function inEveryOrder(setup: Concurrent): Promise<string | undefined> {
+  let planned: readonly number[] | undefined = [];
+  while (planned !== undefined) {
+    const choices: Choice[] = [];
+    const plan = planned;
+    const failure = await withDatabase((db) => runOrder(setup, db, plan, choices));
+    if (failure !== undefined) return failure;
+    planned = nextPlan(choices);
   }
   return undefined;
 }
 
-class Order {
-  readonly #callers: readonly Caller[];
-  readonly #choices: readonly number[];
-  /** The choice made at each turn, and the number of alternatives. */
-  readonly #taken: { readonly choice: number; readonly of: number }[] = [];
-
-  constructor(callers: Callers, choices: readonly number[]) {
-    this.#callers = callers.names.map((name) => new Caller(callers, name));
-    this.#choices = choices;
-  }
-
-  async run(): Promise<InterleavingResult> {
-    const told: string[] = [];
-    for (;;) {
-      for (const caller of this.#callers) await caller.stands();
-      const ready = this.#callers.filter(({ turns }) => turns.length > 0);
-      if (ready.length === 0) break;
-      const choice = this.#choices[this.#taken.length] ?? 0;
-      this.#taken.push({ choice, of: ready.length });
-      const turn = ready[choice]?.turns.shift() as Turn;
-      told.push(turn.what);
-      await turn.take();
+/** Follows the plan and then always picks the first waiting client. Fills in `choices`. */
+async function runOrder(
+  setup: Concurrent,
+  db: Db,
+  plan: readonly number[],
+  choices: Choice[],
+): Promise<string | undefined> {
+  await setup.prepare?.(db);
+  const clients = setup.clients.map(({ name, argument }) => new Client(setup, db, name, argument));
+  const turns: string[] = [];
+  try {
+    for (let waiting = clients; waiting.length > 0; waiting = clients.filter((c) => !c.isDone)) {
+      const index = plan[choices.length] ?? 0;
+      choices.push({ index, waiting: waiting.length });
+      turns.push(await (waiting[index] as Client).takeTurn());
     }
-    const runs = this.#callers.reduce((sum, caller) => sum + caller.runs, 0);
-    return { told: told.join(', '), runs };
+  } finally {
+    for (const client of clients) client.cancel();
   }
-
-  /** Returns the choices for the next interleaving, or undefined after the last. */
-  next(): number[] | undefined {
-    const last = this.#taken.findLastIndex(({ choice, of }) => choice + 1 < of);
-    if (last < 0) return undefined;
-    const before = this.#taken.slice(0, last).map(({ choice }) => choice);
-    return [...before, (this.#taken[last]?.choice ?? 0) + 1];
-  }
+  return setup.judge(db, {
+    story: turns.join('; '),
+    aborts: clients.reduce((sum, { attempts }) => sum + attempts - 1, 0),
+    committed: clients.map(({ calls }) => calls),
+  });
 }
 
-class Caller {
-  readonly turns: Turn[] = [];
-  runs = 0;
-  readonly #name: string;
-  #hasEnded = false;
-  #error: unknown;
-  #wake: () => void = () => {};
+function nextPlan(choices: readonly Choice[]): number[] | undefined {
+  const last = choices.findLastIndex(({ index, waiting }) => index + 1 < waiting);
+  if (last < 0) return undefined;
+  return choices.slice(0, last + 1).map(({ index }, i) => (i === last ? index + 1 : index));
+}
 
-  constructor({ db, isolation, run }: Callers, name: string) {
+/** One call of `db.transact`, which pauses before it runs the function and before it commits. */
+class Client {
+  attempts = 0;
+  isDone = false;
+  /** The calls of the latest attempt. */
+  calls = noCalls();
+  readonly #name: string;
+  readonly #done: Promise<void>;
+  readonly #cancellation = new AbortController();
+  #next: 'run' | 'commit' = 'run';
+  #resume = (): void => {};
+  #onPause = (): void => {};
+
+  constructor({ program, isolation }: Concurrent, db: Db, name: string, argument: unknown) {
+    const answer = program.restart();
     this.#name = name;
-    const transact = db.transact(
+    const transaction = db.transact(
       async (tx) => {
-        this.runs++;
-        await run(this.#inTurns(tx) as Tx, name);
-        await this.#turn('commits', async () => {});
+        await this.#pauseBefore('run');
+        this.attempts++;
+        this.calls = noCalls();
+        await answer(watched(tx, this.calls), argument);
+        await this.#pauseBefore('commit');
       },
-      { isolation },
+      { isolation, signal: this.#cancellation.signal },
     );
-    transact
-      .catch((error: unknown) => {
-        this.#error = error;
-      })
-      .finally(() => {
-        this.#hasEnded = true;
-        this.#wake();
-      });
+    this.#done = transaction.then(() => {
+      this.isDone = true;
+    });
+    this.#done.catch(() => {}); // `takeTurn` reports the error
   }
 
   /**
-   * Resolves when the caller is waiting for a turn or has finished.
+   * Continues until the next pause or the end, and describes what happened.
    * @throws any error that the reader's function threw
    */
-  async stands(): Promise<void> {
-    if (this.turns.length === 0 && !this.#hasEnded)
-      await new Promise<void>((resolve) => {
-        this.#wake = resolve;
-      });
-    if (this.#error !== undefined) throw this.#error;
+  async takeTurn(): Promise<string> {
+    const turn = this.#next;
+    const paused = new Promise<void>((resolve) => {
+      this.#onPause = resolve;
+    });
+    this.#resume();
+    await Promise.race([paused, this.#done]);
+    if (turn === 'commit') return `${this.#name} ${this.isDone ? 'commits' : 'aborts'}`;
+    const [first, ...others] = this.calls.reads;
+    if (first === undefined) return `${this.#name} reads nothing`;
+    const more = others.length > 1 ? ' and more' : others.map((read) => ` and ${read}`).join('');
+    return `${this.#name} takes a snapshot${more ? ',' : ' and'} ${first}${more}`;
   }
 
-  #turn<T>(what: string, act: () => Promise<T>): Promise<T> {
-    return new Promise((resolve, reject) => {
-      const take = () => act().then(resolve, reject);
-      this.turns.push({ what: `${this.#name} ${what}`, take });
-      this.#wake();
+  cancel(): void {
+    this.#cancellation.abort();
+  }
+
+  #pauseBefore(turn: 'run' | 'commit'): Promise<void> {
+    return new Promise((resolve) => {
+      this.#next = turn;
+      this.#resume = resolve;
+      this.#onPause();
     });
   }
-
-  /** Wraps a transaction so that its reads wait for their turns. */
-  #inTurns(reader: object): object {
-    const get = (target: object, name: string): unknown => {
-      const member = Reflect.get(target, name);
-      if (name === 'snapshot') return this.#inTurns(member);
-      if (typeof member !== 'function') return member;
-      const call = member.bind(target);
-      if (name === 'scan') return (options: unknown) => this.#scan(call(options));
-      if (!READS.includes(name)) return call;
-      return (...given: unknown[]) => this.#turn(`reads ${given[0]}`, () => call(...given));
-    };
-    return new Proxy(reader, { get: (target, name) => get(target, name as string) });
-  }
-
-  #scan(scan: ReturnType<Tx['scan']>) {
-    const begin = () => this.#turn('scans', async () => {});
-    return {
-      all: () => this.#turn('scans', () => scan.all()),
-      async *[Symbol.asyncIterator]() {
-        await begin();
-        yield* scan;
-      },
-    };
-  }
 }
-
-const READS: readonly string[] = ['get', 'getMany', 'getNumber', 'has'];

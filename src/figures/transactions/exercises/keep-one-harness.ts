@@ -1,61 +1,55 @@
 // The test harness of the write skew exercise. Two doctors try to leave concurrently under snapshot
-// isolation, and the reader's function must ensure that one stays on call.
+// isolation, and the reader's function must ensure that one stays on call. The doctors run separate
+// instances of the program, so they share only the database.
 
-import { type Database, memoryFiles, open } from '../../../../engine/index.ts';
-import type { Answer, Case, Harness } from '../../../runner/harness.ts';
-import { type InterleavingResult, inEveryOrder } from './every-order.ts';
+import type { Case, Harness } from '../../../runner/harness.ts';
+import { inEveryOrder } from './every-order.ts';
+import { type Db, firstFailure, withDatabase } from './trial.ts';
 
-const DOCTORS = ['ann', 'bob'] as const;
+const ANN = { name: 'Ann', argument: 'ann' };
+const BOB = { name: 'Bob', argument: 'bob' };
+const DOCTORS = [ANN, BOB];
 
-const onCall = async (db: Database<'utf8'>) => {
-  const states = await db.getMany(DOCTORS);
-  return DOCTORS.filter((_, i) => states[i] === 'on call');
-};
-
-async function withDatabase(
-  use: (db: Database<'utf8'>) => Promise<string | undefined>,
-): Promise<string | undefined> {
-  const db = await open({ files: memoryFiles(), encoding: 'utf8' });
-  try {
-    return await use(db);
-  } finally {
-    await db.close();
-  }
+async function bothOnCall(db: Db): Promise<void> {
+  await db.batch(DOCTORS.map(({ argument }) => ({ type: 'put', key: argument, value: 'on call' })));
 }
 
-async function bothOnCall(db: Database<'utf8'>): Promise<void> {
-  for (const name of DOCTORS) await db.put(name, 'on call');
+async function onCall(db: Db): Promise<string[]> {
+  const states = await db.getMany(DOCTORS.map(({ argument }) => argument));
+  return DOCTORS.filter((_, i) => states[i] === 'on call').map(({ name }) => name);
 }
 
-const oneAfterTheOther: Case = {
+const listed = (names: readonly string[]) =>
+  `On call at the end: ${names.join(' and ') || 'nobody'}.`;
+
+const sequential: Case = {
   title: 'one at a time: the first doctor leaves, and the second stays',
-  run: (leave: Answer) =>
-    withDatabase(async (db) => {
-      for (const order of [DOCTORS, DOCTORS.toReversed()]) {
+  run: (_, program) =>
+    firstFailure([[ANN, BOB] as const, [BOB, ANN] as const], ([first, second]) =>
+      withDatabase(async (db) => {
         await bothOnCall(db);
-        for (const me of order)
-          await db.transact((tx) => leave(tx, me) as Promise<void>, { isolation: 'snapshot' });
-        const left = await onCall(db);
-        if (left.join() !== order[1])
-          return `${order.join(' asks first, then ')}. After that, on call: ${left.join(' and ') || 'nobody'}.`;
-      }
-      return undefined;
-    }),
+        for (const { argument } of [first, second])
+          await db.transact((tx) => program.restart()(tx, argument), { isolation: 'snapshot' });
+        const names = await onCall(db);
+        if (names.join() === second.name) return undefined;
+        return `${first.name} asks to leave, then ${second.name}. ${listed(names)}`;
+      }),
+    ),
 };
 
-const atOnce: Case = {
+const concurrent: Case = {
   title: 'concurrently, in any order: one doctor leaves, and one stays',
-  run: (leave: Answer) =>
-    withDatabase((db) => {
-      const judge = async ({ told }: InterleavingResult) => {
-        const left = await onCall(db);
-        return left.length === 1
-          ? undefined
-          : `On call at the end: ${left.join(' and ') || 'nobody'}. The order was: ${told}.`;
-      };
-      const callers = { db, isolation: 'snapshot', names: DOCTORS, run: leave } as const;
-      return inEveryOrder(callers, () => bothOnCall(db), judge);
+  run: (_, program) =>
+    inEveryOrder({
+      program,
+      isolation: 'snapshot',
+      clients: DOCTORS,
+      prepare: bothOnCall,
+      async judge(db, { story }) {
+        const names = await onCall(db);
+        return names.length === 1 ? undefined : `${listed(names)} The order was: ${story}.`;
+      },
     }),
 };
 
-export const harness: Harness = { functionName: 'leave', cases: [oneAfterTheOther, atOnce] };
+export const harness: Harness = { functionName: 'leave', cases: [sequential, concurrent] };

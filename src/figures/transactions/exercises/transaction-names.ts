@@ -47,6 +47,12 @@ export const TRANSACTION_NAMES: readonly KnownName[] = [
   },
   {
     of: 'Tx',
+    name: 'addReadConflict',
+    signature: 'addReadConflict(range: KeyRange): void',
+    say: 'Aborts this transaction, at any isolation level, if another one writes to the range after the snapshot.',
+  },
+  {
+    of: 'Tx',
     name: 'getNumber',
     signature: 'getNumber(key: string): Promise<bigint | undefined>',
     say: 'Reads a number that was written with add.',

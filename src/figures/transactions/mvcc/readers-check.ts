@@ -26,11 +26,13 @@ export function knowsWhatMayGo({
   const readersOf = (at: readonly number[]) => at.filter((version) => version === TWICE).length;
   const right =
     last.dropped.length === 0 ? 'Correct: nothing.' : `Correct: ${listed(last.dropped)}.`;
-  if (compactions.some((one) => readersOf(one.held) === 1))
-    return {
-      verdict: 'right',
-      say: `${right} The other reader at ${TWICE} still needs the same versions.`,
-    };
+  if (compactions.some((one) => readersOf(one.held) === 1)) {
+    const why =
+      readersOf(last.held) === 1
+        ? `Closing one reader at ${TWICE} freed nothing, because the other needed the same versions.`
+        : `The versions at ${TWICE} were needed until both of their readers had closed.`;
+    return { verdict: 'right', say: `${right} ${why}` };
+  }
   if (readersOf(held) === 0)
     return {
       verdict: 'open',

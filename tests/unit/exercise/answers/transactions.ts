@@ -29,6 +29,20 @@ export const keepOne = answers({
     'the other’s key counts as written': leaving(
       'tx.addWriteConflict({ gte: other, lte: other });',
     ),
+    'a counter of departures': `async function leave(tx, me) {
+      if (Number((await tx.get('gone')) ?? 0) > 0) return;
+      tx.put('gone', '1');
+      tx.put(me, 'at home');
+    }`,
+    'a read conflict before the first read': leaving(
+      '',
+      'tx.addReadConflict({ gte: other, lte: other });',
+    ),
+    'a variable that guards against a second call': `let isHome = false;
+      ${leaving("tx.put('lock', me); tx.onCommit(() => { isHome = true; });", 'if (isHome) return;')}`,
+    'a long pause between the read and the write': leaving(
+      "await new Promise((resolve) => setTimeout(resolve, 60_000)); tx.put('lock', me);",
+    ),
     'a counter that is read and written, both read at once': `const leave = async (tx, me) => {
       const [ann, bob, shift] = await Promise.all(['ann', 'bob', 'shift'].map((key) => tx.get(key)));
       if (ann !== bob) return;
@@ -42,7 +56,19 @@ export const keepOne = answers({
     }`,
   },
   wrong: {
-    'as it is found': [KEEP_ONE_START, 'On call at the end: nobody. The order was: ann reads bob'],
+    'as it is found': [
+      KEEP_ONE_START,
+      'On call at the end: nobody. The order was: Ann takes a snapshot and reads bob; Bob takes a snapshot and reads ann; Ann commits; Bob commits.',
+    ],
+    'a read conflict on the wrong key': [
+      leaving('', 'tx.addReadConflict({ gte: me, lte: me });'),
+      'Bob takes a snapshot, adds a read conflict and reads ann; Ann commits; Bob commits.',
+    ],
+    'a variable instead of a key': [
+      `let hasLeft = false;
+      ${leaving('hasLeft = true;', 'if (hasLeft) return;')}`,
+      'On call at the end: nobody',
+    ],
     'looks twice': [
       leaving("if ((await tx.get(other)) !== 'on call') tx.put(me, 'on call');"),
       'On call at the end: nobody',
@@ -52,7 +78,7 @@ export const keepOne = answers({
       'On call at the end: nobody',
     ],
     'a key of its own': [leaving("tx.put('left ' + me, '1');"), 'On call at the end: nobody'],
-    'nobody ever leaves': ['async function leave() {}', 'on call: ann and bob'],
+    'nobody ever leaves': ['async function leave() {}', 'On call at the end: Ann and Bob'],
     'without await': [
       "async function leave(tx, me) { if (tx.get('ann') === tx.get('bob')) tx.put(me, 'at home'); }",
       'put `await` before it',
@@ -91,6 +117,14 @@ export const bookRoom = answers({
         isFree = false;
         break;
       }`),
+    'a key for each half hour': bookingIf(`
+      const slots = ['slot/' + start, 'slot/' + (start + 30)];
+      const isFree = (await tx.getMany(slots)).every((value) => value === undefined);
+      if (isFree) for (const slot of slots) tx.put(slot, 'taken');`),
+    'a key for each half hour, next to the bookings': bookingIf(`
+      const slots = ['room/slot/' + start, 'room/slot/' + (start + 30)];
+      const isFree = !(await tx.has(slots[0])) && !(await tx.has(slots[1]));
+      if (isFree) for (const slot of slots) tx.put(slot, 'taken');`),
     'a read that doesn’t count, and a range that does': bookingIf(`
       const range = { gte: keyOf(start - 30), lte: keyOf(start + 30) };
       const isFree = (await tx.snapshot.scan(range).all()).length === 0;
@@ -102,7 +136,38 @@ export const bookRoom = answers({
       bookingIf(`
         const all = await tx.scan({ prefix: 'room/' }).all();
         const isFree = all.every(([key]) => Math.abs(Number(key.slice(5)) - start) >= 60);`),
-      'One transaction aborted and was retried',
+      'One transaction aborted, because it read too much.',
+    ],
+    'five hours on either side': [
+      bookingIf(`
+        const near = await tx.scan({ gt: keyOf(start - 300), lt: keyOf(start + 300) }).all();
+        const isFree = near.every(([key]) => Math.abs(Number(key.slice(5)) - start) >= 60);`),
+      /Ann requests 10:00 and Bob 11:00\. One transaction aborted.*Ann commits; Bob aborts; Bob takes a snapshot/,
+    ],
+    'one key too many, which is then ignored': [
+      bookingIf(`
+        const near = await tx.scan({ gt: keyOf(start - 60), lte: keyOf(start + 60) }).all();
+        const isFree = near.every(([key]) => key === keyOf(start + 60));`),
+      'One transaction aborted',
+    ],
+    'the neighbors, but not the start itself': [
+      bookingIf(`
+        const isFree = !(await tx.has(keyOf(start - 30))) && !(await tx.has(keyOf(start + 30)));`),
+      '10:00 was booked twice',
+    ],
+    'half hours that are claimed even if the request fails': [
+      bookingIf(`
+        const slots = ['slot/' + start, 'slot/' + (start + 30)];
+        const isFree = (await tx.getMany(slots)).every((value) => value === undefined);
+        for (const slot of slots) tx.put(slot, 'taken');`),
+      'Requests: 10:00, then 10:30, then 11:00. Booked: 10:00. Expected: 10:00 and 11:00.',
+    ],
+    'a list in a variable': [
+      `const starts = [];
+      ${bookingIf(`
+        const isFree = starts.every((other) => Math.abs(other - start) >= 60);
+        if (isFree) starts.push(start);`)}`,
+      'Booked: 10:00 and 10:30.',
     ],
     'the right range, read so that it doesn’t count': [
       bookingIf(`
@@ -114,17 +179,17 @@ export const bookRoom = answers({
       bookingIf(`
         const later = await tx.scan({ gte: keyOf(start), lt: keyOf(start + 60) }).all();
         const isFree = later.length === 0;`),
-      'these are booked: 10:00, 10:30',
+      'Requests: 10:00, then 10:30. Booked: 10:00 and 10:30.',
     ],
     'both ends of the range, too': [
       bookingIf(`
         const near = await tx.scan({ gte: keyOf(start - 60), lte: keyOf(start + 60) }).all();
         const isFree = near.length === 0;`),
-      'these are booked: 10:00.',
+      'Requests: 10:00, then 11:00. Booked: 10:00.',
     ],
     'a range without await': [
       bookingIf(`const isFree = tx.scan({ prefix: 'room/' }).all().length === 0;`),
-      'none',
+      'put `await` before it',
     ],
   },
 });

@@ -29,6 +29,7 @@ const hints = [
   start={START}
   solution={SOLUTION}
   {worker}
+  limitMs={10_000}
   {hints}
   {children}
 />

@@ -1,6 +1,6 @@
 // Starter code and solution for the exactly-once exercise. The tests run both.
 
-export const START = `// Called once for each of twenty clicks, with a unique ID for the click.
+export const START = `// Called once for each click, with a unique ID for the click.
 // db is a real database. The counter 'clicks' is a number: tx.add, tx.getNumber.
 async function count(db, click) {
   await db.transact(async (tx) => {

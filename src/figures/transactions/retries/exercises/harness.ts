@@ -1,65 +1,122 @@
-// The test harness of the exactly-once exercise: twenty increments over a network that loses
-// requests and responses.
+// The test harness of the exactly-once exercise. Each trial counts a few clicks with a new database
+// and a new instance of the program, over a network that loses a generated sequence of messages.
 
-import { memoryFiles, open } from '../../../../../engine/index.ts';
-import type { Answer, Case, Harness } from '../../../../runner/harness.ts';
-import { behindNetwork, type Db, type Fate } from './network.ts';
+import {
+  type Case,
+  type Harness,
+  type Program,
+  ProgramError,
+  thrownText,
+} from '../../../../runner/harness.ts';
+import { lineOf } from '../../../../runner/program.ts';
+import { type Db, firstFailure, sequencesOf, withDatabase } from '../../exercises/trial.ts';
+import { type Call, type Fate, LossyNetwork } from './network.ts';
 
-const CLICKS = 20;
 const COUNTER = 'clicks';
+const CLICKS = 3;
+const LOSSES: readonly Fate[] = ['response lost', 'commit lost', 'begin lost'];
+/** A single loss is tried at each of this many calls. */
+const POSITIONS = 4;
+/** The number of consecutive losses that a client must survive. The task states this number. */
+const BURST = 5;
+/** More consecutive losses than a typical retry limit. */
+const OUTAGE = 150;
 
-interface Network {
-  readonly title: string;
-  /** The network's behavior for each call of `transact`. */
+interface Trial {
   readonly fates: readonly Fate[];
-  /** The number of clicks that another client counts whenever a message is lost. */
+  /** The number of clicks that other clients count whenever a message is lost. */
   readonly others?: number;
+  /** Whether `count` may give up, provided that it throws. */
+  readonly mayThrow?: boolean;
 }
 
-const ANSWER: Fate = 'answer lost';
-const REQUEST: Fate = 'request lost';
-const FINE: Fate = 'arrives';
+const repeated = (fate: Fate, length: number) => Array<Fate>(length).fill(fate);
 
-const NETWORKS: readonly Network[] = [
-  { title: 'nothing is lost', fates: [] },
-  { title: 'the third response is lost', fates: [FINE, FINE, ANSWER] },
-  { title: 'the third request is lost', fates: [FINE, FINE, REQUEST] },
-  {
-    title: 'several responses and a request are lost in a row',
-    fates: [ANSWER, ANSWER, ANSWER, FINE, FINE, ANSWER, REQUEST, ANSWER],
-  },
-  {
-    title: 'other clients increment the counter while a message is lost',
-    fates: [FINE, ANSWER, FINE, REQUEST, FINE, ANSWER],
-    others: 2,
-  },
-];
+/** Returns a trial for each position at which one of the losses can occur. */
+const oneLoss = (losses: readonly Fate[]): Trial[] =>
+  losses.flatMap((loss) =>
+    Array.from({ length: POSITIONS }, (_, n) => ({ fates: [...repeated('delivered', n), loss] })),
+  );
 
-function caseOf({ title, fates, others = 0 }: Network): Case {
-  const run = async (count: Answer) => {
-    const db = await open({ files: memoryFiles(), encoding: 'utf8' });
-    try {
-      let byOthers = 0;
-      const far = behindNetwork(db, fates, async () => {
-        byOthers += others;
-        if (others > 0) await db.add(COUNTER, others);
-      });
-      for (let click = 1; click <= CLICKS; click++) await count(far, `click ${click}`);
-      return await wrong(db, byOthers);
-    } finally {
-      await db.close();
+const TRIALS: Readonly<Record<string, readonly Trial[]>> = {
+  'nothing is lost': [{ fates: [] }],
+  'a response is lost': oneLoss(['response lost']),
+  'a request is lost': oneLoss(['begin lost', 'commit lost']),
+  'several requests and responses are lost': [
+    ...sequencesOf<Fate>([...LOSSES, 'delivered'], 3),
+    ...LOSSES.map((loss) => repeated(loss, BURST)),
+  ].map((fates) => ({ fates })),
+  'other clients increment the counter while a message is lost': oneLoss(LOSSES).flatMap((trial) =>
+    [1, 2].map((others) => ({ ...trial, others })),
+  ),
+  'during a long outage, count keeps trying or throws': [
+    { fates: repeated('commit lost', OUTAGE), mayThrow: true },
+    { fates: ['response lost', ...repeated('begin lost', OUTAGE)], mayThrow: true },
+  ],
+};
+
+/** Checks the counter after each click, and describes the calls for the first that goes wrong. */
+async function runTrial(db: Db, program: Program, trial: Trial): Promise<string | undefined> {
+  const { fates, others = 0, mayThrow = false } = trial;
+  const count = program.restart();
+  let byOthers = 0;
+  const network = new LossyNetwork(db, program.time, fates, async () => {
+    byOthers += others;
+    if (others > 0) await db.add(COUNTER, others);
+  });
+  try {
+    for (let click = 1; click <= CLICKS; click++) {
+      const firstCall = network.calls.length;
+      const story = () => storyOf(network.calls.slice(firstCall));
+      let hasThrown = false;
+      try {
+        await Promise.race([count(network.client, `click ${click}`), network.overrun]);
+      } catch (thrown) {
+        if (thrown instanceof ProgramError) throw thrown;
+        const message = `For click ${click}, count threw “${thrownText(thrown)}”. ${story()}`;
+        if (!mayThrow) throw new ProgramError(message, lineOf(thrown));
+        hasThrown = true;
+      }
+      const counted = Number((await db.getNumber(COUNTER)) ?? 0n);
+      const expected = click + byOthers;
+      if (hasThrown && counted <= expected) return undefined;
+      if (counted === expected) continue;
+      const why = counted > expected ? 'was counted more than once' : 'was not counted';
+      const share = byOthers === 0 ? '' : `, including ${byOthers} from other clients`;
+      return `Click ${click} ${why}: the counter is ${counted} and should be ${expected}${share}. ${story()}`;
     }
-  };
-  return { title, run };
+    return undefined;
+  } finally {
+    network.close();
+  }
 }
 
-async function wrong(db: Db, byOthers: number): Promise<string | undefined> {
-  const counted = Number((await db.getNumber(COUNTER)) ?? 0n);
-  const expected = CLICKS + byOthers;
-  if (counted === expected) return undefined;
-  const whose = byOthers === 0 ? '' : `, plus ${byOthers} from other clients`;
-  const why = counted > expected ? 'A click was counted twice.' : 'A click was never counted.';
-  return `There were ${CLICKS} clicks${whose}, but the counter is ${counted}. ${why}`;
+/** Lists the client's writes. Consecutive calls with the same fate are combined. */
+function storyOf(calls: readonly Call[]): string {
+  const groups: { readonly text: string; times: number }[] = [];
+  for (const call of calls) {
+    const text = `${call.method} (${fateText(call)})`;
+    const last = groups.at(-1);
+    if (last?.text === text) last.times++;
+    else groups.push({ text, times: 1 });
+  }
+  const listed = groups.map(({ text, times }) => (times === 1 ? text : `${text} ${times} times`));
+  return calls.length === 0 ? 'Your code wrote nothing.' : `Your calls: ${listed.join(', then ')}.`;
 }
 
-export const harness: Harness = { functionName: 'count', cases: NETWORKS.map(caseOf) };
+function fateText({ method, fate }: Call): string {
+  if (fate === 'delivered') return 'delivered';
+  if (fate === 'response lost') return 'committed, but the response was lost';
+  const hasRun = fate === 'commit lost' && method === 'transact';
+  return hasRun ? 'the function ran, but the commit request was lost' : 'the request was lost';
+}
+
+const cases = Object.entries(TRIALS).map(
+  ([title, trials]): Case => ({
+    title,
+    run: (_, program) =>
+      firstFailure(trials, (trial) => withDatabase((db) => runTrial(db, program, trial))),
+  }),
+);
+
+export const harness: Harness = { functionName: 'count', cases };
