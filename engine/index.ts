@@ -105,6 +105,7 @@ export {
   coordinator,
 } from './distributed/coordinator/coordinator.ts';
 export type { Copy, Range } from './distributed/coordinator/range-map.ts';
+export { describeDatabaseFile } from './distributed/describe-file.ts';
 export type { DatabaseMetrics } from './distributed/metrics.ts';
 export { nameDatabaseMessage, recordNote } from './distributed/name-message.ts';
 export { decodeRecord, describeRecord, type LogRecord } from './distributed/records.ts';

@@ -118,6 +118,10 @@ class Storage implements SupervisedServer {
     return this.#loads?.known ?? [];
   }
 
+  get store(): Store | undefined {
+    return this.#store;
+  }
+
   get metrics(): NodeMetrics {
     if (this.#reads === undefined) return {}; // not started yet
     const { applied, copies } = this;

@@ -119,6 +119,10 @@ export class Supervisor implements StorageView {
     return this.#runner?.current?.pullsAnswered ?? 0;
   }
 
+  get store(): StorageView['store'] {
+    return this.#runner?.current?.store;
+  }
+
   get metrics(): NodeMetrics {
     if (this.#runner === undefined) return { storage: { ...OFFLINE_METRICS, ...this.#metrics } };
     return this.#runner.current?.metrics ?? {};

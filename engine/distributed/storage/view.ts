@@ -3,6 +3,7 @@
 import type { Files } from '../../env/files.ts';
 import type { RunningProgram } from '../../env/program.ts';
 import type { TuningOptions } from '../../lsm/options.ts';
+import type { Store } from '../../lsm/store.ts';
 import type { Stoppable } from '../../replication/full-disk.ts';
 import type { DatabaseClientOptions } from '../client/database-client.ts';
 import type { RangeLoad } from '../messages.ts';
@@ -44,6 +45,8 @@ export interface StorageView extends RunningProgram {
   /** The number of pulls that a coordinator has answered since the store was last opened. */
   readonly pullsAnswered: number;
   readonly metrics: NodeMetrics;
+  /** The server's store, for inspection only. Undefined while it is not open. */
+  readonly store: Pick<Store, 'options' | 'parts'> | undefined;
 }
 
 /** A storage server on one open store. */

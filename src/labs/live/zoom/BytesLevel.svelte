@@ -1,0 +1,111 @@
+<script lang="ts">
+// The annotated bytes of one record or block, and its position in the file.
+import HexGrid from '../../../marks/HexGrid.svelte';
+import { shortBytes } from '../../../marks/level-tree.ts';
+import { letterOf } from '../../../marks/nodes.ts';
+import ChapterLink from './ChapterLink.svelte';
+import { filePartOf } from './file-part.ts';
+import type { FilePlace, Instant } from './instant.ts';
+
+interface Props {
+  instant: Instant;
+  node: number;
+  place: FilePlace;
+  onmove: (place: FilePlace) => void;
+}
+let { instant, node, place, onmove }: Props = $props();
+
+const WAL = { name: 'write-ahead log', chapter: 'durability/log-bytes', end: 'A flush' };
+const KINDS: Readonly<Record<string, typeof WAL>> = {
+  rft: { name: 'Raft log', chapter: 'distribution/real-log', end: 'A newer log file' },
+  sst: { name: 'SSTable', chapter: 'tree/table', end: 'A compaction' },
+};
+
+let widthPx = $state(0);
+
+const kind = $derived(KINDS[place.file.slice(-3)] ?? WAL);
+const part = $derived(filePartOf(instant, node, place));
+const start = $derived(part?.span.offset ?? 0);
+const end = $derived(start + (part?.span.size ?? 0));
+const selected = $derived(Math.max(place.offset - start, 0));
+const field = $derived(part?.fields.findLast(({ offset }) => offset <= selected));
+
+const move = (offset: number) => onmove({ file: place.file, offset });
+const percent = (bytes: number) => `${(100 * bytes) / (part?.fileBytes ?? 1)}%`;
+</script>
+
+{#if part}
+  {@const isDurable = end <= part.durableBytes}
+  <p class="zoom-summary">
+    {letterOf(node)}’s <ChapterLink chapter={kind.chapter} text={kind.name} /> has {shortBytes(part.fileBytes)}. These
+    {part.span.size} bytes ({part.span.name}) are
+    <span class="concept" data-concept={isDurable ? 'durable' : 'volatile'}>{isDurable ? 'synced' : 'not synced yet'}</span>.
+  </p>
+  <div class="position">
+    <button class="action" type="button" aria-disabled={start === 0} onclick={() => start > 0 && move(start - 1)}>Previous</button>
+    <div class="file" role="img" aria-label="Bytes {start} to {end - 1} of {part.fileBytes}">
+      <span class="shape" data-concept="durable" style:width={percent(part.durableBytes)}></span>
+      {#if part.durableBytes < part.fileBytes}<span class="shape rest" data-concept="volatile"></span>{/if}
+      <span class="part" data-followed style:left={percent(start)} style:width={percent(end - start)}></span>
+    </div>
+    <button class="action" type="button" aria-disabled={end >= part.fileBytes} onclick={() => end < part.fileBytes && move(end)}
+      >Next</button
+    >
+  </div>
+  <div bind:clientWidth={widthPx}>
+    <HexGrid
+      bytes={part.bytes}
+      spans={part.fields}
+      base={start}
+      label={place.file}
+      rowsMax={widthPx < 640 ? 7 : 10}
+      bind:selected={() => selected, (offset) => move(start + offset)}
+    />
+  </div>
+  <p class="zoom-note field-doc">{#if field}<b>{field.name}</b>: {field.doc}.{/if}</p>
+{:else}
+  <p class="zoom-summary">
+    This {kind.name} does not exist at this instant. {kind.end} replaces such a file, and {letterOf(node)} then deletes it.
+  </p>
+{/if}
+
+<style>
+  .position {
+    display: flex;
+    align-items: center;
+    gap: var(--space-3);
+  }
+
+  .action {
+    padding-inline: var(--space-2);
+    font-size: var(--text-label);
+  }
+
+  .action[aria-disabled='true'] {
+    background: none;
+    border-color: var(--line);
+    color: var(--ink-soft);
+    cursor: default;
+  }
+
+  .file {
+    position: relative;
+    display: flex;
+    flex: 1;
+    height: 1.25rem;
+  }
+
+  .rest {
+    flex: 1;
+  }
+
+  .part {
+    position: absolute;
+    inset-block: 0;
+    background: var(--accent-wash);
+  }
+
+  .field-doc {
+    min-height: 2.7em;
+  }
+</style>

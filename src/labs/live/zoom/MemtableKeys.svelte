@@ -1,0 +1,92 @@
+<script lang="ts">
+// Draws a memtable: how full it is, and its keys in order, each with its versions, newest first.
+import type { TransactionName } from '../../../figures/shared/database/state.ts';
+import type { MemtableView } from './store.ts';
+import { isSameTransaction, isWrittenBy, keyName, type Write } from './writes.ts';
+
+interface Props {
+  memtable: MemtableView;
+  followed: TransactionName | undefined;
+}
+let { memtable, followed }: Props = $props();
+
+const KEYS_MAX = 8;
+const VERSIONS_MAX = 3;
+
+const keys = $derived([...new Set(memtable.writes.map(({ key }) => key))]);
+const rows = $derived(
+  keys
+    .map((key) => ({ key, versions: memtable.writes.filter((write) => write.key === key) }))
+    .filter(({ versions }, index) => index < KEYS_MAX || isWrittenBy(versions, followed)),
+);
+
+const isFollowed = ({ transaction }: Write) => isSameTransaction(transaction, followed);
+</script>
+
+<div class="shape memtable" data-concept="volatile">
+  <div class="fill" aria-hidden="true">
+    <span style:scale="{Math.min(memtable.bytes / memtable.bytesMax, 1)} 1"></span>
+  </div>
+  <ul aria-label="Keys in the memtable">
+    {#each rows as { key, versions } (key)}
+      {@const shown = versions.filter((write, index) => index < VERSIONS_MAX || isFollowed(write))}
+      <li>
+        <span class="field" data-field="key">{keyName(key)}</span>
+        {#each shown as write, index (index)}
+          <span
+            class={index === 0 ? 'field' : 'older'}
+            data-field={index === 0 ? 'value' : undefined}
+            data-followed={isFollowed(write) ? '' : undefined}>{write.value}</span
+          >
+        {/each}
+        {#if shown.length < versions.length}<span class="older">…</span>{/if}
+      </li>
+    {:else}
+      <li class="zoom-note">No keys since the last flush.</li>
+    {/each}
+    {#if rows.length < keys.length}<li class="zoom-note">and {keys.length - rows.length} more</li>{/if}
+  </ul>
+</div>
+
+<style>
+  .fill {
+    height: 6px;
+    background: var(--surface);
+  }
+
+  .fill span {
+    display: block;
+    height: 100%;
+    background: var(--c-volatile);
+    transform-origin: left;
+  }
+
+  ul {
+    display: grid;
+    grid-template-columns: repeat(auto-fill, minmax(8.5rem, 1fr));
+    align-content: start;
+    gap: var(--space-1) var(--space-2);
+    min-height: 5.5rem;
+    margin: 0;
+    padding: var(--space-2);
+    list-style: none;
+  }
+
+  li {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: var(--space-1);
+    margin: 0;
+  }
+
+  .field {
+    font-size: var(--text-label);
+  }
+
+  .older {
+    font-family: var(--font-mono);
+    font-size: var(--text-min);
+    color: var(--ink-soft);
+  }
+</style>

@@ -1,0 +1,158 @@
+<script lang="ts">
+// One coordinator's Raft log: how it compares with the other logs, and what its entries contain.
+import { recordNote } from '../../../../engine/index.ts';
+import type { TransactionName } from '../../../figures/shared/database/state.ts';
+import LogMatrix from '../../../marks/LogMatrix.svelte';
+import { letterOf } from '../../../marks/nodes.ts';
+import ChapterLink from './ChapterLink.svelte';
+import type { Instant, ZoomPath } from './instant.ts';
+import { type RaftEntry, raftLogOf } from './raft-log.ts';
+import { isWrittenBy, writeText } from './writes.ts';
+
+interface Props {
+  instant: Instant;
+  node: number;
+  followed: TransactionName | undefined;
+  onopen: (path: ZoomPath) => void;
+}
+let { instant, node, followed, onopen }: Props = $props();
+
+const ROWS = 4;
+
+const { status, entries } = $derived(raftLogOf(instant, node));
+const lastIndex = $derived(entries.at(-1)?.index);
+
+/** The newest entries with writes, or those around the followed transaction. */
+const rows = $derived.by(() => {
+  const commits = entries.filter(({ writes }) => writes.length > 0);
+  const at = commits.findIndex(({ writes }) => isWrittenBy(writes, followed));
+  const end = at < 0 ? commits.length : Math.max(at + 2, ROWS);
+  return (commits.length > 0 ? commits.slice(0, end) : entries).slice(-ROWS);
+});
+
+/** The coordinators alone, with their entries labeled by record type. */
+const cluster = $derived.by(() => {
+  const { coordinators } = instant.machine.nodes;
+  const { cluster: all } = instant.state;
+  const commands = coordinators
+    .flatMap((id) => (id === node ? entries : raftLogOf(instant, id).entries).slice(-16))
+    .map(({ index, term, record }) => {
+      const call = record?.type === 'commit' ? 'txn' : (record?.type ?? '');
+      return { index, term, call, isApplied: false, client: 0, request: 0, duplicate: false };
+    });
+  return { ...all, nodes: all.nodes.filter(({ id }) => coordinators.includes(id)), commands };
+});
+
+function contentOf({ record, writes }: RaftEntry): string {
+  if (writes.length > 2) return `${writes.length} writes`;
+  if (writes.length > 0) return writes.map(writeText).join(', ');
+  return record ? recordNote(record) : 'no-op';
+}
+
+function statusOf({ index, isDurable }: RaftEntry): string {
+  if (index > (status?.commitIndex ?? 0)) return isDurable ? 'on disk' : 'not synced';
+  const outcome = instant.state.log.find(({ version }) => version === index)?.outcome;
+  return outcome === 'conflict' || outcome === 'too old' ? `aborted: ${outcome}` : 'committed';
+}
+</script>
+
+<p class="zoom-summary">
+  {#if status}
+    Coordinator {letterOf(node)} is {status.role === 'leader' ? 'the' : 'a'} <b>{status.role}</b> in term {status.term}.
+    {#if lastIndex}Its log ends at entry {lastIndex}, and it knows that entries through {status.commitIndex} are committed.{/if}
+  {:else}
+    Coordinator {letterOf(node)} is <b>not running</b>.
+    {#if lastIndex}The log on its disk ends at entry {lastIndex}.{/if}
+  {/if}
+</p>
+<div class="matrix">
+  <p class="zoom-label">
+    <ChapterLink chapter="distribution/replication" text="Raft logs" /> a full bar marks a committed entry
+  </p>
+  <LogMatrix state={cluster} columnsMax={12} />
+</div>
+<div>
+  <p class="zoom-label">
+    <ChapterLink chapter="distribution/real-log" text="{letterOf(node)}’s log file" /> one entry per transaction
+  </p>
+  <ol aria-label="Entries of {letterOf(node)}">
+    {#each rows as entry (entry.index)}
+      {@const { index, place, writes, isDurable } = entry}
+      {@const transaction = writes[0]?.transaction}
+      <li data-followed={isWrittenBy(writes, followed) ? '' : undefined}>
+        <span class="shape index" data-concept={isDurable ? 'durable' : 'volatile'}>{index}</span>
+        <span class="content">{contentOf(entry)} <small>{statusOf(entry)}</small></span>
+        {#if transaction}
+          <button class="action" type="button" aria-label="Follow entry {index}" onclick={() => onopen({ transaction })}>Follow</button>
+        {/if}
+        <button
+          class="action"
+          type="button"
+          aria-label="Bytes of entry {index}"
+          disabled={!place}
+          onclick={() => onopen({ transaction: followed, node, place })}>Bytes</button
+        >
+      </li>
+    {:else}
+      <li class="zoom-note">The log has no entries after its snapshot.</li>
+    {/each}
+  </ol>
+</div>
+
+<style>
+  .matrix :global(tbody td) {
+    height: auto;
+    padding-block-end: var(--space-1);
+  }
+
+  /* The leader's progress markers belong to the chapter on replication. */
+  .matrix :global(.places) {
+    display: none;
+  }
+
+  ol {
+    display: grid;
+    gap: var(--space-1);
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+
+  li {
+    display: flex;
+    align-items: center;
+    gap: var(--space-2);
+    margin: 0;
+    background: var(--band);
+  }
+
+  .index {
+    display: grid;
+    flex: none;
+    place-items: center;
+    align-self: stretch;
+    min-width: 2.75rem;
+    font-family: var(--font-mono);
+    font-size: var(--text-label);
+    font-weight: 600;
+  }
+
+  .content {
+    flex: 1;
+    min-width: 0;
+    font-size: var(--text-label);
+    font-weight: 600;
+  }
+
+  small {
+    display: block;
+    font-size: var(--text-min);
+    font-weight: 400;
+    color: var(--ink-soft);
+  }
+
+  .action {
+    padding-inline: var(--space-2);
+    font-size: var(--text-label);
+  }
+</style>

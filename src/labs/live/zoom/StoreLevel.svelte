@@ -1,0 +1,192 @@
+<script lang="ts">
+// One storage server's LSM tree, in the order that a write passes through it: the write-ahead log,
+// the memtable and the SSTables.
+import type { TransactionName } from '../../../figures/shared/database/state.ts';
+import LevelTree from '../../../marks/LevelTree.svelte';
+import LogRow from '../../../marks/LogRow.svelte';
+import { shortBytes } from '../../../marks/level-tree.ts';
+import { letterOf } from '../../../marks/nodes.ts';
+import { NO_LEVELS } from '../../../projections/levels.ts';
+import ChapterLink from './ChapterLink.svelte';
+import type { FilePlace, Instant, ZoomPath } from './instant.ts';
+import MemtableKeys from './MemtableKeys.svelte';
+import { storeOf, type WalRecord, whereaboutsOf } from './store.ts';
+import { isWrittenBy, writeText } from './writes.ts';
+
+interface Props {
+  instant: Instant;
+  node: number;
+  followed: TransactionName | undefined;
+  onopen: (path: ZoomPath) => void;
+}
+let { instant, node, followed, onopen }: Props = $props();
+
+const RECORDS = 3;
+/** The first entry of a table follows the file header. */
+const FIRST_BLOCK = 64;
+
+const store = $derived(storeOf(instant, node));
+const { wal, walFile, memtable, tables } = $derived(store);
+const found = $derived(followed && whereaboutsOf(instant, node, store, followed));
+const applied = $derived(instant.state.storage.find((server) => server.node === node)?.applied);
+
+const keyOf = ({ file, offset }: FilePlace) => `${file} ${offset}`;
+const own = $derived(wal.find(({ writes }) => isWrittenBy(writes, followed)));
+const shown = $derived(
+  wal.slice(0, own ? Math.max(wal.indexOf(own) + 2, RECORDS) : undefined).slice(-RECORDS),
+);
+const records = $derived(
+  shown.map((record) => ({
+    key: keyOf(record),
+    offset: record.offset,
+    size: record.size,
+    concept: record.isDurable ? ('durable' as const) : ('volatile' as const),
+    label: labelOf(record),
+  })),
+);
+
+const levels = $derived({
+  ...NO_LEVELS,
+  levels: NO_LEVELS.levels.map((_, level) => tables.filter((table) => table.level === level)),
+});
+/** Spaces the tables' boundary keys evenly. */
+const bounds = $derived(
+  [...new Set(tables.flatMap(({ smallestKey, largestKey }) => [smallestKey, largestKey]))].sort(),
+);
+const placeOfKey = (key: string) => bounds.indexOf(key) / Math.max(bounds.length - 1, 1);
+
+function labelOf({ writes }: WalRecord): string {
+  const lines = writes.map(writeText);
+  return (lines.length > 2 ? [lines[0], `${lines.length - 1} more`] : lines).join('\n');
+}
+
+function openFile(place: FilePlace | undefined): void {
+  if (place) onopen({ transaction: followed, node, place });
+}
+
+function openRecord(key: string): void {
+  const record = shown.find((one) => keyOf(one) === key);
+  openFile(record === own ? found?.wal : record);
+}
+
+function openTable(number: number): void {
+  const table = tables.find((one) => one.number === number);
+  openFile(
+    found?.table?.number === number ? found.table : table && { ...table, offset: FIRST_BLOCK },
+  );
+}
+</script>
+
+<p class="zoom-summary">
+  {#if memtable}
+    Storage server {letterOf(node)} has applied the log through version {applied}.
+  {:else}
+    Storage server {letterOf(node)} is <b>not running</b>, so only its files remain.
+  {/if}
+  Select a record or an SSTable to see its bytes.
+</p>
+<ol>
+  <li class="wal">
+    <p class="zoom-label">
+      <ChapterLink chapter="durability/log-bytes" text="Write-ahead log" />
+      <span><span class="concept" data-concept="durable">synced</span> or <span class="concept" data-concept="volatile">not yet</span></span>
+    </p>
+    {#if records.length > 0}
+      <LogRow {records} label={walFile ?? 'the log'} current={own && keyOf(own)} onselect={({ key }) => openRecord(key)} />
+    {:else}
+      <p class="zoom-note empty">No writes since the last flush.</p>
+    {/if}
+  </li>
+  <li>
+    <p class="zoom-label">
+      <ChapterLink chapter="tree/memtable" text="Memtable" />
+      {#if memtable?.isFlushing}flushing to an SSTable
+      {:else if memtable}{shortBytes(memtable.bytes)}; flushed at {shortBytes(memtable.bytesMax)}{/if}
+    </p>
+    {#if memtable}
+      <MemtableKeys {memtable} {followed} />
+    {:else}
+      <p class="shape empty" data-concept="lost"><span>Lost. A restart rebuilds it from the log.</span></p>
+    {/if}
+  </li>
+  <li class="tables">
+    <p class="zoom-label">
+      <ChapterLink chapter="tree/table" text="SSTables" />
+      <span>flushed to level 0, <ChapterLink chapter="tree/compaction" text="compacted" /> into level 1</span>
+    </p>
+    <LevelTree
+      state={levels}
+      place={placeOfKey}
+      deepest={1}
+      level0Rows={2}
+      current={found?.table ? [found.table.number] : []}
+      onpick={openTable}
+      slim
+    />
+  </li>
+</ol>
+
+<style>
+  ol {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-3) var(--space-6);
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+
+  li {
+    margin: 0;
+  }
+
+  .empty {
+    display: grid;
+    place-items: center;
+    min-height: 4rem;
+  }
+
+  .wal :global(.log) {
+    flex-wrap: nowrap;
+  }
+
+  .wal :global(.log > li:not(.empty)) {
+    flex: 0 1 calc((100% - 2 * var(--space-1)) / 3);
+    min-width: 0;
+  }
+
+  .wal :global(.box) {
+    font-size: var(--text-min);
+    white-space: pre;
+  }
+
+  .tables :global(.levels[data-slim]) {
+    --box: 1.75rem;
+  }
+
+  /* The second row of a sorted level is for unfinished tables, which the manifest does not list. */
+  .tables :global(.level + .level .strip) {
+    height: calc(var(--box) + 2px);
+  }
+
+  .tables .zoom-label span :global(a) {
+    font: inherit;
+    color: inherit;
+  }
+
+  @media (pointer: coarse) {
+    .tables :global(.levels[data-slim]) {
+      --box: var(--target);
+    }
+  }
+
+  @container figure (width >= 40rem) {
+    ol {
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+    }
+
+    .tables {
+      grid-column: 1 / -1;
+    }
+  }
+</style>

@@ -1,0 +1,69 @@
+// Decodes the workload's writes. Every value ends with the tag of the transaction that wrote it, as
+// in `95 #100.7`, so a transaction can be recognized in any log, memtable or table.
+
+import { KIND_PUT, readBatch, text } from '../../../../engine/index.ts';
+import type { TransactionName } from '../../../figures/shared/database/state.ts';
+import { accountName } from '../view/names.ts';
+
+export interface Write {
+  readonly key: string;
+  /** The value without its tag. */
+  readonly value: string;
+  readonly transaction: TransactionName | undefined;
+}
+
+/** A storage server prefixes user keys with this byte, to separate them from its metadata. */
+export const USER_PREFIX = 1;
+
+const TAG = / #(\d+)\.(\d+)$/;
+/** Decodes one character per byte, so string indexes are file offsets. */
+const BYTES_AS_TEXT = new TextDecoder('latin1');
+
+export function writeOf(key: string, tagged: string): Write {
+  const [, client, id] = TAG.exec(tagged) ?? [];
+  const transaction = id === undefined ? undefined : { client: Number(client), id: Number(id) };
+  return { key, value: tagged.replace(TAG, ''), transaction };
+}
+
+/** Returns the puts of a batch. If `isStored`, a storage server's own metadata is skipped. */
+export function putsIn(batch: Uint8Array, isStored = false): Write[] {
+  const writes: Write[] = [];
+  readBatch(batch, (kind, key, value) => {
+    if (kind !== KIND_PUT || (isStored && key[0] !== USER_PREFIX)) return;
+    writes.push(writeOf(text(isStored ? key.subarray(1) : key), text(value)));
+  });
+  return writes;
+}
+
+export function isSameTransaction(
+  a: TransactionName | undefined,
+  b: TransactionName | undefined,
+): boolean {
+  return a !== undefined && a.client === b?.client && a.id === b.id;
+}
+
+export function isWrittenBy(
+  writes: readonly Write[],
+  transaction: TransactionName | undefined,
+): boolean {
+  return writes.some((write) => isSameTransaction(write.transaction, transaction));
+}
+
+/** Returns the offset of the first tag of this transaction at or after `from`, if there is one. */
+export function tagOffset(
+  bytes: Uint8Array,
+  { client, id }: TransactionName,
+  from = 0,
+): number | undefined {
+  const index = BYTES_AS_TEXT.decode(bytes.subarray(from)).indexOf(` #${client}.${id}`);
+  return index < 0 ? undefined : from + index;
+}
+
+/** Returns the name that the cluster map uses for a key. */
+export function keyName(key: string): string {
+  return key.startsWith('account/') ? accountName(key) : key;
+}
+
+export function writeText({ key, value }: Write): string {
+  return `${keyName(key)} = ${value}`;
+}
