@@ -25,6 +25,8 @@ export class ConsoleCalls {
     if (mode === undefined || mode !== this.#groupMode) this.#groupStart = this.#all;
     this.#groupMode = mode;
     const result = this.#groupStart.then(() => this.#console[name]?.(...given));
+    // A watch waits for a later write, so later calls must not wait for the watch.
+    if (name === 'watch') return result;
     this.#all = Promise.allSettled([this.#all, result]).then(() => undefined);
     return result;
   }

@@ -47,3 +47,8 @@ test('a failed call does not block the other calls', async () => {
   expect(answers[1]).toContain('must be a non-empty string');
   expect(answers.slice(2, 4)).toEqual(['durable', '2']);
 });
+
+test('a watch does not block the write that resolves it', async () => {
+  const answers = await pasted(['watch', 'crab'], ['put', 'crab', 'red'], ['get', 'crab']);
+  expect(answers).toEqual([undefined, 'durable', 'red']);
+});
