@@ -27,7 +27,7 @@ const PAGES = [
 
 /** Sections that only repeat the signature above them. */
 const REDUNDANT = [
-  /^#+ (Type Parameters|Implementation of|Inherited from|Overrides|Implements)\n[^#]*?(?=^#|^\*\*\*|^<a id)/gm,
+  /^#+ (Type Parameters|Implementation of|Inherited from|Overrides|Implements)\n[\s\S]*?(?=^#|^\*\*\*|^<a id)/gm,
   /^#+ Returns\n\n.*\n\n(?=#|\*\*\*|<a id)/gm,
   /^#+ Parameters\n\n\| Parameter \| Type \|\n(\|.*\n)+\n/gm,
   /^#+ (Get|Call) Signature\n\n/gm,
@@ -89,7 +89,8 @@ function readModule(out, module) {
     const members = read(path).replaceAll(/^## .*\n\n/gm, '');
     return `## The ${name} namespace\n\n${members.replaceAll(/(id="|#)ref-/g, `$1ref-${name}-`)}`;
   });
-  return `${[read(main), ...namespaces].join('')}***\n\n`;
+  const text = read(main).replaceAll(/namespaces\/(\w+)\.md#ref-/g, '#ref-$1-');
+  return `${[text, ...namespaces].join('')}***\n\n`;
 }
 
 function tidy(markdown) {

@@ -1,4 +1,4 @@
-// The book's table of contents, which the sidebar, the home page and the Status page share.
+// The book's table of contents, which the sidebar and the home page share.
 
 import { titleOf } from './title-of.ts';
 

@@ -41,7 +41,7 @@ export const workshopSteps: readonly WorkshopStep[] = [
   {
     number: 8,
     slug: 'many-files-as-one',
-    title: 'Deletes and tombstones',
+    title: 'Deletes and merged reads',
     gains: 'deletes keys',
   },
   {
