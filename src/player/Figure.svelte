@@ -96,6 +96,8 @@ export interface FigureHook {
   let lens = $state('stage');
   let branchesOpen = $state(false);
   let notice = $state('');
+  /** The link that was shared last, while its options are shown. */
+  let sharedUrl = $state('');
   let scrubbing = $state(false);
 
   const tabs = $derived([
@@ -112,7 +114,7 @@ export interface FigureHook {
     const { length } = player.branches.list;
     if (length > branchesKnown) {
       branchesOpen = true;
-      notice = '';
+      clearNotice();
     }
     branchesKnown = length;
   });
@@ -126,6 +128,12 @@ export interface FigureHook {
   let captionRoomPx = $state(CAPTION_PX);
   $effect(() => {
     if (isTall && captionPx > captionRoomPx) captionRoomPx = captionPx;
+  });
+
+  // The link describes one position, so its options disappear when the reader moves on.
+  $effect(() => {
+    void player.cursor;
+    clearNotice();
   });
 
   const shownLens = $derived(lenses.find((candidate) => candidate.id === lens));
@@ -168,19 +176,28 @@ export interface FigureHook {
     };
   }
 
-  function startOver(): void {
+  function clearNotice(): void {
     notice = '';
+    sharedUrl = '';
+  }
+
+  function startOver(): void {
+    clearNotice();
     if (figureOfLink(location.hash) === id) {
       history.replaceState(history.state, '', location.pathname + location.search);
     }
     player.reset();
   }
 
+  const linkHere = () => new URL(location.pathname + player.share(id), location.href).href;
+
   async function share(): Promise<void> {
-    notice = '';
+    clearNotice();
+    player.pause();
     try {
-      const url = new URL(player.share(id), location.href).href;
-      history.replaceState(history.state, '', url);
+      const url = linkHere();
+      history.replaceState(history.state, '', new URL(url).hash);
+      sharedUrl = url;
       notice = 'The link is in the address bar.';
       await navigator.clipboard.writeText(url);
       notice = 'Link copied. It opens the figure at this exact point.';
@@ -337,6 +354,9 @@ export interface FigureHook {
     </p>
   {/if}
   <p class="figure-note" role="status" hidden={!notice}>{notice}</p>
+  {#if sharedUrl}
+    <Lazy load={() => import('./SharePanel.svelte')} props={{ figure: root, url: sharedUrl }} />
+  {/if}
   <div class="figure-room"></div>
   <figcaption class="figure-caption" bind:offsetHeight={captionPx} aria-live={player.playing ? 'off' : 'polite'}>
     <CaptionText caption={player.caption} />

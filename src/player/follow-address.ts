@@ -1,7 +1,7 @@
 // Keeps a figure in sync with the page URL. Following a share link always shows the linked
 // position, and the Back button restores the previous one.
 
-import { figureOfLink } from './link-figure.ts';
+import { figureOfLink, reveal } from './link-figure.ts';
 import type { AnyPlayer } from './player.svelte.ts';
 
 /**
@@ -17,10 +17,10 @@ export function followAddress(
 
   const open = async () => {
     if (figureOfLink(location.hash) !== id) return;
-    root.scrollIntoView();
+    reveal(root);
     await player.open(location.hash);
     // Scroll after the next render, because the new state may have a different height.
-    requestAnimationFrame(() => root.scrollIntoView());
+    requestAnimationFrame(() => reveal(root));
   };
 
   const follow = ({ oldURL, newURL }: HashChangeEvent) => {

@@ -5,3 +5,8 @@
 export function figureOfLink(fragment: string): string | undefined {
   return /^#f=([a-z0-9-]{1,64})\./.exec(fragment)?.[1];
 }
+
+/** Scrolls to a figure, unless it is shown alone: in a frame, that would scroll the host page. */
+export function reveal(figure: Element): void {
+  if (!document.documentElement.hasAttribute('data-alone')) figure.scrollIntoView();
+}

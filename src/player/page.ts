@@ -1,19 +1,22 @@
 // The script that runs on every page before any figure hydrates. It:
 //
 // - scrolls to the figure named by a share link, or redirects if the figure has moved;
+// - shows one figure without its page, for an embed or a stop of the tour;
 // - acknowledges clicks on figures that are still loading, and replays them after hydration;
 // - highlights a concept in the nearest figure while its term is hovered or focused;
 // - makes scrollable tables and code blocks reachable by keyboard.
 
+import { figureOfLink, reveal } from './link-figure.ts';
+
 const figures = () => document.querySelectorAll<HTMLElement>('[data-figure]');
 
 function scrollToShared(): void {
-  const id = /^#f=([a-z0-9-]+)\./.exec(location.hash)?.[1];
+  const id = figureOfLink(location.hash);
   if (!id) return;
   const figure = document.querySelector(`[data-figure="${id}"]`);
   if (figure) {
     unfold(figure);
-    figure.scrollIntoView();
+    reveal(figure);
   } else followMoved(id);
 }
 
@@ -29,7 +32,7 @@ function unfold(figure: Element): void {
 /** Redirects to the page that a figure has moved to (see src/site/Moved.astro). */
 function followMoved(id: string): void {
   const link = document.querySelector<HTMLAnchorElement>(`a[data-moved~="${id}"]`);
-  if (link) location.replace(link.href + location.hash);
+  if (link) location.replace(link.href + location.search + location.hash);
 }
 
 /** Handles a click on a link to the current URL, for which the browser fires no `hashchange`. */
@@ -99,6 +102,11 @@ function makeScrollableFocusable(): void {
     if (box.scrollWidth > box.clientWidth && !box.hasAttribute('tabindex')) box.tabIndex = 0;
 }
 
+if (document.documentElement.hasAttribute('data-alone'))
+  import('./alone.ts').then(
+    ({ showAlone }) => showAlone(),
+    () => document.documentElement.removeAttribute('data-alone'),
+  );
 scrollToShared();
 makeScrollableFocusable();
 addEventListener('resize', makeScrollableFocusable);

@@ -1,117 +1,62 @@
-// The six stops of the home page's ten-minute tour. Each stop locates its position in a figure by
-// event rather than by index, so it stays valid when the run's length changes.
-
-import type { Recorded } from '../../engine/index.ts';
-import { madeBy } from '../exercise/history.ts';
-import { transfer, whenCounted } from '../figures/distribution/commit/transfer.ts';
-import { election } from '../figures/distribution/election/scenario.ts';
-import { figureEight } from '../figures/distribution/replication/scenario.ts';
-import { type PromiseAction, promise } from '../figures/durability/acknowledged-writes/scenario.ts';
-import { flipOf, logBytes } from '../figures/durability/log-bytes/scenario.ts';
-import { memtable } from '../figures/tree/memtable/scenario.ts';
-import { run, scriptOf } from '../player/history.ts';
-import { encodeLink } from '../player/link.ts';
-import type { AnyAction, AnyEvent, AnyScenario } from '../player/scenario.ts';
-import { paths, textOf } from './status/source.ts';
-
-type Entries = readonly Recorded<AnyEvent>[];
+// The stops of the tour. Each shows one figure in its opening state, without its page, and names one
+// button to press. TourStop.astro draws the banner, and tests/e2e/tour.spec.ts walks the whole tour.
 
 export interface Stop {
-  /** The button label. */
   readonly title: string;
+  /** One sentence that says what to look for. */
   readonly text: string;
-  /** The figure's component in src/figures/, which determines the target page. */
-  readonly figure: string;
-  readonly scenario: AnyScenario;
-  /** Defaults to the scenario's script. */
-  readonly actions?: readonly AnyAction[];
-  /** Returns the cursor position. Defaults to the end of the run. */
-  readonly at?: (entries: Entries) => number;
+  /** The page whose first figure is shown. */
+  readonly page: string;
+  /** The label of the button to press. */
+  readonly press: string;
 }
-
-/** Finds the position just after the first event that matches the predicate. */
-const after =
-  (holds: (event: AnyEvent & Record<string, unknown>) => boolean) => (entries: Entries) =>
-    entries.findIndex(({ event }) => holds(event as AnyEvent & Record<string, unknown>)) + 1;
-
-/** Writes five log records, then flips one bit of the fourth. */
-const flipped: readonly AnyAction[] = [
-  ...logBytes.script,
-  flipOf(madeBy(logBytes, logBytes.script).state, 3, 'payload'),
-];
-
-/** Writes three orders, two with weaker durability, then cuts the power. */
-const toldAndLost: readonly PromiseAction[] = [
-  { do: 'write', sync: 'none' },
-  { do: 'write', sync: 'full' },
-  { do: 'write', sync: 'none' },
-  { do: 'cut' },
-  { do: 'restart', survive: 'nothing' },
-];
 
 export const stops: readonly Stop[] = [
   {
-    title: 'Cut the power',
-    text: 'A program was told three times that its order was written, and then the power went. One order is gone, and you can see why.',
-    figure: 'durability/acknowledged-writes/Promise',
-    scenario: promise,
-    actions: toldAndLost,
+    title: 'Lose an acknowledged write',
+    text: 'A database can acknowledge a write before it is on disk, and a power cut then erases it.',
+    page: 'durability/acknowledged-writes',
+    press: 'Cut the power',
   },
   {
-    title: 'Flip a bit',
-    text: 'One bit on the disk has changed, as happens on real disks. A checksum finds it, and the database refuses to open rather than return a wrong value.',
-    figure: 'durability/log-bytes/LogBytes',
-    scenario: logBytes,
-    actions: flipped,
+    title: 'Corrupt the log',
+    text: 'Disks sometimes return the wrong bits, so every record in the log carries a checksum.',
+    page: 'durability/log-bytes',
+    press: 'Flip a bit',
   },
   {
-    title: 'Watch a table being born',
-    text: 'Six writes were collected in memory and written to disk as one sorted file. At this moment, the file becomes part of the database.',
-    figure: 'tree/memtable/Memtable',
-    scenario: memtable,
-    at: after(({ type }) => type === 'manifest.edit'),
+    title: 'Flush the memtable',
+    text: 'Writes collect in memory, and then go to disk together as one sorted file.',
+    page: 'tree/memtable',
+    press: 'Flush',
+  },
+  {
+    title: 'Cause write skew',
+    text: 'Two transactions that are each correct can break a rule when they overlap.',
+    page: 'transactions/isolation',
+    press: 'Overlap',
   },
   {
     title: 'Elect a leader',
-    text: 'Five servers have started, and none of them is in charge. Server D has just received its third vote, which makes it the leader.',
-    figure: 'distribution/election/Election',
-    scenario: election,
-    at: after(({ type, role }) => type === 'raft.role' && role === 'leader'),
+    text: 'When the leader of five servers fails, the others elect a new one by majority vote.',
+    page: 'distribution/election',
+    press: 'Crash the leader',
   },
   {
-    title: 'Lose an entry that three of five had',
-    text: 'Three of five servers had the same entry, and a new leader makes them drop it. Step back to see how, and why no client was told that its write was safe.',
-    figure: 'distribution/replication/FigureEight',
-    scenario: figureEight,
-    at: after(({ type }) => type === 'raft.truncate'),
+    title: 'Crash during a transfer',
+    text: 'Ann and Bob are on different servers, yet a crash cannot leave their transfer half done.',
+    page: 'distribution/commit',
+    press: 'Crash',
   },
   {
-    title: 'Kill a server during a transfer',
-    text: 'Ann sends Bob 30, and a server dies on the way. Choose any other server and moment: the sum is still 200.',
-    figure: 'distribution/commit/Transfer',
-    scenario: transfer,
-    at: whenCounted as (entries: Entries) => number,
+    title: 'Break the whole cluster',
+    text: 'All of these parts now work together, and the total balance survives whatever you break.',
+    page: 'lab/database',
+    press: 'Kill the leader',
   },
 ];
 
-/** Returns a stop's history and cursor position. */
-export function momentOf({ scenario, actions = scenario.script, at }: Stop) {
-  const history = { ...scriptOf(scenario), actions };
-  const { entries } = run(scenario, history);
-  return { history, entries, cursor: at?.(entries) ?? entries.length };
-}
-
 /** Returns a stop's URL, relative to the base. */
 export function addressOf(stop: Stop): string {
-  const page = pageOf(stop.figure);
-  return `${page}/${encodeLink(stop.scenario.id, momentOf(stop))}`;
-}
-
-/** Finds the page that imports a figure, so that the tour survives page splits and renames. */
-function pageOf(figure: string): string {
-  const path = paths('content/docs/**/*.mdx').find((path) =>
-    textOf(path).includes(`/src/figures/${figure}.svelte'`),
-  );
-  if (path === undefined) throw new Error(`No page shows the figure ${figure}.`);
-  return path.replace(/^content\/docs\/|\.mdx$/g, '');
+  return `${stop.page}/?tour=${stops.indexOf(stop) + 1}`;
 }

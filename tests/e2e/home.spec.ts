@@ -2,7 +2,6 @@
 // figure are in pages-in-depth.spec.ts.
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
-import { momentOf, stops } from '../../src/site/tour.ts';
 
 interface FigureHook {
   readonly cursor: number;
@@ -111,20 +110,5 @@ test('the table of contents links to every written page', async ({ page }) => {
     all.map((a) => (a as HTMLAnchorElement).href),
   )) {
     expect((await page.request.get(href)).status(), href).toBe(200);
-  }
-});
-
-test('each stop of the tour opens its figure at its moment', { tag: '@phone' }, async ({
-  page,
-}) => {
-  await page.emulateMedia({ reducedMotion: 'reduce' });
-  for (const stop of stops) {
-    await page.goto('');
-    await page.getByRole('link', { name: stop.title }).click();
-    const figure = page.locator(`[data-figure="${stop.scenario.id}"]`);
-    await expect(figure, stop.title).toHaveAttribute('data-state', 'ready');
-    expect((await moment(figure)).cursor, stop.title).toBe(momentOf(stop).cursor);
-    await expect(figure.locator('.figure-question')).toBeInViewport({ ratio: 1 });
-    await expect(caption(figure)).toBeInViewport({ ratio: 1 });
   }
 });

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { outDir } from '../../scripts/address.mjs';
 import { moment, press, seek, startWithEvents } from './figure.ts';
+import { checkOpeningFigure } from './opening-figures.ts';
 import {
   builtPages,
   ignoreIdlePointer,
@@ -79,6 +80,7 @@ for (const { path, name, hasFigures } of builtPages()) {
       expect.soft(totalBytes, list).toBeLessThan(limitBytes);
     });
     expect.soft(await overflowPx(page), 'nothing scrolls sideways').toBe(0);
+    if (!hasTouch) await test.step('the opening figure', () => checkOpeningFigure(page, path));
     if (hasTouch) {
       await test.step('a small phone', () => fitsSmallPhone(page));
       expect.soft(await violations(page), 'axe').toEqual([]);

@@ -1,0 +1,65 @@
+// Shows one figure without the rest of its page, for an embed (`?embed`), full screen and a stop of
+// the tour (`?tour=3`). The figure is the one that the URL's share link names, or else the first.
+// It stays where it is in the document, so it hydrates and behaves as it does in its chapter.
+
+import { figureOfLink } from './link-figure.ts';
+
+export function showAlone(): void {
+  const page = document.documentElement;
+  const figure = linkedFigure();
+  if (figure === null) {
+    page.removeAttribute('data-alone');
+    return;
+  }
+  const query = new URLSearchParams(location.search);
+  const theme = query.get('theme');
+  if (theme === 'light' || theme === 'dark') page.dataset.theme = theme;
+
+  figure.dataset.shown = '';
+  for (let outer = figure.parentElement; outer !== document.body; outer = outer.parentElement) {
+    if (outer === null) return;
+    outer.dataset.around = '';
+    if (outer instanceof HTMLDetailsElement) outer.open = true;
+  }
+  if (query.has('tour')) showTourStop(figure, Number(query.get('tour')));
+  else document.body.append(sourceLink());
+  page.dataset.alone = 'ready';
+  figure.dispatchEvent(new Event('pointerover', { bubbles: true })); // starts a `client:use` island
+}
+
+/** A lab creates the figure for a link on demand, and lists the IDs that it accepts in `data-opens`. */
+function linkedFigure(): HTMLElement | null {
+  const id = figureOfLink(location.hash);
+  const linked =
+    id && document.querySelector<HTMLElement>(`[data-figure="${id}"], [data-opens~="${id}"]`);
+  if (!linked) return document.querySelector('main .figure');
+  return linked.closest<HTMLElement>('[data-exercise]') ?? linked;
+}
+
+function sourceLink(): HTMLElement {
+  const link = Object.assign(document.createElement('a'), {
+    className: 'alone-source',
+    href: location.pathname + location.hash,
+    target: '_blank',
+    textContent: `From “${document.querySelector('h1')?.textContent?.trim()}” in the FerrisDB book`,
+  });
+  link.dataset.shown = '';
+  return link;
+}
+
+/** Inserts the stop's banner (src/site/TourStop.astro), and outlines the button that it names. */
+function showTourStop(figure: HTMLElement, number: number): void {
+  const template = document.querySelector<HTMLTemplateElement>(
+    `template[data-tour-stop="${number}"]`,
+  );
+  if (template === null) {
+    document.body.append(sourceLink());
+    return;
+  }
+  document.body.prepend(template.content.cloneNode(true));
+  const button = [...figure.querySelectorAll('button')].find(
+    ({ textContent }) => textContent.trim() === template.dataset.press,
+  );
+  button?.setAttribute('data-suggested', '');
+  button?.addEventListener('click', () => button.removeAttribute('data-suggested'), { once: true });
+}

@@ -1,0 +1,42 @@
+// Walks the tour from the home page to the live cluster, pressing the button that each stop names.
+
+import { expect, test } from '@playwright/test';
+import { stops } from '../../src/site/tour.ts';
+import { press } from './figure.ts';
+import { overflowPx, violations, watchForTrouble } from './pages.ts';
+
+test('the tour leads through every stop', { tag: '@phone' }, async ({ page, hasTouch }) => {
+  test.slow();
+  const trouble = watchForTrouble(page);
+  await page.goto('');
+  await press(page.getByRole('link', { name: 'Take the ten-minute tour' }), hasTouch);
+  for (const [index, stop] of stops.entries())
+    await test.step(stop.title, async () => {
+      const heading = page.getByRole('heading');
+      await expect(heading.first()).toHaveText(`${index + 1} of ${stops.length} ${stop.title}`);
+      const figure = page.locator('.figure:visible');
+      await expect(figure).toHaveAttribute('data-state', 'ready');
+      expect(await overflowPx(page)).toBe(0);
+      if (index === 0) expect(await violations(page)).toEqual([]);
+
+      const button = figure.locator('[data-suggested]');
+      await expect(button).toHaveText(stop.press);
+      await expect(button).toBeInViewport();
+      const caption = figure.locator('.figure-caption');
+      const before = await caption.innerText();
+      await press(button, hasTouch);
+      await expect(caption).not.toHaveText(before, { useInnerText: true });
+
+      const next = page.locator('.tour-steps .next');
+      await expect(next).toBeInViewport();
+      await press(next, hasTouch);
+    });
+  await expect(page.getByRole('heading', { name: 'Learning paths' })).toBeInViewport();
+  expect(trouble).toEqual([]);
+});
+
+test('an unknown stop shows the figure with a link to its chapter', async ({ page }) => {
+  await page.goto('tree/skip-list/?tour=99');
+  await expect(page.locator('.figure:visible')).toHaveCount(1);
+  await expect(page.getByRole('link', { name: 'in the FerrisDB book' })).toBeVisible();
+});
