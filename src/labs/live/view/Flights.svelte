@@ -1,0 +1,134 @@
+<script lang="ts">
+// The messages in flight on the cluster map. A transfer is a coin, which turns solid once it has
+// committed. Only transforms change from one frame to the next.
+import type { TransactionName } from '../../../figures/shared/database/state.ts';
+import type { MessageView } from '../../../projections/cluster-network.ts';
+import type { Cargo } from './cargo.ts';
+import { curveOf, type Places, pointOn, transformOf } from './layout.ts';
+
+interface Props {
+  messages: readonly MessageView[];
+  places: Places;
+  nowTicks: number;
+  /** Returns undefined for a message that is not drawn. */
+  cargoOf: (message: MessageView) => Cargo | undefined;
+  /** Draws each message at the middle of its cable, for reduced motion. */
+  isStill: boolean;
+  onfollow?: ((transaction: TransactionName) => void) | undefined;
+}
+let { messages, places, nowTicks, cargoOf, isStill, onfollow }: Props = $props();
+
+const FLIGHTS_MAX = 36;
+
+/** A message that is sent into a cut cable travels as far as the cut. */
+const isBlocked = ({ reason, sentAtTicks, endedAtTicks }: MessageView): boolean =>
+  reason === 'severed' && endedAtTicks === sentAtTicks;
+
+const flights = $derived.by(() => {
+  const lastSentTicks = messages.at(-1)?.sentAtTicks ?? 0;
+  const isShown = (message: MessageView): boolean =>
+    message.fate === 'flying' || (isBlocked(message) && lastSentTicks < message.arrivesAtTicks);
+  return messages.filter(isShown).flatMap((message) => {
+    const [from, to] = [places.get(message.from), places.get(message.to)];
+    const cargo = cargoOf(message);
+    return from && to && cargo ? [{ message, cargo, curve: curveOf(from, to) }] : [];
+  });
+});
+
+function progressOf(message: MessageView): number {
+  if (isStill) return 0.5;
+  const { sentAtTicks, arrivesAtTicks } = message;
+  const fraction = (nowTicks - sentAtTicks) / Math.max(arrivesAtTicks - sentAtTicks, 1);
+  return Math.min(Math.max(fraction, 0), 1) * (isBlocked(message) ? 0.5 : 1);
+}
+</script>
+
+{#each flights.slice(0, FLIGHTS_MAX) as { message, cargo, curve } (message.id)}
+  {@const { kind, label, transaction } = cargo}
+  <!-- The button "Follow a transfer" does the same for the keyboard. -->
+  <span
+    class="flight"
+    class:followable={onfollow && transaction}
+    data-cargo={kind}
+    aria-hidden="true"
+    style:transform={transformOf(pointOn(curve, progressOf(message)))}
+    onclick={() => transaction && onfollow?.(transaction)}>{label}</span
+  >
+{/each}
+
+<style>
+  .flight {
+    position: absolute;
+    top: 0;
+    left: 0;
+    z-index: 3;
+    box-sizing: border-box;
+    min-width: 1.75rem;
+    padding-inline: 3px;
+    border: 2px solid transparent;
+    border-radius: 1rem;
+    font-size: var(--text-label);
+    font-weight: 700;
+    line-height: 1.5rem;
+    text-align: center;
+    white-space: nowrap;
+    pointer-events: none;
+    will-change: transform;
+  }
+
+  .followable {
+    cursor: zoom-in;
+    pointer-events: auto;
+  }
+
+  [data-cargo='pending'] {
+    background: var(--f-value);
+    border-color: var(--x-intent);
+    color: var(--f-value-ink);
+  }
+
+  [data-cargo='committed'] {
+    background: var(--x-committed);
+    color: var(--on-solid);
+  }
+
+  [data-cargo='aborted'] {
+    background: var(--surface);
+    border-color: var(--wrong);
+    color: var(--wrong);
+  }
+
+  [data-cargo='vote'] {
+    background: var(--r-candidate);
+    border-radius: var(--radius);
+    line-height: 1.1rem;
+    color: var(--on-solid);
+  }
+
+  [data-cargo='copy'] {
+    background: var(--c-volatile);
+    border-radius: var(--radius);
+    line-height: 1.1rem;
+    color: var(--on-solid);
+  }
+
+  .flight:empty {
+    width: 10px;
+    min-width: 0;
+    height: 10px;
+    padding: 0;
+  }
+
+  /* Reads go directly to storage, so they pass behind the coordinators. */
+  [data-cargo='read'] {
+    z-index: 0;
+    background: var(--surface);
+    border-color: var(--s-replicated);
+  }
+
+  [data-cargo='housekeeping'] {
+    z-index: 0;
+    background: var(--ink-soft);
+    background-clip: padding-box;
+  }
+</style>
