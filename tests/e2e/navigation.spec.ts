@@ -70,7 +70,7 @@ test('every former anchor still exists on its page', () => {
     readFileSync('src/site/anchor-aliases.json', 'utf8'),
   );
   const missing = Object.entries(aliases).flatMap(([page, anchors]) => {
-    const html = readFileSync(join(outDir, page.replace(/index$/, ''), 'index.html'), 'utf8');
+    const html = readFileSync(join(outDir, page.replace(/(^|\/)index$/, ''), 'index.html'), 'utf8');
     return Object.keys(anchors)
       .filter((id) => !html.includes(` id="${id}"`))
       .map((id) => `${page}#${id}`);

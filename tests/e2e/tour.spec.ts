@@ -23,9 +23,9 @@ test('the tour leads through every stop', { tag: '@phone' }, async ({ page, hasT
       await expect(button).toHaveText(stop.press);
       await expect(button).toBeInViewport();
       const caption = figure.locator('.figure-caption');
-      const before = await caption.innerText();
+      const before = (await caption.textContent()) ?? '';
       await press(button, hasTouch);
-      await expect(caption).not.toHaveText(before, { useInnerText: true });
+      await expect(caption).not.toHaveText(before);
 
       const next = page.locator('.tour-steps .next');
       await expect(next).toBeInViewport();
