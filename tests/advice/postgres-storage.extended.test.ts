@@ -98,6 +98,7 @@ describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', ()
   });
 
   test('tree/memtable: VACUUM reuses the space of deleted rows, and VACUUM FULL returns it', async () => {
+    await db.run('VACUUM t'); // drops any pages that the bulk load allocated in advance
     const size = await sizeOf('t');
     await db.run('DELETE FROM t WHERE id % 2 = 0');
     await db.run('VACUUM t');
