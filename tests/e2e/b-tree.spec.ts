@@ -25,8 +25,26 @@ const written = (figure: Locator, side: string) =>
 async function open(page: Page): Promise<Locator> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(PAGE);
-  return startFigure(page, 'both-trees');
+  const figure = await startFigure(page, 'both-trees');
+  await figure.getByRole('tab', { name: 'Details' }).click();
+  return figure;
 }
+
+test('random keys rewrite more pages than sequential keys', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'both-trees');
+  const rewritten = async (name: string) => {
+    await press(figure.getByRole('button', { name }), hasTouch);
+    await toTheEnd(figure);
+    return figure.locator('rect[data-fresh]').count();
+  };
+  expect(await rewritten('Add 8 random keys')).toBeGreaterThan(
+    await rewritten('Add 8 keys in order'),
+  );
+});
 
 test('workloads run on both trees and are measured', { tag: '@phone' }, async ({
   page,

@@ -29,12 +29,16 @@ test('one tree and one button: level 0 fills up and is merged', { tag: '@phone' 
 }) => {
   await page.goto(PAGE);
   const tree = await startFigure(page, 'one-tree');
-  await expect(tree.locator('.box[data-input]').first()).toBeVisible();
+  await expect(tree.locator('[data-role="input"]').first()).toBeVisible();
+  const checked = await tree.locator('.hit').count();
+  await expect(tree.locator('.read')).toContainText(`up to ${checked} tables`);
+  await toTheEnd(tree);
+  expect(await tree.locator('.hit').count()).toBeLessThan(checked);
   const { length } = await moment(tree);
   await press(tree.getByRole('button', { name: 'Write more' }), hasTouch);
   await toTheEnd(tree);
   expect((await moment(tree)).length).toBeGreaterThan(length);
-  await expect(tree.locator('.box[data-input]')).toHaveCount(0);
+  await expect(tree.locator('[data-role="input"]')).toHaveCount(0);
 });
 
 test('both stores share a scrubber, and changing the settings replays the history', async ({

@@ -22,8 +22,24 @@ const button = (figure: Locator, name: string) => figure.getByRole('button', { n
 async function open(page: Page, id = 'manifest'): Promise<Locator> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(PAGE);
-  return startFigure(page, id);
+  const figure = await startFigure(page, id);
+  if (id === 'manifest') await figure.getByRole('tab', { name: 'Details' }).click();
+  return figure;
 }
+
+test('after a power cut, only the listed table is in the database', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'manifest');
+  for (const name of ['Cut the power', 'Restart']) {
+    await press(button(figure, name), hasTouch);
+    await seek(figure);
+  }
+  await expect(figure.locator('li[data-role="live"]')).toHaveText([/table 9/]);
+  await expect(figure.locator('li[data-role="garbage"]')).toHaveCount(3);
+});
 
 test('an older version is shown, and says which of its tables are gone', { tag: '@phone' }, async ({
   page,

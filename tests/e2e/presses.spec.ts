@@ -35,7 +35,7 @@ test('four tables are written by four presses, without a new branch', async ({ p
   const figure = await startFigure(page, 'manifest');
   await toTheEnd(figure);
   const { length } = await moment(figure);
-  const write = figure.getByRole('button', { name: 'Write and flush' });
+  const write = figure.getByRole('button', { name: 'Add table' });
   await write.click();
   await toTheEnd(figure);
   const one = (await moment(figure)).length - length;
@@ -96,6 +96,7 @@ test('after a violation the figure explains why its buttons are disabled', async
   const trouble = watchForTrouble(page);
   await page.goto('distribution/real-log/');
   const figure = await startFigure(page, 'real-log');
+  await figure.getByRole('tab', { name: 'Bytes' }).click();
   for (const name of ['B’s disk lies', 'Run 400 ms', 'Crash B', 'Restart B']) {
     await figure.getByRole('button', { name }).click();
     await toTheEnd(figure);
@@ -194,6 +195,8 @@ test('the transport and caption stay visible while scrolling through a tall figu
 }, async ({ page }) => {
   await page.goto('tree/table/');
   const figure = await startFigure(page, 'table-lookup');
+  await figure.getByRole('tab', { name: 'Bytes' }).click();
+  await expect(figure.getByRole('note')).toBeAttached();
   await figure.evaluate((root) => root.scrollIntoView());
   const forward = figure.getByRole('button', { name: 'Step forward' });
   for (const byPx of [0, 150]) {

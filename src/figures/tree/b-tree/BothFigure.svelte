@@ -8,16 +8,24 @@ await prepare(both);
 
 <script lang="ts">
 import Figure from '../../../player/Figure.svelte';
-import BothStage from './BothStage.svelte';
+import Lazy from '../../../player/Lazy.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import WrittenStage from './WrittenStage.svelte';
 </script>
 
 <Figure
   scenario={both}
   question="Which tree writes more for the same keys?"
-  stageLabel="Both"
-  stageHeight="29.5rem"
+  stageLabel="Written"
+  stageHeight="20rem"
+  actions="none"
+  lenses={[{ id: 'details', label: 'Details', body: details }]}
 >
   {#snippet stage(player)}
-    <BothStage {player} />
+    <WrittenStage {player} />
   {/snippet}
 </Figure>
+
+{#snippet details(player: PlayerOf<typeof both>)}
+  <Lazy load={() => import('./BothStage.svelte')} props={{ player }} />
+{/snippet}

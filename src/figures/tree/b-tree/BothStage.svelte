@@ -1,7 +1,9 @@
 <script lang="ts">
-// The stage of the comparison figure: both trees side by side, above charts of their costs so far.
+// The detailed tab of the comparison figure: both trees and their settings, above charts of their
+// costs so far.
 import LevelTree from '../../../marks/LevelTree.svelte';
 import type { Player } from '../../../player/player.svelte.ts';
+import StageActions from '../../shared/StageActions.svelte';
 import GrowthCharts from './GrowthCharts.svelte';
 import Pages from './Pages.svelte';
 import type { BothState } from './projection.ts';
@@ -106,6 +108,7 @@ function chosen(event: Event): number {
     <GrowthCharts points={state.points} {all} />
   </div>
 </div>
+<StageActions {player} />
 
 <style>
   .stage {

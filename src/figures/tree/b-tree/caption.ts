@@ -43,8 +43,10 @@ function measured({ points }: BothState): Caption {
   const last = points.at(-1);
   if (last === undefined || last.operations === 0) return ['Nothing has been written or read yet.'];
   const { lsm, btree } = last;
+  const isMore = btree.writtenBytes > lsm.writtenBytes;
+  const why = isMore ? ', because it rewrites a whole page to change one key' : '';
   return [
-    `After ${last.operations} operations, the LSM tree has written ${shortBytes(lsm.writtenBytes)} and the B-tree ${shortBytes(btree.writtenBytes)}.`,
+    `After ${last.operations} operations, the LSM tree has written ${shortBytes(lsm.writtenBytes)} and the B-tree ${shortBytes(btree.writtenBytes)}${why}.`,
   ];
 }
 

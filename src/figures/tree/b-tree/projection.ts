@@ -53,6 +53,12 @@ export interface BothState {
   readonly tree: TreeState;
   readonly points: readonly Point[];
   readonly keys: number;
+  /** The number of keys in the latest batch. */
+  readonly batchKeys: number;
+  /** The number of batches in the LSM tree's log since its last flush. */
+  readonly logged: number;
+  /** The tables that the LSM tree has written since the latest batch. */
+  readonly freshTables: readonly number[];
   /** The table or page that the current event reads or writes. */
   readonly table: number | undefined;
   readonly page: number | undefined;
@@ -76,6 +82,9 @@ export const NOTHING: BothState = {
   tree: NO_TREE,
   points: [],
   keys: 0,
+  batchKeys: 0,
+  logged: 0,
+  freshTables: [],
   table: undefined,
   page: undefined,
 };
@@ -86,7 +95,13 @@ export function projectBoth(state: BothState, { event }: Recorded<BothEvent>): B
   if (event.type.startsWith('btree.')) return projectTree(calm, event as EngineEvent);
   const levels = projectLevels(state.levels, event as EngineEvent);
   const isOfTable = event.type === 'table.block.read' || event.type === 'table.finish';
-  return { ...calm, levels, ...(isOfTable && { table: event.table }) };
+  return {
+    ...calm,
+    levels,
+    ...(isOfTable && { table: event.table }),
+    ...(event.type === 'table.finish' && { freshTables: [...state.freshTables, event.table] }),
+    ...(event.type === 'store.flush.end' && { logged: 0 }),
+  };
 }
 
 function projectClient(state: BothState, event: ClientEvent): BothState {
@@ -100,7 +115,13 @@ function projectClient(state: BothState, event: ClientEvent): BothState {
       return { ...state, load };
     }
     case 'client.write':
-      return { ...state, tree: { ...state.tree, fresh: [] } };
+      return {
+        ...state,
+        batchKeys: event.keys,
+        logged: state.logged + 1,
+        freshTables: [],
+        tree: { ...state.tree, fresh: [] },
+      };
     case 'client.measure': {
       const { operations, keys, counted } = event;
       const point = { operations, lsm: counted[0], btree: counted[1] };

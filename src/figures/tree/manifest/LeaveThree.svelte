@@ -2,8 +2,11 @@
 // Exercise: find the crash points that leave behind each of three kinds of orphaned file.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
+import Figure from '../../../player/Figure.svelte';
+import Lazy from '../../../player/Lazy.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { leavesThree, SOLUTION } from './check.ts';
-import ManifestFigure from './ManifestFigure.svelte';
+import ManifestStage from './ManifestStage.svelte';
 import { betweenSteps } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
@@ -27,6 +30,21 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   {children}
 >
   {#snippet arena(player)}
-    <ManifestFigure {player} id="between-two-steps" question="Which files does a power cut leave behind?" />
+    <Figure
+      scenario={betweenSteps}
+      {player}
+      question="Which files does a power cut leave behind?"
+      stageLabel="Versions"
+      stageHeight="29rem"
+      lenses={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
+    >
+      {#snippet stage()}
+        <ManifestStage {player} />
+      {/snippet}
+    </Figure>
   {/snippet}
 </HistoryExercise>
+
+{#snippet bytes(player: PlayerOf<typeof betweenSteps>)}
+  <Lazy load={() => import('./ManifestBytes.svelte')} props={{ player }} />
+{/snippet}

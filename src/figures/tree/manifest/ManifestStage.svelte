@@ -1,5 +1,5 @@
 <script lang="ts">
-// The stage of the manifest figure. Its rows follow the chain of references: superblocks, manifest
+// The detailed view of the manifest. Its rows follow the chain of references: superblocks, manifest
 // edits, the resulting version and the files. Selecting an edit shows the version after that edit.
 import LevelTree from '../../../marks/LevelTree.svelte';
 import { rove } from '../../../marks/roving.ts';

@@ -132,10 +132,11 @@ function checked({
       ? [keys === 0 ? 'The database is empty. ' : `All ${keys} keys read back correctly. `]
       : [{ concept: 'lost', text: `${wrong} of ${keys} keys are wrong. ` }];
   if (leftovers.length === 0) return [...read, 'No files are left over.'];
-  return [
-    ...read,
-    `Left over: ${leftovers.map(({ file, why }) => `${file} (${REASONS[why]})`).join(', ')}.`,
-  ];
+  const groups = [...new Set(leftovers.map(({ why }) => why))].map((reason) => {
+    const files = leftovers.filter(({ why }) => why === reason).map(({ file }) => file);
+    return `${files.join(', ')} (${REASONS[reason]})`;
+  });
+  return [...read, `Left over: ${groups.join('; ')}.`];
 }
 
 function ofStore(event: ManifestEvent, state: ManifestState): Caption {

@@ -15,7 +15,7 @@ export type ManifestScenario = Scenario<
 
 const FILL: ManifestAction = { do: 'fill' };
 
-export const manifest: ManifestScenario = {
+const store: ManifestScenario = {
   id: 'manifest',
   version: 1,
   seed: 1,
@@ -36,14 +36,21 @@ export const manifest: ManifestScenario = {
   label,
   offers,
   parse,
+};
+
+export const manifest: ManifestScenario = {
+  ...store,
   poster: (entries) => firstDeletion(entries),
+  posed: () => [
+    'A compaction has replaced three tables with one in a single manifest edit. The old files are still on disk. If the power fails now, which tables will the store use?',
+  ],
 };
 
 /**
  * The exercise: three tables in level 0 and a reopened store, whose next edit starts a manifest.
  */
 export const betweenSteps: ManifestScenario = {
-  ...manifest,
+  ...store,
   id: 'between-two-steps',
   script: [{ do: 'open' }, FILL, FILL, FILL, { do: 'reopen' }, { do: 'compact' }],
   opening: [
