@@ -41,6 +41,25 @@ test('an eviction names the leader and the failed server', () => {
   expect(captions).toEqual([expect.stringMatching(/^A evicts the failed storage server S1\b/)]);
 });
 
+test.each([
+  [COORDINATOR, 'nothing can commit'],
+  [FIRST_STORAGE, 'Other servers have replicas'],
+])('the crash of node %i is described by its consequence', (node, words) => {
+  expect(captionsOf('node.crash', [{ do: 'crash', node }])).toEqual([
+    expect.stringContaining(words),
+  ]);
+});
+
+test('messages are described by their purpose', () => {
+  const scenario = scenarioWith([]);
+  let state = scenario.initial;
+  for (const entry of run(scenario, scriptOf(scenario)).entries) {
+    state = scenario.project(state, entry);
+    const caption = scenario.caption(entry, state).map(partText).join('');
+    expect(caption).not.toMatch(/ receives \S+ from |to arrive in/);
+  }
+});
+
 test('a step of the wall clock is described with its size', () => {
   const step: DatabaseAction = { do: 'clock', node: COORDINATOR, wallStepTicks: 60 * SECOND };
   expect(captionsOf('coordinator.clock', [step])).toEqual([

@@ -1,10 +1,13 @@
-// One-sentence captions for database events, built from the event and the state after it.
+// Captions for database events, which say what happened and why it matters. Each is built from the
+// event and the state after it.
 
 import { type Recorded, show, type WorldEvent } from '../../../../engine/index.ts';
 import { letterOf } from '../../../marks/nodes.ts';
 import type { Caption } from '../../../player/caption.ts';
 import { clusterCaption } from '../cluster/captions.ts';
 import type { DatabaseWorldEvent, KeysView, LookEvent } from './machine.ts';
+import { messageCaption } from './message-captions.ts';
+import { crashCaption } from './outage.ts';
 import type { DatabaseState, VersionView } from './state.ts';
 
 type Of<T extends WorldEvent['type']> = Extract<WorldEvent, { type: T }>;
@@ -31,18 +34,14 @@ export function databaseCaption(
     case 'storage.rebuild':
       return [`${who} ${REBUILD_STAGES[event.stage]}.`];
     case 'storage.start':
-      return [`${who} starts as a storage server at version ${event.version}.`];
-    case 'storage.apply': {
-      const { after, upTo, versions } = event;
-      return [
-        `${who} applies the log from version ${after} to ${upTo}. Entries for its ranges: ${versions}.`,
-      ];
-    }
+      return [`${who} starts at version ${event.version}, and will get later writes from the log.`];
+    case 'storage.apply':
+      return [`${who} applies the log up to version ${event.upTo}, so reads can now see it there.`];
     case 'storage.read':
       return [
-        `${who} serves a read at version ${event.version}: `,
-        { code: `${show(event.start)} to ${event.end ? show(event.end) : 'the end'}` },
-        '.',
+        `${who} reads from `,
+        { code: show(event.start) },
+        ` as of version ${event.version}, so later commits can’t change the result.`,
       ];
     case 'storage.trimmed':
       return [
@@ -63,13 +62,27 @@ export function databaseCaption(
     case 'transaction.begin':
       return [`Client ${who} begins a transaction: ${event.call}.`];
     case 'transaction.version':
-      return [`${who} reads at `, { concept: 'version', text: `version ${event.version}` }, '.'];
+      return [
+        `Client ${who} reads at `,
+        { concept: 'version', text: `version ${event.version}` },
+        ', so all servers show it the same snapshot.',
+      ];
     case 'transaction.end':
       return ended(event, who);
     default:
       if (event.type.startsWith('look.')) return looked(event as LookEvent, who);
-      return clusterCaption(entry as Recorded<WorldEvent>, state.cluster);
+      return ofCluster(entry as Recorded<WorldEvent>, state);
   }
+}
+
+function ofCluster(entry: Recorded<WorldEvent>, state: DatabaseState): Caption {
+  const { event, node } = entry;
+  if (event.type === 'node.crash') return crashCaption(node, state);
+  const isMessage = event.type === 'net.send' || event.type === 'net.deliver';
+  const message =
+    isMessage && state.cluster.network.messages.findLast(({ id }) => id === event.message);
+  const stage = event.type === 'net.send' ? 'sent' : 'delivered';
+  return (message && messageCaption(message, stage)) || clusterCaption(entry, state.cluster);
 }
 
 /** Formats a key range compactly. */
@@ -82,8 +95,9 @@ export function keysText({ start, end }: KeysView): string {
 function applied({ version }: Of<'coordinator.apply'>, node: number, state: DatabaseState) {
   const who = letterOf(node);
   const entry = state.log.findLast((one) => one.version === version);
-  if (entry?.node !== node) return [`${who} also applies version ${version}.`];
-  return [`${who} applies version ${version}: `, ...versionCaption(entry, state), '.'];
+  if (entry?.node !== node)
+    return [`${who} also applies version ${version}, and reaches the same outcome.`];
+  return [`A majority has stored version ${version}: `, ...versionCaption(entry, state), '.'];
 }
 
 /** Summarizes the log entry at a version. */
@@ -95,7 +109,7 @@ export function versionCaption(entry: VersionView, state: DatabaseState): Captio
   const one = state.transactions.find(
     ({ client, id }) => client === transaction?.client && id === transaction.id,
   );
-  const what = one ? `the ${one.call} of ${letterOf(one.client)} ` : 'a transaction ';
+  const what = one ? `the ${one.call} of client ${letterOf(one.client)} ` : 'a transaction ';
   const written = writes.map(({ key, value }) => `${key} = ${value ?? 'nothing'}`).join(', ');
   return [what, 'is ', { concept: 'committed' }, ', ', { code: written }];
 }
@@ -135,17 +149,21 @@ function ended({ call, outcome, version, value }: Of<'transaction.end'>, who: st
   const given = value === '' ? '' : `: ${value}`;
   switch (outcome) {
     case 'committed':
-      return [`${who}: its ${call} is `, { concept: 'committed' }, ` at ${version}${given}.`];
+      return [
+        `Client ${who} learns that its ${call} is `,
+        { concept: 'committed' },
+        ` at version ${version}${given}.`,
+      ];
     case 'conflict':
       return [
-        `${who}: its ${call} has hit a `,
+        `The ${call} of client ${who} hits a `,
         { concept: 'aborted', text: 'conflict' },
-        ' and will be retried.',
+        '. Nothing was written, so the client can safely retry.',
       ];
     case 'unknown':
-      return [`${who} gives up without knowing whether its ${call} committed.`];
+      return [`Client ${who} gives up without knowing whether its ${call} committed.`];
     case 'failed':
-      return [`${who}: its ${call} has failed${given}.`];
+      return [`The ${call} of client ${who} has failed${given}.`];
   }
 }
 
@@ -159,7 +177,9 @@ function looked(event: LookEvent, who: string): Caption {
       return [`The range map at version ${event.version}: ${parts.join('; ')}.`];
     }
     case 'look.floor':
-      return [`Transactions can read at version ${event.floor} or later.`];
+      return [
+        `Reads before version ${event.floor} are no longer allowed, so storage servers can discard older values.`,
+      ];
     case 'look.drained': {
       const { nodes } = event;
       if (nodes.length === 0) return ['No storage server is draining.'];
