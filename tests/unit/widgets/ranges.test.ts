@@ -32,6 +32,10 @@ describe('a client with a stale range map', () => {
     expect(QUESTIONS).toEqual({ corrected: 3, again: 1 });
   });
 
+  test('does not show its earlier read once the range has moved', () => {
+    expect(madeBy(ranges, ranges.script).state).toMatchObject({ asked: [], read: undefined });
+  });
+
   test('reads a stale value if servers don’t check range ownership', () => {
     const { state } = madeBy(unchecked, SOLUTION);
     expect(state.read).toEqual({ value: 11, isOld: true });

@@ -3,14 +3,10 @@
 // according to the log.
 import { letterOf } from '../../../marks/nodes.ts';
 import { coordinatorsIn, type DatabaseState, moneyIn } from '../../shared/database/state.ts';
-import { ANN, BOB, balancesOf } from './transfer.ts';
+import { ACCOUNTS, balancesOf } from './transfer.ts';
 
 let { state }: { state: DatabaseState } = $props();
 
-const OWNERS = [
-  { name: 'Ann', key: ANN },
-  { name: 'Bob', key: BOB },
-];
 const money = $derived(moneyIn(state));
 </script>
 
@@ -24,7 +20,7 @@ const money = $derived(moneyIn(state));
       </span>
     {/each}
   </div>
-  {#each OWNERS as { name, key } (key)}
+  {#each ACCOUNTS as { name, key } (key)}
     <div class="account">
       <span>{name}</span>
       {#each balancesOf(state, key) as { node, isDown, balance } (node)}

@@ -5,15 +5,15 @@ import { TICKS_PER_MS, type WorldEvent } from '../../../../engine/index.ts';
 import type { Check } from '../../../exercise/check.ts';
 import type { HistoryResult } from '../../../exercise/history.ts';
 import { letterOf } from '../../../marks/nodes.ts';
-import { nodeOf } from '../../../projections/cluster.ts';
 import type { DatabaseAction } from '../../shared/database/actions.ts';
 import type { DatabaseWorldEvent } from '../../shared/database/machine.ts';
+import { isDown } from '../../shared/database/outage.ts';
 import type { DatabaseScenario } from '../../shared/database/scenario.ts';
-import type { DatabaseState } from '../../shared/database/state.ts';
+import type { DatabaseState, TransactionView } from '../../shared/database/state.ts';
 import type { TwoPhaseAction } from '../two-phase/actions.ts';
 import { HOLDERS } from '../two-phase/machine.ts';
 import type { TwoPhaseState } from '../two-phase/projection.ts';
-import { AMOUNT, PAY, SERVERS, SETUP, transfer, transfersIn } from './transfer.ts';
+import { AMOUNT, ANN, blockedBy, PAY, SERVERS, SETUP, transfer, transfersIn } from './transfer.ts';
 
 const ms = (count: number) => count * TICKS_PER_MS;
 
@@ -32,17 +32,17 @@ export const blocksTwoPhase: Check<HistoryResult<TwoPhaseAction, TwoPhaseState, 
   state,
 }) => {
   const { cluster, doubts } = state;
-  const isDown = (id: number) => nodeOf(cluster, id)?.machine === 'down';
-  const down = cluster.nodes.map(({ id }) => id).filter(isDown);
+  const down = cluster.nodes.filter(({ machine }) => machine === 'down').map(({ id }) => id);
+  const holdersDown = HOLDERS.filter((id) => down.includes(id));
   const waiting = HOLDERS.filter((id) =>
     doubts.some(({ node, toTicks }) => node === id && toTicks === undefined),
   );
   if (down.length === 0)
     return { verdict: 'wrong', say: `Every server is up. ${outcomeOf(state)}` };
-  if (HOLDERS.some(isDown))
+  if (holdersDown.length > 0)
     return {
       verdict: 'wrong',
-      say: `${areDown(HOLDERS.filter(isDown))}. The goal is to block the participants while they are still up.`,
+      say: `${areDown(holdersDown)}. The goal is to block the participants while they are still up.`,
     };
   if (waiting.length === HOLDERS.length)
     return {
@@ -60,31 +60,40 @@ export const blocksTwoPhase: Check<HistoryResult<TwoPhaseAction, TwoPhaseState, 
   };
 };
 
-function outcomeOf({ transactions }: TwoPhaseState): string {
-  const last = transactions.at(-1);
-  if (last === undefined) return 'No transfer has begun.';
-  return last.isCommitted ? 'The transfer is committed.' : 'The transfer is aborted.';
+/** Describes the latest transfer as its client sees it, which is also what the figure shows. */
+function outcomeOf({ requests }: TwoPhaseState): string {
+  const outcome = requests.at(-1)?.outcome;
+  if (outcome === undefined) return 'No transfer has begun.';
+  if (outcome === 'no answer yet') return 'The client has no response to its latest transfer.';
+  return outcome === 'committed'
+    ? 'The latest transfer is committed.'
+    : `The latest transfer ended as “${outcome}”.`;
 }
 
 /** Enough time to elect a new leader and for the other nodes to find it. */
 const FAILOVER_TICKS = ms(2_500);
+/** Two of the three coordinators, or both replicas of an account. */
+const CRASHES_MIN = 2;
 const TRY: DatabaseAction = { ...PAY, forTicks: FAILOVER_TICKS };
 const crash = (node: number): DatabaseAction => ({ do: 'crash', node, forTicks: ms(20) });
+const restart = (node: number): DatabaseAction => ({
+  do: 'restart',
+  node,
+  forTicks: FAILOVER_TICKS,
+});
 
-/** The transfer scenario, with servers that crash one at a time and stay down. */
+/** The transfer scenario, with servers that the reader crashes and restarts one at a time. */
 export const stopTheLog: DatabaseScenario = {
   ...transfer,
   id: 'stop-the-log',
   script: SETUP,
   opening: ['Ann and Bob have 100 each, on different servers.'],
-  offers: ({ cluster }) => [
-    ...SERVERS.map((node) => ({
-      action: crash(node),
-      kind: 'fault' as const,
-      ...(nodeOf(cluster, node)?.machine === 'down' && {
-        unavailable: 'This server is already down.',
-      }),
-    })),
+  offers: (state) => [
+    ...SERVERS.map((node) =>
+      isDown(state, node)
+        ? { action: restart(node) }
+        : { action: crash(node), kind: 'fault' as const },
+    ),
     { action: TRY },
   ],
   label: (action) =>
@@ -96,24 +105,40 @@ export const stopTheLog: DatabaseScenario = {
 export const STOPPED: readonly DatabaseAction[] = [...SETUP, crash(1), crash(2), TRY];
 
 export const stopsLog: Check<HistoryResult<DatabaseAction, DatabaseState, DatabaseWorldEvent>> = ({
+  entries,
   state,
 }) => {
-  const { cluster } = state;
-  const down = SERVERS.filter((id) => nodeOf(cluster, id)?.machine === 'down');
-  const last = transfersIn(state).at(-1);
+  const down = SERVERS.filter((id) => isDown(state, id));
   if (down.length === 0) return { verdict: 'open', say: 'Every server is up.' };
-  const downSince = Math.max(
-    ...down.map((id) => nodeOf(cluster, id)?.spans.at(-1)?.fromTicks ?? 0),
+  const latest = entries.findLast(({ event }) =>
+    ['node.crash', 'node.start', 'transaction.begin'].includes(event.type),
   );
-  if (last === undefined || last.beganAtTicks < downSince)
+  const last = transfersIn(state).at(-1);
+  if (last === undefined || latest?.event.type !== 'transaction.begin')
     return { verdict: 'open', say: `${areDown(down)}. Now try a transfer.` };
-  if (last.outcome === 'open')
+  if (last.outcome === 'committed')
+    return { verdict: 'wrong', say: `${areDown(down)}, but ${resultOf(state, last)}.` };
+  const cause = blockedBy(state);
+  if (cause === undefined)
     return {
-      verdict: 'right',
-      say: `It took ${down.length} crashes: without ${list(down)}, the transfer is blocked. No account is locked, and the transfer can continue once enough servers restart.`,
+      verdict: 'open',
+      say: `${areDown(down)}. This attempt hasn’t committed, but enough servers are up. Try another transfer.`,
+    };
+  if (down.length > CRASHES_MIN)
+    return {
+      verdict: 'wrong',
+      say: `The transfer is blocked because ${cause}, but ${down.length} servers are down. Fewer are enough, so restart some and try again.`,
     };
   return {
-    verdict: 'wrong',
-    say: `${areDown(down)}, but the transfer still committed, at version ${last.version}.`,
+    verdict: 'right',
+    say: `It took ${down.length} crashes: without ${list(down)}, ${cause}, so the transfer is blocked. No account is locked.`,
   };
 };
+
+/** Describes a transfer that finished. One that Ann can't afford only reads, so it has no entry. */
+function resultOf({ log, accounts }: DatabaseState, { id }: TransactionView): string {
+  const entry = log.find(({ transaction }) => transaction?.id === id);
+  return entry
+    ? `the transfer still committed, at version ${entry.version}`
+    : `the transfer was not blocked. It moved no money only because Ann has ${accounts[ANN]} left`;
+}

@@ -10,15 +10,20 @@ import { FIRST_CLIENT, type Recorded, TICKS_PER_MS } from '../../../../engine/in
 import { madeBy } from '../../../exercise/history.ts';
 import { letterOf } from '../../../marks/nodes.ts';
 import type { DatabaseAction } from '../../shared/database/actions.ts';
+import { rangeAt } from '../../shared/database/key-line.ts';
 import type { DatabaseWorldEvent } from '../../shared/database/machine.ts';
+import { hasMajority, isServed } from '../../shared/database/outage.ts';
 import { databaseScenario } from '../../shared/database/scenario.ts';
 import { type DatabaseState, storageIn } from '../../shared/database/state.ts';
 
 export const ANN = 'account/0000';
 export const BOB = 'account/0001';
-const ACCOUNTS = 2;
-const EACH = 100;
-export const SUM = ACCOUNTS * EACH;
+export const ACCOUNTS = [
+  { name: 'Ann', key: ANN },
+  { name: 'Bob', key: BOB },
+] as const;
+export const EACH = 100;
+export const SUM = ACCOUNTS.length * EACH;
 export const AMOUNT = 30;
 
 export const PAYER = FIRST_CLIENT;
@@ -42,16 +47,16 @@ function ask(
 /** Opens two accounts with 100 each and moves their ranges to different servers. */
 export const SETUP: readonly DatabaseAction[] = [
   { do: 'run', ticks: ms(420) },
-  ask(PAYER, { run: 'open', accounts: ACCOUNTS, amount: EACH }, 30),
+  ask(PAYER, { run: 'open', accounts: ACCOUNTS.length, amount: EACH }, 30),
   ask(COUNTER, { admin: 'split', at: BOB }, 12),
   ask(COUNTER, { admin: 'move', key: BOB, from: 11, to: 13 }, 25),
   ask(COUNTER, { admin: 'move', key: BOB, from: 12, to: 14 }, 60),
   // This read fills the client's cache of range locations.
-  ask(PAYER, { run: 'sum', accounts: ACCOUNTS }, 80),
+  ask(PAYER, { run: 'sum', accounts: ACCOUNTS.length }, 80),
 ];
 
 export const PAY = ask(PAYER, { run: 'transfer', from: 0, to: 1, amount: AMOUNT }, 20);
-const COUNT = ask(COUNTER, { run: 'sum', accounts: ACCOUNTS }, 600);
+export const COUNT = ask(COUNTER, { run: 'sum', accounts: ACCOUNTS.length }, 600);
 
 const options = {
   seed: 22,
@@ -120,7 +125,7 @@ export const transfer = databaseScenario({
   ],
   poster: whenCounted,
   posed: (state) => [
-    `${letterOf(leader)} was killed during the transfer. Afterward, another client adds up the balances: ${countedIn(state)}.`,
+    `${letterOf(leader)} crashed during the transfer. Afterward, another client adds up the balances: ${countedIn(state)}.`,
   ],
 });
 
@@ -172,4 +177,14 @@ export function transfersIn({ transactions }: DatabaseState): DatabaseState['tra
 export function transferIn(state: DatabaseState): number | undefined {
   const ids = transfersIn(state).map(({ id }) => id);
   return state.log.find(({ transaction }) => ids.includes(transaction?.id ?? 0))?.version;
+}
+
+/** Returns the reason that no transfer can commit, if there is one. */
+export function blockedBy(state: DatabaseState): string | undefined {
+  if (!hasMajority(state)) return 'the coordinators have no majority';
+  const lost = ACCOUNTS.find(({ key }) => {
+    const range = rangeAt(state.ranges, key);
+    return range !== undefined && !isServed(state, range);
+  });
+  return lost && `no replica of ${lost.name}’s account is up`;
 }

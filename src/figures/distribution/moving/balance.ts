@@ -3,6 +3,7 @@
 
 import type { Verdict } from '../../../exercise/check.ts';
 import type { HistoryResult } from '../../../exercise/history.ts';
+import { plural } from '../../shared/plural.ts';
 import { PER_SECOND } from './load.ts';
 import { balance, type MovingState, requestRates } from './scenario.ts';
 import type { MovingAction, MovingEvent } from './world.ts';
@@ -25,12 +26,30 @@ export function balances({
   );
   if (turned < 0) return beforeTheTurn(state);
   const before = entries.slice(0, turned).reduce(balance.project, balance.initial);
-  return isBalanced(before)
-    ? afterTheTurn(state, before)
-    : {
+  if (!isBalanced(before))
+    return (
+      overBudget(before) ?? {
         verdict: 'wrong',
-        say: `You switched the workload too early. The busiest server had ${busiest(before)} requests per second, and the goal is at most ${LIMIT} with no more than ${SPLITS} splits and ${MOVES} moves. Rewind and try again.`,
-      };
+        say: `You switched the workload too early. The busiest server had ${busiest(before)} requests per second, and the goal is at most ${LIMIT}. Rewind and try again.`,
+      }
+    );
+  const orderSplits = entries
+    .slice(turned)
+    .flatMap(({ event }) => (event.type === 'range.split' ? [event.key] : []))
+    .filter((key) => key.startsWith('order'));
+  return afterTheTurn(state, new Set(orderSplits).size);
+}
+
+function overBudget({ splits, moves }: MovingState): Verdict | undefined {
+  const excess = [
+    ...(splits > SPLITS ? [plural(splits - SPLITS, 'split')] : []),
+    ...(moves > MOVES ? [plural(moves - MOVES, 'move')] : []),
+  ];
+  if (excess.length === 0) return undefined;
+  return {
+    verdict: 'wrong',
+    say: `You used ${excess.join(' and ')} too many. The limit is ${SPLITS} splits and ${MOVES} moves, so rewind and try again.`,
+  };
 }
 
 function beforeTheTurn(state: MovingState): Verdict {
@@ -41,24 +60,26 @@ function beforeTheTurn(state: MovingState): Verdict {
       verdict: 'open',
       say: `The busiest server has ${most} requests per second. Now switch the workload to new orders, and split their range.`,
     };
-  if (splits > SPLITS || moves > MOVES || (splits === SPLITS && moves === MOVES))
+  if (splits === SPLITS && moves === MOVES)
     return {
       verdict: 'wrong',
       say: `After ${splits} splits and ${moves} moves, one server has ${most} requests per second. Rewind a few steps and split somewhere else.`,
     };
-  return {
-    verdict: 'open',
-    say: `One server has ${most} requests per second, more than ${LIMIT}.`,
-  };
+  return (
+    overBudget(state) ?? {
+      verdict: 'open',
+      say: `One server has ${most} requests per second, more than ${LIMIT}.`,
+    }
+  );
 }
 
-function afterTheTurn(state: MovingState, before: MovingState): Verdict {
-  const splits = state.splits - before.splits;
+/** @param splits the number of splits between order keys since the workload changed */
+function afterTheTurn(state: MovingState, splits: number): Verdict {
   const most = busiest(state);
   if (splits < SPLITS_IN_VAIN)
     return {
       verdict: 'open',
-      say: `One server has ${most} requests per second again. Split the range of the new orders, as often as you like.`,
+      say: `One server has ${most} requests per second again. Split the range of the new orders at two or more order keys. So far: ${splits}.`,
     };
   if (most < ALL_OF_IT)
     return {
@@ -67,7 +88,7 @@ function afterTheTurn(state: MovingState, before: MovingState): Verdict {
     };
   return {
     verdict: 'right',
-    say: `After ${splits} more splits, one server still has ${most} requests per second, because consecutive orders go to the same range.`,
+    say: `After ${splits} splits between orders, one server still has ${most} requests per second, because consecutive orders go to the same range.`,
   };
 }
 

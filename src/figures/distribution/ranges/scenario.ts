@@ -85,14 +85,17 @@ function nextOf(node: number): number {
   return STORAGE[(STORAGE.indexOf(node) + 1) % STORAGE.length] as number;
 }
 
+/** A read is cleared by the next change, so that it is never drawn next to a later map or value. */
+const NO_READ = { asked: [], read: undefined } as const;
+
 function project(state: RangesState, { event }: Recorded<RangesEvent>): RangesState {
   switch (event.type) {
     case 'map.begin':
       return { ...state, ranges: event.ranges, value: event.value };
     case 'map.change':
-      return { ...state, ranges: event.ranges };
+      return { ...state, ...NO_READ, ranges: event.ranges };
     case 'client.begin':
-      return { ...state, asked: [], read: undefined };
+      return { ...state, ...NO_READ };
     case 'client.ask':
       return { ...state, asked: [...state.asked, { node: event.node, answer: undefined }] };
     case 'client.moved':
@@ -106,7 +109,7 @@ function project(state: RangesState, { event }: Recorded<RangesEvent>): RangesSt
     case 'client.read':
       return { ...answered(state, 'value'), read: { value: event.value, isOld: event.isOld } };
     case 'client.write':
-      return { ...state, value: event.value };
+      return { ...state, ...NO_READ, value: event.value };
   }
 }
 

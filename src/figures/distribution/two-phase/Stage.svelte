@@ -2,7 +2,7 @@
 // The stage of the two-phase commit figure: the accounts and their total, a space-time diagram with
 // a bar under each in-doubt participant, the clients' results, and the controls.
 import type { Selection } from '../../../marks/cluster-selection.ts';
-import { letterOf, msText } from '../../../marks/nodes.ts';
+import { isClient, letterOf, msText } from '../../../marks/nodes.ts';
 import SpaceTime from '../../../marks/SpaceTime.svelte';
 import type { Sheet } from '../../../marks/space-time.ts';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
@@ -33,6 +33,12 @@ const now = $derived(player.state);
 const money = $derived(moneyOf(now));
 const message = $derived(
   selected && now.cluster.network.messages.find(({ id }) => id === selected?.id),
+);
+const hasMessages = $derived(
+  now.cluster.network.messages.some(
+    ({ from, to, sentAtTicks }) =>
+      !isClient(from) && !isClient(to) && sentAtTicks > player.nowTicks - WINDOW_TICKS,
+  ),
 );
 const [coordinator = 0] = COORDINATORS;
 const coordinating = $derived(nodeOf(now.cluster, coordinator));
@@ -112,7 +118,10 @@ function actThen(action: TwoPhaseAction): void {
       >
     {/each}
   {:else}
-    <p class="hint">Select a message to crash the coordinator right after it.</p>
+    <p class="hint">
+      {#if hasMessages}Select a message to crash the coordinator right after it.
+      {:else}The servers have exchanged no recent messages. Rewind, or start a transfer through a coordinator that is up.{/if}
+    </p>
   {/if}
 </div>
 

@@ -28,7 +28,14 @@ export const blocks = answers<readonly TwoPhaseAction[]>({
     'another transfer is refused meanwhile': [...BLOCKED, pay],
   },
   wrong: {
-    'nothing is crashed': [twoPhase.script, 'Every server is up. The transfer is committed.'],
+    'nothing is crashed': [
+      twoPhase.script,
+      'Every server is up. The latest transfer is committed.',
+    ],
+    'a transfer through the crashed coordinator': [
+      [...twoPhase.script, crashed(coordinator), pay],
+      'no response to its latest transfer',
+    ],
     'too late': [[...twoPhase.script, crashed(coordinator)], 'No participant is waiting for C'],
     'too early': [[start, after(5), crashed(coordinator)], 'No participant is waiting for C'],
     'a participant': [[start, after(32), crashed(1)], 'A is down. The goal is'],
@@ -47,6 +54,10 @@ export const stops = answers<readonly DatabaseAction[]>({
   right: {
     'the solution': STOPPED.slice(SETUP.length),
     'two that don’t lead': [...crash(2, 3), attempt],
+    'one too many, until it restarts': [
+      ...[...crash(1, 2, 11), attempt],
+      ...[{ do: 'restart', node: 11, forTicks: 20 * TICKS_PER_MS } as const, attempt],
+    ],
     'both servers of an account': [...crash(11, 12), attempt],
   },
   wrong: {
@@ -56,6 +67,12 @@ export const stops = answers<readonly DatabaseAction[]>({
     'a storage server of each account': [
       [...crash(11, 13), attempt],
       'the transfer still committed',
+    ],
+    'every server': [[...crash(1, 2, 3, 11, 12, 13, 14), attempt], 'Fewer are enough'],
+    'one server too many': [[...crash(1, 2, 11), attempt], 'Fewer are enough'],
+    'Ann runs out of money': [
+      [...crash(11, 13, 2), attempt, attempt, attempt, attempt],
+      'only because Ann has 10 left',
     ],
     'tried before the crash': [[attempt, ...crash(1, 2)], 'Now try a transfer.'],
   },

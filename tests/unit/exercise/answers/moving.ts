@@ -36,13 +36,21 @@ export const balanced = answers<readonly MovingAction[]>({
     ],
     'a split too many': [
       [wait, ...split('bee', 'dab', 'eel', 'fly'), move('dab', 12), move('fly', 13)],
-      'After 4 splits and 2 moves',
+      '1 split too many',
+    ],
+    'a split too many, and then the workload switches': [
+      [...BALANCED, ...split('bee'), turn],
+      '1 split too many',
+    ],
+    'only the products are split after the switch': [
+      [...BALANCED, turn, ...split('bee', 'cod')],
+      'So far: 0',
     ],
     'the load turns too early': [
       [wait, ...split('eel'), ...inVain],
       'switched the workload too early',
     ],
     'the orders reach another server in this very second': [ahead, 'Wait another second'],
-    'the load has turned, and nothing is tried': [[...BALANCED, turn], 'as often as you like'],
+    'the load has turned, and nothing is tried': [[...BALANCED, turn], 'two or more order keys'],
   },
 });
