@@ -71,7 +71,7 @@ function ask(command: Extract<DatabaseAction, { do: 'command' }>['command']): vo
     >
       <span class="node" data-node={id}>{letterOf(id)}</span>
       <span>{machine === 'down' ? 'down' : machine === 'paused' ? 'paused' : role}</span>
-      <span class="term">term {term}, log to {applied}</span>
+      <span class="term">term {term}, committed to {applied}</span>
     </button>
   {/each}
 </div>

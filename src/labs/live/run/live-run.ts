@@ -173,7 +173,17 @@ export class LiveRun {
       if (atTicks > nowTicks) return;
       this.#appliedCount++;
       this.#machine.apply(action);
+      if (action.do === 'crash' && action.survive === 'everything') this.#hangUp(action.node);
     }
+  }
+
+  /** If only the process dies, its operating system closes the connections, and the peers notice. */
+  #hangUp(peer: number): void {
+    const { world } = this.#machine;
+    const reachable = world.nodes.filter(
+      (node) => !world.severed.some(([from, to]) => from === peer && to === node),
+    );
+    for (const node of reachable) this.#machine.act({ do: 'disconnect', node, peer });
   }
 
   #order(nowTicks: number): void {
@@ -190,7 +200,8 @@ export class LiveRun {
   #sample(atTicks: number): void {
     this.#sampleAtTicks = atTicks + this.setup.sampleTicks;
     const frame = { atTicks, state: this.#state, transfers: this.#transfers };
-    this.#samples = [...this.#samples.slice(1 - SAMPLES_MAX), this.#meter.take(atTicks)];
+    const sample = this.setup.sample?.(this.#machine) ?? this.#meter.take(atTicks);
+    this.#samples = [...this.#samples.slice(1 - SAMPLES_MAX), sample];
     this.#frames = [...this.#frames.slice(1 - SAMPLES_MAX), frame];
   }
 

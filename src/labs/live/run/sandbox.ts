@@ -63,8 +63,8 @@ export const SANDBOX: LiveSetup = {
     { do: 'stage', stage: 'spread' },
   ],
   workload: { everyTicks: ms(10), next: nextTransfer },
-  warmTicks: ms(4_000),
-  ticksPerMs: 80,
+  warmTicks: ms(4_210), // ends with a committed transfer in flight
+  ticksPerMs: 60,
   sampleTicks: ms(50),
 };
 

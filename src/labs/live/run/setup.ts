@@ -2,7 +2,8 @@
 
 import type { Random } from '../../../../engine/index.ts';
 import type { DatabaseAction } from '../../../figures/shared/database/actions.ts';
-import type { DatabaseOptions } from '../../../figures/shared/database/machine.ts';
+import type { DatabaseMachine, DatabaseOptions } from '../../../figures/shared/database/machine.ts';
+import type { Sample } from './meter.ts';
 import type { Transfer, TransferOrder } from './transfers.ts';
 
 export interface LiveSetup {
@@ -22,6 +23,10 @@ export interface LiveSetup {
   readonly ticksPerMs: number;
   /** The length of one throughput and latency sample. */
   readonly sampleTicks: number;
+  /** Supplies the samples, instead of the default count of committed transactions. */
+  readonly sample?: (machine: DatabaseMachine) => Sample;
+  /** Shows a slow disk or a cut cable only while its machine is selected. */
+  readonly hidesFaults?: boolean;
 }
 
 export interface Workload {

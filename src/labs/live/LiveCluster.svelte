@@ -1,0 +1,221 @@
+<script lang="ts" module>
+import { ReactiveRun } from './run/reactive-run.svelte.ts';
+import { replay } from './run/replay.ts';
+import { SANDBOX } from './run/sandbox.ts';
+
+/** The run that the server renders as the poster, and that the browser continues. */
+let opening: ReactiveRun | undefined = new ReactiveRun(SANDBOX);
+await replay(opening, opening.openTicks);
+
+function takeOpening(): ReactiveRun {
+  const run = opening ?? new ReactiveRun(SANDBOX);
+  run.advanceTo(run.openTicks);
+  if (!import.meta.env.SSR) opening = undefined;
+  return run;
+}
+</script>
+
+<script lang="ts">
+  // The live cluster: an endless run of the distributed database that the reader can break, rewind
+  // and zoom into. docs/decisions/0034-live-cluster.md explains the design.
+  import { onMount, tick } from 'svelte';
+  import { MediaQuery } from 'svelte/reactivity';
+  import type { DatabaseAction } from '../../figures/shared/database/actions.ts';
+  import { moneyIn, type TransactionName } from '../../figures/shared/database/state.ts';
+  import Icon from '../../identity/Icon.svelte';
+  import Lazy from '../../player/Lazy.svelte';
+  import { figureOfLink, reveal } from '../../player/link-figure.ts';
+  import { type LiveMoment, liveLink, openLiveLink } from './run/live-link.ts';
+  import { LivePlayer } from './run/live-player.svelte.ts';
+  import type { LiveSetup } from './run/setup.ts';
+  import { actionName } from './view/faults.ts';
+  import LiveActions from './view/LiveActions.svelte';
+  import LiveChart from './view/LiveChart.svelte';
+  import LiveMap from './view/LiveMap.svelte';
+  import LiveTransport from './view/LiveTransport.svelte';
+  import './view/live.css';
+  import { narrate } from './view/narration.ts';
+
+  type Closeup = { readonly node: number } | { readonly transaction: TransactionName | undefined };
+
+  const SETUPS: readonly LiveSetup[] = [SANDBOX];
+
+  const uid = $props.id();
+  const player = new LivePlayer(takeOpening());
+  const reducedMotion = new MediaQuery('prefers-reduced-motion: reduce');
+  /** A press on Play before hydration is replayed afterward, and must not pause the cluster. */
+  const isPlayQueued = !import.meta.env.SSR && document.querySelector('[data-live] [data-control="play"][data-taken]') !== null;
+
+  let root: HTMLElement;
+  let ready = $state(false);
+  let hasStarted = $state(false);
+  let showsHousekeeping = $state(false);
+  let closeup: Closeup | undefined = $state.raw();
+  let notice = $state('');
+  let sharedUrl = $state('');
+
+  const run = $derived(player.run);
+  const setup = $derived(run.setup);
+  const frame = $derived(player.frame);
+  const database = $derived(frame.state);
+  const samples = $derived(player.timeline.samples);
+  const index = $derived(Math.max(samples.findLastIndex(({ atTicks }) => atTicks <= frame.atTicks), 0));
+  const caption = $derived(narrate(frame, setup, run.history.actions));
+
+  $effect(() => {
+    if (!player.playing) return;
+    hasStarted = true;
+    sharedUrl = '';
+    notice = '';
+  });
+
+  onMount(() => {
+    const seen = new IntersectionObserver((all) => player.setVisible(all.at(-1)?.isIntersecting ?? true));
+    seen.observe(root);
+    Object.assign(root, { ferrisLive: player });
+    void openLink().then((isLinked) => {
+      ready = true;
+      const startsItself = !isLinked || document.documentElement.hasAttribute('data-alone');
+      if (startsItself && !isPlayQueued && !reducedMotion.current) player.play();
+    });
+    return () => {
+      seen.disconnect();
+      player.destroy();
+    };
+  });
+
+  /** Shows the moment that the URL names. Returns false if the URL is not a link to this figure. */
+  async function openLink(): Promise<boolean> {
+    const linked = SETUPS.find(({ id }) => id === figureOfLink(location.hash));
+    if (linked === undefined) return false;
+    reveal(root);
+    player.pause();
+    closeup = undefined;
+    const moment = openLiveLink(location.hash, linked.id);
+    notice = typeof moment === 'string' ? moment : '';
+    if (typeof moment !== 'string') await player.open(linked, moment);
+    return true;
+  }
+
+  async function startOver(next: LiveSetup): Promise<void> {
+    if (SETUPS.some(({ id }) => id === figureOfLink(location.hash)))
+      history.replaceState(history.state, '', location.pathname + location.search);
+    closeup = undefined;
+    notice = '';
+    sharedUrl = '';
+    await player.open(next);
+    if (!reducedMotion.current) player.play();
+  }
+
+  async function share(): Promise<void> {
+    player.pause();
+    notice = '';
+    try {
+      sharedUrl = new URL(liveLink({ history: run.history, atTicks: frame.atTicks }), location.href).href;
+      history.replaceState(history.state, '', sharedUrl);
+      notice = 'The link is in the address bar.';
+      await navigator.clipboard.writeText(sharedUrl);
+      notice = 'Link copied. It opens the cluster at this exact moment.';
+    } catch (error) {
+      if (!notice) notice = (error as Error).message;
+    }
+  }
+
+  async function zoomIn(to: Closeup): Promise<void> {
+    player.pause();
+    await player.settle();
+    closeup = to;
+  }
+
+  async function zoomOut(): Promise<void> {
+    const opener = closeup && 'node' in closeup ? `[data-machine="${closeup.node}"]` : '[data-follow]';
+    closeup = undefined;
+    await tick();
+    root.querySelector<HTMLElement>(opener)?.focus();
+  }
+
+  const act = (...actions: DatabaseAction[]): void => void player.act(...actions);
+
+  function branchName({ history }: LiveMoment): string {
+    const last = history.actions.at(-1);
+    return last ? actionName(last.action) : 'no faults';
+  }
+</script>
+
+<svelte:window onhashchange={openLink} />
+
+<figure
+  class="figure not-content live"
+  data-live="live"
+  data-opens={SETUPS.map(({ id }) => id).join(' ')}
+  data-width="full"
+  data-state={ready ? 'ready' : 'loading'}
+  aria-labelledby="{uid}-question"
+  bind:this={root}
+>
+  <header class="figure-head">
+    <p class="figure-question" id="{uid}-question">Can you make this bank lose money?</p>
+  </header>
+  {#if closeup}
+    <div class="figure-stage">
+      {#if 'node' in closeup}
+        <Lazy load={() => import('./zoom/Zoom.svelte')} props={{ run, node: closeup.node, revision: run.revision, onclose: zoomOut }} />
+      {:else}
+        <Lazy
+          load={() => import('./zoom/Follow.svelte')}
+          props={{ run, transaction: closeup.transaction, revision: run.revision, onclose: zoomOut }}
+        />
+      {/if}
+    </div>
+  {:else}
+    <div class="live-body">
+      <p class="live-total">
+        <span>Total of all accounts</span>
+        <b>${moneyIn(database) ?? 0}</b>
+        <span>after {database.ended.committed.toLocaleString('en')} commits</span>
+      </p>
+      <div class="live-map">
+        {#key setup}
+          <LiveMap
+            {frame}
+            {setup}
+            {showsHousekeeping}
+            {act}
+            isStill={reducedMotion.current}
+            onzoom={(node) => zoomIn({ node })}
+            onfollow={(transaction) => zoomIn({ transaction })}
+          />
+        {/key}
+        <p class="live-hint">Select a server, cut a cable or drag a range.</p>
+        {#if player.progress !== undefined}
+          <p class="live-overlay" role="status">Replaying <progress value={player.progress} aria-label="Replay"></progress></p>
+        {:else if !hasStarted && !sharedUrl}
+          <button class="action live-start" type="button" onclick={() => player.play()}><Icon name="play" size={18} />Start</button>
+        {/if}
+      </div>
+      <div class="live-actions"><LiveActions state={database} {setup} {act} /></div>
+      <p class="figure-caption" aria-live="polite">{caption}</p>
+      <div class="live-chart">
+        <LiveChart {samples} {index} sampleTicks={setup.sampleTicks} actions={run.history.actions} />
+      </div>
+      <div class="live-tools">
+        <button class="action" type="button" data-follow onclick={() => zoomIn({ transaction: undefined })}>Follow a transfer</button>
+        <label><input type="checkbox" bind:checked={showsHousekeeping} />Heartbeats</label>
+      </div>
+    </div>
+  {/if}
+  <div class="figure-controls">
+    <LiveTransport {player} {index} onreset={() => startOver(setup)} onshare={share} />
+  </div>
+  {#if player.branches.length > 0}
+    <div class="branches" role="group" aria-label="Other branches">
+      {#each player.branches as branch (branch)}
+        <button class="branch" type="button" onclick={() => player.switchTo(branch)}>Return to the branch with {branchName(branch)}</button>
+      {/each}
+    </div>
+  {/if}
+  <p class="figure-note" role="status" hidden={!notice}>{notice}</p>
+  {#if sharedUrl}
+    <Lazy load={() => import('../../player/SharePanel.svelte')} props={{ figure: root, url: sharedUrl }} />
+  {/if}
+</figure>

@@ -1,0 +1,69 @@
+// Share links of a live run. They have the format of any figure's link, with the time between the
+// reader's actions written as `run` actions:
+//
+//     [{ do: 'run', ticks: 4_500_000 }, { do: 'crash', node: 1 }, { do: 'run', ticks: 200_000 }]
+
+import { DATABASE_BEHAVIOR_VERSION } from '../../../../engine/index.ts';
+import {
+  type DatabaseAction,
+  parseDatabaseAction,
+} from '../../../figures/shared/database/actions.ts';
+import type { DatabaseScenario } from '../../../figures/shared/database/scenario.ts';
+import { decodeLink, encodeLink } from '../../../player/link.ts';
+import type { LiveHistory, TimedAction } from './live-run.ts';
+
+/** Opening a link replays the whole run, so its length is limited. */
+export const LINK_TICKS_MAX = 300_000_000;
+const TOO_LONG = 'A link can hold at most five minutes of simulated time.';
+
+export interface LiveMoment {
+  readonly history: LiveHistory;
+  readonly atTicks: number;
+}
+
+/**
+ * Returns the URL fragment. Actions after the moment are left out.
+ * @throws if the run does not fit in a link
+ */
+export function liveLink({ history, atTicks }: LiveMoment): string {
+  if (atTicks > LINK_TICKS_MAX) throw new Error(`${TOO_LONG} Start over to share a shorter run.`);
+  const actions: DatabaseAction[] = [];
+  let nowTicks = 0;
+  for (const timed of history.actions.filter((one) => one.atTicks <= atTicks)) {
+    if (timed.atTicks > nowTicks) actions.push({ do: 'run', ticks: timed.atTicks - nowTicks });
+    actions.push(timed.action);
+    nowTicks = timed.atTicks;
+  }
+  actions.push({ do: 'run', ticks: atTicks - nowTicks });
+  const { setup: scenario, seed } = history;
+  const shared = { version: DATABASE_BEHAVIOR_VERSION, scenario, seed, actions };
+  return encodeLink(scenario, { history: shared, cursor: 0 });
+}
+
+/** Decodes an untrusted fragment, or returns a message that explains why it is rejected. */
+export function openLiveLink(fragment: string, setup: string): LiveMoment | string {
+  const scenario = { id: setup, version: DATABASE_BEHAVIOR_VERSION, parse };
+  const opened = decodeLink(fragment, scenario as DatabaseScenario);
+  if (!opened.ok) return opened.refusal.message;
+  const actions: TimedAction[] = [];
+  let atTicks = 0;
+  for (const action of opened.shared.history.actions) {
+    if (action.do === 'run') atTicks += action.ticks;
+    else actions.push({ atTicks, action });
+  }
+  if (atTicks > LINK_TICKS_MAX) return TOO_LONG;
+  return { history: { setup, seed: opened.shared.history.seed, actions }, atTicks };
+}
+
+/** Only `run` may advance time, so that the length limit holds. */
+function parse(given: unknown): DatabaseAction | undefined {
+  const { do: verb, ticks } = given as { readonly do: string; readonly ticks?: number };
+  if (verb === 'run')
+    return Number.isSafeInteger(ticks) && Number(ticks) >= 0
+      ? { do: 'run', ticks: Number(ticks) }
+      : undefined;
+  const action = parseDatabaseAction(given);
+  const takesTime =
+    action?.do === 'stage' || action?.forTicks !== undefined || action?.events !== undefined;
+  return takesTime ? undefined : action;
+}

@@ -1,0 +1,65 @@
+// A `LiveRun` whose getters are tracked by Svelte. The run itself stays plain data, so simulating it
+// costs nothing extra; components are notified once per frame, by `publish`.
+
+import type { DatabaseAction } from '../../../figures/shared/database/actions.ts';
+import { LiveRun } from './live-run.ts';
+
+export class ReactiveRun extends LiveRun {
+  /** Changes whenever the run has moved. */
+  revision = $state(0);
+  /** Receives the actions that components request, so that the player can fork first. */
+  onact: (action: DatabaseAction) => void = (action) => this.apply(action);
+  #samples: LiveRun['samples'] = $state.raw([]);
+  #history: LiveRun['history'] | undefined = $state.raw();
+
+  publish(): void {
+    this.revision++;
+    this.#samples = super.samples;
+    this.#history = super.history;
+  }
+
+  override act(action: DatabaseAction): void {
+    this.onact(action);
+  }
+
+  /** Applies an action immediately. */
+  apply(action: DatabaseAction): void {
+    super.act(action);
+    this.publish();
+  }
+
+  override get machine(): LiveRun['machine'] {
+    void this.revision;
+    return super.machine;
+  }
+
+  override get state(): LiveRun['state'] {
+    void this.revision;
+    return super.state;
+  }
+
+  override get nowTicks(): number {
+    void this.revision;
+    return super.nowTicks;
+  }
+
+  override get entries(): LiveRun['entries'] {
+    void this.revision;
+    return super.entries;
+  }
+
+  override get transfers(): LiveRun['transfers'] {
+    void this.revision;
+    return super.transfers;
+  }
+
+  override get samples(): LiveRun['samples'] {
+    void this.#samples;
+    return super.samples;
+  }
+
+  override get history(): LiveRun['history'] {
+    void this.#history;
+    return super.history;
+  }
+}

@@ -1,0 +1,74 @@
+<script lang="ts">
+// The actions that apply to the whole cluster.
+import type { DatabaseAction } from '../../../figures/shared/database/actions.ts';
+import type { DatabaseState } from '../../../figures/shared/database/state.ts';
+import { leadersOf } from '../../../projections/cluster.ts';
+import type { LiveSetup } from '../run/setup.ts';
+import { kill, repairs, unusedSpares } from './faults.ts';
+
+interface Props {
+  state: DatabaseState;
+  setup: LiveSetup;
+  act: (...actions: DatabaseAction[]) => void;
+}
+let { state: database, setup, act }: Props = $props();
+
+const leader = $derived(leadersOf(database.cluster)[0]?.id);
+const spare = $derived(unusedSpares(database, setup)[0]);
+const isBroken = $derived(repairs(database, setup).length > 0);
+</script>
+
+<!-- An unavailable button is not `disabled`, because it would lose the focus when it is pressed. -->
+<div class="actions" role="group" aria-label="Actions">
+  <button class="action kill" type="button" aria-disabled={leader === undefined} onclick={() => leader && act(kill(leader))}
+    >Kill the leader</button
+  >
+  <button class="action" type="button" aria-disabled={spare === undefined} onclick={() => spare && act({ do: 'restart', node: spare })}
+    >Add a server</button
+  >
+  {#if !setup.hidesFaults}
+    <button class="action" type="button" aria-disabled={!isBroken} onclick={() => isBroken && act(...repairs(database, setup))}
+      >Repair all</button
+    >
+  {/if}
+</div>
+
+<style>
+  .actions {
+    display: flex;
+    flex-wrap: wrap;
+    gap: var(--space-2) 6px;
+  }
+
+  .action {
+    flex: 1 0 auto;
+    justify-content: center;
+    padding-inline: 6px;
+  }
+
+  .kill {
+    background: var(--accent);
+    border-color: var(--accent);
+    color: var(--on-solid);
+  }
+
+  .kill:hover {
+    background: var(--ink);
+    border-color: var(--ink);
+  }
+
+  .action[aria-disabled='true'] {
+    background: none;
+    border-color: var(--line);
+    color: var(--ink-soft);
+    cursor: not-allowed;
+  }
+
+  @container figure (width >= 48rem) {
+    .kill {
+      flex-basis: 100%;
+      min-height: 3.25rem;
+      font-size: 1.125rem;
+    }
+  }
+</style>
