@@ -45,11 +45,23 @@ test('dragging a step breaks the invariant, and a stronger level preserves it', 
   expect(trouble).toEqual([]);
 });
 
+test('overlapping the transactions sends both doctors home', async ({ page }) => {
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'isolation');
+  await root.getByRole('button', { name: 'Overlap' }).click();
+  await expect(root.getByRole('img', { name: 'Ann is at home, Bob is at home' })).toBeVisible();
+  await root.getByRole('button', { name: 'Separate' }).click();
+  await expect(root.getByRole('img', { name: 'Ann is at home, Bob is on call' })).toBeVisible();
+  await root.getByText('Drag me up').click();
+  await expect(rule(root)).toContainText('broken');
+});
+
 test('by keyboard alone: a step is moved, and keeps the focus', async ({ page }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'isolation');
   const step = steps(root, 'bob').first();
-  await step.focus();
+  await steps(root, 'ann').last().focus();
+  await page.keyboard.press('ArrowRight');
   await page.keyboard.press('ArrowUp');
   await expect(rule(root)).toContainText('broken');
   await expect(step).toBeFocused();

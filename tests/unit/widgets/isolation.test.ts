@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
 import { madeBy } from '../../../src/exercise/history.ts';
 import { layOutCycle } from '../../../src/figures/transactions/isolation/cycle.ts';
+import { doctorsOf } from '../../../src/figures/transactions/isolation/doctors.ts';
 import { allBroken } from '../../../src/figures/transactions/isolation/facts.ts';
 import {
   anomalies,
@@ -105,8 +106,20 @@ test('the isolation level determines which transaction aborts, and why', () => {
     const { entries, state } = madeBy(isolation, [action]);
     return entries.map((entry) => captionText(isolation.caption(entry, state))).join('\n');
   };
-  expect(said('snapshot')).toContain('bob cannot commit: balance, which it writes,');
-  expect(said('serializable')).toContain('bob cannot commit: balance, which it read,');
+  expect(said('snapshot')).toContain('Bob cannot commit: balance, which it writes,');
+  expect(said('serializable')).toContain('Bob cannot commit: balance, which it read,');
+});
+
+test('the doctors are drawn where the store has them, in every order and at every level', () => {
+  const orders = ['aaabbb', 'bbbaaa', 'aababb', 'ababab', 'babbaa'];
+  for (const level of ['read committed', 'snapshot', 'serializable'] as const)
+    for (const order of orders) {
+      const state = stateOf('Write skew', level, order);
+      const drawn = doctorsOf(state).map(
+        ({ name, isHome }) => `${name.toLowerCase()} is ${isHome ? 'at home' : 'on call'}`,
+      );
+      expect(drawn.join(', ')).toBe(state.finding?.found);
+    }
 });
 
 test('the cycle is drawn within its bounds, with each arrow from one box to the next', () => {

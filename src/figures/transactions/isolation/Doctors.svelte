@@ -9,7 +9,7 @@ import { isolation } from './scenario.ts';
   scenario={isolation}
   question="Can both doctors go home?"
   stageLabel="Steps"
-  stageHeight="28rem"
+  stageHeight="24rem"
   actions="none"
 >
   {#snippet stage(player)}

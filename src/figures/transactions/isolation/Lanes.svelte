@@ -3,17 +3,20 @@
 // the top. Dragging a card or moving it with the arrow keys starts a new run and shows its result.
 //
 // Cards are positioned with CSS instead of reordered in the DOM, so a dragged card stays the same
-// element.
+// element. The cards share one tab stop: Left and Right select a card, and Up and Down move it.
+import { rove } from '../../../marks/roving.ts';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import type { IsolationScenario } from './scenario.ts';
 import { moved, placed } from './schedule.ts';
-import { type ProgramStep, storyOf } from './stories.ts';
+import { displayName, type ProgramStep, storyOf } from './stories.ts';
 
 interface Props {
   player: PlayerOf<IsolationScenario>;
+  /** Invites the reader to drag the second program's first step. */
+  hasHint: boolean;
   onorder: (order: string) => void;
 }
-let { player, onorder }: Props = $props();
+let { player, hasHint, onorder }: Props = $props();
 
 const state = $derived(player.state);
 const plan = $derived(state.plan);
@@ -24,9 +27,13 @@ const programs = $derived(clients.map((client) => client.program()));
 let lanes: HTMLElement;
 /** The card being dragged, identified by its column and step number. */
 let held: string | undefined = $state.raw();
+let focused = $state.raw({ client: 0, step: 0 });
 
 const placeOf = (client: number, step: number) =>
   places.findIndex((at) => at.client === client && at.step === step);
+
+/** The position of the card that is the tab stop. A new story may not have the focused card. */
+const stop = $derived(Math.max(placeOf(focused.client, focused.step), 0));
 
 function textOf(client: number, step: number): string {
   return programs[client]?.[step]?.text ?? clients[client]?.end ?? '';
@@ -38,6 +45,7 @@ function move(from: number, to: number): void {
 }
 
 function onkeydown(event: KeyboardEvent, place: number): void {
+  rove(event, lanes, 'row');
   const by = { ArrowUp: -1, ArrowDown: 1 }[event.key];
   if (by === undefined) return;
   event.preventDefault();
@@ -47,12 +55,14 @@ function onkeydown(event: KeyboardEvent, place: number): void {
   if (to >= 0 && to < plan.order.length) move(place, to);
 }
 
-function onpointerdown(event: PointerEvent, key: string): void {
+function onpointerdown(event: PointerEvent, key: string, place: number): void {
   const card = event.currentTarget as HTMLElement;
-  const isOnGrip = (event.target as Element).closest('.grip') !== null;
+  const target = event.target as Element;
+  const isOnGrip = target.closest('.handle, .hint') !== null;
   if (event.button !== 0 || (event.pointerType !== 'mouse' && !isOnGrip)) return;
   card.setPointerCapture(event.pointerId);
   held = key;
+  if (target.closest('.hint')) move(place, place - 1); // a tap on the hint is enough
 }
 
 function onpointermove(event: PointerEvent, key: string, place: number): void {
@@ -71,31 +81,35 @@ function onpointermove(event: PointerEvent, key: string, place: number): void {
   <button
     class="card"
     type="button"
+    tabindex={place === stop ? 0 : -1}
     data-moves
     data-done={place < state.said.length}
     data-current={place === state.said.length - 1 && state.finding === undefined}
     data-end={end}
     data-held={held === key}
     style:transform="translateY({place * 100}%)"
+    onfocus={() => (focused = { client, step })}
     onkeydown={(event) => onkeydown(event, place)}
-    onpointerdown={(event) => onpointerdown(event, key)}
+    onpointerdown={(event) => onpointerdown(event, key, place)}
     onpointermove={(event) => onpointermove(event, key, place)}
     onlostpointercapture={() => (held = undefined)}
   >
     <span class="sheet">
       <span class="text">{textOf(client, step)}</span>
       <span class="said">{state.said[place] ?? ' '}</span>
-      <span class="sr-only">, step {place + 1} of {places.length}; press Up or Down to move it</span>
+      <span class="sr-only">, step {place + 1} of {places.length}; press Up or Down to move it, and Left or Right to select another step</span>
     </span>
     <svg class="grip" viewBox="0 0 16 24" aria-hidden="true"
       ><path d="M4 9l4-4 4 4M4 15l4 4 4-4" /></svg
     >
+    <span class="handle"></span>
+    {#if hasHint && client === 1 && step === 0}<span class="hint" aria-hidden="true">Drag me up</span>{/if}
   </button>
 {/snippet}
 
 <div class="lanes" class:isNarrow={clients.length > 2} style:--lanes={clients.length} style:--rows={places.length}>
   {#each clients as client, i (client.name)}
-    <p id="lane-{player.scenario.id}-{i}">{client.name}</p>
+    <p id="lane-{player.scenario.id}-{i}">{displayName(client.name)}{clients.length > 2 ? '' : '’s transaction'}</p>
   {/each}
   <div class="rows" bind:this={lanes}>
     {#each programs as steps, client (client)}
@@ -191,7 +205,36 @@ function onpointermove(event: PointerEvent, key: string, place: number): void {
     fill: none;
     stroke: var(--ink-soft);
     stroke-width: 1.5;
+  }
+
+  /* The area in which a touch drags the card instead of scrolling the page. */
+  .handle {
+    position: absolute;
+    inset: 0 0 0 auto;
+    width: var(--target);
     touch-action: none;
+  }
+
+  .hint {
+    position: absolute;
+    right: 0;
+    bottom: calc(100% + 6px);
+    padding: var(--space-1) var(--space-3);
+    background: var(--accent);
+    border-radius: var(--radius);
+    font-weight: 600;
+    color: var(--on-solid);
+    touch-action: none;
+  }
+
+  .hint::after {
+    position: absolute;
+    top: calc(100% - 1px);
+    right: 6px;
+    border: 8px solid transparent;
+    border-top-color: var(--accent);
+    border-bottom: 0;
+    content: '';
   }
 
   [data-done='true'] > :is(.sheet, .grip) {
@@ -222,17 +265,25 @@ function onpointermove(event: PointerEvent, key: string, place: number): void {
 
   @container figure (width < 40rem) {
     .lanes {
+      --row: var(--target);
       column-gap: var(--space-1);
     }
 
     .sheet {
-      padding-inline: var(--space-1);
+      padding: 1px var(--space-1);
     }
 
     /* With three columns, a card has room for only one or two words. */
     .isNarrow .grip {
       width: 1.5rem;
       padding-inline: 0.25rem;
+    }
+  }
+
+  @container figure (width < 23rem) {
+    .text,
+    .said {
+      font-family: var(--font-ui);
     }
   }
 </style>

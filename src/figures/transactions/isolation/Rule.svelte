@@ -1,26 +1,33 @@
 <script lang="ts">
 // Shows the invariant that the programs are meant to preserve, and whether it holds.
+import type { Snippet } from 'svelte';
 import type { Finding } from './stories.ts';
 
-let { rule, finding }: { rule: string; finding: Finding | undefined } = $props();
+interface Props {
+  rule: string;
+  finding: Finding | undefined;
+  /** A drawing that replaces the text of the finding. */
+  drawing?: Snippet | undefined;
+}
+let { rule, finding, drawing }: Props = $props();
 
-const word = $derived(finding === undefined ? 'not yet' : finding.holds ? 'holds' : 'broken');
+const word = $derived(finding === undefined ? 'pending' : finding.holds ? 'holds' : 'broken');
 </script>
 
-<p class="rule" data-rule={word}>
-  <b>{rule}</b>
+<div class="rule" data-rule={word}>
+  <b>Rule: {rule}</b>
   <span class="word">{word}</span>
-  <span class="found">{finding?.found ?? ' '}</span>
-</p>
+  {#if drawing}{@render drawing()}{:else}<span class="found">{finding?.found ?? ' '}</span>{/if}
+</div>
 
 <style>
   .rule {
     display: grid;
     grid-template-columns: 1fr auto;
     gap: 0 var(--space-3);
-    margin: 0 0 var(--space-3);
-    padding: var(--space-2) var(--space-3);
-    border: var(--stroke) dashed var(--line-strong);
+    margin: 0 0 var(--space-2);
+    padding: var(--space-1) var(--space-3);
+    border: 2px dashed var(--line-strong);
   }
 
   .word {
@@ -43,7 +50,7 @@ const word = $derived(finding === undefined ? 'not yet' : finding.holds ? 'holds
   }
 
   [data-rule='broken'] {
-    border: 2.5px solid var(--c-corrupt);
+    border: 2px solid var(--c-corrupt);
     background: var(--c-corrupt-wash);
   }
 

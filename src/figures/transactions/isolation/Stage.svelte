@@ -9,7 +9,9 @@ import Lanes from './Lanes.svelte';
 import Proof from './Proof.svelte';
 import Rule from './Rule.svelte';
 import { type IsolationScenario, LEVELS } from './scenario.ts';
+import { serialOrder } from './schedule.ts';
 import { STORIES, STORY_NAMES, type StoryName, storyOf } from './stories.ts';
+import Ward from './Ward.svelte';
 import type { IsolationAction } from './world.ts';
 
 interface Props {
@@ -21,6 +23,9 @@ let { player, isGallery = false }: Props = $props();
 
 const now = $derived(player.state);
 const plan = $derived(now.plan);
+const story = $derived(storyOf(plan.story));
+const isSerial = $derived(plan.order === serialOrder(story));
+const hasWard = $derived(!isGallery && plan.story === 'Write skew');
 
 function change(changed: Partial<IsolationAction>): void {
   const action = { ...plan, ...changed };
@@ -31,11 +36,13 @@ function change(changed: Partial<IsolationAction>): void {
 const pick = (story: StoryName) => change({ story, order: STORIES[story].order });
 </script>
 
-<div class="choices">
+{#snippet ward()}<Ward state={now} />{/snippet}
+
+<div class="choices" class:isGallery>
   {#if isGallery}
     <label>
       Anomaly
-      <select class="control control-mono" value={plan.story} onchange={({ currentTarget }) => pick(currentTarget.value as StoryName)}>
+      <select class="control" value={plan.story} onchange={({ currentTarget }) => pick(currentTarget.value as StoryName)}>
         {#each STORY_NAMES as name (name)}<option>{name}</option>{/each}
       </select>
     </label>
@@ -43,20 +50,25 @@ const pick = (story: StoryName) => change({ story, order: STORIES[story].order }
   <label>
     Isolation
     <select
-      class="control control-mono"
+      class="control"
       value={plan.isolation}
       onchange={({ currentTarget }) => change({ isolation: currentTarget.value as Isolation })}
     >
       {#each LEVELS as level (level)}<option>{level}</option>{/each}
     </select>
   </label>
+  {#if !isGallery}
+    <button class="action" type="button" onclick={() => change({ order: isSerial ? story.order : serialOrder(story) })}>
+      {isSerial ? 'Overlap' : 'Separate'}
+    </button>
+  {/if}
 </div>
-<div class="stage">
+<div class="stage" class:hasWard>
   <div class="result">
-    <Rule rule={storyOf(plan.story).rule} finding={now.finding} />
+    <Rule rule={story.rule} finding={now.finding} drawing={hasWard ? ward : undefined} />
     {#if isGallery}<div class="proof"><Proof verdict={now.verdict} /></div>{/if}
   </div>
-  <Lanes {player} onorder={(order) => change({ order })} />
+  <Lanes {player} hasHint={hasWard && isSerial} onorder={(order) => change({ order })} />
 </div>
 
 <style>
@@ -91,10 +103,19 @@ const pick = (story: StoryName) => change({ story, order: STORIES[story].order }
     .choices {
       flex-wrap: nowrap;
       gap: var(--space-2);
+      margin-bottom: var(--space-2);
     }
 
-    .choices label {
+    label {
       flex: 1;
+      min-width: 0;
+    }
+
+    .action {
+      padding-inline: var(--space-3);
+    }
+
+    .isGallery label {
       flex-direction: column;
       gap: 0;
       align-items: stretch;
@@ -102,6 +123,7 @@ const pick = (story: StoryName) => change({ story, order: STORIES[story].order }
 
     select {
       width: 100%;
+      min-width: 0;
     }
   }
 
@@ -112,10 +134,18 @@ const pick = (story: StoryName) => change({ story, order: STORIES[story].order }
       gap: var(--space-6);
     }
 
+    .stage.hasWard {
+      grid-template-columns: repeat(2, minmax(0, 1fr));
+    }
+
     .result {
       display: block;
       order: 1;
       padding-top: 1.4em;
+    }
+
+    .hasWard .result {
+      align-self: center;
     }
   }
 </style>

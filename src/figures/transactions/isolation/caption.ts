@@ -4,7 +4,7 @@ import { type Isolation, type Recorded, text } from '../../../../engine/index.ts
 import type { Caption } from '../../../player/caption.ts';
 import type { IsolationState } from './scenario.ts';
 import { placed } from './schedule.ts';
-import { storyOf } from './stories.ts';
+import { displayName, storyOf } from './stories.ts';
 import type { IsolationEvent } from './world.ts';
 
 /** Explains what each isolation level validated before a successful commit. */
@@ -25,7 +25,7 @@ export function isolationCaption(
   { plan, ends }: IsolationState,
 ): Caption {
   const { clients, rule } = storyOf(plan.story);
-  const name = clients[node - 1]?.name ?? '';
+  const name = displayName(clients[node - 1]?.name ?? '');
   switch (event.type) {
     case 'schedule.begin':
       return [

@@ -4,6 +4,7 @@
 import type { Isolation, Recorded, SerializableVerdict } from '../../../../engine/index.ts';
 import type { Scenario } from '../../../player/scenario.ts';
 import { isolationCaption } from './caption.ts';
+import { doctorsOutcome } from './doctors.ts';
 import { isOrderOf, serialOrder } from './schedule.ts';
 import { type Finding, STORIES, STORY_NAMES } from './stories.ts';
 import { type End, type IsolationAction, type IsolationEvent, IsolationWorld } from './world.ts';
@@ -61,7 +62,14 @@ const doctors: IsolationAction = {
 };
 
 /** Starts with the two doctors in serial order. The reader interleaves their steps. */
-export const isolation = isolationScenario('isolation', doctors);
+export const isolation: IsolationScenario = {
+  ...isolationScenario('isolation', doctors),
+  caption: (entry, state) =>
+    entry.event.type === 'check.verdict' && state.plan.story === doctors.story
+      ? doctorsOutcome(state)
+      : isolationCaption(entry, state),
+  posed: () => ['Bob checks after Ann has committed, so he stays. What if he checks earlier?'],
+};
 
 /** The interleaving in which both doctors leave. */
 export const BOTH_LEAVE: IsolationAction = { ...doctors, order: STORIES['Write skew'].order };
