@@ -9,7 +9,6 @@ import {
   startExercise,
   startFigure,
   startPrediction,
-  toTheEnd,
 } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
@@ -22,15 +21,18 @@ test('a booking inside the read range conflicts, and one outside it does not', {
   await page.goto(PAGE);
   const root = await startFigure(page, 'validation');
   const caption = root.locator('figcaption');
-  await expect(caption).toContainText('asks to commit');
-  await toTheEnd(root);
+  await expect(caption).toContainText('Can her transaction commit?');
+  await press(root.getByRole('button', { name: 'Commit Ann’s 10:00' }), hasTouch);
+  await expect(root.getByText('Bob: conflict')).toBeVisible();
   await expect(caption).toContainText('Aborted');
-  const eleven = root.getByRole('button', { name: 'Another transaction books 11:00' });
+  const eleven = root.getByRole('button', { name: 'at 11:00' });
   await press(eleven, hasTouch);
-  await expect(eleven).toHaveAttribute('aria-pressed', 'false');
+  await expect(eleven).toHaveAccessibleName('+ Book for Bob at 11:00');
   await expect(caption).toContainText('committed');
-  await root.getByLabel('Read set').selectOption('scan the whole day');
-  await expect(caption).toContainText('Aborted: 15:00 changed after the transaction read it');
+  await root.getByLabel('Ann reads').selectOption('scan the whole day');
+  await expect(caption).toContainText('Aborted: Bob booked 15:00 after Ann read it');
+  await press(root.getByRole('tab', { name: 'Timeline' }), hasTouch);
+  await expect(root.locator('.mark[data-hit="true"]')).toHaveCount(1);
   const there = await sharesItsMoment(root, browser);
   await expect(there.locator('figcaption')).toContainText('15:00');
   await there.page().context().close();

@@ -48,7 +48,7 @@ test('the reason names the hour that was written', () => {
   const { entries, state } = madeBy(validation, validation.script);
   const said = entries.map((entry) => captionText(validation.caption(entry, state)));
   expect(said.at(-2)).toBe('In the range 9:00 up to 12:00, 11:00 was written after version 1.');
-  expect(said.at(-1)).toContain('Aborted: 11:00 changed after the transaction read it');
+  expect(said.at(-1)).toContain('Aborted: Bob booked 11:00 after Ann read it');
 });
 
 test('invalid actions in a link are rejected', () => {

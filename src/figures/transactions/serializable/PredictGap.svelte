@@ -13,11 +13,11 @@ const answer = () => (made.state.result === 'refused' ? 'refused' : 'commits');
 
 <Prediction
   id="serializable/a-key-that-was-not-there"
-  question="A transaction finds no bookings between 9:00 and 12:00. Another transaction then books 11:00. Can the first one still book 10:00 and commit?"
+  question="Ann finds no bookings between 9:00 and 12:00. Bob then books 11:00. Can Ann still book 10:00 and commit?"
   choices={[
     {
       id: 'commits',
-      text: 'Yes: its scan returned no keys, so none of them changed.',
+      text: 'Yes: her scan returned no keys, so none of them changed.',
       why: 'The scan showed that the range was empty, and that result is no longer true.',
     },
     {
@@ -27,7 +27,7 @@ const answer = () => (made.state.result === 'refused' ? 'refused' : 'commits');
     },
     {
       id: 'refused',
-      text: 'No: 11:00 is in the range that it read.',
+      text: 'No: 11:00 is in the range that she read.',
       why: 'The read set covers the whole range, including the gaps, and the new key falls in a gap.',
     },
   ]}

@@ -1,18 +1,25 @@
 <script lang="ts">
 // Figure: validating a transaction's read set against concurrent commits.
 import Figure from '../../../player/Figure.svelte';
+import Lazy from '../../../player/Lazy.svelte';
+import CalendarStage from './CalendarStage.svelte';
+import type { ValidationPlayer } from './replan.ts';
 import { validation } from './scenario.ts';
-import ValidationStage from './ValidationStage.svelte';
 </script>
 
 <Figure
   scenario={validation}
-  question="Has anything that the transaction read changed?"
-  stageLabel="Keys"
-  stageHeight="20rem"
+  question="Can Ann still book the room?"
+  stageLabel="Room"
+  stageHeight="25rem"
   actions="none"
+  lenses={[{ id: 'timeline', label: 'Timeline', body: timeline }]}
 >
   {#snippet stage(player)}
-    <ValidationStage {player} />
+    <CalendarStage {player} />
   {/snippet}
 </Figure>
+
+{#snippet timeline(player: ValidationPlayer)}
+  <Lazy load={() => import('./ValidationStage.svelte')} props={{ player }} />
+{/snippet}

@@ -1,22 +1,12 @@
 <script lang="ts">
-// The stage of the validation figure, with keys from left to right and versions from top to bottom.
+// The timeline of the validation figure, with keys from left to right and versions from the top.
 // The read set is a band from the read version to the commit, and each concurrent commit is a mark
 // in its own row.
-import { scriptOf } from '../../../player/history.ts';
-import type { PlayerOf } from '../../../player/player.svelte.ts';
-import {
-  BOOKED_HOUR,
-  clock,
-  FIRST_HOUR,
-  HOURS,
-  READ_NAMES,
-  type ReadName,
-  WANTED_HOUR,
-} from './reads.ts';
-import type { ValidationScenario } from './scenario.ts';
-import type { ValidationAction } from './world.ts';
+import ReadChoice from './ReadChoice.svelte';
+import { BOOKED_HOUR, clock, FIRST_HOUR, HOURS, WANTED_HOUR } from './reads.ts';
+import { setBooking, type ValidationPlayer } from './replan.ts';
 
-let { player }: { player: PlayerOf<ValidationScenario> } = $props();
+let { player }: { player: ValidationPlayer } = $props();
 
 const now = $derived(player.state);
 const plan = $derived(now.plan);
@@ -25,30 +15,12 @@ const FIRST_ROW = 2;
 const lastRow = $derived(FIRST_ROW + plan.others.length + 1);
 
 const columnOf = (hour: number) => hour - FIRST_HOUR + 2;
-
-function change(changed: Partial<ValidationAction>): void {
-  const action = { ...plan, ...changed };
-  const history = { ...scriptOf(player.scenario), actions: [action] };
-  player.replace(history, player.scenario.label(action), Number.POSITIVE_INFINITY);
-}
-
-function toggle(hour: number): void {
-  const { others } = plan;
-  change({
-    others: others.includes(hour) ? others.filter((one) => one !== hour) : [...others, hour],
-  });
-}
 </script>
 
 <!-- A column fits a word or, on a phone, only its hour. -->
 {#snippet said(word: string, hour: number)}<span class="word">{word}</span><span class="short">{hour}</span>{/snippet}
 
-<label class="read">
-  Read set
-  <select value={plan.read} onchange={({ currentTarget }) => change({ read: currentTarget.value as ReadName })}>
-    {#each READ_NAMES as name (name)}<option>{name}</option>{/each}
-  </select>
-</label>
+<ReadChoice {player} />
 
 <div class="plane" style:--last={lastRow}>
   <span class="version" style:grid-row="1">hour</span>
@@ -63,10 +35,10 @@ function toggle(hour: number): void {
       style:grid-row="{FIRST_ROW} / {lastRow + 1}"
     ></div>
   {/each}
-  <span class="version" style:grid-row={FIRST_ROW}>{now.since === undefined ? '' : 'begins'}</span>
+  <span class="version" style:grid-row={FIRST_ROW}>{now.since === undefined ? '' : 'Ann reads'}</span>
   <span class="mark" style:grid-column={columnOf(BOOKED_HOUR)} style:grid-row={FIRST_ROW}>{@render said('booked', BOOKED_HOUR)}</span>
   {#each now.others as { hour, version }, i (version)}
-    <span class="version" style:grid-row={FIRST_ROW + 1 + i}>other</span>
+    <span class="version" style:grid-row={FIRST_ROW + 1 + i}>Bob</span>
     <span
       class="mark"
       data-hit={hour === now.conflictHour}
@@ -74,7 +46,7 @@ function toggle(hour: number): void {
       style:grid-row={FIRST_ROW + 1 + i}>{@render said('booked', hour)}</span
     >
   {/each}
-  <span class="version" style:grid-row={lastRow}>commits</span>
+  <span class="version" style:grid-row={lastRow}>Ann ends</span>
   {#if now.hasAsked}
     <span
       class="mark own"
@@ -84,41 +56,23 @@ function toggle(hour: number): void {
     >
   {/if}
 </div>
-<div class="plane others" role="group" aria-label="Others book">
-  <span class="version">others book</span>
+<div class="plane others" role="group" aria-label="Bob’s bookings">
+  <span class="version">Book for Bob</span>
   {#each HOURS as hour (hour)}
     <button
       type="button"
       aria-pressed={plan.others.includes(hour)}
-      aria-label="Another transaction books {clock(hour)}"
-      onclick={() => toggle(hour)}>{hour}</button
+      aria-label="Book for Bob at {clock(hour)}"
+      onclick={() => setBooking(player, hour, !plan.others.includes(hour))}>{hour}</button
     >
   {/each}
 </div>
 
 <style>
-  .read {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-    margin-bottom: var(--space-3);
-  }
-
-  select {
-    min-width: 0;
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    font-family: var(--font-mono);
-    color: var(--ink);
-  }
-
   .plane {
     display: grid;
     grid-template-rows: 1.5rem repeat(calc(var(--last) - 1), 1.875rem);
-    grid-template-columns: 3.75rem repeat(8, minmax(0, 1fr));
+    grid-template-columns: 4.75rem repeat(8, minmax(0, 1fr));
     align-items: center;
     font-family: var(--font-mono);
     font-size: var(--text-label);

@@ -33,6 +33,10 @@ export interface HourSpan {
   readonly to: number;
 }
 
+export function spanText({ from, to }: HourSpan): string {
+  return to === from + 1 ? clock(from) : `${clock(from)} up to ${clock(to)}`;
+}
+
 /** Converts a key range to hours. A bound that ends in a zero byte lies just after its key. */
 export function hourSpan(start: Uint8Array, end: Uint8Array | 'alone' | undefined): HourSpan {
   const from = hourAt(start);

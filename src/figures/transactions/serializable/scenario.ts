@@ -4,7 +4,16 @@
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
 import type { Scenario } from '../../../player/scenario.ts';
-import { clock, HOURS, type HourSpan, hourAt, hourSpan, READ_NAMES, WANTED_HOUR } from './reads.ts';
+import {
+  clock,
+  HOURS,
+  type HourSpan,
+  hourAt,
+  hourSpan,
+  READ_NAMES,
+  spanText,
+  WANTED_HOUR,
+} from './reads.ts';
 import { type ValidationAction, type ValidationEvent, ValidationWorld } from './world.ts';
 
 export interface ValidationState {
@@ -37,7 +46,7 @@ export const validation: ValidationScenario = {
   apply: (world, action) => world.run(action),
   initial: planned(SCRIPT),
   project,
-  opening: ['A transaction is about to check a room’s calendar and book 10:00.'],
+  opening: ['Ann is about to check a room’s calendar and book 10:00.'],
   caption,
   mark: ({ event }) =>
     event.type === 'client.other'
@@ -50,6 +59,9 @@ export const validation: ValidationScenario = {
   offers: () => [],
   parse,
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.ask') + 1,
+  posed: () => [
+    'Ann found the morning free, but Bob has since booked two hours. Can her transaction commit?',
+  ],
 };
 
 function planned(plan: ValidationAction): ValidationState {
@@ -85,29 +97,24 @@ function project(state: ValidationState, { event }: Recorded<ValidationEvent>): 
   }
 }
 
-function caption({ event }: Recorded<ValidationEvent>, { plan }: ValidationState): Caption {
+function caption({ event }: Recorded<ValidationEvent>, state: ValidationState): Caption {
   switch (event.type) {
     case 'client.begin':
       return [
-        `A transaction begins. It reads at version ${event.since} and does not see later writes.`,
+        `Ann’s transaction begins. It reads at version ${event.since} and does not see later writes.`,
       ];
     case 'client.read': {
-      if (event.spans.length === 0) return ['The transaction reads nothing before it writes.'];
+      if (event.spans.length === 0) return ['Ann reads nothing before she writes.'];
       const found = event.found === 1 ? '1 booking' : `${event.found || 'no'} bookings`;
       const what = event.spans.map(spanText).join(' and ');
-      return [
-        { code: plan.read },
-        `: ${found}. The read set now covers ${what}, including free hours.`,
-      ];
+      return [`Ann finds ${found}. Her read set now covers ${what}, including free hours.`];
     }
     case 'client.other':
       return [
-        `Another transaction books ${clock(event.hour)} and commits at version ${event.version}.`,
+        `Bob books ${clock(event.hour)} and commits at version ${event.version}. He does not wait for Ann, because she holds no locks.`,
       ];
     case 'client.ask':
-      return [
-        `The transaction books ${clock(WANTED_HOUR)} and asks to commit, so its read set is validated.`,
-      ];
+      return [`Ann books ${clock(WANTED_HOUR)} and asks to commit, so her read set is validated.`];
     case 'transaction.check': {
       const read = spanText(hourSpan(event.start, event.end));
       return event.changed
@@ -117,17 +124,21 @@ function caption({ event }: Recorded<ValidationEvent>, { plan }: ValidationState
         : [`In the range ${read}, nothing was written after version ${event.since}.`];
     }
     case 'transaction.commit':
-      return ['The transaction is ', { concept: 'committed' }, ` at version ${event.version}.`];
+      return ['Ann’s booking is ', { concept: 'committed' }, whyCommitted(state)];
     case 'transaction.conflict':
       return [
         { concept: 'corrupt', text: 'Aborted' },
-        `: ${clock(hourAt(event.key))} changed after the transaction read it, so the transaction must be retried.`,
+        `: Bob booked ${clock(hourAt(event.key))} after Ann read it, so her decision was based on stale data. She must retry.`,
       ];
   }
 }
 
-function spanText({ from, to }: HourSpan): string {
-  return to === from + 1 ? clock(from) : `${clock(from)} up to ${clock(to)}`;
+function whyCommitted({ spans, others }: ValidationState): string {
+  if (others.some(({ hour }) => hour === WANTED_HOUR))
+    return '. It overwrites Bob’s, because Ann never read that hour.';
+  return spans.length === 0
+    ? '. She read nothing, so there is nothing to validate.'
+    : ', because none of the hours that she read has changed.';
 }
 
 function parse(given: unknown): ValidationAction | undefined {
