@@ -17,14 +17,14 @@ test('a reader sees the same prices despite later writes', { tag: '@phone' }, as
   const figure = await startFigure(page, 'as-of');
   await toTheEnd(figure);
   const answer = figure.locator('.answer output');
-  await expect(answer).toHaveText('crab 11, eel 20, ray 30');
+  await expect(answer).toHaveText('crab $11, eel $20, ray $30');
   await press(figure.getByRole('button', { name: 'Raise the price of crab' }), hasTouch);
   await toTheEnd(figure);
-  await expect(answer).toHaveText('crab 11, eel 20, ray 30');
-  await figure.getByRole('slider', { name: 'As of version' }).fill('9');
-  await expect(answer).toHaveText('crab 13, eel 21, tuna 40');
-  await figure.getByRole('slider', { name: 'As of version' }).fill('1');
-  await expect(answer).toHaveText('crab 10');
+  await expect(answer).toHaveText('crab $11, eel $20, ray $30');
+  await figure.getByRole('slider', { name: 'Drag the reader' }).fill('9');
+  await expect(answer).toHaveText('crab $13, eel $21, tuna $40');
+  await figure.getByRole('slider', { name: 'Drag the reader' }).fill('1');
+  await expect(answer).toHaveText('crab $10');
   expect(trouble).toEqual([]);
 });
 

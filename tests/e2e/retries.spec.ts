@@ -24,15 +24,16 @@ test('a longer think time lowers the count, and add wastes no attempts', { tag: 
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'crowd');
+  expect(await sum(figure, 'aborted')).toBeGreaterThan(3 * (await sum(figure, 'committed')));
   const think = figure.getByRole('slider', { name: /^Think time/ });
   await think.fill('0');
-  const quick = await sum(figure, 'increments');
+  const quick = await sum(figure, 'committed');
   await think.fill('5');
-  await expect.poll(() => sum(figure, 'increments')).toBeLessThan(quick / 2);
-  expect(await sum(figure, 'aborted attempts')).toBeGreaterThan(quick);
+  await expect.poll(() => sum(figure, 'committed')).toBeLessThan(quick / 2);
+  expect(await sum(figure, 'aborted')).toBeGreaterThan(quick);
   await figure.getByLabel('Program').selectOption('add');
-  await expect.poll(() => sum(figure, 'aborted attempts')).toBe(0);
-  expect(await sum(figure, 'increments')).toBeGreaterThan(quick / 2);
+  await expect.poll(() => sum(figure, 'aborted')).toBe(0);
+  expect(await sum(figure, 'committed')).toBeGreaterThan(quick / 2);
   expect(trouble).toEqual([]);
 });
 

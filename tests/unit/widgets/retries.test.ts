@@ -59,7 +59,7 @@ describe('twenty clients for one second', () => {
       const entry = entries.at(at);
       return entry === undefined ? '' : captionText(crowd.caption(entry, state));
     };
-    expect(said(0)).toContain('thinks for 1 ms');
+    expect(said(0)).toContain('thinks for 10 ms');
     expect(said(1)).toMatch(/^Client \d+, attempt 1, from [\d.]+ to [\d.]+ ms: committed\.$/);
     expect(said(-1)).toContain(`the counter is ${state.committed}.`);
   });

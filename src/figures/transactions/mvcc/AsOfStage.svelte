@@ -15,17 +15,19 @@ const newest = $derived(now.versions.length);
 const at = $derived(Math.min(chosen, newest));
 const found = $derived(now.found[at - 1] ?? []);
 const isFound = ({ sequence }: Version) => found.includes(sequence);
-const answer = $derived(
-  now.versions
-    .filter(isFound)
+
+/** Lists the prices that the engine returned at a sequence number. */
+function pricesAt(sequence: number): string {
+  const prices = now.versions
+    .filter((version) => now.found[sequence - 1]?.includes(version.sequence))
     .toSorted((a, b) => (a.key < b.key ? -1 : 1))
-    .map(({ key, value }) => `${key} ${value}`)
-    .join(', '),
-);
+    .map(({ key, value }) => `${key}\u00a0$${value}`);
+  return prices.join(', ') || 'nothing';
+}
 </script>
 
 <div class="as-of" style:--columns={VERSIONS_MAX} style:--newest={newest}>
-  <label for="{uid}-as-of">As of version <b>{at}</b></label>
+  <label for="{uid}-as-of">Drag the reader. It started after write <b>{at}</b>.</label>
   <input
     id="{uid}-as-of"
     type="range"
@@ -44,10 +46,14 @@ const answer = $derived(
   columns={VERSIONS_MAX}
   columnsShown={at > 0 ? [{ at, label: 'reader' }] : []}
   isSolid={isFound}
+  currency="$"
 />
-<p class="answer">
-  The reader sees <output for="{uid}-as-of">{answer || 'nothing'}</output>.
-</p>
+<dl>
+  <dt>This reader sees</dt>
+  <dd class="answer"><output for="{uid}-as-of">{pricesAt(at)}</output></dd>
+  <dt>A new reader sees</dt>
+  <dd>{pricesAt(newest)}</dd>
+</dl>
 
 <style>
   /* Centers the slider's knob over the column of the selected version. */
@@ -60,8 +66,7 @@ const answer = $derived(
     display: block;
   }
 
-  b,
-  output {
+  b {
     font-family: var(--font-mono);
   }
 
@@ -73,8 +78,24 @@ const answer = $derived(
     accent-color: var(--accent);
   }
 
+  dl {
+    display: grid;
+    grid-template-columns: auto 1fr;
+    gap: 0 var(--space-3);
+    margin: var(--space-2) 0 0;
+  }
+
+  dt {
+    color: var(--ink-soft);
+  }
+
+  dd {
+    margin: 0;
+  }
+
   .answer {
-    margin: var(--space-3) 0 0;
+    font-weight: 600;
+    color: var(--x-committed);
   }
 
   @container figure (width < 40rem) {

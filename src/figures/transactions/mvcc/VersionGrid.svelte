@@ -14,6 +14,8 @@ interface Props {
   columnsShown: readonly { readonly at: number; readonly label: string }[];
   /** Reports whether a version is drawn filled. */
   isSolid: (version: Version) => boolean;
+  /** A prefix for values, which tells prices from sequence numbers. */
+  currency?: string;
   dropped?: readonly number[];
   marked?: readonly number[];
   /** If set, versions that have not been dropped become buttons. */
@@ -25,6 +27,7 @@ let {
   columns,
   columnsShown,
   isSolid,
+  currency = '',
   dropped = [],
   marked = [],
   onmark,
@@ -46,7 +49,7 @@ const conceptOf = (version: Version) =>
   isDropped(version) ? 'lost' : isSolid(version) ? 'version' : 'aborted';
 const placeOf = (version: Version) =>
   `grid-column: ${version.sequence + 1} / ${(endOf(versions, version) ?? columns + 1) + 1}`;
-const textOf = ({ value }: Version) => value ?? 'deleted';
+const textOf = ({ value }: Version) => (value === null ? 'deleted' : currency + value);
 function said(version: Version): string {
   const { key, sequence } = version;
   const end = endOf(versions, version);

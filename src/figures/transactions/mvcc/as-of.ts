@@ -87,6 +87,11 @@ export const asOf: Scenario<AsOfWorld, AsOfAction, AsOfState, AsOfEvent> = {
   }),
   opening: ['The price list starts empty. Each write gets the next sequence number.'],
   caption,
+  posed: () => [
+    'The reader sees only the ',
+    { concept: 'version', text: 'versions' },
+    ' in its column. Can a later write change what it sees?',
+  ],
   mark: ({ event: { version } }) =>
     version.value === null ? { kind: 'write', label: `${version.key} is deleted` } : undefined,
   label: ({ do: what, key }) => (what === 'put' ? `Raise the price of ${key}` : `Delete ${key}`),
@@ -96,14 +101,14 @@ export const asOf: Scenario<AsOfWorld, AsOfAction, AsOfState, AsOfEvent> = {
 
 function caption({ event: { version } }: Recorded<AsOfEvent>, { versions }: AsOfState): Caption {
   const { key, sequence, value } = version;
-  const older = versions.filter((one) => one.key === key).length - 1;
+  const older = versions.findLast((one) => one.key === key && one.sequence < sequence);
+  const before = older?.value ? `still see $${older.value}` : 'still don’t see it';
   const what: Caption =
     value === null
       ? [`Write ${sequence} deletes `, { code: key }]
-      : [`Write ${sequence} sets `, { code: key }, ` to ${value}`];
-  if (older === 0) return [...what, ', creating its first ', { concept: 'version' }, '.'];
-  const rest = older === 1 ? 'the older one is kept' : `${older} older ones are kept`;
-  return [...what, ', creating a new ', { concept: 'version' }, `; ${rest}.`];
+      : [`Write ${sequence} sets `, { code: key }, ` to $${value}`];
+  const readers = sequence === 1 ? '.' : `. Readers that started just before it ${before}.`;
+  return [...what, ' by adding a ', { concept: 'version' }, readers];
 }
 
 function offers({ versions }: AsOfState): Offer<AsOfAction>[] {

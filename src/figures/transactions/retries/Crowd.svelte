@@ -13,7 +13,7 @@ import CrowdStage from './CrowdStage.svelte';
 
 <Figure
   scenario={crowd}
-  question="Twenty clients increment one counter. What if their transactions take longer?"
+  question="Twenty clients share one counter. How much of their work is wasted?"
   stageLabel="Clients"
   stageHeight="25rem"
   actions="none"

@@ -1,6 +1,6 @@
 <script lang="ts">
 // The stage of the contention figure: a timeline with a row per client and a bar per attempt, from
-// its read to its commit or abort.
+// its read to its commit or abort. A bar above the timeline shows the share of attempts that commit.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { CLIENTS, type CrowdSetup, PROGRAMS, type Program, RUN_MS, type Try } from './crowd.ts';
 import { type CrowdAction, type crowd, PROGRAM_NAMES, THINK_MS, WINDOW_MS } from './scenario.ts';
@@ -11,20 +11,20 @@ const uid = $props.id();
 const now = $derived(player.state);
 const startMs = $derived(Math.max(0, now.nowMs - WINDOW_MS));
 const busyShare = $derived(Math.round((100 * now.busyMs) / Math.max(now.nowMs, 1)));
-const sums = $derived([
-  ['increments', String(now.committed)],
-  ['aborted attempts', String(now.refused)],
-  ['store busy', `${Math.min(busyShare, 100)}%`],
-]);
-const placeOf = ({ client, beganMs, endedMs }: Try) => {
-  const fromMs = Math.max(beganMs - startMs, 0);
-  return {
-    x: fromMs,
-    y: client + 0.12,
-    width: Math.max(endedMs - startMs - fromMs, 0),
-    height: 0.76,
-  };
-};
+const attempts = $derived(Math.max(now.committed + now.refused, 1));
+/** A vertical line at each commit. Atomic adds read nothing, so a commit invalidates none of them. */
+const commitLines = $derived(
+  now.recent
+    .filter(({ isCommitted }) => isCommitted && now.setup.program !== 'add')
+    .map(({ endedMs }) => `M${endedMs} 0V${CLIENTS}`)
+    .join(''),
+);
+const placeOf = ({ client, beganMs, endedMs }: Try) => ({
+  x: beganMs,
+  y: client + 0.14,
+  width: endedMs - beganMs,
+  height: 0.72,
+});
 
 /** Reruns the simulation with new settings and shows the final state. */
 function change(part: Partial<CrowdSetup>): void {
@@ -60,27 +60,34 @@ function change(part: Partial<CrowdSetup>): void {
   </select>
 </div>
 <dl>
-  {#each sums as [name, value] (name)}
-    <div><dt>{name}</dt><dd>{value}</dd></div>
-  {/each}
+  <div><dt><span class="concept" data-concept="version">committed</span></dt><dd>{now.committed}</dd></div>
+  <div><dt><span class="concept" data-concept="aborted">aborted</span></dt><dd>{now.refused}</dd></div>
+  <div><dt>store busy</dt><dd>{Math.min(busyShare, 100)}%</dd></div>
 </dl>
-<svg viewBox="0 0 {WINDOW_MS} {CLIENTS}" preserveAspectRatio="none" aria-hidden="true">
-  {#each { length: CLIENTS }, client}
-    <path class="row" d="M0 {client + 1}H{WINDOW_MS}" />
-  {/each}
-  {#each now.recent as one (`${one.client} ${one.beganMs}`)}
-    <rect data-concept={one.isCommitted ? 'version' : 'aborted'} {...placeOf(one)} />
-  {/each}
-</svg>
-<p class="note">
-  <span>{startMs.toFixed(0)} ms</span>
-  <span class="key">
-    One row per client{now.setup.longMs === undefined ? '' : `; the first thinks for ${now.setup.longMs} ms`}.
-    <span class="concept" data-concept="version">committed</span>
-    <span class="concept" data-concept="aborted">aborted</span>
-  </span>
-  <span>{Math.min(Math.max(now.nowMs, WINDOW_MS), RUN_MS).toFixed(0)} ms</span>
+<p class="share">
+  <span class="track"><span style:transform="scaleX({now.committed / attempts})"></span></span>
+  <b>{Math.round((100 * now.refused) / attempts)}% wasted</b>
 </p>
+<div class="chart">
+  <p class="clients">
+    One row per client{now.setup.longMs === undefined ? '' : `; top: ${now.setup.longMs} ms`}
+  </p>
+  <svg viewBox="0 0 {WINDOW_MS} {CLIENTS}" preserveAspectRatio="none" aria-hidden="true">
+    <g transform="translate({-startMs})">
+      {#each now.recent as one (`${one.client} ${one.beganMs}`)}
+        <rect data-concept={one.isCommitted ? 'version' : 'aborted'} {...placeOf(one)} />
+      {/each}
+      <path class="commits" d={commitLines} />
+    </g>
+  </svg>
+  <p class="note">
+    <span>{startMs.toFixed(0)} ms</span>
+    <span class="key">
+      {now.setup.program === 'add' ? 'Each bar is an attempt. Adds never conflict.' : 'Each commit (line) aborts the attempts (bars) that it crosses.'}
+    </span>
+    <span>{Math.min(Math.max(now.nowMs, WINDOW_MS), RUN_MS).toFixed(0)} ms</span>
+  </p>
+</div>
 
 <style>
   .knobs {
@@ -131,14 +138,52 @@ function change(part: Partial<CrowdSetup>): void {
     border-block: 1px solid var(--line-strong);
   }
 
-  .row {
-    stroke: var(--line);
+  .share {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) 11ch;
+    gap: var(--space-3);
+    align-items: center;
+    margin: 0 0 var(--space-2);
+    font-family: var(--font-mono);
+    text-align: end;
+  }
+
+  .track {
+    height: 0.9rem;
+    background: var(--c-lost-wash);
+    border: 1px solid var(--x-aborted);
+  }
+
+  .track span {
+    display: block;
+    height: 100%;
+    background: var(--x-committed);
+    transform-origin: left;
+  }
+
+  .chart {
+    display: grid;
+    grid-template-columns: auto minmax(0, 1fr);
+  }
+
+  .clients {
+    margin: 0;
+    font-size: var(--text-label);
+    text-align: center;
+    white-space: nowrap;
+    color: var(--ink-soft);
+    rotate: 180deg;
+    writing-mode: vertical-rl;
+  }
+
+  .commits {
+    stroke: var(--x-committed);
     stroke-width: 1px;
     vector-effect: non-scaling-stroke;
   }
 
   rect {
-    fill: none;
+    fill: var(--c-lost-wash);
     stroke: var(--tone);
     stroke-width: 1px;
     vector-effect: non-scaling-stroke;
@@ -150,6 +195,7 @@ function change(part: Partial<CrowdSetup>): void {
 
   .note {
     display: flex;
+    grid-column: 2;
     justify-content: space-between;
     gap: var(--space-3);
     margin: var(--space-1) 0 0;
@@ -163,15 +209,13 @@ function change(part: Partial<CrowdSetup>): void {
 
   .key {
     text-align: center;
-  }
-
-  .key .concept {
-    margin-inline-start: var(--space-2);
+    color: var(--ink);
   }
 
   @container figure (width < 40rem) {
     .knobs {
-      grid-template-columns: auto minmax(0, 1fr);
+      grid-template-columns: 8.25rem minmax(0, 1fr);
+      gap: 0 var(--space-2);
     }
 
     select.control {
@@ -193,7 +237,7 @@ function change(part: Partial<CrowdSetup>): void {
     }
 
     svg {
-      height: 12rem;
+      height: 12.5rem;
     }
   }
 </style>

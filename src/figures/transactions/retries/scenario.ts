@@ -36,7 +36,7 @@ export interface CrowdState {
   readonly counter: number | undefined;
 }
 
-const SCRIPT: CrowdAction = { do: 'run', thinkMs: 1, program: 'pauses' };
+const SCRIPT: CrowdAction = { do: 'run', thinkMs: 10, program: 'pauses' };
 
 export const crowd: Scenario<Context<CrowdEvent>, CrowdAction, CrowdState, CrowdEvent> = {
   id: 'crowd',
@@ -92,12 +92,14 @@ function caption({ event }: Recorded<CrowdEvent>, state: CrowdState): Caption {
   if (event.type === 'crowd.begin')
     return [`The clients start. Each thinks for ${event.thinkMs} ms between reading and writing.`];
   if (event.type === 'crowd.end') {
-    const { counter, busyMs } = event;
-    const busy = Math.round((busyMs / RUN_MS) * 100);
+    const total = `After one second, the counter is ${event.counter}. `;
+    const { committed, refused } = state;
+    if (refused === 0) return [total, 'No attempt conflicted, so no work was wasted.'];
+    const percent = Math.round((100 * refused) / (committed + refused));
     return [
-      `After one second, the counter is ${counter}. `,
-      { concept: 'aborted', text: 'Aborted' },
-      `: ${state.refused} attempts. The store was busy ${busy}% of the time.`,
+      `${total}Of all attempts, ${percent}% `,
+      { concept: 'aborted' },
+      ', because another client committed between their read and their write.',
     ];
   }
   const { client, beganMs, endedMs, isCommitted, number } = event;
