@@ -29,6 +29,9 @@ export const burst = loadScenario('burst', SCRIPT, [
 ]);
 
 export function survives({ state }: HistoryResult<LoadAction, LoadState, LoadEvent>): Verdict {
+  const { perSecond, burstPerSecond } = state.setup;
+  if (perSecond !== SCRIPT.perSecond || burstPerSecond !== SCRIPT.burstPerSecond)
+    return { verdict: 'open', say: 'This run has a different load. Start over to get the burst.' };
   const p99 = p99Of(state);
   const { length: answered } = state.answers;
   const numbers = `${answered} requests completed, with a p99 of ${shortMs(p99)}`;

@@ -66,10 +66,10 @@ function choose(id: string, changed: () => void): void {
   changed();
 }
 
-function start(what: Work['do'], seed: number): void {
+function start(what: Work['do'], seed: number, injected: Faults): void {
   report = undefined;
   phase = 'working';
-  job.start({ do: what, bug: bug.id, faults, seed });
+  job.start({ do: what, bug: bug.id, faults: injected, seed });
 }
 
 function onReport(latest: Report): void {
@@ -146,7 +146,7 @@ function things(count: number): string {
           class="action"
           type="button"
           disabled={phase === 'working'}
-          onclick={() => start('search', found ? found.seed + 1 : bug.firstSeed)}
+          onclick={() => start('search', found ? found.seed + 1 : bug.firstSeed, faults)}
           >{found ? 'Find another seed' : 'Find a seed'}</button
         >
         <button
@@ -154,7 +154,7 @@ function things(count: number): string {
           type="button"
           disabled={!found || phase === 'working'}
           title={found ? undefined : 'There is no run yet.'}
-          onclick={() => found && start('shrink', found.seed)}>Shrink the run</button
+          onclick={() => found && start('shrink', found.seed, found.faults)}>Shrink the run</button
         >
         <button class="action" type="button" disabled={phase !== 'working'} onclick={end}>Stop</button>
       </div>

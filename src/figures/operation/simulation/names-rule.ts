@@ -15,16 +15,19 @@ export interface Named {
 }
 
 export function namesRule({ bug, make, seed, run, rule }: Named): Verdict {
+  const { violation } = runSeed(make, 'everything', seed, run);
+  if (violation === undefined)
+    return { verdict: 'open', say: 'This run has no violation. Find a seed that fails first.' };
   // Restoring a rule that was never missing leaves the bug in place.
-  const candidate = rule === bug.missing ? swarmWorld : make;
-  const { violation } = runSeed(candidate, 'everything', seed, run);
-  return violation === undefined
+  const left =
+    rule === bug.missing ? runSeed(swarmWorld, 'everything', seed, run).violation : violation;
+  return left === undefined
     ? {
         verdict: 'right',
         say: `“${RULES[rule]}” With this rule restored, the same run has no violation.`,
       }
     : {
         verdict: 'wrong',
-        say: `${bug.name} has this rule, and the run still fails: ${violation.message}.`,
+        say: `${bug.name} has this rule, and the run still fails: ${left.message}.`,
       };
 }

@@ -16,6 +16,8 @@ export interface Work {
 /** A failing run. */
 export interface Found {
   readonly seed: number;
+  /** The same seed draws a different run for each set of faults. */
+  readonly faults: Faults;
   readonly message: string;
   readonly run: TimedRun;
 }
@@ -46,7 +48,8 @@ function searched(make: MakeSwarm, { faults, seed: first }: Work): Report {
     const outcome = runSeed(make, faults, seed);
     if (outcome.violation !== undefined) {
       const { message } = outcome.violation;
-      return { kind: 'found', found: { seed, message, run: wholeRun(faults, seed, outcome) } };
+      const run = wholeRun(faults, seed, outcome);
+      return { kind: 'found', found: { seed, faults, message, run } };
     }
   }
   return { kind: 'nothing', seeds: SEEDS_MAX };
@@ -57,5 +60,5 @@ function shrunk(make: MakeSwarm, { faults, seed }: Work): Report {
     port.postMessage({ kind: 'shrinking', runs, actions }),
   );
   const { violation } = runSeed(make, faults, seed, run);
-  return { kind: 'found', found: { seed, message: violation?.message ?? '', run } };
+  return { kind: 'found', found: { seed, faults, message: violation?.message ?? '', run } };
 }

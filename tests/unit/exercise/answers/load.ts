@@ -15,6 +15,10 @@ export const survivesBurst = answers<readonly LoadAction[]>({
     'half as many, and a queue of ten': limits(4, 10),
   },
   wrong: {
+    'a link to a run without the burst': [
+      [{ do: 'run', perSecond: 300, connections: 8, queueMax: null }],
+      'This run has a different load',
+    ],
     'any number may wait': [limits(8, null), 'That is too slow'],
     'as many connections as there are': [limits(64, null), 'That is too slow'],
     'one request at a time': [limits(1, 0), 'too few were accepted'],

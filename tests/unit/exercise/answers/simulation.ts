@@ -28,6 +28,10 @@ export const findsRule = answers<Answer>({
     'told too early': { engine: 'bug-3', seed: 160, rule: 'synced' },
   },
   wrong: {
+    'any rule, for a run that does not fail': [
+      { engine: 'bug-3', seed: 101, rule: 'one vote' },
+      'This run has no violation',
+    ],
     'another way to two leaders': [
       { engine: 'bug-1', seed: 1, rule: 'this election' },
       'Engine 1 has this rule, and the run still fails',
