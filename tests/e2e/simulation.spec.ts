@@ -27,7 +27,11 @@ test('the real clock makes two runs of one seed diverge', async ({ page }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'twins');
   await figure.getByRole('checkbox').check();
-  await expect(figure).toContainText('is the first that differs');
+  await expect(figure).toContainText('The runs diverged at event');
+  const leaders = await figure.getByText(/^. is the leader$/).allTextContents();
+  expect(new Set(leaders).size).toBeGreaterThan(1);
+  await figure.getByRole('tab', { name: 'Side by side' }).click();
+  await expect(figure).toContainText('≠');
   await figure.getByRole('checkbox').uncheck();
   await expect(figure).not.toContainText('≠');
 });

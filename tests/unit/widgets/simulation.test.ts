@@ -21,6 +21,7 @@ describe('the same seed twice', () => {
   test('every event is the same', () => {
     const { state, entries } = madeBy(twins, twins.script);
     expect(state.partedAt).toBeUndefined();
+    expect(state.count, 'the caption and the player count alike').toBe(entries.length);
     const [first, second] = state.rows.at(-1)!.lines;
     expect(first!.hash).toBe(second!.hash);
     expect(entries.filter((entry) => twins.mark?.(entry)?.kind === 'sync')).toHaveLength(1);
@@ -33,7 +34,7 @@ describe('the same seed twice', () => {
     const { state, entries } = madeBy(twins, actions);
     expect(state.partedAt).toBe(PARTED);
     const said = captionText(
-      twins.caption(entries[state.partedAt!]!, { ...state, count: PARTED! }),
+      twins.caption(entries[state.partedAt! - 1]!, { ...state, count: PARTED!, leaders: [0, 0] }),
     );
     expect(said).toMatch(
       /is the first that differs\. First run: C sets its election timeout .* Second run: C sets its election timeout/,

@@ -8,6 +8,7 @@ import { shortMs } from './scenario.ts';
 
 let { curve, perSecond }: { curve: readonly CurvePoint[]; perSecond: number } = $props();
 
+const LABEL_EVERY = 100;
 const LINES = [
   { id: 'p99', name: 'p99 latency' },
   { id: 'p50', name: 'median latency' },
@@ -43,6 +44,11 @@ const pathOf = (id: 'p50' | 'p99') =>
       ></span>
     {/each}
   </ChartFrame>
+  <p class="loads" aria-hidden="true">
+    {#each curve as point, index (point.perSecond)}
+      {#if point.perSecond % LABEL_EVERY === 0}<span style:left={at(index)}>{point.perSecond}</span>{/if}
+    {/each}
+  </p>
 </div>
 
 <style>
@@ -64,6 +70,21 @@ const pathOf = (id: 'p50' | 'p99') =>
     display: inline-block;
     min-width: 4.2em;
     font-family: var(--font-mono);
+  }
+
+  .loads {
+    position: relative;
+    height: 1.25rem;
+    margin: 0 0 -0.5rem var(--scale-width);
+    font-family: var(--font-mono);
+    font-size: var(--text-min);
+    color: var(--ink-soft);
+  }
+
+  .loads span {
+    position: absolute;
+    top: 0.35rem;
+    translate: -50%;
   }
 
   .now {

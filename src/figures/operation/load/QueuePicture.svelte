@@ -13,7 +13,6 @@ let { state: now, limitMs }: Props = $props();
 /** More squares than fit in the picture. */
 const SQUARES_MAX = 420;
 const slices = RUN_MS / SLICE_MS;
-const squares = $derived(Math.min(now.sent + now.waiting, SQUARES_MAX));
 const topMs = $derived(Math.max(100, ...now.ages));
 const path = $derived(
   now.ages.map((ms, i) => `${i === 0 ? 'M' : 'L'}${i + 1} ${1 - ms / topMs}`).join(''),
@@ -32,11 +31,18 @@ const sums = $derived([
       <div data-over={isOver ? '' : undefined}><dt>{name}</dt><dd>{value}</dd></div>
     {/each}
   </dl>
-  <p><b>{now.sent + now.waiting}</b> pending; the oldest has waited <b>{shortMs(now.oldestMs)}</b></p>
-  <div class="squares" aria-hidden="true">
-    {#each { length: squares }, i}<i data-waits={i >= now.sent ? '' : undefined}></i>{/each}
+  <div class="pool">
+    <p><b>{now.sent}</b> of {now.setup.connections} connections busy</p>
+    <div class="squares" aria-hidden="true">
+      {#each { length: now.setup.connections }, i}<i data-idle={i >= now.sent ? '' : undefined}></i>{/each}
+    </div>
   </div>
-  <p class="key"><i></i> in flight <i data-waits></i> queued</p>
+  <p>
+    <b>{now.waiting}</b> in the queue{#if now.waiting > 0}; the oldest has waited <b>{shortMs(now.oldestMs)}</b>{/if}
+  </p>
+  <div class="squares waiting" aria-hidden="true">
+    {#each { length: Math.min(now.waiting, SQUARES_MAX) }}<i></i>{/each}
+  </div>
   <div class="history" aria-hidden="true">
     <p>Age of the oldest request</p>
     <div class="ages">
@@ -94,9 +100,27 @@ const sums = $derived([
     flex-wrap: wrap;
     gap: 2px;
     align-content: start;
+  }
+
+  .pool {
+    display: flex;
+    flex-wrap: wrap;
+    gap: 0 var(--space-3);
+    align-items: center;
+  }
+
+  .waiting {
+    box-sizing: content-box;
     height: calc(10 * 11px);
-    margin-block: var(--space-2);
+    margin-block-start: var(--space-1);
+    padding: 3px;
     overflow: hidden;
+    background: var(--band);
+  }
+
+  .waiting i {
+    background: var(--accent);
+    border-color: var(--accent);
   }
 
   i {
@@ -107,18 +131,13 @@ const sums = $derived([
     border: 1.5px solid var(--s-replicated);
   }
 
-  i[data-waits] {
+  i[data-idle] {
     background: none;
   }
 
-  .key,
   .history p {
     font-size: var(--text-label);
     color: var(--ink-soft);
-  }
-
-  .key i ~ i {
-    margin-inline-start: var(--space-3);
   }
 
   .history {
@@ -159,8 +178,8 @@ const sums = $derived([
   }
 
   @container figure (width < 40rem) {
-    .squares {
-      height: calc(8 * 8px);
+    .waiting {
+      height: calc(7 * 8px);
     }
 
     /* The number above says enough where there is little room. */
@@ -168,7 +187,7 @@ const sums = $derived([
       display: none;
     }
 
-    i {
+    .waiting i {
       width: 6px;
       height: 6px;
     }

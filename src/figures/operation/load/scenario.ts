@@ -63,11 +63,14 @@ export function loadScenario(id: string, script: LoadAction, opening: Caption): 
   };
 }
 
-export const load = loadScenario(
-  'load',
-  { do: 'run', perSecond: 200, connections: 8, queueMax: null },
-  ['The load is about to start. Each request writes one key.'],
-);
+export const load: LoadScenario = {
+  ...loadScenario('load', { do: 'run', perSecond: 200, connections: 8, queueMax: null }, [
+    'The load is about to start. Each request writes one key.',
+  ]),
+  posed: ({ setup }) => [
+    `At ${setup.perSecond} requests per second, the servers keep up. Drag the slider to the right and watch the queue.`,
+  ],
+};
 
 /** Returns a percentile of latencies given in milliseconds. */
 export function percentileOf(values: readonly number[], percent: number): number {

@@ -8,8 +8,11 @@ await prepare(onePut);
 
 <script lang="ts">
 import Figure from '../../../player/Figure.svelte';
+import Lazy from '../../../player/Lazy.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import CopyMap from './CopyMap.svelte';
+import KeyForm from './KeyForm.svelte';
 import type { PieceLink } from './keyed-link.ts';
-import PutStage from './PutStage.svelte';
 import type { PieceId } from './pieces.ts';
 
 let { links, insertUs }: { links: Readonly<Record<PieceId, PieceLink>>; insertUs: number } =
@@ -19,12 +22,19 @@ let { links, insertUs }: { links: Readonly<Record<PieceId, PieceLink>>; insertUs
 <Figure
   scenario={onePut}
   question="When is a put acknowledged, and what happens afterward?"
-  stageLabel="Time"
-  stageHeight="29rem"
+  stageLabel="Copies"
+  stageHeight="25rem"
+  lenses={[{ id: 'steps', label: 'Ten steps', body: steps }]}
   actions="none"
   source={false}
 >
   {#snippet stage(player)}
-    <PutStage {player} {links} {insertUs} />
+    <KeyForm {player} />
+    <CopyMap state={player.state} entry={player.entry} />
   {/snippet}
 </Figure>
+
+{#snippet steps(player: PlayerOf<typeof onePut>)}
+  <KeyForm {player} />
+  <Lazy load={() => import('./PutSteps.svelte')} props={{ player, links, insertUs }} />
+{/snippet}

@@ -36,6 +36,6 @@ export function isAnsweredInTime({ state }: HistoryResult<PutAction, PutState, P
   const waitedTicks = toldTicks - majority;
   return {
     verdict: 'wrong',
-    say: `Nothing is lost, but client ${told}. The write was safe ${timeText(waitedTicks)} earlier.`,
+    say: `Nothing is lost, but client ${told}. The leader knew that the write was safe ${timeText(waitedTicks)} earlier.`,
   };
 }

@@ -5,6 +5,7 @@ import type { Recorded } from '../../../../engine/index.ts';
 import { letterOf, msText } from '../../../marks/nodes.ts';
 import type { Caption } from '../../../player/caption.ts';
 import type { Mark, Scenario } from '../../../player/scenario.ts';
+import { type Copy, projectCopies } from './copies.ts';
 import { PIECES, type PieceId, pieceOf } from './pieces.ts';
 import { type PutEvent, PutWorld } from './world.ts';
 
@@ -28,6 +29,7 @@ export interface PutState {
   /** The number of files that contain the put now, and the number that ever did. */
   readonly files: number;
   readonly written: number;
+  readonly copies: readonly Copy[];
 }
 
 export type PutScenario = Scenario<PutWorld, PutAction, PutState, PutEvent>;
@@ -42,13 +44,15 @@ const NOTHING: PutState = {
   found: undefined,
   files: 0,
   written: 0,
+  copies: [],
 };
 
 /** Keys that every linked figure also accepts. */
 export const KEY = /^[a-z0-9]{1,8}$/;
 export const FIRST_KEY = 'crab';
 
-function project(before: PutState, { event, timeTicks }: Recorded<PutEvent>): PutState {
+function project(before: PutState, entry: Recorded<PutEvent>): PutState {
+  const { event, timeTicks } = entry;
   if (event.type === 'put.begin')
     return {
       ...NOTHING,
@@ -63,7 +67,8 @@ function project(before: PutState, { event, timeTicks }: Recorded<PutEvent>): Pu
     piece && before.began[piece] === undefined
       ? { ...before.began, [piece]: nowTicks }
       : before.began;
-  const state = { ...before, nowTicks, began, current: piece ?? before.current };
+  const copies = projectCopies(before.copies, entry);
+  const state = { ...before, nowTicks, began, copies, current: piece ?? before.current };
   if (event.type === 'put.write')
     return { ...state, files: state.files + 1, written: state.written + 1 };
   if (event.type === 'put.delete') return { ...state, files: state.files - 1 };
@@ -121,7 +126,9 @@ function caption({ event, node }: Recorded<PutEvent>, state: PutState): Caption 
     case 'put.apply':
       return [`${at}${who} applies the put to its memtable, where reads can find it.`];
     case 'put.answer':
-      return [`${at}client k receives the acknowledgment.`];
+      return [
+        `${at}client k receives the acknowledgment. All later work happens in the background.`,
+      ];
     case 'put.count':
       return [
         `${at}a search of all disks finds your put in ${event.files} files. It was written ${state.written} times in total.`,
@@ -197,6 +204,9 @@ export const onePut: PutScenario = {
   script: [{ do: 'put', key: FIRST_KEY }],
   opening: ['Three coordinators and three storage servers are waiting for your put.'],
   poster: (entries) => entries.findIndex(({ event }) => event.type === 'put.answer') + 1,
+  posed: ({ nowTicks }) => [
+    `The client has its acknowledgment after ${timeText(nowTicks)}, before any storage server has synced the put. Press Play to see the rest.`,
+  ],
 };
 
 export const whenToAnswer: PutScenario = {

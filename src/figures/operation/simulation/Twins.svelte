@@ -8,18 +8,28 @@ await prepare(twins);
 
 <script lang="ts">
 import Figure from '../../../player/Figure.svelte';
-import TwinsStage from './TwinsStage.svelte';
+import Lazy from '../../../player/Lazy.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import TwinsControls from './TwinsControls.svelte';
+import TwinsLanes from './TwinsLanes.svelte';
 </script>
 
 <Figure
   scenario={twins}
   question="Does the same seed give the same run?"
-  stageLabel="Side by side"
-  stageHeight="27rem"
+  stageLabel="Two runs"
+  stageHeight="25rem"
+  lenses={[{ id: 'compare', label: 'Side by side', body: compare }]}
   actions="none"
   source={false}
 >
   {#snippet stage(player)}
-    <TwinsStage {player} />
+    <TwinsControls {player} />
+    <TwinsLanes {player} />
   {/snippet}
 </Figure>
+
+{#snippet compare(player: PlayerOf<typeof twins>)}
+  <TwinsControls {player} />
+  <Lazy load={() => import('./TwinsEvents.svelte')} props={{ state: player.state }} />
+{/snippet}

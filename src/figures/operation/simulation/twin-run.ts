@@ -22,7 +22,7 @@ import { clusterCaption } from '../../shared/cluster/captions.ts';
 const SERVERS = [1, 2, 3] as const;
 const SERVER_C = 3;
 const WRITE_MS = 500;
-const RUN_MS = 700;
+export const RUN_MS = 700;
 const STEP_MS = 50;
 
 /** An event in the form in which it is compared and displayed. */
@@ -33,6 +33,13 @@ export interface Line {
   /** A running hash of all events up to this one. */
   readonly hash: string;
   readonly isElection: boolean;
+}
+
+/** The event behind each line. It is not a field, because share links depend on the lines' hash. */
+const EVENTS = new WeakMap<Line, WorldEvent>();
+
+export function eventOf(line: Line): WorldEvent | undefined {
+  return EVENTS.get(line);
 }
 
 const RAFT = {
@@ -53,14 +60,10 @@ function withClock(program: Program, dateNow: number): Program {
   return (environment) => program({ ...environment, random: new Random(dateNow) });
 }
 
-/**
- * Runs the cluster in steps, between which the page can do other work.
- * @param dateNow the value of `Date.now()` for server C. If omitted, C uses the run's seed.
- */
-export function* runInSteps(seed: number, dateNow?: number): Generator<void, readonly Line[]> {
-  const recorder = new Recorder<WorldEvent>();
+/** @param dateNow the value of `Date.now()` for server C. If omitted, C uses the run's seed. */
+function worldOf(seed: number, dateNow: number | undefined, recorder: Recorder<WorldEvent>): World {
   const server = replica({ raft: RAFT });
-  const world = new World({
+  return new World({
     seed,
     nodes: [
       ...SERVERS.map((id) => {
@@ -75,6 +78,26 @@ export function* runInSteps(seed: number, dateNow?: number): Generator<void, rea
     trace: recorder.trace,
     stamp: (node, timeTicks) => Object.assign(recorder, { node, timeTicks }),
   });
+}
+
+function isElected(event: WorldEvent): boolean {
+  return event.type === 'raft.role' && event.role === 'leader';
+}
+
+/** Runs the cluster only until its first election, and returns the winner. */
+export function firstLeader(seed: number, dateNow: number): number | undefined {
+  const recorder = new Recorder<WorldEvent>();
+  for (const _ of runFor(worldOf(seed, dateNow, recorder), RUN_MS)) {
+    const elected = recorder.entries.find(({ event }) => isElected(event));
+    if (elected) return elected.node;
+  }
+  return undefined;
+}
+
+/** Runs the cluster in steps, between which the page can do other work. */
+export function* runInSteps(seed: number, dateNow?: number): Generator<void, readonly Line[]> {
+  const recorder = new Recorder<WorldEvent>();
+  const world = worldOf(seed, dateNow, recorder);
   yield* runFor(world, WRITE_MS);
   const command = { call: 'put', key: 'crab', value: 'orange' };
   world.act({ do: 'command', node: FIRST_CLIENT, command });
@@ -98,8 +121,9 @@ function linesOf(entries: Recorder<WorldEvent>['entries']): readonly Line[] {
     state = project(state, entry);
     Object.assign(again, { node, timeTicks });
     again.trace(event);
-    const isElection = event.type === 'raft.role' && event.role === 'leader';
     const text = captionText(clusterCaption(entry, state));
-    return { node, timeTicks, text, hash: again.hash, isElection };
+    const line = { node, timeTicks, text, hash: again.hash, isElection: isElected(event) };
+    EVENTS.set(line, event);
+    return line;
   });
 }

@@ -31,19 +31,21 @@ export interface Row {
 export interface TwinsState {
   readonly number: number;
   readonly clocks: Clocks | undefined;
-  /** The number of event pairs so far. */
+  /** The number of events so far. Like the player, it counts the start of the runs as one. */
   readonly count: number;
   /** The most recent pairs. */
   readonly rows: readonly Row[];
   /** The first pair that differs, counted from 1. */
   readonly partedAt: number | undefined;
+  /** The server that each run elected last, or 0. */
+  readonly leaders: readonly [first: number, second: number];
 }
 
 /** The number of visible rows. */
 export const ROWS = 7;
 
 const NUMBERS_MAX = 1_000_000;
-const BEGUN = { count: 0, rows: [], partedAt: undefined };
+const BEGUN = { count: 1, rows: [], partedAt: undefined, leaders: [0, 0] } as const;
 
 export const twins: Scenario<Context<TwinsEvent>, TwinsAction, TwinsState, TwinsEvent> = {
   id: 'twins',
@@ -66,6 +68,9 @@ export const twins: Scenario<Context<TwinsEvent>, TwinsAction, TwinsState, Twins
   project,
   opening: ['The same cluster is about to run twice.'],
   caption,
+  posed: ({ count }) => [
+    `All ${count} events are identical, to the microsecond. Now let server C read the real clock.`,
+  ],
   mark,
   label: ({ number, clocks }) =>
     `Runs ${number} and ${number + 1}${clocks ? ', with a clock' : ''}`,
@@ -82,15 +87,20 @@ function project(state: TwinsState, { event }: Recorded<TwinsEvent>): TwinsState
   if (event.type === 'twins.begin') return { number: event.number, clocks: event.clocks, ...BEGUN };
   const count = state.count + 1;
   const { lines, parts } = event;
+  const leaderIn = (side: 0 | 1) =>
+    lines[side]?.isElection ? lines[side].node : state.leaders[side];
   return {
     ...state,
     count,
     rows: [...state.rows, { lines, parts }].slice(-ROWS),
     partedAt: parts ? count : state.partedAt,
+    leaders: [leaderIn(0), leaderIn(1)],
   };
 }
 
-function caption({ event }: Recorded<TwinsEvent>, { count, partedAt }: TwinsState): Caption {
+function caption({ event }: Recorded<TwinsEvent>, state: TwinsState): Caption {
+  const { count, partedAt, number } = state;
+  const [one, other] = state.leaders;
   if (event.type === 'twins.begin')
     return event.clocks
       ? [
@@ -99,7 +109,13 @@ function caption({ event }: Recorded<TwinsEvent>, { count, partedAt }: TwinsStat
       : ['Both runs begin with the same seed.'];
   const [first, second] = event.lines;
   if (partedAt === undefined)
-    return [`Event ${count} of both runs, after ${msText(first?.timeTicks ?? 0)}: ${first?.text}`];
+    return [
+      `The runs are identical through event ${count}, at ${msText(first?.timeTicks ?? 0)}: ${first?.text}`,
+    ];
+  if (one !== other && one !== 0 && other !== 0)
+    return [
+      `The runs diverged at event ${partedAt}, when C chose its timeout. Run ${number} elected ${letterOf(one)}, and run ${number + 1} elected ${letterOf(other)}. The seed no longer determines the outcome.`,
+    ];
   const which = partedAt === count ? `Event ${count} is the first that differs` : `Event ${count}`;
   return [`${which}. First run: ${said(first)} Second run: ${said(second)}`];
 }

@@ -1,137 +1,125 @@
 <script lang="ts">
-// The stage of the design decisions figure: seven rows of choices, and the most similar databases.
+// The stage of the design decisions figure: the database that is closest to the reader's choices,
+// the choices themselves, and a ranking of all the databases.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
-import { DECISIONS, nearest } from './products.ts';
-import { decisions, isWhole } from './scenario.ts';
+import DecisionGrid from './DecisionGrid.svelte';
+import { DECISIONS, FERRIS, nearest, PRODUCTS } from './products.ts';
+import { type decisions, isWhole } from './scenario.ts';
 
 let { player }: { player: PlayerOf<typeof decisions> } = $props();
 
-const NEAREST = 3;
-
-const uid = $props.id();
 const now = $derived(player.state);
-const near = $derived(isWhole(now.choices) ? nearest(now.choices).slice(0, NEAREST) : []);
+const ranking = $derived(isWhole(now.choices) ? nearest(now.choices) : []);
+/** FerrisDB counts only as an exact match, because it is close to any small change. */
+const closest = $derived(
+  ranking.find(({ product, differs }) => product !== FERRIS || differs.length === 0),
+);
 </script>
 
-{#each DECISIONS as { id, name, question, options } (id)}
-  <fieldset data-current={now.last?.decision === id ? '' : undefined}>
-    <legend><b>{name}</b> {question}</legend>
-    <div class="options">
-      {#each Object.entries(options) as [option, text] (option)}
-        <label>
-          <input
-            class="sr-only"
-            type="radio"
-            name="{uid}-{id}"
-            value={option}
-            checked={now.choices[id] === option}
-            onchange={() => player.act({ do: 'decide', decision: id, option })}
-            onkeydown={(event) => event.stopPropagation()}
-          />
-          {text}
-        </label>
-      {/each}
-    </div>
-  </fieldset>
-{/each}
-<div class="near">
-  {#each near as { product, differs } (product.name)}
-    <p data-same={differs.length === 0 ? '' : undefined}>
-      <b>{product.name}</b>
+<p class="closest">
+  {#if closest}
+    {@const { product, differs } = closest}
+    <span>{differs.length === 0 ? 'You have designed' : 'Your design is closest to'} <b>{product.name}</b></span>
+    <small>
       {differs.length === 0
-        ? 'makes the same choices'
-        : `differs in ${differs.map(({ name }) => name).join(', ')}`}
-    </p>
+        ? 'All seven choices match.'
+        : `It differs in ${differs.map(({ name }) => name).join(', ')}.`}
+    </small>
   {:else}
-    <p>Make all seven decisions.</p>
-  {/each}
+    <span>Make all seven decisions.</span>
+  {/if}
+</p>
+<div class="both">
+  <DecisionGrid choices={now.choices} onchoose={(decision, option) => player.act({ do: 'decide', decision, option })} />
+  <ul aria-label="Matching choices of each database" style:--count={PRODUCTS.length + 1}>
+    {#each ranking as { product, differs }, rank (product.name)}
+      {@const matches = DECISIONS.length - differs.length}
+      <li data-moves data-closest={product === closest?.product ? '' : undefined} style:transform="translateY({rank * 100}%)">
+        {product.name}
+        <span class="matches" role="img" aria-label="{matches} of {DECISIONS.length}">
+          {#each DECISIONS as { id }, index (id)}<i data-same={index < matches ? '' : undefined}></i>{/each}
+        </span>
+      </li>
+    {/each}
+  </ul>
 </div>
 
 <style>
-  fieldset {
-    display: grid;
-    grid-template-columns: 20rem 1fr;
-    align-items: center;
-    min-width: 0;
-    margin: 0;
-    padding: 0 0 0 var(--space-2);
-    border: 0;
-    border-inline-start: 3px solid transparent;
-  }
-
-  fieldset[data-current] {
-    border-color: var(--c-current);
-  }
-
-  legend {
-    float: left;
-    padding: 0;
-  }
-
-  legend b {
-    display: inline-block;
-    min-width: 5rem;
-  }
-
-  .options {
-    display: flex;
-    flex-wrap: wrap;
-    gap: 0 var(--space-1);
-  }
-
-  label {
-    display: grid;
-    place-items: center;
-    min-height: var(--target);
-    padding: 0 var(--space-3);
-    border-bottom: 3px solid transparent;
-    color: var(--ink-soft);
-    cursor: pointer;
-  }
-
-  label:hover {
-    color: var(--ink);
-  }
-
-  label:has(:checked) {
-    border-color: var(--ink);
-    font-weight: 600;
-    color: var(--ink);
-  }
-
-  label:has(:focus-visible) {
-    outline: 2.5px solid var(--accent);
-  }
-
-  .near {
-    min-height: 6.5rem;
-    margin-top: var(--space-3);
-    padding-top: var(--space-2);
-    border-top: 1px solid var(--line);
-  }
-
-  .near p {
+  .closest {
+    min-height: 3.25rem;
     margin: 0 0 var(--space-1);
+    line-height: 1.25;
+  }
+
+  b {
+    font-size: 1.4rem;
+    color: var(--accent);
+  }
+
+  small {
+    display: block;
+    font-size: var(--text-label);
     color: var(--ink-soft);
   }
 
-  .near b,
-  .near [data-same] {
-    color: var(--ink);
+  .both {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr) 13.5rem;
+    gap: var(--space-8);
+  }
+
+  ul {
+    position: relative;
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+
+  ul::before {
+    position: absolute;
+    inset: auto 0 100% auto;
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+    content: 'matching choices' / '';
+  }
+
+  li {
+    position: absolute;
+    inset: 0 0 auto;
+    display: flex;
+    align-items: center;
+    justify-content: space-between;
+    height: calc(100% / var(--count));
+    margin: 0;
+  }
+
+  li[data-closest] {
+    --match: var(--accent);
+    font-weight: 700;
+  }
+
+  .matches {
+    display: flex;
+    gap: 2px;
+  }
+
+  i {
+    width: 11px;
+    height: 11px;
+    border: 1px solid var(--match, var(--line-strong));
+  }
+
+  i[data-same] {
+    background: var(--match, var(--line-strong));
   }
 
   @container figure (width < 44rem) {
-    fieldset {
-      grid-template-columns: 1fr;
+    .both {
+      display: block;
     }
 
-    legend {
-      padding-top: var(--space-2);
-      font-size: var(--text-label);
-    }
-
-    label {
-      padding: 0 var(--space-2);
+    ul {
+      display: none;
     }
   }
 </style>

@@ -15,7 +15,7 @@ import DecisionStage from './DecisionStage.svelte';
   scenario={decisions}
   question="Change one decision. Which database is closest now?"
   stageLabel="Decisions"
-  stageHeight="29rem"
+  stageHeight="24rem"
   actions="none"
   source={false}
 >

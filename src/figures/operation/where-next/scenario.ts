@@ -10,7 +10,6 @@ import {
   type Decision,
   type DecisionId,
   FERRIS,
-  nearest,
   optionText,
 } from './products.ts';
 import { tryOut } from './trials.ts';
@@ -66,6 +65,9 @@ export const decisions: Scenario<Tell, DecideAction, DecisionState, DecisionEven
   }),
   opening: ['Seven decisions define a database. None has been made yet.'],
   caption,
+  posed: () => [
+    'These are FerrisDB’s seven choices. Select another option, such as B-tree, to see what it costs.',
+  ],
   mark: ({ event }) => ({ kind: 'fork', label: textOf(event) }),
   label: (action) => textOf(action),
   offers: () => [],
@@ -83,11 +85,6 @@ function textOf({ decision, option }: Pick<DecideAction, 'decision' | 'option'>)
   return `${known.question} ${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 }
 
-function caption({ event }: Recorded<DecisionEvent>, { choices }: DecisionState): Caption {
-  const said = `${textOf(event)}. ${event.says}`;
-  if (!isWhole(choices)) return [said];
-  const [first] = nearest(choices);
-  if (first === undefined) return [said];
-  const { product, differs } = first;
-  return [differs.length === 0 ? `${said} These choices match ${product.name}.` : said];
+function caption({ event }: Recorded<DecisionEvent>): Caption {
+  return [`${textOf(event)}. ${event.says}`];
 }

@@ -1,12 +1,10 @@
 <script lang="ts">
-// The stage of the single-put figure: the reader's key, its timeline at three zoom levels, and ten
-// phases that link to other figures in the book.
-import { scriptOf } from '../../../player/history.ts';
+// The ten phases of a put, which link to other figures, and their timeline at three zoom levels.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { keyedLink, type PieceLink } from './keyed-link.ts';
 import { PIECES, type PieceId } from './pieces.ts';
 import Strips, { type Zoom } from './Strips.svelte';
-import { FIRST_KEY, KEY, type PutScenario, timeText } from './scenario.ts';
+import { FIRST_KEY, type PutScenario, timeText } from './scenario.ts';
 import Thumbnail from './Thumbnail.svelte';
 
 interface Props {
@@ -17,21 +15,19 @@ interface Props {
 }
 let { player, links, insertUs }: Props = $props();
 
-const uid = $props.id();
 const base = import.meta.env.BASE_URL.replace(/\/*$/, '/');
 const SECOND = 1_000_000;
 const FIRST_TICKS = 5_000;
 
 const now = $derived(player.state);
 const key = $derived(now.key || FIRST_KEY);
-let typed = $state('');
 
 const points = $derived(
   PIECES.flatMap(({ id }, index) => {
     const atTicks = now.began[id];
     if (atTicks === undefined) return [];
     const isFlag = id === 'done';
-    const name = isFlag ? 'done' : String(index + 1);
+    const name = isFlag ? 'ack' : String(index + 1);
     return [{ id, name, atTicks, isFlag, isCurrent: now.current === id }];
   }),
 );
@@ -48,6 +44,9 @@ const early = $derived(
 /** The position that the third strip magnifies, estimated until the put reaches the memtable. */
 const inserted = $derived(now.began.memtable ?? FIRST_TICKS * 0.68);
 
+/** The last strip is scaled to the measurement, so the bar always fits. */
+const insertScaleUs = $derived(Math.max(2, Math.ceil(insertUs)));
+
 const zooms: readonly Zoom[] = $derived([
   { label: 'one second', ticks: SECOND, magnified: [0, FIRST_TICKS / SECOND], points: late },
   {
@@ -57,42 +56,14 @@ const zooms: readonly Zoom[] = $derived([
     magnified: [inserted / FIRST_TICKS, inserted / FIRST_TICKS],
   },
   {
-    label: 'one microsecond',
-    ticks: 1,
+    label: `${insertScaleUs} microseconds`,
+    ticks: insertScaleUs,
     points: [],
-    bar: { name: `memtable insert: ${insertUs.toFixed(1)} µs`, to: insertUs },
+    bar: { name: `memtable insert: ${insertUs.toFixed(1)} µs`, to: insertUs / insertScaleUs },
   },
 ]);
-
-function put(event: SubmitEvent): void {
-  event.preventDefault();
-  const wanted = typed.trim().toLowerCase();
-  if (!KEY.test(wanted)) return;
-  player.replace({ ...scriptOf(player.scenario), actions: [{ do: 'put', key: wanted }] }, wanted);
-  player.seek(0);
-  player.play();
-}
 </script>
 
-<form onsubmit={put}>
-  <label for="{uid}-key">Your key</label>
-  <input
-    id="{uid}-key"
-    type="text"
-    placeholder={key}
-    maxlength="8"
-    pattern="[A-Za-z0-9]+"
-    title="Up to eight letters and digits"
-    autocomplete="off"
-    autocapitalize="none"
-    spellcheck="false"
-    required
-    bind:value={typed}
-  />
-  <button class="action" type="submit">Put</button>
-</form>
-
-<Strips {zooms} />
 <ol>
   {#each PIECES as { id, label }, index (id)}
     {@const at = now.began[id]}
@@ -105,32 +76,14 @@ function put(event: SubmitEvent): void {
     </li>
   {/each}
 </ol>
+<Strips {zooms} />
 
 <style>
-  form {
-    display: flex;
-    gap: var(--space-3);
-    align-items: center;
-    margin-bottom: var(--space-2);
-  }
-
-  input {
-    width: 8rem;
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--ground);
-    border: 0;
-    border-bottom: var(--stroke) solid var(--ink);
-    font-family: var(--font-mono);
-    font-size: 1rem;
-    color: var(--ink);
-  }
-
   ol {
     display: grid;
     grid-template-columns: repeat(5, 1fr);
     gap: var(--space-2);
-    margin: var(--space-3) 0 0;
+    margin: 0 0 var(--space-3);
     padding: 0;
     list-style: none;
   }

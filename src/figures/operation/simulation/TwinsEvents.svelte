@@ -1,51 +1,17 @@
 <script lang="ts">
-// The stage of the determinism figure: the latest events of two runs side by side, marked as equal
-// or different.
+// The latest events of two runs side by side, marked as equal or different.
 import { msText } from '../../../marks/nodes.ts';
-import type { PlayerOf } from '../../../player/player.svelte.ts';
-import { type Line, runInSteps } from './twin-run.ts';
-import { type Clocks, isSame, type TwinsAction, twins } from './twins.ts';
+import type { Line } from './twin-run.ts';
+import { isSame, type TwinsState } from './twins.ts';
 
-let { player }: { player: PlayerOf<typeof twins> } = $props();
+let { state: now }: { state: TwinsState } = $props();
 
-const now = $derived(player.state);
 const last = $derived(now.rows.at(-1));
 const SIDES = [0, 1] as const;
-
-/** Reads the wall clock for both runs. The second reading is always later than the first. */
-function readClocks(): Clocks {
-  const first = Date.now();
-  for (const _ of runInSteps(twins.seed, first));
-  return [first, Date.now()];
-}
-
-function runBoth(withClock: boolean): void {
-  const action: TwinsAction = {
-    do: 'run',
-    number: now.number + 2,
-    ...(withClock && { clocks: readClocks() }),
-  };
-  player.replace({ ...player.run.history, actions: [action] }, player.scenario.label(action));
-  const parted = player.marks.find(({ kind }) => kind === 'error');
-  player.seek(parted?.cursor ?? player.length);
-}
 
 const timeText = (ms: number) => new Date(ms).toISOString().slice(11, 23);
 </script>
 
-<div class="hands">
-  <button class="action" type="button" onclick={() => runBoth(now.clocks !== undefined)}
-    >Repeat both runs</button
-  >
-  <label>
-    <input
-      type="checkbox"
-      checked={now.clocks !== undefined}
-      onchange={({ currentTarget }) => runBoth(currentTarget.checked)}
-    />
-    <span>Server C uses <code>Date.now()</code></span>
-  </label>
-</div>
 <div class="heads">
   {#each SIDES as side (side)}
     <p data-same={now.partedAt === undefined ? '' : undefined}>
@@ -71,27 +37,6 @@ const timeText = (ms: number) => new Date(ms).toISOString().slice(11, 23);
 {/snippet}
 
 <style>
-  .hands {
-    display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-1) var(--space-6);
-    align-items: center;
-  }
-
-  label {
-    display: flex;
-    gap: var(--space-2);
-    align-items: center;
-    min-height: var(--target);
-  }
-
-  input {
-    width: 1.25rem;
-    height: 1.25rem;
-    margin: 0;
-    accent-color: var(--accent);
-  }
-
   .heads,
   li {
     display: grid;

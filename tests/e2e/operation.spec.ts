@@ -1,0 +1,41 @@
+// Tests the main interaction of the opening figures on load, the life of a write and design choices.
+
+import { expect, test } from '@playwright/test';
+import { moment, seek, startFigure } from './figure.ts';
+
+test('a queue forms when the load exceeds the throughput', async ({ page }) => {
+  await page.goto('operation/load/');
+  const figure = await startFigure(page, 'load');
+  await expect(figure).toContainText(/\b0 in the queue/);
+  await figure.getByRole('slider', { name: /^Load/ }).press('End');
+  await expect(figure).toContainText(/\d{3} in the queue; the oldest has waited/);
+});
+
+test('the reader’s key ends up in six files, and the timeline’s bar fits', async ({ page }) => {
+  await page.goto('operation/one-put/');
+  const figure = await startFigure(page, 'one-put');
+  await expect(figure.getByText('not synced', { exact: true })).toHaveCount(3);
+  await figure.getByLabel('Your key').fill('eel');
+  await figure.getByRole('button', { name: 'Put', exact: true }).click();
+  await seek(figure, (await moment(figure)).length);
+  await expect(figure.locator('.copy [data-concept="durable"]')).toHaveText(Array(6).fill(/eel/));
+
+  await figure.getByRole('tab', { name: 'Ten steps' }).click();
+  const bar = figure.getByText('memtable insert');
+  const widthOf = (element: HTMLElement) => element.offsetWidth;
+  expect(await bar.evaluate(widthOf)).toBeLessThanOrEqual(
+    await bar.locator('..').evaluate(widthOf),
+  );
+});
+
+test('two changes, by pointer and by keyboard, lead to FoundationDB', async ({ page }) => {
+  await page.goto('operation/where-next/');
+  const figure = await startFigure(page, 'decisions');
+  await figure.getByRole('button', { name: 'B-tree' }).press('Enter');
+  await expect(figure).toContainText('Your design is closest to FoundationDB');
+  await page.keyboard.press('ArrowDown');
+  const server = figure.getByRole('button', { name: 'on a server' });
+  await expect(server).toBeFocused();
+  await server.click();
+  await expect(figure).toContainText('You have designed FoundationDB');
+});
