@@ -10,11 +10,29 @@ const PAGE = 'tree/table/';
 
 const answer = (figure: Locator) => figure.locator('dd').last();
 
-async function open(page: Page): Promise<Locator> {
+async function open(page: Page, tab = 'Bytes'): Promise<Locator> {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto(PAGE);
-  return startFigure(page, 'table-lookup');
+  const figure = await startFigure(page, 'table-lookup');
+  await figure.getByRole('tab', { name: tab }).click();
+  return figure;
 }
+
+test('selecting a key colors its block, and a missing key colors none', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const figure = await open(page, 'Blocks');
+  const read = figure.locator('.block[data-read]');
+  await press(figure.getByRole('button', { name: 'Get shrimp:tiger' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(read).toContainText('tiger');
+  await expect(figure.locator('.cost')).toContainText('81 of');
+  await press(figure.getByRole('button', { name: 'Get a missing key' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(read).toHaveCount(0);
+  await expect(figure.locator('.filter')).toContainText('filter: no');
+});
 
 test('keys are looked up by button and by typing; a block is read, or nothing', {
   tag: '@phone',
@@ -64,15 +82,15 @@ test('a shared lookup is the same in a fresh browser', async ({ page, browser })
   await figure.getByRole('textbox').fill('shrimp:tiger');
   await figure.getByRole('textbox').press('Enter');
   await toTheEnd(figure);
-  await figure.getByRole('button', { name: /share/i }).click();
+  await figure.getByRole('button', { name: 'Share' }).click();
   await expect(page).toHaveURL(/#f=table-lookup\./);
   const other = await openElsewhere(browser, page.url());
-  await expect(answer(other.locator('[data-figure="table-lookup"]'))).toHaveText('90');
+  await expect(other.locator('[data-figure="table-lookup"] .result b')).toHaveText('90');
   await other.context().close();
 });
 
 test('the prediction is answered by the engine, and shown', async ({ page }) => {
-  const figure = await open(page);
+  const figure = await open(page, 'Blocks');
   const prediction = page.locator('[data-prediction="table/reads-of-one-key"]');
   await prediction.getByText('One block.', { exact: true }).click();
   await prediction.getByRole('button', { name: 'See what happens' }).click();

@@ -6,6 +6,7 @@ import {
   separatorFact,
   sharedFact,
 } from '../../../src/figures/tree/table/facts.ts';
+import { candidateBlocks } from '../../../src/figures/tree/table/projection.ts';
 import { OFFERED, tableLookup } from '../../../src/figures/tree/table/scenario.ts';
 import { orderOf, searchIndex, searchRestarts } from '../../../src/figures/tree/table/search.ts';
 import { bytesOfId, idAt } from '../../../src/figures/tree/table/shape.ts';
@@ -32,6 +33,7 @@ describe('the figure of a table and its tree', () => {
       expect(played.error).toBeUndefined();
       expect(state.answer, key).toEqual({ value, byFilter: false });
       expect(state.reads).toBe(1);
+      expect(candidateBlocks(state)).toEqual([state.block]);
       expect(state.readBytes).toBe(STOCK_SHAPE.blocks[state.block ?? -1]?.span.size);
     }
   });
@@ -62,7 +64,7 @@ describe('the figure of a table and its tree', () => {
     const last = played.entries.at(-1);
     if (!last) throw new Error('nothing happened');
     expect(captionText(tableLookup.caption(last, state))).toBe(
-      `eel:moray is 4. The lookup read ${state.readBytes} bytes.`,
+      `eel:moray is 4. The lookup read one block of ${state.readBytes} bytes and skipped the other 4.`,
     );
   });
 

@@ -1,7 +1,8 @@
 <script lang="ts">
-// The stage of the table lookup figure: a byte map and a tree of the same file. Pointing at either
+// The Bytes tab of the table lookup figure: a byte map and a tree of one file. Pointing at either
 // highlights the matching part of the other, and a lookup highlights both.
 import type { Player } from '../../../player/player.svelte.ts';
+import StageActions from '../../shared/StageActions.svelte';
 import ByteMap from './ByteMap.svelte';
 import { docOf } from './doc-of.ts';
 import type { TableState } from './projection.ts';
@@ -85,6 +86,7 @@ const TINTS = ['key', 'value', 'length', 'sequence', 'type', 'checksum', 'header
     <button class="action" disabled={!typed || !moment.isOpen}>Look it up</button>
   </form>
 </div>
+<StageActions {player} />
 
 <style>
   .stage {

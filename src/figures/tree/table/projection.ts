@@ -90,3 +90,16 @@ function placeOf(offset: number): string {
 function see(state: TableState, id: string, order: Seen['order']): TableState {
   return { ...state, seen: [...state.seen, { id, order }], current: id };
 }
+
+/** Returns the blocks that may still hold the key, given the filter and the index probes so far. */
+export function candidateBlocks({ seen }: TableState): number[] {
+  const rulesOut = (block: number, { id, order }: Seen) => {
+    const [part, at] = id.split(':');
+    if (part === 'filter') return order === 'after';
+    if (part !== 'separator') return false;
+    return order === 'after' ? block >= Number(at) : block < Number(at);
+  };
+  return [...STOCK_SHAPE.blocks.keys()].filter(
+    (block) => !seen.some((probe) => rulesOut(block, probe)),
+  );
+}

@@ -16,8 +16,10 @@ import {
 
 /** The key that the script looks up. */
 export const FIRST_KEY = 'lobster:spiny';
+/** A key that is not in the table, and that the filter rules out. */
+export const MISSING_KEY = 'eel:garden';
 /** The keys on the buttons: three that are present and one that is missing. */
-export const OFFERED: readonly string[] = [FIRST_KEY, 'crab:hermit', 'squid:giant', 'eel:garden'];
+export const OFFERED: readonly string[] = [FIRST_KEY, 'crab:hermit', 'squid:giant', MISSING_KEY];
 
 export const tableLookup: Scenario<TableWorld, TableAction, TableState, TableFigureEvent> = {
   id: 'table-lookup',
@@ -43,7 +45,12 @@ export const tableLookup: Scenario<TableWorld, TableAction, TableState, TableFig
   label: (action) => (action.do === 'open' ? 'Open the table' : `Look up ${action.key}`),
   offers,
   parse,
-  poster: (entries) => entries.findIndex(({ event }) => event.type === 'lookup.begin') + 1,
+  poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'lookup.separator') + 1,
+  posed: ({ key = '' }) => [
+    'The index shows where ',
+    { code: key },
+    ' must be, before any disk read. Press Play to finish the lookup, or select another key.',
+  ],
 };
 
 const ORDERS: Readonly<Record<Order, string>> = {
@@ -134,7 +141,10 @@ function entry(there: string, order: Order, key: { code: string }): Caption {
 }
 
 function end(value: string | undefined, { key = '', reads, readBytes }: TableState): Caption {
-  const cost = reads === 0 ? 'The lookup read nothing.' : `The lookup read ${readBytes} bytes.`;
+  const cost =
+    reads === 0
+      ? 'The filter ruled it out, so the lookup read nothing from disk.'
+      : `The lookup read one block of ${readBytes} bytes and skipped the other ${STOCK_SHAPE.blocks.length - 1}.`;
   if (value === undefined) return ['', { code: key }, ` is not in this table. ${cost}`];
   return ['', { code: key }, ' is ', { field: 'value', text: value }, `. ${cost}`];
 }

@@ -98,7 +98,8 @@ const MISTAKES: readonly (readonly [field: keyof Decoded, say: string])[] = [
 
 /**
  * Returns the possible values of a typed number. It can be decimal (`36`) or hexadecimal as in the
- * grid (`24`, `0x24` or `24 00 00 00`). If both readings are valid, either is accepted.
+ * grid (`24`, `0x24` or `24 00 00 00`). If both readings are valid, either is accepted, unless the
+ * number is marked as hexadecimal.
  */
 export function readingsOf(typed: string): number[] {
   const text = typed
@@ -108,7 +109,8 @@ export function readingsOf(typed: string): number[] {
   const bytes = text.split(/\s+/);
   if (!bytes.every((byte) => /^[0-9a-f]+$/.test(byte))) return [];
   if (bytes.length > 1) return [Number.parseInt(bytes.toReversed().join(''), 16)];
-  return [Number(text), Number.parseInt(text, 16)];
+  const isMarked = text.length < typed.trim().length;
+  return [Number.parseInt(text, 16), ...(isMarked ? [] : [Number(text)])];
 }
 
 function isRight(typed: string, answer: string | number): boolean {
