@@ -22,11 +22,43 @@ async function open(page: Page, name = 'read-path', path = PAGE): Promise<Locato
   return figure;
 }
 
+const openTab = (figure: Locator, name: string) => figure.getByRole('tab', { name }).click();
+
+test('a get descends only as far as its key', async ({ page }) => {
+  const figure = await open(page);
+  const statuses = figure.locator('.status');
+  await figure.getByRole('button', { name: 'a recent key' }).click();
+  await toTheEnd(figure);
+  await expect(statuses.first()).toHaveText('found');
+  await expect(statuses.last()).toHaveText('not needed');
+  await figure.getByRole('button', { name: 'an old key' }).click();
+  await toTheEnd(figure);
+  await expect(statuses.last()).toHaveText('found, cache hit');
+});
+
+test('after a scan, the hot keys miss only in the LRU cache', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(CACHE);
+  const figure = await startFigure(page, 'block-cache');
+  const cache = (name: string) => figure.getByRole('group', { name });
+  await press(figure.getByRole('button', { name: 'Scan everything' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(cache('LRU cache')).toContainText('1 of 4 hot blocks');
+  await expect(cache('S3-FIFO cache')).toContainText('4 of 4 hot blocks');
+  await press(figure.getByRole('button', { name: 'Get the hot keys' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(cache('LRU cache').locator('[data-miss]')).toHaveCount(3);
+  await expect(cache('S3-FIFO cache').locator('[data-miss]')).toHaveCount(0);
+});
+
 test('a get is counted, its block is cached, and other settings change the reads', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   const figure = await open(page);
+  await openTab(figure, 'Details');
   await figure.getByLabel('Any key').fill('order 074');
   await press(figure.getByRole('button', { name: 'Get', exact: true }), hasTouch);
   await toTheEnd(figure);
@@ -38,7 +70,6 @@ test('a get is counted, its block is cached, and other settings change the reads
   await expect(sum(figure, 'blocks from the cache')).toHaveText('1');
   await figure.getByLabel('Cache, blocks').selectOption('0');
   await expect(sum(figure, 'blocks read')).toHaveText('1');
-  await press(figure.getByRole('tab', { name: 'Cache' }), hasTouch);
   await expect(figure.getByText('small queue', { exact: false }).first()).toBeVisible();
   expect(trouble).toEqual([]);
 });
@@ -74,7 +105,8 @@ test('the prediction is answered by the engine, and shown in the cache', async (
   await prediction.getByRole('button', { name: 'See what happens' }).click();
   await prediction.getByRole('button', { name: 'See it in the figure' }).click();
   await expect(prediction.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
-  await expect(figure.locator('figcaption')).toContainText('The scan returned');
+  await expect(figure.locator('figcaption')).toContainText('S3-FIFO kept 4');
+  await openTab(figure, 'Queues');
   await press(figure.getByRole('button', { name: 'Scan everything' }), hasTouch);
   await toTheEnd(figure);
   await expect(sum(figure, 'kept from before the scan')).toHaveText(/^4, LRU \d$/);
@@ -82,6 +114,7 @@ test('the prediction is answered by the engine, and shown in the cache', async (
 
 test('a shared read is the same in a fresh browser', async ({ page, browser }) => {
   const figure = await open(page);
+  await openTab(figure, 'Details');
   await figure.getByRole('button', { name: 'Get counter' }).click();
   await toTheEnd(figure);
   await figure.getByRole('button', { name: /share/i }).click();

@@ -27,7 +27,15 @@ import {
   NEWEST,
   RUNS,
 } from '../../../src/figures/tree/read-path/merge-world.ts';
-import { blockCache, KEYS, readPath } from '../../../src/figures/tree/read-path/scenario.ts';
+import { hotBlocks } from '../../../src/figures/tree/read-path/projection.ts';
+import {
+  blockCache,
+  GET_HOT,
+  KEYS,
+  readPath,
+  SCAN,
+  WARM,
+} from '../../../src/figures/tree/read-path/scenario.ts';
 import { readsByBits, readsByCache } from '../../../src/figures/tree/read-path/sweeps.ts';
 import {
   CACHED_BLOCK_BYTES,
@@ -155,6 +163,15 @@ describe('the figure of the block cache', () => {
     expect(hitsAfter).toBe(hot);
     expect(keptByLru).toBeLessThan(hot);
     expect(lruHitsAfter).toBeLessThan(hitsAfter);
+  });
+
+  test('the latest gets agree with the hit counts of both caches', () => {
+    const { state } = madeBy(blockCache, [...WARM, SCAN, GET_HOT]);
+    const { hot, hitsAfter, lruHitsAfter } = keptByScan();
+    expect(hotBlocks(state).size).toBe(hot);
+    expect(state.latest.filter(({ isHit }) => isHit)).toHaveLength(hitsAfter);
+    expect(state.latest.filter(({ isLruHit }) => isLruHit)).toHaveLength(lruHitsAfter);
+    expect(blockCache.parse({ do: 'get-hot', extra: 1 })).toEqual(GET_HOT);
   });
 });
 

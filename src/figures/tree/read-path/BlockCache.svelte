@@ -8,16 +8,24 @@ await prepare(blockCache);
 
 <script lang="ts">
 import Figure from '../../../player/Figure.svelte';
-import CacheStage from './CacheStage.svelte';
+import Lazy from '../../../player/Lazy.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import TwoCaches from './TwoCaches.svelte';
 </script>
 
 <Figure
   scenario={blockCache}
-  question="What is left in the cache after a full scan?"
-  stageLabel="Queues"
-  stageHeight="22rem"
+  question="Do hot blocks survive a scan?"
+  stageLabel="Caches"
+  stageHeight="24rem"
+  lenses={[{ id: 'queues', label: 'Queues', body: queues }]}
+  actions="none"
 >
   {#snippet stage(player)}
-    <CacheStage {player} />
+    <TwoCaches {player} />
   {/snippet}
 </Figure>
+
+{#snippet queues(player: PlayerOf<typeof blockCache>)}
+  <Lazy load={() => import('./CacheStage.svelte')} props={{ player }} />
+{/snippet}

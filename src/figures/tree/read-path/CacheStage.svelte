@@ -1,11 +1,17 @@
 <script lang="ts">
-// The stage of the block cache figure: the cache's three queues, above an LRU list for comparison.
+// The detailed view of the block cache: its three queues, above an LRU list for comparison.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import type { CachedBlock } from '../../../projections/cache.ts';
+import StageActions from '../../shared/StageActions.svelte';
 import type { readPath } from './scenario.ts';
 import { CACHED_BLOCK_BYTES } from './world.ts';
 
-let { player }: { player: PlayerOf<typeof readPath> } = $props();
+interface Props {
+  player: PlayerOf<typeof readPath>;
+  /** Shows the scenario's action buttons below the queues. */
+  hasActions?: boolean;
+}
+let { player, hasActions = true }: Props = $props();
 
 const HITS_MAX = 3;
 const now = $derived(player.state);
@@ -83,6 +89,7 @@ const title = ({ table, block, hits }: CachedBlock) =>
   <div><dt>LRU hits</dt><dd>{now.lru.hits}</dd></div>
   {#if hot.size > 0}<div><dt>kept from before the scan</dt><dd>{keptHere}, LRU {keptByLru}</dd></div>{/if}
 </dl>
+{#if hasActions}<StageActions {player} />{/if}
 
 <style>
   .queues {

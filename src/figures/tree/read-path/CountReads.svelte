@@ -2,6 +2,7 @@
 // Exercise: predict the block reads of seven requests, which the engine then performs.
 import type { Snippet } from 'svelte';
 import Exercise from '../../../exercise/Exercise.svelte';
+import Figure from '../../../player/Figure.svelte';
 import { scriptOf } from '../../../player/history.ts';
 import { Player } from '../../../player/player.svelte.ts';
 import {
@@ -13,7 +14,7 @@ import {
   QUESTIONS,
   readsOf,
 } from './check.ts';
-import ReadPath from './ReadPath.svelte';
+import ReadPathStage from './ReadPathStage.svelte';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
 
@@ -53,7 +54,9 @@ function show(counts: Counts): void {
   {children}
 >
   {#snippet arena(judge, changed)}
-    <ReadPath {player} id="count-reads" question="How many blocks are read from files?" open={false} />
+    <Figure scenario={countReads} {player} question="How many blocks are read from files?" stageLabel="Levels" stageHeight="24rem" actions="none">
+      {#snippet stage()}<ReadPathStage {player} open={false} />{/snippet}
+    </Figure>
     <form
       oninput={changed}
       onsubmit={(event) => {

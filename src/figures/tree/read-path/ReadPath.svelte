@@ -7,35 +7,25 @@ await prepare(readPath);
 </script>
 
 <script lang="ts">
-import Figure, { type FigureOverrides } from '../../../player/Figure.svelte';
+import Figure from '../../../player/Figure.svelte';
 import Lazy from '../../../player/Lazy.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
-import ReadPathStage from './ReadPathStage.svelte';
-
-interface Props extends FigureOverrides<PlayerOf<typeof readPath>> {
-  open?: boolean;
-}
-let {
-  open = true,
-  question = 'How many of these ten tables does a get read?',
-  ...brought
-}: Props = $props();
+import GetStage from './GetStage.svelte';
 </script>
 
 <Figure
   scenario={readPath}
-  {question}
-  {...brought}
+  question="How many tables does a get read?"
   stageLabel="Levels"
-  stageHeight="28rem"
-  lenses={open ? [{ id: 'cache', label: 'Cache', body: cache }] : []}
-  actions={open ? 'row' : 'none'}
+  stageHeight="24rem"
+  lenses={[{ id: 'details', label: 'Details', body: details }]}
+  actions="none"
 >
   {#snippet stage(player)}
-    <ReadPathStage {player} {open} />
+    <GetStage {player} />
   {/snippet}
 </Figure>
 
-{#snippet cache(player: PlayerOf<typeof readPath>)}
-  <Lazy load={() => import('./CacheStage.svelte')} props={{ player }} />
+{#snippet details(player: PlayerOf<typeof readPath>)}
+  <Lazy load={() => import('./ReadPathStage.svelte')} props={{ player }} />
 {/snippet}

@@ -19,6 +19,7 @@ export const countReads: ReadScenario = {
   script: [OPEN, get(orderKey(11)), get(orderKey(96))],
   opening: ['A store is about to open with a cache large enough for all its blocks.'],
   poster: (entries) => entries.length,
+  posed: () => ['The cache is empty, because the gets so far were answered by the memtable.'],
   offers: () => [],
 };
 

@@ -58,6 +58,12 @@ export interface Totals {
   readonly lruHits: number;
 }
 
+/** The outcome of one block request in the engine's cache and in the LRU cache. */
+export interface Outcome {
+  readonly isHit: boolean;
+  readonly isLruHit: boolean;
+}
+
 export interface ReadState {
   readonly setup: Setup;
   readonly floors: StoreLayout;
@@ -67,7 +73,16 @@ export interface ReadState {
   readonly totals: Totals;
   readonly cache: CacheState;
   readonly lru: LruState;
+  /** The number of gets that have requested each block. */
+  readonly requests: Readonly<Record<string, number>>;
+  /** The outcomes of the latest block requests by gets, since the last scan. */
+  readonly latest: readonly Outcome[];
 }
+
+const LATEST_MAX = 4;
+/** A block is hot if at least this many gets, and this share of all gets, have requested it. */
+const HOT_REQUESTS_MIN = 3;
+const HOT_SHARE_MIN = 1 / 16;
 
 const NO_TOTALS: Totals = {
   gets: 0,
@@ -90,6 +105,8 @@ export const NOTHING_READ: ReadState = {
   totals: NO_TOTALS,
   cache: EMPTY_CACHE,
   lru: EMPTY_LRU,
+  requests: {},
+  latest: [],
 };
 
 export const projectReads: Projection<ReadState, Recorded<ReadEvent>> = (state, { event }) => {
@@ -132,7 +149,7 @@ function ofClient(state: ReadState, event: ReaderEvent): ReadState {
       return { ...begun(state, 'get', event.key), totals: { ...totals, gets: totals.gets + 1 } };
     }
     case 'client.scan':
-      return begun(state, 'scan', event.from);
+      return { ...begun(state, 'scan', event.from), latest: [] };
     case 'client.read':
       return changed(state, { value: event.value });
     case 'client.scanned':
@@ -171,7 +188,14 @@ function asked(state: ReadState, event: EventOf<'lookup.ask'>): ReadState {
 
 function touched(state: ReadState, block: Touched): ReadState {
   const next = changed(state, { touched: [...(state.reading?.touched ?? []), block] });
-  return counted(next, block.from === 'file' ? 'reads' : 'hits');
+  if (state.reading?.kind !== 'get') return next;
+  const isHit = block.from === 'cache';
+  const isLruHit = state.lru.blocks.some(({ key }) => key === block.block);
+  return {
+    ...counted(next, isHit ? 'hits' : 'reads'),
+    requests: { ...state.requests, [block.block]: (state.requests[block.block] ?? 0) + 1 },
+    latest: [...state.latest, { isHit, isLruHit }].slice(-LATEST_MAX),
+  };
 }
 
 function cached(
@@ -193,6 +217,12 @@ export function blockAt(
 ): string {
   const blocks = tables.find(({ number }) => number === table)?.blocks ?? [];
   return `${table}:${blocks.findIndex((block) => block.offset === offset)}`;
+}
+
+/** Returns the blocks that gets request often. */
+export function hotBlocks({ requests, totals }: ReadState): Set<string> {
+  const threshold = Math.max(HOT_REQUESTS_MIN, totals.gets * HOT_SHARE_MIN);
+  return new Set(Object.keys(requests).filter((block) => (requests[block] ?? 0) >= threshold));
 }
 
 /** Counts the blocks that a read took from files and from the cache. */

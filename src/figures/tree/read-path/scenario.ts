@@ -2,10 +2,12 @@
 
 import type { Recorded } from '../../../../engine/index.ts';
 import type { Mark, Offer, Scenario } from '../../../player/scenario.ts';
+import { cacheCaption } from './cache-caption.ts';
 import { blocks, caption } from './caption.ts';
-import { NOTHING_READ, projectReads, type ReadState } from './projection.ts';
+import { costOf, NOTHING_READ, projectReads, type ReadState } from './projection.ts';
 import {
   COUNTER,
+  HOT_KEYS,
   KEY_DISTRIBUTIONS,
   type KeyDistribution,
   OF_BLOCKS,
@@ -35,7 +37,8 @@ export const KEYS = {
 } as const;
 
 const get = (key: string): ReadAction => ({ do: 'get', key });
-const SCAN: ReadAction = { do: 'scan' };
+export const SCAN: ReadAction = { do: 'scan' };
+export const GET_HOT: ReadAction = { do: 'get-hot' };
 
 export const readPath: ReadScenario = {
   id: 'read-path',
@@ -58,11 +61,12 @@ export const readPath: ReadScenario = {
   label,
   offers,
   parse,
-  poster: firstRead,
+  poster: afterFirstRead,
+  posed: ({ reading }) => [
+    `This get checked ${reading?.asked.length} sources, newest first, but read only ${blocks(costOf(reading).reads)} from disk. Try another key, or repeat this one.`,
+  ],
 };
 
-/** Keys in four different blocks, which are read repeatedly. */
-export const HOT_KEYS: readonly string[] = [8, 40, 72, 104].map(orderKey);
 const ROUNDS = 3;
 const hotRound = HOT_KEYS.map(get);
 
@@ -83,16 +87,17 @@ export const blockCache: ReadScenario = {
     offer(SCAN, state),
     offer({ do: 'gets', count: 20, asking: 'there', scanEvery: 0 }, state),
   ],
-  poster: afterTheScan,
+  caption: cacheCaption,
+  poster: (entries) => entries.findIndex(({ event }) => event.type === 'client.scan'),
+  posed: () => [
+    'Both caches hold every hot block, so every get is a hit. Press “Scan everything” to read the whole database once.',
+  ],
 };
 
-/** Returns the cursor at the first block read, which ends the deepest lookup. */
-function firstRead(entries: readonly Recorded<ReadEvent>[]): number {
-  return entries.findIndex(({ event }) => event.type === 'table.block.read') + 1 || entries.length;
-}
-
-function afterTheScan(entries: readonly Recorded<ReadEvent>[]): number {
-  return entries.findIndex(({ event }) => event.type === 'client.scanned') + 1 || entries.length;
+/** Returns the cursor at the end of the first get that reads a block. */
+function afterFirstRead(entries: readonly Recorded<ReadEvent>[]): number {
+  const read = entries.findIndex(({ event }) => event.type === 'table.block.read');
+  return entries.findIndex(({ event }, at) => at > read && event.type === 'client.read') + 1;
 }
 
 function mark({ event }: Recorded<ReadEvent>): Mark | undefined {
@@ -108,6 +113,8 @@ function label(action: ReadAction): string {
       return `Cache for ${blocks(action.cacheBlocks)}, ${action.bitsPerKey} filter bits`;
     case 'get':
       return `Get ${action.key}`;
+    case 'get-hot':
+      return 'Get the hot keys';
     case 'scan':
       if (action.key === undefined) return 'Scan everything';
       return `Scan ${action.limit ?? 'all'} from ${action.key}`;
@@ -151,6 +158,8 @@ function parse(given: unknown): ReadAction | undefined {
     }
     case 'get':
       return isKey(action['key']) ? { do: 'get', key: action['key'] } : undefined;
+    case 'get-hot':
+      return GET_HOT;
     case 'scan':
       return parseScan(action);
     case 'gets':

@@ -43,6 +43,8 @@ export const KEY_DISTRIBUTIONS: readonly KeyDistribution[] = ['hot', 'there', 'm
 export type ReadAction =
   | ({ readonly do: 'open' } & Setup)
   | { readonly do: 'get'; readonly key: string }
+  /** Gets each of `HOT_KEYS` once. */
+  | { readonly do: 'get-hot' }
   /** Scans up to `limit` keys starting at `key`. */
   | { readonly do: 'scan'; readonly key?: string; readonly limit?: number }
   | {
@@ -90,6 +92,9 @@ export type ReaderEvent =
 export type ReadEvent = EngineEvent | ReaderEvent;
 
 export const orderKey = (number: number) => `order ${String(number).padStart(3, '0')}`;
+
+/** Keys in four different blocks, which the block cache figure reads repeatedly. */
+export const HOT_KEYS: readonly string[] = [8, 40, 72, 104].map(orderKey);
 
 /** Predicates that select the orders in each run. Some have several versions, and some none. */
 const LEVEL_2 = (n: number) => n % 2 === 0;
@@ -152,6 +157,9 @@ export class ReadWorld {
         return this.#open(action);
       case 'get':
         this.#get(action.key);
+        break;
+      case 'get-hot':
+        for (const key of HOT_KEYS) this.#get(key);
         break;
       case 'scan':
         this.#scan(action.key ?? '', action.limit ?? ORDERS + 1);
