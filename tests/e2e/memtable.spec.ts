@@ -15,8 +15,24 @@ async function open(page: Page): Promise<Locator> {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'memtable');
   await toTheEnd(figure);
+  await figure.getByRole('tab', { name: 'Details' }).click();
   return figure;
 }
+
+test('a flush moves the entries to a table, where a tombstone hides one', {
+  tag: '@phone',
+}, async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'memtable');
+  for (const name of ['Flush to a table', 'Delete eel', 'Get eel']) {
+    await press(button(figure, name), hasTouch);
+    await toTheEnd(figure);
+  }
+  await expect(figure.locator('.card[data-concept="durable"]')).toHaveCount(5);
+  await expect(figure.locator('.card[data-hidden]')).toContainText('eel');
+  await expect(figure.locator('.link')).toHaveText('hides');
+  await expect(figure.locator('figcaption')).toContainText('stops at the tombstone');
+});
 
 test('a key is put, found and deleted, and a snapshot still sees it', async ({
   page,
@@ -77,10 +93,8 @@ test('a shared state is the same in a fresh browser', async ({ page, browser }) 
   await figure.getByRole('button', { name: /share/i }).click();
   await expect(page).toHaveURL(/#f=memtable\./);
   const other = await openElsewhere(browser, page.url());
-  const memtable = other
-    .locator('[data-figure="memtable"]')
-    .getByRole('group', { name: 'Memtable', exact: true });
-  await expect(memtable).toContainText('krill');
+  const shelves = other.locator('[data-figure="memtable"] .shelves');
+  await expect(shelves).toHaveAccessibleName(/^Memtable: krill/);
   await other.context().close();
 });
 

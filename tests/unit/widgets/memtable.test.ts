@@ -18,6 +18,7 @@ import {
 } from '../../../src/figures/tree/memtable/probe.ts';
 import { isHidden } from '../../../src/figures/tree/memtable/projection.ts';
 import { DELETED_KEY, memtable } from '../../../src/figures/tree/memtable/scenario.ts';
+import { cardsOf, linksOf } from '../../../src/figures/tree/memtable/shelves.ts';
 import { KEYS, type MemtableAction } from '../../../src/figures/tree/memtable/world.ts';
 import { captionText } from '../../../src/player/caption.ts';
 import { checkCuts, checkRewind } from '../../../src/player/check-scenario.ts';
@@ -33,6 +34,22 @@ describe('the figure of three lanes', () => {
     checkRewind(memtable);
     for (const actions of [WITH_SNAPSHOT, RANGE_DELETED, ONLY_DELETE])
       checkRewind(memtable, history(actions));
+  });
+
+  test('a tombstone or range delete is linked to each value that it hides', () => {
+    const links = (actions: readonly MemtableAction[]) => linksOf(cardsOf(stateAfter(actions)));
+    expect(links(memtable.script)).toEqual([{ column: 1, from: 2, to: 3 }]);
+    expect(links(RANGE_DELETED)).toHaveLength(2);
+    expect(links([...memtable.script, { do: 'put', key: 'crab' }])).toHaveLength(1);
+  });
+
+  test('every card has its own ID, even during a flush', () => {
+    let state = memtable.initial;
+    for (const entry of madeBy(memtable, memtable.script).entries) {
+      state = memtable.project(state, entry);
+      const ids = cardsOf(state).map(({ id }) => id);
+      expect(new Set(ids).size).toBe(ids.length);
+    }
   });
 
   test('survives a power cut anywhere', () => checkCuts(memtable));

@@ -7,26 +7,25 @@ await prepare(memtable);
 </script>
 
 <script lang="ts">
-import Figure, { type FigureOverrides } from '../../../player/Figure.svelte';
+import Figure from '../../../player/Figure.svelte';
+import Lazy from '../../../player/Lazy.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
-import MemtableStage from './MemtableStage.svelte';
-
-interface Props extends FigureOverrides<PlayerOf<typeof memtable>> {
-  /** Shows the controls for writing and reading. */
-  open?: boolean;
-}
-let { open = true, question = 'What happens when you delete a key?', ...brought }: Props = $props();
+import FlushStage from './FlushStage.svelte';
 </script>
 
 <Figure
   scenario={memtable}
-  {question}
-  {...brought}
-  stageLabel="Lanes"
-  stageHeight="28rem"
-  actions={open ? 'row' : 'none'}
+  question="Where do writes and deletes go?"
+  stageLabel="Flush"
+  stageHeight="24rem"
+  lenses={[{ id: 'details', label: 'Details', body: details }]}
+  actions="none"
 >
   {#snippet stage(player)}
-    <MemtableStage {player} {open} />
+    <FlushStage {player} />
   {/snippet}
 </Figure>
+
+{#snippet details(player: PlayerOf<typeof memtable>)}
+  <Lazy load={() => import('./MemtableStage.svelte')} props={{ player }} />
+{/snippet}

@@ -1,7 +1,8 @@
 <script lang="ts">
-// The stage of the memtable figure, with lanes for the memtable, the frozen memtable and level 0.
+// The detailed view of the store, with lanes for the memtable, the frozen memtable and level 0.
 // Entries move from left to right, and a lookup checks the lanes in the same order.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
+import StageActions from '../../shared/StageActions.svelte';
 import Place from './Place.svelte';
 import type { Asked, MemoryLane } from './projection.ts';
 import Rows from './Rows.svelte';
@@ -109,6 +110,7 @@ const press = (action: MemtableAction) => player.act(action);
   {:else if now.snapshot !== undefined}A snapshot is open and sees entries up to #{now.snapshot}.
   {:else}Struck-through entries are hidden by newer ones.{/if}
 </p>
+{#if open}<StageActions {player} />{/if}
 
 <style>
   .knobs {

@@ -1,6 +1,7 @@
 <script lang="ts">
 // The heading of a memtable or table: its name, and the result of the current lookup there.
 import type { Concept } from '../../../player/caption.ts';
+import { ANSWER_WORDS } from './caption.ts';
 import type { Asked } from './projection.ts';
 
 interface Props {
@@ -13,15 +14,6 @@ interface Props {
   isCurrent: boolean;
 }
 let { name, note, concept, turn, asked, isCurrent }: Props = $props();
-
-const WORDS: Readonly<Record<Asked['answer'], string>> = {
-  put: 'found',
-  expiring: 'found',
-  merge: 'an operand',
-  delete: 'a tombstone',
-  'range delete': 'range deleted',
-  nothing: 'no entry',
-};
 </script>
 
 <p class="shape" data-concept={concept} data-current={isCurrent ? '' : undefined}>
@@ -31,7 +23,7 @@ const WORDS: Readonly<Record<Asked['answer'], string>> = {
 {#if asked}
   <p class="asked" data-ends={asked.ends ? '' : undefined}>
     <span class="turn"><span class="sr-only">check number </span>{turn}</span>
-    {WORDS[asked.answer]}{asked.ends ? ': done' : ''}
+    {ANSWER_WORDS[asked.answer]}{asked.ends ? ': done' : ''}
   </p>
 {/if}
 

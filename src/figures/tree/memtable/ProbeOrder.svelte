@@ -3,8 +3,9 @@
 // engine's lookup.
 import type { Snippet } from 'svelte';
 import Exercise from '../../../exercise/Exercise.svelte';
+import Figure from '../../../player/Figure.svelte';
 import { Player } from '../../../player/player.svelte.ts';
-import Memtable from './Memtable.svelte';
+import MemtableStage from './MemtableStage.svelte';
 import {
   allPlaces,
   askedFor,
@@ -57,7 +58,9 @@ function show(): void {
   {children}
 >
   {#snippet arena(judge, changed)}
-    <Memtable {player} id="probe-order" question="Which sources does a get check, and in what order?" open={false} />
+    <Figure scenario={probeOrder} {player} question="Which sources does a get check, and in what order?" stageLabel="Lanes" stageHeight="28rem" actions="none">
+      {#snippet stage()}<MemtableStage {player} open={false} />{/snippet}
+    </Figure>
     <form
       onsubmit={(event) => {
         event.preventDefault();

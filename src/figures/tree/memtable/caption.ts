@@ -2,13 +2,23 @@
 
 import { type EventOf, type Recorded, text } from '../../../../engine/index.ts';
 import type { Caption } from '../../../player/caption.ts';
-import type { MemtableState } from './projection.ts';
+import type { Asked, MemtableState } from './projection.ts';
 import type { MemtableFigureEvent } from './world.ts';
 
 const DURABLE = { concept: 'durable' } as const;
 const VOLATILE = { concept: 'volatile' } as const;
 
 export const OPENING: Caption = ['The store is empty, and a client is about to write.'];
+
+/** A short label for each result of checking a memtable or table. */
+export const ANSWER_WORDS: Readonly<Record<Asked['answer'], string>> = {
+  put: 'found',
+  expiring: 'found',
+  merge: 'an operand',
+  delete: 'a tombstone',
+  'range delete': 'range deleted',
+  nothing: 'no entry',
+};
 
 type Says = {
   readonly [T in MemtableFigureEvent['type']]?: (
@@ -34,10 +44,7 @@ const SENTENCES: Says = {
     { code: key },
     `. The lookup sees entries with sequence numbers up to ${sequence}.`,
   ],
-  'client.read': ({ key, value }) =>
-    value === null
-      ? ['The get reports that ', { code: key }, ' does not exist.']
-      : [{ code: key }, ` is ${value}.`],
+  'client.read': ofRead,
   'client.snapshot': ({ sequence }) => [
     `The client takes a snapshot at #${sequence}. The current values stay readable until the snapshot is released.`,
   ],
@@ -105,7 +112,11 @@ const SENTENCES: Says = {
   'store.flush.end': ({ memtable, table }) => [
     `Memtable ${memtable} is dropped from memory. Reads now find its entries in table ${table}.`,
   ],
-  'file.delete': ({ file }) => [{ code: file }, ' is deleted because its data is now in a table.'],
+  'file.delete': ({ file }) => [
+    'The entries are safe in a sorted table on disk, so the store deletes their log, ',
+    { code: file },
+    '.',
+  ],
 
   'power.cut': () => ['The power fails, and both memtables are lost.'],
   'power.file': ({ file, outcome }) =>
@@ -133,7 +144,7 @@ const SENTENCES: Says = {
     logs === 0 && tables === 0 ? 'Nothing to recover. ' : '',
     `The store is open, with ${tables} ${tables === 1 ? 'table' : 'tables'} and ${records} ${records === 1 ? 'write' : 'writes'} replayed from the logs.`,
   ],
-  'store.write.acknowledge': () => ['The store acknowledges the write, which is ', DURABLE, '.'],
+  'store.write.acknowledge': ofAcknowledge,
 };
 
 export function caption({ event }: Recorded<MemtableFigureEvent>, state: MemtableState): Caption {
@@ -141,6 +152,37 @@ export function caption({ event }: Recorded<MemtableFigureEvent>, state: Memtabl
     | ((event: MemtableFigureEvent, state: MemtableState) => Caption)
     | undefined;
   return says?.(event, state) ?? [event.type];
+}
+
+function ofRead(
+  { key, value }: Extract<MemtableFigureEvent, { type: 'client.read' }>,
+  { lookup }: MemtableState,
+): Caption {
+  const last = lookup?.asked.at(-1);
+  if (value !== null)
+    return [{ code: key }, ` is ${value}. The get stopped at its newest entry, in ${last?.place}.`];
+  if (!last?.ends) return ['The get finds no entry, so ', { code: key }, ' does not exist.'];
+  const marker = last.answer === 'delete' ? 'tombstone' : 'range delete';
+  return [
+    `The get stops at the ${marker} and ignores anything older, so `,
+    { code: key },
+    ' does not exist.',
+  ];
+}
+
+function ofAcknowledge(_event: unknown, { memtable }: MemtableState): Caption {
+  const [newest] = memtable.rows.toSorted((a, b) => b.sequence - a.sequence);
+  if (newest?.value !== null || newest.end !== undefined)
+    return [
+      'The store acknowledges the write, which is in the memtable and ',
+      DURABLE,
+      ' in the log.',
+    ];
+  return [
+    'The delete is complete, but it removed nothing. It added a tombstone that hides any older value of ',
+    { code: newest.key },
+    '.',
+  ];
 }
 
 function ofInsert({ key, kind, sequence }: EventOf<'memtable.insert'>): Caption {

@@ -40,6 +40,7 @@ export const probeOrder: MemtableScenario = {
   opening: ['A store is about to be filled.'],
   offers: () => [],
   poster: (entries) => entries.length,
+  posed: () => ['The store is ready. Predict the lookups below, and the figure will play one.'],
 };
 
 /** The reader's probe order for each key. */

@@ -53,15 +53,19 @@ export const memtable: MemtableScenario = {
   label,
   offers,
   parse,
-  poster: afterTheDelete,
+  poster: beforeTheDelete,
+  posed: ({ writes }) => [
+    `After ${writes} writes, the memtable is full. Flush it to a table on disk, then delete `,
+    { code: DELETED_KEY },
+    ' and watch what happens to its value.',
+  ],
 };
 
-/** Returns the cursor at which the frozen memtable has the value and the new one its tombstone. */
-function afterTheDelete(entries: readonly Recorded<MemtableFigureEvent>[]): number {
-  const at = entries.findIndex(
-    ({ event }) => event.type === 'memtable.insert' && event.kind === 'delete',
+/** Returns the cursor at which the first memtable is full, just before the script's delete. */
+function beforeTheDelete(entries: readonly Recorded<MemtableFigureEvent>[]): number {
+  return entries.findIndex(
+    ({ event }) => event.type === 'client.write' && event.operations[0]?.[1] === null,
   );
-  return at + 1 || entries.length;
 }
 
 function mark({ event }: Recorded<MemtableFigureEvent>): Mark | undefined {
@@ -96,7 +100,7 @@ function label(action: MemtableAction): string {
     case 'work':
       return 'Flush a slice';
     case 'flush':
-      return 'Flush it all';
+      return 'Flush to a table';
     case 'snapshot':
       return 'Take a snapshot';
     case 'release':
@@ -122,16 +126,21 @@ export function noWrite(state: MemtableState): string | undefined {
 /** Returns the reason that reading is unavailable, if there is one. */
 export const noRead = stopped;
 
+/** Returns the reason that flushing is unavailable, if there is one. */
+export function noFlush(state: MemtableState): string | undefined {
+  const isEmpty = state.memtable.rows.length === 0 && !state.frozen;
+  return noWrite(state) ?? (isEmpty ? 'There is nothing to flush.' : undefined);
+}
+
 function offers(state: MemtableState): Offer<MemtableAction>[] {
   const off = stopped(state);
   const full = noWrite(state);
   const idle = state.frozen ? undefined : 'No memtable is frozen. Fill the active one first.';
-  const isEmpty = state.memtable.rows.length === 0 && !state.frozen;
   const running = state.phase === 'off' ? undefined : 'The machine is running.';
   const snapshot: MemtableAction = { do: state.snapshot === undefined ? 'snapshot' : 'release' };
   return [
     offer(WORK, off ?? idle),
-    offer({ do: 'flush' }, full ?? (isEmpty ? 'There is nothing to flush.' : undefined)),
+    offer({ do: 'flush' }, noFlush(state)),
     offer(RANGE, full),
     offer(snapshot, off),
     { ...offer({ do: 'cut' }, off), kind: 'fault' },
