@@ -2,7 +2,14 @@
 // broken two-thread variants, and the sweep.
 
 import { expect, type Locator, test } from '@playwright/test';
-import { openElsewhere, press, startExercise, startFigure, startSweep } from './figure.ts';
+import {
+  openElsewhere,
+  press,
+  startExercise,
+  startFigure,
+  startSweep,
+  toTheEnd,
+} from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'tree/skip-list/';
@@ -17,11 +24,15 @@ test('coin flips change the search path, and a letter is searched for and insert
   await page.goto(PAGE);
   const list = await startFigure(page, 'skip-list');
   await expect(count(list)).toHaveText('6');
-  await press(list.getByRole('button', { name: 'All 1', exact: true }), hasTouch);
+  await press(list.getByRole('radio', { name: 'All short' }), hasTouch);
   await expect(count(list)).toHaveText('8');
   await press(list.getByRole('button', { name: 'h: height 1 one higher' }), hasTouch);
   await expect(list.getByRole('button', { name: 'h: height 2 one higher' })).toBeVisible();
   await expect(count(list)).toHaveText('5');
+  await list.getByLabel('Search for').selectOption('a');
+  await toTheEnd(list);
+  await expect(list.locator('.count')).toContainText('not found');
+  await list.getByRole('tab', { name: 'Insert' }).click();
   await list.getByLabel('A letter').fill('m');
   await press(list.getByRole('button', { name: 'Insert', exact: true }), hasTouch);
   await list.getByRole('slider').focus();
@@ -36,7 +47,7 @@ test('coin flips change the search path, and a letter is searched for and insert
 test('a link shows the same moment in another browser', async ({ page, browser }) => {
   await page.goto(PAGE);
   const list = await startFigure(page, 'skip-list');
-  await list.getByRole('button', { name: 'All 4', exact: true }).click();
+  await list.getByRole('radio', { name: 'All tall' }).click();
   await list
     .getByRole('button', { name: /share|link/i })
     .first()

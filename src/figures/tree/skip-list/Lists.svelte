@@ -16,6 +16,8 @@ interface Drawn {
   readonly from: string;
   readonly to: string;
   readonly tone?: 'lit' | 'refused' | 'unlinked' | undefined;
+  /** A label, shown only if the link is long enough for it. */
+  readonly note?: string;
 }
 interface Props {
   columns: readonly Column[];
@@ -28,6 +30,8 @@ interface Props {
   footLabel?: string;
 }
 let { columns, links, levels, label, roomy = false, foot, footLabel = '' }: Props = $props();
+
+const NOTE_COLUMNS_MIN = 3;
 
 const rows = $derived(Array.from({ length: levels }, (_, i) => levels - 1 - i));
 const place = $derived(
@@ -64,7 +68,7 @@ const depths = $derived(
       class="link"
       data-tone={link.tone}
       data-low={depths[i] ? '' : undefined}
-      style="{lineOf(link)};--depth:{depths[i]}"></span>
+      style="{lineOf(link)};--depth:{depths[i]}">{at(link.to) - at(link.from) >= NOTE_COLUMNS_MIN ? link.note : ''}</span>
   {/each}
   {#each rows as level (level)}
     <span class="cell end-of" style="grid-row:{levels - level};grid-column:1" title="level {level}">{level}</span>
@@ -108,6 +112,9 @@ const depths = $derived(
   .link {
     height: 50%;
     border-bottom: var(--stroke) solid var(--line-strong);
+    font-size: var(--text-label);
+    text-align: center;
+    color: var(--c-current);
   }
 
   .link[data-low] {

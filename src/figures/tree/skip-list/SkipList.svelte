@@ -1,26 +1,33 @@
 <script lang="ts">
 // The skip list figure, which shows how node heights affect the comparisons in a search.
 import Figure from '../../../player/Figure.svelte';
+import Lazy from '../../../player/Lazy.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
-import NodeBytes from './NodeBytes.svelte';
-import SkipListStage from './SkipListStage.svelte';
+import SearchStage from './SearchStage.svelte';
 import { skipList } from './scenario.ts';
 </script>
 
+{#snippet insert(player: PlayerOf<typeof skipList>)}
+  <Lazy load={() => import('./InsertStage.svelte')} props={{ player }} />
+{/snippet}
+
 {#snippet bytes(player: PlayerOf<typeof skipList>)}
-  <NodeBytes {player} />
+  <Lazy load={() => import('./NodeBytes.svelte')} props={{ player }} />
 {/snippet}
 
 <Figure
   scenario={skipList}
-  question="How many comparisons does it take to find a key?"
-  stageLabel="Towers"
+  question="How do shortcuts speed up search?"
+  stageLabel="Search"
   stageHeight="26rem"
-  lenses={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
+  lenses={[
+    { id: 'insert', label: 'Insert', body: insert },
+    { id: 'bytes', label: 'Bytes', body: bytes },
+  ]}
   actions="none"
   source={false}
 >
   {#snippet stage(player)}
-    <SkipListStage {player} />
+    <SearchStage {player} />
   {/snippet}
 </Figure>

@@ -28,6 +28,11 @@ export const skipList: Scenario<ListWorld, ListAction, ListState, ListEvent> = {
   mark,
   label,
   offers: () => [],
+  posed: () => [
+    'The search for ',
+    { code: SOUGHT },
+    ' moves right along the highest link that doesn’t overshoot, and skips the keys below it. Try other heights.',
+  ],
   parse,
 };
 
