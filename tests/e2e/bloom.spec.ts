@@ -2,7 +2,7 @@
 // compressed blocks.
 
 import { expect, type Locator, test } from '@playwright/test';
-import { predict, press, startFigure, startPrediction, startSweep } from './figure.ts';
+import { predict, press, startFigure, startPrediction, startSweep, toTheEnd } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'tree/bloom-and-compression/';
@@ -18,6 +18,12 @@ test('any key can be queried, and a present key gets a maybe', { tag: '@phone' }
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const filter = await startFigure(page, 'bloom');
+  await press(filter.getByRole('button', { name: 'Add the next key' }), hasTouch);
+  await expect(filter.locator('.size')).toContainText('2 of 15 keys');
+  await press(filter.getByRole('button', { name: 'Find a false positive' }), hasTouch);
+  await toTheEnd(filter);
+  await expect(filter.locator('.outcome')).toContainText('a false positive');
+  await filter.getByRole('tab', { name: 'Details' }).click();
   await expect(filter.locator('.key')).toContainText('a false positive');
   await filter.getByLabel('Any key').fill('order 3');
   await press(filter.getByRole('button', { name: 'Query', exact: true }), hasTouch);
@@ -34,6 +40,8 @@ test('a larger filter has fewer false positives for the same queries', async ({
 }) => {
   await page.goto(PAGE);
   const filter = await startFigure(page, 'bloom');
+  await toTheEnd(filter);
+  await filter.getByRole('tab', { name: 'Details' }).click();
   await press(filter.getByRole('button', { name: 'Query 2,000 missing keys' }), hasTouch);
   await filter.getByRole('slider').focus();
   await page.keyboard.press('End');
@@ -59,6 +67,7 @@ test('a sweep is measured in a worker, and a point of the map opens its run', {
   if (hasTouch) await place.tap(); // the first tap reads, the second opens
   await expect(page).toHaveURL(/#f=bloom\./);
   const filter = await startFigure(page, 'bloom');
+  await filter.getByRole('tab', { name: 'Details' }).click();
   await expect(filter.getByLabel('Keys')).toHaveValue('64');
   await expect(filter.getByLabel('Bits per key')).toHaveValue('8');
   expect(trouble).toEqual([]);
@@ -83,7 +92,7 @@ test('blocks of random bytes are stored as they are; text shrinks', { tag: '@pho
   await expect(raw).toHaveCount(await tables.locator('.table').first().locator('li').count());
   await tables.getByLabel('Values').selectOption('orders');
   await expect(raw).toHaveCount(0);
-  await press(tables.getByRole('button', { name: 'Get ghost 1' }), hasTouch);
+  await press(tables.getByRole('button', { name: 'Get missing key' }), hasTouch);
   await expect(tables.locator('figcaption')).toContainText(
     'rules out the key, so nothing is read',
     {
@@ -110,9 +119,9 @@ test('the block size can be chosen, and a lookup reports its cost', async ({ pag
   await page.goto(BLOCKS);
   const task = await startFigure(page, 'choose-blocks');
   const verdict = page.locator('[data-exercise="compressed-blocks/choose-size"] .verdict');
-  await task.getByLabel('Blocks of').selectOption('2048');
+  await task.getByLabel('Block size').selectOption('2048');
   await expect(verdict).toContainText('The read limit is 300');
-  await task.getByLabel('Blocks of').selectOption('1024');
+  await task.getByLabel('Block size').selectOption('1024');
   await press(task.getByRole('button', { name: 'Get order 0040' }), hasTouch);
   await task.getByRole('slider').press('End');
   await expect(verdict).toHaveAttribute('data-verdict', 'right');

@@ -3,6 +3,7 @@ import { madeBy } from '../../../src/exercise/history.ts';
 import { reachesOnePercent, SOLUTION } from '../../../src/figures/tree/bloom/check.ts';
 import { ONE_PLACE } from '../../../src/figures/tree/bloom/facts.ts';
 import type { FilterAction } from '../../../src/figures/tree/bloom/filter.ts';
+import { untilFalsePositive } from '../../../src/figures/tree/bloom/next-false-positive.ts';
 import { setCount } from '../../../src/figures/tree/bloom/projection.ts';
 import { bloom, filterAsked, percentText } from '../../../src/figures/tree/bloom/scenario.ts';
 import {
@@ -80,10 +81,19 @@ describe('the figure of a filter', () => {
     expect(setCount(state)).toBeGreaterThan(state.bitCount / 3);
   });
 
-  test('the poster is a false positive', () => {
+  test('the poster shows the first key being added', () => {
     const { entries } = run(bloom, scriptOf(bloom));
     const poster = bloom.poster?.(entries) ?? 0;
-    expect(entries[poster - 1]?.event).toMatchObject({ verdict: 'maybe', there: false });
+    expect(entries[poster - 1]?.event).toMatchObject({ type: 'filter.add', key: 'order 1' });
+  });
+
+  test('the search for a false positive stops at the next one', () => {
+    const actions = bloom.script.slice(0, 1);
+    for (const falsePositives of [1, 2]) {
+      const played = run(bloom, { ...scriptOf(bloom), actions: [...actions] });
+      actions.push(untilFalsePositive(played, played.entries.length));
+      expect(stateOf(actions)).toMatchObject({ falsePositives, shown: { verdict: 'maybe' } });
+    }
   });
 
   test('the example key still has probes that all hit the same bit', () => {

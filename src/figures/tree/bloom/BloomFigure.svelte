@@ -1,25 +1,26 @@
 <script lang="ts">
 // The Bloom filter figure, which shows the bits that each key sets and each lookup tests.
-import Figure, { type FigureOverrides } from '../../../player/Figure.svelte';
+import Figure from '../../../player/Figure.svelte';
+import Lazy from '../../../player/Lazy.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
-import BloomStage from './BloomStage.svelte';
+import ProbeStage from './ProbeStage.svelte';
 import { bloom } from './scenario.ts';
-
-interface Props extends FigureOverrides<PlayerOf<typeof bloom>> {
-  fixedKeys?: boolean;
-}
-let { fixedKeys = false, question = 'Is this key in the table?', ...brought }: Props = $props();
 </script>
 
 <Figure
   scenario={bloom}
-  {question}
-  {...brought}
+  question="Is this key in the table?"
   stageLabel="Bits"
-  stageHeight="28rem"
+  stageHeight="24rem"
+  lenses={[{ id: 'details', label: 'Details', body: details }]}
+  actions="none"
   source={false}
 >
   {#snippet stage(player)}
-    <BloomStage {player} {fixedKeys} />
+    <ProbeStage {player} />
   {/snippet}
 </Figure>
+
+{#snippet details(player: PlayerOf<typeof bloom>)}
+  <Lazy load={() => import('./BloomStage.svelte')} props={{ player }} />
+{/snippet}

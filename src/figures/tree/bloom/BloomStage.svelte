@@ -1,9 +1,10 @@
 <script lang="ts">
-// The stage of the Bloom filter figure: the bit array with the current key's probes marked, and the
-// false positive count so far.
+// The detailed view of a Bloom filter: its parameters, the bit array with the current key's probes
+// marked, and the false positive count so far.
 import type { PlayerOf } from '../../../player/player.svelte.ts';
+import StageActions from '../../shared/StageActions.svelte';
 import type { FilterAction } from './filter.ts';
-import { isSet, setCount } from './projection.ts';
+import { cellsOf, FEW_CELLS, setCount } from './projection.ts';
 import { BITS_MAX, type bloom, percentText } from './scenario.ts';
 
 interface Props {
@@ -12,29 +13,13 @@ interface Props {
 }
 let { player, fixedKeys = false }: Props = $props();
 
-/** A filter with more bits than this is drawn with several bits per cell. */
-const CELLS_MAX = 256;
-/** Up to this many cells are drawn at a larger size. */
-const FEW_CELLS = 160;
 const KEYS_SHOWN = 16;
 
 const uid = $props.id();
 let typed = $state('');
 
 const now = $derived(player.state);
-const perCell = $derived.by(() => {
-  let bits = 1;
-  while (now.bitCount / bits > CELLS_MAX) bits *= 2;
-  return bits;
-});
-/** The number of set bits in each cell. */
-const cells = $derived(
-  Array.from({ length: Math.ceil(now.bitCount / perCell) }, (_, cell) => {
-    let count = 0;
-    for (let bit = 0; bit < perCell; bit++) if (isSet(now, cell * perCell + bit)) count++;
-    return count;
-  }),
-);
+const { cells, perCell } = $derived(cellsOf(now));
 /** Maps a cell to the one-based numbers of the probes that hit it, and whether one found a 0. */
 const probed = $derived.by(() => {
   const found = new Map<number, { numbers: number[]; zero: boolean; looked: boolean }>();
@@ -167,6 +152,7 @@ function ask(event: SubmitEvent): void {
     <span>{now.keys > 0 ? `order 1 to order ${now.keys}` : 'nothing yet'}</span>
   {/each}
 </p>
+<StageActions {player} />
 
 <style>
   .knobs {

@@ -6,12 +6,12 @@ import CompressionStage from './CompressionStage.svelte';
 import { blocks } from './tables.ts';
 
 let {
-  question = 'What does a lookup read, with and without compression?',
+  question = 'How much does compression save?',
   ...brought
 }: FigureOverrides<PlayerOf<typeof blocks>> = $props();
 </script>
 
-<Figure scenario={blocks} {question} {...brought} stageLabel="Blocks" stageHeight="20rem">
+<Figure scenario={blocks} {question} {...brought} stageLabel="Blocks" stageHeight="22rem" actions="none">
   {#snippet stage(player)}
     <CompressionStage {player} />
   {/snippet}

@@ -1,10 +1,14 @@
 <script lang="ts">
-// The stage of the compression figure: the blocks of both tables, drawn to the same scale.
+// The stage of the compression figure: the blocks of both tables, drawn to the same scale, with a
+// band from each block to its compressed form.
+import { rove } from '../../../marks/roving.ts';
+import { actionAt } from '../../../player/history.ts';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import {
   BLOCK_BYTES,
   type blocks,
-  PLAIN,
+  LOOKUP_KEYS,
+  MISSING_KEY,
   type TableState,
   type TablesAction,
   VALUES,
@@ -16,11 +20,17 @@ let { player }: { player: PlayerOf<typeof blocks> } = $props();
 const LABELS: Record<ValueKind, string> = {
   orders: 'orders, as text',
   noise: 'random bytes',
-  mixed: 'mixed',
+  mixed: 'text and random',
 };
 
 /** A block smaller than 1/12 of the row has no room for its size label on a narrow screen. */
 const SMALL_SHARE = 12;
+/** A block smaller than 1/40 of the row has no room for its label on any screen. */
+const TINY_SHARE = 40;
+
+let keys: HTMLElement | undefined = $state();
+/** The index of the key that is the tab stop. */
+let stop = $state(0);
 
 const now = $derived(player.state);
 /** The final size of the larger table, so that the scale stays fixed as blocks are added. */
@@ -32,34 +42,73 @@ function dataBytes({ blocks: all }: TableState): number {
 }
 
 /** Reports whether a block was left uncompressed, by comparing it with the plain table's block. */
-function isRaw(table: TableState, index: number): boolean {
-  return table.number !== PLAIN && table.blocks[index]?.size === now.tables[0]?.blocks[index]?.size;
+function isRaw(index: number): boolean {
+  const [plain, packed] = now.tables;
+  return packed?.blocks[index]?.size === plain?.blocks[index]?.size;
 }
 
+/** Returns the corners of the band from a block to its compressed form, in bytes and rows. */
+function bandOf(index: number): string {
+  const [[left, right] = [], [lowLeft, lowRight] = []] = now.tables.map(({ blocks: all }) => {
+    const start = (all[index]?.offset ?? 0) - (all[0]?.offset ?? 0);
+    return [start, start + (all[index]?.size ?? 0)];
+  });
+  return `${left},0 ${right},0 ${lowRight},1 ${lowLeft},1`;
+}
+
+/** Reruns the history with other tables, and stays on the current lookup. */
 function rewrite(change: { values?: ValueKind; blockBytes?: number }): void {
   const { history } = player.run;
   const actions = history.actions.map(
     (action): TablesAction => (action.do === 'write' ? { ...action, ...change } : action),
   );
+  const current = actionAt(player.run, player.cursor);
   player.replace({ ...history, actions }, 'other tables');
-  player.seek(player.length);
+  player.seek(player.run.spans[current]?.end ?? player.length);
 }
 </script>
+
+{#snippet heading(table: TableState, row: number, name: string)}
+  {@const read = table.blocks[now.read[row] ?? -1]}
+  <p class="name">
+    <span><b>{name}</b> {dataBytes(table).toLocaleString('en')} bytes</span>
+    {#if read || now.verdict === 'no'}<b class="read">get reads {read?.size ?? 0} B</b>{/if}
+  </p>
+{/snippet}
+
+{#snippet bar(table: TableState, row: number, name: string)}
+  <ol aria-label="{name} blocks">
+    {#each table.blocks as { offset, size, entries }, index (offset)}
+      {@const isUnchanged = row > 0 && isRaw(index)}
+      <li
+        style:width="{(size / scaleBytes) * 100}%"
+        data-read={now.read[row] === index ? '' : undefined}
+        data-size={size * TINY_SHARE < scaleBytes ? 'tiny' : size * SMALL_SHARE < scaleBytes ? 'small' : undefined}
+        data-raw={isUnchanged ? '' : undefined}
+        title="block {index}: {entries} entries, {size} bytes"
+      >
+        <span>{isUnchanged ? 'no gain' : size}</span>
+      </li>
+    {/each}
+  </ol>
+{/snippet}
 
 <div class="knobs">
   <label>
     <span>Values</span>
     <select
-      value={write?.do === 'write' ? write.values : 'mixed'}
+      class="control"
+      value={write?.values ?? 'mixed'}
       onchange={({ currentTarget }) => rewrite({ values: currentTarget.value as ValueKind })}
     >
       {#each VALUES as values (values)}<option value={values}>{LABELS[values]}</option>{/each}
     </select>
   </label>
   <label>
-    <span>Blocks of</span>
+    <span>Block size</span>
     <select
-      value={write?.do === 'write' ? write.blockBytes : 1024}
+      class="control"
+      value={write?.blockBytes ?? 1024}
       onchange={({ currentTarget }) => rewrite({ blockBytes: Number(currentTarget.value) })}
     >
       {#each BLOCK_BYTES as bytes (bytes)}<option value={bytes}>{bytes} bytes</option>{/each}
@@ -69,118 +118,151 @@ function rewrite(change: { values?: ValueKind; blockBytes?: number }): void {
 
 {#each now.tables as table, row (table.number)}
   <div class="table">
-    <p class="name">
-      {table.number === PLAIN ? 'not compressed' : 'compressed with DEFLATE'}
-      <span>{dataBytes(table)} bytes of blocks{table.fileBytes > 0 ? `, ${table.fileBytes} in the file` : ''}</span>
-    </p>
-    <ol style:width="{(dataBytes(table) / scaleBytes) * 100}%" aria-label="Blocks">
-      {#each table.blocks as block, index (block.offset)}
-        <li
-          style:flex-grow={block.size}
-          data-read={now.read[row] === index ? '' : undefined}
-          data-small={block.size * SMALL_SHARE < scaleBytes ? '' : undefined}
-          data-raw={isRaw(table, index) ? '' : undefined}
-          title="block {index}: {block.entries} entries, {block.size} bytes"
-        >
-          <span>{isRaw(table, index) ? 'raw' : block.size}</span>
-        </li>
-      {/each}
-    </ol>
-    <p class="reads">
-      {now.lookups} {now.lookups === 1 ? 'lookup has' : 'lookups have'} read {table.readBytes} bytes{now.read[row] !== undefined
-        ? `; the last one read ${table.blocks[now.read[row] ?? 0]?.size}`
-        : now.verdict === 'no'
-          ? '; the last one read nothing'
-          : ''}
-    </p>
+    {#if row === 0}
+      {@render heading(table, row, 'Uncompressed')}
+      {@render bar(table, row, 'Uncompressed')}
+    {:else}
+      <svg viewBox="0 0 {scaleBytes} 1" preserveAspectRatio="none" aria-hidden="true">
+        {#each table.blocks as { offset }, index (offset)}
+          <polygon points={bandOf(index)} data-read={now.read[row] === index ? '' : undefined} />
+        {/each}
+      </svg>
+      {@render bar(table, row, 'Compressed')}
+      {@render heading(table, row, 'Compressed')}
+    {/if}
   </div>
 {/each}
+
+<div class="keys" role="group" aria-label="Keys" bind:this={keys}>
+  {#each LOOKUP_KEYS as key, index (key)}
+    <button
+      class="action"
+      type="button"
+      tabindex={index === stop ? 0 : -1}
+      onfocus={() => (stop = index)}
+      onkeydown={(event) => rove(event, keys, 'row')}
+      onclick={() => player.act({ do: 'get', key })}>Get <span>{key === MISSING_KEY ? 'missing key' : key}</span></button
+    >
+  {/each}
+</div>
 
 <style>
   .knobs {
     display: flex;
-    flex-wrap: wrap;
-    gap: var(--space-2) var(--space-6);
+    gap: var(--space-6);
+    margin-bottom: var(--space-3);
   }
 
   label {
     display: flex;
     align-items: center;
-    gap: var(--space-2);
+    gap: 0 var(--space-2);
     color: var(--ink-soft);
-  }
-
-  select {
-    min-height: var(--target);
-    padding: 0 var(--space-2);
-    background: var(--surface);
-    border: var(--stroke) solid var(--line-strong);
-    border-radius: var(--radius);
-    color: var(--ink);
-  }
-
-  .table {
-    margin-top: var(--space-4);
-  }
-
-  p {
-    margin: 0;
   }
 
   .name {
     display: flex;
     flex-wrap: wrap;
-    gap: 0 var(--space-4);
+    gap: 0 var(--space-3);
     justify-content: space-between;
-    font-weight: 600;
+    margin: var(--space-1) 0;
   }
 
-  .name span,
-  .reads {
-    font-weight: 400;
-    color: var(--ink-soft);
+  .read {
+    color: var(--c-current);
   }
 
   ol {
     display: flex;
-    gap: 2px;
-    min-height: 2.75rem;
-    margin: var(--space-1) 0;
+    height: 3.25rem;
+    margin: 0;
     padding: 0;
     list-style: none;
   }
 
   li {
     display: grid;
-    flex: 1 1 0;
-    place-items: center;
-    min-width: 0;
+    flex: none;
+    place-content: center;
+    box-sizing: border-box;
     margin: 0;
     overflow: hidden;
-    font-family: var(--font-mono);
-    font-size: var(--text-min);
     background: var(--f-value);
-    color: var(--f-value-ink);
     border: 1px solid var(--line-strong);
+    font-size: var(--text-label);
+    line-height: 1.1;
+    text-align: center;
+    color: var(--f-value-ink);
   }
 
   li[data-raw] {
-    background: repeating-linear-gradient(-45deg, var(--line) 0 1px, var(--surface) 1px 6px);
-    color: var(--ink);
-  }
-
-  li[data-raw] span {
-    background: var(--surface);
+    background: var(--band);
+    color: var(--ink-soft);
   }
 
   li[data-read] {
-    outline: 3px solid var(--c-current);
-    outline-offset: -3px;
+    background: var(--c-current);
+    border-color: var(--c-current);
+    font-weight: 700;
+    color: var(--on-solid);
+  }
+
+  li[data-size='tiny'] span {
+    visibility: hidden;
+  }
+
+  svg {
+    width: 100%;
+    height: 4.5rem;
+  }
+
+  polygon {
+    fill: none;
+    stroke: var(--line-strong);
+    vector-effect: non-scaling-stroke;
+  }
+
+  polygon[data-read] {
+    fill: var(--accent-wash);
+    stroke: var(--c-current);
+  }
+
+  .keys {
+    display: flex;
+    gap: var(--space-2);
+    margin-top: var(--space-3);
+  }
+
+  .action {
+    gap: 0 0.25em;
   }
 
   @container figure (width < 40rem) {
-    li[data-small] span {
+    .knobs {
+      gap: var(--space-2);
+    }
+
+    label {
+      flex: auto;
+      flex-direction: column;
+      align-items: stretch;
+    }
+
+    li[data-size='small'] span {
       visibility: hidden;
+    }
+
+    .keys {
+      gap: var(--space-1);
+    }
+
+    .action {
+      flex: 1;
+      flex-direction: column;
+      justify-content: center;
+      padding: 0;
+      font-size: var(--text-label);
+      line-height: 1.2;
     }
   }
 </style>

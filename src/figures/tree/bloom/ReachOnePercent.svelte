@@ -2,7 +2,8 @@
 // Exercise: size a Bloom filter for a 1% false positive rate within a byte limit.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
-import BloomFigure from './BloomFigure.svelte';
+import Figure from '../../../player/Figure.svelte';
+import BloomStage from './BloomStage.svelte';
 import { reachesOnePercent, SOLUTION } from './check.ts';
 import { reachOnePercent } from './scenario.ts';
 
@@ -26,6 +27,8 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   {children}
 >
   {#snippet arena(player)}
-    <BloomFigure {player} id="reach-one-percent" question="How many bits per key give a 1% rate?" fixedKeys />
+    <Figure scenario={reachOnePercent} {player} question="How many bits per key give a 1% rate?" stageLabel="Bits" stageHeight="28rem" actions="none" source={false}>
+      {#snippet stage()}<BloomStage {player} fixedKeys />{/snippet}
+    </Figure>
   {/snippet}
 </HistoryExercise>

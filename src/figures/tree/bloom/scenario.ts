@@ -46,7 +46,10 @@ export const bloom: FilterScenario = {
   label,
   offers,
   parse,
-  poster: firstFalsePositive,
+  poster: (entries) => entries.findIndex(({ event }) => event.type === 'filter.add') + 1,
+  posed: ({ keys }) => [
+    `The filter records each of the table’s ${keys} keys as a few bits. Add more keys, or query the finished filter.`,
+  ],
 };
 
 /** The exercise's scenario: 1,000 keys in a filter that is too small for them. */
@@ -56,13 +59,12 @@ export const reachOnePercent: FilterScenario = {
   script: filterAsked(1000, 4, ASKED_MAX),
   opening: ['A thousand keys are about to be added to a filter.'],
   poster: ({ length }) => length, // shows the false positive rate that the reader must reduce
+  posed: ({ bitsPerKey, falsePositives, missingAsked }) => [
+    `At ${bitsPerKey} bits per key, the false positive rate is ${percentText(falsePositives, missingAsked)}.`,
+  ],
 };
 
-function firstFalsePositive(entries: readonly Recorded<FilterEvent>[]): number {
-  return entries.findIndex(isFalsePositive) + 1 || entries.length;
-}
-
-function isFalsePositive({ event }: Recorded<FilterEvent>): boolean {
+export function isFalsePositive({ event }: Recorded<FilterEvent>): boolean {
   return event.type === 'filter.ask' && event.verdict === 'maybe' && !event.there;
 }
 
@@ -103,7 +105,7 @@ function answered(key: string, there: boolean, { shown, probes }: FilterState): 
     const looked = shown.firstZero + 1;
     return [
       { code: key },
-      `: probe ${looked} of ${probes} finds a 0, so the key was never added. The answer is “no.”`,
+      `: probe ${looked} of ${probes} finds a 0, so the key was never added. The answer is “no,” which saves a disk read.`,
     ];
   }
   if (there)
@@ -115,7 +117,7 @@ function answered(key: string, there: boolean, { shown, probes }: FilterState): 
     { code: key },
     `: other keys have set all ${probes} of its bits, so the filter’s “maybe” is a `,
     { concept: 'corrupt', text: 'false positive' },
-    '.',
+    ' that wastes a disk read.',
   ];
 }
 

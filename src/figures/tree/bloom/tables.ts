@@ -41,6 +41,10 @@ export const BLOCK_BYTES = [512, 1024, 2048, 4096] as const;
 
 export const orderKey = (number: number) => `order ${String(number).padStart(4, '0')}`;
 
+export const MISSING_KEY = 'ghost 1';
+/** The keys on the buttons: three that are present and one that is missing. */
+export const LOOKUP_KEYS: readonly string[] = [...[10, 40, 90].map(orderKey), MISSING_KEY];
+
 class Tables {
   readonly #context: Context<TablesEvent>;
   #open: Table[] = [];
@@ -178,7 +182,7 @@ export const blocks: Scenario<Tables, TablesAction, TablesState, TablesEvent> = 
     { do: 'write', values: 'mixed', blockBytes: 1024 },
     { do: 'get', key: orderKey(10) },
     { do: 'get', key: orderKey(30) },
-    { do: 'get', key: 'ghost 1' },
+    { do: 'get', key: MISSING_KEY },
   ],
   create: (context) => new Tables(context),
   apply(tables, action) {
@@ -193,7 +197,9 @@ export const blocks: Scenario<Tables, TablesAction, TablesState, TablesEvent> = 
   label: (action) => (action.do === 'write' ? `Write ${action.values}` : `Get ${action.key}`),
   offers,
   parse,
-  poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'table.block.read') + 1,
+  poster: (entries) =>
+    entries.findIndex(({ event }) => event.type === 'table.block.read' && event.table === PACKED) +
+    1,
 };
 
 const nameOf = (table: number) => (table === PLAIN ? 'the plain table' : 'the compressed table');
@@ -217,10 +223,23 @@ function caption({ event }: Recorded<TablesEvent>, state: TablesState): Caption 
         ? [`The filter of ${nameOf(event.table)} rules out the key, so nothing is read.`]
         : [`The filter of ${nameOf(event.table)} answers “maybe,” so a block must be read.`];
     case 'table.block.read':
-      return [`The lookup reads one ${event.size}-byte block from ${nameOf(event.table)}.`];
+      return blockRead(event, state);
     default:
       return [event.type];
   }
+}
+
+function blockRead(
+  { table, size }: EventOf<'table.block.read'>,
+  { tables: [plain], read, key = '' }: TablesState,
+): Caption {
+  if (table === PLAIN) return [`The lookup reads one ${size}-byte block from the plain table.`];
+  const before = plain?.blocks[read[0] ?? 0]?.size;
+  const saving =
+    size === before
+      ? ` didn’t compress, so the get reads ${size} bytes from either table.`
+      : ` shrank from ${before} to ${size} bytes. The get reads and decompresses only that block.`;
+  return ['The block that holds ', { code: key }, saving];
 }
 
 function blockWritten(
@@ -246,7 +265,7 @@ function mark({ event }: Recorded<TablesEvent>): Mark | undefined {
 }
 
 function offers(): Offer<TablesAction>[] {
-  return [orderKey(10), orderKey(40), orderKey(90), 'ghost 1'].map((key) => ({
+  return LOOKUP_KEYS.map((key) => ({
     action: { do: 'get', key },
   }));
 }
