@@ -89,7 +89,7 @@ const timerLeft = $derived.by(() => {
   <g class="words" transform={translate(label)} text-anchor={label.anchor} aria-hidden="true">
     <text class="mono">{node.machine === 'down' ? 'down' : `term ${node.term}`}</text>
     {#if asks && node.votesNeeded > 0}
-      <text class="mono soft" y="15">{node.votes} of {node.votesNeeded}</text>
+      <text class="mono soft" y="15">{node.votes} {node.votes === 1 ? 'vote' : 'votes'}, needs {node.votesNeeded}</text>
     {:else if node.diskStuck}
       <text class="mono soft" y="15">disk hangs</text>
     {:else if node.diskLies}

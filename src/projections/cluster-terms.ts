@@ -16,7 +16,7 @@ export interface TermView {
   readonly leaderFromTicks: number | undefined;
   /** Candidates, in the order in which they requested votes. */
   readonly candidates: readonly number[];
-  /** The votes cast. A candidate votes for itself. */
+  /** The votes that the candidates have counted, including their own. Excludes votes in flight. */
   readonly votes: readonly (readonly [voter: number, candidate: number])[];
 }
 

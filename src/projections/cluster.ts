@@ -237,20 +237,21 @@ function raftEvent(
   const after = changeNode(state, id, nowTicks, (node) =>
     projectRaft(node, event, nowTicks, kindOf),
   );
-  const terms = projectTerms(state.terms, event, id, nowTicks);
+  const terms = projectTerms(state, event, id, nowTicks);
   const told = terms === state.terms ? after : { ...after, terms };
   return event.type === 'raft.append' ? withRequestLabels(told, event, id, nowTicks) : told;
 }
 
 function projectTerms(
-  terms: readonly TermView[],
+  state: ClusterState,
   event: RaftEvent,
   id: number,
   nowTicks: number,
 ): readonly TermView[] {
+  const { terms } = state;
   if (event.type === 'raft.start') return enterTerm(terms, event.term, nowTicks);
-  if (event.type === 'raft.vote' && event.granted && !event.pre)
-    return vote(enterTerm(terms, event.term, nowTicks), event.term, id, event.candidate);
+  if (event.type === 'raft.tally' && event.granted && !event.pre)
+    return vote(terms, nodeOf(state, id)?.term ?? 0, event.from, id);
   if (event.type !== 'raft.role') return terms;
   const entered = enterTerm(terms, event.term, nowTicks);
   if (event.role === 'candidate') return campaign(entered, event.term, id);

@@ -2,6 +2,8 @@
 // solving the exercise.
 
 import { expect, test } from '@playwright/test';
+import { election } from '../../src/figures/distribution/election/scenario.ts';
+import { run, scriptOf } from '../../src/player/history.ts';
 import {
   type Hooked,
   moment,
@@ -16,6 +18,20 @@ import { overflowPx, watchForTrouble } from './pages.ts';
 
 const PAGE = 'distribution/election/';
 
+test('one press crashes the leader, and a new term elects another', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'election');
+  await expect(figure.locator('.tally .node')).toHaveCount(3);
+  await press(figure.getByRole('button', { name: 'Crash the leader' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(figure.locator('.server[data-node="4"]')).toContainText('down');
+  await expect(figure.locator('.tally')).toContainText('Term 2');
+  await expect(figure.locator('figcaption')).toContainText('won a majority');
+});
+
 test('the leader is crashed mid-run, and another server takes over', { tag: '@phone' }, async ({
   page,
   hasTouch,
@@ -23,6 +39,7 @@ test('the leader is crashed mid-run, and another server takes over', { tag: '@ph
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'election');
+  await figure.getByRole('tab', { name: 'Ring' }).click();
   const before = await moment(figure);
   const leader = figure.locator('.server[data-role="leader"]');
   for (let at = 0; at < before.length && (await leader.count()) === 0; at += 20)
@@ -43,7 +60,12 @@ test('a message in flight is large enough to tap and does not cover the servers'
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   await page.goto(PAGE);
-  const figure = await startFigure(page, 'election'); // opens with vote requests in flight
+  const figure = await startFigure(page, 'election');
+  await figure.getByRole('tab', { name: 'Ring' }).click();
+  const cursor = run(election, scriptOf(election)).entries.findIndex(
+    ({ event }) => event.type === 'net.deliver',
+  );
+  await seek(figure, cursor); // the four vote requests have just left
   const reaches = figure.locator('.ring .reach');
   expect(await reaches.count()).toBeGreaterThanOrEqual(4);
   const least = hasTouch ? 44 : 32;
@@ -63,6 +85,7 @@ test('by keys alone a server is picked, crashed and restarted, and a vote is spl
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'election');
+  await figure.getByRole('tab', { name: 'Ring' }).click();
   await toTheEnd(figure);
   await figure.locator('.server[data-node="1"]').press('Enter');
   await page.keyboard.press('c');

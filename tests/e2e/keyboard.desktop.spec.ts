@@ -6,8 +6,8 @@ import { moment, openElsewhere, startFigure, tabTo } from './figure.ts';
 import { watchForTrouble } from './pages.ts';
 
 const FIGURES = [
-  { path: 'distribution/election/', id: 'election', lensesToTheRing: 0 },
-  { path: 'distribution/replication/', id: 'replication', lensesToTheRing: 1 },
+  { path: 'distribution/election/', id: 'election', lensesToTheRing: 1 },
+  { path: 'distribution/replication/', id: 'replication', lensesToTheRing: 2 },
 ] as const;
 
 const cursorOf = async (figure: Locator) => (await moment(figure)).cursor;

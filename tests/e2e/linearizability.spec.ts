@@ -17,12 +17,22 @@ const PAGE = 'distribution/linearizability/';
 
 const stamp = (root: Locator) => root.locator('.stamp');
 
+test('overlapping reads fit a single copy', { tag: '@phone' }, async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'linearizability');
+  await press(root.getByRole('button', { name: 'Check' }), hasTouch);
+  await expect(root.locator('.copy')).toContainText('No order');
+  await press(root.getByRole('button', { name: 'c starts earlier' }), hasTouch);
+  await expect(root.locator('.value')).toHaveText(['x = 1', 'x = 2']);
+});
+
 test('an edit reverses the verdict, and a link reproduces it', {
   tag: '@phone',
 }, async ({ page, hasTouch, browser }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const root = await startFigure(page, 'linearizability');
+  await root.getByRole('tab', { name: 'Edit' }).click();
   await expect(stamp(root)).toHaveText('not checked yet');
   await root.getByRole('slider').focus();
   await page.keyboard.press('ArrowRight');
@@ -46,6 +56,7 @@ test('histories and results can be changed by keyboard', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const root = await startFigure(page, 'linearizability');
+  await root.getByRole('tab', { name: 'Edit' }).click();
   await root.getByRole('button', { name: 'No response' }).press('Enter');
   await expect(root.getByText('never')).toBeVisible();
   await toTheEnd(root);

@@ -8,12 +8,25 @@ const PAGE = 'distribution/membership/';
 
 const needs = (root: Locator) => root.locator('.beliefs td.needed');
 
+test('a majority of the new voters alone can’t commit the change', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'membership');
+  await press(root.getByRole('button', { name: 'Cut off A and B' }), hasTouch);
+  await toTheEnd(root);
+  await expect(root.locator('[data-set="new"] .tally')).toContainText('majority');
+  await expect(root.locator('[data-set="old"] .tally')).toContainText('has 1, needs 2');
+});
+
 test('a joint configuration completes, the leader is removed, and a link reproduces the run', {
   tag: '@phone',
 }, async ({ page, hasTouch, browser }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const root = await startFigure(page, 'membership');
+  await root.getByRole('tab', { name: 'Ring' }).click();
   await expect(needs(root).filter({ hasText: '2 of 3 and 3 of 5' }).first()).toBeVisible();
   await toTheEnd(root);
   await expect(needs(root)).toHaveText(Array(5).fill('3 of 5'));

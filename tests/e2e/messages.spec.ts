@@ -21,12 +21,30 @@ const PAGE = 'distribution/messages/';
 const heartbeat = (root: Locator, number: number, from: string, to: string) =>
   root.locator(`[aria-label^="heartbeat, number ${number}, from ${from} to ${to}"]`);
 
+test('a pause and a crash look the same to the other servers', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'messages');
+  const suspicious = root.locator('.monitor[data-suspected]');
+  await expect(suspicious).toHaveCount(2);
+  await press(root.getByRole('button', { name: 'Resume C' }), hasTouch);
+  await toTheEnd(root);
+  await expect(suspicious).toHaveCount(0);
+  await press(root.getByRole('button', { name: 'Crash C' }), hasTouch);
+  await toTheEnd(root);
+  await expect(suspicious).toHaveCount(2);
+  await expect(root.locator('figcaption')).toContainText('really has crashed');
+});
+
 test('a paused server is suspected, and a link reproduces the run', {
   tag: '@phone',
 }, async ({ page, hasTouch, browser }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const root = await startFigure(page, 'messages');
+  await root.getByRole('tab', { name: 'Space-time' }).click();
   await expect(root.locator('[data-suspected]')).toHaveCount(2);
   await toTheEnd(root);
   await expect(root.locator('[data-suspected]')).toHaveCount(0);
@@ -43,6 +61,7 @@ test('the initial caption describes the scene, and each step describes its event
 }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'messages');
+  await root.getByRole('tab', { name: 'Space-time' }).click();
   const caption = root.locator('figcaption');
   await expect(caption).toContainText('C has stopped sending heartbeats');
   await root.getByRole('button', { name: 'Step back' }).click();
@@ -54,6 +73,7 @@ test('the initial caption describes the scene, and each step describes its event
 test('by keyboard alone a heartbeat is picked and dropped', async ({ page }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'messages');
+  await root.getByRole('tab', { name: 'Space-time' }).click();
   await toTheEnd(root);
   await heartbeat(root, 8, 'A', 'B').press('Enter');
   await expect(root.locator('.picked')).toContainText('A to B, number 8');
@@ -79,6 +99,7 @@ test('a sweep matches the numbers from the build, and a point opens its run', {
   if (hasTouch) await third.tap(); // the first tap reads, the second opens
   await expect(page).toHaveURL(/#f=messages\./);
   const root = await startFigure(page, 'messages');
+  await root.getByRole('tab', { name: 'Space-time' }).click();
   await toTheEnd(root);
   await expect(root.getByLabel('Suspect after')).toHaveValue('160');
 });
@@ -125,6 +146,8 @@ test('two servers are made to disagree by dropping two heartbeats', async ({ pag
 test('where lines cross, the line under the pointer is selected', async ({ page }) => {
   await page.goto(PAGE);
   const root = await startFigure(page, 'messages');
+  await root.getByRole('tab', { name: 'Space-time' }).click();
+  await root.locator('path.reach').first().waitFor({ state: 'attached' });
   const diagram = await root.locator('.diagram').boundingBox();
   const lines = await root.locator('path.reach').evaluateAll((paths) =>
     paths.map((path) => {

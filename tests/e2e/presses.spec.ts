@@ -19,6 +19,7 @@ test('four keys put in quick succession are all in the table', { tag: '@phone' }
 }) => {
   await page.goto(TABLE);
   const figure = await startFigure(page, 'hash-table');
+  await figure.getByRole('tab', { name: 'Console' }).click();
   await toTheEnd(figure);
   const put = figure.getByRole('button', { name: 'Put', exact: true });
   for (const key of ['xa', 'xb', 'xc', 'xd']) {

@@ -15,12 +15,32 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'distribution/real-log/';
 
+test('a vote survives a crash only after the fsync', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'real-log');
+  await expect(root.locator('.held')).toContainText('not sent yet');
+  await press(root.getByRole('button', { name: 'Crash B', exact: true }), hasTouch);
+  await toTheEnd(root);
+  await expect(root.locator('[data-part="disk"]')).toContainText('no vote');
+  await expect(root.locator('figcaption')).toContainText('never sent');
+  await press(root.getByRole('button', { name: 'Back to the vote' }), hasTouch);
+  await press(root.getByRole('button', { name: 'Let the fsync finish' }), hasTouch);
+  await toTheEnd(root);
+  await press(root.getByRole('button', { name: 'Crash B', exact: true }), hasTouch);
+  await toTheEnd(root);
+  await expect(root.locator('[data-part="disk"]')).toContainText('voted for A');
+});
+
 test('the bytes of each server are one press away, and a link reproduces the run', {
   tag: '@phone',
 }, async ({ page, hasTouch, browser }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const root = await startFigure(page, 'real-log');
+  await root.getByRole('tab', { name: 'Bytes' }).click();
   await expect(root.locator('.server-bytes')).toContainText('vote for A');
   await expect(root.locator('.doc')).toContainText('record');
   await press(root.getByRole('button', { name: 'Disk of A' }), hasTouch);
@@ -33,7 +53,7 @@ test('the bytes of each server are one press away, and a link reproduces the run
   await toTheEnd(root);
   await press(root.getByRole('button', { name: 'Put x' }), hasTouch);
   await toTheEnd(root);
-  await press(root.getByRole('button', { name: 'Crash B' }), hasTouch);
+  await press(root.getByRole('button', { name: 'Crash B', exact: true }), hasTouch);
   await toTheEnd(root);
   await press(root.getByRole('button', { name: 'Restart B' }), hasTouch);
   await toTheEnd(root);

@@ -16,6 +16,19 @@ async function act(figure: Locator, name: string | RegExp, hasTouch: boolean): P
   await toTheEnd(figure);
 }
 
+test('the client waits until a majority has the write', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'replication');
+  await expect(figure.locator('.tally')).toContainText('has 1, needs 3');
+  await expect(figure.locator('.client')).toContainText('waiting');
+  await act(figure, 'Crash a follower', hasTouch);
+  await expect(figure.locator('.tally')).toContainText('majority');
+  await expect(figure.locator('.client')).toContainText('done');
+});
+
 test('a write in the middle of the run starts a new branch', { tag: '@phone' }, async ({
   page,
   hasTouch,
@@ -36,6 +49,7 @@ test('diverged logs are reconciled, by keyboard', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'replication');
+  await figure.getByRole('tab', { name: 'Logs' }).click();
   await toTheEnd(figure);
   await figure.getByRole('slider', { name: 'Event' }).press('1');
   await toTheEnd(figure);

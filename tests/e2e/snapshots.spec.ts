@@ -15,6 +15,25 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'distribution/snapshots/';
 
+test('the snapshot fills C’s gap, and a new outage opens another', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const root = await startFigure(page, 'snapshots');
+  await expect(root.locator('.discarded')).toContainText('2 to 6 missing');
+  await toTheEnd(root);
+  await expect(root.locator('.follower')).toContainText('up to date');
+  await press(root.getByRole('button', { name: 'Isolate C' }), hasTouch);
+  await toTheEnd(root);
+  await press(root.getByRole('button', { name: 'Write x eight times' }), hasTouch);
+  await toTheEnd(root);
+  await expect(root.locator('.follower')).toContainText('8 entries behind');
+  await press(root.getByRole('button', { name: 'Reconnect C' }), hasTouch);
+  await toTheEnd(root);
+  await expect(root.locator('.follower')).toContainText('up to date');
+});
+
 test('C catches up from an inspectable snapshot, and a link reproduces the run', {
   tag: '@phone',
 }, async ({ page, hasTouch, browser }) => {

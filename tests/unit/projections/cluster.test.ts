@@ -132,13 +132,13 @@ describe('servers', () => {
     expect(nodeOf(jumped, 1)?.timer?.endsAtTicks).toBe(110);
   });
 
-  test('a vote belongs to its term, and counts when it is durable', () => {
+  test('a vote belongs to its term, and is marked once it is durable', () => {
     const vote = { type: 'raft.vote', candidate: 2, granted: true, pre: false } as const;
     const voted = fold([[0, 1, { ...vote, term: 3, reason: 'granted' }]]);
     expect(nodeOf(voted, 1)).toMatchObject({ term: 3, vote: 2, votePersisted: false });
     const safe = fold([[1, 1, { type: 'raft.persisted', term: 3, vote: 2, lastIndex: 0 }]], voted);
     expect(nodeOf(safe, 1)?.votePersisted).toBe(true);
-    expect(voted.terms).toMatchObject([{ term: 3, leader: 0, votes: [[1, 2]] }]);
+    expect(voted.terms.flatMap(({ votes }) => votes)).toEqual([]); // the candidate hasn't counted it
   });
 });
 

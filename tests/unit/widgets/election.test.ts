@@ -29,13 +29,13 @@ describe('the figures of the page on elections', () => {
     expect(leadersOf(after)[0]?.id).not.toBe(FIRST_LEADER);
   });
 
-  test('the poster shows a vote request before any leader is elected', () => {
+  test('the poster shows a new leader, and doesn’t count the votes still in flight', () => {
     const { entries } = run(election, scriptOf(election));
     const cursor = election.poster?.(entries) ?? 0;
-    const before = entries.slice(0, cursor).map(({ event }) => event);
-    expect(before.at(-1)).toMatchObject({ type: 'net.send', name: 'vote' });
-    expect(before.filter(({ type }) => type === 'net.send')).toHaveLength(4);
-    expect(before.some(({ type }) => type === 'net.deliver')).toBe(false);
+    const state = entries.slice(0, cursor).reduce(election.project, election.initial);
+    expect(leadersOf(state).map(({ id }) => id)).toEqual([FIRST_LEADER]);
+    expect(state.terms[0]?.votes).toHaveLength(3);
+    expect(state.network.messages.filter(({ fate }) => fate === 'flying')).toHaveLength(2);
     expect(entries.slice(0, cursor).some(({ event }) => event.type === 'raft.commit')).toBe(false);
   });
 

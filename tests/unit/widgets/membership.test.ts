@@ -38,9 +38,9 @@ describe('the live cluster', () => {
 
   test('the poster shows a joint configuration, and the script ends in the new one', () => {
     const { entries, state } = grown();
-    const poster = madeBy(membership, membership.script).entries[membership.poster!(entries) - 1];
+    const before = entries.slice(0, membership.poster?.(entries));
+    const poster = before.findLast(({ event }) => event.type === 'raft.configuration');
     expect(poster?.event).toMatchObject({
-      type: 'raft.configuration',
       configuration: { voters: [1, 2, 3, 4, 5], outgoing: [1, 2, 3] },
     });
     for (const { configuration } of state.nodes)

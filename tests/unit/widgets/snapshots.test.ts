@@ -19,12 +19,12 @@ describe('the figures of the page on snapshots', () => {
     checkRewind(catchUp);
   }, 60_000);
 
-  test('the poster shows the healed network, with the entries that C needs already discarded', () => {
+  test('the poster shows the first chunk, with the entries that C needs already discarded', () => {
     const { entries } = run(snapshots, scriptOf(snapshots));
     const cursor = snapshots.poster?.(entries) ?? 0;
     const healing = snapshots.script.slice(0, -1);
     const { state } = madeBy(snapshots, [...healing, { do: 'heal' }]);
-    expect(entries[cursor - 1]?.event).toMatchObject({ type: 'net.links', severed: [] });
+    expect(entries[cursor - 1]?.event).toMatchObject({ type: 'net.send', name: 'snapshot' });
     const [a, b, c] = state.nodes;
     const lastOfC = c?.log.entries.at(-1)?.index ?? 0;
     expect(a?.log.base).toBeGreaterThan(lastOfC);

@@ -8,6 +8,18 @@ await prepare(election);
 
 <script lang="ts">
 import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
+import { NarratedPlayer } from '../../shared/cluster/narrated-player.svelte.ts';
+import VoteScene from './VoteScene.svelte';
+import { narration } from './story.ts';
+
+const player = new NarratedPlayer(election, narration);
 </script>
 
-<ClusterFigure scenario={election} question="How do five servers choose a leader?" />
+<ClusterFigure
+  scenario={election}
+  {player}
+  openingLabel="Votes"
+  question="How do five servers choose a leader?"
+>
+  {#snippet opening()}<VoteScene {player} />{/snippet}
+</ClusterFigure>

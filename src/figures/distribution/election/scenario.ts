@@ -29,13 +29,13 @@ export const election = clusterScenario({
   ],
   opening: ['Five servers have just started, and there is no leader yet.'],
   offers: ['run', 'isolate leader', 'split vote', 'heal'],
-  /** Opens when the candidate has sent all four vote requests and none has arrived. */
+  /** Opens when the candidate has counted its third vote and the other two are in flight. */
   poster: (entries) =>
-    (entries.filter(({ event }) => event.type === 'net.send')[3]?.index ?? 0) + 1,
+    entries.findIndex(({ event }) => event.type === 'raft.role' && event.role === 'leader') + 1,
   posed: () => [
-    `${letterOf(FIRST_LEADER)} times out without hearing from a leader. It becomes a `,
-    { concept: 'candidate' },
-    ', votes for itself, and requests votes from the other four.',
+    `${letterOf(FIRST_LEADER)} has counted three of the five votes. That majority makes it the `,
+    { concept: 'leader' },
+    '. Crash it to see the others elect a replacement.',
   ],
 });
 

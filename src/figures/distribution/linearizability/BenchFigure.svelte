@@ -1,7 +1,10 @@
 <script lang="ts">
 // Figure: an editable client history, checked for linearizability.
 import Figure from '../../../player/Figure.svelte';
-import BenchStage from './BenchStage.svelte';
+import Lazy from '../../../player/Lazy.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import Details from '../../shared/cluster/Details.svelte';
+import OneCopy from './OneCopy.svelte';
 import { bench } from './scenario.ts';
 </script>
 
@@ -9,10 +12,14 @@ import { bench } from './scenario.ts';
   scenario={bench}
   question="Could a single copy have returned these results?"
   stageLabel="History"
-  stageHeight="34rem"
+  stageHeight="23rem"
+  lenses={[{ id: 'edit', label: 'Edit', body: editor }]}
+  actions="none"
   source={false}
 >
-  {#snippet stage(player)}
-    <BenchStage {player} />
-  {/snippet}
+  {#snippet stage(player)}<OneCopy {player} />{/snippet}
 </Figure>
+
+{#snippet editor(player: PlayerOf<typeof bench>)}
+  <Details {player}><Lazy load={() => import('./BenchStage.svelte')} props={{ player }} /></Details>
+{/snippet}

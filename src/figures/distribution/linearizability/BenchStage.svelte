@@ -7,14 +7,14 @@ import { rove } from '../../../marks/roving.ts';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { answersOf, type EditableCall, type End, LINE_MS, rangeOf } from './calls.ts';
 import type { BenchAction, BenchScenario } from './scenario.ts';
+import { NOT_CHECKED } from './single-copy.ts';
 import VerdictStamp from './VerdictStamp.svelte';
 
 let { player }: { player: PlayerOf<BenchScenario> } = $props();
 
 const now = $derived(player.state);
-const NOT_JUDGED = { verdict: 'unknown', keys: [], steps: 0 } as const;
 const picture = $derived({
-  ...drawHistory(now.operations, now.verdict ?? NOT_JUDGED, { all: true }),
+  ...drawHistory(now.operations, now.verdict ?? NOT_CHECKED, { all: true }),
   lanes: [...new Set(now.calls.map(({ client }) => client))],
   fromTicks: 0,
   toTicks: LINE_MS * 1000,

@@ -28,15 +28,20 @@ export function breaksLease({ entries, state }: Made): Verdict {
 }
 
 /** Explains what is still missing for a stale read. */
-function why({ nodes, operations }: ClusterState): string {
+function why({ nodes, operations, terms }: ClusterState): string {
   const leaders = nodes.filter(({ role }) => role === 'leader');
-  const written = operations.filter(
-    ({ call, outcome }) => call === 'put' && outcome === 'ok',
-  ).length;
-  if (written < 2) return 'No new value has been written, so no read can be stale.';
+  const done = operations.filter(({ outcome }) => outcome === 'ok');
+  const writes = done.filter(({ call }) => call === 'put');
+  if (writes.length < 2) return 'No new value has been written, so no read can be stale.';
   const [first, second] = leaders;
   if (first && second)
     return `${letterOf(first.id)} and ${letterOf(second.id)} both consider themselves leader. Now a client must read from the deposed one.`;
+  const writtenTicks = writes.at(-1)?.returnedAtTicks ?? 0;
+  const read = done.findLast((one) => one.call === 'get' && one.invokedAtTicks >= writtenTicks);
+  if (!read) return 'No read has returned since the last write.';
+  const asked = read.attempts[0]?.to ?? 0;
+  if (asked === terms.findLast(({ leader }) => leader > 0)?.leader)
+    return `${letterOf(asked)} is still the leader, so it had the latest value.`;
   return 'The server that received the read knew that it was no longer leader, or that its lease had expired.';
 }
 

@@ -105,6 +105,9 @@ export const bench: BenchScenario = {
   offers: () => NAMES.map((name) => ({ action: { do: 'pick', name } })),
   parse,
   poster: () => 1,
+  posed: () => [
+    'While a is writing 2, b reads the new value, and then c reads the old one. Press Check to search for an order that explains both reads.',
+  ],
 };
 
 function project(state: BenchState, { event }: Recorded<BenchEvent>): BenchState {

@@ -8,12 +8,23 @@ await prepare(membership);
 
 <script lang="ts">
 import TermTape from '../../../marks/TermTape.svelte';
-import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
 import Beliefs from './Beliefs.svelte';
+import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
+import { NarratedPlayer } from '../../shared/cluster/narrated-player.svelte.ts';
+import QuorumScene from './QuorumScene.svelte';
+import { narration } from './story.ts';
+
+const player = new NarratedPlayer(membership, narration);
 </script>
 
-<ClusterFigure scenario={membership} question="Three servers become five. Which majority counts?">
-  {#snippet beside(player)}
+<ClusterFigure
+  scenario={membership}
+  {player}
+  openingLabel="Majorities"
+  question="Three servers become five. Which majority counts?"
+>
+  {#snippet opening()}<QuorumScene {player} />{/snippet}
+  {#snippet beside()}
     <Beliefs state={player.state} />
     <TermTape terms={player.state.terms} nodes={player.state.nodes} shown={3} />
   {/snippet}

@@ -13,10 +13,11 @@ export function twoLeaders({
   state,
 }: HistoryResult<ClusterAction, ClusterState, WorldEvent>): Verdict {
   const leaders = leadersOf(state);
-  if (state.violation?.invariant === 'election safety')
+  const contested = state.terms.find(({ rivals }) => rivals.length > 0);
+  if (contested && state.violation?.invariant === 'election safety')
     return {
       verdict: 'right',
-      say: `${leaders.map(({ id }) => letterOf(id)).join(' and ')} are both leaders in term ${leaders[0]?.term}. Each has a majority of its own configuration.`,
+      say: `${[...contested.rivals, contested.leader].map(letterOf).join(' and ')} were both elected in term ${contested.term}. Each had a majority of its own configuration.`,
     };
   const [leader] = leaders;
   if (leader)

@@ -57,10 +57,16 @@ const LIVE = clusterScenario({
   script: [{ do: 'stage', stage: 'A leader' }, configure({ voters: [1, 2, 3, 4, 5] })],
   opening: ['A, B and C form a cluster. D and E are running, but are not members yet.'],
   caption: ({ event, node }, state) => captionOf(event, node, state),
-  poster: (entries) =>
-    entries.findIndex(
+  /** Opens when the joint configuration is on the leader's disk and in flight to the others. */
+  poster: (entries) => {
+    const joint = entries.findIndex(
       ({ event }) => event.type === 'raft.configuration' && event.configuration.outgoing.length > 0,
-    ) + 1,
+    );
+    return entries.findIndex(({ event }, at) => at > joint && event.type === 'raft.persisted') + 1;
+  },
+  posed: () => [
+    'D and E are joining. The change needs a majority of the old voters and of the new voters. Press Play, or cut off A and B first.',
+  ],
 });
 
 /** The live cluster. Its buttons depend on the current membership. */

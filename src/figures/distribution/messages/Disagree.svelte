@@ -27,6 +27,6 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   {children}
 >
   {#snippet arena(player)}
-    <Messages {player} id="two-opinions" question="Can A suspect a server that B trusts?" fixedTimeout />
+    <Messages {player} id="two-opinions" question="Can A suspect a server that B trusts?" />
   {/snippet}
 </HistoryExercise>

@@ -27,6 +27,6 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   {children}
 >
   {#snippet arena(player)}
-    <Messages {player} id="false-suspicion" question="Can a healthy server be suspected?" fixedTimeout />
+    <Messages {player} id="false-suspicion" question="Can a healthy server be suspected?" />
   {/snippet}
 </HistoryExercise>

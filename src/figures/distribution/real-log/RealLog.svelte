@@ -1,16 +1,27 @@
-<script lang="ts">
-// Figure: the bytes that a Raft server persists before it sends its vote.
-import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
-import ServerBytes from '../../shared/cluster/ServerBytes.svelte';
+<script lang="ts" module>
+// Figure: a Raft server holds back its vote until the vote is on disk.
+import { prepare } from '../../../player/history.ts';
 import { B, realLog } from './scenario.ts';
+
+await prepare(realLog);
+</script>
+
+<script lang="ts">
+import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
+import { NarratedPlayer } from '../../shared/cluster/narrated-player.svelte.ts';
+import DiskScene from './DiskScene.svelte';
+import { narration } from './story.ts';
+
+const player = new NarratedPlayer(realLog, narration);
 </script>
 
 <ClusterFigure
   scenario={realLog}
-  stage="bytes"
-  drawing={ServerBytes}
+  {player}
+  openingLabel="Vote"
   lenses={['bytes', 'ring', 'space-time', 'logs']}
   pick={B}
-  stageHeight="34rem"
-  question="B has decided to vote for A. What is it waiting for?"
-/>
+  question="Why hasn’t B sent its vote yet?"
+>
+  {#snippet opening()}<DiskScene {player} />{/snippet}
+</ClusterFigure>

@@ -29,8 +29,8 @@ const put = (value: string, forTicks: number): ClusterAction => ({
   forTicks,
 });
 const lie: ClusterAction = { do: 'disk', node: B, fault: 'lie' };
-const crash: ClusterAction = { do: 'crash', node: B, survive: 'nothing', forTicks: ms(60) };
-const restart: ClusterAction = { do: 'restart', node: B, forTicks: ms(250) };
+export const crash: ClusterAction = { do: 'crash', node: B, survive: 'nothing', forTicks: ms(60) };
+export const restart: ClusterAction = { do: 'restart', node: B, forTicks: ms(250) };
 
 /** A vote, an entry and a crash, with the bytes on B's disk. */
 export const realLog = clusterScenario({
@@ -51,6 +51,11 @@ export const realLog = clusterScenario({
       .findLastIndex(({ node, event }) => node === B && event.type === 'file.sync');
     return asked + 1;
   },
+  posed: () => [
+    'B’s vote is still ',
+    { concept: 'volatile' },
+    ', so B holds back its response. Let the fsync finish, or crash B first and see what it remembers.',
+  ],
 });
 
 export const DISK_NAMES = ['honest disks', 'disks that lie'] as const;

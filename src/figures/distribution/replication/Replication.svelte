@@ -8,6 +8,19 @@ await prepare(replication);
 
 <script lang="ts">
 import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
+import { NarratedPlayer } from '../../shared/cluster/narrated-player.svelte.ts';
+import CopyScene from './CopyScene.svelte';
+import { narration } from './story.ts';
+
+const player = new NarratedPlayer(replication, narration);
 </script>
 
-<ClusterFigure scenario={replication} stage="logs" question="When can the leader acknowledge a write?" />
+<ClusterFigure
+  scenario={replication}
+  {player}
+  openingLabel="Copies"
+  lenses={['logs', 'ring', 'space-time', 'clients']}
+  question="When is a write safe to acknowledge?"
+>
+  {#snippet opening()}<CopyScene {player} />{/snippet}
+</ClusterFigure>

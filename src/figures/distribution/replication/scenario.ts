@@ -19,7 +19,18 @@ export const replication = clusterScenario({
   ],
   opening: ['A client is about to write.'],
   offers: ['put', 'run', 'isolate leader', 'divergent logs', 'heal'],
-  poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'raft.append') + 1,
+  /** Opens when the last write is on the leader's disk and in flight to the followers. */
+  poster: (entries) => {
+    const invoked = entries.findLastIndex(({ event }) => event.type === 'client.invoke');
+    return (
+      entries.findIndex(({ event }, at) => at > invoked && event.type === 'raft.persisted') + 1
+    );
+  },
+  posed: () => [
+    'Only the leader has stored ',
+    { code: 'x = 3' },
+    ', so one failure could lose it and the client must wait. Press Play, or crash followers first.',
+  ],
 });
 
 const stage = (name: FigureEightStage) => ({ do: 'stage', stage: name }) as const;

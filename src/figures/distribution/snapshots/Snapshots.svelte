@@ -8,12 +8,20 @@ await prepare(snapshots);
 
 <script lang="ts">
 import ClusterFigure from '../../shared/cluster/ClusterFigure.svelte';
+import { NarratedPlayer } from '../../shared/cluster/narrated-player.svelte.ts';
+import GapScene from './GapScene.svelte';
+import { narration } from './story.ts';
+
+const player = new NarratedPlayer(snapshots, narration);
 </script>
 
 <ClusterFigure
   scenario={snapshots}
-  stage="logs"
+  {player}
+  openingLabel="Gap"
   lenses={['logs', 'ring', 'space-time', 'bytes']}
   pick={C}
   question="C needs entries that were discarded. How does it catch up?"
-/>
+>
+  {#snippet opening()}<GapScene {player} />{/snippet}
+</ClusterFigure>

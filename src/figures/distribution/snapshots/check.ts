@@ -8,7 +8,7 @@ import { type HistoryResult, madeBy } from '../../../exercise/history.ts';
 import type { ClusterState } from '../../../projections/cluster.ts';
 import { lastIndex } from '../../../projections/cluster-log.ts';
 import type { ClusterAction } from '../../shared/cluster/actions.ts';
-import { costFor } from './cost.ts';
+import { catchUpEvents, costFor } from './cost.ts';
 import { byLog, C, catchUp } from './scenario.ts';
 import { stage } from './stages.ts';
 
@@ -24,7 +24,7 @@ export function catchesUpCheaply({ entries, state, history }: Made): Verdict {
   if (bytes === 0) return { verdict: 'open', say: 'C hasn’t missed anything.' };
   const percent = Math.round((100 * bytes) / log);
   const numbers = `${bytes} bytes, or ${percent}% of the ${log} bytes needed without snapshots`;
-  const bySnapshot = entries.some(
+  const bySnapshot = catchUpEvents(entries, C).some(
     ({ node, event }) => node === C && event.type === 'raft.snapshot.install',
   );
   if (!bySnapshot)
@@ -32,12 +32,20 @@ export function catchesUpCheaply({ entries, state, history }: Made): Verdict {
   return percent <= COST_MAX_PERCENT
     ? {
         verdict: 'right',
-        say: `Catching up took ${numbers}, because the overwritten values weren’t sent.`,
+        say: `Catching up took ${numbers}, because ${savingOf(entries)}.`,
       }
     : {
         verdict: 'wrong',
         say: `Catching up took ${numbers}. The target is at most ${COST_MAX_PERCENT}%.`,
       };
+}
+
+/** Explains why the snapshot of this run was smaller than its log. */
+function savingOf(entries: Made['entries']): string {
+  const keys = entries.flatMap(({ event }) => (event.type === 'client.invoke' ? [event.key] : []));
+  return new Set(keys).size < keys.length
+    ? 'the overwritten values weren’t sent'
+    : 'a snapshot omits the header that each log entry carries';
 }
 
 /** Returns the bytes sent with snapshots and with log replication alone. */

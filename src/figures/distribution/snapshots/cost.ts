@@ -10,14 +10,27 @@ export interface Cost {
   readonly bytes: number;
 }
 
-/** Counts from the last time the network healed. Ignores messages without entries or chunks. */
-export function costFor(entries: Entries, server: number): Cost {
+/**
+ * Returns the events from the last time the network healed until the server has stored everything
+ * that it had missed. Later writes are ordinary replication.
+ */
+export function catchUpEvents(entries: Entries, server: number): Entries {
   const from = entries.findLastIndex(
     ({ event }) => event.type === 'net.links' && event.severed.length === 0,
   );
+  if (from < 0) return [];
+  const storedBy = ({ event }: Entries[number]) =>
+    event.type === 'raft.persisted' ? event.lastIndex : 0;
+  const missed = entries.slice(0, from).reduce((most, one) => Math.max(most, storedBy(one)), 0);
+  const to = entries.findIndex((one) => one.node === server && storedBy(one) >= missed);
+  return entries.slice(from, to < 0 ? undefined : to);
+}
+
+/** Ignores messages without entries or chunks. */
+export function costFor(entries: Entries, server: number): Cost {
   let bytes = 0;
   let messages = 0;
-  for (const { event } of from < 0 ? [] : entries.slice(from)) {
+  for (const { event } of catchUpEvents(entries, server)) {
     if (event.type !== 'net.send' || event.to !== server) continue;
     if (event.name !== 'append' && event.name !== 'snapshot') continue;
     messages++;

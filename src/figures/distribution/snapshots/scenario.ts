@@ -17,8 +17,8 @@ export const CHUNK_BYTES = 64;
 
 /** Makes A the leader by expiring its timeout first. */
 const lead: ClusterAction = { do: 'clock', node: A, jumpTicks: ms(300), forTicks: ms(140) };
-const away: ClusterAction = { do: 'isolate', node: C, forTicks: ms(20) };
-const heal: ClusterAction = { do: 'heal', forTicks: ms(500) };
+export const away: ClusterAction = { do: 'isolate', node: C, forTicks: ms(20) };
+export const heal: ClusterAction = { do: 'heal', forTicks: ms(500) };
 
 const cluster = {
   seed: 3,
@@ -42,9 +42,12 @@ export const snapshots = clusterScenario({
     stage('Heal and lose a chunk', ms(500)),
     'run',
   ],
+  /** Opens when the first chunk leaves the leader. */
   poster: (entries) =>
-    entries.findLastIndex(({ event }) => event.type === 'net.links' && event.severed.length === 0) +
-    1,
+    entries.findIndex(({ event }) => event.type === 'net.send' && event.name === 'snapshot') + 1,
+  posed: () => [
+    'C needs entry 2 next, but A has replaced that part of its log with a snapshot. Press Play to see A send the snapshot instead.',
+  ],
 });
 
 /** Drops a chunk just after the network heals. */

@@ -9,11 +9,14 @@ export type LensId = 'ring' | 'space-time' | 'logs' | 'clients' | 'bytes';
 //
 //     <ClusterFigure scenario={election} question="Who leads, and who says so?" />
 //
+// A chapter's first figure passes `opening`, a simpler drawing with its own buttons. The lenses and
+// the full row of actions then move to the other tabs.
+//
 // Keyboard shortcuts, anywhere in the figure:
 //     1 2 3      the preset states that the scenario offers, in order
 //     c p o k    the selected server: crash or restart, pause or resume, isolate, clock
 //     d l u      the selected message: drop, delay, duplicate
-import type { Component, Snippet } from 'svelte';
+import type { Snippet } from 'svelte';
 import { liveHistory } from '../../../marks/client-history.ts';
 import type { Selection } from '../../../marks/cluster-selection.ts';
 import LogMatrix from '../../../marks/LogMatrix.svelte';
@@ -24,9 +27,9 @@ import Figure from '../../../player/Figure.svelte';
 import Lazy from '../../../player/Lazy.svelte';
 import { Player, type PlayerOf } from '../../../player/player.svelte.ts';
 import type { ClusterAction } from './actions.ts';
+import Details from './Details.svelte';
 import { beforeActing, offersFor } from './picked.ts';
 import Picked from './Picked.svelte';
-import type { BytesProps } from './server-bytes.ts';
 import Violation from './Violation.svelte';
 import type { ClusterScenario } from './world.ts';
 
@@ -48,8 +51,9 @@ interface Props {
   forTicks?: number;
   /** The initially selected server. */
   pick?: number;
-  /** The bytes lens, for figures that open with it. Otherwise it is loaded on demand. */
-  drawing?: Component<BytesProps>;
+  /** A drawing that replaces `stage` as the first tab, and the label of that tab. */
+  opening?: Snippet<[ClusterPlayer]>;
+  openingLabel?: string;
   /** Content next to the ring, above the selection. Defaults to the term tape. */
   beside?: Snippet<[ClusterPlayer]>;
 }
@@ -62,11 +66,12 @@ let {
   lenses = scenario.initial.clients.length > 0
     ? ['ring', 'space-time', 'logs', 'clients']
     : ['ring', 'space-time', 'logs'],
-  stageHeight = '28.6rem',
+  opening,
+  openingLabel = 'Overview',
+  stageHeight = opening ? '23rem' : '28.6rem',
   windowTicks = 160_000,
   forTicks = 400_000,
   pick,
-  drawing: Drawing,
   beside,
 }: Props = $props();
 
@@ -128,7 +133,7 @@ const bodies: Readonly<Record<LensId, Snippet<[ClusterPlayer]>>> = {
 };
 const tabs = $derived(
   lenses
-    .filter((lens) => lens !== stage)
+    .filter((lens) => opening || lens !== stage)
     .map((lens) => ({ id: lens, label: LABELS[lens], body: bodies[lens] })),
 );
 </script>
@@ -141,54 +146,59 @@ const tabs = $derived(
     {id}
     {question}
     {stageHeight}
-    stageLabel={LABELS[stage]}
-    stage={bodies[stage]}
+    stageLabel={opening ? openingLabel : LABELS[stage]}
+    stage={opening ?? bodies[stage]}
+    actions={opening ? 'none' : 'row'}
     lenses={tabs}
     source={false}
   />
 </div>
 
 {#snippet ring(player: ClusterPlayer)}
-  <div class="ring-and-words">
-    <Ring
-      state={player.state}
-      nowTicks={player.nowTicks}
-      {selected}
-      {onselect}
-      onpartition={(groups) => act({ do: 'partition', groups, forTicks })}
-    />
-    <div class="beside">
-      {@render violation(player)}
-      {#if beside}{@render beside(player)}{:else}<TermTape terms={player.state.terms} nodes={player.state.nodes} shown={4} />{/if}
-      <Picked state={player.state} {selected} {forTicks} {act} canCut />
-      <RingKey {kinds} />
+  <Details {player} hasActions={opening !== undefined}>
+    <div class="ring-and-words">
+      <Ring
+        state={player.state}
+        nowTicks={player.nowTicks}
+        {selected}
+        {onselect}
+        onpartition={(groups) => act({ do: 'partition', groups, forTicks })}
+      />
+      <div class="beside">
+        {@render violation(player)}
+        {#if beside}{@render beside(player)}{:else}<TermTape terms={player.state.terms} nodes={player.state.nodes} shown={4} />{/if}
+        <Picked state={player.state} {selected} {forTicks} {act} canCut />
+        <RingKey {kinds} />
+      </div>
     </div>
-  </div>
+  </Details>
 {/snippet}
 
 {#snippet spaceTime(player: ClusterPlayer)}
-  <Lazy
-    load={() => import('../../../marks/SpaceTime.svelte')}
-    props={{ state: player.state, nowTicks: player.nowTicks, windowTicks, selected, onselect }}
-  />
-  <Picked state={player.state} {selected} {forTicks} {act} />
+  <Details {player} hasActions={opening !== undefined}>
+    <Lazy
+      load={() => import('../../../marks/SpaceTime.svelte')}
+      props={{ state: player.state, nowTicks: player.nowTicks, windowTicks, selected, onselect }}
+    />
+    <Picked state={player.state} {selected} {forTicks} {act} />
+  </Details>
 {/snippet}
 
 {#snippet logs(player: ClusterPlayer)}
-  <TermTape terms={player.state.terms} nodes={player.state.nodes} />
-  <div class="small gap"></div>
-  <LogMatrix state={player.state} />
+  <Details {player} hasActions={opening !== undefined}>
+    <TermTape terms={player.state.terms} nodes={player.state.nodes} />
+    <div class="small gap"></div>
+    <LogMatrix state={player.state} />
+  </Details>
 {/snippet}
 
 {#snippet bytes(player: ClusterPlayer)}
-  {@const onserver = (id: number) => onselect({ kind: 'node', id })}
-  {@render violation(player)}
-  {@const props = { state: player.state, entry: player.entry, server, onserver }}
-  {#if Drawing}
-    <Drawing {...props} />
-  {:else}
+  <Details {player} hasActions={opening !== undefined}>
+    {@const onserver = (id: number) => onselect({ kind: 'node', id })}
+    {@render violation(player)}
+    {@const props = { state: player.state, entry: player.entry, server, onserver }}
     <Lazy load={() => import('./ServerBytes.svelte')} {props} />
-  {/if}
+  </Details>
 {/snippet}
 
 {#snippet violation(player: ClusterPlayer)}
@@ -197,13 +207,15 @@ const tabs = $derived(
 {/snippet}
 
 {#snippet clients(player: ClusterPlayer)}
-  {@const { operations, clients: all, nowTicks } = player.state}
-  <Lazy
-    load={() => import('../../../marks/ClientHistory.svelte')}
-    props={{ picture: liveHistory(operations, all, nowTicks, 1_000_000) }}
-  />
-  <div class="gap"></div>
-  <Lazy load={() => import('../../../marks/OperationTable.svelte')} props={{ operations }} />
+  <Details {player} hasActions={opening !== undefined}>
+    {@const { operations, clients: all, nowTicks } = player.state}
+    <Lazy
+      load={() => import('../../../marks/ClientHistory.svelte')}
+      props={{ picture: liveHistory(operations, all, nowTicks, 1_000_000) }}
+    />
+    <div class="gap"></div>
+    <Lazy load={() => import('../../../marks/OperationTable.svelte')} props={{ operations }} />
+  </Details>
 {/snippet}
 
 <style>

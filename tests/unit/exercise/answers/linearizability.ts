@@ -30,6 +30,8 @@ export const breaks = answers<readonly ClusterAction[]>({
   },
   wrong: {
     'time alone': [[run], 'No new value has been written'],
+    'no read after the write': [[isolate, put], 'No read has returned since the last write'],
+    'a healthy leader': [[put, get], 'B is still the leader'],
     'right clocks': [
       [isolate, put, get],
       'knew that it was no longer leader, or that its lease had expired',

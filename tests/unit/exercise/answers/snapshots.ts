@@ -20,6 +20,7 @@ export const catchesUp = answers<readonly ClusterAction[]>({
   right: {
     'the solution': SOLUTION.slice(catchUp.script.length),
     'with pauses': [same, run, same, run, same, same, heal, run],
+    'more writes after C has caught up': [same, same, same, heal, same, same, same],
     'a few keys among many writes': [keys, same, same, same, same, same, same, heal, run],
     'another leader in between, whose own entry is the last': [
       same,
@@ -36,6 +37,10 @@ export const catchesUp = answers<readonly ClusterAction[]>({
     'nothing is written': [[heal, run], 'C hasn’t missed anything.'],
     'still cut off': [[same, same, same], 'C is still partitioned.'],
     'new keys each time': [[keys, keys, keys, heal], 'The target is at most 50%.'],
+    'a second outage that the log covers': [
+      [same, same, same, heal, { do: 'isolate', node: 3, forTicks: 20_000 }, put, heal],
+      'C caught up from the log',
+    ],
     'one write, which the log still has': [[put, heal], 'C caught up from the log'],
   },
 });
