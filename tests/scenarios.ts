@@ -1,6 +1,7 @@
 // The scenarios of the site's figures, for Node tests and browser tests. `readingVarint` is omitted
 // because it imports sources as text, which requires Vite.
 
+import { crashTransfer } from '../src/figures/distribution/commit/crash-scenario.ts';
 import { stopTheLog } from '../src/figures/distribution/commit/stuck.ts';
 import { transfer } from '../src/figures/distribution/commit/transfer.ts';
 import {
@@ -99,6 +100,7 @@ export const scenarios: readonly AnyScenario[] = [
   compaction,
   oneTree,
   cost,
+  crashTransfer,
   crowd,
   crashHero,
   crashAnywhere,

@@ -15,6 +15,28 @@ import { watchForTrouble } from './pages.ts';
 
 const PAGE = 'distribution/commit/';
 
+test('the transfer survives the leader, and waits for a majority', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const trouble = watchForTrouble(page);
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'crash-transfer');
+  const act = async (name: RegExp) => {
+    await press(figure.getByRole('button', { name }), hasTouch);
+    await toTheEnd(figure);
+  };
+  await expect(figure.locator('[data-cargo]')).toHaveText(['$30']);
+  await act(/^Crash the leader/);
+  await expect(figure.locator('[data-account] b')).toHaveText(['$70', '$70', '$130', '$130']);
+  await expect(figure.locator('figcaption')).toContainText('a total of $200');
+  await act(/^Coordinator B/);
+  await expect(figure.locator('figcaption')).toContainText('no majority');
+  await act(/^Coordinator A/);
+  await expect(figure.locator('figcaption')).toContainText('a total of $200');
+  expect(trouble).toEqual([]);
+});
+
 test('the money is preserved whichever server dies, at any time', { tag: '@phone' }, async ({
   page,
   browser,

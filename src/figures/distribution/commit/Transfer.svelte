@@ -1,5 +1,5 @@
 <script lang="ts">
-// Figure: a server crashes in the middle of a transfer that commits through the log.
+// Figure: every combination of a node and a message at which it can crash during a transfer.
 import Figure from '../../../player/Figure.svelte';
 import Lazy from '../../../player/Lazy.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
@@ -13,7 +13,7 @@ const WINDOW_TICKS = 16_000;
 
 <Figure
   scenario={transfer}
-  question="A server crashes during a transfer. Is any money lost?"
+  question="Does it matter which node crashes, or when?"
   stageLabel="Money"
   stageHeight="24rem"
   actions="none"
