@@ -24,10 +24,26 @@ async function change(figure: Locator, key: string, name: string, hasTouch: bool
   await toTheEnd(figure);
 }
 
+test('the two buttons spread the load over all servers', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'moving');
+  for (const name of [/^Split/, /^Move/, /^Split/, /^Move/]) {
+    await press(figure.getByRole('button', { name }), hasTouch);
+    await toTheEnd(figure);
+  }
+  const loads = (await figure.locator('.load b').allTextContents()).map(Number);
+  expect(Math.min(...loads)).toBeGreaterThan(0);
+  expect(Math.max(...loads)).toBeLessThan(22);
+});
+
 test('half of a range goes to an idle server', { tag: '@phone' }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'moving');
+  await figure.getByRole('tab', { name: 'Heat map' }).click();
   await toTheEnd(figure);
   const loads = figure.locator('.number');
   await expect(loads).toHaveText([ALL, '0/s', '0/s']);
@@ -62,6 +78,7 @@ test('a key is selected in the map and its range is split, by keyboard', async (
   await page.goto(PAGE);
   const figure = await startFigure(page, 'moving');
   await toTheEnd(figure);
+  await figure.getByRole('tab', { name: 'Heat map' }).click();
   await figure.locator('.key').filter({ hasText: 'dab' }).click();
   const key = figure.getByLabel('The range of');
   await expect(key).toHaveValue('dab');

@@ -24,9 +24,12 @@ test('a client with a stale map is redirected', { tag: '@phone' }, async ({ page
   await toTheEnd(figure);
   await expect(
     figure.getByRole('list', { name: 'Client k’s requests' }).getByRole('listitem'),
-  ).toHaveText([/S1\s*moved/, /the coordinator\s*S2/, /S2\s*cod = 10/]);
+  ).toHaveText([/S1\s*moved/, /the coordinator\s*cod is on S2/, /S2\s*cod = 10/]);
   await press(figure.getByRole('button', { name: 'Move its range to S3' }), hasTouch);
   await toTheEnd(figure);
+  await expect(figure.locator('[data-holder]')).toHaveAttribute('data-holder', 'S3');
+  await expect(figure.getByText('(stale)')).toBeVisible();
+  await press(figure.getByRole('tab', { name: 'Ranges' }), hasTouch);
   await expect(
     figure.getByRole('img', { name: 'S3, keys before dab: has a replica' }),
   ).toBeVisible();

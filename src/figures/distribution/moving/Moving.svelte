@@ -8,18 +8,25 @@ await prepare(moving);
 
 <script lang="ts">
 import Figure from '../../../player/Figure.svelte';
+import Lazy from '../../../player/Lazy.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { PRODUCT_KEYS } from './load.ts';
-import MovingStage from './MovingStage.svelte';
+import ServersStage from './ServersStage.svelte';
 </script>
 
 <Figure
   scenario={moving}
   question="One server does all the work. How can the others share it?"
-  stageLabel="Heat map"
+  stageLabel="Cluster"
   stageHeight="25rem"
   actions="none"
+  lenses={[{ id: 'heat', label: 'Heat map', body: heatMap }]}
 >
   {#snippet stage(player)}
-    <MovingStage {player} keys={PRODUCT_KEYS} />
+    <ServersStage {player} />
   {/snippet}
 </Figure>
+
+{#snippet heatMap(player: PlayerOf<typeof moving>)}
+  <Lazy load={() => import('./MovingStage.svelte')} props={{ player, keys: PRODUCT_KEYS }} />
+{/snippet}

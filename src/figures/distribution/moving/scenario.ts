@@ -5,6 +5,7 @@ import type { Recorded } from '../../../../engine/index.ts';
 import { letterOf } from '../../../marks/nodes.ts';
 import type { Caption } from '../../../player/caption.ts';
 import type { Mark, Scenario } from '../../../player/scenario.ts';
+import { rangeAt } from '../../shared/database/key-line.ts';
 import { STORAGE } from '../../shared/database/small-world.ts';
 import { LOADS, type LoadName, ORDER_KEYS, PRODUCT_KEYS } from './load.ts';
 import { type BusyRange, type MovingAction, type MovingEvent, MovingWorld } from './world.ts';
@@ -12,6 +13,8 @@ import { type BusyRange, type MovingAction, type MovingEvent, MovingWorld } from
 export interface MovingState {
   readonly load: LoadName;
   readonly seconds: readonly (readonly BusyRange[])[];
+  /** The range map, which changes before the next second's report. */
+  readonly ranges: readonly Pick<BusyRange, 'start' | 'end' | 'node'>[];
   readonly splits: number;
   readonly moves: number;
 }
@@ -21,7 +24,7 @@ export type MovingScenario = Scenario<MovingWorld, MovingAction, MovingState, Mo
 /** The keys at which a range can be split, which are also the rows of the figure. */
 export const ROW_KEYS: readonly string[] = [...PRODUCT_KEYS, ...ORDER_KEYS];
 
-type Variant = Pick<MovingScenario, 'id' | 'opening' | 'script' | 'offers'>;
+type Variant = Pick<MovingScenario, 'id' | 'opening' | 'script' | 'offers' | 'posed'>;
 
 const movingScenario = (told: Variant) =>
   ({
@@ -30,7 +33,7 @@ const movingScenario = (told: Variant) =>
     seed: 1,
     create: (context) => new MovingWorld(context),
     apply: (world, action) => world.apply(action),
-    initial: { load: 'products', seconds: [], splits: 0, moves: 0 },
+    initial: { load: 'products', seconds: [], ranges: [], splits: 0, moves: 0 },
     project,
     caption,
     mark,
@@ -43,6 +46,9 @@ export const moving: MovingScenario = movingScenario({
   id: 'moving',
   opening: ['There are three storage servers, but all keys are in one range on S1.'],
   script: [{ do: 'wait' }, { do: 'wait' }, { do: 'wait' }],
+  posed: () => [
+    'S1 gets every request, because all the keys are in one range. Split the range, and then move one part to an idle server.',
+  ],
   offers: () => [], // the stage has its own controls
 });
 
@@ -68,16 +74,38 @@ export function requestRates({ seconds }: Pick<MovingState, 'seconds'>): readonl
   );
 }
 
+/** Returns the latest second for which the load of every range is known. */
+export function lastReport({ seconds }: MovingState): readonly BusyRange[] {
+  return seconds.findLast(isComplete) ?? [];
+}
+
+const isComplete = (ranges: readonly BusyRange[]) =>
+  ranges.every(({ perSecond }) => perSecond !== undefined);
+
 function project(state: MovingState, { event }: Recorded<MovingEvent>): MovingState {
   switch (event.type) {
     case 'load.begin':
       return { ...state, load: event.load };
     case 'load.second':
-      return { ...state, seconds: [...state.seconds, event.ranges] };
-    case 'range.split':
-      return { ...state, splits: state.splits + 1 };
-    case 'range.move':
-      return { ...state, moves: state.moves + 1 };
+      return { ...state, ranges: event.ranges, seconds: [...state.seconds, event.ranges] };
+    case 'range.split': {
+      const { key } = event;
+      const ranges = state.ranges.flatMap((range) =>
+        rangeAt([range], key) && range.start !== key
+          ? [
+              { ...range, end: key },
+              { ...range, start: key },
+            ]
+          : [range],
+      );
+      return { ...state, ranges, splits: state.splits + 1 };
+    }
+    case 'range.move': {
+      const ranges = state.ranges.map((range) =>
+        rangeAt([range], event.key) ? { ...range, node: event.to } : range,
+      );
+      return { ...state, ranges, moves: state.moves + 1 };
+    }
   }
 }
 
@@ -93,10 +121,20 @@ function caption({ event }: Recorded<MovingEvent>, state: MovingState): Caption 
     case 'load.begin':
       return [`The workload is ${LOAD_NAMES[event.load]}.`];
     case 'load.second': {
+      if (!isComplete(event.ranges)) return ['The servers are measuring the load on their ranges.'];
       const busy = requestRates(state);
       const most = Math.max(...busy);
       const who = letterOf(STORAGE[busy.indexOf(most)] as number);
-      return [`One second later, the busiest server is ${who}, with ${most} requests.`];
+      const isAlone = busy.filter((rate) => rate > 0).length === 1;
+      const hasRanges =
+        state.ranges.length > 1 && state.ranges.every(({ node }) => letterOf(node) === who);
+      if (hasRanges)
+        return [
+          `${who} still gets all ${most} requests per second. A split doesn’t reduce the load until one of the ranges moves.`,
+        ];
+      return isAlone
+        ? [`${who} gets all ${most} requests per second, while the other servers are idle.`]
+        : [`The load is now shared. The busiest server, ${who}, gets ${most} requests per second.`];
     }
     case 'range.split':
       return [

@@ -8,16 +8,23 @@ await prepare(ranges);
 
 <script lang="ts">
 import Figure from '../../../player/Figure.svelte';
-import RangesStage from './RangesStage.svelte';
+import Lazy from '../../../player/Lazy.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import RoutingStage from './RoutingStage.svelte';
 </script>
 
 <Figure
   scenario={ranges}
   question="How does a client find out that a range has moved?"
-  stageLabel="Ranges"
-  stageHeight="19rem"
+  stageLabel="Cluster"
+  stageHeight="23rem"
+  lenses={[{ id: 'ranges', label: 'Ranges', body: keyLine }]}
 >
   {#snippet stage(player)}
-    <RangesStage state={player.state} />
+    <RoutingStage state={player.state} />
   {/snippet}
 </Figure>
+
+{#snippet keyLine(player: PlayerOf<typeof ranges>)}
+  <Lazy load={() => import('./RangesStage.svelte')} props={{ state: player.state }} />
+{/snippet}

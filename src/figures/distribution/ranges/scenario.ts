@@ -59,13 +59,20 @@ function rangesScenario({ checksMap, canWrite, ...rest }: Options): RangesScenar
 }
 
 /** Starts after the client has read once and the range has moved. */
-export const ranges: RangesScenario = rangesScenario({
-  id: 'ranges',
-  script: [{ do: 'read' }, { do: 'move', to: 12 }],
-  opening: ['Nine keys are divided into three ranges on three servers.'],
-  checksMap: true,
-  canWrite: false,
-});
+export const ranges: RangesScenario = {
+  ...rangesScenario({
+    id: 'ranges',
+    script: [{ do: 'read' }, { do: 'move', to: 12 }],
+    opening: ['Nine keys are divided into three ranges on three servers.'],
+    checksMap: true,
+    canWrite: false,
+  }),
+  posed: () => [
+    'The range of ',
+    { code: KEY },
+    ' has just moved from S1 to S2, but the client was not told. What happens when it reads?',
+  ],
+};
 
 export const unchecked: RangesScenario = rangesScenario({
   id: 'unchecked',
@@ -137,12 +144,18 @@ function caption({ event }: Recorded<RangesEvent>, state: RangesState): Caption 
           { code: KEY },
           `. Meanwhile, ${holder} still serves reads.`,
         ];
-      return [`The copy is complete. From this version on, only ${holder} owns the range.`];
+      return [
+        `The copy is complete. From this version on, only ${holder} owns the range. Clients are not notified.`,
+      ];
     }
     case 'client.begin':
       return ['Client k wants to read ', { code: KEY }, '.'];
     case 'client.ask':
-      return [`Client k asks ${letterOf(event.node)} for `, { code: KEY }, '.'];
+      return [
+        `Client k follows its cached map, and asks ${letterOf(event.node)} for `,
+        { code: KEY },
+        '.',
+      ];
     case 'client.moved':
       return [
         `${letterOf(event.node)} no longer owns the range, so it responds with `,
@@ -162,7 +175,12 @@ function caption({ event }: Recorded<RangesEvent>, state: RangesState): Caption 
           { concept: 'corrupt', text: `${event.value}, a stale value` },
           `. The latest is ${state.value}.`,
         ];
-      return [`Client k gets ${event.value}, the latest value.`];
+      return [
+        `Client k gets ${event.value}, the latest value`,
+        state.asked.some(({ answer }) => answer === 'moved')
+          ? `. Its stale map cost ${state.asked.length - 1} extra requests, but did not cause a wrong result.`
+          : '.',
+      ];
     case 'client.write':
       return [
         `Client m writes `,
