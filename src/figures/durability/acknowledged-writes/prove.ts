@@ -2,14 +2,14 @@
 // the history with a power cut after each engine event, and the disk keeps, loses or tears the
 // unsynced sectors.
 //
-//     write write write          the history, up to its first power cut
+//     write write write          the history, including any restarts
 //     |.|.|.|.|.|.|.|.|          every crash point
 //       `-> restart              once per seed
 //
 // The test is a generator, so the page can pause or cancel it between runs.
 
 import type { Recorded } from '../../../../engine/index.ts';
-import { actionsAt, type History, isCut, run } from '../../../player/history.ts';
+import { actionsAt, type History, run } from '../../../player/history.ts';
 import type { Survival } from '../../shared/store/world.ts';
 import {
   acknowledgmentOf,
@@ -40,7 +40,7 @@ export interface Proof {
   readonly untoldKept: number;
   /** The first run that lost an acknowledged order. */
   readonly loss: Loss | undefined;
-  /** The number of orders acknowledged when the history runs without a power cut. */
+  /** The number of orders acknowledged in the history itself. */
   readonly orders: number;
 }
 
@@ -51,9 +51,7 @@ const FIXED: readonly Survival[] = ['nothing', 'torn', 'everything'];
  * Yields the accumulated results after each run.
  */
 export function* prove(history: History<PromiseAction>, seeds: number): Generator<Proof, Proof> {
-  const firstCut = history.actions.findIndex(isCut);
-  const actions = firstCut < 0 ? history.actions : history.actions.slice(0, firstCut);
-  const whole = run(promise, { ...history, actions });
+  const whole = run(promise, history);
   const cuts = whole.entries.length + 1;
   let proof: Proof = {
     runs: 0,

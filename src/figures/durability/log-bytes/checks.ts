@@ -79,6 +79,8 @@ export function losesTheLastTwo(made: Made): Verdict {
   if (early !== undefined) return early;
   const { each, kept, all } = outcome(made.state, 'tolerate-torn-tail');
   const { bytes, written } = logOf(made.state, 'full');
+  if (each.phase === 'refused' && each.bad[0]?.reason === 'file header')
+    return wrong('The default mode refuses to open, because the file header is damaged.');
   if (each.phase === 'refused')
     return wrong(
       `The default mode refuses to open, because a record after byte ${each.bad[0]?.offset} still shows that the damaged bytes were durable.`,

@@ -74,12 +74,17 @@ export const losesNothing = answers<readonly PromiseAction[]>({
     'the solution': checks.SAFE,
     'one more': [full, full, full, full],
     'cut by hand as well': [full, full, full, cut, lost],
+    'safe orders on both sides of a restart': [full, cut, lost, full, full],
     'an honest disk again': [lie, honest, full, full, full],
   },
   wrong: {
     'nothing is written': [[], 'Only 0 acknowledged orders: write at least 3'],
     'two orders': [[full, full], 'Only 2 acknowledged orders'],
     'one of them is not synced': [[full, none, full], 'acknowledged as “written”'],
+    'an unsynced order after a restart': [
+      [full, full, full, cut, lost, none],
+      'order 4, acknowledged as “written”',
+    ],
     'sync normal': [[normal, normal, normal], 'acknowledged as “written”'],
     'a lie in between': [[full, lie, full, full], 'acknowledged as “durable”'],
   },

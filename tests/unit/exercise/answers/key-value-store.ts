@@ -68,6 +68,13 @@ export const deletes = answers({
       }`,
       'bob has the value "ann!", which belongs to another key',
     ],
+    'an empty bucket is not expected': [
+      given.DELETE_SOLUTION.replace(
+        'let previous = null;',
+        'let previous = null; buckets[bucket].key;',
+      ),
+      'TypeError',
+    ],
     'another name': ['function del() {}', 'Your code declares no function remove.'],
   },
 });
@@ -147,6 +154,10 @@ export const expires = answers({
       given.EXPIRE_SOLUTION.replaceAll('now()', 'Date.now()'),
       '1000 ms later, get of "ann" returns "10"',
     ],
+    'a missing key is not expected': [
+      given.EXPIRE_SOLUTION.replace('if (kept === undefined) return undefined;', ''),
+      'SyntaxError',
+    ],
     'get is async': [
       given.EXPIRE_SOLUTION.replace('get(key)', 'async get(key)'),
       'returns a promise (leave out the async), not "10".',
@@ -210,6 +221,13 @@ export const folds = answers({
       ),
       'Store the value and the spelling in one entry.',
     ],
+    'delete returns true for a missing key': [
+      given.FOLD_SOLUTION.replace(
+        'return table.delete(fold(key));',
+        'table.delete(fold(key)); return true;',
+      ),
+      'returns true, not false.',
+    ],
     'delete says nothing': [
       given.FOLD_SOLUTION.replace('return table.delete', 'table.delete'),
       'delete of "aNn" returns undefined, not true.',
@@ -253,6 +271,17 @@ export const scansPrefix = answers({
     'the prefix anywhere': [
       given.PREFIX_SOLUTION.replace('startsWith', 'includes'),
       'returns 4 entries, not 3.',
+    ],
+    'the prefix as a regular expression': [
+      given.PREFIX_SOLUTION.replace('key.startsWith(prefix)', 'new RegExp("^" + prefix).test(key)'),
+      'entries, not',
+    ],
+    'a range that ends at the last ASCII character': [
+      given.PREFIX_SOLUTION.replace(
+        'key.startsWith(prefix)',
+        'key >= prefix && key < prefix + "~"',
+      ),
+      'entries, not',
     ],
     'keys alone': [
       given.PREFIX_SOLUTION.replace(';\n}', '.map(([key]) => key);\n}'),

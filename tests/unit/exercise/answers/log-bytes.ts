@@ -70,6 +70,7 @@ export const lastTwo = answers<readonly LogAction[]>({
       [set(DELETE, 0xee)],
       'still shows that the damaged bytes were durable',
     ],
+    'the file header': [[set(0, 0)], 'because the file header is damaged'],
     'the last one alone': [[set(LAST, 0xee)], 'The default mode opens with 4 of 5 writes.'],
     'cut off': [[truncate(DELETE)], 'Don’t truncate it or append to it.'],
     'a payload, whose frame still vouches': [

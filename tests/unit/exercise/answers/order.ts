@@ -44,6 +44,10 @@ export const scansReverse = answers({
     'no start': [change('cursor.key >= start && ', ''), 'not ['],
     'no limit': [change(' && found.length < limit', ''), 'not [['],
     'one too many': [change('found.length < limit', 'found.length <= limit'), 'not [['],
+    'the limit is checked after the first entry': [
+      change('found.length < limit', '(found.length === 0 || found.length < limit)'),
+      ', 0) returns [[',
+    ],
     'valid forgotten': [change('cursor.valid && ', ''), 'check cursor.valid first'],
     forward: [change('cursor.prev()', 'cursor.next()'), 'not [['],
     'the last one first, forgotten': [

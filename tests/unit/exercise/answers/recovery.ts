@@ -66,6 +66,15 @@ export const replaysTwice = answers({
        }`,
       'and another recovery',
     ],
+    'only the last ten offsets are remembered': [
+      `function apply(state, record) {
+         state.recent ??= [];
+         if (state.recent.includes(record.offset)) return;
+         state.recent = [...state.recent, record.offset].slice(-10);
+         ${ADD}
+       }`,
+      'but should have',
+    ],
     'it is async': [
       SOLUTION.replace('function', 'async function'),
       'apply returned a promise, but it must be synchronous',

@@ -28,6 +28,10 @@ export const mendsPort = answers({
       START.replace('return value;', 'return Math.abs(value);'),
       'The engine wrote 4294967295, but readVarint returns 1.',
     ],
+    'zero is mistaken for a missing byte': [
+      SOLUTION.replace('shift += 7;', 'shift += 7; if (!byte) return undefined;'),
+      'The engine wrote 0, but',
+    ],
     'a BigInt': [SOLUTION.replace('value >>> 0', 'BigInt(value >>> 0)'), 'readVarint returns 5n'],
   },
 });

@@ -177,6 +177,17 @@ const goesOn: Case = {
   },
 };
 
+const random = new Random(7);
+/** A long log in which the same account and amount recur often. */
+const MANY = Array.from(
+  { length: 60 },
+  (): Payment => [['Ada', 'Bo', 'Cy'][random.below(3)] as string, random.between(1, 4)],
+);
+/** Runs with one to three power cuts each, at random records. */
+const RANDOM_CUTS = Array.from({ length: 12 }, (_, run) =>
+  Array.from({ length: 1 + (run % 3) }, () => random.below(MANY.length + 1)),
+);
+
 export const harness: Harness = {
   functionName: 'apply',
   cases: [
@@ -196,5 +207,6 @@ export const harness: Harness = {
       [[], [1]],
     ),
     goesOn,
+    cuts('random power cuts in a log of sixty payments', MANY, RANDOM_CUTS),
   ],
 };

@@ -93,9 +93,15 @@ export const harness: Harness = {
     deletes('the first of three in a chain', CHAIN, 1, ['ann']),
     deletes('the middle of the chain', CHAIN, 1, ['bob']),
     deletes('the end of the chain', CHAIN, 1, ['cy']),
-    deletes('a missing key, in a chain and in an empty bucket', CHAIN, 1, ['dee']),
+    deletes('a missing key', CHAIN, 1, ['dee', 'an', 'anna']),
+    deletes('a missing key whose bucket is empty', ['ann'], 4, ['ann', 'ann']),
     deletes('the same key twice', CHAIN, 1, ['bob', 'bob']),
-    deletes('two hundred keys in random order', MANY, 64, shuffled(MANY)),
+    deletes(
+      'two hundred keys, each twice, in random order',
+      MANY,
+      64,
+      shuffled([...MANY, ...MANY]),
+    ),
   ],
 };
 

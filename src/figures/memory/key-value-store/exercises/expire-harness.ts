@@ -1,6 +1,7 @@
 // Test cases for the expiring cache exercise. The reader's cache stores its entries in the engine's
 // hash table and reads a clock that the cases control.
 
+import { Random } from '../../../../../engine/index.ts';
 import type { Answer, Case, Harness } from '../../../../runner/harness.ts';
 import { shown } from '../../../../runner/shown.ts';
 import { TextTable } from './text-table.ts';
@@ -34,6 +35,30 @@ const TEXTS = ['10', '', 'null', '1,2', '{"a":1}', 'a|b:c', '"', '1000500'];
 
 function passes(title: string, run: (setup: Setup) => string | undefined): Case {
   return { title, run: (createCache) => run(new Setup(createCache)) };
+}
+
+/** Compares the cache with a model. The TTLs are short, so many gets land exactly on a deadline. */
+function randomCalls(setup: Setup): string | undefined {
+  const random = new Random(1);
+  const model = new Map<string, { value: string; ttlMs: number | undefined; putMs: number }>();
+  for (let call = 0; call < 500; call++) {
+    setup.nowMs += random.below(2);
+    const key = `key-${random.below(4)}`;
+    if (random.chance(1, 3)) {
+      const value = TEXTS[random.below(TEXTS.length)] as string;
+      const ttlMs = random.chance(1, 5) ? undefined : random.below(6);
+      setup.cache.put(key, value, ttlMs);
+      model.set(key, { value, ttlMs, putMs: setup.nowMs });
+    }
+    const put = model.get(key);
+    const ageMs = setup.nowMs - (put?.putMs ?? 0);
+    const wanted = ageMs < (put?.ttlMs ?? Number.POSITIVE_INFINITY) ? put?.value : undefined;
+    const found = setup.cache.get(key);
+    if (found === wanted) continue;
+    const when = put ? `${ageMs} ms after a put with a TTL of ${put.ttlMs}` : 'Before any put';
+    return `${when}, get of ${shown(key)} returns ${shown(found)}, not ${shown(wanted)}.`;
+  }
+  return undefined;
 }
 
 export const harness: Harness = {
@@ -78,5 +103,7 @@ export const harness: Harness = {
       const { count } = setup.table;
       return count === 0 ? undefined : `The table still holds ${count} expired entry.`;
     }),
+    passes('a key that was never put is not found', (setup) => setup.after(0, 'ann', undefined)),
+    passes('five hundred random puts and gets', randomCalls),
   ],
 };

@@ -1,6 +1,7 @@
 // Test cases for the case-insensitive keys exercise. The reader's store is built on the engine's
 // hash table, which compares keys as raw bytes.
 
+import { Random } from '../../../../../engine/index.ts';
 import type { Answer, Case, Harness } from '../../../../runner/harness.ts';
 import { listOf, shown } from '../../../../runner/shown.ts';
 import { TextTable } from './text-table.ts';
@@ -32,6 +33,31 @@ function keysAre(store: Store, wanted: readonly string[]): string | undefined {
   const found = shown(listOf(keys)?.toSorted() ?? keys);
   const right = shown(wanted.toSorted());
   return found === right ? undefined : `keys() returns ${found}, not ${right}.`;
+}
+
+const SPELLINGS = ['ann', 'Ann', 'ANN', 'anna', 'Émile', 'éMILE', 'a|b', 'A|B', 'a:"b"', ''];
+
+/** Compares the store with a model, including deletes and gets of missing keys. */
+function randomCalls(store: Store): string | undefined {
+  const random = new Random(1);
+  const model = new Map<string, { key: string; value: string }>();
+  for (let call = 0; call < 300; call++) {
+    const key = SPELLINGS[random.below(SPELLINGS.length)] as string;
+    const folded = key.toLowerCase();
+    if (random.chance(1, 2)) {
+      store.put(key, `V${call}`);
+      model.set(folded, { key, value: `V${call}` });
+    } else {
+      const found = store.delete(key);
+      const wanted = model.delete(folded);
+      if (found !== wanted)
+        return `delete of ${shown(key)} returns ${shown(found)}, not ${wanted}.`;
+    }
+    const keys = [...model.values()].map((entry) => entry.key);
+    const say = getGives(store, key, model.get(folded)?.value) ?? keysAre(store, keys);
+    if (say !== undefined) return say;
+  }
+  return undefined;
 }
 
 export const harness: Harness = {
@@ -77,5 +103,6 @@ export const harness: Harness = {
       }
       return undefined;
     }),
+    passes('three hundred random puts and deletes', randomCalls),
   ],
 };

@@ -20,6 +20,11 @@ const ORDERS: readonly Pair[] = [
   ['order/1', 'squid'],
 ];
 const MANY: readonly Pair[] = Array.from({ length: 500 }, (_, i) => [`k${i % 10}/${i}`, `${i}`]);
+/** Every key of one or two characters, including punctuation and a non-ASCII letter. */
+const SHORT_KEYS = [...'aZ.~é'].flatMap((first, _, all) => [
+  first,
+  ...all.map((second) => first + second),
+]);
 
 /** Returns the expected result: the matching pairs, sorted by key. */
 function wantedOf(pairs: readonly Pair[], prefix: string): Pair[] {
@@ -60,6 +65,11 @@ export const harness: Harness = {
     scans('a prefix with no matches', ORDERS, 'users', 'zebra', 'user/annabel'),
     scans('the empty prefix: every key', ORDERS, ''),
     scans('five hundred keys', MANY, 'k3/', 'k7/1'),
+    scans(
+      'prefixes with punctuation and accents',
+      SHORT_KEYS.map((key) => [key, '']),
+      ...SHORT_KEYS,
+    ),
     scans('an empty table', [], 'user/', ''),
   ],
 };

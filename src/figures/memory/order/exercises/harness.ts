@@ -105,6 +105,11 @@ const ORDERS = Array.from(
   { length: 5000 },
   (_, i) => `order/${String((i * 3571) % 5000).padStart(4, '0')}`,
 );
+/** Every pair of bounds on, between and beyond the names, with limits from zero upward. */
+const BOUNDS = ['', ...NAMES, ...NAMES.map((name) => `${name}!`)];
+const EVERY_SCAN = BOUNDS.flatMap((start) =>
+  BOUNDS.flatMap((end) => [0, 1, 3, NAMES.length].map((limit) => ({ start, end, limit }))),
+);
 
 export const harness: Harness = {
   functionName: 'scanReverse',
@@ -127,6 +132,7 @@ export const harness: Harness = {
       end: 'order0',
       limit: 10,
     }),
+    scans('every combination of start, end and limit', NAMES, ...EVERY_SCAN),
     scans('an empty memtable', [], { start: '', end: 'z' }),
   ],
 };

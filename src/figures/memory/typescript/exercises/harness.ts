@@ -32,8 +32,12 @@ export const harness: Harness = {
     all('2147483648', [2 ** 31]),
     all('4294967295, the largest 32-bit value', [2 ** 32 - 1]),
     all(
+      'the values around every power of two',
+      Array.from({ length: 32 }, (_, bit) => [2 ** bit - 1, 2 ** bit, 2 ** bit + 1]).flat(),
+    ),
+    all(
       'a thousand numbers of any size',
-      Array.from({ length: 1000 }, () => random.below(2 ** 31) * 2),
+      Array.from({ length: 1000 }, (_, i) => random.below(2 ** (i % 32)) * 2 + random.below(2)),
     ),
   ],
 };
