@@ -21,6 +21,15 @@ async function open(page: Page, path: string, ...ids: string[]): Promise<void> {
   await start(page, ...ids);
 }
 
+/** Opens the Disk faults tab of the acknowledged-writes figure, at the end of its run. */
+async function openFaults(page: Page): Promise<Locator> {
+  await open(page, WRITES, 'promise');
+  const promises = figure(page, 'promise');
+  await promises.getByRole('tab', { name: 'Disk faults' }).click();
+  await toTheEnd(promises);
+  return promises;
+}
+
 /** Those of exercises start when they are used. */
 async function start(page: Page, ...ids: string[]): Promise<void> {
   for (const id of ids) await startFigure(page, id);
@@ -52,19 +61,43 @@ test('the prediction comes first, and the figure answers it', async ({ page }) =
   expect(trouble).toEqual([]);
 });
 
+test('the power button becomes the restart button', { tag: '@phone' }, async ({ page }) => {
+  await open(page, FILES, 'disk');
+  const disk = figure(page, 'disk');
+  await expect(disk.getByRole('button', { name: 'Restart' })).toHaveCount(0);
+  await pressAll(page, disk, ['Cut the power', 'Restart']);
+  await expect(disk.locator('figcaption')).toContainText('904 bytes');
+});
+
+test('one power cut loses an acknowledged order and an unacknowledged one', {
+  tag: '@phone',
+}, async ({ page }) => {
+  await open(page, WRITES, 'promise');
+  const promises = figure(page, 'promise');
+  const orders = promises.getByRole('list', { name: 'Orders' }).getByRole('listitem');
+  await pressAll(page, promises, ['Cut the power']);
+  await expect(orders).toContainText([
+    'kept',
+    'kept',
+    'Acknowledged, but lost',
+    'Never acknowledged',
+  ]);
+  await promises.getByRole('radio', { name: 'full' }).check();
+  await pressAll(page, promises, ['Write an order', 'Cut the power']);
+  await expect(orders.last()).toContainText('order 5 kept');
+});
+
 test('promises: a write is acknowledged and lost, by mouse or touch', { tag: '@phone' }, async ({
   page,
 }) => {
-  await open(page, WRITES, 'promise');
-  const promises = figure(page, 'promise');
+  const promises = await openFaults(page);
   await pressAll(page, promises, ['Cut the power', 'Restart: torn']);
   expect(await words(promises)).toEqual(['kept', 'kept', 'lost', 'lost']);
   await expect(promises.locator('figcaption')).toContainText('2 of 4 orders survived');
 });
 
 test('promises: with the keyboard alone', async ({ page }) => {
-  await open(page, WRITES, 'promise');
-  const promises = figure(page, 'promise');
+  const promises = await openFaults(page);
   await promises.getByRole('button', { name: 'Let the disk lie' }).focus();
   await page.keyboard.press('Enter');
   await page.keyboard.press('End');
@@ -80,8 +113,7 @@ test('promises: with the keyboard alone', async ({ page }) => {
 });
 
 test('a shared moment is the same in a fresh browser', async ({ page, browser, baseURL }) => {
-  await open(page, WRITES, 'promise');
-  const promises = figure(page, 'promise');
+  const promises = await openFaults(page);
   await pressAll(page, promises, ['Write, sync full', 'Cut the power', 'Restart: torn']);
   await share(promises);
   const context = await browser.newContext({ ...(baseURL && { baseURL }) });
@@ -94,8 +126,7 @@ test('a shared moment is the same in a fresh browser', async ({ page, browser, b
 });
 
 test('links in the prose show their moment', async ({ page }) => {
-  await open(page, WRITES, 'promise');
-  const promises = figure(page, 'promise');
+  const promises = await openFaults(page);
   await page.getByRole('link', { name: 'kept a later sector but lost an earlier one' }).click();
   await expect(promises).toContainText('FERRIS_CORRUPTION');
   expect((await words(promises)).filter((word) => word === 'broken')).toHaveLength(6);
@@ -107,8 +138,7 @@ test('links in the prose show their moment', async ({ page }) => {
 test('a link from before the page was split leads to the figure’s new location', async ({
   page,
 }) => {
-  await open(page, WRITES, 'promise');
-  const promises = figure(page, 'promise');
+  const promises = await openFaults(page);
   await pressAll(page, promises, ['Write, sync full', 'Cut the power']);
   const { hash } = new URL(await share(promises));
   const { cursor } = await moment(promises);

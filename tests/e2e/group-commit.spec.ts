@@ -10,6 +10,18 @@ const PAGE = 'durability/group-commit/';
 const sum = (root: Locator, name: string) =>
   root.locator('.sums > div', { has: root.page().getByText(name, { exact: true }) }).locator('dd');
 
+test('without group commit, every write needs its own sync', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const groups = await startFigure(page, 'group-commit');
+  await expect(groups.locator('.sync')).toHaveCount(7);
+  await press(groups.getByRole('radio', { name: 'off' }), hasTouch);
+  await expect(groups.locator('.sync')).toHaveCount(24);
+  await expect(groups.locator('figcaption')).toContainText('24 writes needed 24 syncs');
+});
+
 test('menus change the rules, and buttons add clients', { tag: '@phone' }, async ({
   page,
   hasTouch,
@@ -17,6 +29,7 @@ test('menus change the rules, and buttons add clients', { tag: '@phone' }, async
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const groups = await startFigure(page, 'group-commit');
+  await groups.getByRole('tab', { name: 'Timeline' }).click();
   await groups.getByRole('slider').focus();
   await page.keyboard.press('End');
   await expect(sum(groups, 'completed')).toHaveText('24');
@@ -79,6 +92,7 @@ test('a point opens its run in the figure', { tag: '@phone' }, async ({ page, ha
   if (hasTouch) await second.tap(); // the first tap reads, the second opens
   await expect(page).toHaveURL(/#f=group-commit\./);
   const groups = await startFigure(page, 'group-commit');
+  await groups.getByRole('tab', { name: 'Timeline' }).click();
   await expect(groups.getByLabel('Max group size')).toHaveValue('2');
   await groups.getByRole('slider').focus();
   await page.keyboard.press('End');
@@ -110,6 +124,7 @@ test('the prediction is answered by the run itself', { tag: '@phone' }, async ({
   const verdict = await predict(prediction, 'Far more than five', hasTouch);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   const groups = await startFigure(page, 'group-commit');
+  await groups.getByRole('tab', { name: 'Timeline' }).click();
   await expect(groups.getByLabel('Max group size')).toHaveValue('1');
 });
 

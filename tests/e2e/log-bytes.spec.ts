@@ -10,12 +10,32 @@ const PAGE = 'durability/log-bytes/';
 /** The table footer's verdict for the default mode. */
 const usual = (log: Locator) => log.locator('tfoot td').first();
 
+test('a flipped bit fails the checksum of the selected record', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const log = await startFigure(page, 'log-bytes');
+  const button = (name: string | RegExp) => log.getByRole('button', { name });
+  await press(button('Flip a bit'), hasTouch);
+  await expect(log.locator('[data-fate="bad"]')).toHaveAttribute('aria-pressed', 'true');
+  await expect(log.locator('figcaption')).toContainText('Record 2 fails its checksum');
+  await expect(log.locator('.outcome')).toHaveText('The store refuses to open');
+
+  await press(button('Restore all bytes'), hasTouch);
+  await press(button(/^Record 5/), hasTouch);
+  await press(button('Flip a bit'), hasTouch);
+  await expect(button(/^Record 5/)).toContainText('43');
+  await expect(log.locator('.outcome')).toHaveText('The store opens with 4 of 5 writes');
+});
+
 test('flipping a bit with the pointer changes the verdict at once, and every byte can be restored', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const log = await startFigure(page, 'log-bytes');
+  await log.getByRole('tab', { name: 'Bytes' }).click();
   await expect(usual(log)).toContainText('opens intact');
 
   // The reader finds the value of the last record selected.
@@ -41,6 +61,7 @@ test('two digits typed in the grid write a byte; the keyboard alone is enough', 
 }) => {
   await page.goto(PAGE);
   const log = await startFigure(page, 'log-bytes');
+  await log.getByRole('tab', { name: 'Bytes' }).click();
   await log.getByRole('listbox', { name: 'Bytes of the log' }).focus();
   await page.keyboard.type('ff');
   await expect(usual(log)).toContainText('opens torn tail');
@@ -65,6 +86,7 @@ test('two digits typed in the grid write a byte; the keyboard alone is enough', 
 test('a share link shows the same damage in a fresh profile', async ({ page, browser }) => {
   await page.goto(PAGE);
   const log = await startFigure(page, 'log-bytes');
+  await log.getByRole('tab', { name: 'Bytes' }).click();
   await log.getByRole('button', { name: /^Copy record 5 to the end/ }).click();
   await log.getByRole('button', { name: /^Truncate at byte/ }).click();
   const state = await stateOf(log);
@@ -74,7 +96,9 @@ test('a share link shows the same damage in a fresh profile', async ({ page, bro
   const fresh = await browser.newContext();
   const other = await fresh.newPage();
   await other.goto(page.url());
-  expect(await stateOf(await startFigure(other, 'log-bytes'))).toBe(state);
+  const there = await startFigure(other, 'log-bytes');
+  expect(await stateOf(there)).toBe(state);
+  await expect(there.getByRole('button', { pressed: true, name: /^Record/ })).toContainText('ray');
   await fresh.close();
 });
 

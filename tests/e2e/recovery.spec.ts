@@ -31,12 +31,34 @@ test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
+test('moving the power cut changes the recovered prefix', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const crash = await startFigure(page, 'crash-anywhere');
+  const recovered = crash.locator('.copy[data-kept]');
+  await expect(recovered).toHaveCount(5);
+  await press(crash.getByRole('radio', { name: 'kept' }), hasTouch);
+  await expect(recovered).toHaveCount(6);
+  await crash
+    .getByRole('slider', { name: 'Drag the power cut' })
+    .fill(String((await moment(crash)).length));
+  await expect(recovered).toHaveCount(8);
+  await expect(crash.locator('[data-kind="table"]')).toContainText('read from a table');
+  await press(crash.getByRole('radio', { name: 'lost' }), hasTouch);
+  await expect(recovered).toHaveCount(7);
+  await press(crash.getByRole('button', { name: 'Use a lying disk' }), hasTouch);
+  await expect(crash.locator('.verdict')).toHaveAttribute('data-verdict', 'wrong');
+});
+
 test('an honest disk keeps every guarantee at any power cut, but a lying disk does not', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const crash = await startFigure(page, 'crash-anywhere');
+  await crash.getByRole('tab', { name: 'Details' }).click();
   await expect(crash.locator('.verdict')).toHaveText(/^The first 5 of 6 writes survived\./);
   for (const disk of ['nothing', 'everything', 'random', 'Roll again']) {
     await press(crash.getByRole('button', { name: disk, exact: true }), hasTouch);
@@ -58,6 +80,7 @@ test('the pointer and the keyboard both move the cut on the staircase', { tag: '
 }) => {
   await page.goto(PAGE);
   const crash = await startFigure(page, 'crash-anywhere');
+  await crash.getByRole('tab', { name: 'Details' }).click();
   const chart = crash.locator('.chart');
   await chart.scrollIntoViewIfNeeded();
   const { width, height } = (await chart.boundingBox()) ?? { width: 0, height: 0 };
@@ -76,12 +99,14 @@ test('the pointer and the keyboard both move the cut on the staircase', { tag: '
 test('a link brings back the disk, the position and the verdict', async ({ page, browser }) => {
   await page.goto(PAGE);
   const crash = await startFigure(page, 'crash-anywhere');
+  await crash.getByRole('tab', { name: 'Details' }).click();
   await crash.getByRole('button', { name: 'everything', exact: true }).click();
   await seek(crash, 105);
   await share(crash);
 
   const other = await openElsewhere(browser, page.url());
   const opened = await startFigure(other, 'crash-anywhere');
+  await opened.getByRole('tab', { name: 'Details' }).click();
   expect(await stateOf(opened)).toBe(await stateOf(crash));
   expect(await opened.locator('.verdict').textContent()).toBe(
     await crash.locator('.verdict').textContent(),
@@ -95,6 +120,7 @@ test('an outcome can be inspected, and an interrupted recovery gives the same re
 }, async ({ page, hasTouch }) => {
   await page.goto(PAGE);
   const crash = await startFigure(page, 'crash-anywhere');
+  await crash.getByRole('tab', { name: 'Details' }).click();
   await press(crash.getByRole('link', { name: 'this recovery, step by step' }), hasTouch);
   const steps = await startFigure(page, 'recovery-steps');
   await expect(steps.locator('figcaption')).toContainText('Power is restored');
@@ -117,6 +143,7 @@ test('the prediction leads to the moment between the edit and the deletion', asy
   const verdict = await predict(prediction, 'It ignores the log.', false);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
   const crash = await startFigure(page, 'crash-anywhere');
+  await crash.getByRole('tab', { name: 'Details' }).click();
   await expect(crash.getByText('not read: in a table')).toBeVisible();
 });
 

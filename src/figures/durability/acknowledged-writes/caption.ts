@@ -2,7 +2,7 @@
 
 import type { EventOf, Recorded } from '../../../../engine/index.ts';
 import type { Caption, CaptionPart } from '../../../player/caption.ts';
-import type { StoreState } from '../../../projections/store.ts';
+import type { StoreState, WriteState } from '../../../projections/store.ts';
 import type { StoreFigureEvent } from '../../shared/store/world.ts';
 import {
   clientWrites,
@@ -206,17 +206,26 @@ function afterPowerCut({ sectors, outcome }: EventOf<'power.file'>): Caption {
 function afterRestart(store: StoreState): Caption {
   const writes = clientWrites(store);
   const kept = writes.filter((write) => verdictOf(write, store) === 'kept').length;
-  const found = `The store is open, and ${kept} of ${writes.length} orders survived. `;
-  const broken = writesWithVerdict(store, 'broken').length;
-  const lost = writesWithVerdict(store, 'lost').length;
-  const parts: CaptionPart[] = [found];
-  if (broken > 0) parts.push(`It lost ${broken} that had been acknowledged as `, DURABLE, '. ');
-  if (lost > 0)
-    parts.push(`${lost} had been acknowledged and ${is(lost)} `, { concept: 'lost' }, '.');
-  if (broken + lost === 0) parts.push('No acknowledged order is missing.');
+  const parts: CaptionPart[] = [`After the restart, ${kept} of ${writes.length} orders survived. `];
+  const broken = writesWithVerdict(store, 'broken');
+  const lost = writesWithVerdict(store, 'lost');
+  const gone = writesWithVerdict(store, 'gone');
+  if (broken.length > 0)
+    parts.push(`${subjectOf(broken)} acknowledged as `, DURABLE, ' and then lost. ');
+  if (lost.length > 0)
+    parts.push(
+      `${subjectOf(lost)} acknowledged before a sync, and then `,
+      { concept: 'lost' },
+      '. ',
+    );
+  if (broken.length + lost.length === 0) parts.push('No acknowledged order is missing. ');
+  if (gone.length > 0) parts.push(`${subjectOf(gone)} never acknowledged.`);
   return parts;
 }
 
-function is(count: number): string {
-  return count === 1 ? 'is' : 'are';
+/** Starts a sentence about some orders: `Order 3 was` or `Orders 3 and 4 were`. */
+function subjectOf(writes: readonly WriteState[]): string {
+  const ids = writes.map(({ id }) => id);
+  const last = ids.pop();
+  return ids.length === 0 ? `Order ${last} was` : `Orders ${ids.join(', ')} and ${last} were`;
 }

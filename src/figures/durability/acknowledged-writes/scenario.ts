@@ -35,7 +35,7 @@ export const SYNC_EVERY_BYTES = 512;
 const MEMTABLE_BYTES = 16 << 10;
 const SEED = 7;
 const VALUE = 'one crab, boiled. '.repeat(10);
-const SYNCS: readonly SyncMode[] = ['none', 'normal', 'full'];
+export const SYNCS: readonly SyncMode[] = ['none', 'normal', 'full'];
 const SURVIVALS: readonly Survival[] = ['everything', 'nothing', 'torn', 'chance'];
 
 export type PromiseAction =
@@ -136,10 +136,16 @@ export const promise: Scenario<World, PromiseAction, PromiseState, PromiseEvent>
   label,
   offers,
   parse,
+
+  // The last order is in the page cache, but has not been acknowledged yet.
+  poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'wal.append') + 1,
+  posed: () => [
+    'Orders 3 and 4 are only in memory, but the store has already acknowledged order 3. What happens if you cut the power now?',
+  ],
 };
 
 /** The same scenario with an empty script, as the starting point for exercises. */
-export const promiseAtStart: typeof promise = { ...promise, script: [] };
+export const promiseAtStart: typeof promise = { ...promise, script: [], posed: () => OPENING };
 
 function mark({ event }: Recorded<PromiseEvent>): Mark | undefined {
   if (event.type === 'client.write') return { kind: 'write', label: 'the client writes' };

@@ -4,4 +4,4 @@ import Disk from '../../shared/disk/Disk.svelte';
 import { openingPlayer } from './opening-player.svelte.ts';
 </script>
 
-<Disk player={openingPlayer} />
+<Disk player={openingPlayer} isBrief />

@@ -3,4 +3,15 @@
 import { Player } from '../../../player/player.svelte.ts';
 import { disk } from '../../shared/disk/scenario.ts';
 
-export const openingPlayer = new Player(disk);
+const posedDisk: typeof disk = {
+  ...disk,
+  posed: () => [
+    'Orders A and B were synced and are ',
+    { concept: 'durable' },
+    '. Orders C and D are only in the page cache, so they are ',
+    { concept: 'volatile' },
+    '.',
+  ],
+};
+
+export const openingPlayer = new Player(posedDisk);

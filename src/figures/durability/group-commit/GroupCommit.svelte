@@ -1,29 +1,27 @@
 <script lang="ts">
-// The group commit figure, which shows how long each client waits when writes share syncs.
-import Figure, { type FigureOverrides } from '../../../player/Figure.svelte';
+// The chapter's opening figure, which shows writes sharing syncs. The second tab has every setting.
+import Figure from '../../../player/Figure.svelte';
 import type { PlayerOf } from '../../../player/player.svelte.ts';
+import StageActions from '../../shared/StageActions.svelte';
+import FunnelStage from './FunnelStage.svelte';
 import GroupStage from './GroupStage.svelte';
 import { groupCommit } from './scenario.ts';
-
-interface Props extends FigureOverrides<PlayerOf<typeof groupCommit>> {
-  fixedLoad?: boolean;
-}
-let {
-  fixedLoad = false,
-  question = 'How long does each client wait for its sync?',
-  ...brought
-}: Props = $props();
 </script>
 
 <Figure
   scenario={groupCommit}
-  {question}
-  {...brought}
-  stageLabel="Lanes"
-  stageHeight="33rem"
-  actions={fixedLoad ? 'none' : 'row'}
+  question="How many writes can share one sync?"
+  stageLabel="Groups"
+  stageHeight="22rem"
+  actions="none"
+  lenses={[{ id: 'timeline', label: 'Timeline', body: timeline }]}
 >
   {#snippet stage(player)}
-    <GroupStage {player} {fixedLoad} />
+    <FunnelStage {player} />
   {/snippet}
 </Figure>
+
+{#snippet timeline(player: PlayerOf<typeof groupCommit>)}
+  <GroupStage {player} />
+  <StageActions {player} />
+{/snippet}

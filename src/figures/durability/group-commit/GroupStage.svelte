@@ -1,12 +1,13 @@
 <script lang="ts">
-// The stage of the group commit figure: clients and disk syncs on one time axis, followed by the
+// The timeline of the group commit figure: clients and disk syncs on one time axis, followed by the
 // tail of the log and summary statistics.
 import LogRow from '../../../marks/LogRow.svelte';
 import type { Player } from '../../../player/player.svelte.ts';
 import { msText } from './caption.ts';
 import type { GroupEvent, Machine, Rules } from './machine.ts';
 import { type GroupState, latenciesOf, NOT_YET, percentile, syncsDone } from './projection.ts';
-import { type GroupAction, RULES } from './scenario.ts';
+import { rerun, rulesOf } from './rerun.ts';
+import type { GroupAction } from './scenario.ts';
 import {
   type Bar,
   clientBars,
@@ -65,12 +66,7 @@ function timeText(ticks: number | undefined): string {
 
 const style = ({ from, to }: Bar) => `left:${from * 100}%;width:${(to - from) * 100}%`;
 
-const rules = $derived(
-  player.run.history.actions.findLast((action) => action.do === 'rules') ?? {
-    do: 'rules',
-    ...RULES,
-  },
-) as Rules;
+const rules = $derived(rulesOf(player));
 const load = $derived(player.run.history.actions.find((action) => action.do === 'serve'));
 
 interface Knob {
@@ -116,17 +112,9 @@ const shownKnobs = $derived(fixedLoad ? knobs.slice(2) : knobs);
 const choicesOf = ({ values, value }: Knob) =>
   values.includes(value) ? values : [...values, value].sort((a, b) => a - b);
 
-/** Reruns the same clients with new settings and preserves the cursor position. */
 function change(rule: Partial<Rules>, everyTicks?: number): void {
-  const { history } = player.run;
-  const actions = history.actions.map((action): GroupAction => {
-    if (action.do === 'rules') return { ...action, ...rule };
-    return everyTicks === undefined || action.everyTicks === 0 ? action : { ...action, everyTicks };
-  });
-  const atEnd = player.cursor === player.length;
-  const { cursor } = player;
-  player.replace({ ...history, actions }, 'other rules', cursor);
-  if (atEnd || fixedLoad) player.seek(player.length);
+  rerun(player, rule, everyTicks);
+  if (fixedLoad) player.seek(player.length);
 }
 </script>
 

@@ -2,8 +2,9 @@
 // Exercise: choose group commit settings that meet limits on both p99 latency and sync count.
 import type { Snippet } from 'svelte';
 import HistoryExercise from '../../../exercise/HistoryExercise.svelte';
+import Figure from '../../../player/Figure.svelte';
 import { meetsP99, SOLUTION } from './check.ts';
-import GroupCommit from './GroupCommit.svelte';
+import GroupStage from './GroupStage.svelte';
 import { meetP99 } from './scenario.ts';
 
 let { label, children }: { label: string; children?: Snippet | undefined } = $props();
@@ -27,6 +28,17 @@ let { label, children }: { label: string; children?: Snippet | undefined } = $pr
   {children}
 >
   {#snippet arena(player)}
-    <GroupCommit {player} id="meet-p99" question="Which settings give both low latency and few syncs?" fixedLoad />
+    <Figure
+      scenario={meetP99}
+      {player}
+      question="Which settings give both low latency and few syncs?"
+      stageLabel="Timeline"
+      stageHeight="33rem"
+      actions="none"
+    >
+      {#snippet stage()}
+        <GroupStage {player} fixedLoad />
+      {/snippet}
+    </Figure>
   {/snippet}
 </HistoryExercise>

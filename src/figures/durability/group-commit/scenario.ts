@@ -4,7 +4,7 @@ import type { Recorded } from '../../../../engine/index.ts';
 import type { Mark, Offer, Scenario } from '../../../player/scenario.ts';
 import { caption, msText, OPENING } from './caption.ts';
 import { type GroupEvent, type Load, Machine, type Rules } from './machine.ts';
-import { type GroupState, NO_GROUPS, projectGroups } from './projection.ts';
+import { type GroupState, NO_GROUPS, projectGroups, syncsDone } from './projection.ts';
 
 export type GroupAction = ({ readonly do: 'rules' } & Rules) | ({ readonly do: 'serve' } & Load);
 
@@ -44,7 +44,9 @@ export const groupCommit: GroupScenario = {
   label,
   offers,
   parse,
-  poster: (entries) => afterArrival(entries, 9),
+  posed: (state) => [
+    `Writes that arrive during one sync share the next, so ${state.clients.length} writes need only ${syncsDone(state)} syncs. Turn group commit off to compare.`,
+  ],
 };
 
 /** The exercise's scenario: 60 clients that arrive about one millisecond apart. */
@@ -52,6 +54,8 @@ export const meetP99: GroupScenario = {
   ...groupCommit,
   id: 'meet-p99',
   script: loadUnder({ groupMax: 1 }, { clients: 60, everyTicks: 10 }),
+  poster: (entries) => afterArrival(entries, 9),
+  posed: () => ['Each write gets its own sync, so the queue keeps growing. Change the settings.'],
 };
 
 /** Returns the cursor just after client number `count` arrives. */

@@ -1,18 +1,29 @@
 <script lang="ts">
-// The log bytes figure, in which the reader edits a log and sees how recovery handles the damage.
+// The log bytes figure, in which the reader damages a log and sees how recovery handles the damage.
 import Figure from '../../../player/Figure.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
 import LogStage from './LogStage.svelte';
+import { lastChangeOf } from './projection.ts';
+import RecordsStage from './RecordsStage.svelte';
 import { logBytes } from './scenario.ts';
+
+/** The last byte of the last record, which is selected until the reader changes a byte. */
+const LAST_BYTE = 243;
 </script>
 
 <Figure
   scenario={logBytes}
-  question="If one byte changes, does the store notice, and what is lost?"
-  stageLabel="Bytes"
-  stageHeight="40rem"
+  question="If one bit of the log flips, does the store notice?"
+  stageLabel="Records"
+  stageHeight="24rem"
   actions="none"
+  lenses={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
 >
   {#snippet stage(player)}
-    <LogStage {player} start={243} />
+    <RecordsStage {player} />
   {/snippet}
 </Figure>
+
+{#snippet bytes(player: PlayerOf<typeof logBytes>)}
+  <LogStage {player} start={lastChangeOf(player.entries, player.cursor)?.offset ?? LAST_BYTE} />
+{/snippet}

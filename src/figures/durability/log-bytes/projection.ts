@@ -80,6 +80,17 @@ export function caseOf(state: LogBytesState, id: string): CaseState {
   return state.cases.find((each) => each.id === id) as CaseState;
 }
 
+/** Returns the reader's most recent edit before the cursor. */
+export function lastChangeOf(
+  entries: readonly Recorded<LogEvent>[],
+  cursor: number,
+): Extract<LogFigureEvent, { type: 'log.change' }> | undefined {
+  const event = entries.findLast(
+    ({ event, index }) => index < cursor && event.type === 'log.change',
+  )?.event;
+  return event?.type === 'log.change' ? event : undefined;
+}
+
 export const projectLogBytes: Projection<LogBytesState, Recorded<LogEvent>> = (
   state,
   { event },

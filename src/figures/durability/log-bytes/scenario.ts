@@ -27,6 +27,8 @@ import {
 
 export type LogScenario = Scenario<LogWorld, LogAction, LogBytesState, LogEvent>;
 
+const CHECKSUM = { field: 'checksum', text: 'checksum' } as const;
+
 /** The default mode runs last so that a run ends on its caption. Figures list it first. */
 const MODES: readonly RecoveryMode[] = [
   'skip-corrupt',
@@ -42,10 +44,17 @@ export const SCRIPT: readonly LogAction[] = [
 ];
 
 /** One log, synced after each write, in the four recovery modes. */
-export const logBytes = logScenario(
-  'log-bytes',
-  MODES.map((mode) => ({ id: mode, sync: 'full', mode })),
-);
+export const logBytes: LogScenario = {
+  ...logScenario(
+    'log-bytes',
+    MODES.map((mode) => ({ id: mode, sync: 'full', mode })),
+  ),
+  posed: () => [
+    'Every record matches its ',
+    CHECKSUM,
+    ', so recovery replays all five writes. Flip a bit to simulate a faulty disk.',
+  ],
+};
 
 /** Two logs with the same writes, one always synced and one never, in the default recovery mode. */
 export const sameFlip = logScenario('same-flip', [
@@ -149,9 +158,9 @@ function changeCaption(
 
 const REASONS: Record<BadRecordReason, Caption> = {
   'header cut short': ['the file ends inside the frame'],
-  'header checksum': ['the frame’s ', { field: 'checksum', text: 'checksum' }, ' doesn’t match'],
+  'header checksum': ['the frame’s ', CHECKSUM, ' doesn’t match'],
   'payload cut short': ['the file ends inside the payload'],
-  'payload checksum': ['the payload’s ', { field: 'checksum', text: 'checksum' }, ' doesn’t match'],
+  'payload checksum': ['the payload’s ', CHECKSUM, ' doesn’t match'],
   'payload refused': ['the checksums match, but the payload is malformed'],
   'file header': ['the file header is damaged'],
   'file missing': ['the file is missing'],
@@ -197,13 +206,20 @@ function outcomeCaption(
   state: LogBytesState,
 ): Caption {
   const each = caseOf(state, id);
-  if (error !== undefined) return refusalCaption(each);
   const log = logOf(state, each.sync);
+  const cause = causeOf(each, log);
+  if (error !== undefined) return [...cause, ...refusalCaption(each)];
   const kept = keptWrites(each, log);
   const lost = log.records.length - kept;
-  if (lost === 0) return [...opened(id), ` opens with all ${kept} writes.`];
+  const isTorn = each.verdict === 'torn tail' && cause.length > 0;
+  const store = isTorn
+    ? ['Recovery treats it as an interrupted write, so the store']
+    : ['The store'];
+  if (lost === 0) return [...cause, ...store, ...settingOf(id), ` opens with all ${kept} writes.`];
   return [
-    ...opened(id),
+    ...cause,
+    ...store,
+    ...settingOf(id),
     ` opens with ${kept} of ${log.records.length} writes; ${lost} `,
     lost === 1 ? 'is ' : 'are ',
     { concept: 'lost' },
@@ -211,23 +227,32 @@ function outcomeCaption(
   ];
 }
 
-/** Names a case by its recovery mode, or by its sync mode if the figure compares two logs. */
-function opened(id: string): Caption {
-  return id.startsWith('sync')
-    ? ['The store with ', { code: id }]
-    : ['In mode ', { code: id }, ' the store'];
+/** Describes the first damage that recovery found, if any. */
+function causeOf({ bad: [first] }: CaseState, { records }: LogState): Caption {
+  if (first === undefined) return [];
+  if (first.reason === 'file header') return ['The file header is damaged. '];
+  const index = records.findIndex(({ offset }) => offset === first.offset);
+  const record = index < 0 ? 'The appended record' : `Record ${index + 1}`;
+  if (first.reason.endsWith('checksum')) return [record, ' fails its ', CHECKSUM, '. '];
+  return [record, first.reason.endsWith('cut short') ? ' is incomplete. ' : ' is invalid. '];
+}
+
+/** Names a case by its sync mode or recovery mode. The default recovery mode needs no name. */
+function settingOf(id: string): Caption {
+  if (id === MODES.at(-1)) return [];
+  return [id.startsWith('sync') ? ' with ' : ' in mode ', { code: id }];
 }
 
 function refusalCaption({ id, bad, verdict }: CaseState): Caption {
-  const judged: Caption =
-    verdict === 'corrupt'
-      ? ['those bytes were ', { concept: 'durable' }, ', so the log is ', { concept: 'corrupt' }]
-      : ['this mode requires an intact log'];
+  const store = ['The store', ...settingOf(id), ' refuses to open'];
+  if (verdict !== 'corrupt') return [...store, ', because this mode requires an intact log.'];
+  if (bad[0]?.reason === 'file header') return [...store, '.'];
   return [
-    ...opened(id),
-    ` refuses to open. There is no valid record at byte ${bad[0]?.offset}, and `,
-    ...judged,
-    '.',
+    'It was already ',
+    { concept: 'durable' },
+    ', so the store',
+    ...settingOf(id),
+    ' refuses to open rather than return wrong data or drop a write.',
   ];
 }
 

@@ -8,16 +8,26 @@ await prepare(crashAnywhere);
 
 <script lang="ts">
 import Figure from '../../../player/Figure.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
+import StageActions from '../../shared/StageActions.svelte';
 import CrashStage from './CrashStage.svelte';
+import PrefixStage from './PrefixStage.svelte';
 </script>
 
 <Figure
   scenario={crashAnywhere}
   question="If the power fails now, which writes survive?"
-  stageLabel="Crash"
-  stageHeight="37rem"
+  stageLabel="Writes"
+  stageHeight="25rem"
+  actions="none"
+  lenses={[{ id: 'details', label: 'Details', body: details }]}
 >
   {#snippet stage(player)}
-    <CrashStage {player} />
+    <PrefixStage {player} />
   {/snippet}
 </Figure>
+
+{#snippet details(player: PlayerOf<typeof crashAnywhere>)}
+  <CrashStage {player} />
+  <StageActions {player} />
+{/snippet}

@@ -1,5 +1,5 @@
 <script lang="ts">
-// The stage of the crash figure. For a power cut at the cursor, it shows the disk before and after
+// The Details tab of the crash figure. For a cut at the cursor, it shows the disk before and after
 // recovery, the client's writes and the verdict. A chart summarizes all other crash points.
 
 import { captionOf } from '../../../exercise/check.ts';
@@ -7,6 +7,7 @@ import CaptionText from '../../../player/CaptionText.svelte';
 import { encodeLink } from '../../../player/link.ts';
 import type { Player } from '../../../player/player.svelte.ts';
 import DiskRows from './DiskRows.svelte';
+import { changeDisk, diskOf } from './disk-choice.ts';
 import { diskRows, fileNamesOf, placeOf } from './disk-rows.ts';
 import Ledger from './Ledger.svelte';
 import { stateAfter } from './outcome.ts';
@@ -15,13 +16,7 @@ import Staircase from './Staircase.svelte';
 import { crashAnywhere, recoverySteps } from './scenario.ts';
 import { Sweep } from './sweep.svelte.ts';
 import { stepsOf, verdictOf } from './verdict.ts';
-import {
-  type CrashAction,
-  type CrashEvent,
-  type CrashWorld,
-  type DiskChoice,
-  ROLL_MAX,
-} from './world.ts';
+import { type CrashAction, type CrashEvent, type CrashWorld, ROLL_MAX } from './world.ts';
 
 interface Props {
   player: Player<CrashWorld, CrashAction, CrashState, CrashEvent>;
@@ -71,17 +66,8 @@ const KEEPS = [
   ['everything', 'everything'],
 ] as const;
 
-/** Reruns the history with different disk behavior and preserves the cursor position. */
-function change(disk: Partial<DiskChoice>): void {
-  const { history } = player.run;
-  const rest = history.actions.filter((action) => action.do !== 'disk');
-  const actions: CrashAction[] = [{ do: 'disk', ...before.disk, ...disk }, ...rest];
-  player.replace({ ...history, actions }, 'script', player.cursor);
-}
-
-const disk = $derived((player.run.history.actions[0] as Partial<DiskChoice> | undefined) ?? {});
-const roll = () =>
-  change({ ...disk, keeps: 'chance', roll: ((disk.roll ?? 0) + 1) % (ROLL_MAX + 1) });
+const disk = $derived(diskOf(player));
+const roll = () => changeDisk(player, { keeps: 'chance', roll: (disk.roll + 1) % (ROLL_MAX + 1) });
 </script>
 
 <div class="stage">
@@ -131,7 +117,7 @@ const roll = () =>
           class="option"
           type="button"
           aria-pressed={disk.keeps === keeps}
-          onclick={() => change({ ...disk, keeps })}>{label}</button
+          onclick={() => changeDisk(player, { keeps })}>{label}</button
         >
       {/each}
       <button class="action" type="button" onclick={roll}>Roll again</button>
@@ -140,8 +126,8 @@ const roll = () =>
       class="action"
       type="button"
       data-kind={disk.lies ? undefined : 'fault'}
-      aria-pressed={disk.lies === true}
-      onclick={() => change({ ...disk, lies: !disk.lies })}
+      aria-pressed={disk.lies}
+      onclick={() => changeDisk(player, { lies: !disk.lies })}
       >{disk.lies ? 'Use an honest disk' : 'Use a lying disk'}</button
     >
   </div>

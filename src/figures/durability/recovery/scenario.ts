@@ -63,6 +63,9 @@ export const crashAnywhere: CrashScenario = {
   script: EIGHT_WRITES,
   offers: writeOffers,
   poster: (entries) => after(entries, ({ type }) => type === 'store.write.acknowledge', 6),
+  posed: () => [
+    'The power fails just after write 6. Wherever you move the cut, recovery may lose the newest writes, but it never leaves a gap.',
+  ],
 };
 
 /** Two sessions, a torn tail, and the recovery that follows. */

@@ -6,18 +6,22 @@ import Figure from '../../../player/Figure.svelte';
 import Lazy from '../../../player/Lazy.svelte';
 import { Player, type PlayerOf } from '../../../player/player.svelte.ts';
 import { bytesOf, conceptAt } from '../../../projections/files.ts';
-import { disk, FILE_BYTES_MAX, FILE_NAME, letterOf } from './scenario.ts';
+import StageActions from '../StageActions.svelte';
+import { briefOffers, disk, FILE_BYTES_MAX, FILE_NAME, letterOf } from './scenario.ts';
 
 interface Props {
   /** An exercise passes its own player and ID. */
   player?: PlayerOf<typeof disk>;
   id?: string;
   question?: string;
+  /** Offers only three actions beside the drawing, and the rest in a second tab. */
+  isBrief?: boolean;
 }
 let {
   player = new Player(disk),
   id = disk.id,
   question = 'What survives if the power fails now?',
+  isBrief = false,
 }: Props = $props();
 </script>
 
@@ -26,19 +30,33 @@ let {
   {player}
   {id}
   {question}
-  stageLabel="Lanes"
+  stageLabel="File"
   stageHeight="15.5rem"
-  lenses={[{ id: 'bytes', label: 'Bytes', body: bytes }]}
+  actions={isBrief ? 'none' : 'row'}
+  lenses={[
+    ...(isBrief ? [{ id: 'all', label: 'All actions', body: allActions }] : []),
+    { id: 'bytes', label: 'Bytes', body: bytes },
+  ]}
 >
   {#snippet stage(player)}
-    <FileLanes
-      state={player.state}
-      capacityBytes={FILE_BYTES_MAX}
-      current={currentSegment(player.state, player.entry)}
-      label={({ append }) => (append < 0 ? '' : letterOf(append))}
-    />
+    {@render lanes(player)}
+    {#if isBrief}<StageActions {player} offers={briefOffers(player.state)} />{/if}
   {/snippet}
 </Figure>
+
+{#snippet lanes(player: PlayerOf<typeof disk>)}
+  <FileLanes
+    state={player.state}
+    capacityBytes={FILE_BYTES_MAX}
+    current={currentSegment(player.state, player.entry)}
+    label={({ append }) => (append < 0 ? '' : letterOf(append))}
+  />
+{/snippet}
+
+{#snippet allActions(player: PlayerOf<typeof disk>)}
+  {@render lanes(player)}
+  <StageActions {player} />
+{/snippet}
 
 {#snippet bytes(player: PlayerOf<typeof disk>)}
   {@const file = player.state.files.find(({ name }) => name === FILE_NAME)}
@@ -56,4 +74,5 @@ let {
   {:else}
     <p>There is no such file.</p>
   {/if}
+  {#if isBrief}<StageActions {player} />{/if}
 {/snippet}

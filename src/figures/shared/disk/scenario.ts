@@ -155,7 +155,7 @@ function caption({ event }: Recorded<EngineEvent>, state: FilesState): Caption {
       return [
         'The power fails. Any ',
         { concept: 'volatile' },
-        ' data may or may not have reached the disk.',
+        ' data may or may not have reached the disk. Restart to find out.',
       ];
     case 'power.file':
       return afterPowerCut(event);
@@ -194,7 +194,11 @@ function afterRestart({ files }: FilesState): Caption {
   const name = { code: FILE_NAME };
   const file = files.find(({ named }) => named !== 'lost');
   if (!file) return ['Power is restored, and there is no ', name, ' file on the disk.'];
-  return ['Power is restored. ', name, ` has ${file.size} bytes.`];
+  return [
+    'Power is restored, and ',
+    name,
+    ` has ${file.size} bytes. Only data that had been synced was certain to survive.`,
+  ];
 }
 
 function mark({ event }: Recorded<EngineEvent>): Mark | undefined {
@@ -228,6 +232,15 @@ function offers({ power, files }: FilesState): Offer<DiskAction>[] {
     { action: { do: 'restart', luck: 'any' }, ...running },
     { action: { do: 'restart', luck: 'worst' }, ...running },
   ];
+}
+
+/** Returns three of the offers: append, sync, and either the power cut or the restart. */
+export function briefOffers(state: FilesState): Offer<DiskAction>[] {
+  const power = state.power === 'on' ? 'cut' : 'restart';
+  const all = offers(state);
+  return ['append', 'sync', power].flatMap(
+    (name) => all.find(({ action }) => action.do === name) ?? [],
+  );
 }
 
 function parse(action: unknown): DiskAction | undefined {

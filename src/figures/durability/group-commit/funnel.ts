@@ -1,0 +1,79 @@
+// Layout of the group commit drawing. Time runs from left to right. A write waits at the top, where
+// it arrived, and then drops into the sync that makes it durable.
+//
+//     arrivals    |  | |   |  ||  o o      o: still waiting
+//                  \  \ \   \  \\
+//     disk        [o] [o o] [o o o]
+
+import { type GroupState, NOT_YET } from './projection.ts';
+
+/** Vertical positions, in pixels. */
+export const RAIL_Y = 12;
+export const FLOOR_Y = 204;
+const STACK_HEIGHT_MAX = 132;
+const PITCH_MAX = 22;
+const PADDING = 4;
+
+/** Horizontal positions are fractions of the width. */
+export interface WriteDot {
+  readonly id: number;
+  readonly arrivedX: number;
+  readonly x: number;
+  readonly y: number;
+  readonly stage: 'queued' | 'syncing' | 'durable';
+  /** The top of the sync that holds the write, or undefined while it is queued. */
+  readonly topY: number | undefined;
+}
+
+export interface SyncBox {
+  readonly x: number;
+  readonly width: number;
+  readonly height: number;
+  readonly writes: number;
+  readonly isDone: boolean;
+}
+
+export interface Funnel {
+  readonly dots: readonly WriteDot[];
+  readonly boxes: readonly SyncBox[];
+  /** The vertical distance between the writes of one sync. */
+  readonly pitch: number;
+  /** The width of one sync. */
+  readonly syncWidth: number;
+}
+
+/** Lays out `state` on a scale that fits `final`, the end of the run, so that nothing shifts. */
+export function funnelOf(state: GroupState, final: GroupState): Funnel {
+  const syncTicks = state.rules?.syncTicks ?? 1;
+  const xOf = (ticks: number) => ticks / Math.max(final.nowTicks, state.nowTicks, syncTicks);
+  const sizes = Array.from({ length: final.groups }, () => 0);
+  for (const { group } of final.clients) sizes[group] = (sizes[group] ?? 0) + 1;
+  const pitch = Math.min(PITCH_MAX, STACK_HEIGHT_MAX / Math.max(1, ...sizes));
+  const boxOfGroup = new Map<number, SyncBox>();
+  const boxes = state.syncs
+    .filter(({ beganTicks }) => beganTicks !== NOT_YET)
+    .map(({ kind, group, beganTicks, doneTicks }) => {
+      const writes = kind === 'records' ? (sizes[group] ?? 0) : 0;
+      const height = writes * pitch + 2 * PADDING;
+      const isDone = doneTicks !== NOT_YET;
+      const box = { x: xOf(beganTicks), width: xOf(syncTicks), height, writes, isDone };
+      if (writes > 0) boxOfGroup.set(group, box);
+      return box;
+    });
+  let place = 0;
+  const dots = state.clients.map(({ id, arrivedTicks, group }, index): WriteDot => {
+    const arrivedX = xOf(arrivedTicks);
+    const box = boxOfGroup.get(group);
+    const previous = state.clients[index - 1];
+    const joinsPrevious = box ? previous?.group === group : previous?.arrivedTicks === arrivedTicks;
+    place = joinsPrevious ? place + 1 : 0;
+    if (box === undefined) {
+      const y = RAIL_Y + Math.min(place * 6, STACK_HEIGHT_MAX);
+      return { id, arrivedX, x: arrivedX, y, stage: 'queued', topY: undefined };
+    }
+    const y = FLOOR_Y - PADDING - (place + 0.5) * pitch;
+    const stage = box.isDone ? 'durable' : 'syncing';
+    return { id, arrivedX, x: box.x + box.width / 2, y, stage, topY: FLOOR_Y - box.height };
+  });
+  return { dots, boxes, pitch, syncWidth: xOf(syncTicks) };
+}
