@@ -22,12 +22,26 @@ test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
+test('the hash of a key selects its bucket', { tag: '@phone' }, async ({ page, hasTouch }) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'hash-table');
+  await press(figure.getByRole('button', { name: 'Get cy' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(figure.locator('mark')).toHaveText('011');
+  await expect(figure.locator('.bin[data-here]')).toHaveText('011');
+  await expect(figure.locator('.result')).toHaveText('"30"');
+  await press(figure.getByRole('button', { name: 'Put a new key' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(figure.locator('.entry[data-current]')).toHaveText('gus 70');
+});
+
 test('typed keys can be put, found and deleted until the page is reloaded', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'hash-table');
+  await figure.getByRole('tab', { name: 'Console' }).click();
   await expect(figure.locator('figcaption')).toContainText('The hash of eve ends in 010');
   const call = async (button: string) => {
     await press(figure.getByRole('button', { name: button, exact: true }), hasTouch);
@@ -71,6 +85,7 @@ test('by keyboard: Enter in the value field puts, and a link restores the state 
 }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'hash-table');
+  await figure.getByRole('tab', { name: 'Console' }).click();
   const key = figure.getByLabel('key', { exact: true });
   await key.focus();
   await page.keyboard.press('ControlOrMeta+a');
@@ -80,6 +95,7 @@ test('by keyboard: Enter in the value field puts, and a link restores the state 
   await toTheEnd(figure);
   await expect(lastCall(figure)).toHaveText('put("hal", "70")new');
   const there = await sharesItsMoment(figure, browser);
+  await there.getByRole('tab', { name: 'Console' }).click();
   await expect(lastCall(there)).toHaveText('put("hal", "70")new');
   await there.page().context().close();
 });
@@ -89,7 +105,8 @@ test('the prediction leads to the empty table', async ({ page }) => {
   const prediction = await startPrediction(page, 'key-value-store/reload');
   const verdict = await predict(prediction, 'undefined: there is no such key.', false);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
-  await expect(lastCall(await startFigure(page, 'hash-table'))).toHaveText('get("eve")undefined');
+  const figure = await startFigure(page, 'hash-table');
+  await expect(figure.locator('.flow b')).toHaveText(['get("eve")', 'undefined']);
 });
 
 test('the table is available in the console as the page describes', async ({ page }) => {

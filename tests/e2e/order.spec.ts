@@ -23,12 +23,26 @@ test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
+test('the hash table checks every entry even for an empty range', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  await page.goto(PAGE);
+  const figure = await startFigure(page, 'order');
+  await expect(figure.locator('[data-wanted]')).toHaveCount(8);
+  await press(figure.getByRole('button', { name: 'Scan x to z' }), hasTouch);
+  await toTheEnd(figure);
+  await expect(figure.locator('[data-wanted]')).toHaveCount(0);
+  await expect(figure.locator('.checked b')).toHaveText(['12', /^[1-6]$/]);
+});
+
 test('both structures return the same range in both directions, at different costs', {
   tag: '@phone',
 }, async ({ page, hasTouch }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const figure = await startFigure(page, 'order');
+  await figure.getByRole('tab', { name: 'Console' }).click();
   await expect(figure.locator('figcaption')).toContainText('every key from d up to h');
   expect(await answers(figure)).toEqual(['', '']);
   await toTheEnd(figure);
@@ -60,6 +74,7 @@ test('by keyboard: Enter scans, and a link restores the state elsewhere', async 
 }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'order');
+  await figure.getByRole('tab', { name: 'Console' }).click();
   await figure.getByLabel('up to').focus();
   await page.keyboard.press('ControlOrMeta+a');
   await page.keyboard.type('f');
@@ -74,7 +89,9 @@ test('the prediction leads to the cost of the range scan', async ({ page }) => {
   const prediction = await startPrediction(page, 'order/range');
   const verdict = await predict(prediction, 'All twelve.', false);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
-  await expect(taken(await startFigure(page, 'order'))).toHaveCount(8);
+  const figure = await startFigure(page, 'order');
+  await expect(figure.locator('[data-wanted][data-checked]')).toHaveCount(8);
+  await expect(figure.locator('.checked').first()).toHaveText('checked 12 of 12');
 });
 
 test('the exercise: the starter code scans too far, and the solution passes', {

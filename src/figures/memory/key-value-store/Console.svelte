@@ -13,7 +13,7 @@ import {
 
 let { player }: { player: PlayerOf<typeof hashTable> } = $props();
 
-let key = $state('gus');
+let key = $state('eve');
 let value = $state('70');
 
 const shown = $derived(player.state);

@@ -3,44 +3,44 @@
 import Buckets from '../../../marks/Buckets.svelte';
 import HashBits from '../../../marks/HashBits.svelte';
 import Figure from '../../../player/Figure.svelte';
-import { Player, type PlayerOf } from '../../../player/player.svelte.ts';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
 import { hashCount } from '../../../projections/hash.ts';
 import Console from './Console.svelte';
+import LookupStage from './LookupStage.svelte';
 import { hashTable } from './scenario.ts';
-
-interface Props {
-  /** An exercise passes its own player, along with a distinct `id`. */
-  player?: PlayerOf<typeof hashTable>;
-  id?: string;
-  question?: string;
-}
-let {
-  player = new Player(hashTable),
-  id = hashTable.id,
-  question = 'Where is a key stored, and how is it found again?',
-}: Props = $props();
 </script>
 
-<Figure scenario={hashTable} {player} {id} {question} stageLabel="Table" stageHeight="23rem" actions="none">
+<Figure
+  scenario={hashTable}
+  question="How does a hash table find a key?"
+  stageLabel="Lookup"
+  stageHeight="20rem"
+  actions="none"
+  lenses={[{ id: 'console', label: 'Console', body: consoleView }]}
+>
   {#snippet stage(player)}
-    {@const { table, gone } = player.state}
-    <div class="stage">
-      <Console {player} />
-      <div class="table">
-        <HashBits look={gone ? undefined : table.look} buckets={table.buckets.length} />
-        <Buckets state={table} {gone} label="Buckets" />
-        <p class="counts">
-          {#if gone}
-            Entries lost: {hashCount(table)}.
-          {:else}
-            Entries: {hashCount(table)}, in {table.buckets.length} buckets. So far: keys hashed {table.picks}, checked {table.probes},
-            moved {table.moves}.
-          {/if}
-        </p>
-      </div>
-    </div>
+    <LookupStage {player} />
   {/snippet}
 </Figure>
+
+{#snippet consoleView(player: PlayerOf<typeof hashTable>)}
+  {@const { table, gone } = player.state}
+  <div class="stage">
+    <Console {player} />
+    <div class="table">
+      <HashBits look={gone ? undefined : table.look} buckets={table.buckets.length} />
+      <Buckets state={table} {gone} label="Buckets" />
+      <p class="counts">
+        {#if gone}
+          Entries lost: {hashCount(table)}.
+        {:else}
+          Entries: {hashCount(table)}, in {table.buckets.length} buckets. So far: keys hashed {table.picks}, checked {table.probes},
+          moved {table.moves}.
+        {/if}
+      </p>
+    </div>
+  </div>
+{/snippet}
 
 <style>
   .stage {

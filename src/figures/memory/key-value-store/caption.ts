@@ -6,7 +6,7 @@ import { bitsOf, bitText, hashCount } from '../../../projections/hash.ts';
 import type { HashFigureEvent, HashFigureState } from './scenario.ts';
 
 export const OPENING: Caption = [
-  'The table is empty and has four buckets. Press play, or enter a key.',
+  'The table is empty and has four buckets. Press Play, or put a key.',
 ];
 
 const keyPart = (key: Uint8Array): CaptionPart => ({ field: 'key', text: text(key) });

@@ -15,6 +15,8 @@ import {
 } from '../../../../engine/index.ts';
 import type { Context, Cut, Mark, Offer, Scenario } from '../../../player/scenario.ts';
 import {
+  bitsOf,
+  bitText,
   emptyHash,
   type HashState,
   hashCount,
@@ -124,6 +126,13 @@ export const hashTable: Scenario<PageWorld, HashAction, HashFigureState, HashFig
   offers,
   parse,
   poster: lastPickBeforeReload,
+  posed: ({ table: { look, buckets } }) => [
+    'The hash of ',
+    { field: 'key', text: look?.key ?? '' },
+    ' ends in ',
+    { code: bitText(look?.hash ?? 0, bitsOf(buckets.length)) },
+    `, so the table searches that bucket and skips the other ${buckets.length - 1}. Choose a key to get.`,
+  ],
 };
 
 /** Formats an action as a JavaScript call. */

@@ -2,8 +2,10 @@
 // The order figure, which compares lookups and range scans in a hash table and a sorted list.
 import Buckets from '../../../marks/Buckets.svelte';
 import Figure from '../../../player/Figure.svelte';
+import type { PlayerOf } from '../../../player/player.svelte.ts';
 import Costs from './Costs.svelte';
 import RequestForms from './RequestForms.svelte';
+import ScanStage from './ScanStage.svelte';
 import SortedList from './SortedList.svelte';
 import { order } from './scenario.ts';
 </script>
@@ -11,37 +13,42 @@ import { order } from './scenario.ts';
 <Figure
   scenario={order}
   question="How do you find all the names from d up to h, in order?"
-  stageLabel="Both"
-  stageHeight="35rem"
+  stageLabel="Scan"
+  stageHeight="19rem"
   actions="none"
+  lenses={[{ id: 'console', label: 'Console', body: consoleView }]}
 >
   {#snippet stage(player)}
-    {@const { hash, efforts } = player.state}
-    <div class="stage">
-      <RequestForms {player} />
-      <div class="sides">
-        <section>
-          <p class="name">Hash table</p>
-          <Buckets
-            state={hash}
-            label="Buckets"
-            values={false}
-            columns={1}
-            low
-            visited={efforts.hash.buckets}
-            toneOf={(key) => efforts.hash.tones.get(key)}
-          />
-          <Costs effort={efforts.hash} side="hash" />
-        </section>
-        <section>
-          <p class="name">Sorted</p>
-          <SortedList state={player.state} />
-          <Costs effort={efforts.sorted} side="sorted" />
-        </section>
-      </div>
-    </div>
+    <ScanStage {player} />
   {/snippet}
 </Figure>
+
+{#snippet consoleView(player: PlayerOf<typeof order>)}
+  {@const { hash, efforts } = player.state}
+  <div class="stage">
+    <RequestForms {player} />
+    <div class="sides">
+      <section>
+        <p class="name">Hash table</p>
+        <Buckets
+          state={hash}
+          label="Buckets"
+          values={false}
+          columns={1}
+          low
+          visited={efforts.hash.buckets}
+          toneOf={(key) => efforts.hash.tones.get(key)}
+        />
+        <Costs effort={efforts.hash} side="hash" />
+      </section>
+      <section>
+        <p class="name">Sorted</p>
+        <SortedList state={player.state} />
+        <Costs effort={efforts.sorted} side="sorted" />
+      </section>
+    </div>
+  </div>
+{/snippet}
 
 <style>
   .stage {

@@ -1,21 +1,16 @@
 <script lang="ts">
 // The sorted list as a column of keys. A vertical rule marks the keys in the requested range.
 import type { Effort, OrderState } from './projection.ts';
-import { compareKeys } from './world.ts';
+import { isInRange } from './world.ts';
 
 let { state }: { state: OrderState } = $props();
 
 const effort: Effort = $derived(state.efforts.sorted);
-
-function isInRange(key: string): boolean {
-  const { range } = state;
-  return range !== undefined && compareKeys(key, range.from) >= 0 && compareKeys(key, range.to) < 0;
-}
 </script>
 
 <ol class="sorted" aria-label="Sorted list">
   {#each state.sorted as key (key)}
-    <li data-in={isInRange(key) ? '' : undefined} data-here={state.at === key ? '' : undefined}>
+    <li data-in={state.range && isInRange(key, state.range) ? '' : undefined} data-here={state.at === key ? '' : undefined}>
       <span
         class="shape entry"
         data-concept="volatile"

@@ -4,12 +4,12 @@ import { type Recorded, text } from '../../../../engine/index.ts';
 import type { Caption, CaptionPart } from '../../../player/caption.ts';
 import { hashCount } from '../../../projections/hash.ts';
 import type { OrderState } from './projection.ts';
-import type { OrderEvent } from './world.ts';
+import type { OrderEvent, Side } from './world.ts';
 
 export const OPENING: Caption = ['Both structures start empty and receive the same requests.'];
 
 const HASH = 'Hash table: ';
-const SORTED = 'Sorted: ';
+const SORTED = 'Sorted list: ';
 const name = (key: string): CaptionPart => ({ field: 'key', text: key });
 const keyOf = (key: Uint8Array) => name(text(key));
 
@@ -65,7 +65,7 @@ export function caption({ event }: Recorded<OrderEvent>, state: OrderState): Cap
         `all ${hashCount(state.hash)} entries were checked. The client now sorts the matches (${event.keys.length}).`,
       ];
     case 'client.answer':
-      return answered(event);
+      return [...answered(event), ...compareCosts(event.side, state)];
     default:
       return [event.type];
   }
@@ -75,8 +75,8 @@ function compared({ key, order }: { key: string; order: string }): Caption {
   if (order === 'at') return [SORTED, name(key), ' matches the search key.'];
   const where =
     order === 'before'
-      ? ' sorts before the search key, so the search continues below it.'
-      : ' sorts after the search key, so the search continues above it.';
+      ? ' sorts before the search key, so the search continues after it.'
+      : ' sorts after the search key, so the search continues before it.';
   return [SORTED, name(key), where];
 }
 
@@ -94,6 +94,15 @@ function answered({ side, keys }: { side: string; keys: readonly string[] }): Ca
   const who = side === 'hash' ? HASH : SORTED;
   if (keys.length === 0) return [who, 'no keys match.'];
   return [who, 'the result is ', name(keys.join(' ')), '.'];
+}
+
+/** Compares the two structures once the second of them has returned. */
+function compareCosts(side: Side, { efforts }: OrderState): Caption {
+  if (side === 'hash') return [];
+  const { hash, sorted } = efforts;
+  return [
+    ` It checked ${entries(sorted.tones.size)}, and the hash table checked ${hash.tones.size}.`,
+  ];
 }
 
 function entries(count: number): string {

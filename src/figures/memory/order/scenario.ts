@@ -40,6 +40,9 @@ export const order: Scenario<OrderWorld, OrderAction, OrderState, OrderEvent> = 
   offers,
   parse,
   poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'client.call') + 1,
+  posed: () => [
+    `The client wants every key from ${RANGE.from} up to ${RANGE.to}, highlighted in both structures. Scan the range to see how many entries each one checks.`,
+  ],
 };
 
 function mark({ event }: Recorded<OrderEvent>): Mark | undefined {

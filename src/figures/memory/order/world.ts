@@ -139,8 +139,8 @@ export class OrderWorld {
     return taken;
   }
 
-  #look(side: Side, key: string, { from, to }: Range): boolean {
-    const taken = compareKeys(key, from) >= 0 && compareKeys(key, to) < 0;
+  #look(side: Side, key: string, range: Range): boolean {
+    const taken = isInRange(key, range);
     this.#trace({ type: 'client.look', side, key, taken });
     return taken;
   }
@@ -169,6 +169,10 @@ function skipVersions(
 
 export function compareKeys(a: string, b: string): number {
   return compareBytes(utf8(a), utf8(b));
+}
+
+export function isInRange(key: string, { from, to }: Range): boolean {
+  return compareKeys(key, from) >= 0 && compareKeys(key, to) < 0;
 }
 
 /** Formats an action as a JavaScript call. */

@@ -6,10 +6,9 @@ import { INPUTS } from './inputs.ts';
 import { ENGINE, type Listing, PORTS } from './ports.ts';
 import type { ReadState } from './scenario.ts';
 
-let { state: now }: { state: ReadState } = $props();
+let { state: now, language = $bindable() }: { state: ReadState; language: string } = $props();
 
 const uid = $props.id();
-let language = $state(PORTS[0]?.name);
 /** The lines of the engine's listing that correspond to the line under the pointer. */
 let pointed: readonly number[] | undefined = $state.raw();
 

@@ -27,7 +27,7 @@ export interface ReadState {
   readonly result: string | undefined;
 }
 
-const bytesOf = (digits: string) =>
+export const bytesOf = (digits: string) =>
   Uint8Array.from(digits.match(/../g) ?? [], (two) => Number.parseInt(two, 16));
 
 function read(digits: string, trace: Context<ReadEvent>['trace']): void {
@@ -68,6 +68,12 @@ function lineOf(event: ReadEvent): number {
   }
 }
 
+/** Returns the lines of the listing that make up the step at `line`. */
+export function linesAround(line: number): number[] {
+  if (line === lineWith('from[offset]')) return [line, line + 1, line + 2];
+  return line === lineWith('from[offset + i]') ? [line, lineWith('value +=')] : [line];
+}
+
 export const readingVarint: Scenario<
   Context<ReadEvent>['trace'],
   ReadAction,
@@ -92,6 +98,10 @@ export const readingVarint: Scenario<
     return { ...state, line, result };
   },
   opening: ['The engine’s function appears next to its equivalent in another language.'],
+  poster: (entries) => entries.findLastIndex(({ event }) => event.type === 'varint.given') + 2,
+  posed: () => [
+    'The engine decodes the number 300 from two bytes, and these lines read the first byte. Choose your language, then step forward.',
+  ],
   caption,
   mark: ({ event }) => {
     if (event.type === 'varint.value') return { kind: 'sync', label: `it returns ${event.value}` };
