@@ -200,6 +200,7 @@ export { LogWriter, type NewLog } from './lsm/wal/writer.ts';
 export type { Configuration } from './raft/message.ts';
 export { majority, voteResult } from './raft/quorum.ts';
 export { EntryHead, SnapshotHead } from './replication/entry-codec.ts';
+export { TRANSFER_LEADERSHIP } from './replication/leadership-transfer.ts';
 export { RaftRecord } from './replication/raft-record.ts';
 export { SnapshotTrailer } from './replication/snapshot-format.ts';
 export {
@@ -242,7 +243,7 @@ export {
 } from './sim/explore.ts';
 export type { LatencyTable } from './sim/latency.ts';
 export type { NetworkOptions } from './sim/link.ts';
-export type { NodeOptions, NodeState } from './sim/machine.ts';
+export type { NodeOptions, NodeState, NodeUsage } from './sim/machine.ts';
 export type { FaultKind } from './sim/nemesis.ts';
 export type { Describe, Flight, MessageLabel } from './sim/network.ts';
 export { SWARM_SCENARIOS, type SwarmScenario } from './sim/scenarios.ts';

@@ -39,6 +39,9 @@ export interface DiskOptions {
 const NOT_SCHEDULED = -1;
 
 export class NodeDisk {
+  /** The number of completed flushes, and their total duration. */
+  flushes = 0;
+  flushTicks = 0;
   readonly #kernel: Kernel;
   readonly #index: number;
   readonly #id: NodeId;
@@ -51,6 +54,7 @@ export class NodeDisk {
   /** The heap slot of the flush in progress. */
   #slot = NOT_SCHEDULED;
   #flushing = 0;
+  #flushingSinceTicks = 0;
   #syncTicks = 0;
   #isStuck = false;
   #lies = false;
@@ -105,6 +109,8 @@ export class NodeDisk {
 
   /** Notes that the flush's time has elapsed. A busy node calls `complete` later. */
   due(): void {
+    this.flushes++;
+    this.flushTicks += this.#kernel.nowTicks - this.#flushingSinceTicks;
     this.#slot = NOT_SCHEDULED;
   }
 
@@ -212,6 +218,7 @@ export class NodeDisk {
   }
 
   #schedule(): void {
+    this.#flushingSinceTicks = this.#kernel.nowTicks;
     const ticks = this.#syncTicks === 0 ? this.#latency.draw() : this.#syncTicks;
     this.#slot = this.#kernel.heap.push(this.#kernel.nowTicks + ticks, EVENT_DISK, this.#index);
   }

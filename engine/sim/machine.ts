@@ -40,6 +40,15 @@ export interface NodeOptions {
 
 export type NodeState = 'up' | 'paused' | 'down';
 
+/** A machine's resource counters, which accumulate across restarts. */
+export interface NodeUsage {
+  /** The time spent on steps. Steps take no time unless the `slow` action gives them a cost. */
+  readonly cpuTicks: number;
+  /** The number of completed disk flushes, and their total duration. */
+  readonly flushes: number;
+  readonly flushTicks: number;
+}
+
 /** An input in the inbox: a flight's index, a timer, a flush, or an injected input. */
 type Waiting = number | Injected;
 type Injected = Extract<NodeInput, { type: 'command' | 'unreachable' }>;
@@ -73,6 +82,7 @@ export class Machine {
   #wakeAtTicks: number | undefined;
   #wakeSlot = NOT_SCHEDULED;
   #turnSlot = NOT_SCHEDULED;
+  #cpuTicks = 0;
 
   constructor(
     kernel: Kernel,
@@ -118,6 +128,7 @@ export class Machine {
   /** Handles the next input in the inbox. */
   turn(): void {
     this.#turnSlot = NOT_SCHEDULED;
+    this.#cpuTicks += this.stepTicks;
     const waiting = this.#inbox.shift();
     if (waiting !== undefined) this.#handle(waiting);
     this.#scheduleTurn();
@@ -213,6 +224,11 @@ export class Machine {
   /** The contents of the disk, for inspection. */
   get disk(): FaultyFiles {
     return this.nodeDisk.files;
+  }
+
+  get usage(): NodeUsage {
+    const { flushes, flushTicks } = this.nodeDisk;
+    return { cpuTicks: this.#cpuTicks, flushes, flushTicks };
   }
 
   /** The flights in the inbox, oldest first. */

@@ -34,7 +34,7 @@ import {
   type Listening,
 } from './kernel.ts';
 import type { NetworkOptions } from './link.ts';
-import { Machine, type NodeOptions, type NodeState } from './machine.ts';
+import { Machine, type NodeOptions, type NodeState, type NodeUsage } from './machine.ts';
 import { type Describe, type Flight, Network } from './network.ts';
 import { hashWorld } from './state-hash.ts';
 
@@ -63,6 +63,7 @@ export interface NodeView {
   readonly program: RunningProgram | undefined;
   readonly boots: number;
   readonly stepTicks: number;
+  readonly usage: NodeUsage;
   /** The error that its program last threw. A crash does not set it. */
   readonly error: unknown;
 }

@@ -33,7 +33,9 @@ export type ProgramCall =
   | { readonly run: 'put expiring'; readonly key: string; readonly ttlMs: number }
   | { readonly run: 'exists'; readonly key: string }
   | { readonly run: 'get' | 'delete'; readonly key: string }
-  | { readonly run: 'put'; readonly key: string; readonly value: string };
+  | { readonly run: 'put'; readonly key: string; readonly value: string }
+  /** Writes one value to several keys, without reading anything. */
+  | { readonly run: 'put all'; readonly keys: readonly string[]; readonly value: string };
 
 /** Returns the key of an account. The zero padding makes the keys sort numerically. */
 export const accountKey = (account: number): string =>
@@ -77,6 +79,9 @@ export function* runProgram(tx: RecordedTransaction, call: ProgramCall): Steps<s
       return (yield* tx.get(call.key)) ?? 'nothing';
     case 'put':
       tx.put(call.key, call.value);
+      return 'written';
+    case 'put all':
+      for (const key of call.keys) tx.put(key, call.value);
       return 'written';
     case 'delete':
       tx.delete(call.key);

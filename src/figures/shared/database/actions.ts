@@ -51,6 +51,8 @@ const isCount = isUpTo(ACCOUNTS_MAX);
 const isAmount = isUpTo(AMOUNT_MAX);
 const isNode = isUpTo(0xffff);
 const isWord = (value: unknown) => typeof value === 'string' && isLinkWord(value);
+const isWords = (value: unknown) =>
+  Array.isArray(value) && isCount(value.length) && value.every(isWord);
 const isPair = (value: unknown) =>
   Array.isArray(value) && value.length === 2 && value.every(isAccount);
 
@@ -69,6 +71,7 @@ const RUNS: { readonly [T in ProgramCall['run']]: Checks<OfRun<T>> } = {
   get: { key: isWord },
   delete: { key: isWord },
   put: { key: isWord, value: isWord },
+  'put all': { keys: isWords, value: isWord },
 };
 const ADMIN: { readonly [T in AdminCall['admin']]: Checks<OfAdmin<T>> } = {
   split: { at: isWord },
@@ -166,6 +169,8 @@ function runLabel(call: ProgramCall): string {
       return `${call.run === 'get' ? 'Get' : 'Delete'} ${call.key}`;
     case 'put':
       return `Put ${call.key} = ${call.value}`;
+    case 'put all':
+      return `Put ${call.keys.length} keys`;
   }
 }
 

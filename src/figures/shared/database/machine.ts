@@ -81,8 +81,19 @@ export interface DatabaseOptions extends NodesSetup {
   readonly stages?: Readonly<Record<string, (machine: DatabaseMachine) => void>>;
   /** The interval at which metrics are sampled. By default they are not sampled. */
   readonly metricsTicks?: number;
+  /** Creates a custom workload. It must not use the machine until it is first called. */
+  readonly driver?: (machine: DatabaseMachine, random: Random) => Driver;
   /** Checks only reads of about this many of the newest versions. By default all are checked. */
   readonly checkedVersions?: number;
+}
+
+/** Code that runs alongside the world in virtual time, and is therefore replayed with it. */
+export interface Driver {
+  /** The time of the next call of `wake`, which must move this time forward. */
+  readonly wakeAtTicks: number;
+  wake(): void;
+  /** Observes an event. It is called during a step, so it must not act on the world. */
+  observe(event: WorldEvent, node: number): void;
 }
 
 type CoordinatorState = NonNullable<CoordinatorView['machine']>['state'];
@@ -100,6 +111,7 @@ interface Stored {
 export class DatabaseMachine {
   readonly world: World;
   readonly nodes: ReturnType<typeof databaseNodes>;
+  readonly driver: Driver | undefined;
   readonly #stages: NonNullable<DatabaseOptions['stages']>;
   readonly #trace: (event: DatabaseWorldEvent) => void;
   readonly #stamp: (node: number, timeTicks: number) => void;
@@ -126,7 +138,7 @@ export class DatabaseMachine {
   #transactionCount = 0;
 
   constructor({ seed, trace, stamp }: Context<DatabaseWorldEvent>, options: DatabaseOptions) {
-    const { stages = {}, make = databaseWorld, metricsTicks, ...setup } = options;
+    const { stages = {}, make = databaseWorld, metricsTicks, driver, ...setup } = options;
     this.#metricsTicks = metricsTicks;
     this.#checkedVersions = options.checkedVersions ?? Number.POSITIVE_INFINITY;
     this.#stages = stages;
@@ -137,6 +149,7 @@ export class DatabaseMachine {
     this.#stamp = stamp;
     this.#random = new Random(seed).fork('load');
     this.nodes = databaseNodes(setup);
+    this.driver = driver?.(this, new Random(seed).fork('driver'));
     let speaker = 0;
     this.world = make({
       ...setup,
@@ -177,8 +190,10 @@ export class DatabaseMachine {
     const { world } = this;
     const endTicks = world.nowTicks + ticks;
     while (!this.isOver && world.nowTicks < endTicks) {
-      const untilTicks = Math.min(endTicks, this.#loadAtTicks);
+      const wakeAtTicks = this.driver?.wakeAtTicks ?? endTicks;
+      const untilTicks = Math.min(endTicks, this.#loadAtTicks, wakeAtTicks);
       if (world.nowTicks < untilTicks) world.run(untilTicks - world.nowTicks, 1);
+      else if (untilTicks === wakeAtTicks) this.driver?.wake();
       else this.#startTransaction();
     }
   }
@@ -197,8 +212,12 @@ export class DatabaseMachine {
 
   /** Returns the servers with a replica of the key's range, including incomplete replicas. */
   serversOf(key: string): readonly number[] {
-    const range = this.#map.findLast(({ start }) => start <= key);
-    return range?.copies.map(({ node }) => node) ?? [];
+    return this.rangeOf(key)?.copies.map(({ node }) => node) ?? [];
+  }
+
+  /** Returns the range that contains the key, or undefined before the first range map exists. */
+  rangeOf(key: string): RangeView | undefined {
+    return this.#map.findLast(({ start }) => start <= key);
   }
 
   // Workload.
@@ -240,6 +259,7 @@ export class DatabaseMachine {
     else if (event.type === 'storage.apply') this.#storedOn(node).applied = event.upTo;
     else if (event.type === 'storage.start') this.#storedOn(node).applied = event.version;
     this.#truth.keepNewest(this.#checkedVersions);
+    this.driver?.observe(event, node);
     this.#trace(event);
   }
 

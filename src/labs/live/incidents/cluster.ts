@@ -1,0 +1,148 @@
+// The cluster that all incidents share: three coordinators, six storage servers and three clients.
+// The accounts start in two ranges.
+//
+// Each step of a server (a message, a timer or a completed fsync) costs milliseconds of CPU time,
+// which is hundreds of times more than in reality. The servers therefore saturate at request rates
+// that a phone can simulate.
+
+import { accountKey, FIRST_CLIENT, TICKS_PER_MS } from '../../../../engine/index.ts';
+import type { DatabaseMachine, DatabaseOptions } from '../../../figures/shared/database/machine.ts';
+import type { Sample } from '../run/meter.ts';
+import type { LiveSetup } from '../run/setup.ts';
+import { ACCOUNTS, type Policy } from './application.ts';
+import { ALERT_TICKS, driverOf, IncidentDriver, type Plan } from './incident-driver.ts';
+import { OPENING_BALANCE } from './judge.ts';
+import { INTERVAL_TICKS } from './monitor.ts';
+
+export const ms = (count: number): number => count * TICKS_PER_MS;
+
+export const COORDINATORS = [1, 2, 3];
+/** The seed makes A the first leader. */
+export const FIRST_LEADER = 1;
+export const RACK_1 = [11, 12, 13];
+export const RACK_2 = [14, 15, 16];
+/** The first key of the second range. */
+export const MIDDLE = accountKey(ACCOUNTS / 2);
+
+export const POLICY: Policy = {
+  connections: 16,
+  timeoutTicks: ms(800),
+  retries: 0,
+  backoffTicks: 0,
+  batch: 1,
+  rejectsUntilTicks: 0,
+};
+
+export interface Remedy {
+  /** Names the remedy in share links. */
+  readonly id: string;
+  readonly label: string;
+  /** True if applying it again changes something. */
+  readonly isRepeatable?: boolean;
+  readonly apply: (driver: IncidentDriver) => void;
+}
+
+export interface Scene extends Plan {
+  /** The CPU time of one step. */
+  readonly stepTicks: { readonly coordinator: number; readonly storage: number };
+  /** If true, rack 2 starts switched off and both ranges are in rack 1. */
+  readonly hasOneRack?: boolean;
+  readonly remedies: readonly Remedy[];
+}
+
+const SEED = 7;
+
+const OPTIONS: DatabaseOptions = {
+  storage: RACK_1.length + RACK_2.length,
+  clients: 3,
+  network: { latency: [[1, ms(8), ms(12)]] },
+  disk: { latency: [[1, ms(2), ms(4)]] },
+  coordinator: {
+    balances: false,
+    dutyTicks: ms(400),
+    windowTicks: ms(3_000),
+    // Small limits keep the log, and therefore memory, small.
+    snapshotBytesMin: 0,
+    snapshotEntries: 200,
+    raft: {
+      keptEntriesMax: 200,
+      heartbeatTicks: ms(100),
+      electionTicksMin: ms(300),
+      electionTicksMax: ms(600),
+    },
+  },
+  server: {
+    windowTicks: ms(3_000),
+    syncTicks: ms(400),
+    pauseTicks: ms(100),
+    store: { memtableBytes: 16 << 10 },
+  },
+  // With a shorter timeout, the client library would add its own retries to the application's.
+  client: { timeoutTicks: ms(800), patienceTicks: ms(1_000) },
+};
+
+export function setupOf(id: string, scene: Scene): LiveSetup {
+  const stages: Record<string, (machine: DatabaseMachine) => void> = {};
+  for (const remedy of scene.remedies)
+    stages[remedy.id] = (machine) => applyRemedy(machine, remedy);
+  stages['prepare'] = (machine) => prepare(machine, scene);
+  return {
+    id,
+    seed: SEED,
+    options: {
+      ...OPTIONS,
+      stages,
+      driver: (machine, random) => new IncidentDriver(machine, random, scene),
+    },
+    spares: scene.hasOneRack ? RACK_2 : [],
+    opening: [{ do: 'stage', stage: 'prepare' }],
+    hidesFaults: true,
+    warmTicks: ALERT_TICKS,
+    ticksPerMs: 250,
+    sampleTicks: INTERVAL_TICKS,
+    sample,
+  };
+}
+
+function applyRemedy(machine: DatabaseMachine, { id, isRepeatable, apply }: Remedy): void {
+  const driver = driverOf(machine);
+  if (!isRepeatable && driver.changes.some(({ remedy }) => remedy === id)) return;
+  driver.recordChange(id);
+  apply(driver);
+}
+
+/** Opens the accounts, places their ranges, and starts the traffic. */
+function prepare(machine: DatabaseMachine, { stepTicks, hasOneRack }: Scene): void {
+  if (machine.world.nowTicks > 0) return; // a share link can name any stage
+  const driver = driverOf(machine);
+  const runWhile = (isPending: () => boolean): void => {
+    for (let i = 0; i < 200 && isPending(); i++) machine.run(ms(50));
+  };
+  const isCopying = (key: string) => machine.rangeOf(key)?.copies.some(({ serves }) => !serves);
+  driver.start();
+  runWhile(() => machine.rangeOf('') === undefined);
+  const command = { run: 'open', accounts: ACCOUNTS, amount: OPENING_BALANCE };
+  machine.act({ do: 'command', node: FIRST_CLIENT, command });
+  driver.mover.add({ move: '', to: RACK_1 });
+  driver.mover.add({ split: MIDDLE });
+  if (!hasOneRack) driver.mover.add({ move: MIDDLE, to: RACK_2 });
+  runWhile(() => !driver.mover.isIdle || ['', MIDDLE].some(isCopying));
+  machine.run(ms(200));
+  for (const node of COORDINATORS)
+    machine.act({ do: 'slow', node, stepTicks: stepTicks.coordinator });
+  for (const node of machine.nodes.storage)
+    machine.act({ do: 'slow', node, stepTicks: stepTicks.storage });
+  driver.startTraffic();
+}
+
+/** Charts the application's requests. A commit that arrives after its timeout helps no user. */
+function sample(machine: DatabaseMachine): Sample {
+  const { latencies = [], failures = 0 } = driverOf(machine).monitor.latest ?? {};
+  const sumTicks = latencies.reduce((sum, ticks) => sum + ticks, 0);
+  return {
+    atTicks: machine.world.nowTicks,
+    committed: latencies.length,
+    aborted: failures,
+    latencyTicks: latencies.length === 0 ? undefined : sumTicks / latencies.length,
+  };
+}

@@ -1,0 +1,60 @@
+// A hot range: nearly all reads go to one range, whose three servers run out of CPU.
+
+import { accountKey } from '../../../../engine/index.ts';
+import { COORDINATORS, ms, POLICY, RACK_1, RACK_2 } from './cluster.ts';
+import type { IncidentDefinition } from './incident.ts';
+import { doubleCpu, MORE_CONNECTIONS, TRANSFER } from './remedies.ts';
+
+const CY = accountKey(2);
+
+export const HOT_RANGE: IncidentDefinition = {
+  name: 'hot-range',
+  title: 'Slow balance checks',
+  alert:
+    'Balance checks have been slow since a promotion began, and some fail. Traffic has doubled, but six storage servers should be enough for that.',
+  hints: [
+    'Which servers are out of CPU, and which accounts do they hold?',
+    'Only the servers that hold a range can serve its reads, and a range moves as a whole.',
+    'Split the busy range first, and then move one half to the idle servers.',
+  ],
+  explanation: [
+    'The promotion sent almost every read to Ann, Bob, Cy and Dee. Those accounts formed one hot range, so its three replicas ran out of CPU while the other storage servers were nearly idle.',
+    'A split alone leaves both halves on the same servers, and a move alone takes the overload to other servers. Doing both spreads the load. Faster CPUs also work until the range gets hotter. FerrisDB normally splits and moves hot ranges itself, but automatic balancing is off in this cluster.',
+  ],
+  chapter: { title: 'Splitting and moving ranges', path: 'distribution/moving/' },
+  stepTicks: { coordinator: ms(1), storage: ms(28) },
+  traffic: { perSecond: 50, usual: 'balance', transferEvery: 100 },
+  policy: { ...POLICY, connections: 24 },
+  targets: { throughput: 90, latencyMs: 350 },
+  fault({ application }) {
+    application.traffic = { ...application.traffic, perSecond: 100, accounts: [0, 2, 1, 3] };
+  },
+  remedies: [
+    MORE_CONNECTIONS,
+    {
+      id: 'coordinator-cpu',
+      label: 'Double the coordinators’ CPU speed',
+      apply: (driver) => doubleCpu(driver, COORDINATORS),
+    },
+    {
+      id: 'move',
+      label: 'Move Cy’s range to the other three servers',
+      isRepeatable: true,
+      apply({ machine, mover }) {
+        const isInRack1 = machine.serversOf(CY).every((node) => RACK_1.includes(node));
+        mover.add({ move: CY, to: isInRack1 ? RACK_2 : RACK_1 });
+      },
+    },
+    {
+      id: 'split',
+      label: 'Split the range between Bob and Cy',
+      apply: ({ mover }) => mover.add({ split: CY }),
+    },
+    TRANSFER,
+    {
+      id: 'storage-cpu',
+      label: 'Double the CPU speed of S1 to S3',
+      apply: (driver) => doubleCpu(driver, RACK_1),
+    },
+  ],
+};

@@ -1,0 +1,146 @@
+// Runs an incident inside the simulation: the application, the fault, the monitor and the judge.
+// All of them run in virtual time, so a rewind or a share link reproduces the same verdict.
+//
+//     start ── healthy ──> fault ── symptoms ──> alert ── the reader's changes ──> resolved
+
+import { type Random, TICKS_PER_MS, type WorldEvent } from '../../../../engine/index.ts';
+import type { DatabaseMachine, Driver } from '../../../figures/shared/database/machine.ts';
+import { ACCOUNTS, Application, type Policy, type Traffic } from './application.ts';
+import { type Checks, check, type Targets } from './judge.ts';
+import { INTERVAL_TICKS, Monitor, type ServerHealth, type Service } from './monitor.ts';
+import { Mover } from './mover.ts';
+
+export interface Plan {
+  readonly traffic: Traffic;
+  readonly policy: Policy;
+  readonly targets: Targets;
+  /** Breaks the cluster after it has been healthy for a while. */
+  readonly fault: (driver: IncidentDriver) => void;
+}
+
+/** A remedy that was applied, with the service just before it. */
+export interface Change {
+  readonly remedy: string;
+  readonly before: Service;
+}
+
+/** The latest measurements and the verdict. A new report replaces it after every interval. */
+export interface Report {
+  readonly service: Service;
+  readonly checks: Checks;
+  readonly servers: readonly ServerHealth[];
+  readonly demandPerSecond: number;
+  readonly connectionsInUse: number;
+  readonly connections: number;
+  /** How long all checks have passed, as a fraction of the time that the judge requires. */
+  readonly held: number;
+  /** The service at the alert, and when the incident was resolved. */
+  readonly alert: Service | undefined;
+  readonly resolved: Service | undefined;
+}
+
+const ms = (count: number): number => count * TICKS_PER_MS;
+
+/** The times of the fault and the alert, from the start of the traffic. */
+const FAULT_TICKS = ms(1_200);
+export const ALERT_TICKS = ms(3_200);
+/** All checks must pass in this many consecutive intervals. */
+const HELD_INTERVALS = 5;
+const WAKE_TICKS = ms(5);
+const AUDIT_TICKS = ms(500);
+
+export class IncidentDriver implements Driver {
+  wakeAtTicks = Number.POSITIVE_INFINITY;
+  report: Report | undefined;
+  changes: readonly Change[] = [];
+  readonly machine: DatabaseMachine;
+  readonly application: Application;
+  readonly monitor: Monitor;
+  readonly mover: Mover;
+  readonly #plan: Plan;
+  #timers: { readonly atTicks: number; readonly run: () => void }[] = [];
+  #trafficSinceTicks: number | undefined;
+  #heldIntervals = 0;
+
+  constructor(machine: DatabaseMachine, random: Random, plan: Plan) {
+    this.machine = machine;
+    this.#plan = plan;
+    this.monitor = new Monitor(machine);
+    this.application = new Application(machine, random, this.monitor, plan);
+    this.mover = new Mover(machine);
+  }
+
+  /** Starts the periodic work, but not the traffic. */
+  start(): void {
+    this.wakeAtTicks = this.machine.world.nowTicks;
+  }
+
+  startTraffic(): void {
+    this.start();
+    this.#trafficSinceTicks = this.wakeAtTicks;
+    this.after(FAULT_TICKS, () => this.#plan.fault(this));
+  }
+
+  after(ticks: number, run: () => void): void {
+    this.#timers.push({ atTicks: this.machine.world.nowTicks + ticks, run });
+  }
+
+  recordChange(remedy: string): void {
+    this.changes = [...this.changes, { remedy, before: this.monitor.service() }];
+  }
+
+  wake(): void {
+    const nowTicks = this.wakeAtTicks;
+    this.wakeAtTicks += WAKE_TICKS;
+    const due = this.#timers.filter(({ atTicks }) => atTicks <= nowTicks);
+    this.#timers = this.#timers.filter(({ atTicks }) => atTicks > nowTicks);
+    for (const { run } of due) run();
+    this.mover.work(nowTicks);
+    if (this.#trafficSinceTicks === undefined) return;
+    const elapsedTicks = nowTicks - this.#trafficSinceTicks;
+    this.application.work(nowTicks);
+    if (elapsedTicks % AUDIT_TICKS === 0) this.#audit();
+    if (elapsedTicks % INTERVAL_TICKS === 0)
+      this.#measure(elapsedTicks >= ALERT_TICKS - INTERVAL_TICKS);
+  }
+
+  observe(event: WorldEvent, node: number): void {
+    this.application.observe(event, node);
+    this.monitor.observe(event);
+    this.mover.observe(event);
+  }
+
+  /** Reads all balances in one transaction. */
+  #audit(): void {
+    const { world, nodes } = this.machine;
+    const node = nodes.clients.findLast((id) => world.node(id).state === 'up');
+    if (node === undefined) return;
+    this.machine.act({ do: 'command', node, command: { run: 'sum', accounts: ACCOUNTS } });
+  }
+
+  #measure(hasAlerted: boolean): void {
+    const { monitor, application } = this;
+    monitor.advance();
+    const service = monitor.service();
+    const checks = check(service, this.#plan.targets);
+    const isHealthy = hasAlerted && checks.throughput && checks.latency && checks.balance;
+    this.#heldIntervals = isHealthy ? Math.min(HELD_INTERVALS, this.#heldIntervals + 1) : 0;
+    const held = this.#heldIntervals / HELD_INTERVALS;
+    this.report = {
+      service,
+      checks,
+      servers: monitor.servers(),
+      demandPerSecond: application.traffic.perSecond,
+      connectionsInUse: application.connectionsInUse,
+      connections: application.policy.connections,
+      held,
+      alert: this.report?.alert ?? (hasAlerted ? service : undefined),
+      resolved: this.report?.resolved ?? (held === 1 ? service : undefined),
+    };
+  }
+}
+
+/** Returns the driver of a machine that was created from an incident's setup. */
+export function driverOf({ driver }: DatabaseMachine): IncidentDriver {
+  return driver as IncidentDriver;
+}

@@ -1,0 +1,17 @@
+// The definition of an incident: its simulation, and what the reader is told before and after.
+
+import type { Scene } from './cluster.ts';
+
+export interface IncidentText {
+  /** Names the incident in share links and in the reader's progress. */
+  readonly name: string;
+  /** The title and the alert describe only symptoms. */
+  readonly title: string;
+  readonly alert: string;
+  readonly hints: readonly string[];
+  /** Paragraphs about the cause. They must hold whichever remedy the reader chose. */
+  readonly explanation: readonly string[];
+  readonly chapter: { readonly title: string; readonly path: string };
+}
+
+export type IncidentDefinition = IncidentText & Scene;

@@ -1,0 +1,51 @@
+// The remedies that several incidents offer. Each one changes the running cluster or application,
+// and none of them knows whether it will help.
+
+import { TRANSFER_LEADERSHIP } from '../../../../engine/index.ts';
+import type { Policy } from './application.ts';
+import { ms, type Remedy } from './cluster.ts';
+import type { IncidentDriver } from './incident-driver.ts';
+import { leaderOf } from './monitor.ts';
+
+const REBOOT_TICKS = ms(200);
+
+export const TRANSFER: Remedy = {
+  id: 'transfer',
+  label: 'Transfer leadership to a follower',
+  isRepeatable: true,
+  apply({ machine }) {
+    const node = leaderOf(machine);
+    if (node !== undefined) machine.act({ do: 'command', node, command: TRANSFER_LEADERSHIP });
+  },
+};
+
+export const MORE_CONNECTIONS: Remedy = {
+  id: 'connections',
+  label: 'Double the connection pool',
+  apply: (driver) => setPolicy(driver, { connections: 2 * driver.application.policy.connections }),
+};
+
+export function setPolicy({ application }: IncidentDriver, change: Partial<Policy>): void {
+  application.policy = { ...application.policy, ...change };
+}
+
+/** Halves the CPU time of each step on these servers. */
+export function doubleCpu({ machine }: IncidentDriver, nodes: readonly number[]): void {
+  for (const node of nodes)
+    machine.act({
+      do: 'slow',
+      node,
+      stepTicks: Math.round(machine.world.node(node).stepTicks / 2),
+    });
+}
+
+export function setFsync({ machine }: IncidentDriver, nodes: readonly number[], syncTicks: number) {
+  for (const node of nodes) machine.act({ do: 'disk', node, fault: 'slow', syncTicks });
+}
+
+export function reboot(driver: IncidentDriver, nodes: readonly number[]): void {
+  for (const node of nodes) {
+    driver.machine.act({ do: 'crash', node });
+    driver.after(REBOOT_TICKS, () => driver.machine.act({ do: 'restart', node }));
+  }
+}

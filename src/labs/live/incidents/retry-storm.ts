@@ -1,0 +1,59 @@
+// A retry storm: a brief stall causes timeouts, and their retries keep the servers overloaded.
+
+import { ms, POLICY, RACK_1 } from './cluster.ts';
+import type { IncidentDefinition } from './incident.ts';
+import { MORE_CONNECTIONS, setPolicy, TRANSFER } from './remedies.ts';
+
+export const RETRY_STORM: IncidentDefinition = {
+  name: 'retry-storm',
+  title: 'An outage that outlasts its cause',
+  alert:
+    'The storage servers froze for half a second during a backup. The backup is over and user traffic is normal, but most balance checks still fail.',
+  hints: [
+    'The storage servers are busier than ever. Compare the users’ requests with the application’s attempts.',
+    'The servers still execute a request that has timed out, and its retry joins the same queue.',
+    'The queues drain only if less work arrives than the servers can do. Stop the retries, or reject traffic until the queues are empty.',
+  ],
+  explanation: [
+    'The freeze built queues that were longer than the application’s timeout. From then on, the servers spent their time on requests whose users had already given up, and each timeout added a retry that kept the queues full. This is a metastable failure: it sustains itself after its trigger is gone.',
+    'Backoff delays retries but does not reduce their number while new users keep arriving. Rejecting traffic empties the queues once, but the next stall starts another storm. The lasting fix is to limit retries, for example to a small fraction of all requests.',
+  ],
+  chapter: { title: 'Load and back-pressure', path: 'operation/load/' },
+  stepTicks: { coordinator: ms(1), storage: ms(24) },
+  traffic: { perSecond: 70, usual: 'balance', transferEvery: 70 },
+  policy: { ...POLICY, connections: 48, timeoutTicks: ms(250), retries: 3 },
+  targets: { throughput: 63, latencyMs: 300 },
+  hasOneRack: true,
+  fault(driver) {
+    for (const node of RACK_1) {
+      driver.machine.act({ do: 'pause', node });
+      driver.after(ms(500), () => driver.machine.act({ do: 'resume', node }));
+    }
+  },
+  remedies: [
+    {
+      id: 'more-retries',
+      label: 'Retry 6 times instead of 3',
+      apply: (driver) => setPolicy(driver, { retries: 6 }),
+    },
+    {
+      id: 'backoff',
+      label: 'Add exponential backoff to retries',
+      apply: (driver) => setPolicy(driver, { backoffTicks: ms(100) }),
+    },
+    {
+      id: 'no-retries',
+      label: 'Turn off retries',
+      apply: (driver) => setPolicy(driver, { retries: 0 }),
+    },
+    MORE_CONNECTIONS,
+    {
+      id: 'shed',
+      label: 'Reject all requests for half a second',
+      isRepeatable: true,
+      apply: (driver) =>
+        setPolicy(driver, { rejectsUntilTicks: driver.machine.world.nowTicks + ms(500) }),
+    },
+    TRANSFER,
+  ],
+};

@@ -1,0 +1,52 @@
+// A slow leader disk. A storage server's disk is even slower, but no request waits for that one.
+
+import { COORDINATORS, FIRST_LEADER, ms, POLICY, RACK_1 } from './cluster.ts';
+import type { IncidentDefinition } from './incident.ts';
+import { doubleCpu, MORE_CONNECTIONS, reboot, setFsync, TRANSFER } from './remedies.ts';
+
+const S2 = 12;
+
+export const SLOW_DISK: IncidentDefinition = {
+  name: 'slow-disk',
+  title: 'Latency has tripled',
+  alert:
+    'Requests take about three times as long as usual. Every server is up, no server is busy, and nothing has been deployed today.',
+  hints: [
+    'The CPUs are idle, so requests are waiting for something else. Compare the fsync times.',
+    'Two disks are slow. Which one does a commit have to wait for?',
+    'The leader responds only after its own log is on disk. Replace its disk, or choose another leader.',
+  ],
+  explanation: [
+    'A’s disk had become slow while A was the leader. A FerrisDB leader applies an entry only after its own fsync, so every commit waited for that disk, and so did every read that needed the newest version. A follower with a slow disk delays nothing, because the other two coordinators form a majority.',
+    'S2’s disk was even slower, but it was harmless. Storage servers sync in the background, because the coordinators’ log has already made each commit durable.',
+  ],
+  chapter: { title: 'Log replication', path: 'distribution/replication/' },
+  stepTicks: { coordinator: ms(1), storage: ms(2) },
+  traffic: { perSecond: 40, usual: 'balance', transferEvery: 4 },
+  policy: POLICY,
+  targets: { throughput: 36, latencyMs: 200 },
+  fault(driver) {
+    setFsync(driver, [FIRST_LEADER], ms(110));
+    setFsync(driver, [S2], ms(240));
+  },
+  remedies: [
+    {
+      id: 'storage-disk',
+      label: 'Replace S2’s disk',
+      apply: ({ machine }) => machine.act({ do: 'disk', node: S2, fault: 'well' }),
+    },
+    {
+      id: 'coordinator-cpu',
+      label: 'Double the coordinators’ CPU speed',
+      apply: (driver) => doubleCpu(driver, COORDINATORS),
+    },
+    TRANSFER,
+    MORE_CONNECTIONS,
+    {
+      id: 'leader-disk',
+      label: 'Replace A’s disk',
+      apply: ({ machine }) => machine.act({ do: 'disk', node: FIRST_LEADER, fault: 'well' }),
+    },
+    { id: 'reboot', label: 'Reboot S1 to S3', apply: (driver) => reboot(driver, RACK_1) },
+  ],
+};

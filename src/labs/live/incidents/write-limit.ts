@@ -1,0 +1,61 @@
+// Write throughput that more storage servers do not raise, because the leader is out of CPU.
+
+import { COORDINATORS, MIDDLE, ms, POLICY, RACK_2 } from './cluster.ts';
+import type { IncidentDefinition } from './incident.ts';
+import { doubleCpu, setFsync, setPolicy, TRANSFER } from './remedies.ts';
+
+export const WRITE_LIMIT: IncidentDefinition = {
+  name: 'write-limit',
+  title: 'Writes have hit a ceiling',
+  alert:
+    'A new release writes an audit record for every page view, and the database cannot keep up. Three spare storage servers are ready, and your team suggests adding them.',
+  hints: [
+    'Find the server that is out of CPU. Would more storage servers take any work from it?',
+    'Every commit goes through the leader, and its cost depends much more on the number of commits than on their size.',
+    'Write several records in each transaction, or give the coordinators faster CPUs.',
+  ],
+  explanation: [
+    'The leader was out of CPU. Every commit passes through one log, so the leader receives it, replicates it, responds to the client and sends it to the storage servers. More storage servers add capacity for reads and data, but each one is another server that the leader must keep up to date.',
+    'Batching shares the cost of a commit among several records, and a faster CPU raises the ceiling. Beyond that, a database needs several logs, and transactions that span them need a protocol such as two-phase commit.',
+  ],
+  chapter: { title: 'Distributed commit', path: 'distribution/commit/' },
+  stepTicks: { coordinator: ms(4.5), storage: ms(2) },
+  traffic: { perSecond: 10, usual: 'record', transferEvery: 35 },
+  policy: POLICY,
+  targets: { throughput: 63, latencyMs: 250 },
+  hasOneRack: true,
+  fault({ application }) {
+    application.traffic = { ...application.traffic, perSecond: 70 };
+  },
+  remedies: [
+    {
+      id: 'add-servers',
+      label: 'Add S4 to S6 and give them half the writes',
+      apply({ machine, mover }) {
+        for (const node of RACK_2) machine.act({ do: 'restart', node });
+        mover.add({ move: MIDDLE, to: RACK_2 });
+      },
+    },
+    {
+      id: 'disks',
+      label: 'Give the coordinators faster disks',
+      apply: (driver) => setFsync(driver, COORDINATORS, ms(1)),
+    },
+    {
+      id: 'batch',
+      label: 'Write 8 records per transaction',
+      apply: (driver) => setPolicy(driver, { batch: 8 }),
+    },
+    TRANSFER,
+    {
+      id: 'storage-cpu',
+      label: 'Double the storage servers’ CPU speed',
+      apply: (driver) => doubleCpu(driver, driver.machine.nodes.storage),
+    },
+    {
+      id: 'coordinator-cpu',
+      label: 'Double the coordinators’ CPU speed',
+      apply: (driver) => doubleCpu(driver, COORDINATORS),
+    },
+  ],
+};
