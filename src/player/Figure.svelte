@@ -91,7 +91,7 @@ export interface FigureHook {
   }: Props = $props();
 
   const uid = $props.id();
-  let root: HTMLElement;
+  let root = $state() as HTMLElement;
   let ready = $state(false);
   let lens = $state('stage');
   let branchesOpen = $state(false);
