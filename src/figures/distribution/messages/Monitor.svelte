@@ -32,7 +32,7 @@ const isSuspected = $derived(suspectsOf(now, by).includes(C));
     <path d={spikes} transform="translate({(WINDOW_MS - nowTicks / 1000).toFixed(1)})" />
   </svg>
   <div class="bar"><span style:transform="scaleX({Math.min(1, silentTicks / now.timeoutTicks).toFixed(2)})"></span></div>
-  <p class="scale"><span>silence</span><span>{now.timeoutTicks / 1000} ms timeout</span></p>
+  <p class="scale"><span>silence</span><span>max {now.timeoutTicks / 1000} ms</span></p>
   <p><b>{isSuspected ? '“C has crashed”' : '“C is alive”'}</b></p>
 </div>
 
@@ -44,6 +44,7 @@ const isSuspected = $derived(suspectsOf(now, by).includes(C));
     border: 1.5px solid var(--line-strong);
     border-radius: 8px;
     text-align: center;
+    white-space: nowrap;
   }
 
   [data-suspected] {
@@ -95,6 +96,12 @@ const isSuspected = $derived(suspectsOf(now, by).includes(C));
     justify-content: space-between;
     gap: var(--space-1);
     font-size: var(--text-min);
-    white-space: nowrap;
+  }
+
+  @container figure (width < 21.5rem) {
+    .monitor {
+      padding-inline: 3px;
+      font-size: var(--text-min);
+    }
   }
 </style>

@@ -51,5 +51,7 @@ function situationOf(state: MessagesState): Caption {
     return [
       `${letterOf(doubter)} suspects ${listText(suspectsOf(state, doubter))}, because it has processed no heartbeat from there within the timeout.`,
     ];
+  if (condition === 'slow')
+    return ['C is slow, but its heartbeats still arrive in time, so A and B see nothing wrong.'];
   return ['C’s heartbeats arrive before the timeout expires, so A and B consider it alive.'];
 }

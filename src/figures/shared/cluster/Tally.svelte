@@ -63,6 +63,13 @@ const missing = $derived(Math.max(0, needed - counted.length));
     font-weight: 700;
   }
 
+  @container figure (width < 21.5rem) {
+    .tally {
+      gap: var(--space-1);
+      padding-inline: var(--space-1);
+    }
+  }
+
   @container figure (width >= 40rem) {
     .tally {
       height: 2.5rem;
