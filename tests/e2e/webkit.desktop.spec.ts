@@ -59,12 +59,14 @@ test('WebKit: dragging does not select labels, and meaningful lines are drawn', 
   expect(select).toContain('none');
   await browser.goto(`${baseURL}tree/table/`);
   await browser.evaluate(figureHashes);
-  const styles = await browser.evaluate(() =>
-    [...document.querySelectorAll('[data-figure] *')].map(
-      (element) => getComputedStyle(element).textDecorationStyle,
-    ),
-  );
-  expect(styles).toContain('dotted');
+  await browser.click('[data-figure] [role="tab"][id$="-tab-bytes"]');
+  const styles = () =>
+    browser.evaluate(() =>
+      [...document.querySelectorAll('[data-figure] *')].map(
+        (element) => getComputedStyle(element).textDecorationStyle,
+      ),
+    );
+  await expect.poll(styles).toContain('dotted');
 });
 
 test('WebKit: pasted console lines print their results in order', async ({ baseURL }) => {

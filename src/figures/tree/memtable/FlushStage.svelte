@@ -15,6 +15,8 @@ const SHELVES_MIN = 4;
 
 const now = $derived(player.state);
 const shelves = $derived(shelvesOf(now));
+/** Shrunken shelves have no room for the labels between the cards. */
+const isCrowded = $derived(shelves.length > SHELVES_MIN + 1);
 const columns = $derived(columnsOf(now));
 const cards = $derived(cardsOf(now));
 const probe = $derived(shelves.findIndex(({ id }) => id === now.lookup?.asked.at(-1)?.place));
@@ -49,11 +51,11 @@ const at = (column: number, shelf: number) =>
     {@const asked = now.lookup?.asked.find(({ place }) => place === shelf.id)}
     <p class="shelf" data-moves data-concept={shelf.concept} style:transform={at(0, index)}>
       <b>{shelf.name}</b>
-      {#if asked}<b class="answer">get: {ANSWER_WORDS[asked.answer]}</b>{:else}<span>{shelf.note}</span>{/if}
+      {#if asked}<b class="answer">get: {ANSWER_WORDS[asked.answer]}</b>{:else if !isCrowded || index < 3}<span>{shelf.note}</span>{/if}
     </p>
   {/each}
-  {#each linksOf(cards) as { column, from, to } (`${column} ${to}`)}
-    <span class="link" style:transform={at(column, from)} style:--drop={to - from}><span>hides</span></span>
+  {#each linksOf(cards) as { column, from, to }, index (`${column} ${to}`)}
+    <span class="link" style:transform={at(column, from)} style:--drop={to - from}>{#if index === 0 && !isCrowded}<span>hides</span>{/if}</span>
   {/each}
   {#each cards as card (card.id)}
     {@const { value, end } = card.newest}
@@ -118,7 +120,7 @@ const at = (column: number, shelf: number) =>
     border: var(--stroke) dashed var(--tone, var(--line));
     border-radius: var(--radius);
     font-size: var(--text-label);
-    line-height: calc(var(--label) - 2px);
+    line-height: max(1em, var(--label) - 2px);
   }
 
   .shelf[data-concept='durable'] {
@@ -193,8 +195,8 @@ const at = (column: number, shelf: number) =>
 
   .card[data-kind='range'] {
     z-index: 1;
-    top: calc(var(--label) + var(--card) - 0.75rem);
-    height: 1.125rem;
+    top: calc(var(--label) + var(--card) - 0.875rem);
+    height: 1rem;
     font-size: var(--text-min);
   }
 

@@ -9,7 +9,10 @@ let { now }: { now: ReadState } = $props();
 
 const rows = $derived(layoutLevels(now));
 const cached = $derived(cachedKeys(now.cache));
-const from = $derived(new Map(now.reading?.touched.map(({ block, from }) => [block, from])));
+/** The source of each block's first use. A get with merge operands uses some blocks twice. */
+const from = $derived(
+  new Map(now.reading?.touched.toReversed().map(({ block, from }) => [block, from])),
+);
 const isGet = $derived(now.reading?.kind === 'get');
 const x = $derived(now.reading?.key ? placeOfKey(now.reading.key) : undefined);
 /** The number of rows that the line crosses. A scan seeks in all of them. */
@@ -116,7 +119,10 @@ function statusOf(row: LevelRow, index: number): string {
     white-space: nowrap;
   }
 
+  /* On a narrow screen, the line passes behind the name. */
   .name {
+    z-index: 1;
+    background: var(--surface);
     font-weight: 600;
   }
 

@@ -54,7 +54,7 @@ const inQueues = ({ cache }: ReadState) => [...cache.main, ...cache.small].map((
     {current}
   />
   <CacheRow
-    name="S3-FIFO cache (FerrisDB)"
+    name="S3-FIFO cache"
     blocks={inQueues(now)}
     before={inQueues(player.previous)}
     hits={now.latest.map(({ isHit }) => isHit)}

@@ -106,17 +106,8 @@ const lookUp = (key: string) => player.act({ do: 'get', key });
   }
 
   .top .action {
-    flex: none;
     padding-inline: var(--space-3);
-  }
-
-  .request {
-    min-width: 0;
-  }
-
-  .request .field {
-    white-space: normal;
-    overflow-wrap: anywhere;
+    line-height: 1.1;
   }
 
   .result {

@@ -130,6 +130,10 @@ export const decodes = answers<Typed>({
       typing({ at: `00 00 00 ${decoded.at.toString(16)}` }),
       'the lowest byte first',
     ],
+    'the decimal offset marked as hexadecimal': [
+      typing({ at: `0x${decoded.at}` }),
+      'The entry starts at a different offset',
+    ],
     'no number': [typing({ at: 'keel' }), 'The entry starts at a different offset'],
     'lengths mixed up': [typing({ shared: typed.unshared }), 'The first byte of the entry'],
     'the length of the whole key': [typing({ unshared: '8' }), 'The second byte of the entry'],
