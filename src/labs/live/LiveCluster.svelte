@@ -25,6 +25,7 @@ function takeOpening(): ReactiveRun {
   import Icon from '../../identity/Icon.svelte';
   import Lazy from '../../player/Lazy.svelte';
   import { figureOfLink, reveal } from '../../player/link-figure.ts';
+  import { INCIDENTS } from './incidents/incidents.ts';
   import { type LiveMoment, liveLink, openLiveLink } from './run/live-link.ts';
   import { LivePlayer } from './run/live-player.svelte.ts';
   import type { LiveSetup } from './run/setup.ts';
@@ -38,7 +39,7 @@ function takeOpening(): ReactiveRun {
 
   type Closeup = { readonly node: number } | { readonly transaction: TransactionName | undefined };
 
-  const SETUPS: readonly LiveSetup[] = [SANDBOX];
+  const SETUPS: readonly LiveSetup[] = [SANDBOX, ...INCIDENTS.map(({ setup }) => setup)];
 
   const uid = $props.id();
   const player = new LivePlayer(takeOpening());
@@ -56,6 +57,7 @@ function takeOpening(): ReactiveRun {
 
   const run = $derived(player.run);
   const setup = $derived(run.setup);
+  const incident = $derived(INCIDENTS.find(({ id }) => id === setup.id));
   const frame = $derived(player.frame);
   const database = $derived(frame.state);
   const samples = $derived(player.timeline.samples);
@@ -91,9 +93,10 @@ function takeOpening(): ReactiveRun {
     reveal(root);
     player.pause();
     closeup = undefined;
-    const moment = openLiveLink(location.hash, linked.id);
+    const moment = openLiveLink(location.hash, linked);
     notice = typeof moment === 'string' ? moment : '';
-    if (typeof moment !== 'string') await player.open(linked, moment);
+    if (typeof moment !== 'string')
+      await player.open(linked, moment).catch(() => (notice = 'This link contains a run that can’t be replayed.'));
     return true;
   }
 
@@ -154,8 +157,22 @@ function takeOpening(): ReactiveRun {
   bind:this={root}
 >
   <header class="figure-head">
-    <p class="figure-question" id="{uid}-question">Can you make this bank lose money?</p>
+    <p class="figure-question" id="{uid}-question">{incident ? `Incident: ${incident.title}` : 'Can you make this bank lose money?'}</p>
+    <select
+      class="control live-choice"
+      aria-label="Scenario"
+      value={setup.id}
+      onchange={({ currentTarget }) => startOver(SETUPS[currentTarget.selectedIndex] ?? SANDBOX)}
+    >
+      <option value={SANDBOX.id}>{incident ? 'Back to free play' : 'Fix an incident…'}</option>
+      {#each INCIDENTS as { id, title }, place (id)}<option value={id}>{place + 1}. {title}</option>{/each}
+    </select>
   </header>
+  {#if incident}
+    {#key incident}
+      <div hidden={closeup !== undefined}><Lazy load={() => import('./incidents/IncidentPanel.svelte')} props={{ run, incident }} /></div>
+    {/key}
+  {/if}
   {#if closeup}
     <div class="figure-stage">
       {#if 'node' in closeup}
@@ -170,10 +187,11 @@ function takeOpening(): ReactiveRun {
   {:else}
     <div class="live-body">
       <p class="live-total">
-        <span>Total of all accounts</span>
+        <span>Total balance</span>
         <b>${moneyIn(database) ?? 0}</b>
         <span>after {database.ended.committed.toLocaleString('en')} commits</span>
       </p>
+      <div class="live-actions"><LiveActions state={database} {setup} {act} /></div>
       <div class="live-map">
         {#key setup}
           <LiveMap
@@ -186,14 +204,13 @@ function takeOpening(): ReactiveRun {
             onfollow={(transaction) => zoomIn({ transaction })}
           />
         {/key}
-        <p class="live-hint">Select a server, cut a cable or drag a range.</p>
+        <p class="live-hint">Select a server<span>, cut a cable</span> or drag a range.</p>
         {#if player.progress !== undefined}
           <p class="live-overlay" role="status">Replaying <progress value={player.progress} aria-label="Replay"></progress></p>
         {:else if !hasStarted && !sharedUrl}
           <button class="action live-start" type="button" onclick={() => player.play()}><Icon name="play" size={18} />Start</button>
         {/if}
       </div>
-      <div class="live-actions"><LiveActions state={database} {setup} {act} /></div>
       <p class="figure-caption" aria-live="polite">{caption}</p>
       <div class="live-chart">
         <LiveChart {samples} {index} sampleTicks={setup.sampleTicks} actions={run.history.actions} />

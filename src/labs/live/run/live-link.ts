@@ -11,6 +11,7 @@ import {
 import type { DatabaseScenario } from '../../../figures/shared/database/scenario.ts';
 import { decodeLink, encodeLink } from '../../../player/link.ts';
 import type { LiveHistory, TimedAction } from './live-run.ts';
+import type { LiveSetup } from './setup.ts';
 
 /** Opening a link replays the whole run, so its length is limited. */
 export const LINK_TICKS_MAX = 300_000_000;
@@ -41,8 +42,9 @@ export function liveLink({ history, atTicks }: LiveMoment): string {
 }
 
 /** Decodes an untrusted fragment, or returns a message that explains why it is rejected. */
-export function openLiveLink(fragment: string, setup: string): LiveMoment | string {
-  const scenario = { id: setup, version: DATABASE_BEHAVIOR_VERSION, parse };
+export function openLiveLink(fragment: string, setup: LiveSetup): LiveMoment | string {
+  const parse = (given: unknown) => parseAction(given, setup);
+  const scenario = { id: setup.id, version: DATABASE_BEHAVIOR_VERSION, parse };
   const opened = decodeLink(fragment, scenario as DatabaseScenario);
   if (!opened.ok) return opened.refusal.message;
   const actions: TimedAction[] = [];
@@ -52,18 +54,20 @@ export function openLiveLink(fragment: string, setup: string): LiveMoment | stri
     else actions.push({ atTicks, action });
   }
   if (atTicks > LINK_TICKS_MAX) return TOO_LONG;
-  return { history: { setup, seed: opened.shared.history.seed, actions }, atTicks };
+  return { history: { setup: setup.id, seed: opened.shared.history.seed, actions }, atTicks };
 }
 
 /** Only `run` may advance time, so that the length limit holds. */
-function parse(given: unknown): DatabaseAction | undefined {
+function parseAction(given: unknown, { opening }: LiveSetup): DatabaseAction | undefined {
   const { do: verb, ticks } = given as { readonly do: string; readonly ticks?: number };
   if (verb === 'run')
     return Number.isSafeInteger(ticks) && Number(ticks) >= 0
       ? { do: 'run', ticks: Number(ticks) }
       : undefined;
   const action = parseDatabaseAction(given);
-  const takesTime =
-    action?.do === 'stage' || action?.forTicks !== undefined || action?.events !== undefined;
+  const isOpening = opening.some(
+    (one) => one.do === 'stage' && action?.do === 'stage' && one.stage === action.stage,
+  );
+  const takesTime = isOpening || action?.forTicks !== undefined || action?.events !== undefined;
   return takesTime ? undefined : action;
 }

@@ -63,9 +63,9 @@ export const SANDBOX: LiveSetup = {
     { do: 'stage', stage: 'spread' },
   ],
   workload: { everyTicks: ms(10), next: nextTransfer },
-  warmTicks: ms(4_210), // ends with a committed transfer in flight
+  warmTicks: ms(4_876), // ends with one committed and one pending transfer in flight
   ticksPerMs: 60,
-  sampleTicks: ms(50),
+  sampleTicks: ms(35),
 };
 
 /** Splits the accounts into ranges, and leaves each server without a different one of them. */
@@ -98,7 +98,7 @@ function nextTransfer(
   const clients = Array.from({ length: CLIENTS }, (_, i) => FIRST_CLIENT + i);
   const client = clients.find((id) => !busy.some((transfer) => transfer.client === id));
   // Staggered starts keep the clients from moving in lockstep.
-  const isTooSoon = latest.some(({ beganAtTicks }) => nowTicks < beganAtTicks + ms(80));
+  const isTooSoon = latest.some(({ beganAtTicks }) => nowTicks < beganAtTicks + ms(100));
   if (client === undefined || isTooSoon) return undefined;
   const taken = random.below(OVERLAP_EVERY) === 0 ? [] : busy.flatMap(({ from, to }) => [from, to]);
   const free = Array.from({ length: ACCOUNTS }, (_, i) => i).filter((i) => !taken.includes(i));

@@ -94,9 +94,11 @@ const cables = $derived(
     pointer-events: stroke;
   }
 
-  g:hover path:not(.grip) {
-    stroke: var(--c-current);
-    stroke-width: 4;
+  @media (hover: hover) {
+    g:hover path:not(.grip) {
+      stroke: var(--c-current);
+      stroke-width: 4;
+    }
   }
 
   .break {

@@ -68,7 +68,7 @@ const stage = $derived.by(() => {
     display: grid;
     flex: 1;
     place-content: center;
-    margin-inline: 4%;
+    margin-inline: 3%;
     contain: strict;
     background: var(--surface);
     border: var(--stroke) solid var(--ink);
@@ -103,7 +103,7 @@ const stage = $derived.by(() => {
     color: var(--ink-soft);
   }
 
-  @container map (width < 21rem) {
+  @container map (width < 19rem) {
     b {
       font-weight: 400;
       letter-spacing: -0.03em;

@@ -35,6 +35,8 @@ interface Props {
   isStill?: boolean;
   /** Replaces the contents of each storage server. */
   inside?: Snippet<[node: number]>;
+  /** Replaces the contents of each coordinator. */
+  insideCoordinator?: Snippet<[node: number]>;
   /** Replaces the label of each message. Returning undefined hides the message. */
   carries?: (message: MessageView) => string | undefined;
   selected?: number | undefined;
@@ -57,6 +59,7 @@ let {
   hidesFaults = false,
   isStill = false,
   inside,
+  insideCoordinator,
   carries,
   selected,
   picked,
@@ -114,12 +117,14 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
     {isDown}
     {warning}
     isLeader={!isDown && node.role === 'leader'}
-    isSelected={id === selected}
+    isSelected={menu && id === selected}
     description="{isCoordinator ? 'Coordinator' : 'Storage server'} {machineName(id)}, {status}{warning ? `, ${warning}` : ''}"
     onselect={onselect && (() => onselect(id))}
   >
-    {#if isCoordinator}
-      <CoordinatorLog {node} />
+    {#if isCoordinator && insideCoordinator}
+      {@render insideCoordinator(id)}
+    {:else if isCoordinator}
+      <CoordinatorLog {node} timerAtTicks={leader === undefined ? nowTicks : undefined} />
     {:else if inside}
       {@render inside(id)}
     {:else}
@@ -132,7 +137,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
 <div class="map">
   <div
     class="rows"
-    class:pressable={onselect}
+    class:movable={onpick}
     role="group"
     aria-label="Cluster map"
     style:--client-height={ROWS.clients.bottom}
@@ -213,8 +218,9 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
     container: machine / inline-size;
   }
 
-  /* The panel is the only part of a storage server that selects it. */
-  .pressable .storage {
+  /* The replicas are buttons too, so only its panel selects a storage server. */
+  .movable .storage {
+    --button-height: var(--target);
     --panel-height: 2.5rem;
   }
 
@@ -229,7 +235,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
   .tier {
     position: absolute;
     top: calc(var(--top) * var(--unit) - 2rem);
-    background: var(--surface);
+    text-shadow: 0 0 2px var(--surface), 0 0 2px var(--surface), 0 0 3px var(--surface), 0 0 3px var(--surface);
     pointer-events: none;
   }
 

@@ -3,22 +3,36 @@
 // once this coordinator knows that it is committed.
 import type { NodeView } from '../../../projections/cluster-node.ts';
 
-let { node }: { node: NodeView } = $props();
+interface Props {
+  node: NodeView;
+  /** If set, the election timer is drawn as it is at this time, in place of the log. */
+  timerAtTicks: number | undefined;
+}
+let { node, timerAtTicks }: Props = $props();
 
 const ENTRIES_SHOWN = 6;
 
 const log = $derived(node.log);
 const entries = $derived(log.entries.slice(-ENTRIES_SHOWN));
 const role = $derived(node.machine === 'up' ? node.role.replace('pre-', '') : node.machine);
+const timeLeft = $derived.by(() => {
+  if (timerAtTicks === undefined || node.timer === undefined) return undefined;
+  const { setAtTicks, endsAtTicks } = node.timer;
+  return Math.max(0, (endsAtTicks - timerAtTicks) / (endsAtTicks - setAtTicks));
+});
 </script>
 
 <div class="inside">
-  <span data-role={role}>{role}</span>
-  <div class="log">
-    {#each entries as { index }, place (place)}
-      <i class:committed={index <= log.commitIndex}></i>
-    {/each}
-  </div>
+  <span data-role={role}>{timeLeft !== undefined && role === 'follower' ? 'no leader' : role}</span>
+  {#if timeLeft === undefined}
+    <div class="log">
+      {#each entries as { index }, place (place)}
+        <i class:committed={index <= log.commitIndex}></i>
+      {/each}
+    </div>
+  {:else}
+    <div class="timer"><div style:transform="scaleX({timeLeft.toFixed(3)})"></div></div>
+  {/if}
 </div>
 
 <style>
@@ -45,6 +59,20 @@ const role = $derived(node.machine === 'up' ? node.role.replace('pre-', '') : no
     grid-template-columns: repeat(6, 1fr);
     gap: 2px;
     height: 0.75em;
+  }
+
+  .timer {
+    height: 0.75em;
+    overflow: hidden;
+    border: 1px solid var(--r-candidate);
+    border-radius: 1em;
+  }
+
+  .timer div {
+    height: 100%;
+    background: var(--r-candidate);
+    transform-origin: left;
+    will-change: transform;
   }
 
   i {

@@ -19,6 +19,8 @@ interface Props {
 let { messages, places, nowTicks, cargoOf, isStill, onfollow }: Props = $props();
 
 const FLIGHTS_MAX = 36;
+/** Messages that wait for a busy server line up on their cable, this far apart. */
+const QUEUE_STEP = 0.04;
 
 /** A message that is sent into a cut cable travels as far as the cut. */
 const isBlocked = ({ reason, sentAtTicks, endedAtTicks }: MessageView): boolean =>
@@ -28,10 +30,15 @@ const flights = $derived.by(() => {
   const lastSentTicks = messages.at(-1)?.sentAtTicks ?? 0;
   const isShown = (message: MessageView): boolean =>
     message.fate === 'flying' || (isBlocked(message) && lastSentTicks < message.arrivesAtTicks);
+  const queued = new Map<number, number>();
   return messages.filter(isShown).flatMap((message) => {
     const [from, to] = [places.get(message.from), places.get(message.to)];
     const cargo = cargoOf(message);
-    return from && to && cargo ? [{ message, cargo, curve: curveOf(from, to) }] : [];
+    if (!from || !to || !cargo) return [];
+    const ahead = queued.get(message.to) ?? 0;
+    if (message.arrivesAtTicks < lastSentTicks) queued.set(message.to, ahead + 1);
+    const limit = Math.max(1 - ahead * QUEUE_STEP, 0.5);
+    return [{ message, cargo, limit, curve: curveOf(from, to) }];
   });
 });
 
@@ -43,7 +50,7 @@ function progressOf(message: MessageView): number {
 }
 </script>
 
-{#each flights.slice(0, FLIGHTS_MAX) as { message, cargo, curve } (message.id)}
+{#each flights.slice(0, FLIGHTS_MAX) as { message, cargo, limit, curve } (message.id)}
   {@const { kind, label, transaction } = cargo}
   <!-- The button "Follow a transfer" does the same for the keyboard. -->
   <span
@@ -51,7 +58,7 @@ function progressOf(message: MessageView): number {
     class:followable={onfollow && transaction}
     data-cargo={kind}
     aria-hidden="true"
-    style:transform={transformOf(pointOn(curve, progressOf(message)))}
+    style:transform={transformOf(pointOn(curve, Math.min(progressOf(message), limit)))}
     onclick={() => transaction && onfollow?.(transaction)}>{label}</span
   >
 {/each}

@@ -23,9 +23,11 @@ const isBroken = $derived(repairs(database, setup).length > 0);
   <button class="action kill" type="button" aria-disabled={leader === undefined} onclick={() => leader && act(kill(leader))}
     >Kill the leader</button
   >
-  <button class="action" type="button" aria-disabled={spare === undefined} onclick={() => spare && act({ do: 'restart', node: spare })}
-    >Add a server</button
-  >
+  {#if setup.spares?.length}
+    <button class="action" type="button" aria-disabled={spare === undefined} onclick={() => spare && act({ do: 'restart', node: spare })}
+      >Add a server</button
+    >
+  {/if}
   {#if !setup.hidesFaults}
     <button class="action" type="button" aria-disabled={!isBroken} onclick={() => isBroken && act(...repairs(database, setup))}
       >Repair all</button
@@ -62,6 +64,13 @@ const isBroken = $derived(repairs(database, setup).length > 0);
     border-color: var(--line);
     color: var(--ink-soft);
     cursor: not-allowed;
+  }
+
+  @container figure (width < 21rem) {
+    .action {
+      padding-inline: 2px;
+      font-size: var(--text-label);
+    }
   }
 
   @container figure (width >= 48rem) {

@@ -35,7 +35,11 @@ const latencyBars = $derived(
     .map((ms, i) => (ms === 0 ? '' : `M${xs[i]} 1V${(1 - ms / latencyMax).toFixed(2)}`))
     .join(''),
 );
-const rate = $derived(rates[index] ?? 0);
+/** The newest points have neighbors on one side only, so the readout is a mean of several. */
+const shownRates = $derived(rates.slice(Math.max(index - 2, 0), index + 1));
+const rate = $derived(
+  shownRates.reduce((sum, one) => sum + one, 0) / Math.max(shownRates.length, 1),
+);
 const latencyMs = $derived(latencies.slice(0, index + 1).findLast((ms) => ms > 0));
 
 const marks = $derived.by(() => {
@@ -61,7 +65,7 @@ const marks = $derived.by(() => {
       <path d="M{rateLine}" />
     {/if}
   </svg>
-  <p class="latency"><span>Latency</span> <b>{rate > 0 && latencyMs ? `${latencyMs.toFixed(0)} ms` : 'no commits'}</b></p>
+  <p class="latency"><span>Latency</span> <b>{rate >= 0.5 && latencyMs ? `${latencyMs.toFixed(0)} ms` : 'no commits'}</b></p>
   <svg class="latency" viewBox="0 0 100 1" preserveAspectRatio="none" aria-hidden="true">
     <path d={latencyBars} />
   </svg>
@@ -149,6 +153,10 @@ const marks = $derived.by(() => {
     color: var(--wrong);
   }
 
+  .mark:empty {
+    top: 1.1rem;
+  }
+
   .cursor {
     border-left: 2px solid var(--c-current);
   }
@@ -157,7 +165,8 @@ const marks = $derived.by(() => {
   @container figure (width >= 48rem) {
     .chart {
       grid-template: 1.1rem auto 1fr auto 1fr / minmax(0, 1fr);
-      height: 12rem;
+      height: 100%;
+      min-height: 12rem;
     }
 
     p {

@@ -103,4 +103,15 @@ function rewind(): void {
     font-weight: 400;
     line-height: 20px;
   }
+
+  /* These five buttons fit in one row even on a small phone. */
+  @container figure (width < 40rem) {
+    .transport-keys {
+      grid-area: 2 / 1;
+    }
+
+    .transport-tools {
+      grid-area: 2 / 2;
+    }
+  }
 </style>

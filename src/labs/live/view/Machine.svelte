@@ -12,7 +12,8 @@ interface Props {
   warning?: string | undefined;
   isDown?: boolean;
   isLeader?: boolean;
-  isSelected?: boolean;
+  /** Undefined if selecting the machine opens no menu. */
+  isSelected?: boolean | undefined;
   /** Makes the machine a button, with `description` as its accessible name. */
   onselect?: (() => void) | undefined;
   description?: string;
@@ -24,7 +25,7 @@ let {
   warning,
   isDown = false,
   isLeader = false,
-  isSelected = false,
+  isSelected,
   onselect,
   description,
   children,
@@ -86,6 +87,7 @@ let {
   button {
     position: absolute;
     inset: -2px;
+    max-height: var(--button-height, none);
     z-index: 1;
     padding: 0;
     background: none;

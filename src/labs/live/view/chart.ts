@@ -1,34 +1,38 @@
 // Turns samples into the two series of the live chart. Coordinates are fractions of the plot.
 
 import { TICKS_PER_MS } from '../../../../engine/index.ts';
-import { SAMPLES_MAX } from '../run/live-run.ts';
 import type { Sample } from '../run/meter.ts';
 
 const SECOND_TICKS = 1_000 * TICKS_PER_MS;
-/** Single samples hold too few commits to plot, so each point is a weighted mean of this many. */
-const WEIGHTS = [1, 2, 3, 4, 3, 2, 1];
+/** Samples that never exceed this many commits are coarse, and need more smoothing. */
+const COMMITS_MIN = 4;
 
-/** Returns the committed transactions per second at each sample. */
+/**
+ * Returns the committed transactions per second at each sample, as a weighted mean with its
+ * neighbors on both sides, so that a dip lines up with its cause.
+ */
 export function throughputOf(samples: readonly Sample[], sampleTicks: number): number[] {
-  return samples.map((_, end) => {
-    const recent = samples.slice(Math.max(0, end + 1 - WEIGHTS.length), end + 1).reverse();
+  const reach = samples.some(({ committed }) => committed > COMMITS_MIN) ? 3 : 6;
+  return samples.map((_, middle) => {
     let [committed, weights] = [0, 0];
-    for (const [age, sample] of recent.entries()) {
-      committed += sample.committed * (WEIGHTS[age] ?? 0);
-      weights += WEIGHTS[age] ?? 0;
+    for (let distance = 1 - reach; distance < reach; distance++) {
+      const sample = samples[middle + distance];
+      const weight = sample === undefined ? 0 : reach - Math.abs(distance);
+      committed += weight * (sample?.committed ?? 0);
+      weights += weight;
     }
     return (committed / weights) * (SECOND_TICKS / sampleTicks);
   });
 }
 
-/** Returns the position of a time on an axis that holds a full window and ends with the samples. */
+/** Returns the position of a time on an axis that spans the samples. */
 export function positionOf(
   atTicks: number,
   samples: readonly Sample[],
   sampleTicks: number,
 ): number {
   const endTicks = samples.at(-1)?.atTicks ?? atTicks;
-  return 1 - (endTicks - atTicks) / ((SAMPLES_MAX - 1) * sampleTicks);
+  return 1 - (endTicks - atTicks) / (Math.max(samples.length - 1, 1) * sampleTicks);
 }
 
 /** Returns a round upper limit for an axis, with some room above the largest value. */

@@ -58,6 +58,8 @@ export function narrate(frame: Frame, setup: LiveSetup, actions: readonly TimedA
     const text = rule(situation);
     if (text !== undefined) return text;
   }
+  if (setup.hidesFaults)
+    return 'Rings are reads, and coins are writes. A slow disk or a cut cable is shown only while you have its server selected.';
   const leader = machineName(situation.leader?.id ?? 1);
   return `Each coin is a transfer. The leader, ${leader}, copies it to the followers, commits it once a majority has it on disk, and then sends it to the servers that store the two accounts.`;
 }
@@ -110,7 +112,8 @@ const copying: Rule = ({ ranges, storage }) => {
 const newLeader: Rule = ({ state, leader, nowTicks, recent }) => {
   const term = state.cluster.terms.findLast((one) => one.leader !== 0);
   const sinceTicks = term?.leaderFromTicks ?? 0;
-  if (leader === undefined || term === state.cluster.terms[0]) return undefined;
+  if (leader === undefined || term === state.cluster.terms.find((one) => one.leader !== 0))
+    return undefined;
   if (nowTicks > sinceTicks + 2 * RECENT_TICKS || recent?.do === 'restart') return undefined;
   const name = machineName(leader.id);
   const hasCommitted = state.log.some((one) => one.atTicks > sinceTicks && one.writes.length > 0);

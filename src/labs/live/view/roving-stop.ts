@@ -9,7 +9,7 @@ const DIRECTIONS: Readonly<Record<string, readonly [x: number, y: number]>> = {
 };
 /** Sideways distance counts this much more than forward distance. */
 const SIDEWAYS_WEIGHT = 3;
-/** A button is located by its top edge, because a server's button covers its replicas. */
+/** Buttons that are offset by less than this are in the same row or column. */
 const STEP_MIN_PX = 12;
 
 /** A Svelte attachment. The buttons must be rendered with `tabindex="-1"`. */
