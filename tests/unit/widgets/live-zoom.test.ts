@@ -119,7 +119,7 @@ test('a transfer completes its steps in order, and its links lead to its own byt
   for (const { node, place } of steps.at(-1)?.links ?? [])
     expect(fieldsAt(run, node, place)).toContain(`#${transfer.client}.${transfer.id}`);
   const ended = run.state.transactions.find(({ id }) => id === transfer.id) as TransactionView;
-  expect(headlineOf(trailOf(run, ended))).toMatch(/^\w+ pays \w+ \d$/);
+  expect(headlineOf(trailOf(run, ended))).toMatch(/^\w+ pays \w+ \$\d+$/);
 
   const labels = new Set<string>();
   for (let i = 0; i < 30; i++) {
@@ -131,7 +131,7 @@ test('a transfer completes its steps in order, and its links lead to its own byt
 
 test('an aborted transfer names the write that it conflicts with, and reaches no store', () => {
   const run = opened();
-  const command = { run: 'transfer', from: 0, to: 1, amount: 1 };
+  const command = { run: 'transfer', from: 0, to: 1, amount: 1 } as const;
   for (const node of run.machine.nodes.clients) run.act({ do: 'command', node, command });
   run.advance(ms(400));
   const aborted = run.state.transactions.findLast(({ outcome }) => outcome === 'conflict');

@@ -29,6 +29,11 @@ const start = $derived(part?.span.offset ?? 0);
 const end = $derived(start + (part?.span.size ?? 0));
 const selected = $derived(Math.max(place.offset - start, 0));
 const field = $derived(part?.fields.findLast(({ offset }) => offset <= selected));
+const valueText = $derived(
+  field?.value === undefined || field.kind === 'checksum'
+    ? ''
+    : ` ${field.value}`.replaceAll('\0', ''),
+);
 
 const move = (offset: number) => onmove({ file: place.file, offset });
 const percent = (bytes: number) => `${(100 * bytes) / (part?.fileBytes ?? 1)}%`;
@@ -37,8 +42,8 @@ const percent = (bytes: number) => `${(100 * bytes) / (part?.fileBytes ?? 1)}%`;
 {#if part}
   {@const isDurable = end <= part.durableBytes}
   <p class="zoom-summary">
-    {letterOf(node)}’s <ChapterLink chapter={kind.chapter} text={kind.name} /> has {shortBytes(part.fileBytes)}. These
-    {part.span.size} bytes ({part.span.name}) are
+    {letterOf(node)}’s <ChapterLink chapter={kind.chapter} text={kind.name} /> has {shortBytes(part.fileBytes)}.
+    {part.span.name === 'record' ? 'This' : 'Its'} {part.span.name}, of {part.span.size} bytes, is
     <span class="concept" data-concept={isDurable ? 'durable' : 'volatile'}>{isDurable ? 'synced' : 'not synced yet'}</span>.
   </p>
   <div class="position">
@@ -62,7 +67,7 @@ const percent = (bytes: number) => `${(100 * bytes) / (part?.fileBytes ?? 1)}%`;
       bind:selected={() => selected, (offset) => move(start + offset)}
     />
   </div>
-  <p class="zoom-note field-doc">{#if field}<b>{field.name}</b>: {field.doc}.{/if}</p>
+  <p class="zoom-note field-doc">{#if field}<b>{field.name.split(' / ').at(-1)}</b>{valueText}: {field.doc}.{/if}</p>
 {:else}
   <p class="zoom-summary">
     This {kind.name} does not exist at this instant. {kind.end} replaces such a file, and {letterOf(node)} then deletes it.
@@ -107,5 +112,6 @@ const percent = (bytes: number) => `${(100 * bytes) / (part?.fileBytes ?? 1)}%`;
 
   .field-doc {
     min-height: 2.7em;
+    overflow-wrap: anywhere;
   }
 </style>

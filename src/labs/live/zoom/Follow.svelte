@@ -21,7 +21,9 @@ function newest({ state }: Instant): TransactionName | undefined {
   return stored?.transaction ?? state.transactions.at(-1);
 }
 
-const followed = $derived(transaction ?? untrack(() => newest(run)) ?? { client: 0, id: 0 });
+/** Chosen once, so that the view stays with this transfer while the run plays. */
+const fallback = untrack(() => newest(run)) ?? { client: 0, id: 0 };
+const followed = $derived(transaction ?? fallback);
 </script>
 
 {#key `${followed.client}.${followed.id}`}

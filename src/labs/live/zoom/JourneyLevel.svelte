@@ -44,7 +44,10 @@ const later = $derived(at < 0 ? recent.at(-1) : recent[at + 1]);
 {/snippet}
 
 <div class="head">
-  <p class="headline" aria-live="polite">{trail ? headlineOf(trail) : 'No such transaction'}</p>
+  <p class="headline">
+    <b aria-live="polite">{trail ? headlineOf(trail) : 'No such transaction'}</b>
+    <span class="zoom-note">Select a server to zoom in.</span>
+  </p>
   {@render other('Earlier', earlier)}
   {@render other('Later', later)}
 </div>
@@ -79,9 +82,10 @@ const later = $derived(at < 0 ? recent.at(-1) : recent[at + 1]);
   }
 
   .headline {
+    display: grid;
     flex: 1;
     font-size: var(--text-prose);
-    font-weight: 700;
+    line-height: 1.2;
   }
 
   .action {

@@ -114,7 +114,7 @@ function onkeydown(event: KeyboardEvent): void {
   ol {
     display: flex;
     flex-wrap: wrap;
-    margin: 0;
+    margin: calc(-1 * var(--space-2)) 0 calc(-1 * var(--space-2)) -0.4em;
     padding: 0;
     list-style: none;
   }
@@ -129,17 +129,21 @@ function onkeydown(event: KeyboardEvent): void {
   li + li::before {
     width: 0.4em;
     height: 0.4em;
-    margin-inline: 0.35em 0.55em;
+    margin-inline-end: 0.2em;
     border: solid var(--ink-soft);
     border-width: 1.5px 1.5px 0 0;
     rotate: 45deg;
     content: '';
   }
 
+  b {
+    padding-inline: 0.4em;
+  }
+
   button {
     min-width: var(--target);
     min-height: var(--target);
-    padding: 0;
+    padding: 0 0.4em;
     background: none;
     border: 0;
     font: inherit;

@@ -30,7 +30,7 @@ const rows = $derived.by(() => {
   return (commits.length > 0 ? commits.slice(0, end) : entries).slice(-ROWS);
 });
 
-/** The coordinators alone, with their entries labeled by record type. */
+/** The coordinators alone, with entries labeled by record type and no replication progress. */
 const cluster = $derived.by(() => {
   const { coordinators } = instant.machine.nodes;
   const { cluster: all } = instant.state;
@@ -40,7 +40,10 @@ const cluster = $derived.by(() => {
       const call = record?.type === 'commit' ? 'txn' : (record?.type ?? '');
       return { index, term, call, isApplied: false, client: 0, request: 0, duplicate: false };
     });
-  return { ...all, nodes: all.nodes.filter(({ id }) => coordinators.includes(id)), commands };
+  const nodes = all.nodes
+    .filter(({ id }) => coordinators.includes(id))
+    .map((one) => ({ ...one, peers: [] }));
+  return { ...all, nodes, commands };
 });
 
 function contentOf({ record, writes }: RaftEntry): string {
@@ -59,7 +62,7 @@ function statusOf({ index, isDurable }: RaftEntry): string {
 <p class="zoom-summary">
   {#if status}
     Coordinator {letterOf(node)} is {status.role === 'leader' ? 'the' : 'a'} <b>{status.role}</b> in term {status.term}.
-    {#if lastIndex}Its log ends at entry {lastIndex}, and it knows that entries through {status.commitIndex} are committed.{/if}
+    {#if lastIndex}Its log ends at entry {lastIndex}, and its commit index is {status.commitIndex}.{/if}
   {:else}
     Coordinator {letterOf(node)} is <b>not running</b>.
     {#if lastIndex}The log on its disk ends at entry {lastIndex}.{/if}
@@ -67,13 +70,13 @@ function statusOf({ index, isDurable }: RaftEntry): string {
 </p>
 <div class="matrix">
   <p class="zoom-label">
-    <ChapterLink chapter="distribution/replication" text="Raft logs" /> a full bar marks a committed entry
+    <ChapterLink chapter="distribution/replication" text="Raft logs" /> <span>with terms; full bar: committed</span>
   </p>
   <LogMatrix state={cluster} columnsMax={12} />
 </div>
 <div>
   <p class="zoom-label">
-    <ChapterLink chapter="distribution/real-log" text="{letterOf(node)}’s log file" /> one entry per transaction
+    <ChapterLink chapter="distribution/real-log" text="{letterOf(node)}’s log file" /> transactions only, without housekeeping
   </p>
   <ol aria-label="Entries of {letterOf(node)}">
     {#each rows as entry (entry.index)}
@@ -105,7 +108,6 @@ function statusOf({ index, isDurable }: RaftEntry): string {
     padding-block-end: var(--space-1);
   }
 
-  /* The leader's progress markers belong to the chapter on replication. */
   .matrix :global(.places) {
     display: none;
   }

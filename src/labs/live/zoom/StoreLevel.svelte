@@ -10,7 +10,7 @@ import { NO_LEVELS } from '../../../projections/levels.ts';
 import ChapterLink from './ChapterLink.svelte';
 import type { FilePlace, Instant, ZoomPath } from './instant.ts';
 import MemtableKeys from './MemtableKeys.svelte';
-import { storeOf, type WalRecord, whereaboutsOf } from './store.ts';
+import { keyScaleOf, storeOf, type WalRecord, whereaboutsOf } from './store.ts';
 import { isWrittenBy, writeText } from './writes.ts';
 
 interface Props {
@@ -49,11 +49,6 @@ const levels = $derived({
   ...NO_LEVELS,
   levels: NO_LEVELS.levels.map((_, level) => tables.filter((table) => table.level === level)),
 });
-/** Spaces the tables' boundary keys evenly. */
-const bounds = $derived(
-  [...new Set(tables.flatMap(({ smallestKey, largestKey }) => [smallestKey, largestKey]))].sort(),
-);
-const placeOfKey = (key: string) => bounds.indexOf(key) / Math.max(bounds.length - 1, 1);
 
 function labelOf({ writes }: WalRecord): string {
   const lines = writes.map(writeText);
@@ -116,7 +111,7 @@ function openTable(number: number): void {
     </p>
     <LevelTree
       state={levels}
-      place={placeOfKey}
+      place={keyScaleOf(tables)}
       deepest={1}
       level0Rows={2}
       current={found?.table ? [found.table.number] : []}
@@ -155,6 +150,10 @@ function openTable(number: number): void {
     min-width: 0;
   }
 
+  .wal :global(.offset::before) {
+    content: 'byte ';
+  }
+
   .wal :global(.box) {
     font-size: var(--text-min);
     white-space: pre;
@@ -167,6 +166,12 @@ function openTable(number: number): void {
   /* The second row of a sorted level is for unfinished tables, which the manifest does not list. */
   .tables :global(.level + .level .strip) {
     height: calc(var(--box) + 2px);
+  }
+
+  @container table (width > 12ch) {
+    .tables :global(.number::before) {
+      content: 'SSTable ';
+    }
   }
 
   .tables .zoom-label span :global(a) {

@@ -3,6 +3,7 @@
 import { describeDatabaseFile, type Span } from '../../../../engine/index.ts';
 import { leavesOf } from '../../../marks/hex-grid.ts';
 import type { FilePlace, Instant } from './instant.ts';
+import { keyName, writeOf } from './writes.ts';
 
 export interface FilePart {
   readonly fileBytes: number;
@@ -16,6 +17,8 @@ export interface FilePart {
 
 /** A user key with a storage server's one-byte prefix, which makes the engine show it in hex. */
 const PREFIXED_KEY = /^0x01((?:[2-7][0-9a-f])+)$/;
+/** See engine/distributed/storage/keys.ts. */
+const PROGRESS_KEY = '0x0070';
 
 /** Returns undefined if the file does not exist at this instant, or is empty. */
 export function filePartOf(
@@ -44,9 +47,17 @@ export function filePartOf(
   };
 }
 
+/** Explains the keys and values that the engine treats as opaque bytes. */
 function readable(field: Span): Span {
-  const [, digits] = (field.kind === 'key' && PREFIXED_KEY.exec(String(field.value))) || [];
+  const shown = String(field.value);
+  if (field.kind === 'value' && writeOf('', shown.slice(1, -1)).transaction)
+    return { ...field, doc: 'the value, which the simulated client tags with its transaction ID' };
+  if (field.kind !== 'key') return field;
+  if (shown === PROGRESS_KEY)
+    return { ...field, doc: 'the key under which the server records the last version it applied' };
+  const [, digits] = PREFIXED_KEY.exec(shown) ?? [];
   if (digits === undefined) return field;
   const key = digits.replace(/../g, (byte) => String.fromCharCode(Number.parseInt(byte, 16)));
-  return { ...field, value: `01 "${key}"`, doc: 'the prefix 01 for user data, and then the key' };
+  const what = keyName(key) === key ? 'the key' : `the key of ${keyName(key)}’s account`;
+  return { ...field, value: `01 "${key}"`, doc: `the prefix for user data, and then ${what}` };
 }

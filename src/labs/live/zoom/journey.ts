@@ -67,7 +67,7 @@ export function headlineOf(trail: Trail): string {
   const before = valuesRead(trail).find(({ key }) => key === from?.key);
   if (call !== 'transfer' || !from || !to || !before)
     return `${call === 'transfer' ? 'A transfer' : 'A transaction'} by ${machineName(client)}`;
-  return `${keyName(from.key)} pays ${keyName(to.key)} ${Number(before.value) - Number(from.value)}`;
+  return `${keyName(from.key)} pays ${keyName(to.key)} $${Number(before.value) - Number(from.value)}`;
 }
 
 function valuesRead({ transaction, reads }: Trail) {
@@ -96,7 +96,7 @@ function read(trail: Trail): Progress {
     return pending('The client reads from the storage servers.', links);
   const values = valuesRead(trail);
   if (links.length > 0 && links.length >= Math.min(values.length, 2))
-    return done('Storage servers return the values at that version.', links);
+    return done('Replicas return the values at that version.', links);
   return done(values.length > 0 ? `It reads ${values.map(writeText).join(' and ')}.` : 'No reads.');
 }
 
@@ -120,7 +120,7 @@ function replicate({ entry, leader, replicas, decision, version }: Trail): Progr
   const links = replicas.filter(({ node }) => node !== leader).map(replicaLink);
   const synced = replicas.filter((replica) => replica.entry?.isDurable).length;
   const needed = Math.floor(replicas.length / 2) + 1;
-  const text = `${synced} of ${replicas.length} coordinators have it on disk; it needs ${needed}.`;
+  const text = `${synced} of ${replicas.length} logs are synced; a majority is ${needed}.`;
   return synced >= needed || decision ? done(text, links) : pending(text, links);
 }
 
@@ -134,8 +134,7 @@ function replicaLink({ node, entry }: { node: number; entry: RaftEntry | undefin
 function decision(trail: Trail, { log }: DatabaseState): Progress {
   const { transaction, version, writes } = trail;
   const { outcome, readVersion = 0 } = transaction;
-  if (version > 0)
-    return done(`Nothing that it read has changed: committed as version ${version}.`);
+  if (version > 0) return done(`No conflict, so it commits as version ${version}.`);
   if (outcome === 'committed' && writes.length === 0)
     return done('It wrote nothing, so it needs no log entry.');
   if (outcome === 'conflict' || trail.decision?.outcome === 'conflict') {

@@ -32,12 +32,16 @@ export interface RaftLogView {
   readonly entries: readonly RaftEntry[];
 }
 
-interface RawEntry extends Omit<RaftEntry, 'record' | 'writes'> {
+type Contents = Pick<RaftEntry, 'record' | 'writes'>;
+
+interface RawEntry extends Omit<RaftEntry, keyof Contents> {
   readonly data: Uint8Array;
 }
 
 /** Older entries are not decoded, which bounds the work per frame. */
 const ENTRIES_MAX = 400;
+/** An entry's data never changes, so each entry in memory is decoded once. */
+const DECODED = new WeakMap<Uint8Array, Contents>();
 /** Flags of a record; see engine/replication/raft-record.ts. */
 const TRUNCATES = 2;
 const HAS_SNAPSHOT = 4;
@@ -62,9 +66,15 @@ export function raftLogOf({ machine }: Instant, node: number): RaftLogView {
 }
 
 function decoded({ data, ...entry }: RawEntry): RaftEntry {
+  const contents = DECODED.get(data) ?? contentsOf(data);
+  DECODED.set(data, contents);
+  return { ...entry, ...contents };
+}
+
+function contentsOf(data: Uint8Array): Contents {
   const record = data.length === 0 ? undefined : attempt(() => decodeRecord(data).record);
   const writes = record?.type === 'commit' ? attempt(() => putsIn(record.writes)) : undefined;
-  return { ...entry, record, writes: writes ?? [] };
+  return { record, writes: writes ?? [] };
 }
 
 /** Replays the newest log file that has a record. Each file starts with the whole log. */

@@ -12,6 +12,7 @@ import {
   text,
 } from '../../../../engine/index.ts';
 import type { TransactionName } from '../../../figures/shared/database/state.ts';
+import type { PlaceOfKey } from '../../../marks/level-tree.ts';
 import type { LevelTable } from '../../../projections/levels.ts';
 import type { FilePlace, Instant } from './instant.ts';
 import { attempt, type FileRecord, recordsIn } from './records.ts';
@@ -50,6 +51,9 @@ export interface Whereabouts {
   readonly isInMemtable: boolean;
   readonly table: (FilePlace & { readonly number: number; readonly level: number }) | undefined;
 }
+
+const FIRST_KEY = 'the start';
+const LAST_KEY = 'the end';
 
 export function storeOf({ machine }: Instant, node: number): StoreView {
   const { disk, program } = machine.world.node(node);
@@ -115,9 +119,21 @@ function writesIn(memtable: Memtable): Write[] {
   return writes;
 }
 
-/** The server's metadata sorts before all user keys, and is returned as the empty key. */
+/** A table's bounds can lie outside the user keys, in the server's metadata or past the last key. */
 function userKey(stored: Uint8Array): string {
-  return stored[0] === USER_PREFIX ? text(stored.subarray(1)) : '';
+  const [prefix = 0] = stored;
+  if (prefix > USER_PREFIX) return LAST_KEY;
+  return (prefix === USER_PREFIX && text(stored.subarray(1))) || FIRST_KEY;
+}
+
+/** Returns a function that spaces the tables' bounds evenly, from 0 to 1. */
+export function keyScaleOf(tables: readonly LevelTable[]): PlaceOfKey {
+  const bounds = new Set(
+    tables.flatMap(({ smallestKey, largestKey }) => [smallestKey, largestKey]),
+  );
+  const inner = [...bounds].filter((key) => key !== FIRST_KEY && key !== LAST_KEY).sort();
+  const keys = [FIRST_KEY, ...inner, LAST_KEY].filter((key) => bounds.has(key));
+  return (key) => keys.indexOf(key) / Math.max(keys.length - 1, 1);
 }
 
 /** Returns the tables that the newest manifest lists, in the order in which a read visits them. */

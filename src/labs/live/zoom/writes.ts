@@ -7,7 +7,7 @@ import { accountName } from '../view/names.ts';
 
 export interface Write {
   readonly key: string;
-  /** The value without its tag. */
+  /** The value without its tag, shortened for display. */
   readonly value: string;
   readonly transaction: TransactionName | undefined;
 }
@@ -15,6 +15,7 @@ export interface Write {
 /** A storage server prefixes user keys with this byte, to separate them from its metadata. */
 export const USER_PREFIX = 1;
 
+const VALUE_LENGTH_MAX = 8;
 const TAG = / #(\d+)\.(\d+)$/;
 /** Decodes one character per byte, so string indexes are file offsets. */
 const BYTES_AS_TEXT = new TextDecoder('latin1');
@@ -22,7 +23,9 @@ const BYTES_AS_TEXT = new TextDecoder('latin1');
 export function writeOf(key: string, tagged: string): Write {
   const [, client, id] = TAG.exec(tagged) ?? [];
   const transaction = id === undefined ? undefined : { client: Number(client), id: Number(id) };
-  return { key, value: tagged.replace(TAG, ''), transaction };
+  const whole = tagged.replace(TAG, '');
+  const value = whole.length > VALUE_LENGTH_MAX ? `${whole.slice(0, VALUE_LENGTH_MAX)}…` : whole;
+  return { key, value, transaction };
 }
 
 /** Returns the puts of a batch. If `isStored`, a storage server's own metadata is skipped. */
@@ -49,19 +52,15 @@ export function isWrittenBy(
   return writes.some((write) => isSameTransaction(write.transaction, transaction));
 }
 
-/** Returns the offset of the first tag of this transaction at or after `from`, if there is one. */
-export function tagOffset(
-  bytes: Uint8Array,
-  { client, id }: TransactionName,
-  from = 0,
-): number | undefined {
-  const index = BYTES_AS_TEXT.decode(bytes.subarray(from)).indexOf(` #${client}.${id}`);
-  return index < 0 ? undefined : from + index;
+/** Returns the offset of the first tag of this transaction, if there is one. */
+export function tagOffset(bytes: Uint8Array, { client, id }: TransactionName): number | undefined {
+  const index = BYTES_AS_TEXT.decode(bytes).indexOf(` #${client}.${id}`);
+  return index < 0 ? undefined : index;
 }
 
 /** Returns the name that the cluster map uses for a key. */
 export function keyName(key: string): string {
-  return key.startsWith('account/') ? accountName(key) : key;
+  return /^account\/\d+$/.test(key) ? accountName(key) : key;
 }
 
 export function writeText({ key, value }: Write): string {
