@@ -2,6 +2,8 @@
 // clicks over a network that loses responses.
 
 import { expect, type Locator, test } from '@playwright/test';
+import { SOLUTION } from '../../src/figures/transactions/retries/exercises/answers.ts';
+import { writeCode } from './editor.ts';
 import {
   predict,
   press,
@@ -62,6 +64,10 @@ test('clicks are counted over a network that loses responses', async ({ page, ha
   await press(exercise.getByRole('button', { name: 'Run' }), hasTouch);
   await expect(exercise.locator('.verdict')).toHaveAttribute('data-verdict', 'wrong');
   await expect(exercise).toContainText('no response: the connection was lost');
+  const backoff = 'catch { await new Promise((resolve) => setTimeout(resolve, 60_000));';
+  await writeCode(exercise, SOLUTION.replace('catch {', backoff));
+  await press(exercise.getByRole('button', { name: 'Run' }), hasTouch);
+  await expect(exercise.locator('.verdict')).toHaveAttribute('data-verdict', 'right');
   expect(trouble).toEqual([]);
 });
 
