@@ -72,7 +72,7 @@ interface Attempt {
 const ALL_ACCOUNTS = [0, 4, 1, 5, 2, 6, 3, 7];
 const SECOND_TICKS = 1_000 * TICKS_PER_MS;
 /** These sort before and after the accounts, so records go to both ends of the key space. */
-const LOGS = ['access', 'audit'];
+const LOGS = ['access', 'analytics'];
 /** Logs wrap around, which bounds the size of the database. */
 const LOG_KEYS = 32;
 

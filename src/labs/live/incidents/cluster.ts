@@ -2,7 +2,7 @@
 // The accounts start in two ranges.
 //
 // Each step of a server (a message, a timer or a completed fsync) costs milliseconds of CPU time,
-// which is hundreds of times more than in reality. The servers therefore saturate at request rates
+// which is far more than in reality. The servers therefore saturate at request rates
 // that a phone can simulate.
 
 import { accountKey, FIRST_CLIENT, TICKS_PER_MS } from '../../../../engine/index.ts';
@@ -34,7 +34,7 @@ export const POLICY: Policy = {
 };
 
 export interface Remedy {
-  /** Names the remedy in share links. */
+  /** Names the remedy on the chart and in share links. */
   readonly id: string;
   readonly label: string;
   /** True if applying it again changes something. */
@@ -106,14 +106,13 @@ export function setupOf(id: string, scene: Scene): LiveSetup {
 
 function applyRemedy(machine: DatabaseMachine, { id, isRepeatable, apply }: Remedy): void {
   const driver = driverOf(machine);
-  if (!isRepeatable && driver.changes.some(({ remedy }) => remedy === id)) return;
-  driver.recordChange(id);
+  if (!driver.applied.includes(id)) driver.applied = [...driver.applied, id];
+  else if (!isRepeatable) return;
   apply(driver);
 }
 
 /** Opens the accounts, places their ranges, and starts the traffic. */
 function prepare(machine: DatabaseMachine, { stepTicks, hasOneRack }: Scene): void {
-  if (machine.world.nowTicks > 0) return; // a share link can name any stage
   const driver = driverOf(machine);
   const runWhile = (isPending: () => boolean): void => {
     for (let i = 0; i < 200 && isPending(); i++) machine.run(ms(50));

@@ -15,10 +15,10 @@ export const HOT_RANGE: IncidentDefinition = {
   hints: [
     'Which servers are out of CPU, and which accounts do they hold?',
     'Only the servers that hold a range can serve its reads, and a range moves as a whole.',
-    'Split the busy range first, and then move one half to the idle servers.',
+    'Split the busy range first, and then move one half to the other three servers.',
   ],
   explanation: [
-    'The promotion sent almost every read to Ann, Bob, Cy and Dee. Those accounts formed one hot range, so its three replicas ran out of CPU while the other storage servers were nearly idle.',
+    'The promotion sent every balance check to Ann, Bob, Cy and Dee. Those accounts formed one hot range, so its three replicas ran out of CPU while the other storage servers had CPU to spare.',
     'A split alone leaves both halves on the same servers, and a move alone takes the overload to other servers. Doing both spreads the load. Faster CPUs also work until the range gets hotter. FerrisDB normally splits and moves hot ranges itself, but automatic balancing is off in this cluster.',
   ],
   chapter: { title: 'Splitting and moving ranges', path: 'distribution/moving/' },
@@ -32,7 +32,7 @@ export const HOT_RANGE: IncidentDefinition = {
   remedies: [
     MORE_CONNECTIONS,
     {
-      id: 'coordinator-cpu',
+      id: 'faster A–C',
       label: 'Double the coordinators’ CPU speed',
       apply: (driver) => doubleCpu(driver, COORDINATORS),
     },
@@ -52,7 +52,7 @@ export const HOT_RANGE: IncidentDefinition = {
     },
     TRANSFER,
     {
-      id: 'storage-cpu',
+      id: 'faster storage',
       label: 'Double the CPU speed of S1 to S3',
       apply: (driver) => doubleCpu(driver, RACK_1),
     },

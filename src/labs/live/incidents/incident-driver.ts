@@ -18,12 +18,6 @@ export interface Plan {
   readonly fault: (driver: IncidentDriver) => void;
 }
 
-/** A remedy that was applied, with the service just before it. */
-export interface Change {
-  readonly remedy: string;
-  readonly before: Service;
-}
-
 /** The latest measurements and the verdict. A new report replaces it after every interval. */
 export interface Report {
   readonly service: Service;
@@ -32,8 +26,6 @@ export interface Report {
   readonly demandPerSecond: number;
   readonly connectionsInUse: number;
   readonly connections: number;
-  /** How long all checks have passed, as a fraction of the time that the judge requires. */
-  readonly held: number;
   /** The service at the alert, and when the incident was resolved. */
   readonly alert: Service | undefined;
   readonly resolved: Service | undefined;
@@ -52,7 +44,8 @@ const AUDIT_TICKS = ms(500);
 export class IncidentDriver implements Driver {
   wakeAtTicks = Number.POSITIVE_INFINITY;
   report: Report | undefined;
-  changes: readonly Change[] = [];
+  /** The IDs of the remedies that have been applied. */
+  applied: readonly string[] = [];
   readonly machine: DatabaseMachine;
   readonly application: Application;
   readonly monitor: Monitor;
@@ -83,10 +76,6 @@ export class IncidentDriver implements Driver {
 
   after(ticks: number, run: () => void): void {
     this.#timers.push({ atTicks: this.machine.world.nowTicks + ticks, run });
-  }
-
-  recordChange(remedy: string): void {
-    this.changes = [...this.changes, { remedy, before: this.monitor.service() }];
   }
 
   wake(): void {
@@ -124,8 +113,8 @@ export class IncidentDriver implements Driver {
     const service = monitor.service();
     const checks = check(service, this.#plan.targets);
     const isHealthy = hasAlerted && checks.throughput && checks.latency && checks.balance;
-    this.#heldIntervals = isHealthy ? Math.min(HELD_INTERVALS, this.#heldIntervals + 1) : 0;
-    const held = this.#heldIntervals / HELD_INTERVALS;
+    this.#heldIntervals = isHealthy ? this.#heldIntervals + 1 : 0;
+    const hasHeld = this.#heldIntervals >= HELD_INTERVALS;
     this.report = {
       service,
       checks,
@@ -133,9 +122,8 @@ export class IncidentDriver implements Driver {
       demandPerSecond: application.traffic.perSecond,
       connectionsInUse: application.connectionsInUse,
       connections: application.policy.connections,
-      held,
       alert: this.report?.alert ?? (hasAlerted ? service : undefined),
-      resolved: this.report?.resolved ?? (held === 1 ? service : undefined),
+      resolved: this.report?.resolved ?? (hasHeld ? service : undefined),
     };
   }
 }

@@ -65,6 +65,8 @@ const SECONDS = WINDOW_TICKS / (1_000 * TICKS_PER_MS);
 export class Monitor implements Outcomes {
   readonly #machine: DatabaseMachine;
   readonly #messages = new Map<number, { requests: number; received: number; lost: number }>();
+  /** The servers that have been up at the end of an interval. */
+  readonly #seen = new Set<number>();
   /** The completed intervals of the window, oldest first. */
   #window: readonly Interval[] = [];
   #current: Interval = { attempts: 0, failures: 0, latencies: [], totals: [], servers: new Map() };
@@ -107,6 +109,7 @@ export class Monitor implements Outcomes {
     const countersOf = (node: number) => ({ ...world.node(node).usage, ...this.#messagesTo(node) });
     const ids = [...nodes.coordinators, ...nodes.storage];
     const servers = new Map(ids.map((node) => [node, countersOf(node)]));
+    for (const node of ids) if (world.node(node).state !== 'down') this.#seen.add(node);
     this.#window = [...this.#window.slice(1 - INTERVALS), this.#current];
     this.#current = { attempts: 0, failures: 0, latencies: [], totals: [], servers };
   }
@@ -125,7 +128,8 @@ export class Monitor implements Outcomes {
   servers(): ServerHealth[] {
     const { world } = this.#machine;
     const leader = leaderOf(this.#machine);
-    const ends = [...this.#current.servers];
+    // A spare server counts only after it has been switched on.
+    const ends = [...this.#current.servers].filter(([node]) => this.#seen.has(node));
     const newest = Math.max(...ends.map(([node]) => this.#versionOf(node)));
     return ends.map(([node, end]) => {
       const start = this.#window[0]?.servers.get(node) ?? end;

@@ -29,14 +29,14 @@ export const ONE_WAY: IncidentDefinition = {
   remedies: [
     { id: 'reboot', label: 'Reboot S4 to S6', apply: (driver) => reboot(driver, RACK_2) },
     {
-      id: 'allow-inbound',
+      id: 'open to A',
       label: 'Open the firewall from S4–S6 to A',
       apply({ machine }) {
         for (const from of RACK_2) machine.act({ do: 'mend', from, to: FIRST_LEADER });
       },
     },
     {
-      id: 'allow-outbound',
+      id: 'open from A',
       label: 'Open the firewall from A to S4–S6',
       apply({ machine }) {
         for (const to of RACK_2) machine.act({ do: 'mend', from: FIRST_LEADER, to });
@@ -44,7 +44,7 @@ export const ONE_WAY: IncidentDefinition = {
     },
     {
       id: 'move',
-      label: 'Move Eve’s range to S1–S3',
+      label: 'Move Eve’s range to S1, S2 and S3',
       apply: ({ mover }) => mover.add({ move: MIDDLE, to: RACK_1 }),
     },
     MORE_CONNECTIONS,

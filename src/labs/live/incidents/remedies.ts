@@ -10,7 +10,7 @@ import { leaderOf } from './monitor.ts';
 const REBOOT_TICKS = ms(200);
 
 export const TRANSFER: Remedy = {
-  id: 'transfer',
+  id: 'new leader',
   label: 'Transfer leadership to a follower',
   isRepeatable: true,
   apply({ machine }) {
@@ -20,7 +20,7 @@ export const TRANSFER: Remedy = {
 };
 
 export const MORE_CONNECTIONS: Remedy = {
-  id: 'connections',
+  id: 'bigger pool',
   label: 'Double the connection pool',
   apply: (driver) => setPolicy(driver, { connections: 2 * driver.application.policy.connections }),
 };

@@ -8,7 +8,7 @@ export const RETRY_STORM: IncidentDefinition = {
   name: 'retry-storm',
   title: 'An outage that outlasts its cause',
   alert:
-    'The storage servers froze for half a second during a backup. The backup is over and user traffic is normal, but most balance checks still fail.',
+    'The storage servers froze for almost a second during a backup. The backup is over and user traffic is normal, but most balance checks still fail.',
   hints: [
     'The storage servers are busier than ever. Compare the users’ requests with the application’s attempts.',
     'The servers still execute a request that has timed out, and its retry joins the same queue.',
@@ -20,19 +20,19 @@ export const RETRY_STORM: IncidentDefinition = {
   ],
   chapter: { title: 'Load and back-pressure', path: 'operation/load/' },
   stepTicks: { coordinator: ms(1), storage: ms(24) },
-  traffic: { perSecond: 70, usual: 'balance', transferEvery: 70 },
-  policy: { ...POLICY, connections: 48, timeoutTicks: ms(250), retries: 3 },
-  targets: { throughput: 63, latencyMs: 300 },
+  traffic: { perSecond: 60, usual: 'balance', transferEvery: 60 },
+  policy: { ...POLICY, connections: 64, timeoutTicks: ms(300), retries: 3 },
+  targets: { throughput: 54, latencyMs: 300 },
   hasOneRack: true,
   fault(driver) {
     for (const node of RACK_1) {
       driver.machine.act({ do: 'pause', node });
-      driver.after(ms(500), () => driver.machine.act({ do: 'resume', node }));
+      driver.after(ms(800), () => driver.machine.act({ do: 'resume', node }));
     }
   },
   remedies: [
     {
-      id: 'more-retries',
+      id: 'more retries',
       label: 'Retry 6 times instead of 3',
       apply: (driver) => setPolicy(driver, { retries: 6 }),
     },
@@ -42,13 +42,13 @@ export const RETRY_STORM: IncidentDefinition = {
       apply: (driver) => setPolicy(driver, { backoffTicks: ms(100) }),
     },
     {
-      id: 'no-retries',
+      id: 'no retries',
       label: 'Turn off retries',
       apply: (driver) => setPolicy(driver, { retries: 0 }),
     },
     MORE_CONNECTIONS,
     {
-      id: 'shed',
+      id: 'reject all',
       label: 'Reject all requests for half a second',
       isRepeatable: true,
       apply: (driver) =>

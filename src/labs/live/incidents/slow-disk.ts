@@ -31,19 +31,19 @@ export const SLOW_DISK: IncidentDefinition = {
   },
   remedies: [
     {
-      id: 'storage-disk',
+      id: 'new S2 disk',
       label: 'Replace S2’s disk',
       apply: ({ machine }) => machine.act({ do: 'disk', node: S2, fault: 'well' }),
     },
     {
-      id: 'coordinator-cpu',
+      id: 'faster A–C',
       label: 'Double the coordinators’ CPU speed',
       apply: (driver) => doubleCpu(driver, COORDINATORS),
     },
     TRANSFER,
     MORE_CONNECTIONS,
     {
-      id: 'leader-disk',
+      id: 'new A disk',
       label: 'Replace A’s disk',
       apply: ({ machine }) => machine.act({ do: 'disk', node: FIRST_LEADER, fault: 'well' }),
     },

@@ -8,7 +8,7 @@ export const WRITE_LIMIT: IncidentDefinition = {
   name: 'write-limit',
   title: 'Writes have hit a ceiling',
   alert:
-    'A new release writes an audit record for every page view, and the database cannot keep up. Three spare storage servers are ready, and your team suggests adding them.',
+    'A new release writes an analytics record for every page view, and the database cannot keep up. Three spare storage servers are ready, and your team suggests adding them.',
   hints: [
     'Find the server that is out of CPU. Would more storage servers take any work from it?',
     'Every commit goes through the leader, and its cost depends much more on the number of commits than on their size.',
@@ -29,7 +29,7 @@ export const WRITE_LIMIT: IncidentDefinition = {
   },
   remedies: [
     {
-      id: 'add-servers',
+      id: 'more servers',
       label: 'Add S4 to S6 and give them half the writes',
       apply({ machine, mover }) {
         for (const node of RACK_2) machine.act({ do: 'restart', node });
@@ -37,23 +37,23 @@ export const WRITE_LIMIT: IncidentDefinition = {
       },
     },
     {
-      id: 'disks',
+      id: 'faster disks',
       label: 'Give the coordinators faster disks',
       apply: (driver) => setFsync(driver, COORDINATORS, ms(1)),
     },
     {
-      id: 'batch',
+      id: 'batching',
       label: 'Write 8 records per transaction',
       apply: (driver) => setPolicy(driver, { batch: 8 }),
     },
     TRANSFER,
     {
-      id: 'storage-cpu',
+      id: 'faster storage',
       label: 'Double the storage servers’ CPU speed',
       apply: (driver) => doubleCpu(driver, driver.machine.nodes.storage),
     },
     {
-      id: 'coordinator-cpu',
+      id: 'faster A–C',
       label: 'Double the coordinators’ CPU speed',
       apply: (driver) => doubleCpu(driver, COORDINATORS),
     },

@@ -41,6 +41,7 @@ export function narrate(frame: Frame, setup: LiveSetup, actions: readonly TimedA
   const unused = unusedSpares(state, setup);
   const viewOf = ({ node }: { readonly node: number }) => nodeOf(cluster, node) as NodeView;
   const last = actions.findLast(({ atTicks }) => atTicks <= nowTicks);
+  const severed = setup.hidesFaults ? [] : cluster.network.severed;
   const situation: Situation = {
     state,
     nowTicks,
@@ -49,7 +50,7 @@ export function narrate(frame: Frame, setup: LiveSetup, actions: readonly TimedA
     leader: leadersOf(cluster)[0],
     ranges: accountRanges(state.ranges, Object.keys(state.accounts)),
     recent: last && nowTicks < last.atTicks + RECENT_TICKS ? last.action : undefined,
-    isCut: (a, b) => cluster.network.severed.some((link) => link.includes(a) && link.includes(b)),
+    isCut: (a, b) => severed.some((link) => link.includes(a) && link.includes(b)),
   };
   const rules = setup.hidesFaults
     ? [noMajority, noLeader, unavailable, copying, newLeader]

@@ -1,0 +1,196 @@
+<script lang="ts">
+// The panel of an incident: the alert, the measurements, the remedies, the hints and the verdict.
+import { onMount } from 'svelte';
+import { progress } from '../../../exercise/progress-store.svelte.ts';
+import type { LiveRun } from '../run/live-run.ts';
+import { driverOf } from './incident-driver.ts';
+import type { Incident } from './incidents.ts';
+import Servers from './Servers.svelte';
+import Targets from './Targets.svelte';
+import { verdictOf } from './verdict.ts';
+
+let { run, incident }: { run: LiveRun; incident: Incident } = $props();
+
+const base = import.meta.env.BASE_URL.replace(/\/*$/, '/');
+
+const id = $derived(`database/incident-${incident.name}`);
+const kept = $derived(progress.of(id));
+const report = $derived(driverOf(run.machine).report);
+const applied = $derived(driverOf(run.machine).applied);
+const isResolved = $derived(report?.resolved !== undefined);
+
+/** False until the reader acts, so that opening someone else's solution earns no credit. */
+let hasActed = $state(false);
+let seen: Pick<LiveRun, 'machine' | 'history'> | undefined;
+
+onMount(() => progress.load());
+
+$effect(() => {
+  const { machine, history } = run;
+  if (seen?.machine === machine && seen.history !== history && !isResolved) hasActed = true;
+  seen = { machine, history };
+});
+
+$effect(() => {
+  if (isResolved && hasActed && kept.solved === undefined) progress.attempt(id, true);
+});
+
+function onHint({ currentTarget }: Event, count: number): void {
+  if ((currentTarget as HTMLDetailsElement).open) progress.openHints(id, count);
+}
+</script>
+
+<section class="incident" aria-label="Incident" data-resolved={isResolved}>
+  <p class="alert">
+    <b>{isResolved ? 'Resolved' : 'Alert'}</b>
+    {incident.alert}
+    {#if kept.solved !== undefined && !hasActed}<em>You have solved this incident before.</em>{/if}
+  </p>
+  {#if report}
+    <div class="servers"><Servers {report} /></div>
+    <div class="targets"><Targets {report} targets={incident.targets} /></div>
+    <div class="remedies" role="group" aria-label="Remedies">
+      <p>Find the cause, and then try a remedy:</p>
+      {#each incident.remedies as { id: stage, label, isRepeatable } (stage)}
+        {@const isApplied = applied.includes(stage)}
+        {@const isSpent = isApplied && !isRepeatable}
+        <!-- A spent button is not `disabled`, because it would lose the focus when it is pressed. -->
+        <button
+          class="action"
+          class:applied={isApplied}
+          type="button"
+          aria-disabled={isSpent}
+          onclick={() => isSpent || run.act({ do: 'stage', stage })}>{label}</button
+        >
+      {/each}
+    </div>
+    <p class="verdict" data-verdict={isResolved ? 'right' : 'open'} role="status">{verdictOf(report)}</p>
+  {/if}
+  <div class="help">
+    {#if isResolved}
+      {#each incident.explanation as paragraph (paragraph)}<p>{paragraph}</p>{/each}
+      <p>Read more in <a href="{base}{incident.chapter.path}">{incident.chapter.title}</a>.</p>
+    {:else}
+      {#each incident.hints.slice(0, kept.hints + 1) as hint, index (hint)}
+        <details class="hint" ontoggle={(event) => onHint(event, index + 1)}>
+          <summary>Hint {index + 1} of {incident.hints.length}</summary>
+          <p>{hint}</p>
+        </details>
+      {/each}
+    {/if}
+  </div>
+</section>
+
+<style>
+  .incident {
+    display: grid;
+    grid-template-columns: minmax(0, 1fr);
+    gap: var(--space-2);
+    padding: var(--space-2) var(--space-3) 0;
+    border-bottom: 1px solid var(--line-strong);
+  }
+
+  p {
+    margin: 0;
+  }
+
+  .alert {
+    padding: var(--space-2) var(--space-3);
+    background: var(--band);
+    border-left: 4px solid var(--wrong);
+  }
+
+  .alert b {
+    margin-right: var(--space-1);
+  }
+
+  [data-resolved='true'] .alert {
+    border-color: var(--right);
+  }
+
+  .remedies {
+    display: grid;
+    grid-template-columns: repeat(2, minmax(0, 1fr));
+    gap: 6px;
+  }
+
+  .remedies p {
+    grid-column: 1 / -1;
+    font-size: var(--text-label);
+    line-height: 1.2;
+    color: var(--ink-soft);
+  }
+
+  .action {
+    justify-content: center;
+    padding: 2px 6px;
+    font-size: var(--text-label);
+    line-height: 1.2;
+  }
+
+  /* An applied remedy stays filled, so the reader can see what has been tried. */
+  .action.applied {
+    background: var(--band);
+    box-shadow: inset 5px 0 var(--accent);
+    color: var(--ink);
+  }
+
+  .action[aria-disabled='true'] {
+    border-color: var(--line);
+    color: var(--ink-soft);
+    cursor: not-allowed;
+  }
+
+  .verdict {
+    padding-block: 0;
+    border: 0;
+  }
+
+  .help p {
+    max-width: var(--measure);
+    margin-bottom: var(--space-3);
+  }
+
+  .help a {
+    font-weight: 600;
+    color: var(--accent);
+  }
+
+  @container figure (width >= 44rem) {
+    .incident {
+      grid-template:
+        'alert alert' auto
+        'servers targets' auto
+        'servers remedies' auto
+        'servers verdict' 1fr
+        'help help' auto
+        / minmax(0, 1fr) minmax(0, 1fr);
+      gap: var(--space-2) var(--space-6);
+      padding-inline: var(--figure-pad);
+    }
+
+    .alert {
+      grid-area: alert;
+    }
+
+    .servers {
+      grid-area: servers;
+    }
+
+    .targets {
+      grid-area: targets;
+    }
+
+    .remedies {
+      grid-area: remedies;
+    }
+
+    .verdict {
+      grid-area: verdict;
+    }
+
+    .help {
+      grid-area: help;
+    }
+  }
+</style>

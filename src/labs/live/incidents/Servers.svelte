@@ -1,0 +1,116 @@
+<script lang="ts">
+// The dashboard of an incident: what each server and the application measured in the last second.
+// It is the same for every incident, so its columns give nothing away.
+import { machineName } from '../view/names.ts';
+import type { Report } from './incident-driver.ts';
+
+let { report }: { report: Report } = $props();
+
+/** Values from these thresholds up are highlighted. */
+const HIGH = { cpu: 0.9, fsyncMs: 20, lag: 10 };
+
+const servers = $derived(report.servers);
+const percent = (fraction: number): string => `${Math.round(100 * fraction)}%`;
+</script>
+
+<div class="dashboard" style:--rows={servers.length + 1}>
+  <table aria-label="Servers in the last second">
+    <thead>
+      <tr>
+        <th scope="col">Server</th>
+        <th scope="col" class="cpu">CPU</th>
+        <th scope="col">fsync</th>
+        <th scope="col" title="Requests from clients per second">Req/s</th>
+        <th scope="col" title="Versions behind the newest server">Lag</th>
+        <th scope="col" title="Messages to this server that were lost">Loss</th>
+      </tr>
+    </thead>
+    <tbody>
+      {#each servers as { node, isDown, isLeader, cpu, fsyncMs, requestsPerSecond, lag, loss } (node)}
+        <tr>
+          <th scope="row">{machineName(node)} <span>{isLeader ? 'leader' : ''}</span></th>
+          {#if isDown}
+            <td colspan="5">off</td>
+          {:else}
+            <td class="cpu" class:high={cpu >= HIGH.cpu}><i style:scale="{cpu} 1"></i>{percent(cpu)}</td>
+            <td class:high={(fsyncMs ?? 0) >= HIGH.fsyncMs}>{fsyncMs === undefined ? '–' : `${Math.round(fsyncMs)} ms`}</td>
+            <td>{requestsPerSecond}</td>
+            <td class:high={lag >= HIGH.lag}>{lag}</td>
+            <td class:high={loss > 0}>{percent(loss)}</td>
+          {/if}
+        </tr>
+      {/each}
+    </tbody>
+  </table>
+  <p>
+    Users send <b>{report.demandPerSecond}</b> requests/s. The application attempts <b>{report.service.attemptsPerSecond}</b>
+    transactions/s, using <b>{report.connectionsInUse}</b> of {report.connections} connections.
+  </p>
+</div>
+
+<style>
+  /* The numbers change several times per second, which must not trigger a page layout. */
+  .dashboard {
+    height: calc(var(--rows) * 1.25rem + 2.5rem);
+    contain: strict;
+    font-size: var(--text-min);
+    font-variant-numeric: tabular-nums;
+    line-height: 1.25;
+  }
+
+  table {
+    width: 100%;
+    table-layout: fixed;
+    border-collapse: collapse;
+  }
+
+  th,
+  td {
+    height: 1.25rem;
+    padding: 0;
+    border-bottom: 1px solid var(--line);
+    text-align: end;
+    white-space: nowrap;
+  }
+
+  th:first-child {
+    width: 3.5rem;
+    text-align: start;
+  }
+
+  thead th,
+  th span {
+    font-weight: 400;
+    color: var(--ink-soft);
+  }
+
+  .cpu {
+    position: relative;
+    width: 27%;
+  }
+
+  i {
+    position: absolute;
+    inset: 5px 2.4rem 5px 0;
+    background: var(--line-strong);
+    transform-origin: left;
+  }
+
+  .high {
+    font-weight: 700;
+    color: var(--wrong);
+  }
+
+  .high i {
+    background: var(--wrong);
+  }
+
+  p {
+    margin: 6px 0 0;
+    color: var(--ink-soft);
+  }
+
+  b {
+    color: var(--ink);
+  }
+</style>
