@@ -36,8 +36,8 @@ export interface Policy {
   readonly connections: number;
   readonly timeoutTicks: number;
   readonly retries: number;
-  /** The longest pause before the first retry. It doubles with each further retry. */
-  readonly backoffTicks: number;
+  /** If true, the pause before a retry is random and grows exponentially. Otherwise it is fixed. */
+  readonly hasBackoff: boolean;
   /** The number of records that are written in one transaction. */
   readonly batch: number;
   /** Requests and retries fail immediately until this time. */
@@ -71,6 +71,8 @@ interface Attempt {
 /** Alternates between the two halves of the key space. */
 const ALL_ACCOUNTS = [0, 4, 1, 5, 2, 6, 3, 7];
 const SECOND_TICKS = 1_000 * TICKS_PER_MS;
+const PAUSE_TICKS = 100 * TICKS_PER_MS;
+const PAUSE_TICKS_MAX = SECOND_TICKS;
 /** These sort before and after the accounts, so records go to both ends of the key space. */
 const LOGS = ['access', 'analytics'];
 /** Logs wrap around, which bounds the size of the database. */
@@ -112,7 +114,9 @@ export class Application {
     for (const attempt of this.#attempts) this.#expire(attempt, nowTicks);
     const due = this.#retries.filter(({ atTicks }) => atTicks <= nowTicks);
     this.#retries = this.#retries.filter(({ atTicks }) => atTicks > nowTicks);
-    for (const { request } of due) this.#send([request], nowTicks);
+    for (const { request } of due)
+      if (request.retries > this.policy.retries) this.#outcomes.failed();
+      else this.#send([request], nowTicks);
     this.#arrivalAtTicks ??= nowTicks;
     while (this.#arrivalAtTicks <= nowTicks) {
       this.#arrivalAtTicks += Math.round(SECOND_TICKS / this.traffic.perSecond);
@@ -199,12 +203,13 @@ export class Application {
   }
 
   #fail(request: Request, nowTicks: number): void {
-    const { retries, backoffTicks } = this.policy;
+    const { retries, hasBackoff } = this.policy;
     if (request.kind !== 'balance' || request.retries >= retries) {
       this.#outcomes.failed();
       return;
     }
-    const atTicks = nowTicks + this.#random.between(0, backoffTicks * 2 ** request.retries);
+    const longestTicks = Math.min(PAUSE_TICKS * 2 ** (request.retries + 1), PAUSE_TICKS_MAX);
+    const atTicks = nowTicks + (hasBackoff ? this.#random.between(0, longestTicks) : PAUSE_TICKS);
     this.#retries.push({ request: { ...request, retries: request.retries + 1 }, atTicks });
   }
 }

@@ -28,7 +28,7 @@ export const POLICY: Policy = {
   connections: 16,
   timeoutTicks: ms(800),
   retries: 0,
-  backoffTicks: 0,
+  hasBackoff: false,
   batch: 1,
   rejectsUntilTicks: 0,
 };
@@ -45,6 +45,11 @@ export interface Remedy {
 export interface Scene extends Plan {
   /** The CPU time of one step. */
   readonly stepTicks: { readonly coordinator: number; readonly storage: number };
+  /**
+   * The client library's timeout. It must exceed the longest queueing delay, or the library would
+   * add its own retries and abandon queued reads, and the queues would grow without bound.
+   */
+  readonly libraryTimeoutTicks?: number;
   /** If true, rack 2 starts switched off and both ranges are in rack 1. */
   readonly hasOneRack?: boolean;
   readonly remedies: readonly Remedy[];
@@ -77,8 +82,6 @@ const OPTIONS: DatabaseOptions = {
     pauseTicks: ms(100),
     store: { memtableBytes: 16 << 10 },
   },
-  // With a shorter timeout, the client library would add its own retries to the application's.
-  client: { timeoutTicks: ms(800), patienceTicks: ms(1_000) },
 };
 
 export function setupOf(id: string, scene: Scene): LiveSetup {
@@ -86,11 +89,13 @@ export function setupOf(id: string, scene: Scene): LiveSetup {
   for (const remedy of scene.remedies)
     stages[remedy.id] = (machine) => applyRemedy(machine, remedy);
   stages['prepare'] = (machine) => prepare(machine, scene);
+  const timeoutTicks = scene.libraryTimeoutTicks ?? POLICY.timeoutTicks;
   return {
     id,
     seed: SEED,
     options: {
       ...OPTIONS,
+      client: { timeoutTicks, patienceTicks: timeoutTicks + ms(200) },
       stages,
       driver: (machine, random) => new IncidentDriver(machine, random, scene),
     },

@@ -25,6 +25,7 @@ export const HOT_RANGE: IncidentDefinition = {
   stepTicks: { coordinator: ms(1), storage: ms(28) },
   traffic: { perSecond: 50, usual: 'balance', transferEvery: 100 },
   policy: { ...POLICY, connections: 24 },
+  libraryTimeoutTicks: ms(2_000),
   targets: { throughput: 90, latencyMs: 350 },
   fault({ application }) {
     application.traffic = { ...application.traffic, perSecond: 100, accounts: [0, 2, 1, 3] };

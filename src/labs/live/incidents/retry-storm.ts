@@ -21,8 +21,9 @@ export const RETRY_STORM: IncidentDefinition = {
   chapter: { title: 'Load and back-pressure', path: 'operation/load/' },
   stepTicks: { coordinator: ms(1), storage: ms(24) },
   traffic: { perSecond: 60, usual: 'balance', transferEvery: 60 },
-  policy: { ...POLICY, connections: 64, timeoutTicks: ms(300), retries: 3 },
+  policy: { ...POLICY, connections: 56, timeoutTicks: ms(300), retries: 5 },
   targets: { throughput: 54, latencyMs: 300 },
+  libraryTimeoutTicks: ms(3_500),
   hasOneRack: true,
   fault(driver) {
     for (const node of RACK_1) {
@@ -33,13 +34,13 @@ export const RETRY_STORM: IncidentDefinition = {
   remedies: [
     {
       id: 'more retries',
-      label: 'Retry 6 times instead of 3',
-      apply: (driver) => setPolicy(driver, { retries: 6 }),
+      label: 'Retry 10 times instead of 5',
+      apply: (driver) => setPolicy(driver, { retries: 10 }),
     },
     {
       id: 'backoff',
       label: 'Add exponential backoff to retries',
-      apply: (driver) => setPolicy(driver, { backoffTicks: ms(100) }),
+      apply: (driver) => setPolicy(driver, { hasBackoff: true }),
     },
     {
       id: 'no retries',
@@ -49,10 +50,10 @@ export const RETRY_STORM: IncidentDefinition = {
     MORE_CONNECTIONS,
     {
       id: 'reject all',
-      label: 'Reject all requests for half a second',
+      label: 'Reject all requests for one second',
       isRepeatable: true,
       apply: (driver) =>
-        setPolicy(driver, { rejectsUntilTicks: driver.machine.world.nowTicks + ms(500) }),
+        setPolicy(driver, { rejectsUntilTicks: driver.machine.world.nowTicks + ms(1_000) }),
     },
     TRANSFER,
   ],
