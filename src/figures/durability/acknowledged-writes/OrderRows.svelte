@@ -225,4 +225,17 @@ const orders = $derived(
       white-space: normal;
     }
   }
+
+  @container figure (width < 21rem) {
+    .orders {
+      --columns: 7.25rem minmax(0, 1fr);
+      --between: var(--space-1);
+    }
+
+    .head b,
+    .loss b,
+    .order {
+      font-size: var(--text-min);
+    }
+  }
 </style>
