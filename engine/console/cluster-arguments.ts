@@ -4,6 +4,8 @@ import { describeType } from '../api/encoding.ts';
 import { FerrisError } from '../base/errors.ts';
 import { type NodeId, TICKS_PER_MS } from '../env/program.ts';
 import { parseWorldAction, SURVIVALS, type Survival, type WorldAction } from '../sim/actions.ts';
+import { FIRST_CLIENT } from '../sim/cluster-world.ts';
+import { FIRST_STORAGE } from '../sim/database/database-world.ts';
 import type { NodeView } from '../sim/world.ts';
 import { parseCall } from '../teaching/raft-kv/calls.ts';
 import { isLinkWord } from './share-link.ts';
@@ -13,6 +15,12 @@ export const RUN_MS_MAX = 60_000;
 /** The limit for `act`. Simulating an hour blocks the page for several seconds. */
 const ACT_MS_MAX = 3_600_000;
 const NODES_MAX = 7;
+
+/** A node ID, or the name that figures show for it, such as `'A'` or `'S2'`. */
+export type Server = NodeId | string;
+
+/** The fields of a simulator action that hold node IDs. */
+const NODE_FIELDS = ['node', 'peer', 'from', 'to', 'groups'];
 
 /** Validates the number of servers in a cluster. @throws FERRIS_INVALID_ARGUMENT */
 export function checkNodes(nodes: unknown): number {
@@ -27,12 +35,22 @@ export function checkSeed(seed: unknown): number {
   throw invalid(`seed must be a non-negative integer, not ${shown(seed)}`);
 }
 
-/** Validates that `node` is one of the servers. @throws FERRIS_INVALID_ARGUMENT */
+/** Returns the name that figures show for a server: A, B, C, or S1, S2 for storage servers. */
+function nameOf(node: NodeId): string {
+  return node < FIRST_STORAGE ? String.fromCharCode(64 + node) : `S${node - FIRST_STORAGE + 1}`;
+}
+
+/** Returns the node ID of a server, given its ID or name. @throws FERRIS_INVALID_ARGUMENT */
 export function checkServer(servers: readonly NodeId[], node: unknown): NodeId {
-  if (servers.includes(node as NodeId)) return node as NodeId;
+  const name = typeof node === 'string' ? node.toUpperCase() : undefined;
+  const found = servers.find((id) => id === node || nameOf(id) === name);
+  if (found !== undefined) return found;
   if (node === 0)
     throw invalid('there is no server 0, which means no leader; advance time with run(1000)');
-  throw invalid(`there is no server ${shown(node)}; the servers are ${servers.join(', ')}`);
+  const names = servers.map((id) => `"${nameOf(id)}"`).join(', ');
+  throw invalid(
+    `there is no server ${shown(node)}; the servers are ${servers.join(', ')}, or by name ${names}`,
+  );
 }
 
 /**
@@ -41,11 +59,12 @@ export function checkServer(servers: readonly NodeId[], node: unknown): NodeId {
  */
 export function checkGroups(
   servers: readonly NodeId[],
-  groups: readonly (readonly NodeId[])[],
+  given: readonly (readonly Server[])[],
 ): readonly (readonly NodeId[])[] {
-  if (groups.length === 0 || !groups.every(Array.isArray))
+  if (given.length === 0 || !given.every(Array.isArray))
     throw invalid('partition takes groups of servers: partition([1, 2], [3, 4, 5])');
-  const named = groups.flat().map((node) => checkServer(servers, node));
+  const groups = given.map((group) => group.map((node) => checkServer(servers, node)));
+  const named = groups.flat();
   const twice = named.find((node, index) => named.indexOf(node) !== index);
   if (twice !== undefined)
     throw invalid(`server ${twice} is listed twice; a server can be in only one group`);
@@ -104,7 +123,7 @@ export function checkSurvival(given: unknown): Survival | undefined {
 
 /** Validates a simulator action and the node that it targets. @throws FERRIS_INVALID_ARGUMENT */
 export function checkAction(nodes: readonly NodeId[], given: unknown): WorldAction {
-  const action = parseWorldAction(given);
+  const action = parseWorldAction(withNodeIds(nodes, given));
   if (action === undefined) {
     const example = "{ do: 'clock', node: 1, ratePpm: 50000 }";
     throw invalid(
@@ -116,6 +135,22 @@ export function checkAction(nodes: readonly NodeId[], given: unknown): WorldActi
   if (action.do === 'command') parseCall(action.command);
   if (action.do === 'run') checkMs(action.ticks / TICKS_PER_MS, ACT_MS_MAX);
   return action;
+}
+
+/** Replaces the server names in an unvalidated action with node IDs. */
+function withNodeIds(nodes: readonly NodeId[], given: unknown): unknown {
+  if (typeof given !== 'object' || given === null) return given;
+  const servers = nodes.filter((id) => id < FIRST_CLIENT);
+  const resolve = (value: unknown): unknown => {
+    if (Array.isArray(value)) return value.map(resolve);
+    return typeof value === 'string' ? checkServer(servers, value) : value;
+  };
+  return Object.fromEntries(
+    Object.entries(given).map(([field, value]) => [
+      field,
+      NODE_FIELDS.includes(field) ? resolve(value) : value,
+    ]),
+  );
 }
 
 /** Formats an argument for a message. Strings are quoted to distinguish "3" from 3. */

@@ -4,7 +4,7 @@
 //     cluster.run(1000)                 simulates one second and reports the leader
 //     cluster.put('crab', 'orange')     'ok'
 //     cluster.crash(cluster.leader())
-//     cluster.partition([1, 2], [3, 4, 5])
+//     cluster.partition(['A', 'B'])     a server is a node ID, or its name in the figures
 //     cluster.link()                    the same run, as a figure on a page
 //
 // Time is virtual, so every call is synchronous. Each call is also recorded as an action, and a
@@ -33,6 +33,7 @@ import {
   checkSurvival,
   checkText,
   RUN_MS_MAX,
+  type Server,
 } from './cluster-arguments.ts';
 import { shareLink } from './share-link.ts';
 
@@ -128,29 +129,30 @@ export class ClusterConsole {
   // Faults.
 
   /** Cuts a server's power. `survive` selects how much unsynced data its disk keeps. */
-  crash(node: number, survive?: Survival): string {
+  crash(server: Server, survive?: Survival): string {
     const kept = checkSurvival(survive);
-    return this.#toNode(node, { do: 'crash', node, ...(kept && { survive: kept }) });
+    const node = checkServer(this.#servers, server);
+    return this.act({ do: 'crash', node, ...(kept && { survive: kept }) });
   }
 
-  restart(node: number): string {
-    return this.#toNode(node, { do: 'restart', node });
+  restart(server: Server): string {
+    return this.#toNode('restart', server);
   }
 
   /** Suspends a server until `resume`. Its incoming messages are queued. */
-  pause(node: number): string {
-    return this.#toNode(node, { do: 'pause', node });
+  pause(server: Server): string {
+    return this.#toNode('pause', server);
   }
 
-  resume(node: number): string {
-    return this.#toNode(node, { do: 'resume', node });
+  resume(server: Server): string {
+    return this.#toNode('resume', server);
   }
 
   /**
    * Partitions the network, as in `partition([1, 2], [3, 4, 5])`. Servers can reach only their own
    * group, but clients can reach every server. A single group is separated from all other servers.
    */
-  partition(...groups: (readonly number[])[]): string {
+  partition(...groups: (readonly Server[])[]): string {
     this.#do({ do: 'partition', groups: checkGroups(this.#servers, groups) });
     return this.#summary();
   }
@@ -248,10 +250,8 @@ export class ClusterConsole {
     return this.#returned ?? { outcome: 'unknown', value: null };
   }
 
-  #toNode(node: number, action: WorldAction): string {
-    checkServer(this.#servers, node);
-    this.#do(action);
-    return this.#summary();
+  #toNode(verb: 'restart' | 'pause' | 'resume', server: Server): string {
+    return this.act({ do: verb, node: checkServer(this.#servers, server) });
   }
 
   #do(given: WorldAction): void {

@@ -2,15 +2,17 @@
 // client in the simulator, in virtual time.
 //
 //     d = await ferrisdb.distributed({ storage: 5, seed: 7 })
-//     await d.transact(async (tx) => tx.put('crab', 'orange'))     the same API as on one machine
+//     await d.put('crab', 'orange')  put, get, scan and transact work as on one machine
 //     d.transfer(0, 1, 30)          between accounts 0 to 3, which start with 100 each
-//     d.crash(11)                   any server; d.run(1000) simulates one second
-//     d.move('account/0001', 12, 14)
+//     d.crash('S1')                 any server, by name or node ID; d.run(1000) simulates one second
+//     d.move('account/0001', 'S2', 'S4')
 //     d.status()                    d.metrics() prints each server's counters
 //     d.system()                    the cluster's metadata, as keys and values
 //     d.link()                      the same run, as a figure on a page
 
-import type { Database } from '../api/database.ts';
+import type { Database, PutOptions } from '../api/database.ts';
+import type { BytesLike } from '../api/encoding.ts';
+import type { ScanOptions } from '../api/entry-scan.ts';
 import type { KnownOptions } from '../api/known-options.ts';
 import type { TransactOptions } from '../api/transact.ts';
 import type { Transaction } from '../api/transaction.ts';
@@ -38,6 +40,7 @@ import {
   checkServer,
   checkSurvival,
   checkText,
+  type Server,
 } from './cluster-arguments.ts';
 import { LINK_EVENTS_MAX, shareLink } from './share-link.ts';
 import { SimulatedCluster } from './simulated-cluster.ts';
@@ -101,6 +104,8 @@ export class DatabaseConsole {
   readonly #siteUrl: string;
   readonly #actions = new ActionLog();
   #hasOwnCode = false;
+  /** Resolves when all calls of `put`, `get` and `scan` so far have settled. Never rejects. */
+  #earlierCalls: Promise<unknown> = Promise.resolve();
   /** The event that completed the last call. */
   #completion: CompletionEvent | undefined;
 
@@ -136,6 +141,29 @@ export class DatabaseConsole {
 
   // Data.
 
+  /** Sets a key. The result is `'durable'`, because a cluster syncs every commit. */
+  put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<'durable'> {
+    return this.#inOrder(async () => {
+      await this.db.put(key, value, options);
+      return 'durable' as const;
+    });
+  }
+
+  /** Returns the value of a key as a string. */
+  get(key: BytesLike): Promise<string | undefined> {
+    return this.#inOrder(() => this.db.get(key));
+  }
+
+  /** Prints and returns the entries in a range. A string argument is a prefix. */
+  scan(options?: ScanOptions<'utf8'> | string): Promise<[string, string][]> {
+    return this.#inOrder(async () => {
+      const given = typeof options === 'string' ? { prefix: options } : options;
+      const entries = await this.db.scan(given).all();
+      console.table(entries.map(([key, value]) => ({ key, value })));
+      return entries;
+    });
+  }
+
   /** See `Database.transact`. */
   transact<T>(
     run: (tx: Transaction<'utf8'>) => T | Promise<T>,
@@ -165,25 +193,26 @@ export class DatabaseConsole {
   }
 
   /** Cuts a server's power. `survive` selects how much unsynced data its disk keeps. */
-  crash(node: number, survive?: Survival): string {
+  crash(server: Server, survive?: Survival): string {
     const kept = checkSurvival(survive);
-    return this.#toServer(node, { do: 'crash', node, ...(kept && { survive: kept }) });
+    const node = checkServer(this.#servers, server);
+    return this.#act({ do: 'crash', node, ...(kept && { survive: kept }) });
   }
 
-  restart(node: number): string {
-    return this.#toServer(node, { do: 'restart', node });
+  restart(server: Server): string {
+    return this.#toServer('restart', server);
   }
 
-  pause(node: number): string {
-    return this.#toServer(node, { do: 'pause', node });
+  pause(server: Server): string {
+    return this.#toServer('pause', server);
   }
 
-  resume(node: number): string {
-    return this.#toServer(node, { do: 'resume', node });
+  resume(server: Server): string {
+    return this.#toServer('resume', server);
   }
 
   /** Partitions the network, as in `partition([1], [2, 3])`. Servers reach only their own group. */
-  partition(...groups: (readonly number[])[]): string {
+  partition(...groups: (readonly Server[])[]): string {
     return this.#act({ do: 'partition', groups: checkGroups(this.#servers, groups) });
   }
 
@@ -205,15 +234,16 @@ export class DatabaseConsole {
   }
 
   /** Moves a replica of the range that contains `key` from one storage server to another. */
-  move(key: string, from: number, to: number): string {
+  move(key: string, source: Server, target: Server): string {
     checkText('key', key);
-    for (const node of [from, to]) checkServer(this.#servers, node);
+    const from = checkServer(this.#servers, source);
+    const to = checkServer(this.#servers, target);
     return this.#call({ admin: 'move', key, from, to });
   }
 
   /** Moves all replicas off a storage server. `drain(11, false)` lets it accept replicas again. */
-  drain(node: number, isWanted = true): string {
-    checkServer(this.#servers, node);
+  drain(server: Server, isWanted = true): string {
+    const node = checkServer(this.#servers, server);
     return this.#call({ admin: 'drain', node, isWanted });
   }
 
@@ -248,7 +278,7 @@ export class DatabaseConsole {
   link(): string {
     if (this.#hasOwnCode) {
       const message =
-        'a link cannot replay calls made through db or transact; use only transfer, split, move and the fault methods before link()';
+        'a link cannot replay calls made through put, get, scan, db or transact; use only transfer, split, move and the fault methods before link()';
       throw new FerrisError('FERRIS_UNSUPPORTED', message);
     }
     const actions = this.#actions.all;
@@ -260,6 +290,13 @@ export class DatabaseConsole {
 
   toString(): string {
     return this.#summary();
+  }
+
+  /** Runs calls in the order in which they were typed, so that they work without `await`. */
+  #inOrder<T>(call: () => Promise<T>): Promise<T> {
+    const result = this.#earlierCalls.then(call);
+    this.#earlierCalls = result.catch(() => undefined);
+    return result;
   }
 
   /** Sends a command to the client and advances time until it completes. */
@@ -276,9 +313,8 @@ export class DatabaseConsole {
     return 'no response yet';
   }
 
-  #toServer(node: number, action: WorldAction): string {
-    checkServer(this.#servers, node);
-    return this.#act(action);
+  #toServer(verb: 'restart' | 'pause' | 'resume', server: Server): string {
+    return this.#act({ do: verb, node: checkServer(this.#servers, server) });
   }
 
   #act(action: WorldAction): string {

@@ -156,7 +156,9 @@ const isNoKey = (kind: string) => refused(`a key must be a string, as in get("cr
 const isNoValue = (kind: string) =>
   refused(`a value must be a string, as in put("crab", "orange"), not ${kind}`);
 const none = (shown: string) =>
-  refused(`there is no server ${shown}; the servers are 1, 2, 3, 4, 5`);
+  refused(
+    `there is no server ${shown}; the servers are 1, 2, 3, 4, 5, or by name "A", "B", "C", "D", "E"`,
+  );
 const noAction = refused(
   "act takes an action such as { do: 'clock', node: 1, ratePpm: 50000 }; see engine/sim/actions.ts for the full list",
 );
@@ -168,6 +170,7 @@ const TYPED_AT_CLUSTER: [typed: string, call: (c: LooseCluster) => unknown, answ
   ['get()', (c) => c['get']!(), isNoKey('undefined')],
   ['get(null)', (c) => c['get']!(null), isNoKey('null')],
   ['crash()', (c) => c['crash']!(), none('undefined')],
+  ["crash('S1')", (c) => c['crash']!('S1'), none('"S1"')],
   ["crash('1')", (c) => c['crash']!('1'), none('"1"')],
   [
     'crash(0)',

@@ -1,7 +1,8 @@
 // The distributed database in the console: typical first commands and typical mistakes.
 
 import { beforeEach, expect, test, vi } from 'vitest';
-import { DatabaseConsole } from '../../../engine/index.ts';
+import { ClusterConsole, DatabaseConsole } from '../../../engine/index.ts';
+import { letterOf } from '../../../src/marks/nodes.ts';
 
 const HOME = 'https://example.org/ferrisdb/';
 let d: DatabaseConsole;
@@ -49,6 +50,39 @@ test('custom transactions work as on a local database, but cannot be shared as a
   expect(() => d.link()).toThrow('cannot replay');
 });
 
+test('put, get and scan work as on the embedded database, in order and without await', async () => {
+  const calls = [
+    d.put('crab', 'orange'),
+    d.put(1 as never, 'x').catch(() => 'rejected'),
+    d.get('crab'),
+    d.scan('c'),
+    d.scan({ prefix: 'x' }),
+    d.get('lobster'),
+  ];
+  const results = ['durable', 'rejected', 'orange', [['crab', 'orange']], [], undefined];
+  expect(await Promise.all(calls)).toEqual(results);
+});
+
+test('the names in the figures and node IDs produce the same run', () => {
+  const linksWith = (server: (node: number) => number | string): string[] => {
+    const database = new DatabaseConsole({ storage: 4, seed: 7 }, HOME);
+    const raft = new ClusterConsole({ nodes: 5, seed: 7 }, HOME);
+    database.move('account/0001', server(11), server(14));
+    database.drain(server(12));
+    return [[database, 12] as const, [raft, 5] as const].map(([one, last]) => {
+      for (const node of [1, last])
+        for (const verb of ['pause', 'resume', 'crash', 'restart'] as const)
+          one[verb](server(node));
+      one.partition([server(1)], [server(2), server(last)]);
+      one.act({ do: 'sever', from: server(2), to: server(last) } as never);
+      return one.link();
+    });
+  };
+  const byId = linksWith((node) => node);
+  expect(linksWith(letterOf)).toEqual(byId);
+  expect(linksWith((node) => letterOf(node).toLowerCase())).toEqual(byId);
+});
+
 test('a link that would be too long is refused', () => {
   for (let i = 0; i < 700; i++) {
     d.act({ do: 'pause', node: 11 });
@@ -82,6 +116,8 @@ test.each([
   ['transfer(0, 9, 1)', () => d.transfer(0, 9, 1), 'two accounts, 0 to 3'],
   ['transfer()', () => d.transfer(...([] as unknown as [number, number, number])), 'transfer(0, 1'],
   ['crash(99)', () => d.crash(99), 'there is no server 99; the servers are 1, 2, 3, 11'],
+  ["crash('S9')", () => d.crash('S9'), 'or by name "A", "B", "C", "S1"'],
+  ['a server twice', () => d.partition(['A'], [1]), 'listed twice'],
   ["move('a')", () => d.move('a', undefined as never, 1), 'there is no server undefined'],
   ['split(2)', () => d.split(2 as never), 'a key must be a string'],
   ['20 servers', () => new DatabaseConsole({ storage: 20 }, HOME), 'from 3 to 8'],
