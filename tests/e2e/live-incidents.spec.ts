@@ -1,0 +1,52 @@
+// Works through an incident of the live cluster. Unit tests cover every incident's remedies.
+
+import { expect, type Locator, test } from '@playwright/test';
+import { PROGRESS_KEY } from '../../src/exercise/progress-key.ts';
+import type { LivePlayer } from '../../src/labs/live/run/live-player.svelte.ts';
+import { press } from './figure.ts';
+import { overflowPx, start, violations, watchForTrouble } from './pages.ts';
+
+type Hooked = HTMLElement & { readonly ferrisLive: LivePlayer };
+
+/** Pauses, and advances virtual time. */
+const advance = (figure: Locator, ms: number) =>
+  figure.evaluate(async (root, ticks) => {
+    const player = (root as unknown as Hooked).ferrisLive;
+    await player.settle();
+    player.pause();
+    player.run.advance(ticks);
+    player.run.publish();
+  }, ms * 1_000);
+
+test('an incident is diagnosed, resolved and recorded', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const trouble = watchForTrouble(page);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await page.goto('lab/database/');
+  const figure = page.locator('[data-live]');
+  await start(figure);
+  await figure.getByLabel('Scenario').selectOption('live-slow-disk');
+  const panel = figure.getByRole('region', { name: 'Incident' });
+  const verdict = panel.getByRole('status');
+  const apply = (name: string) => press(panel.getByRole('button', { name }), hasTouch);
+  const stored = () => page.evaluate((key) => localStorage.getItem(key), PROGRESS_KEY);
+  await expect(panel.getByRole('row', { name: /^A leader/ })).toContainText('110 ms');
+
+  await apply('Replace S2’s disk');
+  await advance(figure, 2_000);
+  await expect(verdict).toHaveText('Not resolved: requests are too slow.');
+  await press(panel.getByText('Hint 1 of 3'), hasTouch);
+  await expect(panel.getByText('Hint 2 of 3')).toBeVisible();
+  expect(await stored()).not.toContain('solved');
+  expect(await overflowPx(page)).toBe(0);
+  expect(await violations(page, { include: '.incident' })).toEqual([]);
+
+  await apply('Transfer leadership');
+  await advance(figure, 3_000);
+  await expect(verdict).toContainText('Resolved. Throughput went from');
+  await expect(panel.getByRole('link', { name: 'Log replication' })).toBeVisible();
+  await expect.poll(stored).toMatch(/"database\/incident-slow-disk":\{[^}]*"solved"/);
+  expect(trouble).toEqual([]);
+});
