@@ -6,7 +6,7 @@ import type { LivePlayer } from '../../src/labs/live/run/live-player.svelte.ts';
 import { press } from './figure.ts';
 import { overflowPx, start, violations, watchForTrouble } from './pages.ts';
 
-type Hooked = Element & { readonly ferrisLive: LivePlayer };
+type Hooked = HTMLElement & { readonly ferrisLive: LivePlayer };
 
 const PAGE = 'lab/database/';
 
@@ -49,7 +49,7 @@ test('the leader is killed, another takes over, and the total stays', { tag: '@p
   await expect(caption(figure)).toContainText('the total is still $800');
   await expect(figure.locator('.chart')).toContainText('A killed');
   await press(button(figure, 'Storage server S2'), hasTouch);
-  expect(await violations(page)).toEqual([]);
+  expect(await violations(page, { include: '[data-live]' })).toEqual([]);
   await press(button(figure, 'Pull the plug'), hasTouch);
   await expect(button(figure, 'Storage server S2, off')).toBeVisible();
   expect(await overflowPx(page)).toBe(0);

@@ -18,7 +18,7 @@ function takeOpening(): ReactiveRun {
 <script lang="ts">
   // The live cluster: an endless run of the distributed database that the reader can break, rewind
   // and zoom into. docs/decisions/0034-live-cluster.md explains the design.
-  import { onMount, tick } from 'svelte';
+  import { onMount, tick, untrack } from 'svelte';
   import { MediaQuery } from 'svelte/reactivity';
   import type { DatabaseAction } from '../../figures/shared/database/actions.ts';
   import { moneyIn, type TransactionName } from '../../figures/shared/database/state.ts';
@@ -47,7 +47,7 @@ function takeOpening(): ReactiveRun {
   /** A press on Play before hydration is replayed afterward, and must not pause the cluster. */
   const isPlayQueued = !import.meta.env.SSR && document.querySelector('[data-live] [data-control="play"][data-taken]') !== null;
 
-  let root: HTMLElement;
+  let root = $state() as HTMLElement;
   let ready = $state(false);
   let hasStarted = $state(false);
   let showsHousekeeping = $state(false);
@@ -60,9 +60,12 @@ function takeOpening(): ReactiveRun {
   const incident = $derived(INCIDENTS.find(({ id }) => id === setup.id));
   const frame = $derived(player.frame);
   const database = $derived(frame.state);
+  const commits = $derived(database.ended.committed);
   const samples = $derived(player.timeline.samples);
   const index = $derived(Math.max(samples.findLastIndex(({ atTicks }) => atTicks <= frame.atTicks), 0));
-  const caption = $derived(narrate(frame, setup, run.history.actions));
+  const actions = $derived(run.history.actions);
+  /** The caption follows the state, so frames without an event do not recompute it. */
+  const caption = $derived(narrate({ state: database, atTicks: untrack(() => frame.atTicks) }, setup, actions));
 
   $effect(() => {
     if (!player.playing) return;
@@ -137,7 +140,7 @@ function takeOpening(): ReactiveRun {
     root.querySelector<HTMLElement>(opener)?.focus();
   }
 
-  const act = (...actions: DatabaseAction[]): void => void player.act(...actions);
+  const act = (...chosen: DatabaseAction[]): void => void player.act(...chosen);
 
   function branchName({ history }: LiveMoment): string {
     const last = history.actions.at(-1);
@@ -189,7 +192,7 @@ function takeOpening(): ReactiveRun {
       <p class="live-total">
         <span>Total balance</span>
         <b>${moneyIn(database) ?? 0}</b>
-        <span>after {database.ended.committed.toLocaleString('en')} commits</span>
+        <span>after {commits.toLocaleString('en')} commits</span>
       </p>
       <div class="live-actions"><LiveActions state={database} {setup} {act} /></div>
       <div class="live-map">
@@ -213,7 +216,7 @@ function takeOpening(): ReactiveRun {
       </div>
       <p class="figure-caption" aria-live="polite">{caption}</p>
       <div class="live-chart">
-        <LiveChart {samples} {index} sampleTicks={setup.sampleTicks} actions={run.history.actions} />
+        <LiveChart {samples} {index} sampleTicks={setup.sampleTicks} {actions} />
       </div>
       <div class="live-tools">
         <button class="action" type="button" data-follow onclick={() => zoomIn({ transaction: undefined })}>Follow a transfer</button>

@@ -30,8 +30,8 @@ const summary = ({ nowTicks, state, samples, entries }: LiveRun) => ({
   last: entries.at(-1),
 });
 
-const captionOf = ({ nowTicks, state, transfers, history }: LiveRun): string =>
-  narrate({ atTicks: nowTicks, state, transfers }, SANDBOX, history.actions);
+const captionOf = ({ nowTicks, state, history }: LiveRun): string =>
+  narrate({ atTicks: nowTicks, state }, SANDBOX, history.actions);
 
 /** Runs for a second, and returns the number of commits and their median latency. */
 function measure(run: LiveRun) {

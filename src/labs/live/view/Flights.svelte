@@ -4,7 +4,7 @@
 import type { TransactionName } from '../../../figures/shared/database/state.ts';
 import type { MessageView } from '../../../projections/cluster-network.ts';
 import type { Cargo } from './cargo.ts';
-import { curveOf, type Places, pointOn, transformOf } from './layout.ts';
+import { curveOf, type Places, type Point, pointOn, ROWS, transformOf } from './layout.ts';
 
 interface Props {
   messages: readonly MessageView[];
@@ -18,7 +18,8 @@ interface Props {
 }
 let { messages, places, nowTicks, cargoOf, isStill, onfollow }: Props = $props();
 
-const FLIGHTS_MAX = 36;
+/** The limit for each of the two layers. */
+const FLIGHTS_MAX = 16;
 /** Messages that wait for a busy server line up on their cable, this far apart. */
 const QUEUE_STEP = 0.04;
 
@@ -42,6 +43,21 @@ const flights = $derived.by(() => {
   });
 });
 
+/** Reads go directly to storage, so they pass behind the coordinators. */
+const isBehind = ({ kind }: Cargo): boolean => kind === 'read' || kind === 'housekeeping';
+const behind = $derived(flights.filter(({ cargo }) => isBehind(cargo)).slice(0, FLIGHTS_MAX));
+const inFront = $derived(flights.filter(({ cargo }) => !isBehind(cargo)).slice(0, FLIGHTS_MAX));
+
+let box: DOMRectReadOnly | undefined = $state.raw();
+
+/** Browsers restyle plain pixels much faster than the relative units that the poster needs. */
+function transformAt(point: Point): string {
+  if (box === undefined) return transformOf(point);
+  const x = (point.x * box.width) / 100;
+  const y = (point.y * box.height) / ROWS.storage.top;
+  return `translate(${x.toFixed(1)}px, ${y.toFixed(1)}px) translate(-50%, -50%)`;
+}
+
 function progressOf(message: MessageView): number {
   if (isStill) return 0.5;
   const { sentAtTicks, arrivesAtTicks } = message;
@@ -50,25 +66,43 @@ function progressOf(message: MessageView): number {
 }
 </script>
 
-{#each flights.slice(0, FLIGHTS_MAX) as { message, cargo, limit, curve } (message.id)}
-  {@const { kind, label, transaction } = cargo}
-  <!-- The button "Follow a transfer" does the same for the keyboard. -->
-  <span
-    class="flight"
-    class:followable={onfollow && transaction}
-    data-cargo={kind}
-    aria-hidden="true"
-    style:transform={transformOf(pointOn(curve, Math.min(progressOf(message), limit)))}
-    onclick={() => transaction && onfollow?.(transaction)}>{label}</span
-  >
-{/each}
+<!-- Keyed by position, because reusing an element is cheaper than replacing it. -->
+{#snippet marks(list: typeof flights)}
+  {#each list as { message, cargo, limit, curve }, place (place)}
+    {@const { kind, label, transaction } = cargo}
+    <!-- The button "Follow a transfer" does the same for the keyboard. -->
+    <span
+      class="flight"
+      class:followable={onfollow && transaction}
+      data-cargo={kind}
+      aria-hidden="true"
+      style:transform={transformAt(pointOn(curve, Math.min(progressOf(message), limit)))}
+      onclick={() => transaction && onfollow?.(transaction)}>{label}</span
+    >
+  {/each}
+{/snippet}
+
+<div class="layer" bind:contentRect={box}>{@render marks(behind)}</div>
+<div class="layer front">{@render marks(inFront)}</div>
 
 <style>
+  /* Containment keeps a new message from restyling or laying out the machines. */
+  .layer {
+    position: absolute;
+    inset: 0 0 auto;
+    height: var(--storage-top);
+    contain: size layout style;
+    pointer-events: none;
+  }
+
+  .front {
+    z-index: 3;
+  }
+
   .flight {
     position: absolute;
     top: 0;
     left: 0;
-    z-index: 3;
     box-sizing: border-box;
     min-width: 1.75rem;
     padding-inline: 3px;
@@ -126,15 +160,12 @@ function progressOf(message: MessageView): number {
     padding: 0;
   }
 
-  /* Reads go directly to storage, so they pass behind the coordinators. */
   [data-cargo='read'] {
-    z-index: 0;
     background: var(--surface);
     border-color: var(--s-replicated);
   }
 
   [data-cargo='housekeeping'] {
-    z-index: 0;
     background: var(--ink-soft);
     background-clip: padding-box;
   }

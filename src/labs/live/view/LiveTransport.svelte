@@ -20,7 +20,9 @@ const SECOND_TICKS = 1_000_000;
 
 const frames = $derived(player.timeline.frames);
 const last = $derived(Math.max(frames.length - 1, 1));
-const seconds = $derived((player.frame.atTicks / SECOND_TICKS).toFixed(2));
+/** During playback the counter follows the samples, so that it stays readable. */
+const shownTicks = $derived(player.playing ? (frames[index]?.atTicks ?? 0) : player.frame.atTicks);
+const seconds = $derived((shownTicks / SECOND_TICKS).toFixed(2));
 const marks = $derived.by(() => {
   const fromTicks = frames[0]?.atTicks ?? 0;
   const spanTicks = last * player.run.setup.sampleTicks;
@@ -61,7 +63,7 @@ function rewind(): void {
       onclick={() => (player.playing ? player.pause() : player.play())}
       ><Icon name={player.playing ? 'pause' : 'play'} size={20} />{player.playing ? 'Pause' : 'Play'}</button
     >
-    <button class="transport-button" type="button" aria-label="Speed {player.speed} times" onclick={() => player.changeSpeed()}
+    <button class="transport-button" type="button" onclick={() => player.changeSpeed()}
       ><b>{player.speed === 0.5 ? '½' : player.speed}×</b>Speed</button
     >
   </div>

@@ -15,7 +15,7 @@ export interface Cargo {
 }
 
 /** The amount of an attempt's transfer. */
-export interface Amount extends TransactionName {
+interface Amount extends TransactionName {
   readonly amount: number;
 }
 

@@ -3,7 +3,7 @@
 // An x coordinate is a percentage of the map's width, and a y coordinate is in layout units of about
 // one pixel. Nothing is measured, so the map renders the same on the server.
 
-export type Tier = 'clients' | 'coordinators' | 'storage';
+type Tier = 'clients' | 'coordinators' | 'storage';
 
 export interface Place {
   readonly tier: Tier;
@@ -18,7 +18,7 @@ export interface Point {
 }
 
 /** The control points of a cubic Bézier curve. */
-export type Curve = readonly [Point, Point, Point, Point];
+type Curve = readonly [Point, Point, Point, Point];
 
 /** Storage servers are as tall as their contents. */
 export const ROWS = {

@@ -31,10 +31,15 @@ type Rule = (situation: Situation) => string | undefined;
 const RECENT_TICKS = 700 * TICKS_PER_MS;
 
 const isDown = ({ machine }: NodeView): boolean => machine === 'down';
+const LIST = new Intl.ListFormat('en');
 const names = (nodes: readonly NodeView[]): string =>
-  new Intl.ListFormat('en').format(nodes.map(({ id }) => machineName(id)));
+  LIST.format(nodes.map(({ id }) => machineName(id)));
 
-export function narrate(frame: Frame, setup: LiveSetup, actions: readonly TimedAction[]): string {
+export function narrate(
+  frame: Omit<Frame, 'transfers'>,
+  setup: LiveSetup,
+  actions: readonly TimedAction[],
+): string {
   const { state, atTicks: nowTicks } = frame;
   const { cluster } = state;
   if (cluster.violation) return `The simulator has stopped: ${cluster.violation.message}.`;
