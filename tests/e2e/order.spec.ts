@@ -23,16 +23,16 @@ test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
 });
 
-test('the hash table checks every entry even for an empty range', { tag: '@phone' }, async ({
+test('the hash table checks every entry even for a short range', { tag: '@phone' }, async ({
   page,
   hasTouch,
 }) => {
   await page.goto(PAGE);
   const figure = await startFigure(page, 'order');
   await expect(figure.locator('[data-wanted]')).toHaveCount(8);
-  await press(figure.getByRole('button', { name: 'Scan x to z' }), hasTouch);
+  await press(figure.getByRole('button', { name: 'Scan a to c' }), hasTouch);
   await toTheEnd(figure);
-  await expect(figure.locator('[data-wanted]')).toHaveCount(0);
+  await expect(figure.locator('[data-wanted]')).toHaveCount(4);
   await expect(figure.locator('.checked b')).toHaveText(['12', /^[1-6]$/]);
 });
 
