@@ -141,3 +141,19 @@ test('an aborted transfer names the write that it conflicts with, and reaches no
     text: expect.stringMatching(/version \d+ changed \w+ after the read/),
   });
 });
+
+test('concurrent transactions of one client are not shown with each other’s reads', () => {
+  const run = opened();
+  const [node = 0] = run.machine.nodes.clients;
+  const transfers = [0, 2].map((from) => {
+    run.act({ do: 'command', node, command: { run: 'transfer', from, to: from + 1, amount: 1 } });
+    return run.state.transactions.at(-1) as TransactionView;
+  });
+  const labels = new Set<string>();
+  for (let i = 0; i < 25; i++) {
+    run.advance(ms(10));
+    for (const { label } of stepsOf(run, transfers[0] as TransactionView)[1]?.links ?? [])
+      labels.add(label.slice(0, 3));
+  }
+  expect([...labels].sort()).toEqual(['Ann', 'Bob']);
+});

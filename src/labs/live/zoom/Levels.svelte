@@ -138,6 +138,7 @@ function onkeydown(event: KeyboardEvent): void {
 
   b {
     padding-inline: 0.4em;
+    outline-offset: -1px;
   }
 
   button {

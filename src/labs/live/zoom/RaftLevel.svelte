@@ -70,7 +70,7 @@ function statusOf({ index, isDurable }: RaftEntry): string {
 </p>
 <div class="matrix">
   <p class="zoom-label">
-    <ChapterLink chapter="distribution/replication" text="Raft logs" /> <span>with terms; full bar: committed</span>
+    <ChapterLink chapter="distribution/replication" text="Raft logs" /> <span>show terms; a full bar means committed</span>
   </p>
   <LogMatrix state={cluster} columnsMax={12} />
 </div>

@@ -118,6 +118,7 @@ function openTable(number: number): void {
       onpick={openTable}
       slim
     />
+    <p class="zoom-note">Each SSTable is as wide as its key range.</p>
   </li>
 </ol>
 

@@ -77,12 +77,12 @@ function valuesRead({ transaction, reads }: Trail) {
   return recorded.length > 0 ? recorded : reads.flatMap(({ found }) => found);
 }
 
-function begin({ transaction: { client, readVersion, outcome } }: Trail): Progress {
+function begin({ transaction: { client, readVersion, outcome }, entry }: Trail): Progress {
   const name = machineName(client);
   if (readVersion !== undefined) return done(`${name} gets read version ${readVersion}.`);
-  return outcome === 'open'
-    ? pending(`${name} asks the leader for a read version.`)
-    : done(`${name} has no read version.`);
+  return outcome === 'open' && entry === undefined
+    ? pending(`${name} needs a read version from the leader before it can read.`)
+    : done(`${name} begins without a read version.`);
 }
 
 function read(trail: Trail): Progress {
@@ -97,13 +97,15 @@ function read(trail: Trail): Progress {
   const values = valuesRead(trail);
   if (links.length > 0 && links.length >= Math.min(values.length, 2))
     return done('Replicas return the values at that version.', links);
-  return done(values.length > 0 ? `It reads ${values.map(writeText).join(' and ')}.` : 'No reads.');
+  if (values.length > 0) return done(`It reads ${values.map(writeText).join(' and ')}.`);
+  const hasRead = transaction.readVersion !== undefined;
+  return done(hasRead ? 'It reads from the storage servers at that version.' : 'It reads nothing.');
 }
 
 function append({ entry, leader, replicas, writes, transaction, version }: Trail): Progress {
   const what = writes.length > 2 ? `${writes.length} writes` : writes.map(writeText).join(' and ');
   if (entry === undefined && transaction.outcome === 'open')
-    return pending('The leader will append all of the writes as one log entry.');
+    return pending('The leader will append any writes as one log entry.');
   if (entry === undefined)
     return version > 0
       ? done(`Entry ${version} held ${what}. It has since been discarded.`)

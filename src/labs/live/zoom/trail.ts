@@ -76,7 +76,7 @@ function writesOf({ steps }: TransactionView): Write[] {
 }
 
 /** A read belongs to the transaction if it has its version and the response goes to its client. */
-function readsOf({ entries }: Instant, transaction: TransactionView): ServedRead[] {
+function readsOf({ entries, state }: Instant, transaction: TransactionView): ServedRead[] {
   const {
     client,
     readVersion,
@@ -84,6 +84,15 @@ function readsOf({ entries }: Instant, transaction: TransactionView): ServedRead
     endedAtTicks = Number.POSITIVE_INFINITY,
   } = transaction;
   const keys = transaction.steps.flatMap((step) => (step.do === 'read' ? step.key : []));
+  // Concurrent transactions of one client can share a version. Only their keys tell them apart.
+  const peers = state.transactions.filter(
+    (one) =>
+      one.client === client &&
+      one.readVersion === readVersion &&
+      one.beganAtTicks < endedAtTicks &&
+      (one.endedAtTicks ?? endedAtTicks) > beganAtTicks,
+  );
+  if (peers.length > 1 && keys.length === 0) return [];
   const reads = new Map<string, ServedRead>();
   /** Each server's reads, in order, whose responses have not been sent yet. */
   const unsent = new Map<number, (ServedRead & { readonly version: number })[]>();
