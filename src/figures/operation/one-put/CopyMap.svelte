@@ -189,6 +189,19 @@ function sourceOf(node: number, layer: Layer): readonly [columns: number, rows: 
     }
   }
 
+  @container figure (width < 21rem) {
+    .map {
+      --gap: 2px;
+      grid-template-columns: 4.5rem repeat(3, minmax(0, 1fr));
+      font-size: var(--text-min);
+      letter-spacing: -0.02em;
+    }
+
+    .copy {
+      padding-inline: 2px;
+    }
+  }
+
   @container figure (width >= 40rem) {
     .map {
       --gap: var(--space-6);

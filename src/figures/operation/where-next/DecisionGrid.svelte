@@ -123,4 +123,14 @@ function onkeydown(event: KeyboardEvent, row: number, column: number): void {
       display: inline;
     }
   }
+
+  @container figure (width < 21rem) {
+    .decision {
+      font-size: var(--text-min);
+    }
+
+    p {
+      flex-basis: 4.3rem;
+    }
+  }
 </style>
