@@ -28,7 +28,7 @@ export const stops: readonly Stop[] = [
     title: 'Flush the memtable',
     text: 'Writes collect in memory, and then go to disk together as one sorted file.',
     page: 'tree/memtable',
-    press: 'Flush',
+    press: 'Flush to a table',
   },
   {
     title: 'Cause write skew',
@@ -46,7 +46,7 @@ export const stops: readonly Stop[] = [
     title: 'Crash during a transfer',
     text: 'Ann and Bob are on different servers, yet a crash cannot leave their transfer half done.',
     page: 'distribution/commit',
-    press: 'Crash',
+    press: 'Crash the leader midway',
   },
   {
     title: 'Break the whole cluster',
