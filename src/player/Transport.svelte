@@ -113,6 +113,7 @@ function onfocusin({ target }: FocusEvent): void {
       data-primary
       data-control="play"
       tabindex={tabindex('play')}
+      aria-label={player.playing ? 'Pause' : 'Play'}
       aria-keyshortcuts={SHORTCUTS.toggle}
       aria-disabled={player.length === 0}
       onclick={() => player.toggle()}
