@@ -54,7 +54,7 @@ test('a stale value is read, and checked against the log', { tag: '@phone' }, as
   await act(/m writes/);
   await act(/k reads/);
   await expect(verdict).toHaveAttribute('data-verdict', 'right');
-  await expect(figure.getByText('A stale value.')).toBeVisible();
+  await expect(figure.getByText('A stale value.', { exact: true })).toBeVisible();
 });
 
 test('the figure works by keyboard', async ({ page }) => {
