@@ -39,6 +39,7 @@ function takeOpening(): ReactiveRun {
 
   type Closeup = { readonly node: number } | { readonly transaction: TransactionName | undefined };
 
+  const READ_MS = 200;
   const SETUPS: readonly LiveSetup[] = [SANDBOX, ...INCIDENTS.map(({ setup }) => setup)];
 
   const uid = $props.id();
@@ -59,7 +60,12 @@ function takeOpening(): ReactiveRun {
   const setup = $derived(run.setup);
   const incident = $derived(INCIDENTS.find(({ id }) => id === setup.id));
   const frame = $derived(player.frame);
-  const database = $derived(frame.state);
+  /** An incident's state changes faster than anyone can read, so it is sampled during playback. */
+  const redraw = $derived(player.playing && incident ? Math.floor(frame.atTicks / (READ_MS * setup.ticksPerMs)) : frame);
+  const database = $derived.by(() => {
+    void redraw;
+    return untrack(() => frame.state);
+  });
   const commits = $derived(database.ended.committed);
   const samples = $derived(player.timeline.samples);
   const index = $derived(Math.max(samples.findLastIndex(({ atTicks }) => atTicks <= frame.atTicks), 0));
@@ -199,6 +205,7 @@ function takeOpening(): ReactiveRun {
         {#key setup}
           <LiveMap
             {frame}
+            state={database}
             {setup}
             {showsHousekeeping}
             {act}

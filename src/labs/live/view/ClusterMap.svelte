@@ -22,6 +22,8 @@ import { rovingStop } from './roving-stop.ts';
 
 interface Props {
   state: DatabaseState;
+  /** The state for the messages, if the machines are redrawn less often. */
+  traffic?: DatabaseState;
   nowTicks: number;
   /** Each client's latest transfer, which labels its screen and its coins. */
   transfers?: readonly Transfer[];
@@ -51,6 +53,7 @@ interface Props {
 }
 let {
   state: database,
+  traffic,
   nowTicks,
   transfers = [],
   clients = database.cluster.clients,
@@ -75,7 +78,7 @@ let {
 const log = $derived(database.log);
 const accounts = $derived(database.accounts);
 const rangeMap = $derived(database.ranges);
-const messages = $derived(database.cluster.network.messages);
+const messages = $derived((traffic ?? database).cluster.network.messages);
 const severed = $derived(database.cluster.network.severed);
 const leader = $derived(leadersOf(database.cluster)[0]?.id);
 const accountKeys = $derived(Object.keys(accounts).join());
@@ -93,7 +96,7 @@ const menuPlace = $derived(places.get(selected ?? picked?.node ?? 0));
 const cargoes = new WeakMap<MessageView, Cargo>();
 
 function shownCargo(message: MessageView): Cargo | undefined {
-  const cargo = cargoes.get(message) ?? cargoOf(message, database, transfers);
+  const cargo = cargoes.get(message) ?? cargoOf(message, traffic ?? database, transfers);
   cargoes.set(message, cargo);
   if (!carries) return showsHousekeeping || cargo.kind !== 'housekeeping' ? cargo : undefined;
   const label = carries(message);

@@ -2,7 +2,7 @@
 // The cluster map with direct manipulation: a menu for each server, cables that can be cut, and
 // replicas that can be moved or split.
 import type { DatabaseAction } from '../../../figures/shared/database/actions.ts';
-import type { TransactionName } from '../../../figures/shared/database/state.ts';
+import type { DatabaseState, TransactionName } from '../../../figures/shared/database/state.ts';
 import type { Frame } from '../run/live-run.ts';
 import type { LiveSetup } from '../run/setup.ts';
 import { accountRanges } from './balances.ts';
@@ -15,6 +15,8 @@ import type { ReplicaName } from './Replicas.svelte';
 
 interface Props {
   frame: Frame;
+  /** The state of the machines, which may be slightly older than the frame. */
+  state: DatabaseState;
   setup: LiveSetup;
   showsHousekeeping: boolean;
   isStill: boolean;
@@ -22,7 +24,16 @@ interface Props {
   onzoom: (node: number) => void;
   onfollow: (transaction: TransactionName) => void;
 }
-let { frame, setup, showsHousekeeping, isStill, act, onzoom, onfollow }: Props = $props();
+let {
+  frame,
+  state: database,
+  setup,
+  showsHousekeeping,
+  isStill,
+  act,
+  onzoom,
+  onfollow,
+}: Props = $props();
 
 const SPLITS_MAX = 6;
 
@@ -30,7 +41,6 @@ let root: HTMLElement;
 let selected: number | undefined = $state();
 let picked: ReplicaName | undefined = $state.raw();
 
-const database = $derived(frame.state);
 const storage = $derived.by(() => {
   const unused = unusedSpares(database, setup);
   return database.storage.map(({ node }) => node).filter((node) => !unused.includes(node));
@@ -91,6 +101,7 @@ function onpointerdown({ target }: PointerEvent): void {
 <div bind:this={root} onkeydown={({ key }) => key === 'Escape' && close()}>
   <ClusterMap
     state={database}
+    traffic={frame.state}
     nowTicks={frame.atTicks}
     transfers={frame.transfers}
     hidesFaults={setup.hidesFaults ?? false}
