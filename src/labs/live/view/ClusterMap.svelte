@@ -213,6 +213,13 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
     height: calc(var(--coordinator-height) * var(--unit));
   }
 
+  /* With fixed layers, the browser does not regroup the machines whenever a message passes one. */
+  .clients,
+  .coordinator,
+  .storage {
+    will-change: transform;
+  }
+
   .storage > div {
     width: min(94%, 8.25rem);
   }

@@ -93,6 +93,7 @@ function progressOf(message: MessageView): number {
     height: var(--storage-top);
     contain: size layout style;
     pointer-events: none;
+    will-change: transform;
   }
 
   .front {
