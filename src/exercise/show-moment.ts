@@ -1,7 +1,8 @@
 // Seeks a figure to a cursor position from elsewhere on the page. A figure may not be hydrated yet,
 // so it is scrolled into view and sent a pointer event, which covers both hydration triggers.
 
-const WAIT_MS = 5_000;
+/** Long enough to load a figure over a slow connection. */
+const WAIT_MS = 30_000;
 const STEP_MS = 50;
 
 /** A figure's root element. The hook is set on hydration (see src/player/Figure.svelte). */
