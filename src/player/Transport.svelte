@@ -158,7 +158,6 @@ function onfocusin({ target }: FocusEvent): void {
       type="button"
       data-control="speed"
       tabindex={tabindex('speed')}
-      aria-label="Speed {player.speed} times"
       onclick={() => player.changeSpeed()}><b>{player.speed === 0.5 ? '½' : player.speed}×</b>Speed</button
     >
     {#if !isRecording}
