@@ -11,7 +11,8 @@ const base = import.meta.env.BASE_URL.replace(/\/*$/, '/');
   a {
     font-size: var(--text-ui);
     font-weight: 700;
-    text-decoration: underline var(--line-strong);
+    text-decoration: underline;
+    text-decoration-color: var(--line-strong);
     text-underline-offset: 0.2em;
     color: var(--ink);
   }
