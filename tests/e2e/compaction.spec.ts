@@ -121,11 +121,11 @@ test('two snapshots of the same moment are drawn as one line', async ({ page }) 
 });
 
 test('predictions are answered by the engine', async ({ page, hasTouch }) => {
-  await page.goto(PAGE);
   for (const [id, choice] of [
     ['in-order', 'Tiered: it merges by size'],
     ['tombstone', 'It is kept until a compaction after'],
   ] as const) {
+    await page.goto(PAGE); // the previous prediction may still be scrolling to its figure
     const prediction = await startPrediction(page, `compaction/${id}`);
     await expect(await predict(prediction, choice, hasTouch)).toHaveAttribute(
       'data-verdict',
