@@ -8,7 +8,7 @@
 // 1. Serializable: the history is equivalent to some serial order. Strictly serializable: that
 //    order also respects real time, so a transaction follows all that ended before it began.
 // 2. A violation comes with a proof: the shortest dependency cycle, the anomaly's name (Adya, 1999;
-//    Berenson and others, 1995), and a sentence for each edge.
+//    Berenson and others, 1995), and an explanation of each edge.
 // 3. The verdict is unknown if the version order is not known and there are too many to try.
 
 import { type Cycle, worstCycle } from './cycles.ts';

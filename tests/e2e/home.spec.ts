@@ -9,7 +9,7 @@ interface FigureHook {
   stateHash(): string;
 }
 
-/** Where the figure stands, as its test hook says. */
+/** Returns the figure's position from its test hook. */
 function moment(figure: Locator): Promise<{ cursor: number; branches: number; state: string }> {
   return figure.evaluate((element) => {
     const { cursor, branches, stateHash } = (element as HTMLElement & { ferrisFigure: FigureHook })

@@ -61,7 +61,7 @@ export const copying = `${IN_LINES}
     };
   };`;
 
-/** Each put is a file of its own. */
+/** Each put creates a separate file. */
 export const filePerPut = `${IN_LINES}
   export function open(files) {
     let count = files.list().length;

@@ -46,7 +46,7 @@ export class LossyNetwork {
   readonly client: Db;
   /** The writes that the client has attempted. */
   readonly calls: Call[] = [];
-  /** Rejects if the client retries without end. */
+  /** Rejects if the client retries forever. */
   readonly overrun: Promise<never>;
   readonly #db: Db;
   readonly #fates: readonly Fate[];
