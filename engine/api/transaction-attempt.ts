@@ -109,6 +109,8 @@ export class Attempt {
       }
       signal?.throwIfAborted();
       page = await this.#track(this.#openScan(span, reverse, scan.storedLimit));
+      // An empty page has no entry on which `#whileOpen` could detect this.
+      if (!this.#isOpen) this.#isAwaitMissing = true;
       for (;;) {
         yield this.#whileOpen(scan.merge(entriesOf(page), !page.more), signal);
         if (scan.isAtLimit) return;

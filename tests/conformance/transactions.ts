@@ -20,6 +20,21 @@ const refusals: [string, string, (db: Database<'utf8'>) => Promise<unknown>][] =
     (db) => db.transact((tx) => void tx.get('a').catch(() => {})),
   ],
   [
+    'a forgotten await on a scan of an empty range',
+    'put `await` before it',
+    async (db) => {
+      // In a new task no yield is due, so a local scan finishes as early as it can.
+      await new Promise((resolve) => setTimeout(resolve, 10));
+      await db.transact(
+        async (tx) =>
+          void tx
+            .scan({ prefix: 'none' })
+            .all()
+            .catch(() => {}),
+      );
+    },
+  ],
+  [
     'its use after the end',
     'this transaction has ended',
     async (db) => {
