@@ -9,7 +9,6 @@ import type { Instant, ZoomPath } from './instant.ts';
 import JourneyLevel from './JourneyLevel.svelte';
 import RaftLevel from './RaftLevel.svelte';
 import StoreLevel from './StoreLevel.svelte';
-import './zoom.css';
 
 interface Props {
   run: Instant;
@@ -109,6 +108,37 @@ function onkeydown(event: KeyboardEvent): void {
     outline: none;
     font-size: var(--text-ui);
     line-height: 1.35;
+  }
+
+  .zoom :global(p) {
+    margin: 0;
+  }
+
+  /* The sentence that summarizes a level. */
+  .zoom :global(.zoom-summary) {
+    font-size: var(--text-ui);
+  }
+
+  /* The label of one part of a level: a link to its chapter, and a note. */
+  .zoom :global(.zoom-label) {
+    display: flex;
+    flex-wrap: wrap;
+    align-items: baseline;
+    gap: 0 var(--space-2);
+    margin-block-end: var(--space-1);
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+  }
+
+  .zoom :global(.zoom-note) {
+    font-size: var(--text-label);
+    color: var(--ink-soft);
+  }
+
+  /* Marks the data of the transaction that the reader follows. */
+  .zoom :global([data-followed]) {
+    outline: 2.5px solid var(--c-current);
+    outline-offset: 1px;
   }
 
   ol {
