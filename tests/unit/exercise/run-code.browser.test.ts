@@ -27,7 +27,7 @@ test('a right answer passes every case', async () => {
 
 test('power cuts and recoveries of the engine run in a worker too', async () => {
   const report = await runCode(startReplay, REPLAY_SOLUTION);
-  expect(codeVerdict(report)).toEqual({ verdict: 'right', say: 'All 6 cases pass.' });
+  expect(codeVerdict(report)).toEqual({ verdict: 'right', say: 'All 7 cases pass.' });
 });
 
 test('an exported function is accepted', async () => {
@@ -71,7 +71,7 @@ test('a browser without Promise.withResolvers runs code too', async () => {
 test('each recovery reloads the code, so a power cut loses variables', async () => {
   const code = `let last = 0;\n${REPLAY_SOLUTION.replace('(state.appliedOffset ?? 0)', 'last').replace('state.appliedOffset', 'last')}`;
   const { cases } = await runCode(startReplay, code);
-  expect(cases.map(({ passed }) => passed)).toEqual([true, false, false, false, false, false]);
+  expect(cases.map(({ passed }) => passed)).toEqual([true, ...Array(6).fill(false)]);
 });
 
 /** Takes its time without a loop that could be counted. */
