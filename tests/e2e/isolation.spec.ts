@@ -99,6 +99,6 @@ test('one doctor is kept on call by a key that both write', async ({ page }) => 
   const trouble = watchForTrouble(page);
   await page.goto(PAGE);
   const exercise = await startExercise(page, 'isolation/keep-one');
-  await solveByTheSolution(exercise, 'On call at the end: nobody');
+  await solveByTheSolution(exercise, 'On call at the end: no one');
   expect(trouble).toEqual([]);
 });

@@ -36,7 +36,7 @@ test('the power cut sample loses the write that was not durable', async ({ page 
 
 test('the standalone page sample works in a separate page', async ({ page }) => {
   await page.goto('start/installation/');
-  const html = await sample(page, 'A page of your own');
+  const html = await sample(page, 'index.html');
   const address = new URL('../../own-page.html', page.url()).href;
   await page.route(address, (route) =>
     route.fulfill({

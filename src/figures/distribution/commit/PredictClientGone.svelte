@@ -25,7 +25,7 @@ function answer(): string {
 
 <Prediction
   id="commit/client-gone"
-  question="Client k reads both accounts and sends the transfer to the coordinators. It then crashes before any storage server has changed a balance. What happens to the transfer?"
+  question="A client reads both accounts and sends the transfer to the coordinators. It then crashes before any storage server has changed a balance. What happens to the transfer?"
   choices={[
     {
       id: 'committed',

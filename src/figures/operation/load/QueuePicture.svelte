@@ -41,7 +41,7 @@ const sums = $derived([
     <b>{now.waiting}</b> in the queue{#if now.waiting > 0}; the oldest has waited <b>{shortMs(now.oldestMs)}</b>{/if}
   </p>
   <div class="squares waiting" aria-hidden="true">
-    {#each { length: Math.min(now.waiting, SQUARES_MAX) }}<i></i>{/each}
+    {#each { length: Math.min(now.waiting, SQUARES_MAX) }}<i></i>{:else}<span>Waiting requests appear here.</span>{/each}
   </div>
   <div class="history" aria-hidden="true">
     <p>Age of the oldest request</p>
@@ -116,6 +116,12 @@ const sums = $derived([
     padding: 3px;
     overflow: hidden;
     background: var(--band);
+  }
+
+  .waiting span {
+    margin: auto;
+    font-size: var(--text-label);
+    color: var(--ink-soft);
   }
 
   .waiting i {

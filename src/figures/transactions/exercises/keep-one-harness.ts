@@ -20,7 +20,7 @@ async function onCall(db: Db): Promise<string[]> {
 }
 
 const listed = (names: readonly string[]) =>
-  `On call at the end: ${names.join(' and ') || 'nobody'}.`;
+  `On call at the end: ${names.join(' and ') || 'no one'}.`;
 
 const sequential: Case = {
   title: 'one at a time: the first doctor leaves, and the second stays',

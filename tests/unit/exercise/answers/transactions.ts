@@ -58,7 +58,7 @@ export const keepOne = answers({
   wrong: {
     'as it is found': [
       KEEP_ONE_START,
-      'On call at the end: nobody. The order was: Ann takes a snapshot and reads bob; Bob takes a snapshot and reads ann; Ann commits; Bob commits.',
+      'On call at the end: no one. The order was: Ann takes a snapshot and reads bob; Bob takes a snapshot and reads ann; Ann commits; Bob commits.',
     ],
     'a read conflict on the wrong key': [
       leaving('', 'tx.addReadConflict({ gte: me, lte: me });'),
@@ -67,17 +67,17 @@ export const keepOne = answers({
     'a variable instead of a key': [
       `let hasLeft = false;
       ${leaving('hasLeft = true;', 'if (hasLeft) return;')}`,
-      'On call at the end: nobody',
+      'On call at the end: no one',
     ],
     'looks twice': [
       leaving("if ((await tx.get(other)) !== 'on call') tx.put(me, 'on call');"),
-      'On call at the end: nobody',
+      'On call at the end: no one',
     ],
     'a counter that is added to, which is no conflict': [
       leaving("tx.add('shift', 1);"),
-      'On call at the end: nobody',
+      'On call at the end: no one',
     ],
-    'a key of its own': [leaving("tx.put('left ' + me, '1');"), 'On call at the end: nobody'],
+    'a key of its own': [leaving("tx.put('left ' + me, '1');"), 'On call at the end: no one'],
     'nobody ever leaves': ['async function leave() {}', 'On call at the end: Ann and Bob'],
     'without await': [
       "async function leave(tx, me) { if (tx.get('ann') === tx.get('bob')) tx.put(me, 'at home'); }",
