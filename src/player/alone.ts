@@ -1,5 +1,5 @@
 // Shows one figure without the rest of its page, for an embed (`?embed`), full screen and a stop of
-// the tour (`?tour=3`). The figure is the one that the URL's share link names, or else the first.
+// the tour (`?tour=3`). The figure is the one that the URL's fragment names, or else the first.
 // It stays where it is in the document, so it hydrates and behaves as it does in its chapter.
 
 import { figureOfLink } from './link-figure.ts';
@@ -23,12 +23,16 @@ export function showAlone(): void {
   }
   if (query.has('tour')) showTourStop(figure, Number(query.get('tour')));
   else document.body.append(sourceLink());
+  // A point of a sweep links to a run in another figure, which is hidden.
+  addEventListener('hashchange', () => linkedFigure() !== figure && location.reload());
   page.dataset.alone = 'ready';
   figure.dispatchEvent(new Event('pointerover', { bubbles: true })); // starts a `client:use` island
 }
 
 /** A lab creates the figure for a link on demand, and lists the IDs that it accepts in `data-opens`. */
 function linkedFigure(): HTMLElement | null {
+  const named = document.getElementById(location.hash.slice(1))?.closest<HTMLElement>('.figure');
+  if (named) return named;
   const id = figureOfLink(location.hash);
   const linked =
     id && document.querySelector<HTMLElement>(`[data-figure="${id}"], [data-opens~="${id}"]`);

@@ -12,6 +12,7 @@
 import { onMount, tick } from 'svelte';
 import { EVENTS_MAX } from '../player/history.ts';
 import { encodeLink } from '../player/link.ts';
+import ShareWithoutRun from '../player/ShareWithoutRun.svelte';
 import LinePlot from './LinePlot.svelte';
 import MapPlot from './MapPlot.svelte';
 import type { Counting } from './scale.ts';
@@ -187,6 +188,7 @@ const marks = $derived({
     {/if}
     <p class="status" role="status">{status}</p>
   </div>
+  <ShareWithoutRun name={sweep.id} />
 </section>
 
 <style>

@@ -21,8 +21,9 @@ test('the embed code shows the same position without scrolling the host page', a
   const code = await figure.getByRole('textbox', { name: 'Embed code' }).inputValue();
 
   const body = `<div style="height: 500px"></div>${code}<div style="height: 2000px"></div>`;
+  // The host page has the same server under another name, which makes it another origin.
   await page.route('**/blog/', (route) => route.fulfill({ contentType: 'text/html', body }));
-  await page.goto('/blog/');
+  await page.goto(new URL('/blog/', page.url().replace('localhost', '127.0.0.1')).href);
   const frame = page.frameLocator('iframe');
   const embedded = frame.locator('.figure:visible');
   await expect(embedded).toHaveAttribute('data-state', 'ready');
@@ -57,6 +58,24 @@ test('Save image downloads a PNG file of the figure', async ({ page }) => {
   expect(png.readUInt32BE(16)).toBe(Math.floor(2 * ((await figure.boundingBox())?.width ?? 0)));
   expect(png.length, 'a blank image would be tiny').toBeGreaterThan(30_000);
   await expect(figure.getByRole('button', { name: 'Play' })).toBeVisible();
+});
+
+test('a figure without a player can be embedded, and its points open their runs', async ({
+  page,
+}) => {
+  await page.goto('tree/compaction/');
+  const chart = page.locator('[data-trade-off]');
+  await chart.dispatchEvent('pointerover');
+  await expect(chart.locator('astro-island:not([ssr])')).toBeAttached();
+  await chart.getByRole('button', { name: 'Share' }).click();
+  await chart.getByRole('button', { name: 'Embed' }).click();
+  const code = await chart.getByRole('textbox', { name: 'Embed code' }).inputValue();
+
+  await page.goto(/src="(.*?)"/.exec(code)?.[1] ?? '');
+  const shown = page.locator('.figure:visible');
+  await expect(shown).toHaveAttribute('data-trade-off');
+  await shown.locator('a[href^="#f="]').first().click();
+  await expect(shown).toHaveAttribute('data-state', 'ready');
 });
 
 test('a page without a figure ignores ?embed', async ({ page }) => {

@@ -2,6 +2,7 @@
 // Figure: the majorities before and after a membership change, and whether any two are disjoint.
 // The reader chooses the members, and the engine counts the votes.
 import { letterOf } from '../../../marks/nodes.ts';
+import ShareWithoutRun from '../../../player/ShareWithoutRun.svelte';
 import { overlapOf } from './quorum-pairs.ts';
 
 const SERVERS = [1, 2, 3, 4, 5, 6, 7];
@@ -75,6 +76,7 @@ const sideOf = (id: number) =>
       {/if}
     </dl>
   </div>
+  <ShareWithoutRun name="majorities" />
 </section>
 
 <style>

@@ -1,8 +1,10 @@
 <script lang="ts">
 // A figure that searches message orders for two leaders in one term. The search runs in a worker,
 // and the figure shows its progress and result.
+
 import { onMount } from 'svelte';
 import { scriptOf } from '../../../player/history.ts';
+import ShareWithoutRun from '../../../player/ShareWithoutRun.svelte';
 import { showRun } from '../../../sweep/show-run.ts';
 import { WorkerJob } from '../../../sweep/worker-job.ts';
 import { STEPS, type StepName } from './founders.ts';
@@ -108,6 +110,7 @@ function show(): void {
     {/if}
     <p class="status" role="status">{status}</p>
   </div>
+  <ShareWithoutRun name="two-leaders" />
 </section>
 
 <style>

@@ -1,6 +1,8 @@
 <script lang="ts">
 // A figure that sorts the reader's keys in byte order, as the engine does.
+
 import { compareBytes, hex, text, utf8 } from '../../../../engine/index.ts';
+import ShareWithoutRun from '../../../player/ShareWithoutRun.svelte';
 
 const KEYS_MAX = 12;
 
@@ -32,6 +34,7 @@ const keys = $derived(
       {/each}
     </ol>
   </div>
+  <ShareWithoutRun name="byte-order" />
   <figcaption class="figure-caption">Each key’s bytes appear below it in hexadecimal. The first byte that differs determines the order.</figcaption>
 </figure>
 

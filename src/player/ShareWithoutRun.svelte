@@ -1,0 +1,47 @@
+<script lang="ts">
+// The Share button of a figure that has no player, such as a sweep. Such a figure has no history to
+// put in a link, so its link is the anchor `#figure-NAME` and opens it in its initial state.
+import Lazy from './Lazy.svelte';
+
+let { name }: { name: string } = $props();
+
+let row: HTMLElement;
+let shared = $state.raw<{ figure: HTMLElement; url: string }>();
+
+function toggle(): void {
+  const figure = row.closest<HTMLElement>('.figure');
+  const url = new URL(`${location.pathname}#${row.id}`, location.href).href;
+  shared = shared === undefined && figure !== null ? { figure, url } : undefined;
+}
+</script>
+
+<div class="figure-share" id="figure-{name}" bind:this={row}>
+  <button type="button" aria-expanded={shared !== undefined} onclick={toggle}>Share</button>
+</div>
+{#if shared}
+  <Lazy load={() => import('./SharePanel.svelte')} props={shared} />
+{/if}
+
+<style>
+  .figure-share {
+    margin: 0;
+    padding-inline: var(--figure-pad);
+    text-align: end;
+  }
+
+  .figure-share:has([aria-expanded='true']) {
+    background: var(--accent-wash);
+  }
+
+  button {
+    min-width: var(--target);
+    min-height: var(--target);
+    padding: 0;
+    background: none;
+    border: 0;
+    font-size: var(--text-label);
+    text-decoration: underline;
+    color: var(--ink-soft);
+    cursor: pointer;
+  }
+</style>
