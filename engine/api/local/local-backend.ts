@@ -118,6 +118,11 @@ export class LocalBackend implements Backend {
     await this.#watches.add(id, key, seen);
   }
 
+  async watchRange(id: WatchId, start: Uint8Array, end: Uint8Array | undefined): Promise<void> {
+    this.#usable();
+    await this.#watches.addRange(id, start, end);
+  }
+
   cancelWatch(id: WatchId): void {
     this.#watches.cancel(id);
   }
