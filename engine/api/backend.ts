@@ -72,8 +72,8 @@ export interface OpenBackup {
 export interface BackendFacts {
   readonly kind: FilesKind;
   readonly name: string;
-  /** The thread that runs the store. */
-  readonly runsIn: 'this thread' | 'a worker';
+  /** Where the store runs. */
+  readonly runsIn: 'this thread' | 'a worker' | 'another tab';
   readonly report: RecoveryReport;
   /** The time for which a read version stays readable. Absent if there is no limit. */
   readonly versionWindowMs?: number;
@@ -92,6 +92,11 @@ export interface Backend {
   ): Promise<void>;
   /** Returns a copy of the value, which the caller may keep and modify. */
   get(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<Uint8Array | undefined>;
+  /**
+   * Returns a view of the value, which is valid until the next write. Absent unless the store runs
+   * in this thread.
+   */
+  getNow?(key: Uint8Array, snapshot: SnapshotId | undefined): Uint8Array | undefined;
   /** Returns the values of several keys, in order, from one consistent view. */
   getMany(
     keys: readonly Uint8Array[],
@@ -116,6 +121,12 @@ export interface Backend {
   ): Promise<CommitResult>;
   /** Resolves when the value of `key` differs from `seen`, where undefined means absent. */
   watch(id: WatchId, key: Uint8Array, seen: Uint8Array | undefined): Promise<void>;
+  /**
+   * Resolves after a write that may have changed a key in `[start, end)`; spurious wakeups are
+   * allowed. Any write that a read issued after this call does not see resolves it.
+   * @param end undefined if the range has no upper bound
+   */
+  watchRange(id: WatchId, start: Uint8Array, end: Uint8Array | undefined): Promise<void>;
   /** Cancels a watch. Its promise may never settle. */
   cancelWatch(id: WatchId): void;
   /** Returns a snapshot ID immediately, so that reads can follow without a round trip. */

@@ -134,8 +134,8 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
     return this.#backend.facts.name;
   }
 
-  /** Whether the store runs in this thread or in a worker. */
-  get runsIn(): 'this thread' | 'a worker' {
+  /** Where the store runs. Only a shared database can run in another tab. */
+  get runsIn(): 'this thread' | 'a worker' | 'another tab' {
     return this.#backend.facts.runsIn;
   }
 

@@ -33,12 +33,21 @@ export interface OpenOptions<D extends Encoding = 'bytes'> extends Omit<StoreOpt
   readonly encoding?: D | undefined;
   /** Whether to fall back to another storage backend if `files` is unsupported. Default true. */
   readonly fallback?: boolean | undefined;
+  /**
+   * Lets any number of tabs, and repeated opens in one tab, use the database at the same time. One
+   * of them runs the store and serves the others. Default false.
+   */
+  readonly shared?: boolean | undefined;
 }
+
+/** The options of `open` that configure the backend. */
+export type BackendOptions = Omit<OpenOptions, 'encoding' | 'shared'>;
 
 const OPEN_OPTIONS: KnownOptions<OpenOptions> = {
   files: true,
   encoding: true,
   fallback: true,
+  shared: true,
   clock: true,
   trace: true,
   seed: true,
@@ -64,9 +73,9 @@ export async function open<D extends Encoding = 'bytes'>(
   options: OpenOptions<D>,
 ): Promise<Database<D>> {
   const given = optionsOf('open', options, OPEN_OPTIONS) as OpenOptions<D>;
-  const { encoding = 'bytes' as D, ...rest } = given;
+  const { encoding = 'bytes' as D, shared, ...rest } = given;
   checkEncoding(encoding);
-  const { backend, notice } = await openBackend(rest);
+  const { backend, notice } = await (shared ? openSharedBackend(rest) : openBackend(rest));
   // A store in a worker always uses the system clock.
   const clock = backend.facts.runsIn === 'a worker' ? undefined : given.clock;
   if (clock !== given.clock)
@@ -82,15 +91,24 @@ export interface OpenedBackend {
   readonly notice: string | undefined;
 }
 
+/** The import is dynamic so that a program that does not share its database never loads the code. */
+async function openSharedBackend(options: BackendOptions): Promise<OpenedBackend> {
+  const { openShared } = await import('./shared/open-shared.ts');
+  return openShared(options, openBackend);
+}
+
 /** Opens the backend that `open` wraps in a `Database`. @throws as `open` does */
-export async function openBackend(options: Omit<OpenOptions, 'encoding'>): Promise<OpenedBackend> {
+export async function openBackend(options: BackendOptions): Promise<OpenedBackend> {
   const { files, fallback = true, ...store } = options;
   checkSource(files);
   const failures: string[] = [];
   for (const source of fallback ? [files, ...fallbacks(files)] : [files]) {
     try {
       const backend = await openOn(source, store);
-      return { backend, notice: noticeOf(failures, source) };
+      const notice = noticeOf(failures, source);
+      if (notice !== undefined && source.kind === 'memory')
+        warnOnce(`${notice} To fail instead, pass { fallback: false } to open.`);
+      return { backend, notice };
     } catch (error) {
       if (!isUnsupportedStorage(error) || !fallback || source.kind === 'memory') throw error;
       // Falling back to an empty database would make the existing data appear lost.
