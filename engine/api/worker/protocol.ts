@@ -81,6 +81,10 @@ export interface Calls {
     request: { id: WatchId; key: Uint8Array; seen: Uint8Array | undefined };
     response: undefined;
   };
+  watchRange: {
+    request: { id: WatchId; start: Uint8Array; end: Uint8Array | undefined };
+    response: undefined;
+  };
   cancelWatch: { request: WatchId; response: undefined };
   snapshot: { request: undefined; response: SnapshotId };
   /** Takes a snapshot under an ID that the page chose, so that the page need not wait. */

@@ -133,6 +133,10 @@ export class RemoteBackend implements Backend {
     await this.#call('watch', { id, key: copyOf(key), seen: seen && copyOf(seen) });
   }
 
+  async watchRange(id: WatchId, start: Uint8Array, end: Uint8Array | undefined): Promise<void> {
+    await this.#call('watchRange', { id, start: copyOf(start), end: end && copyOf(end) });
+  }
+
   cancelWatch(id: WatchId): void {
     if (!this.#client.ended) this.#call('cancelWatch', id).catch(() => {});
   }

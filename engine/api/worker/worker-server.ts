@@ -92,6 +92,10 @@ export class WorkerServer {
       await this.#open().watch(id, key, seen);
       return undefined;
     },
+    watchRange: async ({ id, start, end }) => {
+      await this.#open().watchRange(id, start, end);
+      return undefined;
+    },
     cancelWatch: async (id) => {
       this.#open().cancelWatch(id);
       return undefined;
