@@ -10,15 +10,12 @@
 
 import { FerrisError, isFerrisError } from '../base/errors.ts';
 import type { FilesSource } from '../env/files.ts';
-import { memoryFiles } from '../env/files-memory.ts';
-import { idbFiles } from '../env/idb/files-idb.ts';
 import { existsInOpfs } from '../env/opfs/files-opfs.ts';
 import type { StoreOptions } from '../lsm/options.ts';
 import type { Backend } from './backend.ts';
 import { Database, TUNING_OPTIONS } from './database.ts';
 import { checkEncoding, type Encoding } from './encoding.ts';
 import { type KnownOptions, optionsOf } from './known-options.ts';
-import { openLocal } from './local/open-local.ts';
 import { warnOnce } from './warnings.ts';
 import { RemoteBackend } from './worker/remote-backend.ts';
 import { functionOptionError, runsInWorker } from './worker-only-storage.ts';
@@ -93,7 +90,7 @@ export interface OpenedBackend {
 
 /** The import is dynamic so that a program that does not share its database never loads the code. */
 async function openSharedBackend(options: BackendOptions): Promise<OpenedBackend> {
-  const { openShared } = await import('./shared/open-shared.ts');
+  const { openShared } = await import('./shared/open-shared.ts').catch(notLoaded);
   return openShared(options, openBackend);
 }
 
@@ -102,7 +99,7 @@ export async function openBackend(options: BackendOptions): Promise<OpenedBacken
   const { files, fallback = true, ...store } = options;
   checkSource(files);
   const failures: string[] = [];
-  for (const source of fallback ? [files, ...fallbacks(files)] : [files]) {
+  for await (const source of withFallbacks(files)) {
     try {
       const backend = await openOn(source, store);
       const notice = noticeOf(failures, source);
@@ -123,8 +120,11 @@ export async function openBackend(options: BackendOptions): Promise<OpenedBacken
   );
 }
 
-function openOn(source: FilesSource, options: Omit<StoreOptions, 'files'>): Promise<Backend> {
-  if (!runsInWorker(source.kind)) return openLocal(source, options);
+async function openOn(source: FilesSource, options: Omit<StoreOptions, 'files'>): Promise<Backend> {
+  if (!runsInWorker(source.kind)) {
+    const { openLocal } = await import('./in-thread.ts').catch(notLoaded);
+    return openLocal(source, options);
+  }
   if (typeof navigator.storage?.getDirectory !== 'function') throw noOpfs();
   const { clock: _clock, trace, merge, compactionFilter, ...remote } = options;
   if (merge !== undefined) throw functionOptionError('merge');
@@ -132,9 +132,19 @@ function openOn(source: FilesSource, options: Omit<StoreOptions, 'files'>): Prom
   return RemoteBackend.open(source.name, remote, trace);
 }
 
-function fallbacks({ kind, name }: FilesSource): FilesSource[] {
-  if (kind === 'opfs') return [idbFiles(name), memoryFiles(name)];
-  return kind === 'idb' ? [memoryFiles(name)] : [];
+/** Yields `files` and then its fallbacks, whose code is loaded only if the caller asks for one. */
+async function* withFallbacks(files: FilesSource): AsyncGenerator<FilesSource, void, void> {
+  yield files;
+  if (files.kind !== 'opfs' && files.kind !== 'idb') return;
+  const { idbFiles, memoryFiles } = await import('./in-thread.ts').catch(notLoaded);
+  if (files.kind === 'opfs') yield idbFiles(files.name);
+  yield memoryFiles(files.name);
+}
+
+/** A failed download is not FERRIS_UNSUPPORTED, which would cause a fallback to an empty database. */
+function notLoaded(cause: unknown): never {
+  const message = `part of the ferrisdb package could not be loaded (${cause}); check the connection and reload the page`;
+  throw new FerrisError('FERRIS_IO', message, {}, cause);
 }
 
 /** An unsupported format version, whose error names a file, must not cause a fallback. */

@@ -1,0 +1,6 @@
+// The code that `open` needs only to run a store in the calling thread. `open` imports this module
+// dynamically, so a page whose store runs in a worker does not download a second copy of the store.
+
+export { memoryFiles } from '../env/files-memory.ts';
+export { idbFiles } from '../env/idb/files-idb.ts';
+export { openLocal } from './local/open-local.ts';
