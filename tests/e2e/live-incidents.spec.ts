@@ -33,6 +33,9 @@ test('an incident is diagnosed, resolved and recorded', { tag: '@phone' }, async
   const apply = (name: string) => press(panel.getByRole('button', { name }), hasTouch);
   const stored = () => page.evaluate((key) => localStorage.getItem(key), PROGRESS_KEY);
   await expect(panel.getByRole('row', { name: /^A leader/ })).toContainText('110 ms');
+  await figure.evaluate((root) => root.scrollIntoView());
+  await expect(figure.getByText('Alert', { exact: true })).toBeInViewport();
+  await expect(figure.getByRole('button', { name: /^Coordinator A/ })).toBeInViewport();
 
   await apply('Replace S2’s disk');
   await advance(figure, 2_000);

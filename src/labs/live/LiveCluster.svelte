@@ -25,6 +25,7 @@ function takeOpening(): ReactiveRun {
   import Icon from '../../identity/Icon.svelte';
   import Lazy from '../../player/Lazy.svelte';
   import { figureOfLink, reveal } from '../../player/link-figure.ts';
+  import IncidentAlert from './incidents/IncidentAlert.svelte';
   import { INCIDENTS } from './incidents/incidents.ts';
   import { type LiveMoment, liveLink, openLiveLink } from './run/live-link.ts';
   import { LivePlayer } from './run/live-player.svelte.ts';
@@ -39,7 +40,6 @@ function takeOpening(): ReactiveRun {
 
   type Closeup = { readonly node: number } | { readonly transaction: TransactionName | undefined };
 
-  const READ_MS = 200;
   const SETUPS: readonly LiveSetup[] = [SANDBOX, ...INCIDENTS.map(({ setup }) => setup)];
 
   const uid = $props.id();
@@ -61,11 +61,8 @@ function takeOpening(): ReactiveRun {
   const incident = $derived(INCIDENTS.find(({ id }) => id === setup.id));
   const frame = $derived(player.frame);
   /** An incident's state changes faster than anyone can read, so it is sampled during playback. */
-  const redraw = $derived(player.playing && incident ? Math.floor(frame.atTicks / (READ_MS * setup.ticksPerMs)) : frame);
-  const database = $derived.by(() => {
-    void redraw;
-    return untrack(() => frame.state);
-  });
+  const isSampled = $derived(incident !== undefined && player.playing && player.progress === undefined);
+  const database = $derived(isSampled ? run.sampledState : frame.state);
   const commits = $derived(database.ended.committed);
   const samples = $derived(player.timeline.samples);
   const index = $derived(Math.max(samples.findLastIndex(({ atTicks }) => atTicks <= frame.atTicks), 0));
@@ -177,11 +174,6 @@ function takeOpening(): ReactiveRun {
       {#each INCIDENTS as { id, title }, place (id)}<option value={id}>{place + 1}. {title}</option>{/each}
     </select>
   </header>
-  {#if incident}
-    {#key incident}
-      <div hidden={closeup !== undefined}><Lazy load={() => import('./incidents/IncidentPanel.svelte')} props={{ run, incident }} /></div>
-    {/key}
-  {/if}
   {#if closeup}
     <div class="figure-stage">
       {#if 'node' in closeup}
@@ -193,8 +185,11 @@ function takeOpening(): ReactiveRun {
         />
       {/if}
     </div>
-  {:else}
-    <div class="live-body">
+  {/if}
+  <!-- An incident's panel stays mounted during a close-up, because it tracks the reader's attempt. -->
+  <div class="live-body" class:has-incident={incident} hidden={closeup !== undefined}>
+    {#if !closeup}
+      {#if incident}<div class="live-alert"><IncidentAlert {run} text={incident.alert} /></div>{/if}
       <p class="live-total">
         <span>Total balance</span>
         <b>${moneyIn(database) ?? 0}</b>
@@ -209,6 +204,7 @@ function takeOpening(): ReactiveRun {
             {setup}
             {showsHousekeeping}
             {act}
+            isPlaying={player.playing}
             isStill={reducedMotion.current}
             onzoom={(node) => zoomIn({ node })}
             onfollow={(transaction) => zoomIn({ transaction })}
@@ -222,6 +218,13 @@ function takeOpening(): ReactiveRun {
         {/if}
       </div>
       <p class="figure-caption" aria-live="polite">{caption}</p>
+    {/if}
+    {#if incident}
+      {#key incident}
+        <div class="live-panel"><Lazy load={() => import('./incidents/IncidentPanel.svelte')} props={{ run, incident }} /></div>
+      {/key}
+    {/if}
+    {#if !closeup}
       <div class="live-chart">
         <LiveChart {samples} {index} sampleTicks={setup.sampleTicks} {actions} />
       </div>
@@ -229,8 +232,8 @@ function takeOpening(): ReactiveRun {
         <button class="action" type="button" data-follow onclick={() => zoomIn({ transaction: undefined })}>Follow a transfer</button>
         <label><input type="checkbox" bind:checked={showsHousekeeping} />Heartbeats</label>
       </div>
-    </div>
-  {/if}
+    {/if}
+  </div>
   <div class="figure-controls">
     <LiveTransport {player} {index} onreset={() => startOver(setup)} onshare={share} />
   </div>

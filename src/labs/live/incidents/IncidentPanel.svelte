@@ -1,9 +1,9 @@
 <script lang="ts">
-// The panel of an incident: the alert, the measurements, the remedies, the hints and the verdict.
+// The panel of an incident: the measurements, the remedies, the hints and the verdict.
 import { onMount } from 'svelte';
 import { progress } from '../../../exercise/progress-store.svelte.ts';
 import type { LiveRun } from '../run/live-run.ts';
-import { driverOf } from './incident-driver.ts';
+import { driverOf, type Report } from './incident-driver.ts';
 import type { Incident } from './incidents.ts';
 import Servers from './Servers.svelte';
 import Targets from './Targets.svelte';
@@ -15,8 +15,8 @@ const base = import.meta.env.BASE_URL.replace(/\/*$/, '/');
 
 const id = $derived(`database/incident-${incident.name}`);
 const kept = $derived(progress.of(id));
-const report = $derived(driverOf(run.machine).report);
-const applied = $derived(driverOf(run.machine).applied);
+let report: Report | undefined = $state.raw();
+let applied: readonly string[] = $state.raw([]);
 const isResolved = $derived(report?.resolved !== undefined);
 
 /** False until the reader acts, so that opening someone else's solution earns no credit. */
@@ -24,6 +24,11 @@ let hasActed = $state(false);
 let seen: Pick<LiveRun, 'machine' | 'history'> | undefined;
 
 onMount(() => progress.load());
+
+// These are copied instead of derived, so that Svelte does not check the whole panel in each frame.
+$effect.pre(() => {
+  ({ report, applied } = driverOf(run.machine));
+});
 
 $effect(() => {
   const { machine, history } = run;
@@ -40,12 +45,7 @@ function onHint({ currentTarget }: Event, count: number): void {
 }
 </script>
 
-<section class="incident" aria-label="Incident" data-resolved={isResolved}>
-  <p class="alert">
-    <b>{isResolved ? 'Resolved' : 'Alert'}</b>
-    {incident.alert}
-    {#if kept.solved !== undefined && !hasActed}<em>You have solved this incident before.</em>{/if}
-  </p>
+<section class="incident" aria-label="Incident">
   {#if report}
     <div class="servers"><Servers {report} /></div>
     <div class="targets"><Targets {report} targets={incident.targets} /></div>
@@ -67,6 +67,7 @@ function onHint({ currentTarget }: Event, count: number): void {
     <p class="verdict" data-verdict={isResolved ? 'right' : 'open'} role="status">{verdictOf(report)}</p>
   {/if}
   <div class="help">
+    {#if kept.solved !== undefined && !hasActed}<p><em>You have solved this incident before.</em></p>{/if}
     {#if isResolved}
       {#each incident.explanation as paragraph (paragraph)}<p>{paragraph}</p>{/each}
       <p>Read more in <a href="{base}{incident.chapter.path}">{incident.chapter.title}</a>.</p>
@@ -86,26 +87,10 @@ function onHint({ currentTarget }: Event, count: number): void {
     display: grid;
     grid-template-columns: minmax(0, 1fr);
     gap: var(--space-2);
-    padding: var(--space-2) var(--space-3) 0;
-    border-bottom: 1px solid var(--line-strong);
   }
 
   p {
     margin: 0;
-  }
-
-  .alert {
-    padding: var(--space-2) var(--space-3);
-    background: var(--band);
-    border-left: 4px solid var(--wrong);
-  }
-
-  .alert b {
-    margin-right: var(--space-1);
-  }
-
-  [data-resolved='true'] .alert {
-    border-color: var(--right);
   }
 
   .remedies {
@@ -159,18 +144,12 @@ function onHint({ currentTarget }: Event, count: number): void {
   @container figure (width >= 44rem) {
     .incident {
       grid-template:
-        'alert alert' auto
         'servers targets' auto
         'servers remedies' auto
         'servers verdict' 1fr
         'help help' auto
         / minmax(0, 1fr) minmax(0, 1fr);
       gap: var(--space-2) var(--space-6);
-      padding-inline: var(--figure-pad);
-    }
-
-    .alert {
-      grid-area: alert;
     }
 
     .servers {

@@ -9,11 +9,15 @@ export class ReactiveRun extends LiveRun {
   revision = $state(0);
   /** Receives the actions that components request, so that the player can fork first. */
   onact: (action: DatabaseAction) => void = (action) => this.apply(action);
+  /** The state as of the latest sample or action. It changes in the same frame as the chart. */
+  sampledState: LiveRun['state'] = $state.raw(super.state);
   #samples: LiveRun['samples'] = $state.raw([]);
   #history: LiveRun['history'] | undefined = $state.raw();
 
   publish(): void {
     this.revision++;
+    if (this.#samples !== super.samples || this.#history !== super.history)
+      this.sampledState = super.state;
     this.#samples = super.samples;
     this.#history = super.history;
   }

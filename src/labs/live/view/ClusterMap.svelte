@@ -35,6 +35,8 @@ interface Props {
   hidesFaults?: boolean;
   /** Set for reduced motion. */
   isStill?: boolean;
+  /** Set during continuous playback, to reuse the elements that draw messages. */
+  reusesElements?: boolean;
   /** Replaces the contents of each storage server. */
   inside?: Snippet<[node: number]>;
   /** Replaces the contents of each coordinator. */
@@ -61,6 +63,7 @@ let {
   showsHousekeeping = false,
   hidesFaults = false,
   isStill = false,
+  reusesElements = false,
   inside,
   insideCoordinator,
   carries,
@@ -150,7 +153,7 @@ function warningOf({ id, diskSlowTicks, diskStuck }: NodeView): string | undefin
     {@attach rovingStop}
   >
     <Cables {places} {leader} severed={cuts} {oncable} />
-    <Flights {messages} {places} {nowTicks} cargoOf={shownCargo} {isStill} {onfollow} />
+    <Flights {messages} {places} {nowTicks} cargoOf={shownCargo} {isStill} {reusesElements} {onfollow} />
     <div class="clients">
       {#each clients as node (node)}
         <div><Client {node} state={database} transfer={transfers.find(({ client }) => client === node)} /></div>

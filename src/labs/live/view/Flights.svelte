@@ -5,6 +5,7 @@ import type { TransactionName } from '../../../figures/shared/database/state.ts'
 import type { MessageView } from '../../../projections/cluster-network.ts';
 import type { Cargo } from './cargo.ts';
 import { curveOf, type Places, type Point, pointOn, ROWS, transformOf } from './layout.ts';
+import { assignSprites, type Sprite, SpriteMover } from './sprites.ts';
 
 interface Props {
   messages: readonly MessageView[];
@@ -14,14 +15,18 @@ interface Props {
   cargoOf: (message: MessageView) => Cargo | undefined;
   /** Draws each message at the middle of its cable, for reduced motion. */
   isStill: boolean;
+  /** Keeps the elements of delivered messages for reuse, which makes playback cheaper. */
+  reusesElements: boolean;
   onfollow?: ((transaction: TransactionName) => void) | undefined;
 }
-let { messages, places, nowTicks, cargoOf, isStill, onfollow }: Props = $props();
+let { messages, places, nowTicks, cargoOf, isStill, reusesElements, onfollow }: Props = $props();
 
 /** The limit for each of the two layers. */
 const FLIGHTS_MAX = 16;
 /** Messages that wait for a busy server line up on their cable, this far apart. */
 const QUEUE_STEP = 0.04;
+/** Moves an idle element off the screen. Hiding it would repaint the map. */
+const PARKED = 'translate(-100vw, 0px) translate(-50%, -50%)';
 
 /** A message that is sent into a cut cable travels as far as the cut. */
 const isBlocked = ({ reason, sentAtTicks, endedAtTicks }: MessageView): boolean =>
@@ -39,14 +44,29 @@ const flights = $derived.by(() => {
     const ahead = queued.get(message.to) ?? 0;
     if (message.arrivesAtTicks < lastSentTicks) queued.set(message.to, ahead + 1);
     const limit = Math.max(1 - ahead * QUEUE_STEP, 0.5);
-    return [{ message, cargo, limit, curve: curveOf(from, to) }];
+    const look = `${cargo.kind} ${cargo.label} ${cargo.transaction !== undefined}`;
+    return [{ message, cargo, look, limit, curve: curveOf(from, to) }];
   });
 });
 
 /** Reads go directly to storage, so they pass behind the coordinators. */
 const isBehind = ({ kind }: Cargo): boolean => kind === 'read' || kind === 'housekeeping';
-const behind = $derived(flights.filter(({ cargo }) => isBehind(cargo)).slice(0, FLIGHTS_MAX));
-const inFront = $derived(flights.filter(({ cargo }) => !isBehind(cargo)).slice(0, FLIGHTS_MAX));
+
+type Flight = (typeof flights)[number];
+type Sprites = readonly Sprite<Flight>[];
+
+/** Returns a function that updates the sprites of one layer. */
+function layerOf(includes: (cargo: Cargo) => boolean): () => Sprites {
+  let sprites: Sprites = [];
+  return () => {
+    const shown = flights.filter(({ cargo }) => includes(cargo)).slice(0, FLIGHTS_MAX);
+    sprites = assignSprites(reusesElements ? sprites : [], shown);
+    return sprites;
+  };
+}
+
+const behind = $derived.by(layerOf(isBehind));
+const inFront = $derived.by(layerOf((cargo) => !isBehind(cargo)));
 
 let box: DOMRectReadOnly | undefined = $state.raw();
 
@@ -64,26 +84,45 @@ function progressOf(message: MessageView): number {
   const fraction = (nowTicks - sentAtTicks) / Math.max(arrivesAtTicks - sentAtTicks, 1);
   return Math.min(Math.max(fraction, 0), 1) * (isBlocked(message) ? 0.5 : 1);
 }
+
+const positionOf = ({ message, curve, limit }: Flight): Point =>
+  pointOn(curve, Math.min(progressOf(message), limit));
+
+/** Returns an attachment that positions a layer's elements while they are being reused. */
+const moves = (sprites: () => Sprites) => (layer: HTMLElement) => {
+  if (!reusesElements) return undefined;
+  const mover = new SpriteMover();
+  $effect(() => {
+    for (const [index, { flight }] of sprites().entries()) {
+      const element = layer.children[index];
+      if (element) mover.move(element, flight ? transformAt(positionOf(flight)) : PARKED);
+    }
+  });
+  return () => mover.release();
+};
+
+function follow(flight: Flight | undefined): void {
+  const transaction = flight?.cargo.transaction;
+  if (transaction) onfollow?.(transaction);
+}
 </script>
 
-<!-- Keyed by position, because reusing an element is cheaper than replacing it. -->
-{#snippet marks(list: typeof flights)}
-  {#each list as { message, cargo, limit, curve }, place (place)}
-    {@const { kind, label, transaction } = cargo}
+{#snippet marks(sprites: Sprites)}
+  {#each sprites.map(({ model }) => model) as model, place (place)}
     <!-- The button "Follow a transfer" does the same for the keyboard. -->
     <span
       class="flight"
-      class:followable={onfollow && transaction}
-      data-cargo={kind}
+      class:followable={onfollow && model.cargo.transaction}
+      data-cargo={model.cargo.kind}
       aria-hidden="true"
-      style:transform={transformAt(pointOn(curve, Math.min(progressOf(message), limit)))}
-      onclick={() => transaction && onfollow?.(transaction)}>{label}</span
+      style:transform={reusesElements ? undefined : transformAt(positionOf(model))}
+      onclick={() => follow(sprites[place]?.flight)}>{model.cargo.label}</span
     >
   {/each}
 {/snippet}
 
-<div class="layer" bind:contentRect={box}>{@render marks(behind)}</div>
-<div class="layer front">{@render marks(inFront)}</div>
+<div class="layer" bind:contentRect={box} {@attach moves(() => behind)}>{@render marks(behind)}</div>
+<div class="layer front" {@attach moves(() => inFront)}>{@render marks(inFront)}</div>
 
 <style>
   /* Containment keeps a new message from restyling or laying out the machines. */

@@ -20,6 +20,7 @@ interface Props {
   setup: LiveSetup;
   showsHousekeeping: boolean;
   isStill: boolean;
+  isPlaying: boolean;
   act: (...actions: DatabaseAction[]) => void;
   onzoom: (node: number) => void;
   onfollow: (transaction: TransactionName) => void;
@@ -30,6 +31,7 @@ let {
   setup,
   showsHousekeeping,
   isStill,
+  isPlaying,
   act,
   onzoom,
   onfollow,
@@ -106,6 +108,7 @@ function onpointerdown({ target }: PointerEvent): void {
     transfers={frame.transfers}
     hidesFaults={setup.hidesFaults ?? false}
     oncable={(between, isCut) => act({ do: 'link', between, isCut })}
+    reusesElements={isPlaying}
     {storage}
     {showsHousekeeping}
     {isStill}

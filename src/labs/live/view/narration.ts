@@ -109,7 +109,7 @@ const copying: Rule = ({ ranges, storage }) => {
     const old = storage.find(({ id }) => id === copy.replaces);
     const activity = `${machineName(copy.node)} is copying ${name} from another replica`;
     return old !== undefined && isDown(old)
-      ? `${machineName(old.id)} has been silent for too long, so ${activity}. Transfers continue meanwhile.`
+      ? `${machineName(old.id)} has been silent for too long, so ${activity}. Transfers continue during the copy.`
       : `${activity} while transfers continue. The old replica is dropped only after the new one is complete.`;
   }
   return undefined;
