@@ -5,7 +5,8 @@
 //
 // 1. A URL on this site is under the base path and names a built file.
 // 2. A link to a page ends in a slash, because a page is a directory with an index.html.
-// 3. A fragment names an ID on the target page or, with #f=, one of its figures.
+// 3. A fragment names an ID on the target page or, with #f=, one of its figures. A lab, such
+//    as the live cluster, lists the figures that it can open in `data-opens`.
 
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
@@ -13,6 +14,7 @@ import { base, outDir, site } from './address.mjs';
 
 const ATTRIBUTE = /\s(href|src|srcset|poster)=(?:"([^"]*)"|'([^']*)'|([^\s>"']+))/g;
 const ID = /\sid=(?:"([^"]*)"|'([^']*)'|([^\s>"']+))/g;
+const FIGURES = /\sdata-(?:figure|opens)="([^"]*)"/g;
 const origin = new URL(site).origin;
 
 const decodeEntities = (text) =>
@@ -45,6 +47,8 @@ function idsOf(file) {
   return idsByPage.get(file);
 }
 
+const figuresOf = (file) => [...pages.get(file).matchAll(FIGURES)].flatMap((m) => m[1].split(' '));
+
 const addressOf = (file) => origin + base + file.replace(/(^|\/)index\.html$/, '$1');
 
 /** Returns the problem with a URL, or undefined if it is valid. */
@@ -65,7 +69,7 @@ function problem(address, pageUrl) {
   const fragment = decodeURIComponent(url.hash.slice(1));
   if (fragment === '' || fragment === '_top' || !pages.has(file)) return;
   const figure = /^f=([a-z0-9-]+)\./.exec(fragment)?.[1];
-  if (figure && pages.get(file).includes(`data-figure="${figure}"`)) return;
+  if (figure && figuresOf(file).includes(figure)) return;
   if (!idsOf(file).has(fragment)) return `names no id on ${file}`;
 }
 

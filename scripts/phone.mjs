@@ -1,4 +1,4 @@
-// node scripts/phone.mjs [--figures | --tabs] [page ...]       `npm run build` first
+// node scripts/phone.mjs [--figures | --tabs | --live] [page ...]       `npm run build` first
 //
 // Measures the built site on a simulated mid-range phone: a CPU slowed 4 times, 150 ms of latency,
 // 1.6 Mbit/s, an empty cache and gzip. It reports the median of three visits to each page:
@@ -14,6 +14,9 @@
 // rate and CPU time per frame; 50 frames per second allow 20 ms. --tabs also plays each of its
 // tabs.
 //
+// --live plays the live cluster in free play and in each incident, with the map on the screen. It
+// reports the same two numbers, as the median of three consecutive periods.
+//
 // The times depend on this machine, so compare them only within one run.
 
 import { globSync, readFileSync } from 'node:fs';
@@ -24,6 +27,7 @@ import { base, outDir } from './address.mjs';
 import { launchOptions } from './browsers.mjs';
 import { serveBuilt } from './serve-built.mjs';
 
+const LIVE_PAGE = 'lab/database/';
 const PAGES = [
   '',
   'durability/files-sync-crash/',
@@ -31,6 +35,7 @@ const PAGES = [
   'tree/compaction/',
   'distribution/election/',
   'distribution/membership/',
+  LIVE_PAGE,
 ];
 const SLOWER = 4;
 const LINE = { latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 };
@@ -57,10 +62,10 @@ async function play(figure, forMs) {
   const fromMs = await new Promise(requestAnimationFrame);
   let [count, nowMs] = [0, fromMs];
   for (; nowMs - fromMs < forMs; count++) {
-    if (button.ariaLabel === 'Play') button.click();
+    if (button.textContent.trim() === 'Play') button.click();
     nowMs = await new Promise(requestAnimationFrame);
   }
-  if (button.ariaLabel === 'Pause') button.click();
+  if (button.textContent.trim() === 'Pause') button.click();
   return (count * 1000) / (nowMs - fromMs);
 }
 
@@ -93,7 +98,7 @@ async function visit(browser, address) {
     globalThis.tasks = [];
   });
   await page.touchscreen.tap(5, 400);
-  const figure = page.locator('[data-figure]').first();
+  const figure = page.locator(`:is([data-figure], [data-live]):has(${PLAY})`).first();
   await figure.scrollIntoViewIfNeeded();
   await page.waitForTimeout(READING_MS);
   const button = figure.locator(PLAY);
@@ -102,11 +107,11 @@ async function visit(browser, address) {
   const moved = button.evaluate(
     (play) =>
       new Promise((resolve) => {
-        const label = play.ariaLabel;
+        const label = play.textContent;
         globalThis.pressedMs = undefined;
         const look = () => {
           const { pressedMs } = globalThis;
-          if (pressedMs !== undefined && play.ariaLabel !== label)
+          if (pressedMs !== undefined && play.textContent !== label)
             resolve(performance.now() - pressedMs);
           else requestAnimationFrame(look);
         };
@@ -157,27 +162,36 @@ async function start(figure) {
     seek(0);
     button.click();
     for (let i = 0; i < 3; i++) await new Promise(requestAnimationFrame);
-    const goesOn = button.ariaLabel === 'Pause';
+    const goesOn = button.textContent.trim() === 'Pause';
     seek(cursor);
     return goesOn;
   }, PLAY);
 }
 
-/** Plays briefly with the CPU slowed, and then restores the figure's position. */
-async function glance(figure, devtools) {
+/** Plays with the CPU slowed. @returns frames per second, and main-thread CPU time per frame */
+async function measure(figure, devtools, forMs) {
   const spentMs = async () => {
     const { metrics } = await devtools.send('Performance.getMetrics');
     return metrics.find(({ name }) => name === 'TaskDuration').value * 1000;
   };
-  const cursor = await figure.evaluate((root) => root.ferrisFigure.cursor);
   await slow(devtools, SLOWER);
   const beforeMs = await spentMs();
-  const frames = await figure.evaluate(play, GLANCE_MS);
-  const frameMs = ((await spentMs()) - beforeMs) / ((frames * GLANCE_MS) / 1000);
+  const frames = await figure.evaluate(play, forMs);
+  const frameMs = ((await spentMs()) - beforeMs) / ((frames * forMs) / 1000);
   await slow(devtools, 1);
-  await figure.evaluate((root, to) => root.ferrisFigure.seek(to), cursor);
   return { frames, frameMs };
 }
+
+/** Plays briefly, and then restores the figure's position. */
+async function glance(figure, devtools) {
+  const cursor = await figure.evaluate((root) => root.ferrisFigure.cursor);
+  const speed = await measure(figure, devtools, GLANCE_MS);
+  await figure.evaluate((root, to) => root.ferrisFigure.seek(to), cursor);
+  return speed;
+}
+
+const formatSpeed = (frames, frameMs) =>
+  `${frames.toFixed(0)} frames/s, ${frameMs.toFixed(1)} ms each`;
 
 async function sayFigures(browser, home, paths, hasAllTabs) {
   const { page, devtools } = await openPhone(browser);
@@ -196,8 +210,7 @@ async function sayFigures(browser, home, paths, hasAllTabs) {
         await tab.dispatchEvent('click');
         await figure.getByText('Loading this view.').first().waitFor({ state: 'detached' });
         const { frames, frameMs } = await glance(figure, devtools);
-        const speed = `${frames.toFixed(0)} frames/s, ${frameMs.toFixed(1)} ms each`;
-        console.log(`${name}, ${await tab.textContent()}: ${speed}`);
+        console.log(`${name}, ${await tab.textContent()}: ${formatSpeed(frames, frameMs)}`);
         all.push(frames);
       }
     }
@@ -207,6 +220,36 @@ async function sayFigures(browser, home, paths, hasAllTabs) {
   console.log(`${all.length} played: at least ${least} frames/s, median ${middle}`);
 }
 
+/** Selects a scenario of the live cluster, and waits until it plays with its map on the screen. */
+async function openScenario(figure, id) {
+  await figure.getByLabel('Scenario').selectOption(id);
+  await figure.page().waitForFunction((wanted) => {
+    const { run, playing, progress } = document.querySelector('[data-live]').ferrisLive;
+    return run.setup.id === wanted && playing && progress === undefined;
+  }, id);
+  await figure.getByText('Loading this view.').waitFor({ state: 'detached' });
+  await figure.locator('.live-map').evaluate((map) => map.scrollIntoView({ block: 'center' }));
+}
+
+async function sayLive(browser, home) {
+  const { page, devtools } = await openPhone(browser);
+  await devtools.send('Performance.enable', { timeDomain: 'threadTicks' });
+  await page.goto(home + LIVE_PAGE);
+  const figure = page.locator('[data-live]');
+  await figure.dispatchEvent('pointerover');
+  await figure.and(page.locator('[data-state="ready"]')).waitFor();
+  const all = [];
+  for (const id of (await figure.getAttribute('data-opens')).split(' ')) {
+    await openScenario(figure, id);
+    const speeds = [];
+    for (let i = 0; i < VISITS; i++) speeds.push(await measure(figure, devtools, PLAYING_MS));
+    const frames = median(speeds.map((speed) => speed.frames));
+    console.log(`${id}: ${formatSpeed(frames, median(speeds.map((speed) => speed.frameMs)))}`);
+    all.push(frames);
+  }
+  console.log(`${all.length} played: at least ${Math.round(Math.min(...all))} frames/s`);
+}
+
 const pagesThatPlay = () =>
   globSync('**/index.html', { cwd: outDir })
     .filter((file) => readFileSync(join(outDir, file), 'utf8').includes('data-control="play"'))
@@ -214,13 +257,14 @@ const pagesThatPlay = () =>
     .sort();
 
 const { values, positionals } = parseArgs({
-  options: { figures: { type: 'boolean' }, tabs: { type: 'boolean' } },
+  options: { figures: { type: 'boolean' }, tabs: { type: 'boolean' }, live: { type: 'boolean' } },
   allowPositionals: true,
 });
 const named = positionals.length > 0 ? positionals : undefined;
 const site = await serveBuilt(outDir, base);
 const browser = await chromium.launch(await launchOptions());
-if (values.figures || values.tabs)
+if (values.live) await sayLive(browser, site.home);
+else if (values.figures || values.tabs)
   await sayFigures(browser, site.home, named ?? pagesThatPlay(), values.tabs);
 else await sayVisits(browser, site.home, named ?? PAGES);
 await browser.close();
