@@ -1,10 +1,11 @@
-// The watches on a local store, each of which waits for the value of one key to change.
+// The watches on a local store, each of which waits for the value of one key to change. Watches on
+// ranges are passed on to range-watches.ts.
 //
 //     watch k, last seen 1   --->   sorted by key   <--- matched against each group of writes
 //                                   a   k   k   x          put k 2  ->  both watches on k resolve
 //
 // 1. A watch compares values, so writing the same value again does not trigger it.
-// 2. If there are no watches, a write costs one extra integer comparison.
+// 2. If there are no watches, a write costs two extra integer comparisons.
 // 3. Expiry counts as a change, even though no write occurs.
 
 import { compareBytes, copyOf, equalBytes } from '../../base/bytes.ts';
@@ -14,6 +15,7 @@ import { isBefore } from '../../lsm/key-span.ts';
 import type { Store } from '../../lsm/store.ts';
 import type { WatchId } from '../backend.ts';
 import type { Clock } from '../clock.ts';
+import { expiryDelayMs, RangeWatches } from './range-watches.ts';
 
 interface Watch {
   readonly key: Uint8Array;
@@ -23,12 +25,10 @@ interface Watch {
   timer?: ReturnType<typeof setTimeout> | undefined;
 }
 
-/** Timers ignore sleep and clock steps, so a pending expiry is checked at least this often. */
-const TIMER_MS_MAX = 10_000;
-
 export class Watches {
   readonly #store: Store;
   readonly #clock: Clock;
+  readonly #ranges: RangeWatches;
   readonly #byId = new Map<WatchId, Watch>();
   /** Sorted by key in ascending order. */
   #sorted: Watch[] = [];
@@ -36,10 +36,11 @@ export class Watches {
   constructor(store: Store, clock: Clock) {
     this.#store = store;
     this.#clock = clock;
+    this.#ranges = new RangeWatches(store, clock);
   }
 
   get count(): number {
-    return this.#byId.size;
+    return this.#byId.size + this.#ranges.count;
   }
 
   /** Resolves when the value of `key` differs from `seen`, where undefined means absent. */
@@ -52,14 +53,21 @@ export class Watches {
     });
   }
 
+  /** Implements `Backend.watchRange`. */
+  addRange(id: WatchId, start: Uint8Array, end: Uint8Array | undefined): Promise<void> {
+    return this.#ranges.add(id, start, end);
+  }
+
   /** Removes a watch without settling its promise. */
   cancel(id: WatchId): void {
     const watch = this.#byId.get(id);
     if (watch !== undefined) this.#remove(watch);
+    else this.#ranges.cancel(id);
   }
 
   /** Checks the watches on the keys that these applied batches modified. */
   wrote(payloads: readonly Uint8Array[]): void {
+    if (this.#ranges.count > 0) this.#ranges.wrote(payloads);
     if (this.#sorted.length === 0) return;
     const touched = new Set<Watch>();
     for (const payload of payloads)
@@ -77,11 +85,13 @@ export class Watches {
 
   /** Checks every watch, for when any key may have changed. */
   checkAll(): void {
+    this.#ranges.wakeAll();
     for (const watch of [...this.#sorted]) this.#check(watch);
   }
 
   /** Rejects every watch, for when the database closes. */
   rejectAll(error: unknown): void {
+    this.#ranges.rejectAll(error);
     for (const watch of [...this.#sorted]) {
       this.#remove(watch);
       watch.reject(error);
@@ -117,8 +127,7 @@ export class Watches {
   }
 
   #checkAtExpiry(watch: Watch, expiresMs: number): void {
-    const waitMs = Math.min(Math.max(expiresMs - this.#clock.nowMs(), 0) + 1, TIMER_MS_MAX);
-    watch.timer = setTimeout(() => this.#check(watch), waitMs);
+    watch.timer = setTimeout(() => this.#check(watch), expiryDelayMs(this.#clock, expiresMs));
   }
 
   #remove(watch: Watch): void {
