@@ -1,0 +1,47 @@
+// Tests the import structure that determines what a bundler puts in a page and in its worker.
+
+import ts from 'typescript';
+import { expect, test, vi } from 'vitest';
+import { open } from '../../engine/api/open.ts';
+import { memoryFiles } from '../../engine/env/files-memory.ts';
+import { at, importsOf, type Source, sources, walk } from '../tidy/sources.ts';
+
+vi.mock('../../engine/api/in-thread.ts', () => Promise.reject(new Error('Failed to fetch')));
+
+/** Returns the modules that are loaded with `entry`, ignoring type-only and dynamic imports. */
+function loadedWith(entry: string): Source[] {
+  const loaded = new Set(sources(entry));
+  for (const source of loaded) {
+    const lines = source.text.split('\n');
+    for (const { line, target } of importsOf(source)) {
+      if (target === undefined || !/^(import|export) (?!type |.*import\()/.test(lines[line - 1]!))
+        continue;
+      for (const imported of sources(target)) loaded.add(imported);
+    }
+  }
+  return [...loaded];
+}
+
+test('open does not import the store statically', () => {
+  const paths = loadedWith('engine/api/open.ts').map(({ path }) => path);
+  expect(paths).toContain('engine/api/database.ts');
+  expect(paths).not.toContain('engine/lsm/store.ts');
+});
+
+// Bundlers build a worker as one script by default, and some reject a dynamic import in it.
+test('the worker has no dynamic imports', () => {
+  const found: string[] = [];
+  for (const source of loadedWith('engine/api/worker.ts'))
+    walk(source, (node) => {
+      if (ts.isCallExpression(node) && node.expression.kind === ts.SyntaxKind.ImportKeyword)
+        found.push(at(source, node));
+    });
+  expect(found).toEqual([]);
+});
+
+test('open reports a failure to download the store', async () => {
+  await expect(open({ files: memoryFiles() })).rejects.toMatchObject({
+    code: 'FERRIS_IO',
+    message: expect.stringContaining('reload the page'),
+  });
+});
