@@ -117,6 +117,7 @@ class Subscription<T> {
       try {
         await this.#update();
         this.#failures = 0;
+        this.#hasReportedOutage = false;
       } catch (error) {
         await this.#recover(error);
       }
@@ -204,7 +205,6 @@ class Subscription<T> {
 
   /** Calls the listener unless the result equals the previous one. */
   #deliver(rows: readonly Row<T>[]): void {
-    this.#hasReportedOutage = false;
     const previous = this.#rows;
     this.#rows = rows;
     const unchanged = reuseEntries(previous ?? [], rows, this.#reverse);

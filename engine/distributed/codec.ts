@@ -27,6 +27,7 @@ import type {
   RangeLoad,
   Refusal,
 } from './messages.ts';
+import { RANGE_WATCH_BODIES } from './range-watch-messages.ts';
 import { describeRecord } from './records.ts';
 
 const request = u64('request ID, counted per sender', 'sequence');
@@ -328,6 +329,7 @@ const BODIES: Bodies<DatabaseMessage> = {
     describeRest: rest('nodes', 'key', 'u16 each'),
   },
   ...HOLD_BODIES,
+  ...RANGE_WATCH_BODIES,
 };
 
 /** The codec for all messages between the nodes of the distributed database. */

@@ -1,4 +1,4 @@
-// The wire format of the messages that hold a version. All other messages are in codec.ts.
+// The wire format of the messages that hold a version. codec.ts has most other messages.
 
 import { layout, u8, u32, u64 } from '../base/layout.ts';
 import { readMany } from '../wire/byte-cursor.ts';

@@ -4,6 +4,7 @@
 //              locate   -> located        coordinator     finds the replicas of a key
 //              read     -> page           storage server  reads a range at a version
 //              watch    -> changed        storage server  waits until a value changes
+//              watch range -> changed    storage server  waits until a range may have changed
 //              hold     -> held           storage server  keeps a version readable (client/held-version.ts)
 //              propose  -> decided        coordinator     appends a record, such as a commit
 //     operator coordinate -> decided      coordinator     changes the set of coordinators
@@ -85,6 +86,12 @@ export type DatabaseMessage =
     } & Numbered &
       Moment)
   | ({ readonly type: 'changed'; readonly outcome: 'changed' | 'moved' } & Numbered)
+  /** Requests `changed` once the range may differ from what it was at `version`. */
+  | ({ readonly type: 'watch range' } & Numbered & Moment & KeySpan)
+  /** Acknowledges a `watch range` that has not fired. The final response follows later. */
+  | ({ readonly type: 'watching' } & Numbered)
+  /** Cancels the `watch range` with this request ID. It has no response. */
+  | ({ readonly type: 'unwatch' } & Numbered)
   /** The client renews a hold periodically for as long as it needs the version. */
   | ({
       readonly type: 'hold';

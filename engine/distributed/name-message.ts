@@ -39,6 +39,8 @@ function noteOf(message: DatabaseMessage): string {
       return message.outcome;
     case 'watch':
       return show(message.key, KEY_BYTES);
+    case 'watch range':
+      return `${rangeNote(message)} after ${message.version}`;
     case 'hold':
       return `${message.isWanted ? '' : 'no longer '}version ${message.version}`;
     case 'held':

@@ -17,7 +17,7 @@ import type { BackupFile } from '../../lsm/backup.ts';
 import { Batch, BatchHeader, checkBatch, readBatch } from '../../lsm/batch.ts';
 import { KIND_EXPIRING } from '../../lsm/entry.ts';
 import { expiresMsOf, expiringValue } from '../../lsm/expiry.ts';
-import { successor } from '../../lsm/key-span.ts';
+import { type KeySpan, successor } from '../../lsm/key-span.ts';
 import { versionstampOf } from '../../txn/versionstamp.ts';
 import type {
   Backend,
@@ -59,6 +59,10 @@ import {
 
 /** The default `windowTicks` of coordinators and storage servers, in milliseconds. */
 const VERSION_WINDOW_MS = 5_000;
+
+type WatchTarget =
+  | { readonly key: Uint8Array; readonly seen: Uint8Array | undefined }
+  | { readonly span: KeySpan };
 
 export class ClusterBackend {
   readonly facts: BackendFacts;
@@ -216,17 +220,23 @@ export class ClusterBackend {
     throw outcome === 'too old' ? tooOld() : noResponse();
   }
 
-  async watch(id: WatchId, key: Uint8Array, seen: Uint8Array | undefined): Promise<void> {
+  watch(id: WatchId, key: Uint8Array, seen: Uint8Array | undefined): Promise<void> {
+    return this.#watch(id, { key: copyOf(key), seen: seen && copyOf(seen) });
+  }
+
+  watchRange(id: WatchId, start: Uint8Array, end: Uint8Array | undefined): Promise<void> {
+    return this.#watch(id, { span: copySpan({ start, end }) });
+  }
+
+  /** Requests its version at once, so a read that starts later sees at least that version. */
+  async #watch(id: WatchId, target: WatchTarget): Promise<void> {
     this.#assertOpen();
     const ended = new AbortController();
     this.#watches.set(id, ended);
     try {
-      const { version, timeMs } = await this.#momentOf(undefined);
-      const moment = { version, timeMs };
-      await this.#client.request(
-        { type: 'watch', key: copyOf(key), seen: seen && copyOf(seen), moment },
-        ended.signal,
-      );
+      const begun = await this.#client.request({ type: 'begin' }, ended.signal);
+      const moment = accepted(begun, noResponse);
+      await this.#client.request({ type: 'watch', ...target, moment }, ended.signal);
     } finally {
       this.#watches.delete(id);
     }

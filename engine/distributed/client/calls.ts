@@ -3,8 +3,8 @@
 //     start ──> send ──x timeout ──> send ──> refused ──> pause ──> send ──> response
 //
 // 1. Every attempt has the same request ID, so a late response to an earlier attempt still counts.
-// 2. A request ends with a response, at its deadline, or when it is canceled. A refusal does not
-//    end it.
+// 2. A request ends with a response, at its deadline, or when it is canceled. A refusal or an
+//    acknowledgment does not end it.
 
 import type { NodeId } from '../../env/program.ts';
 import type { Sender } from '../../wire/outbox.ts';
@@ -20,6 +20,8 @@ export interface Call {
   responded(message: DatabaseMessage, from: NodeId): boolean;
   /** Handles a refusal. Returns true to retry immediately instead of after a pause. */
   refused?(message: MessageOf<'refused'>, from: NodeId): boolean;
+  /** Called when the server confirms that it holds the request and will respond later. */
+  acknowledged?(): void;
   /** Called when an attempt times out, before the next one is sent. */
   timedOut?(): void;
   /** Called when the network reports that the destination of the attempt in flight is down. */
@@ -103,6 +105,10 @@ export class Calls {
     const pending = this.#pending.get(request);
     if (pending === undefined) return;
     const { call, options } = pending;
+    if (message.type === 'watching') {
+      call.acknowledged?.();
+      return;
+    }
     if (message.type === 'refused') {
       this.retryAt(request, nowTicks + (call.refused?.(message, from) ? 0 : options.pauseTicks));
       return;

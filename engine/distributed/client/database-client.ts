@@ -5,6 +5,7 @@
 //     read       reads a page of a range at that version, from any replica
 //     commit     is applied at most once, however often it is sent
 //     watch      waits until a key's value changes
+//     watchRange waits until a key range may have changed
 //
 // 1. `done` is called once, in a later step than the request.
 // 2. A commit carries a session and a sequence number, so the coordinators recognize duplicates. If
@@ -19,6 +20,7 @@
 import { copyOf } from '../../base/bytes.ts';
 import type { Random } from '../../base/random.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
+import type { KeySpan } from '../../lsm/key-span.ts';
 import type { Sender } from '../../wire/outbox.ts';
 import type { Decision } from '../coordinator/state.ts';
 import type { DatabaseMessage, MessageOf, Moment } from '../messages.ts';
@@ -33,6 +35,7 @@ import { Leader } from './leader.ts';
 import { type LeaderDone, LeaderRequest, type LeaderRequestOptions } from './leader-request.ts';
 import { type Location, Locations } from './locations.ts';
 import { type PageRange, type PageResult, RangeRead } from './range-read.ts';
+import { RangeWatch } from './range-watch.ts';
 import { Replicas } from './replicas.ts';
 import { type CommitBody, Sessions } from './sessions.ts';
 import { KeyWatch, WatchMonitor } from './watch.ts';
@@ -145,6 +148,13 @@ export class DatabaseClient implements ClientContext {
     done: () => void,
   ): Pick<KeyWatch, 'cancel'> {
     const watch = new KeyWatch(this, key, seen, moment, done);
+    watch.start();
+    return watch;
+  }
+
+  /** Calls `done` when `span` may differ from what it was at `moment`. */
+  watchRange(span: KeySpan, moment: Moment, done: () => void): Pick<RangeWatch, 'cancel'> {
+    const watch = new RangeWatch(this, span, moment, done);
     watch.start();
     return watch;
   }

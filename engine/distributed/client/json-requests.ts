@@ -43,6 +43,7 @@ export type JsonRequest =
       readonly seen: string | null;
       readonly moment: Moment;
     }
+  | (JsonSpan & { readonly ask: 'watch range'; readonly moment: Moment })
   | (JsonSpan & { readonly ask: 'hold'; readonly hold: number })
   | (JsonSpan & { readonly ask: 'hold later'; readonly hold: number; readonly moment: Moment })
   | { readonly ask: 'release'; readonly hold: number }
@@ -72,6 +73,8 @@ export function toJsonRequest(request: ClientRequest): JsonRequest {
       };
     }
     case 'watch': {
+      if ('span' in request)
+        return { ask: 'watch range', ...toJsonSpan(request.span), moment: request.moment };
       const { key, seen, moment } = request;
       return { ask: 'watch', key: hex(key), seen: toOptionalHex(seen), moment };
     }
@@ -113,6 +116,8 @@ export function fromJsonRequest(json: JsonRequest): ClientRequest | undefined {
       const { key, seen, moment } = json;
       return { type: 'watch', key: fromHex(key), seen: fromOptionalHex(seen), moment };
     }
+    case 'watch range':
+      return { type: 'watch', span: fromJsonSpan(json), moment: json.moment };
     case 'hold':
       return { type: 'hold', hold: json.hold, span: fromJsonSpan(json) };
     case 'hold later':

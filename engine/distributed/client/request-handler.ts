@@ -48,7 +48,11 @@ export class ClientRequestHandler {
           this.#watches.delete(id);
           respond('changed');
         };
-        this.#watches.set(id, client.watch(request.key, request.seen, request.moment, changed));
+        const watch =
+          'span' in request
+            ? client.watchRange(request.span, request.moment, changed)
+            : client.watch(request.key, request.seen, request.moment, changed);
+        this.#watches.set(id, watch);
         break;
       }
       case 'hold':

@@ -35,6 +35,8 @@ export type ClientRequest =
       readonly seen: Uint8Array | undefined;
       readonly moment: Moment;
     }
+  /** Waits until `span` may differ from what it was at `moment`. */
+  | { readonly type: 'watch'; readonly span: KeySpan; readonly moment: Moment }
   /** Holds the latest version for reads of `span`. The sender chooses the ID `hold`. */
   | { readonly type: 'hold'; readonly hold: number; readonly span: KeySpan }
   /** Holds a version that is already being read, unless it is released within two seconds. */

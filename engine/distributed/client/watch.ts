@@ -26,7 +26,16 @@ export interface WatchContext extends ReadContext {
   begin(done: Done<Moment | undefined>): void;
 }
 
-export class KeyWatch {
+/** A watch, as the monitor sees it. */
+export interface MonitoredWatch {
+  /** A key that the replica serves, and a version at which to read it. */
+  readonly key: Uint8Array;
+  readonly moment: Moment;
+  /** Called when the replica is dead or behind the log. */
+  move(): void;
+}
+
+export class KeyWatch implements MonitoredWatch {
   readonly key: Uint8Array;
   readonly moment: Moment;
   readonly #client: WatchContext;
@@ -111,19 +120,19 @@ export class KeyWatch {
 /** Checks the replicas that hold a client's watches (rule 3). */
 export class WatchMonitor {
   readonly #client: WatchContext;
-  readonly #nodes = new Map<KeyWatch, NodeId>();
+  readonly #nodes = new Map<MonitoredWatch, NodeId>();
   #isScheduled = false;
 
   constructor(client: WatchContext) {
     this.#client = client;
   }
 
-  add(watch: KeyWatch, node: NodeId): void {
+  add(watch: MonitoredWatch, node: NodeId): void {
     this.#nodes.set(watch, node);
     if (!this.#isScheduled) this.#schedule();
   }
 
-  delete(watch: KeyWatch): void {
+  delete(watch: MonitoredWatch): void {
     this.#nodes.delete(watch);
   }
 

@@ -3,6 +3,8 @@
 //     read at 43         applied 41: waits until version 43 is applied
 //                        applied 45: reads the replica as it was at version 43
 //     watch k, seen 1    responds when k has another value, or when its value expires
+//
+// Watches on ranges are in range-watches.ts.
 
 import { equalBytes, text } from '../../base/bytes.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
@@ -21,6 +23,7 @@ import type { Holds } from './holds.ts';
 import { keyOfUser, userKey, userSpan } from './keys.ts';
 import type { Loads } from './loads.ts';
 import type { RangeReplicas } from './range-replicas.ts';
+import { RangeWatches } from './range-watches.ts';
 import type { Versions } from './versions.ts';
 import type { Supervision } from './view.ts';
 
@@ -71,6 +74,7 @@ const VALUE_BYTES_MAX = 64 << 20;
 
 export class Reads {
   readonly counts = { readsAnswered: 0, readBytes: 0, readsTurnedAway: 0 };
+  readonly rangeWatches: RangeWatches;
   readonly #parts: Parts;
   #queued: QueuedRead[] = [];
   /** Keyed by node ID and request ID, oldest first. */
@@ -80,11 +84,14 @@ export class Reads {
 
   constructor(parts: Parts) {
     this.#parts = parts;
+    const readAt = this.#readAt.bind(this);
+    this.rangeWatches = new RangeWatches({ ...parts, readAt }, WATCH_TICKS_MAX);
   }
 
   /** The numbers of queued reads and of registered watches. */
   get waiting(): { readonly readsQueued: number; readonly watches: number } {
-    return { readsQueued: this.#queued.length, watches: this.#watches.size };
+    const watches = this.#watches.size + this.rangeWatches.count;
+    return { readsQueued: this.#queued.length, watches };
   }
 
   read(nowTicks: number, from: NodeId, message: MessageOf<'read'>): void {
@@ -112,6 +119,7 @@ export class Reads {
       for (const { from, message } of queued)
         if (message.version <= applied) this.#respond(from, message);
     }
+    this.rangeWatches.advance(nowTicks, entries);
     if (this.#watches.size === 0) return;
     this.#expireWatches(nowTicks);
     this.#checkWatches(entries);

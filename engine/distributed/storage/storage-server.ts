@@ -396,6 +396,9 @@ class Storage implements SupervisedServer {
     if (message === undefined || !isDatabaseMessage(message)) return;
     if (message.type === 'read') this.#reads.read(this.#nowTicks, from, message);
     else if (message.type === 'watch') this.#reads.watch(this.#nowTicks, from, message);
+    else if (message.type === 'watch range')
+      this.#reads.rangeWatches.watch(this.#nowTicks, from, message);
+    else if (message.type === 'unwatch') this.#reads.rangeWatches.unwatch(from, message.request);
     else if (message.type === 'hold') this.#holds.handle(this.#nowTicks, from, message);
     else if (message.type === 'measure') {
       const text = JSON.stringify(this.metrics);

@@ -110,6 +110,7 @@ test('every request survives its JSON form', () => {
     { type: 'commit', body },
     { type: 'watch', key: utf8('a'), seen: undefined, moment: MOMENT },
     { type: 'watch', key: utf8('a'), seen: utf8(''), moment: MOMENT },
+    { type: 'watch', span: { start: utf8('a'), end: undefined }, moment: MOMENT },
     { type: 'hold', hold: 1, span: { start: utf8(''), end: undefined } },
     { type: 'hold later', hold: 2, span: SPAN, moment: MOMENT },
     { type: 'release', hold: 2 },

@@ -88,6 +88,9 @@ export const MESSAGES = [
     entries: bytes,
   }),
   of('watch', { request, ...moment, key: bytes, seen: end }),
+  of('watch range', { request, ...moment, start: bytes, end }),
+  of('watching', { request }),
+  of('unwatch', { request }),
   of('hold', { request, ...moment, hold: u32, isWanted: flag }),
   of('held', {
     request,
