@@ -5,6 +5,15 @@ const { setImmediate: initialSetImmediate, setTimeout: initialSetTimeout } = glo
 
 const waiting: (() => void)[] = [];
 let channel: MessageChannel | undefined;
+const RESOLVED = Promise.resolve();
+
+/**
+ * Runs `task` in a microtask. Unlike `queueMicrotask`, it is not replaced by fake timers, and it
+ * creates no async resource in Node.
+ */
+export function soon(task: () => void): void {
+  void RESOLVED.then(task);
+}
 
 /**
  * Runs `task` in a new event-loop task, after the messages that have already arrived. Unlike nested
@@ -48,23 +57,25 @@ const TASK_MS_MAX = 4;
 /** The time of the current task's first call. Reset once the event loop has run. */
 let taskStartMs: number | undefined;
 
+/** Reports whether the current task has used up its time. Each call reads the clock once. */
+export function isYieldDue(): boolean {
+  const nowMs = performance.now();
+  if (taskStartMs !== undefined) return nowMs - taskStartMs >= TASK_MS_MAX;
+  taskStartMs = nowMs;
+  later(() => {
+    taskStartMs = undefined;
+  });
+  return false;
+}
+
 /**
- * Returns a promise to await if the current task has used up its time, or else undefined. Each call
- * reads the clock once.
+ * Returns a promise to await if the current task has used up its time, or else undefined.
  *
  * Calls that can complete immediately use this because awaiting a resolved promise does not yield
  * to the event loop, so a loop of such calls would starve timers, I/O and abort signals.
  */
 export function yieldIfDue(): Promise<void> | undefined {
-  const nowMs = performance.now();
-  if (taskStartMs === undefined) {
-    taskStartMs = nowMs;
-    later(() => {
-      taskStartMs = undefined;
-    });
-    return undefined;
-  }
-  return nowMs - taskStartMs < TASK_MS_MAX ? undefined : new Promise<void>(later);
+  return isYieldDue() ? new Promise<void>(later) : undefined;
 }
 
 /** Returns `result`, after yielding to the event loop if that is due. */

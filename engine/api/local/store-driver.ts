@@ -13,6 +13,11 @@
 // 4. Between groups, the driver runs a slice of the store's background work and any volume
 //    maintenance that is due. If background work falls behind, groups are delayed and grow larger.
 //    Closing does not wait for background work, which resumes after the next open.
+// 5. A group normally waits for the next event-loop task, so that more writes can share its sync.
+//    A group that needs no sync gains little by waiting, so an idle driver commits it early, in a
+//    microtask. A loop of such writes still yields to the event loop every few milliseconds.
+// 6. A transaction never commits early, because the wait is what exposes a missing `await` in its
+//    function (transaction-attempt.ts).
 //
 // On group commit, see Gawlick and Kinkade, "Varieties of Concurrency Control in IMS/VS Fast Path",
 // 1985, and DeWitt et al., 1984.
@@ -22,7 +27,7 @@ import type { Volume } from '../../env/files.ts';
 import type { SyncMode } from '../../lsm/options.ts';
 import type { Store } from '../../lsm/store.ts';
 import { closeRanges } from '../operations.ts';
-import { later } from '../scheduling.ts';
+import { isYieldDue, later, soon } from '../scheduling.ts';
 import type { Imports, PauseHandler } from './imports.ts';
 import type { Latencies } from './latencies.ts';
 import { WorkSlices } from './work-slices.ts';
@@ -35,6 +40,8 @@ const IDLE_SYNC_MS = 100;
  * at that point, so a slice would noticeably delay the first reads.
  */
 const FIRST_WORK_MS = 200;
+/** The limit on early commits between two steps. It applies even if a test has frozen the clock. */
+const EARLY_COMMITS_MAX = 256;
 
 export class StoreDriver {
   readonly #volume: Volume;
@@ -46,6 +53,8 @@ export class StoreDriver {
   /** Callbacks to run when more data becomes durable or the file system fails. */
   #durabilityWaiters: (() => void)[] = [];
   #pumping = false;
+  /** The number of early commits since the last step. */
+  #earlyCommits = 0;
   #ended = false;
   #hasCrashed = false;
   /** The error from the last slice of background work, if it failed. */
@@ -87,6 +96,7 @@ export class StoreDriver {
     if (this.#ended) return Promise.reject(closed());
     return new Promise((resolve, reject) => {
       this.#writes.push({ payload, openEnded, sync, decide, resolve, reject });
+      if (this.#writes.length === 1 && this.#writes.mayCommitEarly) soon(this.#commitEarly);
       this.#pump();
     });
   }
@@ -201,7 +211,8 @@ export class StoreDriver {
 
   /** Commits one group and runs one slice of work, then reschedules itself if more remains. */
   async #step(): Promise<void> {
-    await this.maintainVolume();
+    if (this.#volume.upkeepDue) await this.maintainVolume();
+    this.#earlyCommits = 0;
     const { holdsWrites } = this.#imports;
     if (!holdsWrites && (!this.#hasWork() || !this.#slices.isWriteHeld)) this.#commitQueued();
     this.#workSlice();
@@ -209,6 +220,15 @@ export class StoreDriver {
       later(() => void this.#step());
     else this.#pumping = false;
   }
+
+  /** Commits the queued group now if nothing is due before it, or else leaves it to `#step`. */
+  readonly #commitEarly = (): void => {
+    if (!this.#writes.mayCommitEarly || this.#earlyCommits >= EARLY_COMMITS_MAX) return;
+    if (this.#imports.holdsWrites || this.#volume.upkeepDue || this.#hasWork()) return;
+    if (isYieldDue()) return;
+    this.#earlyCommits++;
+    this.#commitQueued();
+  };
 
   #commitQueued(): void {
     const group = this.#writes.takeGroup();
@@ -290,8 +310,11 @@ export class StoreDriver {
   }
 
   #syncWhenIdle(): void {
+    // Consecutive early commits are moments apart, so the first one's timer serves them all.
+    if (this.#earlyCommits > 1 && this.#idleTimer !== undefined) return;
     clearTimeout(this.#idleTimer);
     this.#idleTimer = setTimeout(() => {
+      this.#idleTimer = undefined;
       if (this.#ended) return;
       try {
         this.#store.sync();

@@ -44,6 +44,11 @@ export class WriteQueue {
     return this.#queued.length;
   }
 
+  /** True unless a queued write needs a sync or is a transaction; see store-driver.ts. */
+  get mayCommitEarly(): boolean {
+    return this.#queued.every(({ sync, decide }) => sync !== 'full' && decide === undefined);
+  }
+
   /** The most recent write that is waiting to be applied. */
   get newest(): QueuedWrite | undefined {
     return this.#queued.at(-1);
@@ -107,8 +112,14 @@ export class WriteQueue {
  * because its conflict check must see all earlier writes.
  */
 export function partsOf(group: readonly QueuedWrite[]): readonly (readonly QueuedWrite[])[] {
-  const begins = group.flatMap(({ decide }, i) => (i === 0 || decide !== undefined ? [i] : []));
-  return begins.map((begin, i) => group.slice(begin, begins[i + 1]));
+  if (group.length === 1) return [group];
+  const parts: QueuedWrite[][] = [];
+  for (const write of group) {
+    const part = write.decide === undefined ? parts.at(-1) : undefined;
+    if (part === undefined) parts.push([write]);
+    else part.push(write);
+  }
+  return parts;
 }
 
 /** Returns the strongest sync mode that any write in the group requires. */
