@@ -70,13 +70,16 @@ export class Committer {
       this.#trace?.({ type: 'transaction.conflict', since, key: conflict });
       return { conflict, version };
     }
-    fillIn(commit.writes, commit.stamps ?? [], version);
+    if (commit.stamps !== undefined) fillIn(commit.writes, commit.stamps, version);
     if (commit.touched !== undefined) this.#touch(commit.touched, version);
     this.#trace?.({ type: 'transaction.commit', since, version });
     return { conflict, version };
   }
 
   #conflictOf(reads: Uint8Array, snapshot: Snapshot): Uint8Array | undefined {
+    // If nothing has been written since the snapshot, only a trace needs the individual checks.
+    const isCurrent = snapshot.sequence === this.#store.lastSequence;
+    if (isCurrent && this.#trace === undefined) return undefined;
     let changed: Uint8Array | undefined;
     someRead(reads, (key, span) => {
       changed =

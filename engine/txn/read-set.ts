@@ -11,12 +11,17 @@
 //     end varint: 0 for a single key, 1 for no upper bound, otherwise the end's length plus 2
 
 import { compareBytes, copyBytes, EMPTY_BYTES } from '../base/bytes.ts';
+import { SlabAllocator } from '../base/slab-allocator.ts';
 import { readVarint, VARINT_BYTES_MAX, varintSize, writeVarint } from '../base/varint.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
 
 const SINGLE_KEY = 0;
 const NO_END = 1;
 const END_LENGTH_BIAS = 2;
+
+/** Most read sets are small and short-lived, so they share slabs. */
+let slabs: SlabAllocator | undefined;
+const SLAB_BYTES = 1 << 13;
 
 /** The part of its range that a scan in progress has read. */
 export interface ScannedRange {
@@ -64,8 +69,9 @@ export class ReadSet {
   #add(start: Uint8Array, endCode: number, end: Uint8Array): void {
     const needed = this.#size + start.length + end.length + 2 * VARINT_BYTES_MAX;
     if (needed > this.#bytes.length) {
-      const grown = new Uint8Array(Math.max(2 * this.#bytes.length, needed));
-      grown.set(this.#bytes.subarray(0, this.#size));
+      slabs ??= new SlabAllocator(SLAB_BYTES);
+      const grown = slabs.allocate(Math.max(2 * this.#bytes.length, needed));
+      copyBytes(this.#bytes, 0, this.#size, grown, 0);
       this.#bytes = grown;
     }
     let at = writeVarint(this.#bytes, this.#size, start.length);

@@ -85,10 +85,11 @@ export class LocalBackend implements Backend {
   }
 
   async commit(
-    { snapshot, openEnded, ...commit }: CommitRequest,
+    commit: CommitRequest,
     sync: SyncMode = this.#store.options.sync,
     validate?: () => void,
   ): Promise<CommitResult> {
+    const { snapshot, openEnded } = commit;
     const held = this.#readers.snapshot(snapshot);
     try {
       const isEmpty = commit.writes.length === BatchHeader.size;
