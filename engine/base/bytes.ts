@@ -7,7 +7,7 @@ const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
 
 export const EMPTY_BYTES = new Uint8Array(0);
 
-/** Up to this length, a loop encodes an ASCII string faster than `TextEncoder` does. */
+/** Up to this length, a loop converts ASCII faster than `TextEncoder` and `TextDecoder` do. */
 const ASCII_LOOP_LENGTH_MAX = 64;
 
 /** Encodes `text` as UTF-8. */
@@ -26,6 +26,33 @@ export function utf8(text: string): Uint8Array {
 /** Decodes UTF-8. Invalid sequences become U+FFFD. */
 export function text(bytes: Uint8Array): string {
   return decoder.decode(bytes);
+}
+
+/** Reusable arrays of character codes, indexed by their length. */
+const codeArrays: number[][] = [];
+
+/** Decodes `bytes[start, end)` like `text`. Short ASCII text needs neither a view nor a decoder. */
+export function textAt(bytes: Uint8Array, start: number, end: number): string {
+  const length = end - start;
+  if (length > ASCII_LOOP_LENGTH_MAX) return text(bytes.subarray(start, end));
+  const codes = (codeArrays[length] ??= Array.from({ length }, () => 0));
+  for (let i = 0; i < length; i++) {
+    const code = bytes[start + i] as number;
+    if (code > 0x7f) return text(bytes.subarray(start, end));
+    codes[i] = code;
+  }
+  return String.fromCharCode(...codes);
+}
+
+/** V8 stores an array of up to this size inline. Its first `subarray` must move it, which is slow. */
+const INLINE_BYTES_MAX = 64;
+
+/** Copies `bytes[start, end)` into a new buffer. Unlike `slice`, it copies a Node Buffer too. */
+export function copyAt(bytes: Uint8Array, start: number, end: number): Uint8Array<ArrayBuffer> {
+  if (end - start > INLINE_BYTES_MAX) return copyOf(bytes.subarray(start, end));
+  const copy = new Uint8Array(end - start);
+  for (let i = 0; i < copy.length; i++) copy[i] = bytes[start + i] as number;
+  return copy;
 }
 
 /**

@@ -4,7 +4,7 @@
 //     tx.put(orders.pack([2026, 7]), 'one crab');
 //     for await (const [key] of db.scan(orders.range([2026]))) orders.unpack(key);     // [2026, 7]
 
-import { concatBytes, equalBytes } from '../base/bytes.ts';
+import { concatBytes, copyAt, sharedPrefixBytes } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { assertBinaryKey } from './binary-key.ts';
 import { pack, packStamped, range, type TupleItem, unpack } from './tuple.ts';
@@ -49,13 +49,13 @@ export class Subspace {
    * Returns the tuple of a key. @throws FERRIS_INVALID_ARGUMENT if the key is outside the subspace
    */
   unpack(key: Uint8Array): TupleItem[] {
-    if (this.contains(key)) return unpack(key.subarray(this.prefix.length));
+    if (this.contains(key)) return unpack(copyAt(key, this.prefix.length, key.length));
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', 'the key is not in this subspace');
   }
 
   contains(key: Uint8Array): boolean {
     assertBinaryKey(key);
-    return equalBytes(key.subarray(0, this.prefix.length), this.prefix);
+    return sharedPrefixBytes(key, this.prefix) === this.prefix.length;
   }
 
   /** Returns the range of all longer tuples that start with `items`; by default, of all tuples. */

@@ -13,7 +13,7 @@
 // all other numbers as doubles, which sort after every integer. If a field can hold both, wrap it
 // in `Double`.
 
-import { copyOf, fromHex, hex, isBytes, text, utf8 } from '../base/bytes.ts';
+import { concatBytes, copyAt, copyOf, fromHex, hex, isBytes, textAt, utf8 } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { assertBinaryKey } from './binary-key.ts';
 import { Stamped, VERSIONSTAMP_BYTES } from './versionstamp.ts';
@@ -96,6 +96,10 @@ const UUID_BYTES = 16;
 const SHORT_BYTES_MAX = 8;
 /** An integer of up to this many bytes is below 2^53, so decoding it needs no bigint. */
 const SAFE_BYTES_MAX = 6;
+const SIGN_BIT = 0x80;
+
+/** Scratch space for converting between a floating-point number and its bytes. */
+const floatView = new DataView(new ArrayBuffer(8));
 
 /**
  * Encodes a tuple as a key.
@@ -107,19 +111,18 @@ const SAFE_BYTES_MAX = 6;
  */
 export function pack(items: readonly TupleItem[]): Uint8Array<ArrayBuffer> {
   const packer = new Packer();
-  packer.all(items);
-  if (packer.stampAt === undefined) return Uint8Array.from(packer.bytes);
+  const bytes = packer.all(items);
+  if (packer.stampAt === undefined) return bytes;
   throw invalid('cannot pack a versionstamp that is unknown until the commit; use packStamped');
 }
 
 /** Encodes a tuple that contains one `new Versionstamp()`, for `tx.put`. @throws as `pack` does */
 export function packStamped(items: readonly TupleItem[]): Stamped {
   const packer = new Packer();
-  packer.all(items);
-  const { stampAt, bytes } = packer;
+  const bytes = packer.all(items);
+  const { stampAt } = packer;
   if (stampAt === undefined) throw invalid('packStamped needs a new Versionstamp() in the tuple');
-  const before = Uint8Array.from(bytes.slice(0, stampAt));
-  return new Stamped(before, Uint8Array.from(bytes.slice(stampAt + VERSIONSTAMP_BYTES)));
+  return new Stamped(bytes.subarray(0, stampAt), bytes.subarray(stampAt + VERSIONSTAMP_BYTES));
 }
 
 /**
@@ -137,53 +140,102 @@ export function unpack(key: Uint8Array): TupleItem[] {
 /** Returns the range of all longer tuples that start with `items`, for `scan` and `deleteRange`. */
 export function range(items: readonly TupleItem[]): { gte: Uint8Array; lt: Uint8Array } {
   const prefix = pack(items);
-  return { gte: Uint8Array.of(...prefix, 0x00), lt: Uint8Array.of(...prefix, 0xff) };
+  return {
+    gte: concatBytes(prefix, Uint8Array.of(0x00)),
+    lt: concatBytes(prefix, Uint8Array.of(0xff)),
+  };
 }
 
+/** Most keys fit in a buffer of this size, which is reused because allocating one is slow. */
+const PACK_BUFFER_BYTES = 256;
+let sparePackBuffer: Uint8Array<ArrayBuffer> | undefined;
+
 class Packer {
-  readonly bytes: number[] = [];
+  #buffer = sparePackBuffer ?? new Uint8Array(PACK_BUFFER_BYTES);
+  #size = 0;
   stampAt: number | undefined;
 
-  all(items: readonly TupleItem[]): void {
+  /** Returns the encoded items. Call it only once. */
+  all(items: readonly TupleItem[]): Uint8Array<ArrayBuffer> {
     if (!Array.isArray(items)) throw invalid('a tuple must be an array, such as ["user", 7]');
+    const first = this.#buffer;
+    sparePackBuffer = undefined; // a getter or a proxy among the items may call `pack` too
     for (const item of items) this.#item(item, false);
+    sparePackBuffer = first;
+    return copyAt(this.#buffer, 0, this.#size);
   }
 
   #item(item: TupleItem, isNested: boolean): void {
-    if (item === null) this.bytes.push(NULL, ...(isNested ? [ESCAPE] : []));
-    else if (typeof item === 'boolean') this.bytes.push(item ? TRUE : FALSE);
-    else if (typeof item === 'string') this.#escaped(TEXT, utf8(item));
-    else if (isBytes(item)) this.#escaped(BYTES, item);
-    else if (typeof item === 'bigint') this.#integer(item);
+    if (typeof item === 'string') this.#text(item);
     else if (typeof item === 'number') this.#number(item);
+    else if (typeof item === 'bigint') this.#bigint(item);
+    else if (typeof item === 'boolean') this.#byte(item ? TRUE : FALSE);
+    else if (item === null) this.#bytes(isNested ? [NULL, ESCAPE] : [NULL]);
+    else if (isBytes(item)) this.#escaped(BYTES, item);
     else if (item instanceof Double) this.#double(item.value);
-    else if (item instanceof Uuid) this.bytes.push(UUID, ...item.bytes);
+    else if (item instanceof Uuid) this.#bytes([UUID, ...item.bytes]);
     else if (item instanceof Versionstamp) this.#versionstamp(item);
     else if (Array.isArray(item)) this.#nested(item);
     else throw invalid(`a tuple cannot contain ${item === undefined ? 'undefined' : typeof item}`);
   }
 
-  #escaped(code: number, given: Uint8Array): void {
-    this.bytes.push(code);
-    for (const byte of given) {
-      this.bytes.push(byte);
-      if (byte === 0) this.bytes.push(ESCAPE);
+  #byte(byte: number): void {
+    if (this.#size === this.#buffer.length)
+      this.#buffer = concatBytes(this.#buffer, new Uint8Array(this.#size));
+    this.#buffer[this.#size++] = byte;
+  }
+
+  #bytes(bytes: readonly number[]): void {
+    for (const byte of bytes) this.#byte(byte);
+  }
+
+  /** ASCII without zeros needs no conversion. At any other character, this starts over. */
+  #text(item: string): void {
+    const start = this.#size;
+    this.#byte(TEXT);
+    for (let i = 0; i < item.length; i++) {
+      const code = item.charCodeAt(i);
+      if (code === 0 || code > 0x7f) {
+        this.#size = start;
+        this.#escaped(TEXT, utf8(item));
+        return;
+      }
+      this.#byte(code);
     }
-    this.bytes.push(0);
+    this.#byte(0);
+  }
+
+  #escaped(code: number, given: Uint8Array): void {
+    this.#byte(code);
+    for (let i = 0; i < given.length; i++) {
+      this.#byte(given[i] as number);
+      if (given[i] === 0) this.#byte(ESCAPE);
+    }
+    this.#byte(0);
   }
 
   #nested(items: readonly TupleItem[]): void {
-    this.bytes.push(NESTED);
+    this.#byte(NESTED);
     for (const item of items) this.#item(item, true);
-    this.bytes.push(0);
+    this.#byte(0);
   }
 
   #number(number: number): void {
-    if (Number.isSafeInteger(number) && !Object.is(number, -0)) this.#integer(BigInt(number));
+    if (Number.isSafeInteger(number) && !Object.is(number, -0)) this.#safeInteger(number);
     else this.#double(number);
   }
 
-  #integer(number: bigint): void {
+  #safeInteger(number: number): void {
+    const magnitude = Math.abs(number);
+    const flip = number < 0 ? 0xff : 0;
+    let length = 0;
+    let unit = 1;
+    for (; unit <= magnitude; unit *= 0x100) length++;
+    this.#byte(flip ? ZERO - length : ZERO + length);
+    for (unit /= 0x100; unit >= 1; unit /= 0x100) this.#byte(((magnitude / unit) & 0xff) ^ flip);
+  }
+
+  #bigint(number: bigint): void {
     const magnitude = number < 0n ? -number : number;
     const digits = number === 0n ? '' : magnitude.toString(16);
     const bytes = fromHex(digits.padStart(digits.length + (digits.length % 2), '0'));
@@ -191,26 +243,27 @@ class Packer {
     if (length > 255) throw invalid(`a tuple integer can have at most 255 bytes, not ${length}`);
     const flip = number < 0n ? 0xff : 0;
     if (length > SHORT_BYTES_MAX)
-      this.bytes.push(flip ? NEGATIVE_LONG : POSITIVE_LONG, length ^ flip);
-    else this.bytes.push(flip ? ZERO - length : ZERO + length);
-    for (const byte of bytes) this.bytes.push(byte ^ flip);
+      this.#bytes([flip ? NEGATIVE_LONG : POSITIVE_LONG, length ^ flip]);
+    else this.#byte(flip ? ZERO - length : ZERO + length);
+    for (const byte of bytes) this.#byte(byte ^ flip);
   }
 
   /** Flips the sign bit, or every bit of a negative number, so that the bytes sort numerically. */
   #double(number: number): void {
-    const bytes = new Uint8Array(8);
-    new DataView(bytes.buffer).setFloat64(0, number);
-    this.bytes.push(DOUBLE, ...flipped(bytes, ((bytes[0] as number) & 0x80) !== 0));
+    floatView.setFloat64(0, number);
+    const isNegative = floatView.getUint8(0) >= SIGN_BIT;
+    this.#byte(DOUBLE);
+    for (let i = 0; i < 8; i++) this.#byte(floatView.getUint8(i) ^ floatFlip(i, isNegative));
   }
 
   #versionstamp({ stamp, order }: Versionstamp): void {
-    this.bytes.push(VERSIONSTAMP);
+    this.#byte(VERSIONSTAMP);
     if (stamp === undefined) {
       if (this.stampAt !== undefined)
         throw invalid('a tuple can contain only one new Versionstamp()');
-      this.stampAt = this.bytes.length;
+      this.stampAt = this.#size;
     }
-    this.bytes.push(...(stamp ?? new Uint8Array(VERSIONSTAMP_BYTES)), order >> 8, order & 0xff);
+    this.#bytes([...(stamp ?? new Uint8Array(VERSIONSTAMP_BYTES)), order >> 8, order & 0xff]);
   }
 }
 
@@ -224,9 +277,10 @@ class Unpacker {
 
   item(): TupleItem {
     const code = this.#byte();
+    if (code === TEXT) return this.#escaped(textAt);
+    if (code >= NEGATIVE_LONG && code <= POSITIVE_LONG) return this.#integer(code);
     if (code === NULL) return null;
-    if (code === BYTES) return copyOf(this.#escaped());
-    if (code === TEXT) return text(this.#escaped());
+    if (code === BYTES) return this.#escaped(copyAt);
     if (code === NESTED) return this.#nested();
     if (code === FALSE || code === TRUE) return code === TRUE;
     if (code === FLOAT) return this.#float(4).getFloat32(0);
@@ -237,15 +291,18 @@ class Unpacker {
       const [high, low] = this.#take(2) as unknown as [number, number];
       return new Versionstamp(stamp, high * 0x100 + low);
     }
-    if (code >= NEGATIVE_LONG && code <= POSITIVE_LONG) return this.#integer(code);
     throw this.#malformed(`unknown type code ${code}`);
   }
 
-  #take(length: number): Uint8Array {
-    const taken = this.#key.subarray(this.at, this.at + length);
-    if (taken.length < length) throw this.#malformed('unexpected end');
+  /** Advances by `length` bytes, and returns the offset of the first. */
+  #skip(length: number): number {
+    if (this.at + length > this.#key.length) throw this.#malformed('unexpected end');
     this.at += length;
-    return taken;
+    return this.at - length;
+  }
+
+  #take(length: number): Uint8Array {
+    return copyAt(this.#key, this.#skip(length), this.at);
   }
 
   #byte(): number {
@@ -253,17 +310,24 @@ class Unpacker {
     return this.#key[this.at++] as number;
   }
 
-  /** Reads a zero-terminated string of bytes. The result may be a view of the key. */
-  #escaped(): Uint8Array {
+  /** Reads a zero-terminated string of bytes, and passes it to `decode` without its escapes. */
+  #escaped<T>(decode: (bytes: Uint8Array, start: number, end: number) => T): T {
+    const key = this.#key;
     const start = this.at;
-    let hasEscapes = false;
-    for (;;) {
-      if (this.#byte() !== 0) continue;
-      if (this.#key[this.at] !== ESCAPE) break;
-      hasEscapes = true;
+    let end = start;
+    let escapes = 0;
+    for (; end < key.length; end++) {
+      if (key[end] !== 0) continue;
+      if (end + 1 === key.length || key[end + 1] !== ESCAPE) break;
+      escapes++;
     }
-    const bytes = this.#key.subarray(start, this.at - 1);
-    return hasEscapes ? bytes.filter((_, i) => bytes[i - 1] !== 0) : bytes;
+    this.at = end;
+    this.#skip(1);
+    if (escapes === 0) return decode(key, start, end);
+    const bytes = new Uint8Array(end - start - escapes);
+    for (let from = start, to = 0; from < end; from += key[from] === 0 ? 2 : 1)
+      bytes[to++] = key[from] as number;
+    return decode(bytes, 0, bytes.length);
   }
 
   #nested(): TupleItem[] {
@@ -271,7 +335,7 @@ class Unpacker {
     for (;;) {
       const isEnd = this.#key[this.at] === 0 && this.#key[this.at + 1] !== ESCAPE;
       const isNull = this.#key[this.at] === 0 && !isEnd;
-      if (isEnd || isNull) this.#take(isNull ? 2 : 1);
+      if (isEnd || isNull) this.#skip(isNull ? 2 : 1);
       if (isEnd) return items;
       items.push(isNull ? null : this.item());
     }
@@ -294,8 +358,11 @@ class Unpacker {
   }
 
   #float(length: number): DataView {
-    const bytes = this.#take(length);
-    return new DataView(flipped(bytes, ((bytes[0] as number) & 0x80) === 0).buffer);
+    const start = this.#skip(length);
+    const isNegative = (this.#key[start] as number) < SIGN_BIT;
+    for (let i = 0; i < length; i++)
+      floatView.setUint8(i, (this.#key[start + i] as number) ^ floatFlip(i, isNegative));
+    return floatView;
   }
 
   #malformed(what: string): FerrisError {
@@ -303,11 +370,10 @@ class Unpacker {
   }
 }
 
-/** Returns a copy with the sign bit flipped, or with `all`, every bit. */
-function flipped(bytes: Uint8Array, all: boolean): Uint8Array<ArrayBuffer> {
-  const result = Uint8Array.from(bytes, (byte) => (all ? byte ^ 0xff : byte));
-  if (!all) result[0] = (result[0] as number) ^ 0x80;
-  return result;
+/** Returns the bits to flip in byte `index` of a float: the sign bit, or all if it is negative. */
+function floatFlip(index: number, isNegative: boolean): number {
+  if (isNegative) return 0xff;
+  return index === 0 ? SIGN_BIT : 0;
 }
 
 function invalid(message: string): FerrisError {
