@@ -16,7 +16,7 @@ import { FerrisError, isFerrisError } from '../base/errors.ts';
 import { readBatch } from '../lsm/batch.ts';
 import { type KeySpan, successor } from '../lsm/key-span.ts';
 import { boundsOf, limitOf, type ScanRange } from '../lsm/scan.ts';
-import type { Backend, WatchId } from './backend.ts';
+import type { Backend, PageRange, WatchId } from './backend.ts';
 import { checkSignal } from './entry-scan.ts';
 import type { KnownOptions } from './known-options.ts';
 import { sleep } from './scheduling.ts';
@@ -34,6 +34,11 @@ export interface SubscribeOptions {
 }
 
 export const SUBSCRIBE_OPTIONS: KnownOptions<SubscribeOptions> = { onError: true, signal: true };
+
+/** The range of a subscription's scan, which `close` does not have to wait for. */
+export interface BackgroundRange extends PageRange {
+  readonly isBackground?: boolean;
+}
 
 /** Every update reads the whole result, so its size is limited. */
 const ENTRIES_MAX = 10_000;
@@ -175,22 +180,23 @@ class Subscription<T> {
   async #read(): Promise<Row<T>[]> {
     const { start, end } = this.#span;
     const limit = Math.min(this.#limit, ENTRIES_MAX + 1);
-    const range = { gte: start, lt: end, reverse: this.#reverse, limit };
+    const reverse = this.#reverse;
+    const range: BackgroundRange = { gte: start, lt: end, reverse, limit, isBackground: true };
     const rows: Row<T>[] = [];
     let bytes = 0;
     let page = await this.#backend.openScan(range, undefined);
-    for (;;) {
-      readBatch(page.entries, (_kind, key, value) => {
-        rows.push({ key, value });
-        bytes += key.length + value.length;
-      });
-      const isTooLarge = rows.length > ENTRIES_MAX || bytes > BYTES_MAX;
-      if (page.scan === undefined || isTooLarge || this.#hasEnded) {
-        if (page.scan !== undefined) await this.#backend.closeScan(page.scan);
-        if (isTooLarge) throw tooLarge();
-        return rows;
+    try {
+      for (;;) {
+        readBatch(page.entries, (_kind, key, value) => {
+          rows.push({ key, value });
+          bytes += key.length + value.length;
+        });
+        if (rows.length > ENTRIES_MAX || bytes > BYTES_MAX) throw tooLarge();
+        if (page.scan === undefined || this.#hasEnded) return rows;
+        page = await this.#backend.nextPage(page.scan);
       }
-      page = await this.#backend.nextPage(page.scan);
+    } finally {
+      if (page.scan !== undefined) await this.#backend.closeScan(page.scan).catch(() => {});
     }
   }
 

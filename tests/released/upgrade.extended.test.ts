@@ -5,8 +5,10 @@ import { mkdtempSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
+import { connect } from '../../engine/node.ts';
 import { Processes } from '../cluster/processes.ts';
 import { freePorts } from '../conformance/drivers/free-ports.ts';
+import { Subscriber } from '../unit/api/subscriber.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 const RELEASE = '11223b8';
@@ -31,8 +33,13 @@ test(`a rolling upgrade from ${RELEASE} serves old and new clients at every step
     String(execFileSync(process.execPath, [join(source, 'cli/main.ts'), ...cluster, ...args]));
 
   await Promise.all(ports.map((port) => released.start(port, cluster)));
+  const db = await connect(ports.map(String), { encoding: 'utf8', patienceMs: 50_000 });
+  onTestFinished(() => db.close());
+  const list = new Subscriber(db, { prefix: 'old/' });
+  await list.sees('');
   for (const port of ports) {
     client(checkout, 'put', `old/${port}`, 'from the old client');
+    await expect.poll(() => list.texts.at(-1)).toContain(`old/${port}=`);
     client(ROOT, 'put', `new/${port}`, 'from the new client');
     await released.kill(port);
     await current.start(port);

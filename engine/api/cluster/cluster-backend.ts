@@ -8,7 +8,8 @@
 // key and batch is copied before it goes to the client, so callers may reuse their buffers.
 //
 // `close` rejects new calls and waits for the reads and commits in flight. Each of those ends by
-// itself, at the latest when the client's timeout expires.
+// itself, at the latest when the client's timeout expires. It does not wait for the reads of
+// subscriptions, which retry for as long as the cluster is down.
 
 import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
 import { copySpan } from '../../distributed/client/locations.ts';
@@ -34,6 +35,7 @@ import type {
   WatchId,
 } from '../backend.ts';
 import { SYSTEM_CLOCK } from '../clock.ts';
+import type { BackgroundRange } from '../subscribe.ts';
 import { ClusterBackups } from './cluster-backups.ts';
 import type { ClusterClient } from './cluster-client.ts';
 import {
@@ -156,8 +158,8 @@ export class ClusterBackend {
     return { ...page, scan: undefined };
   }
 
-  openScan(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
-    return this.#track(() => this.#openScan(range, snapshot));
+  openScan(range: BackgroundRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
+    return this.#track(() => this.#openScan(range, snapshot), range.isBackground);
   }
 
   async #openScan(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
@@ -177,7 +179,7 @@ export class ClusterBackend {
   async nextPage(scan: ScanId): Promise<ScanPage> {
     const open = this.#scans.get(scan) as ClusterScan;
     this.#scans.delete(scan);
-    return this.#track(() => this.#page(open));
+    return this.#track(() => this.#page(open), open?.isBackground);
   }
 
   async closeScan(scan: ScanId): Promise<void> {
@@ -400,11 +402,14 @@ export class ClusterBackend {
     return { ...result, entries };
   }
 
-  /** Runs a call that `close` must wait for. @throws FERRIS_CLOSED once `close` has been called */
-  async #track<T>(start: () => Promise<T>): Promise<T> {
+  /**
+   * Runs a call that `close` must wait for, unless it runs in the background.
+   * @throws FERRIS_CLOSED once `close` has been called
+   */
+  async #track<T>(start: () => Promise<T>, isBackground = false): Promise<T> {
     this.#assertOpen();
     const call = start();
-    this.#inFlight.add(call);
+    if (!isBackground) this.#inFlight.add(call);
     try {
       return await call;
     } finally {

@@ -8,7 +8,7 @@ import { KIND_EXPIRING } from '../../lsm/entry.ts';
 import { expiresMsOf, writeExpiry } from '../../lsm/expiry.ts';
 import type { KeySpan } from '../../lsm/key-span.ts';
 import { boundsOf, limitOf } from '../../lsm/scan.ts';
-import type { PageRange } from '../backend.ts';
+import type { BackgroundRange } from '../subscribe.ts';
 import type { ReadMoment } from './cluster-holds.ts';
 
 export interface ClusterScan {
@@ -19,6 +19,8 @@ export interface ClusterScan {
   readonly form?: EntryForm;
   /** True if the scan owns the hold on its version, and must release it. */
   readonly ownsHold?: boolean;
+  /** True if `close` does not wait for the scan's reads. */
+  readonly isBackground?: boolean;
 }
 
 const PAGE_ENTRIES = 1000;
@@ -26,12 +28,12 @@ const PAGE_ENTRIES = 1000;
 const EXPORT_PAGE_ENTRIES = 20_000;
 
 /** Returns the initial state of a scan, without a read version. */
-export function scanOf(range: PageRange): Omit<ClusterScan, 'moment'> {
-  const { reverse = false, expiries } = range;
+export function scanOf(range: BackgroundRange): Omit<ClusterScan, 'moment'> {
+  const { reverse = false, expiries, isBackground = false } = range;
   const span: KeySpan = boundsOf(range);
   const isEmpty = span.end !== undefined && compareBytes(span.start, span.end) >= 0;
   const limit = isEmpty ? 0 : limitOf(range);
-  return { span, reverse, limit, form: expiries ? 'expiring' : 'value' };
+  return { span, reverse, limit, form: expiries ? 'expiring' : 'value', isBackground };
 }
 
 /** Returns the number of entries to request for the next page. */

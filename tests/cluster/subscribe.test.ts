@@ -1,0 +1,21 @@
+// A subscription on real servers, over TCP.
+
+import { expect, test } from 'vitest';
+import { serve } from '../../engine/drivers/tcp/serve.ts';
+import { startCluster } from '../cli/servers.ts';
+import { Subscriber } from '../unit/api/subscriber.ts';
+
+test('a subscription follows a cluster through a rolling restart', async ({ onTestFinished }) => {
+  const { db, servers } = await startCluster(3);
+  const list = new Subscriber(db, { prefix: 'round' });
+  await list.sees('');
+  for (const [round, { directory, stop }] of servers.entries()) {
+    await stop();
+    await db.put('round', `${round}`);
+    await list.sees(`round=${round}`);
+    const restarted = await serve({ directory, electionTimeoutMs: 200 });
+    onTestFinished(() => restarted.stop());
+  }
+  expect(list.results).toHaveLength(4);
+  expect(list.errors).toEqual([]);
+}, 120_000);
