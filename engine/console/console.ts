@@ -4,7 +4,8 @@
 //     await ferrisdb.scan()                    a table of keys and values
 //     await ferrisdb.crash()                   the number of writes recovered and lost
 //
-// The first call opens a database named "console" on persistent storage (OPFS, if available).
+// The first call opens a database named "console" on persistent storage (OPFS, if available), which
+// all of the site's tabs share.
 // `open({ simulate: { seed } })` uses a simulated disk instead. `crash` then cuts the power, and
 // the seed determines whether unsynced data is kept, lost or torn.
 
@@ -233,16 +234,19 @@ export class FerrisConsole {
   async crash(): Promise<CrashReport> {
     const database = await this.#database();
     const { lastSequence: written } = await database.stats();
+    const isOwner = database.runsIn !== 'another tab';
     this.#simulated?.disk.powerCut();
     await database.crash();
     this.#simulated?.restart();
     const again = await this.#reopen(REOPEN_TRIES);
-    const { lastSequence: recovered } = await again.stats();
+    // Other tabs may have written since the crash.
+    const recovered = Math.min((await again.stats()).lastSequence, written);
     const { logs } = again.report;
     const report = { written, recovered, lost: written - recovered, logs };
-    console.info(
-      `${this.#simulated ? 'The power was cut' : 'The store was killed'}. ${sum(report)}`,
-    );
+    const killed = isOwner
+      ? 'The store was killed'
+      : 'Only the connection was killed, because the store runs in another tab';
+    console.info(`${this.#simulated ? 'The power was cut' : killed}. ${sum(report)}`);
     console.table(logs.map(logRow));
     return report;
   }
@@ -313,6 +317,7 @@ export class FerrisConsole {
       try {
         const database = await open({
           files: source,
+          shared: source.kind === 'opfs' || source.kind === 'idb',
           sync,
           encoding: 'utf8',
           trace: this.#trace(),

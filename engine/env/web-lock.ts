@@ -15,6 +15,9 @@ export const RELEASE_WAIT_MS = 1000;
 /** Releases the lock and resolves when another opener can acquire it. */
 export type Release = () => Promise<void>;
 
+/** The functions that release the locks held by this thread, by lock name. */
+const held = new Map<string, () => void>();
+
 /**
  * Acquires a database's lock. Returns undefined if Web Locks are unavailable.
  * @throws FERRIS_LOCKED if the lock is held; FERRIS_UNSUPPORTED if site data is blocked
@@ -22,15 +25,27 @@ export type Release = () => Promise<void>;
 export async function takeWebLock(kind: string, name: string): Promise<Release | undefined> {
   const locks = globalThis.navigator?.locks as LockManager | undefined;
   if (locks === undefined) return undefined;
-  const release = await take(locks, `ferrisdb:${kind}:${name}`);
+  const release = await take(locks, lockName(kind, name));
   if (release === undefined) throw lockedElsewhere(name);
   return release;
 }
 
+/**
+ * Releases a database's lock without waiting for its volume to close. The caller must ensure that
+ * this thread starts no further write to the database.
+ */
+export function surrenderWebLock(kind: string, name: string): void {
+  held.get(lockName(kind, name))?.();
+}
+
 /** Returns the error for a database that is already open. */
 export function lockedElsewhere(name: string): FerrisError {
-  const message = `the database "${name}" is open in another tab or worker, or already in this page (after a hot reload, for example); close it there and try again, or reuse the open instance`;
+  const message = `the database "${name}" is open in another tab or worker, or already in this page (after a hot reload, for example); close it there and try again, or pass { shared: true } to every open`;
   return new FerrisError('FERRIS_LOCKED', message);
+}
+
+function lockName(kind: string, name: string): string {
+  return `ferrisdb:${kind}:${name}`;
 }
 
 function take(locks: LockManager, key: string): Promise<Release | undefined> {
@@ -40,7 +55,9 @@ function take(locks: LockManager, key: string): Promise<Release | undefined> {
     const request = locks.request(key, { signal: timeout.signal }, () => {
       clearTimeout(timer);
       return new Promise<void>((unlock) => {
+        held.set(key, unlock);
         resolve(async () => {
+          if (held.get(key) === unlock) held.delete(key);
           unlock();
           await request;
         });

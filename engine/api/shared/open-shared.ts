@@ -1,11 +1,135 @@
-// `open({ shared: true })`, which lets several openers use one database.
+// `open({ shared: true })`, which lets any number of openers use one database.
+//
+//     open ──> Session ─┐                       ┌─ in Node or in memory: the store itself
+//     open ──> Session ─┼─> one backend for ────┤
+//     open ──> Session ─┘   this page, worker   └─ on OPFS or IndexedDB: a `TabBackend`, which runs
+//                           or process             the store or reaches the tab that does
+//
+// The backend closes with its last session. Backends are registered on `globalThis`, because hot
+// reloading can evaluate this module more than once. docs/decisions/0038 gives the reasons.
 
+import { isFerrisError } from '../../base/errors.ts';
+import type { FilesSource } from '../../env/files.ts';
+import { settingsOf } from '../../lsm/options.ts';
 import type { BackendOptions, OpenedBackend } from '../open.ts';
+import { functionOptionError, runsInWorker } from '../worker-only-storage.ts';
+import { notShared } from './errors.ts';
+import type { OpenBackend } from './membership.ts';
+import { Session, type SharedStore } from './session.ts';
+import { TabBackend } from './tab-backend.ts';
+import { acceptTerms, type Terms, termsOf } from './terms.ts';
+
+interface RegisteredStore extends SharedStore {
+  /** Every release must keep this field. */
+  readonly terms: Terms;
+  sessions: number;
+}
+
+/**
+ * Holds the result of the latest open or close of each database: its store, or undefined if it is
+ * closed. Each open or close waits for the previous one. The promises never reject.
+ */
+type Registry = Map<string, Promise<RegisteredStore | undefined>>;
+
+const REGISTRY: unique symbol = Symbol.for('ferrisdb.shared');
 
 /** Opens a database that other openers can use at the same time. @throws as `open` does */
-export function openShared(
+export async function openShared(
   options: BackendOptions,
-  openBackend: (options: BackendOptions) => Promise<OpenedBackend>,
+  openBackend: OpenBackend,
 ): Promise<OpenedBackend> {
-  return openBackend(options);
+  if (typeof options.files?.mount !== 'function') return openBackend(options); // reports the error
+  checkOptions(options);
+  const key = keyOf(options.files);
+  const store = await inTurn(key, async (current) => {
+    if (current !== undefined) acceptTerms(current.terms, options);
+    const joined = current ?? (await openStore(options, openBackend));
+    joined.sessions++;
+    return joined;
+  });
+  const backend = new Session(store, options.sync, {
+    close: () => leave(key, store),
+    crash: () => crash(key, store),
+  });
+  return { backend, notice: store.terms.notice };
+}
+
+/** Checks the options now, because an opener may not run the store until much later. */
+function checkOptions(options: BackendOptions): void {
+  settingsOf({ ...options, files: undefined as never }); // the files are not checked
+  if (!runsInWorker(options.files.kind)) return;
+  if (options.merge !== undefined) throw functionOptionError('merge');
+  if (options.compactionFilter !== undefined) throw functionOptionError('compactionFilter');
+}
+
+function keyOf({ kind, name }: FilesSource): string {
+  // A static import of node:path would break browser bundles.
+  const path = kind === 'node' ? globalThis.process?.getBuiltinModule?.('node:path') : undefined;
+  return `${kind}:${path?.resolve(name) ?? name}`;
+}
+
+/** Replaces a database's entry after all earlier changes. If `change` throws, it is kept. */
+function inTurn<T extends RegisteredStore | undefined>(
+  key: string,
+  change: (current: RegisteredStore | undefined) => Promise<T>,
+): Promise<T> {
+  const scope = globalThis as { [REGISTRY]?: Registry };
+  const registry = (scope[REGISTRY] ??= new Map());
+  const previous = registry.get(key) ?? Promise.resolve(undefined);
+  const result = previous.then(change);
+  const entry = result.catch(() => previous);
+  registry.set(key, entry);
+  void entry.then((store: RegisteredStore | undefined) => {
+    if (store === undefined && registry.get(key) === entry) registry.delete(key);
+  });
+  return result;
+}
+
+async function openStore(
+  options: BackendOptions,
+  openBackend: OpenBackend,
+): Promise<RegisteredStore> {
+  const { kind, name } = options.files;
+  const isBrowserStorage = kind === 'opfs' || kind === 'idb';
+  const openStorage: OpenBackend = (given) =>
+    openBackend(given).catch((error: unknown) => {
+      const isHeld = isBrowserStorage && isFerrisError(error, 'FERRIS_LOCKED');
+      throw isHeld ? notShared(name, error) : error;
+    });
+  const { backend, notice } =
+    isBrowserStorage && (await canReachTabs())
+      ? await TabBackend.open(options, openStorage)
+      : await openStorage(options);
+  return { backend, terms: termsOf(options, notice), lastWatchId: 0, sessions: 0 };
+}
+
+/** Node has Web Locks too, but no secure context. Locks fail if site data is blocked. */
+async function canReachTabs(): Promise<boolean> {
+  if (!globalThis.isSecureContext || typeof BroadcastChannel !== 'function') return false;
+  try {
+    await navigator.locks.query();
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+async function leave(key: string, store: RegisteredStore): Promise<void> {
+  let closing: Promise<void> | undefined;
+  await inTurn(key, async (current) => {
+    if (current !== store || --store.sessions > 0) return current;
+    closing = store.backend.close();
+    return closing.catch(() => {}).then(() => undefined);
+  });
+  await closing;
+}
+
+/** Unregisters the store at once, although its other sessions have not been closed. */
+async function crash(key: string, store: RegisteredStore): Promise<void> {
+  const crashing = store.backend.crash();
+  await inTurn(key, async (current) => {
+    await crashing.catch(() => {});
+    return current === store ? undefined : current;
+  });
+  await crashing;
 }

@@ -1,4 +1,4 @@
-// The backend that a page uses for a store that runs in a worker.
+// The backend for a store that runs in a worker or in another tab.
 //
 // The calls of one event-loop tick are sent in order in a single message (message-batcher.ts).
 // Consecutive writes with the same sync mode are merged into one call, as are consecutive gets. Any
@@ -42,9 +42,9 @@ interface PendingWrites {
 }
 
 export class RemoteBackend implements Backend {
+  readonly facts: BackendFacts;
   readonly #client: WorkerClient;
   readonly #gets: GetBatcher;
-  #facts: BackendFacts | undefined;
   #pending: PendingWrites | undefined;
   #lastOwnSnapshot = 0;
   #closing: Promise<void> | undefined;
@@ -55,23 +55,25 @@ export class RemoteBackend implements Backend {
     options: RemoteOptions,
     trace: ((event: EngineEvent) => void) | undefined,
   ): Promise<RemoteBackend> {
-    const backend = new RemoteBackend(new WorkerClient(trace));
+    const client = new WorkerClient(trace);
     try {
-      backend.#facts = await backend.#call('open', { name, options, traced: trace !== undefined });
-      return backend;
+      const facts = await client.call('open', { name, options, traced: trace !== undefined });
+      return new RemoteBackend(client, facts);
     } catch (error) {
-      backend.#client.end();
+      client.end();
       throw error;
     }
   }
 
-  private constructor(client: WorkerClient) {
+  constructor(client: WorkerClient, facts: BackendFacts) {
+    this.facts = facts;
     this.#client = client;
     this.#gets = new GetBatcher(client);
   }
 
-  get facts(): BackendFacts {
-    return this.#facts as BackendFacts;
+  /** Calls `listener` if the worker dies, before the pending calls are rejected. */
+  onWorkerFailure(listener: () => void): void {
+    this.#client.onFailure = listener;
   }
 
   write(

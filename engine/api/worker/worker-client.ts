@@ -1,4 +1,5 @@
-// The page's side of the worker protocol, which starts a worker and tracks pending requests.
+// The calling side of the worker protocol, which tracks pending requests. It starts a worker, or
+// uses a connection to the tab that owns a shared database.
 //
 // Each request's promise settles with its response. If the worker dies or a message cannot be
 // deserialized, all pending requests are rejected.
@@ -20,27 +21,33 @@ interface Pending {
   readonly reject: (error: unknown) => void;
 }
 
+/** The destination of the requests, such as a `Worker`. */
+interface Server {
+  postMessage(requests: readonly Request[], transfer: Transferable[]): void;
+  terminate(): void;
+}
+
 export class WorkerClient {
-  readonly #worker: Worker;
+  /** Called if the worker dies, before the pending requests are rejected. */
+  onFailure: (() => void) | undefined;
+  readonly #server: Server;
   readonly #trace: ((event: EngineEvent) => void) | undefined;
   readonly #pending = new Map<number, Pending>();
   readonly #batcher = new MessageBatcher<Request>(
-    (requests, transfer) => this.#worker.postMessage(requests, transfer),
+    (requests, transfer) => this.#server.postMessage(requests, transfer),
     ({ id }, error) => this.#rejectUnsendable(id, error as Error),
   );
   #nextId = 1;
   #hasResponded = false;
   #ended = false;
 
-  /** Starts a worker. @throws FERRIS_UNSUPPORTED if the page is not allowed to */
-  constructor(trace?: ((event: EngineEvent) => void) | undefined) {
-    this.#worker = startWorker();
+  /**
+   * @param server a server whose responses the caller passes to `receive`. Default: a new worker.
+   * @throws FERRIS_UNSUPPORTED if the page is not allowed to start a worker
+   */
+  constructor(trace?: ((event: EngineEvent) => void) | undefined, server?: Server) {
+    this.#server = server ?? this.#startWorker();
     this.#trace = trace;
-    this.#worker.onmessage = ({ data }: MessageEvent<readonly WorkerResponse[]>) => {
-      for (const response of data) this.#receive(response);
-    };
-    this.#worker.onerror = ({ message }) => this.#fail(message);
-    this.#worker.onmessageerror = () => this.#fail('a response could not be read');
   }
 
   /** True once the worker has been terminated. */
@@ -66,11 +73,24 @@ export class WorkerClient {
     });
   }
 
+  /** Settles the requests that these responses answer. */
+  receive(responses: readonly WorkerResponse[]): void {
+    for (const response of responses) this.#receive(response);
+  }
+
   /** Terminates the worker immediately and rejects all pending requests. */
   end(): void {
     this.#ended = true;
-    this.#worker.terminate();
+    this.#server.terminate();
     this.#rejectAll(closed());
+  }
+
+  #startWorker(): Worker {
+    const worker = startWorker();
+    worker.onmessage = ({ data }) => this.receive(data);
+    worker.onerror = ({ message }) => this.#fail(message);
+    worker.onmessageerror = () => this.#fail('a response could not be read');
+    return worker;
   }
 
   #rejectUnsendable(id: number, error: Error): void {
@@ -99,6 +119,7 @@ export class WorkerClient {
     const error = this.#hasResponded
       ? new FerrisError('FERRIS_CLOSED', stopped)
       : notStarted(reason);
+    this.onFailure?.();
     this.#rejectAll(error);
     this.end();
   }

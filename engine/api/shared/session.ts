@@ -1,0 +1,347 @@
+// One opener's use of a store that has other users.
+//
+//     Database ──> Session ─┐
+//     Database ──> Session ─┼──> the store's backend
+//     a link   ──> Session ─┘
+//
+// 1. A session has its own snapshot IDs, watch IDs and default sync mode.
+// 2. Ending a session releases its snapshots, scans, watches, imports and backups.
+// 3. The store may belong to another instance of this module, whose `FerrisError` is a different
+//    class. A session converts those errors, so that `isFerrisError` recognizes them.
+
+import { FerrisError } from '../../base/errors.ts';
+import type { FilesSource } from '../../env/files.ts';
+import type { CheckpointReport } from '../../lsm/backup.ts';
+import { Batch } from '../../lsm/batch.ts';
+import type { SyncMode, Tuning, TuningOptions } from '../../lsm/options.ts';
+import type { StoreStats } from '../../lsm/store-stats.ts';
+import type { VerifyReport } from '../../lsm/verify.ts';
+import type {
+  Backend,
+  BackendFacts,
+  BackupId,
+  CommitRequest,
+  CommitResult,
+  ImportId,
+  OpenBackup,
+  PageRange,
+  ScanId,
+  ScanPage,
+  SnapshotId,
+  WatchId,
+} from '../backend.ts';
+import type { LatencyReport } from '../local/latencies.ts';
+import { closed } from './errors.ts';
+
+/** The state that all sessions of a store have in common. */
+export interface SharedStore {
+  readonly backend: Backend;
+  lastWatchId: WatchId;
+}
+
+/** What happens to the store when a session is closed or crashed. */
+type Ending = Pick<Backend, 'close' | 'crash'>;
+
+interface Watch {
+  readonly storeId: WatchId;
+  readonly reject: (error: unknown) => void;
+}
+
+type Value = Uint8Array | undefined;
+
+export class Session implements Backend {
+  /** Present if the store has it. */
+  readonly getNow?: (key: Uint8Array, snapshot: SnapshotId | undefined) => Value;
+  readonly #store: SharedStore;
+  readonly #backend: Backend;
+  readonly #ending: Ending | undefined;
+  readonly #snapshots = new Map<SnapshotId, SnapshotId>();
+  readonly #watches = new Map<WatchId, Watch>();
+  readonly #scans = new Set<ScanId>();
+  readonly #imports = new Set<ImportId>();
+  readonly #backups = new Set<BackupId>();
+  readonly #writes = new Set<Promise<unknown>>();
+  #sync: SyncMode;
+  #lastSnapshotId: SnapshotId = 0;
+  #hasUnsyncedWrites = false;
+  #isOpen = true;
+  #closing: Promise<void> | undefined;
+
+  constructor(store: SharedStore, sync: SyncMode = 'full', ending?: Ending) {
+    this.#store = store;
+    this.#backend = store.backend;
+    this.#sync = sync;
+    this.#ending = ending;
+    if (store.backend.getNow !== undefined)
+      this.getNow = (key, snapshot) =>
+        this.#callNow((backend) => backend.getNow?.(key, this.#storeSnapshot(snapshot)));
+  }
+
+  get facts(): BackendFacts {
+    return this.#backend.facts;
+  }
+
+  write(payload: Uint8Array, sync = this.#sync, openEnded?: readonly number[]): Promise<void> {
+    return this.#write(sync, (backend) => backend.write(payload, sync, openEnded));
+  }
+
+  commit(request: CommitRequest, sync = this.#sync, validate?: () => void): Promise<CommitResult> {
+    return this.#write(sync, (backend) => {
+      const snapshot = this.#storeSnapshot(request.snapshot);
+      if (request.snapshot !== undefined) this.#snapshots.delete(request.snapshot);
+      return backend.commit({ ...request, snapshot }, sync, validate);
+    });
+  }
+
+  get(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<Value> {
+    return this.#call((backend) => backend.get(key, this.#storeSnapshot(snapshot)));
+  }
+
+  getMany(keys: readonly Uint8Array[], snapshot: SnapshotId | undefined): Promise<Value[]> {
+    return this.#call((backend) => backend.getMany(keys, this.#storeSnapshot(snapshot)));
+  }
+
+  has(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<boolean> {
+    return this.#call((backend) => backend.has(key, this.#storeSnapshot(snapshot)));
+  }
+
+  scanPage(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
+    return this.#call((backend) => backend.scanPage(range, this.#storeSnapshot(snapshot)));
+  }
+
+  async openScan(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
+    const page = await this.#call((backend) =>
+      backend.openScan(range, this.#storeSnapshot(snapshot)),
+    );
+    if (page.scan !== undefined) this.#hold(this.#scans, page.scan);
+    return page;
+  }
+
+  async nextPage(scan: ScanId): Promise<ScanPage> {
+    const page = await this.#call((backend) => backend.nextPage(scan));
+    if (page.scan === undefined) this.#scans.delete(scan);
+    return page;
+  }
+
+  async closeScan(scan: ScanId): Promise<void> {
+    if (this.#scans.delete(scan)) await this.#backend.closeScan(scan);
+  }
+
+  watch(id: WatchId, key: Uint8Array, seen: Value): Promise<void> {
+    return this.#watch(id, (backend, storeId) => backend.watch(storeId, key, seen));
+  }
+
+  watchRange(id: WatchId, start: Uint8Array, end: Uint8Array | undefined): Promise<void> {
+    return this.#watch(id, (backend, storeId) => backend.watchRange(storeId, start, end));
+  }
+
+  cancelWatch(id: WatchId): void {
+    const watch = this.#watches.get(id);
+    this.#watches.delete(id);
+    if (watch !== undefined) this.#backend.cancelWatch(watch.storeId);
+  }
+
+  /** @param id an ID chosen by a remote caller that cannot wait for a response */
+  snapshotNow(id: SnapshotId = ++this.#lastSnapshotId): SnapshotId {
+    const storeId = this.#callNow((backend) => backend.snapshotNow());
+    this.#snapshots.set(id, storeId);
+    return id;
+  }
+
+  async snapshot(): Promise<SnapshotId> {
+    const storeId = await this.#call((backend) => backend.snapshot());
+    const id = ++this.#lastSnapshotId;
+    this.#snapshots.set(id, storeId);
+    if (!this.#isOpen) void this.end();
+    return id;
+  }
+
+  async releaseSnapshot(id: SnapshotId): Promise<void> {
+    const storeId = this.#snapshots.get(id);
+    this.#snapshots.delete(id);
+    if (storeId !== undefined) await this.#backend.releaseSnapshot(storeId);
+  }
+
+  flush(): Promise<void> {
+    return this.#call((backend) => backend.flush());
+  }
+
+  compact(start: Uint8Array | undefined, end: Uint8Array | undefined): Promise<void> {
+    return this.#call((backend) => backend.compact(start, end));
+  }
+
+  async setOptions(options: TuningOptions): Promise<Tuning> {
+    const tuning = await this.#call((backend) => backend.setOptions(options));
+    this.#sync = options.sync ?? this.#sync;
+    return { ...tuning, sync: this.#sync };
+  }
+
+  stats(): Promise<StoreStats> {
+    return this.#call((backend) => backend.stats());
+  }
+
+  latencies(): Promise<LatencyReport> {
+    return this.#call((backend) => backend.latencies());
+  }
+
+  async beginImport(): Promise<ImportId> {
+    const id = await this.#call((backend) => backend.beginImport());
+    this.#hold(this.#imports, id);
+    return id;
+  }
+
+  addToImport(id: ImportId, batch: Uint8Array): Promise<void> {
+    return this.#call((backend) => backend.addToImport(id, batch));
+  }
+
+  async endImport(id: ImportId): Promise<void> {
+    await this.#write('full', (backend) => backend.endImport(id));
+    this.#imports.delete(id);
+  }
+
+  async cancelImport(id: ImportId): Promise<void> {
+    if (this.#imports.delete(id)) await this.#backend.cancelImport(id);
+  }
+
+  async openBackup(): Promise<OpenBackup> {
+    const backup = await this.#call((backend) => backend.openBackup());
+    this.#hold(this.#backups, backup.id);
+    return backup;
+  }
+
+  readBackup(
+    id: BackupId,
+    name: string,
+    offset: number,
+    length: number,
+  ): Promise<Uint8Array<ArrayBuffer>> {
+    return this.#call((backend) => backend.readBackup(id, name, offset, length));
+  }
+
+  async closeBackup(id: BackupId): Promise<void> {
+    if (this.#backups.delete(id)) await this.#backend.closeBackup(id);
+  }
+
+  checkpoint(target: FilesSource): Promise<CheckpointReport> {
+    return this.#call((backend) => backend.checkpoint(target));
+  }
+
+  verify(): Promise<VerifyReport> {
+    return this.#call((backend) => backend.verify());
+  }
+
+  /** Resolves when the writes that are now in flight have settled. */
+  async writesSettled(): Promise<void> {
+    await Promise.allSettled(this.#writes);
+  }
+
+  /** Rejects new calls, waits for the writes in flight, and releases what the session holds. */
+  async end(): Promise<void> {
+    this.#isOpen = false;
+    await this.writesSettled();
+    this.#releaseAll();
+  }
+
+  /** Ends the session and makes its writes durable. */
+  close(): Promise<void> {
+    this.#closing ??= this.#close().catch((error: unknown) => Promise.reject(ownError(error)));
+    return this.#closing;
+  }
+
+  /** Crashes the store, and therefore all of its sessions. */
+  async crash(): Promise<void> {
+    if (this.#isOpen) await this.#call(async () => this.#ending?.crash());
+  }
+
+  async #close(): Promise<void> {
+    try {
+      await this.end();
+      if (this.#hasUnsyncedWrites) await this.#syncLog();
+    } finally {
+      await this.#ending?.close();
+    }
+  }
+
+  /** An empty write is acknowledged when all earlier ones are durable. */
+  async #syncLog(): Promise<void> {
+    try {
+      await this.#backend.write(new Batch().bytes, 'full');
+    } catch (error) {
+      // Closing a database that has crashed is not an error.
+      if ((error as FerrisError).code !== 'FERRIS_CLOSED') throw error;
+    }
+  }
+
+  #releaseAll(): void {
+    for (const [id, { reject }] of this.#watches) {
+      this.cancelWatch(id);
+      reject(closed());
+    }
+    // A release fails only if the store has closed, which releases everything.
+    void Promise.allSettled([
+      ...[...this.#snapshots.keys()].map((id) => this.releaseSnapshot(id)),
+      ...[...this.#scans].map((id) => this.closeScan(id)),
+      ...[...this.#imports].map((id) => this.cancelImport(id)),
+      ...[...this.#backups].map((id) => this.closeBackup(id)),
+    ]);
+  }
+
+  /** Records a resource, or releases it if the session ended while it was being acquired. */
+  #hold(held: Set<number>, id: number): void {
+    held.add(id);
+    if (!this.#isOpen) void this.end();
+  }
+
+  #storeSnapshot(id: SnapshotId | undefined): SnapshotId | undefined {
+    if (id === undefined) return undefined;
+    const storeId = this.#snapshots.get(id);
+    if (storeId !== undefined) return storeId;
+    throw new FerrisError('FERRIS_CLOSED', 'this snapshot was released; take a new one');
+  }
+
+  #watch(id: WatchId, start: (backend: Backend, storeId: WatchId) => Promise<void>): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const storeId = ++this.#store.lastWatchId;
+      this.#watches.set(id, { storeId, reject });
+      this.#call((backend) => start(backend, storeId))
+        .then(resolve, reject)
+        .finally(() => this.#watches.delete(id));
+    });
+  }
+
+  #write<T>(sync: SyncMode, call: (backend: Backend) => Promise<T>): Promise<T> {
+    const result = this.#call(call);
+    const forget = (): boolean => this.#writes.delete(result);
+    this.#writes.add(result);
+    result.then(() => {
+      this.#hasUnsyncedWrites ||= sync !== 'full';
+      forget();
+    }, forget);
+    return result;
+  }
+
+  async #call<T>(call: (backend: Backend) => Promise<T>): Promise<T> {
+    try {
+      return await this.#callNow(call);
+    } catch (error) {
+      throw ownError(error);
+    }
+  }
+
+  #callNow<T>(call: (backend: Backend) => T): T {
+    if (!this.#isOpen) throw closed();
+    try {
+      return call(this.#backend);
+    } catch (error) {
+      throw ownError(error);
+    }
+  }
+}
+
+/** Converts a `FerrisError` from another instance of this module (rule 3). */
+function ownError(error: unknown): unknown {
+  if (error instanceof FerrisError || (error as Error | undefined)?.name !== 'FerrisError')
+    return error;
+  const { code, message, place, cause } = error as FerrisError;
+  return new FerrisError(code, message.slice(code.length + 2), place, cause);
+}

@@ -1,0 +1,271 @@
+// The backend of a database that is shared between tabs. Each call goes to the current owner, which
+// may be this tab, and pending-calls.ts decides what happens to it if the owner changes.
+//
+// Keys are copied, because a call may be sent after the caller has reused its buffer.
+
+import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
+import { FerrisError } from '../../base/errors.ts';
+import type { CheckpointReport } from '../../lsm/backup.ts';
+import { BatchHeader } from '../../lsm/batch.ts';
+import type { SyncMode, Tuning, TuningOptions } from '../../lsm/options.ts';
+import type { StoreStats } from '../../lsm/store-stats.ts';
+import type { VerifyReport } from '../../lsm/verify.ts';
+import type {
+  Backend,
+  BackendFacts,
+  BackupId,
+  CommitRequest,
+  CommitResult,
+  ImportId,
+  OpenBackup,
+  PageRange,
+  ScanId,
+  ScanPage,
+  SnapshotId,
+  WatchId,
+} from '../backend.ts';
+import type { LatencyReport } from '../local/latencies.ts';
+import type { BackendOptions, OpenedBackend } from '../open.ts';
+import { lostInTakeover } from './errors.ts';
+import type { OpenBackend } from './membership.ts';
+import type { PendingCalls } from './pending-calls.ts';
+import { TabConnection } from './tab-connection.ts';
+import { type OwnerId, TabReaders } from './tab-readers.ts';
+
+type Value = Uint8Array | undefined;
+
+/** Makes `transact` run its function again. */
+const SNAPSHOT_LOST: CommitResult = { conflict: EMPTY_BYTES, versionstamp: undefined };
+
+export class TabBackend implements Backend {
+  readonly #connection: TabConnection;
+  readonly #calls: PendingCalls;
+  readonly #readers = new TabReaders();
+  /** The imports and backups in progress, which cannot move to another owner. */
+  readonly #jobs = new Map<ImportId | BackupId, OwnerId>();
+  #lastJobId = 0;
+
+  /** Resolves when this tab runs the store or has reached the one that does. */
+  static async open(options: BackendOptions, openBackend: OpenBackend): Promise<OpenedBackend> {
+    const connection = new TabConnection(options, openBackend);
+    try {
+      await connection.calls.read(async () => {});
+      return { backend: new TabBackend(connection), notice: connection.notice };
+    } catch (error) {
+      await connection.end('close');
+      throw error;
+    }
+  }
+
+  private constructor(connection: TabConnection) {
+    this.#connection = connection;
+    this.#calls = connection.calls;
+  }
+
+  get facts(): BackendFacts {
+    return this.#connection.facts as BackendFacts;
+  }
+
+  write(
+    payload: Uint8Array,
+    sync: SyncMode | undefined,
+    openEnded?: readonly number[],
+  ): Promise<void> {
+    return this.#calls.write((owner) => owner.write(payload, safeSync(owner, sync), openEnded));
+  }
+
+  async commit(
+    request: CommitRequest,
+    sync: SyncMode | undefined,
+    validate?: () => void,
+  ): Promise<CommitResult> {
+    const id = request.snapshot;
+    const send = async (owner: Backend): Promise<CommitResult> => {
+      if (id !== undefined && !this.#readers.isIntact(owner, id)) return SNAPSHOT_LOST;
+      const snapshot = this.#readers.snapshotOn(owner, id);
+      return owner.commit({ ...request, snapshot }, safeSync(owner, sync), validate);
+    };
+    const isReadOnly = request.writes.length === BatchHeader.size;
+    let result: CommitResult | undefined;
+    try {
+      result = await (isReadOnly ? this.#calls.read(send) : this.#calls.write(send));
+      return result;
+    } finally {
+      // An owner that received the commit has released the snapshot.
+      if (id !== undefined && result === SNAPSHOT_LOST) void this.releaseSnapshot(id);
+      else if (id !== undefined) this.#readers.removeSnapshot(id);
+    }
+  }
+
+  get(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<Value> {
+    const copy = copyOf(key);
+    return this.#calls.read((owner) => owner.get(copy, this.#readers.snapshotOn(owner, snapshot)));
+  }
+
+  getMany(keys: readonly Uint8Array[], snapshot: SnapshotId | undefined): Promise<Value[]> {
+    const copies = keys.map(copyOf);
+    return this.#calls.read((owner) =>
+      owner.getMany(copies, this.#readers.snapshotOn(owner, snapshot)),
+    );
+  }
+
+  has(key: Uint8Array, snapshot: SnapshotId | undefined): Promise<boolean> {
+    const copy = copyOf(key);
+    return this.#calls.read((owner) => owner.has(copy, this.#readers.snapshotOn(owner, snapshot)));
+  }
+
+  scanPage(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
+    return this.#calls.read((owner) =>
+      owner.scanPage(range, this.#readers.snapshotOn(owner, snapshot)),
+    );
+  }
+
+  openScan(range: PageRange, snapshot: SnapshotId | undefined): Promise<ScanPage> {
+    return this.#calls.read((owner) => this.#readers.openScan(owner, range, snapshot));
+  }
+
+  async nextPage(scan: ScanId): Promise<ScanPage> {
+    const page = await this.#calls.read((owner) => this.#readers.nextPage(owner, scan));
+    return this.#readers.pageReturned(scan, page);
+  }
+
+  async closeScan(scan: ScanId): Promise<void> {
+    this.#release(this.#readers.removeScan(scan), 'closeScan');
+  }
+
+  watch(id: WatchId, key: Uint8Array, seen: Value): Promise<void> {
+    return this.#calls.watch(id, (owner) => owner.watch(id, key, seen));
+  }
+
+  watchRange(id: WatchId, start: Uint8Array, end: Uint8Array | undefined): Promise<void> {
+    let wasSent = false;
+    return this.#calls.watch(id, async (owner) => {
+      if (wasSent) return; // the range may have changed while no owner was watching it
+      wasSent = true;
+      await owner.watchRange(id, start, end);
+    });
+  }
+
+  cancelWatch(id: WatchId): void {
+    this.#calls.cancelWatch(id);
+  }
+
+  snapshotNow(): SnapshotId {
+    return this.#readers.beginTransaction(this.#calls.backend);
+  }
+
+  snapshot(): Promise<SnapshotId> {
+    return this.#calls.read((owner) => this.#readers.takeSnapshot(owner));
+  }
+
+  async releaseSnapshot(id: SnapshotId): Promise<void> {
+    this.#release(this.#readers.removeSnapshot(id), 'releaseSnapshot');
+  }
+
+  flush(): Promise<void> {
+    return this.#calls.read((owner) => owner.flush());
+  }
+
+  compact(start: Uint8Array | undefined, end: Uint8Array | undefined): Promise<void> {
+    return this.#calls.read((owner) => owner.compact(start, end));
+  }
+
+  setOptions(options: TuningOptions): Promise<Tuning> {
+    return this.#calls.read((owner) => owner.setOptions(options));
+  }
+
+  stats(): Promise<StoreStats> {
+    return this.#calls.read((owner) => owner.stats());
+  }
+
+  latencies(): Promise<LatencyReport> {
+    return this.#calls.read((owner) => owner.latencies());
+  }
+
+  beginImport(): Promise<ImportId> {
+    return this.#calls.read(async (owner) => this.#addJob(owner, await owner.beginImport()));
+  }
+
+  addToImport(id: ImportId, batch: Uint8Array): Promise<void> {
+    return this.#calls.read((owner) => owner.addToImport(this.#jobOn(owner, id, 'import'), batch));
+  }
+
+  async endImport(id: ImportId): Promise<void> {
+    await this.#calls.write((owner) => owner.endImport(this.#jobOn(owner, id, 'import')));
+    this.#jobs.delete(id);
+  }
+
+  async cancelImport(id: ImportId): Promise<void> {
+    this.#release(this.#jobs.get(id), 'cancelImport');
+    this.#jobs.delete(id);
+  }
+
+  openBackup(): Promise<OpenBackup> {
+    return this.#calls.read(async (owner) => {
+      const { id, files } = await owner.openBackup();
+      return { id: this.#addJob(owner, id), files };
+    });
+  }
+
+  readBackup(
+    id: BackupId,
+    name: string,
+    offset: number,
+    length: number,
+  ): Promise<Uint8Array<ArrayBuffer>> {
+    return this.#calls.read((owner) =>
+      owner.readBackup(this.#jobOn(owner, id, 'backup'), name, offset, length),
+    );
+  }
+
+  async closeBackup(id: BackupId): Promise<void> {
+    this.#release(this.#jobs.get(id), 'closeBackup');
+    this.#jobs.delete(id);
+  }
+
+  async checkpoint(): Promise<CheckpointReport> {
+    const message =
+      'checkpoint is not supported for a database that is shared between tabs; use backup and restore';
+    throw new FerrisError('FERRIS_UNSUPPORTED', message);
+  }
+
+  verify(): Promise<VerifyReport> {
+    return this.#calls.read((owner) => owner.verify());
+  }
+
+  close(): Promise<void> {
+    return this.#connection.end('close');
+  }
+
+  crash(): Promise<void> {
+    return this.#connection.end('crash');
+  }
+
+  #addJob(backend: Backend, id: number): number {
+    this.#jobs.set(++this.#lastJobId, { backend, id });
+    return this.#lastJobId;
+  }
+
+  #jobOn(owner: Backend, id: number, what: 'import' | 'backup'): number {
+    const job = this.#jobs.get(id);
+    if (job?.backend !== owner) throw lostInTakeover(what);
+    return job.id;
+  }
+
+  /** Does not wait for the response, which a dead owner would never send. */
+  #release(
+    held: OwnerId | undefined,
+    call: 'releaseSnapshot' | 'closeScan' | 'cancelImport' | 'closeBackup',
+  ): void {
+    if (held !== undefined && held.backend === this.#calls.backend)
+      held.backend[call](held.id).catch(() => {});
+  }
+}
+
+/**
+ * On IndexedDB, an unsynced write is acknowledged while it is only in the owner's memory. The owner
+ * could crash and lose it while the writer continues, so every write waits for its sync.
+ */
+function safeSync(owner: Backend, sync: SyncMode | undefined): SyncMode | undefined {
+  return owner.facts.kind === 'idb' ? 'full' : sync;
+}

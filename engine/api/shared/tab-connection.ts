@@ -1,0 +1,128 @@
+// A tab's connection to whichever tab owns the store, through changes of owner and frozen pages.
+//
+// 1. A page leaves the group when it is frozen or enters the back/forward cache, because it could
+//    neither serve others nor take over. It joins again when it resumes.
+// 2. An owner can also stop without notice, at a breakpoint for example. A client that is waiting
+//    pings it, and fails its calls if the owner stays silent.
+// 3. A new owner uses the previous owner's storage backend, because a different fallback would
+//    make the data appear lost.
+
+import type { Backend, BackendFacts } from '../backend.ts';
+import type { BackendOptions, OpenedBackend } from '../open.ts';
+import { warnOnce } from '../warnings.ts';
+import { unresponsive } from './errors.ts';
+import { type Member, Membership, type OpenBackend } from './membership.ts';
+import { PendingCalls } from './pending-calls.ts';
+
+const PING_MS = 1000;
+/** Pings are counted instead of time, so that a pause of this tab is not blamed on the owner. */
+const UNANSWERED_PINGS_MAX = 4;
+
+export class TabConnection implements Member {
+  readonly options: BackendOptions;
+  readonly calls = new PendingCalls(() => this.#startPinging());
+  /** Describes the latest owner. Undefined until there has been one. */
+  facts: BackendFacts | undefined;
+  notice: string | undefined;
+  readonly #openBackend: OpenBackend;
+  readonly #listeners = new AbortController();
+  /** Undefined while the page is frozen, and after closing. */
+  #membership: Membership | undefined;
+  #pingTimer: ReturnType<typeof setInterval> | undefined;
+  #unansweredPings = 0;
+
+  constructor(options: BackendOptions, openBackend: OpenBackend) {
+    this.options = options;
+    this.#openBackend = openBackend;
+    this.#membership = new Membership(this);
+    if (typeof document !== 'undefined') this.#followPageLifecycle();
+  }
+
+  async openStore(): Promise<OpenedBackend> {
+    const { options, facts } = this;
+    if (facts === undefined || facts.kind === 'memory') return this.#openBackend(options);
+    const files =
+      facts.kind === options.files.kind
+        ? options.files
+        : (await import('../in-thread.ts')).idbFiles(facts.name);
+    const { backend } = await this.#openBackend({ ...options, files, fallback: false });
+    return { backend, notice: this.notice };
+  }
+
+  connected(backend: Backend, facts: BackendFacts, notice: string | undefined): void {
+    if (facts.kind === 'memory')
+      warnOnce(
+        `the shared database "${facts.name}" is stored in the memory of one tab, and is emptied when that tab closes; pass { fallback: false } to fail instead`,
+      );
+    this.facts = facts;
+    this.notice = notice;
+    this.calls.connect(backend);
+  }
+
+  disconnected(isOrderly: boolean): void {
+    this.calls.disconnect(isOrderly);
+  }
+
+  refused(error: unknown): void {
+    this.calls.refuse(error);
+  }
+
+  failed(error: unknown): void {
+    this.calls.fail(error);
+  }
+
+  heard(): void {
+    this.#unansweredPings = 0;
+  }
+
+  /** Leaves the group for good, and rejects the pending calls. */
+  async end(how: 'close' | 'crash'): Promise<void> {
+    const membership = this.#membership;
+    this.#membership = undefined;
+    this.#listeners.abort();
+    this.#stopPinging();
+    this.calls.close();
+    await membership?.[how]();
+  }
+
+  /** These listeners do not capture, so they run after those of IndexedDB; see `Owner.abandon`. */
+  #followPageLifecycle(): void {
+    const { signal } = this.#listeners;
+    const resume = (): void => {
+      this.#membership ??= new Membership(this);
+    };
+    document.addEventListener('freeze', () => this.#suspend(), { signal });
+    document.addEventListener('resume', resume, { signal });
+    addEventListener('pagehide', ({ persisted }) => persisted && this.#suspend(), { signal });
+    addEventListener('pageshow', resume, { signal });
+  }
+
+  #suspend(): void {
+    // A store in memory cannot be handed over, so the others have to wait for this page.
+    if (this.facts?.kind === 'memory' && this.#membership?.isElected) return;
+    this.#membership?.abandon();
+    this.#membership = undefined;
+  }
+
+  #startPinging(): void {
+    this.#pingTimer ??= setInterval(() => this.#ping(), PING_MS);
+  }
+
+  #stopPinging(): void {
+    clearInterval(this.#pingTimer);
+    this.#pingTimer = undefined;
+    this.#unansweredPings = 0;
+  }
+
+  #ping(): void {
+    if (!this.calls.isWaiting) this.#stopPinging();
+    else if (this.#membership?.isElected) this.heard();
+    else if (this.#unansweredPings++ < UNANSWERED_PINGS_MAX) this.#membership?.ping();
+    else {
+      // Later calls wait for a new link, so they are not left with an unknown outcome too.
+      this.#membership?.redial();
+      this.calls.fail(unresponsive(this.options.files.name));
+      this.#stopPinging();
+    }
+  }
+}

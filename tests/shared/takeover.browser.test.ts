@@ -1,0 +1,100 @@
+// What happens to calls in progress when the owner changes. Two `TabBackend`s stand in for tabs.
+
+import { expect, onTestFinished, test } from 'vitest';
+import { Database } from '../../engine/api/database.ts';
+import { chooseEncodings } from '../../engine/api/encoding-pair.ts';
+import { openBackend } from '../../engine/api/open.ts';
+import { TabBackend } from '../../engine/api/shared/tab-backend.ts';
+import { idbFiles } from '../../engine/env/idb/files-idb.ts';
+
+type Tab = Database<'utf8'>;
+
+async function openTabs(): Promise<{ owner: Tab; client: Tab }> {
+  const files = idbFiles(crypto.randomUUID());
+  const openTab = async (): Promise<Tab> => {
+    const { backend } = await TabBackend.open({ files }, openBackend);
+    onTestFinished(() => backend.close());
+    return new Database<'utf8'>(backend, chooseEncodings({ encoding: 'utf8' }));
+  };
+  return { owner: await openTab(), client: await openTab() };
+}
+
+/** Starts a scan of several pages and reads its first entry. Returns a function to read the rest. */
+async function startScan(db: Tab): Promise<() => Promise<string[]>> {
+  for (const key of ['a', 'b', 'c', 'd']) await db.put(key, 'x'.repeat(100_000));
+  const entries = db.scan()[Symbol.asyncIterator]();
+  await entries.next();
+  return async () => {
+    const keys: string[] = [];
+    for await (const [key] of entries) keys.push(key);
+    return keys;
+  };
+}
+
+test('after a crash, a read is repeated and a write in flight has an unknown outcome', async () => {
+  const { owner, client } = await openTabs();
+  await client.put('a', '1');
+  const read = client.get('a');
+  const write = expect(client.add('n', 1)).rejects.toThrow('FERRIS_UNKNOWN_OUTCOME');
+  await owner.crash();
+  expect(await read).toBe('1');
+  await write;
+  expect(await client.getNumber('n')).toBeUndefined();
+});
+
+test('after a close, the writes in flight are applied once and in order', async () => {
+  const { owner, client } = await openTabs();
+  const closing = owner.close();
+  const writes = [client.put('a', '1'), client.add('n', 1), client.put('a', '2')];
+  await Promise.all([closing, ...writes]);
+  expect([await client.get('a'), await client.getNumber('n')]).toEqual(['2', 1n]);
+});
+
+test('a transaction whose snapshot was lost runs again', async () => {
+  const { owner, client } = await openTabs();
+  await client.put('a', '1');
+  let runs = 0;
+  await client.transact(async (tx) => {
+    const value = await tx.get('a');
+    if (++runs === 1) {
+      await owner.put('a', '2');
+      await owner.crash();
+    }
+    await tx.get('b');
+    tx.put('copy', value ?? '');
+  });
+  expect([runs, await client.get('copy')]).toEqual([2, '2']);
+  expect((await client.stats()).snapshots).toBe(0);
+});
+
+test('a scan continues if the entries that it has returned are unchanged', async () => {
+  const { owner, client } = await openTabs();
+  const rest = await startScan(client);
+  await owner.crash();
+  expect(await rest()).toEqual(['b', 'c', 'd']);
+});
+
+test('a scan fails rather than mix two states, and so does a snapshot', async () => {
+  const { owner, client } = await openTabs();
+  const rest = await startScan(client);
+  const snapshot = await client.snapshot();
+  await owner.put('a', 'changed');
+  await owner.crash();
+  await expect(rest()).rejects.toThrow('FERRIS_TOO_OLD');
+  await expect(snapshot.get('a')).rejects.toThrow('FERRIS_TOO_OLD');
+  await snapshot.release();
+});
+
+test('watches and subscriptions resume', async () => {
+  const { owner, client } = await openTabs();
+  const changed = client.watch('a', { seen: undefined });
+  let entries: unknown;
+  client.subscribe({}, (current) => {
+    entries = current;
+  });
+  await expect.poll(() => entries).toEqual([]);
+  await owner.close();
+  await client.put('a', '1');
+  await changed;
+  await expect.poll(() => entries).toEqual([['a', '1']]);
+});
