@@ -35,7 +35,6 @@ const PAGES = [
   'tree/compaction/',
   'distribution/election/',
   'distribution/membership/',
-  LIVE_PAGE,
 ];
 const SLOWER = 4;
 const LINE = { latency: 150, downloadThroughput: 200_000, uploadThroughput: 94_000 };
