@@ -5,14 +5,32 @@ export { restore } from './api/backups.ts';
 export { ClusterDatabase, type ClusterStatus } from './api/cluster/cluster-database.ts';
 export { type ClusterMembership, joinCluster } from './api/cluster/join-cluster.ts';
 export { Database, type Properties, type PutOptions, type WriteOptions } from './api/database.ts';
-export type { BytesLike, Encoded, Encoding } from './api/encoding.ts';
-export type { EntryScan, ScanEntry, ScanOptions } from './api/entry-scan.ts';
+export type {
+  BytesLike,
+  Codec,
+  Encodable,
+  Encoded,
+  Encoding,
+  JsonValue,
+  KeyEncoding,
+  ValueEncoding,
+  ValueOptions,
+} from './api/encoding.ts';
+export { json } from './api/encoding-coders.ts';
+export type {
+  EntryScan,
+  OrderedRange,
+  ScanEncodings,
+  ScanEntry,
+  ScanOptions,
+} from './api/entry-scan.ts';
 export type { LatencyReport, LatencySummary, MeasuredKind } from './api/local/latencies.ts';
 export { type OpenOptions, open } from './api/open.ts';
 export type { BatchOperation, KeyRange, Operand } from './api/operations.ts';
 export type { DatabaseSnapshot, Reader, ReadOptions } from './api/reader.ts';
 export { type RepairSourceOptions, repair } from './api/repair.ts';
 export type { ByteStream } from './api/streams.ts';
+export type { SubscribeOptions } from './api/subscribe.ts';
 export type { TransactOptions } from './api/transact.ts';
 export { type Committed, type Transaction, withVersionstamp } from './api/transaction.ts';
 export type { WatchOptions } from './api/watch.ts';

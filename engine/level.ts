@@ -23,7 +23,7 @@
 import { type AbstractDatabaseOptions, AbstractLevel, type AbstractSnapshot } from 'abstract-level';
 import type { Backend } from './api/backend.ts';
 import { LocalBackend } from './api/local/local-backend.ts';
-import { type OpenedBackend, type OpenOptions, openBackend } from './api/open.ts';
+import { type BackendOptions, type OpenedBackend, openBackend } from './api/open.ts';
 import { returnAfterYield } from './api/scheduling.ts';
 import { runsInWorker } from './api/worker-only-storage.ts';
 import type { FilesKind } from './env/files.ts';
@@ -54,7 +54,7 @@ export type { LevelLocation } from './level/location.ts';
 /** Level's encoding options combined with FerrisDB's store options. */
 export interface FerrisLevelOptions<K, V>
   extends AbstractDatabaseOptions<K, V>,
-    Omit<OpenOptions, 'files' | 'encoding' | 'sync'>,
+    Omit<BackendOptions, 'files' | 'sync'>,
     SyncOption {}
 
 type Manifest = ConstructorParameters<typeof AbstractLevel>[0];

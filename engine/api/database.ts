@@ -26,8 +26,26 @@ import type { RecoveryReport } from '../lsm/wal/recovery-report.ts';
 import type { Backend } from './backend.ts';
 import { backupChunks } from './backups.ts';
 import { type Clock, SYSTEM_CLOCK } from './clock.ts';
-import type { BytesLike, Encoded, Encoding } from './encoding.ts';
-import type { EntryScan, ScanOptions } from './entry-scan.ts';
+import type {
+  Encodable,
+  Encoded,
+  Encoding,
+  EncodingChoice,
+  KeyEncoding,
+  ValueEncoding,
+  ValueOptions,
+} from './encoding.ts';
+import { EncodingPair } from './encoding-pair.ts';
+import {
+  type AnyScanOptions,
+  type EntryScan,
+  ORDERED_RANGE,
+  type OrderedRange,
+  rangeOf,
+  type ScanEncodings,
+  type ScanEntry,
+  type ScanOptions,
+} from './entry-scan.ts';
 import { exportChunks, importChunks, scanRangeOf } from './exports.ts';
 import { type KnownOptions, optionsOf } from './known-options.ts';
 import type { LatencyReport } from './local/latencies.ts';
@@ -42,6 +60,7 @@ import {
 } from './operations.ts';
 import { BackendReader, DatabaseSnapshot, type Reader, type ReadOptions } from './reader.ts';
 import { type ByteStream, toStream } from './streams.ts';
+import { SUBSCRIBE_OPTIONS, type SubscribeOptions, subscribe } from './subscribe.ts';
 import { type TransactOptions, transact } from './transact.ts';
 import type { Transaction } from './transaction.ts';
 import { WATCH_OPTIONS, type WatchOptions, watch } from './watch.ts';
@@ -57,7 +76,11 @@ export interface PutOptions extends WriteOptions {
 }
 
 const WRITE_OPTIONS: KnownOptions<WriteOptions> = { sync: true };
-const PUT_OPTIONS: KnownOptions<PutOptions> = { sync: true, ttlMs: true };
+const PUT_OPTIONS: KnownOptions<PutOptions & ValueOptions<ValueEncoding>> = {
+  sync: true,
+  ttlMs: true,
+  valueEncoding: true,
+};
 const TRANSACT_OPTIONS: KnownOptions<TransactOptions> = {
   isolation: true,
   sync: true,
@@ -99,27 +122,30 @@ export interface Properties extends StoreStats {
   readonly latencies: LatencyReport;
 }
 
-/** An open database. `D` is the default encoding of results. */
-export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncDisposable {
+/** An open database. `K` and `V` are the encodings of its keys and values. */
+export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding = K>
+  implements Reader<K, V>, AsyncDisposable
+{
   /** The reason why `open` fell back to another storage backend, or undefined if it did not. */
   readonly notice: string | undefined;
   readonly #backend: Backend;
-  readonly #encoding: D;
-  readonly #reader: BackendReader<D>;
+  readonly #encodings: EncodingPair;
+  readonly #reader: BackendReader<K, V>;
   readonly #clock: Clock;
   readonly #merge: UserMerge | undefined;
+  readonly #nowMs = (): number => this.#clock.nowMs();
 
   constructor(
     backend: Backend,
-    encoding: D,
+    encoding: (K & Encoding) | EncodingChoice<K, V>,
     notice?: string,
     clock: Clock = SYSTEM_CLOCK,
     merge?: UserMerge,
   ) {
     this.#merge = merge;
     this.#backend = backend;
-    this.#encoding = encoding;
-    this.#reader = new BackendReader(backend, encoding, undefined);
+    this.#encodings = EncodingPair.of(typeof encoding === 'object' ? encoding : { encoding });
+    this.#reader = new BackendReader(backend, this.#encodings, undefined);
     this.#clock = clock;
     this.notice = notice;
   }
@@ -151,13 +177,17 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
    * @example
    * await db.put('session/42', 'Ada', { ttlMs: 60_000 });
    */
-  put(key: BytesLike, value: BytesLike, options?: PutOptions): Promise<void> {
-    const { sync, ttlMs } = optionsOf('put', options, PUT_OPTIONS);
-    return this.#write([{ type: 'put', key, value, ttlMs }], sync);
+  put<E extends ValueEncoding = V>(
+    key: Encodable<K>,
+    value: Encodable<NoInfer<E>>,
+    options?: PutOptions & ValueOptions<E>,
+  ): Promise<void> {
+    const { sync, ttlMs, valueEncoding } = optionsOf('put', options, PUT_OPTIONS);
+    return this.#write([{ type: 'put', key, value, ttlMs }], sync, valueEncoding);
   }
 
   /** Deletes `key`. Deleting a missing key is not an error. Throws the same errors as `put`. */
-  delete(key: BytesLike, options?: WriteOptions): Promise<void> {
+  delete(key: Encodable<K>, options?: WriteOptions): Promise<void> {
     return this.#write([{ type: 'delete', key }], syncOf('delete', options));
   }
 
@@ -165,7 +195,7 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
    * Atomically deletes every key in a range, given as `{ gte, gt, lte, lt, prefix }`, without
    * reading the keys. Throws the same errors as `put`.
    */
-  deleteRange(range: KeyRange, options?: WriteOptions): Promise<void> {
+  deleteRange(range: KeyRange<Encodable<K>>, options?: WriteOptions): Promise<void> {
     const bounds = optionsOf('deleteRange', range, KEY_RANGE);
     return this.#write([{ ...bounds, type: 'deleteRange' }], syncOf('deleteRange', options));
   }
@@ -175,7 +205,7 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
    * function passed to `open`. Throws the same errors as `put`.
    */
   merge(
-    key: BytesLike,
+    key: Encodable<K>,
     operator: OperatorName,
     operand: Operand,
     options?: WriteOptions,
@@ -185,12 +215,13 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
 
   /**
    * Atomically adds `amount` (default 1) to the 8-byte little-endian integer at `key`, modulo 2^64.
-   * A missing key counts as 0, and a negative amount subtracts. Throws the same errors as `put`.
+   * A missing key counts as 0, and a negative amount subtracts. Counters ignore the value encoding,
+   * so do not initialize one with a JSON number. Throws the same errors as `put`.
    * @example
    * await db.add('visits', 2);
    * await db.getNumber('visits'); // 2n
    */
-  add(key: BytesLike, amount: Operand = 1, options?: WriteOptions): Promise<void> {
+  add(key: Encodable<K>, amount: Operand = 1, options?: WriteOptions): Promise<void> {
     return this.merge(key, 'add', amount, options);
   }
 
@@ -198,17 +229,17 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
    * Sets `key` to the bitwise AND of its value and `bits`, or to `bits` if the key is missing.
    * Throws the same errors as `put`.
    */
-  and(key: BytesLike, bits: Operand, options?: WriteOptions): Promise<void> {
+  and(key: Encodable<K>, bits: Operand, options?: WriteOptions): Promise<void> {
     return this.merge(key, 'and', bits, options);
   }
 
   /** Sets `key` to the bitwise OR of its value and `bits`. Throws the same errors as `put`. */
-  or(key: BytesLike, bits: Operand, options?: WriteOptions): Promise<void> {
+  or(key: Encodable<K>, bits: Operand, options?: WriteOptions): Promise<void> {
     return this.merge(key, 'or', bits, options);
   }
 
   /** Sets `key` to the bitwise XOR of its value and `bits`. Throws the same errors as `put`. */
-  xor(key: BytesLike, bits: Operand, options?: WriteOptions): Promise<void> {
+  xor(key: Encodable<K>, bits: Operand, options?: WriteOptions): Promise<void> {
     return this.merge(key, 'xor', bits, options);
   }
 
@@ -216,7 +247,7 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
    * Sets `key` to `number` if the key is missing or its value is greater. Throws the same errors as
    * `put`.
    */
-  min(key: BytesLike, number: Operand, options?: WriteOptions): Promise<void> {
+  min(key: Encodable<K>, number: Operand, options?: WriteOptions): Promise<void> {
     return this.merge(key, 'min', number, options);
   }
 
@@ -224,7 +255,7 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
    * Sets `key` to `number` if the key is missing or its value is less. Throws the same errors as
    * `put`.
    */
-  max(key: BytesLike, number: Operand, options?: WriteOptions): Promise<void> {
+  max(key: Encodable<K>, number: Operand, options?: WriteOptions): Promise<void> {
     return this.merge(key, 'max', number, options);
   }
 
@@ -237,34 +268,56 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
    *   { type: 'put', key: 'order/7', value: 'lemon cake' },
    * ]);
    */
-  batch(operations: Iterable<BatchOperation>, options?: WriteOptions): Promise<void> {
+  batch(
+    operations: Iterable<BatchOperation<Encodable<K>, Encodable<V>>>,
+    options?: WriteOptions,
+  ): Promise<void> {
     return this.#write(checkFields(operations), syncOf('batch', options));
   }
 
-  async get<E extends Encoding = D>(
-    key: BytesLike,
+  get<E extends ValueEncoding = V>(
+    key: Encodable<K>,
     options?: ReadOptions<E>,
   ): Promise<Encoded<E> | undefined> {
     return this.#reader.get(key, options);
   }
 
-  async getMany<E extends Encoding = D>(
-    keys: Iterable<BytesLike>,
+  /**
+   * Like `get`, but returns the value directly, and blocks the thread if it must read a file. It
+   * sees every write whose promise has resolved.
+   * @throws FERRIS_UNSUPPORTED if the store runs in a worker or on a cluster, or the database is
+   *   shared; the errors of `get`
+   */
+  getSync<E extends ValueEncoding = V>(
+    key: Encodable<K>,
+    options?: ReadOptions<E>,
+  ): Encoded<E> | undefined {
+    return this.#reader.getSync(key, options);
+  }
+
+  getMany<E extends ValueEncoding = V>(
+    keys: Iterable<Encodable<K>>,
     options?: ReadOptions<E>,
   ): Promise<(Encoded<E> | undefined)[]> {
     return this.#reader.getMany(keys, options);
   }
 
-  async getNumber(key: BytesLike): Promise<bigint | undefined> {
+  getNumber(key: Encodable<K>): Promise<bigint | undefined> {
     return this.#reader.getNumber(key);
   }
 
-  async has(key: BytesLike): Promise<boolean> {
+  has(key: Encodable<K>): Promise<boolean> {
     return this.#reader.has(key);
   }
 
-  scan<E extends Encoding = D>(options?: ScanOptions<E>): EntryScan<E> {
-    return this.#reader.scan(options);
+  scan<SK extends KeyEncoding = K, SV extends ValueEncoding = V>(
+    options?: ScanOptions<never, Encodable<SK>> & ScanEncodings<SK, SV>,
+  ): EntryScan<NoInfer<SK>, NoInfer<SV>>;
+  scan<E extends Encoding = K & Encoding, SV extends ValueEncoding = E>(
+    options?: ScanOptions<E, Encodable<K>> & ValueOptions<SV>,
+  ): EntryScan<E, SV>;
+  scan(options?: AnyScanOptions): unknown {
+    return this.#reader.scan(options as ScanOptions<never, never>);
   }
 
   /**
@@ -280,12 +333,12 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
    * });
    */
   transact<T>(
-    run: (tx: Transaction<D>) => T | PromiseLike<T>,
+    run: (tx: Transaction<K, V>) => T | PromiseLike<T>,
     options: TransactOptions = {},
   ): Promise<T> {
     const home = {
       backend: this.#backend,
-      encoding: this.#encoding,
+      encodings: this.#encodings,
       clock: this.#clock,
       merge: this.#merge,
     };
@@ -302,8 +355,42 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
    * await db.put('status', 'ready');
    * await changed;
    */
-  watch(key: BytesLike, options: WatchOptions = {}): Promise<void> {
-    return watch(this.#backend, key, optionsOf('watch', options, WATCH_OPTIONS));
+  watch<E extends ValueEncoding = V>(
+    key: Encodable<K>,
+    options: WatchOptions<Encodable<NoInfer<E>>> & ValueOptions<E> = {},
+  ): Promise<void> {
+    return watch(this.#backend, this.#encodings, key, optionsOf('watch', options, WATCH_OPTIONS));
+  }
+
+  /**
+   * Calls `listener` with the current entries of a range, and again after each commit that changes
+   * them. Updates may be combined, but never show part of a transaction. Returns a function that
+   * ends the subscription. Errors, including those of decoding, go to `options.onError`. A result
+   * can have at most 10,000 entries and 16 MiB.
+   * @throws FERRIS_INVALID_ARGUMENT
+   * @example
+   * const unsubscribe = db.subscribe({ prefix: 'order/' }, (entries) => console.log(entries));
+   * await db.put('order/1', 'two coffees');
+   * unsubscribe();
+   */
+  subscribe(
+    range: OrderedRange<Encodable<K>>,
+    listener: (entries: ScanEntry<K, V>[]) => void,
+    options: SubscribeOptions = {},
+  ): () => void {
+    const encodings = this.#encodings;
+    const { gte, gt, lte, lt, prefix, reverse, limit } = optionsOf(
+      'subscribe',
+      range,
+      ORDERED_RANGE,
+    );
+    return subscribe(
+      { backend: this.#backend },
+      rangeOf({ gte, gt, lte, lt, prefix, reverse, limit }, encodings),
+      (key, value) => encodings.decodeEntry(key, value) as ScanEntry<K, V>,
+      listener,
+      optionsOf('subscribe', options, SUBSCRIBE_OPTIONS),
+    );
   }
 
   /**
@@ -315,9 +402,9 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
    * const before = await snapshot.get('stock'); // unaffected by the put
    * await snapshot.release();
    */
-  async snapshot(): Promise<DatabaseSnapshot<D>> {
+  async snapshot(): Promise<DatabaseSnapshot<K, V>> {
     const id = await this.#backend.snapshot();
-    return new DatabaseSnapshot(this.#backend, this.#encoding, id);
+    return new DatabaseSnapshot(this.#backend, this.#encodings, id);
   }
 
   /**
@@ -333,8 +420,8 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
    * are no longer visible to any reader.
    * @throws FERRIS_UNSUPPORTED on a cluster
    */
-  async compact(range?: KeyRange): Promise<void> {
-    const { start, end } = boundsOf(optionsOf('compact', range, KEY_RANGE));
+  async compact(range?: KeyRange<Encodable<K>>): Promise<void> {
+    const { start, end } = boundsOf(optionsOf('compact', range, KEY_RANGE), this.#encodings);
     await this.#backend.compact(start, end);
   }
 
@@ -351,8 +438,8 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
    * Returns a consistent snapshot of the keys and values in a range (default: all keys) as a stream
    * for `import`. The format is described in lsm/export-stream.ts.
    */
-  export(range?: KeyRange): ReadableStream<Uint8Array<ArrayBuffer>> {
-    const bounds = scanRangeOf(optionsOf('export', range, KEY_RANGE));
+  export(range?: KeyRange<Encodable<K>>): ReadableStream<Uint8Array<ArrayBuffer>> {
+    const bounds = scanRangeOf(optionsOf('export', range, KEY_RANGE), this.#encodings);
     return toStream(exportChunks(this.#backend, bounds, this.#clock));
   }
 
@@ -440,13 +527,19 @@ export class Database<D extends Encoding = 'bytes'> implements Reader<D>, AsyncD
     return this.close();
   }
 
-  async #write(operations: Iterable<BatchOperation>, sync: SyncMode | undefined): Promise<void> {
-    const { payload, openEnded } = encodeOperations(
-      operations,
-      () => this.#clock.nowMs(),
-      this.#merge,
-    );
-    await this.#backend.write(payload, checkSync(sync), openEnded);
+  /** This is not an async function, which would add a promise to every write. */
+  #write(
+    operations: Iterable<BatchOperation<unknown, unknown>>,
+    sync: SyncMode | undefined,
+    valueEncoding?: ValueEncoding,
+  ): Promise<void> {
+    try {
+      const encodings = this.#encodings.with({ valueEncoding });
+      const batch = encodeOperations(operations, encodings, this.#nowMs, this.#merge);
+      return this.#backend.write(batch.payload, checkSync(sync), batch.openEnded);
+    } catch (error) {
+      return Promise.reject(error);
+    }
   }
 }
 

@@ -1,32 +1,93 @@
-// Conversion of keys and values between strings and bytes. A string is accepted wherever bytes are,
-// and is stored as UTF-8. Results are bytes unless the encoding 'utf8' is set, either for one call
-// or for the whole database in `open`.
+// The types that describe how keys and values are encoded, and the conversion of strings to bytes.
+//
+//     encoding     accepts                  returns
+//     'bytes'      bytes or a string        Uint8Array
+//     'utf8'       bytes or a string        string
+//     'tuple'      an array, or bytes       array
+//     'json'       a JSON value             JSON value
+//     Codec<T>     T                        T
+//
+// encoding-coders.ts implements each row, and encoding-pair.ts applies them to keys and values.
 
-import { copyOf, isBytes, plain, text, utf8 } from '../base/bytes.ts';
+import { isBytes, plain, utf8 } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
-import { warnOnce } from './warnings.ts';
+import type { TupleItem } from '../txn/tuple.ts';
 
 /** A key or value, as bytes or as a string that is stored as UTF-8. */
 export type BytesLike = Uint8Array | string;
 
-/** The form in which keys and values are returned. */
+/** An encoding that accepts both bytes and strings, and selects which of them reads return. */
 export type Encoding = 'bytes' | 'utf8';
 
-/** The result type of an encoding. */
-export type Encoded<E extends Encoding> = E extends 'utf8' ? string : Uint8Array;
+/**
+ * A custom encoding. Both functions must be synchronous, and equal values must encode to equal
+ * bytes. Keys sort by their encoded bytes.
+ */
+export interface Codec<T> {
+  /** Returns the bytes to store. They are copied, so the codec may reuse its buffer. */
+  encode(value: T): Uint8Array;
+  /** Converts stored bytes to a value. The codec may keep or modify `bytes`. */
+  decode(bytes: Uint8Array): T;
+}
+
+/** The encoding of keys. With 'tuple', keys are arrays that sort element by element. */
+export type KeyEncoding = Encoding | 'tuple' | Codec<unknown>;
+
+/** The encoding of values. Use `json<T>()` instead of 'json' to give the values a type. */
+export type ValueEncoding = KeyEncoding | 'json';
+
+/** A value that `JSON.parse` can return. */
+export type JsonValue =
+  | null
+  | boolean
+  | number
+  | string
+  | JsonValue[]
+  | { [key: string]: JsonValue };
+
+interface Inputs {
+  bytes: BytesLike;
+  utf8: BytesLike;
+  tuple: readonly TupleItem[] | Uint8Array;
+  json: null | boolean | number | string | object;
+}
+
+interface Results {
+  bytes: Uint8Array;
+  utf8: string;
+  tuple: TupleItem[];
+  json: JsonValue;
+}
+
+type CodecValue<E> = E extends Codec<infer T> ? T : never;
+
+/** The type of the keys or values that an encoding accepts. */
+export type Encodable<E extends ValueEncoding> = Inputs[Extract<E, keyof Inputs>] | CodecValue<E>;
+
+/** The type of the keys or values that an encoding returns. */
+export type Encoded<E extends ValueEncoding> = E extends keyof Results ? Results[E] : CodecValue<E>;
+
+/** Overrides the value encoding for one call. */
+export interface ValueOptions<E extends ValueEncoding> {
+  /** The encoding of values in this call. Default: the database's. */
+  readonly valueEncoding?: E | undefined;
+}
+
+/** The role of an argument, for error messages. A bound is a key that delimits a range. */
+export type Role = 'key' | 'value' | 'bound' | 'operand';
 
 /**
  * Converts a key or value to a plain Uint8Array. The result may share the caller's memory, so it
  * must be copied if it outlives the call.
  * @throws FERRIS_INVALID_ARGUMENT if `given` is neither bytes nor a string
  */
-export function toBytes(what: 'key' | 'value' | 'bound' | 'operand', given: BytesLike): Uint8Array {
+export function toBytes(role: Role, given: unknown): Uint8Array {
   if (typeof given === 'string')
-    return what === 'key' || what === 'bound' ? keyBytes(given) : utf8(given);
+    return role === 'key' || role === 'bound' ? keyBytes(given) : utf8(given);
   if (isBytes(given)) return plain(given);
   throw new FerrisError(
     'FERRIS_INVALID_ARGUMENT',
-    `${what === 'operand' ? 'an' : 'a'} ${what} must be a Uint8Array or a string, not ${describeType(given)}`,
+    `${role === 'operand' ? 'an' : 'a'} ${role} must be a Uint8Array or a string, not ${describeType(given)}`,
   );
 }
 
@@ -55,41 +116,22 @@ export function keyBytes(key: string): Uint8Array {
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }
 
-/** Converts `bytes` to the result encoding without copying, so the caller must own them. */
-export function encode<E extends Encoding>(bytes: Uint8Array, encoding: E): Encoded<E> {
-  return (encoding === 'utf8' ? decodeText(bytes) : bytes) as Encoded<E>;
+/** The encodings of a database whose keys and values are encoded differently. */
+export interface EncodingChoice<K extends KeyEncoding, V extends ValueEncoding> {
+  readonly keyEncoding: K;
+  readonly valueEncoding: V;
 }
 
-/** Like `encode`, but copies bytes that must not be shared with the application. */
-export function encodeCopy<E extends Encoding>(bytes: Uint8Array, encoding: E): Encoded<E> {
-  return encode(encoding === 'utf8' ? bytes : copyOf(bytes), encoding);
-}
-
-/** Reports whether `value` is a string with U+FFFD, the decoder's substitute for invalid bytes. */
-export function mayBeLossy(value: unknown): value is string {
-  return typeof value === 'string' && value.includes('\ufffd');
-}
-
-const strictDecoder = /* @__PURE__ */ new TextDecoder('utf-8', { ignoreBOM: true, fatal: true });
-let hasWarnedOfLoss = false;
-
-function decodeText(bytes: Uint8Array): string {
-  if (hasWarnedOfLoss) return text(bytes);
-  try {
-    return strictDecoder.decode(bytes);
-  } catch {
-    hasWarnedOfLoss = true;
-    warnOnce(
-      'a key or value is not valid UTF-8, so the string returned for it differs from the stored bytes; ' +
-        "read tuple keys and other binary data with { encoding: 'bytes' }, and counters with getNumber()",
-    );
-    return text(bytes);
-  }
-}
-
-/** @throws FERRIS_INVALID_ARGUMENT for anything but 'bytes' and 'utf8' */
-export function checkEncoding<E extends Encoding>(encoding: E): E {
+/**
+ * Validates the `encoding` option. An `EncodingChoice` is validated when a database is created.
+ * @throws FERRIS_INVALID_ARGUMENT for anything but 'bytes', 'utf8' and an `EncodingChoice`
+ */
+export function checkEncoding<E extends Encoding | EncodingChoice<KeyEncoding, ValueEncoding>>(
+  encoding: E,
+): E {
   if (encoding === 'bytes' || encoding === 'utf8') return encoding;
-  const message = `encoding must be 'bytes' or 'utf8', not ${String(encoding)}`;
+  if (typeof encoding === 'object' && encoding !== null && 'keyEncoding' in encoding)
+    return encoding;
+  const message = `encoding must be 'bytes' or 'utf8', not ${String(encoding)}; set other encodings with keyEncoding and valueEncoding`;
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
 }

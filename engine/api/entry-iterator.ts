@@ -1,4 +1,4 @@
-// The async iterator of a scan, which fetches pages and returns one entry per step.
+// The async iterator of a scan, which returns one entry per step.
 //
 //     next()  ──> the page has another entry ──> return it immediately
 //        └──────> the page is exhausted ──> fetch the next page, then as above
@@ -7,61 +7,43 @@
 // than reading the entry.
 //
 // 1. Calls made while a page is being fetched are queued and run in order.
-// 2. The backend's scan is closed when the loop finishes, exits early or fails.
+// 2. The cursor is closed when the loop finishes, exits early or fails.
 
-import { walkBatch } from '../lsm/batch.ts';
-import type { ScanId, ScanPage } from './backend.ts';
-import { type Encoded, type Encoding, encode } from './encoding.ts';
+import type { EntryCursor } from './entry-cursor.ts';
 
-/** A key and its value, as a scan returns them. */
-export type ScanEntry<E extends Encoding> = [key: Encoded<E>, value: Encoded<E>];
-
-/** Fetches the pages of one scan. */
-export interface PageSource {
-  open(): Promise<ScanPage>;
-  next(scan: ScanId): Promise<ScanPage>;
-  close(scan: ScanId): Promise<void>;
-}
-
-type Step<E extends Encoding> = IteratorResult<ScanEntry<E>, void>;
+type Step<T> = IteratorResult<T, void>;
 
 const END = { done: true, value: undefined } as const;
 
-/** Each entry has four offsets into its page: the start and end of its key and of its value. */
-const OFFSETS_PER_ENTRY = 4;
+export class EntryIterator<T> implements AsyncGenerator<T, void, void> {
+  readonly #cursor: EntryCursor<T>;
+  /** The number of calls that are running or queued. */
+  #pending = 0;
+  /** The most recent of those calls. */
+  #last: Promise<unknown> | undefined;
 
-export class EntryIterator<E extends Encoding> implements AsyncGenerator<ScanEntry<E>, void, void> {
-  readonly #source: PageSource;
-  readonly #encoding: E;
-  readonly #signal: AbortSignal | undefined;
-  #page: ScanPage | undefined;
-  #offsets: number[] = [];
-  #at = 0;
-  #isDone = false;
-  /** Settles when all queued calls have finished. Undefined if none is pending. */
-  #busy: Promise<void> | undefined;
-
-  constructor(source: PageSource, encoding: E, signal: AbortSignal | undefined) {
-    this.#source = source;
-    this.#encoding = encoding;
-    this.#signal = signal;
+  constructor(cursor: EntryCursor<T>) {
+    this.#cursor = cursor;
   }
 
   [Symbol.asyncIterator](): this {
     return this;
   }
 
-  next(): Promise<Step<E>> {
-    const isBuffered = this.#busy === undefined && this.#at < this.#offsets.length;
-    if (isBuffered && this.#signal?.aborted !== true) return Promise.resolve(this.#take());
-    return this.#enqueue(() => this.#advance());
+  next(): Promise<Step<T>> {
+    if (this.#pending > 0 || !this.#cursor.hasEntry) return this.#enqueue(() => this.#advance());
+    try {
+      return Promise.resolve({ done: false, value: this.#cursor.take() });
+    } catch (error) {
+      return this.throw(error);
+    }
   }
 
-  return(): Promise<Step<E>> {
+  return(): Promise<Step<T>> {
     return this.#enqueue(() => this.#end());
   }
 
-  throw(error: unknown): Promise<Step<E>> {
+  throw(error: unknown): Promise<Step<T>> {
     return this.#enqueue(async () => {
       await this.#end();
       throw error;
@@ -72,66 +54,31 @@ export class EntryIterator<E extends Encoding> implements AsyncGenerator<ScanEnt
     await this.return();
   }
 
-  #enqueue<T>(work: () => Promise<T>): Promise<T> {
-    const done = this.#busy === undefined ? work() : this.#busy.then(work);
-    const settled = () => {
-      if (this.#busy === busy) this.#busy = undefined;
-    };
-    const busy = done.then(settled, settled);
-    this.#busy = busy;
+  /** Runs `call` after the pending calls. It must decrement `#pending` when it is done. */
+  #enqueue(call: () => Promise<Step<T>>): Promise<Step<T>> {
+    const previous = this.#pending++ > 0 ? this.#last : undefined;
+    const done = previous === undefined ? call() : previous.then(call, call);
+    this.#last = done;
     return done;
   }
 
-  async #advance(): Promise<Step<E>> {
-    if (this.#isDone) return END;
+  async #advance(): Promise<Step<T>> {
     try {
-      this.#signal?.throwIfAborted();
-      while (this.#at >= this.#offsets.length) {
-        if (this.#page !== undefined && this.#page.scan === undefined) return await this.#end();
-        await this.#fetchPage();
-        this.#signal?.throwIfAborted();
-      }
-      return this.#take();
+      return (await this.#cursor.fill()) ? { done: false, value: this.#cursor.take() } : END;
     } catch (error) {
-      await this.#end();
+      await this.#cursor.close();
       throw error;
+    } finally {
+      this.#pending--;
     }
   }
 
-  async #fetchPage(): Promise<void> {
-    const scan = this.#page?.scan;
-    const page = await (scan === undefined ? this.#source.open() : this.#source.next(scan));
-    this.#page = page;
-    this.#at = 0;
-    this.#offsets = [];
-    walkBatch(page.entries, (_kind, keyAt, keyEnd, valueAt, valueEnd) => {
-      this.#offsets.push(keyAt, keyEnd, valueAt, valueEnd);
-    });
-  }
-
-  #take(): Step<E> {
-    const at = this.#at;
-    this.#at = at + OFFSETS_PER_ENTRY;
-    const value: ScanEntry<E> = [this.#decode(at), this.#decode(at + 2)];
-    return { done: false, value };
-  }
-
-  /** Copies or decodes the bytes between the offsets at index `at` and `at + 1`. */
-  #decode(at: number): Encoded<E> {
-    const { entries } = this.#page as ScanPage;
-    const from = this.#offsets[at];
-    const to = this.#offsets[at + 1];
-    const isText = this.#encoding === 'utf8';
-    return encode(isText ? entries.subarray(from, to) : entries.slice(from, to), this.#encoding);
-  }
-
-  async #end(): Promise<Step<E>> {
-    const scan = this.#page?.scan;
-    this.#isDone = true;
-    this.#page = undefined;
-    this.#offsets = [];
-    this.#at = 0;
-    if (scan !== undefined) await this.#source.close(scan);
-    return END;
+  async #end(): Promise<Step<T>> {
+    try {
+      await this.#cursor.close();
+      return END;
+    } finally {
+      this.#pending--;
+    }
   }
 }

@@ -1,88 +1,196 @@
-// The result of `scan`: an async iterable of [key, value] pairs that is read page by page.
+// The result of `scan`: [key, value] pairs that are fetched page by page.
 //
 // A scan sees one consistent snapshot. The backend keeps it open between pages and closes it when
 // the loop finishes, exits early or is aborted.
 
 import { FerrisError } from '../base/errors.ts';
 import type { ScanRange } from '../lsm/scan.ts';
-import type { Backend, ScanId, SnapshotId } from './backend.ts';
-import type { BytesLike, Encoding } from './encoding.ts';
-import { EntryIterator, type ScanEntry } from './entry-iterator.ts';
+import type { Backend, PageRange, ScanId, SnapshotId } from './backend.ts';
+import type {
+  BytesLike,
+  Encoded,
+  Encoding,
+  KeyEncoding,
+  ValueEncoding,
+  ValueOptions,
+} from './encoding.ts';
+import type { EncodingPair } from './encoding-pair.ts';
+import { EntryCursor, type PageSource } from './entry-cursor.ts';
+import { EntryIterator } from './entry-iterator.ts';
 import type { KnownOptions } from './known-options.ts';
-import { boundOf, KEY_RANGE } from './operations.ts';
+import { KEY_RANGE, type KeyRange } from './operations.ts';
 
-/** The range, order and encoding of a scan. */
-export interface ScanOptions<E extends Encoding = 'bytes'> {
-  /** Inclusive lower bound. */
-  readonly gte?: BytesLike | undefined;
-  /** Exclusive lower bound. */
-  readonly gt?: BytesLike | undefined;
-  /** Inclusive upper bound. */
-  readonly lte?: BytesLike | undefined;
-  /** Exclusive upper bound. */
-  readonly lt?: BytesLike | undefined;
-  /** Selects only keys that start with this prefix. */
-  readonly prefix?: BytesLike | undefined;
+/** A range of keys of type `Key`, with an order and a limit. */
+export interface OrderedRange<Key = BytesLike> extends KeyRange<Key> {
   /** Returns entries in descending key order. Default false. */
   readonly reverse?: boolean | undefined;
   /** The maximum number of entries to return. Default: no limit. */
   readonly limit?: number | undefined;
-  /** The encoding of the returned keys and values. Default: the database's encoding. */
+}
+
+export const ORDERED_RANGE: KnownOptions<OrderedRange> = {
+  ...KEY_RANGE,
+  reverse: true,
+  limit: true,
+};
+
+/** The range, order and encoding of a scan. */
+export interface ScanOptions<E extends Encoding = 'bytes', Key = BytesLike>
+  extends OrderedRange<Key> {
+  /** The encoding of the returned keys and values. It does not apply to the bounds. */
   readonly encoding?: E | undefined;
   /** Cancels the scan when aborted. The loop then throws the signal's reason. */
   readonly signal?: AbortSignal | undefined;
 }
 
-export const SCAN_OPTIONS: KnownOptions<ScanOptions<Encoding>> = {
-  ...KEY_RANGE,
-  reverse: true,
-  limit: true,
+/** Overrides the key and value encodings for one scan. */
+export interface ScanEncodings<K extends KeyEncoding, V extends ValueEncoding>
+  extends ValueOptions<V> {
+  /** The encoding of the bounds and the returned keys. Default: the database's. */
+  readonly keyEncoding?: K | undefined;
+}
+
+/** The options of a scan in any encoding. */
+export type AnyScanOptions = ScanOptions<Encoding, unknown> &
+  ScanEncodings<KeyEncoding, ValueEncoding>;
+
+export const SCAN_OPTIONS: KnownOptions<AnyScanOptions> = {
+  ...ORDERED_RANGE,
   encoding: true,
+  keyEncoding: true,
+  valueEncoding: true,
   signal: true,
 };
 
-export type { ScanEntry };
+/** A key and its value, as a scan returns them. */
+export type ScanEntry<K extends KeyEncoding, V extends ValueEncoding = K> = [
+  key: Encoded<K>,
+  value: Encoded<V>,
+];
 
 /** The entries of a range, which can be iterated or collected into an array. */
-export interface Entries<E extends Encoding> extends AsyncIterable<ScanEntry<E>> {
+export interface Entries<K extends KeyEncoding, V extends ValueEncoding = K>
+  extends AsyncIterable<ScanEntry<K, V>> {
   /** Collects all entries into an array. */
-  all(): Promise<ScanEntry<E>[]>;
+  all(): Promise<ScanEntry<K, V>[]>;
+  /**
+   * Yields the entries a page at a time, which avoids a promise per entry. Iterate each page before
+   * requesting the next, which skips the rest of it. If a loop in a transaction exits early, the
+   * entries that it has not reached do not count as read.
+   * @example
+   * for await (const page of db.scan({ prefix: 'order/' }).pages())
+   *   for (const [key, value] of page) console.log(key, value);
+   */
+  pages(): AsyncIterable<Iterable<ScanEntry<K, V>>>;
 }
 
-export class EntryScan<E extends Encoding> implements Entries<E> {
-  readonly #backend: Backend;
-  readonly #snapshot: SnapshotId | undefined;
-  readonly #range: ScanRange;
-  readonly #encoding: E;
+export class EntryScan<K extends KeyEncoding, V extends ValueEncoding = K>
+  implements Entries<K, V>
+{
+  readonly #openSource: () => PageSource;
+  readonly #encodings: EncodingPair;
   readonly #signal: AbortSignal | undefined;
 
+  /** @param openSource called for each iteration, which reads the range from its start */
   constructor(
-    backend: Backend,
-    snapshot: SnapshotId | undefined,
-    options: ScanOptions<E>,
-    encoding: E,
+    openSource: () => PageSource,
+    encodings: EncodingPair,
+    signal: AbortSignal | undefined,
   ) {
-    this.#backend = backend;
-    this.#snapshot = snapshot;
-    this.#range = rangeOf(options);
-    this.#encoding = encoding;
-    this.#signal = checkSignal(options.signal);
+    this.#openSource = openSource;
+    this.#encodings = encodings;
+    this.#signal = checkSignal(signal);
   }
 
-  async all(): Promise<ScanEntry<E>[]> {
-    const entries: ScanEntry<E>[] = [];
-    for await (const entry of this) entries.push(entry);
+  async all(): Promise<ScanEntry<K, V>[]> {
+    const cursor = this.#openCursor();
+    const entries: ScanEntry<K, V>[] = [];
+    try {
+      while (await cursor.fill()) while (cursor.hasEntry) entries.push(cursor.take());
+    } catch (error) {
+      await cursor.close();
+      throw error;
+    }
     return entries;
   }
 
-  [Symbol.asyncIterator](): AsyncGenerator<ScanEntry<E>, void, void> {
-    const backend = this.#backend;
-    const source = {
-      open: () => backend.openScan(this.#range, this.#snapshot),
-      next: (scan: ScanId) => backend.nextPage(scan),
-      close: (scan: ScanId) => backend.closeScan(scan),
-    };
-    return new EntryIterator(source, this.#encoding, this.#signal);
+  async *pages(): AsyncIterable<Iterable<ScanEntry<K, V>>> {
+    const cursor = this.#openCursor();
+    let page: EntryPage<ScanEntry<K, V>> | undefined;
+    try {
+      while (await cursor.fill()) {
+        page = new EntryPage(cursor);
+        yield page;
+        page.expire();
+        cursor.skipPage();
+      }
+    } finally {
+      page?.expire();
+      await cursor.close();
+    }
+  }
+
+  [Symbol.asyncIterator](): AsyncGenerator<ScanEntry<K, V>, void, void> {
+    return new EntryIterator(this.#openCursor());
+  }
+
+  #openCursor(): EntryCursor<ScanEntry<K, V>> {
+    return new EntryCursor(this.#openSource(), this.#encodings, this.#signal);
+  }
+}
+
+/** Iterates over the cursor's current page. A second loop continues where the first one stopped. */
+class EntryPage<T> implements IterableIterator<T> {
+  #cursor: EntryCursor<T> | undefined;
+
+  constructor(cursor: EntryCursor<T>) {
+    this.#cursor = cursor;
+  }
+
+  [Symbol.iterator](): this {
+    return this;
+  }
+
+  next(): IteratorResult<T, undefined> {
+    const cursor = this.#cursor;
+    if (cursor === undefined) {
+      const message = 'the scan has moved past this page; copy it with [...page] to keep it';
+      throw new FerrisError('FERRIS_CLOSED', message);
+    }
+    if (!cursor.hasEntry) return { done: true, value: undefined };
+    return { done: false, value: cursor.take() };
+  }
+
+  expire(): void {
+    this.#cursor = undefined;
+  }
+}
+
+/** The pages of a backend's scan. */
+export class BackendPages implements PageSource {
+  hasMore = true;
+  readonly #backend: Backend;
+  readonly #range: PageRange;
+  readonly #snapshot: SnapshotId | undefined;
+  #scan: ScanId | undefined;
+
+  constructor(backend: Backend, range: PageRange, snapshot: SnapshotId | undefined) {
+    this.#backend = backend;
+    this.#range = range;
+    this.#snapshot = snapshot;
+  }
+
+  async next(): Promise<Uint8Array> {
+    const { entries, scan } = await (this.#scan === undefined
+      ? this.#backend.openScan(this.#range, this.#snapshot)
+      : this.#backend.nextPage(this.#scan));
+    this.#scan = scan;
+    this.hasMore = scan !== undefined;
+    return entries;
+  }
+
+  close(): Promise<void> | undefined {
+    return this.#scan === undefined ? undefined : this.#backend.closeScan(this.#scan);
   }
 }
 
@@ -94,16 +202,8 @@ export function checkSignal(signal: AbortSignal | undefined): AbortSignal | unde
 }
 
 /** Converts scan options to a range with byte bounds. @throws FERRIS_INVALID_ARGUMENT */
-export function rangeOf(options: ScanOptions<Encoding>): ScanRange {
-  const bound = (given: BytesLike | undefined) =>
-    given === undefined ? undefined : boundOf(given);
-  return {
-    gte: bound(options.gte),
-    gt: bound(options.gt),
-    lte: bound(options.lte),
-    lt: bound(options.lt),
-    prefix: bound(options.prefix),
-    reverse: options.reverse,
-    limit: options.limit,
-  };
+export function rangeOf(options: AnyScanOptions, encodings: EncodingPair): ScanRange {
+  const { keyEncoding, reverse, limit } = options;
+  const { gte, gt, lte, lt, prefix } = encodings.with({ keyEncoding }).encodeRange(options);
+  return { gte, gt, lte, lt, prefix, reverse, limit };
 }

@@ -5,12 +5,13 @@ import type { Clock } from '../env/clock.ts';
 import { ExportReader, ExportWriter } from '../lsm/export-stream.ts';
 import type { ScanRange } from '../lsm/scan.ts';
 import type { Backend } from './backend.ts';
+import type { EncodingPair } from './encoding-pair.ts';
 import { boundsOf, type KeyRange } from './operations.ts';
 import { type ByteStream, chunksOf } from './streams.ts';
 
 /** Returns the half-open range that an export scans. @throws FERRIS_INVALID_ARGUMENT */
-export function scanRangeOf(range: KeyRange): ScanRange {
-  const { start, end } = boundsOf(range);
+export function scanRangeOf(range: KeyRange<unknown>, encodings: EncodingPair): ScanRange {
+  const { start, end } = boundsOf(range, encodings);
   return { gte: start, lt: end };
 }
 

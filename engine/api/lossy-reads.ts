@@ -7,7 +7,7 @@
 // Comparing decoded text would miss an increment between the two calls. Reads therefore record the
 // bytes of short lossy values, and the next watch on the key takes them.
 
-import { hex, text, utf8 } from '../base/bytes.ts';
+import { copyOf, hex, text, utf8 } from '../base/bytes.ts';
 import type { Backend } from './backend.ts';
 
 /** These limits bound the memory used by a program that reads binary data and never watches it. */
@@ -16,12 +16,17 @@ const ENTRY_BYTES_MAX = 1024;
 
 const lossyReads = new WeakMap<Backend, Map<string, Uint8Array>>();
 
-/** Records that `value` was returned as a lossy string. The caller must not modify `value`. */
+/** Reports whether `value` is a string with U+FFFD, the decoder's substitute for invalid bytes. */
+export function mayBeLossy(value: unknown): value is string {
+  return typeof value === 'string' && value.includes('\ufffd');
+}
+
+/** Records that `value` was returned as a lossy string. */
 export function recordLossyRead(backend: Backend, key: Uint8Array, value: Uint8Array): void {
   if (key.length + value.length > ENTRY_BYTES_MAX) return;
   const values = lossyReads.get(backend) ?? new Map<string, Uint8Array>();
   lossyReads.set(backend, values);
-  values.set(hex(key), value);
+  values.set(hex(key), copyOf(value));
   if (values.size > KEYS_MAX) values.delete(values.keys().next().value as string);
 }
 

@@ -14,20 +14,24 @@ import { existsInOpfs } from '../env/opfs/files-opfs.ts';
 import type { StoreOptions } from '../lsm/options.ts';
 import type { Backend } from './backend.ts';
 import { Database, TUNING_OPTIONS } from './database.ts';
-import { checkEncoding, type Encoding } from './encoding.ts';
+import type { Encoding, KeyEncoding, ValueEncoding } from './encoding.ts';
+import { chooseEncodings, type DatabaseEncodings } from './encoding-pair.ts';
 import { type KnownOptions, optionsOf } from './known-options.ts';
 import { warnOnce } from './warnings.ts';
 import { RemoteBackend } from './worker/remote-backend.ts';
 import { functionOptionError, runsInWorker } from './worker-only-storage.ts';
 
-export interface OpenOptions<D extends Encoding = 'bytes'> extends Omit<StoreOptions, 'files'> {
+export interface OpenOptions<
+  D extends Encoding = 'bytes',
+  K extends KeyEncoding = D,
+  V extends ValueEncoding = D,
+> extends Omit<StoreOptions, 'files'>,
+    DatabaseEncodings<D, K, V> {
   /**
    * The storage backend: `memoryFiles()`, `opfsFiles(name)`, `idbFiles(name)` or
    * `nodeFiles(directory)`.
    */
   readonly files: FilesSource;
-  /** The encoding of read results, unless a call overrides it. Default 'bytes'. */
-  readonly encoding?: D | undefined;
   /** Whether to fall back to another storage backend if `files` is unsupported. Default true. */
   readonly fallback?: boolean | undefined;
   /**
@@ -38,11 +42,13 @@ export interface OpenOptions<D extends Encoding = 'bytes'> extends Omit<StoreOpt
 }
 
 /** The options of `open` that configure the backend. */
-export type BackendOptions = Omit<OpenOptions, 'encoding' | 'shared'>;
+export type BackendOptions = Omit<OpenOptions, keyof DatabaseEncodings | 'shared'>;
 
 const OPEN_OPTIONS: KnownOptions<OpenOptions> = {
   files: true,
   encoding: true,
+  keyEncoding: true,
+  valueEncoding: true,
   fallback: true,
   shared: true,
   clock: true,
@@ -66,12 +72,14 @@ const OPEN_OPTIONS: KnownOptions<OpenOptions> = {
  * const db = await open({ files: nodeFiles('data'), encoding: 'utf8' });
  * await db.put('order 1', 'two coffees'); // resolves when the write is durable
  */
-export async function open<D extends Encoding = 'bytes'>(
-  options: OpenOptions<D>,
-): Promise<Database<D>> {
-  const given = optionsOf('open', options, OPEN_OPTIONS) as OpenOptions<D>;
-  const { encoding = 'bytes' as D, shared, ...rest } = given;
-  checkEncoding(encoding);
+export async function open<
+  D extends Encoding = 'bytes',
+  K extends KeyEncoding = D,
+  V extends ValueEncoding = D,
+>(options: OpenOptions<D, K, V>): Promise<Database<NoInfer<K>, NoInfer<V>>> {
+  const given = optionsOf('open', options, OPEN_OPTIONS) as OpenOptions<D, K, V>;
+  const { encoding, keyEncoding, valueEncoding, shared, ...rest } = given;
+  const encodings = chooseEncodings({ encoding, keyEncoding, valueEncoding });
   const { backend, notice } = await (shared ? openSharedBackend(rest) : openBackend(rest));
   // A store in a worker always uses the system clock.
   const clock = backend.facts.runsIn === 'a worker' ? undefined : given.clock;
@@ -79,7 +87,7 @@ export async function open<D extends Encoding = 'bytes'>(
     warnOnce(
       'the clock option has no effect on a store in a worker; use memoryFiles() or idbFiles()',
     );
-  return new Database(backend, encoding, notice, clock, given.merge);
+  return new Database<K, V>(backend, encodings, notice, clock, given.merge);
 }
 
 /** An opened backend, with the reason for the fallback if there was one. */

@@ -8,7 +8,7 @@
 // encoded as the shortest possible range, and its index is recorded. When the batch is applied, the
 // store's thread knows the last key and rewrites the entry (`closeRanges`).
 
-import { compareBytes, copyOf, EMPTY_BYTES, prefixEnd } from '../base/bytes.ts';
+import { compareBytes, EMPTY_BYTES, prefixEnd } from '../base/bytes.ts';
 import { FerrisError } from '../base/errors.ts';
 import { Batch, readBatch } from '../lsm/batch.ts';
 import {
@@ -19,26 +19,27 @@ import {
   KIND_PUT,
 } from '../lsm/entry.ts';
 import { expiresMsOf, expiringValue } from '../lsm/expiry.ts';
-import { successor } from '../lsm/key-span.ts';
+import { type KeySpan, successor } from '../lsm/key-span.ts';
 import { type OperatorName, operatorNameOf, type UserMerge } from '../lsm/operators.ts';
 import { type BytesLike, describeType, toBytes } from './encoding.ts';
+import type { EncodingPair } from './encoding-pair.ts';
 import { type KnownOptions, optionsOf } from './known-options.ts';
 
 /** A merge operand: bytes, or an integer that is encoded as 8 little-endian bytes. */
 export type Operand = BytesLike | number | bigint;
 
 /** A range of keys, given by at most one lower and one upper bound, or by a prefix. */
-export interface KeyRange {
+export interface KeyRange<Key = BytesLike> {
   /** Inclusive lower bound. */
-  readonly gte?: BytesLike | undefined;
+  readonly gte?: Key | undefined;
   /** Exclusive lower bound. */
-  readonly gt?: BytesLike | undefined;
+  readonly gt?: Key | undefined;
   /** Inclusive upper bound. */
-  readonly lte?: BytesLike | undefined;
+  readonly lte?: Key | undefined;
   /** Exclusive upper bound. */
-  readonly lt?: BytesLike | undefined;
-  /** Selects only keys that start with this prefix. */
-  readonly prefix?: BytesLike | undefined;
+  readonly lt?: Key | undefined;
+  /** Selects only keys that start with this prefix. A tuple prefix matches whole elements. */
+  readonly prefix?: Key | undefined;
 }
 
 export const KEY_RANGE: KnownOptions<KeyRange> = {
@@ -50,25 +51,24 @@ export const KEY_RANGE: KnownOptions<KeyRange> = {
 };
 
 /** One operation in a batch. */
-export type BatchOperation =
+export type BatchOperation<Key = BytesLike, Value = BytesLike> =
   | {
       readonly type: 'put';
-      readonly key: BytesLike;
-      readonly value: BytesLike;
+      readonly key: Key;
+      readonly value: Value;
       /** Time to live in milliseconds, after which the key expires. Default: no expiry. */
       readonly ttlMs?: number | undefined;
     }
-  | { readonly type: 'delete'; readonly key: BytesLike }
+  | { readonly type: 'delete'; readonly key: Key }
   | {
       readonly type: 'merge';
-      readonly key: BytesLike;
+      readonly key: Key;
       readonly operator: OperatorName;
       readonly operand: Operand;
     }
-  | ({ readonly type: 'deleteRange' } & KeyRange);
+  | ({ readonly type: 'deleteRange' } & KeyRange<Key>);
 
-/** The options of a put whose sync mode is set elsewhere, as in a transaction. */
-export const TTL_OPTIONS: KnownOptions<{ ttlMs?: number }> = { ttlMs: true };
+type AnyOperation = BatchOperation<unknown, unknown>;
 
 const OPERATION_FIELDS: Readonly<Record<string, KnownOptions<Record<string, unknown>>>> = {
   put: { type: true, key: true, value: true, ttlMs: true },
@@ -82,7 +82,7 @@ const FIELD_CHECKS_MAX = 1000;
 let fieldChecks = 0;
 
 /** Warns about unknown fields in batch operations, and returns the operations unchanged. */
-export function checkFields(operations: Iterable<BatchOperation>): Iterable<BatchOperation> {
+export function checkFields(operations: Iterable<AnyOperation>): Iterable<AnyOperation> {
   if (fieldChecks >= FIELD_CHECKS_MAX || !Array.isArray(operations)) return operations;
   for (const operation of operations.slice(0, FIELD_CHECKS_MAX - fieldChecks)) {
     const known = OPERATION_FIELDS[operation?.type];
@@ -127,7 +127,8 @@ export function numberOf(bytes: Uint8Array): bigint {
  * @throws FERRIS_INVALID_ARGUMENT, FERRIS_TOO_LARGE
  */
 export function encodeOperations(
-  operations: Iterable<BatchOperation>,
+  operations: Iterable<AnyOperation>,
+  encodings: EncodingPair,
   nowMs: () => number,
   merge?: UserMerge,
 ): EncodedBatch {
@@ -138,8 +139,8 @@ export function encodeOperations(
   const batch = new Batch();
   const openEnded: number[] = [];
   for (const operation of operations) {
-    if (operation?.type === 'deleteRange') addRange(batch, operation, openEnded);
-    else addOne(batch, operation, nowMs, merge);
+    if (operation?.type === 'deleteRange') addRange(batch, operation, encodings, openEnded);
+    else addOne(batch, operation, encodings, nowMs, merge);
   }
   return { payload: batch.bytes, openEnded: openEnded.length > 0 ? openEnded : undefined };
 }
@@ -178,41 +179,35 @@ function deleteThrough(batch: Batch, start: Uint8Array, last: Uint8Array): void 
 }
 
 /** Converts `range` to half-open bounds. `end` is undefined if there is no upper bound. */
-export function boundsOf(range: KeyRange): { start: Uint8Array; end: Uint8Array | undefined } {
-  const { gte, gt, lte, lt, prefix } = range;
+export function boundsOf(range: KeyRange<unknown>, encodings: EncodingPair): KeySpan {
+  const { gte, gt, lte, lt, prefix } = encodings.encodeRange(range);
   if (gte !== undefined && gt !== undefined) throw invalid('specify gte or gt, not both');
   if (lte !== undefined && lt !== undefined) throw invalid('specify lte or lt, not both');
   if (prefix !== undefined) {
     if ((gte ?? gt ?? lte ?? lt) !== undefined)
       throw invalid('specify a prefix or bounds, not both');
-    const start = boundOf(prefix);
-    return { start, end: prefixEnd(start) };
+    return { start: prefix, end: prefixEnd(prefix) };
   }
-  const after = gt === undefined ? EMPTY_BYTES : keyAfter(boundOf(gt));
+  const after = gt === undefined ? EMPTY_BYTES : keyAfter(gt);
   if (after === undefined) return { start: EMPTY_BYTES, end: EMPTY_BYTES }; // no key follows
-  const start = gte === undefined ? after : boundOf(gte);
-  const through = lte === undefined ? undefined : keyAfter(boundOf(lte));
-  return { start, end: lt === undefined ? through : boundOf(lt) };
+  const through = lte === undefined ? undefined : keyAfter(lte);
+  return { start: gte ?? after, end: lt ?? through };
 }
 
-/** Copies a bound, because a range is often read after the caller has reused its buffer. */
-export function boundOf(given: BytesLike): Uint8Array {
-  return copyOf(toBytes('bound', given));
-}
-
-type SingleKey = Exclude<BatchOperation, { type: 'deleteRange' }>;
+type SingleKey = Exclude<AnyOperation, { type: 'deleteRange' }>;
 
 function addOne(
   batch: Batch,
   operation: SingleKey,
+  encodings: EncodingPair,
   nowMs: () => number,
   merge: UserMerge | undefined,
 ): void {
   const type = operation?.type;
   if (type !== 'put' && type !== 'delete' && type !== 'merge') throw badOperation(operation);
-  const key = toBytes('key', operation.key);
+  const key = encodings.encodeKey(operation.key);
   if (operation.type === 'put') {
-    const value = toBytes('value', operation.value);
+    const value = encodings.encodeValue(operation.value);
     if (operation.ttlMs === undefined) batch.put(key, value);
     else batch.putExpiring(key, value, nowMs() + checkTtl(operation.ttlMs));
   } else if (operation.type === 'delete') batch.delete(key);
@@ -234,11 +229,18 @@ export function checkOperator(operator: OperatorName, merge: UserMerge | undefin
 }
 
 /** Adds a range delete to a batch, and records its index in `openEnded` if it is unbounded. */
-export function addRange(batch: Batch, range: KeyRange, openEnded: number[]): void {
+export function addRange(
+  batch: Batch,
+  range: KeyRange<unknown>,
+  encodings: EncodingPair,
+  openEnded: number[],
+): void {
   const { gte, gt, lte, lt, prefix } = range;
-  if ((gte ?? gt ?? lte ?? lt ?? prefix) === undefined)
-    throw invalid("deleteRange needs a bound or a prefix; to delete everything, pass { gte: '' }");
-  const { start, end } = boundsOf(range);
+  if ((gte ?? gt ?? lte ?? lt ?? prefix) === undefined) {
+    const all = encodings.keys.name === 'tuple' ? '{ prefix: [] }' : "{ gte: '' }";
+    throw invalid(`deleteRange needs a bound or a prefix; to delete everything, pass ${all}`);
+  }
+  const { start, end } = boundsOf(range, encodings);
   const index = batch.count;
   // As in a scan, a range whose bounds are reversed is empty.
   const shortest = end ?? keyAfter(start);

@@ -2,53 +2,67 @@
 
 import { FerrisError } from '../base/errors.ts';
 import type { Backend, SnapshotId } from './backend.ts';
-import {
-  type BytesLike,
-  checkEncoding,
-  type Encoded,
-  type Encoding,
-  encode,
-  mayBeLossy,
-  toBytes,
+import type {
+  Encodable,
+  Encoded,
+  Encoding,
+  KeyEncoding,
+  ValueEncoding,
+  ValueOptions,
 } from './encoding.ts';
-import { type Entries, EntryScan, SCAN_OPTIONS, type ScanOptions } from './entry-scan.ts';
+import type { EncodingPair } from './encoding-pair.ts';
+import {
+  type AnyScanOptions,
+  BackendPages,
+  type Entries,
+  EntryScan,
+  rangeOf,
+  SCAN_OPTIONS,
+  type ScanEncodings,
+  type ScanOptions,
+} from './entry-scan.ts';
 import { type KnownOptions, optionsOf } from './known-options.ts';
-import { recordLossyRead } from './lossy-reads.ts';
+import { mayBeLossy, recordLossyRead } from './lossy-reads.ts';
 import { numberOf } from './operations.ts';
 
-export interface ReadOptions<E extends Encoding> {
-  /** The encoding of the returned value. Default: the database's encoding. */
-  readonly encoding?: E | undefined;
+export interface ReadOptions<E extends ValueEncoding> {
+  /** The encoding of the returned value, 'bytes' or 'utf8'. Default: the database's. */
+  readonly encoding?: (E & Encoding) | undefined;
+  /** Like `encoding`, but accepts any encoding, and takes precedence. */
+  readonly valueEncoding?: E | undefined;
 }
 
-export const READ_OPTIONS: KnownOptions<ReadOptions<Encoding>> = { encoding: true };
+export const READ_OPTIONS: KnownOptions<ReadOptions<ValueEncoding>> = {
+  encoding: true,
+  valueEncoding: true,
+};
 
-/** Read access to a database or a snapshot. */
-export interface Reader<D extends Encoding> {
+/** Read access to a database or a snapshot. `K` and `V` are its key and value encodings. */
+export interface Reader<K extends KeyEncoding, V extends ValueEncoding = K> {
   /**
    * Returns the value of `key`, or undefined if the key does not exist.
    * @throws FERRIS_CLOSED, FERRIS_CORRUPTION, FERRIS_IO, FERRIS_INVALID_ARGUMENT; on a
    *   cluster, also FERRIS_NO_QUORUM and FERRIS_TOO_OLD
    */
-  get<E extends Encoding = D>(
-    key: BytesLike,
+  get<E extends ValueEncoding = V>(
+    key: Encodable<K>,
     options?: ReadOptions<E>,
   ): Promise<Encoded<E> | undefined>;
   /**
    * Returns the values of several keys, in the order given, from one consistent snapshot. Throws
    * the same errors as `get`.
    */
-  getMany<E extends Encoding = D>(
-    keys: Iterable<BytesLike>,
+  getMany<E extends ValueEncoding = V>(
+    keys: Iterable<Encodable<K>>,
     options?: ReadOptions<E>,
   ): Promise<(Encoded<E> | undefined)[]>;
   /**
    * Returns the value of `key` as an unsigned little-endian integer, the format that `add` uses.
    * Throws the same errors as `get`.
    */
-  getNumber(key: BytesLike): Promise<bigint | undefined>;
+  getNumber(key: Encodable<K>): Promise<bigint | undefined>;
   /** Reports whether `key` exists. Throws the same errors as `get`. */
-  has(key: BytesLike): Promise<boolean>;
+  has(key: Encodable<K>): Promise<boolean>;
   /**
    * Returns the entries of a range in key order, from one consistent snapshot. Throws the same
    * errors as `get`.
@@ -56,78 +70,117 @@ export interface Reader<D extends Encoding> {
    * for await (const [key, value] of db.scan({ prefix: 'order/' })) console.log(key, value);
    * const lastTen = await db.scan({ prefix: 'order/', reverse: true, limit: 10 }).all();
    */
-  scan<E extends Encoding = D>(options?: ScanOptions<E>): Entries<E>;
+  scan<SK extends KeyEncoding = K, SV extends ValueEncoding = V>(
+    options?: ScanOptions<never, Encodable<SK>> & ScanEncodings<SK, SV>,
+  ): Entries<NoInfer<SK>, NoInfer<SV>>;
+  /** Returns keys and values in the given `encoding` instead of the database's encodings. */
+  scan<E extends Encoding = K & Encoding, SV extends ValueEncoding = E>(
+    options?: ScanOptions<E, Encodable<K>> & ValueOptions<SV>,
+  ): Entries<E, SV>;
 }
 
-/** Implements `Reader` on a backend. `D` is the default encoding of results. */
-export class BackendReader<D extends Encoding> implements Reader<D> {
+/** Implements `Reader` on a backend. */
+export class BackendReader<K extends KeyEncoding, V extends ValueEncoding = K>
+  implements Reader<K, V>
+{
   readonly #backend: Backend;
-  readonly #encoding: D;
+  readonly #encodings: EncodingPair;
   readonly #snapshot: SnapshotId | undefined;
 
-  constructor(backend: Backend, encoding: D, snapshot: SnapshotId | undefined) {
+  constructor(backend: Backend, encodings: EncodingPair, snapshot: SnapshotId | undefined) {
     this.#backend = backend;
-    this.#encoding = encoding;
+    this.#encodings = encodings;
     this.#snapshot = snapshot;
   }
 
-  async get<E extends Encoding = D>(
-    key: BytesLike,
+  async get<E extends ValueEncoding = V>(
+    key: Encodable<K>,
     options?: ReadOptions<E>,
   ): Promise<Encoded<E> | undefined> {
-    const encoding = this.#encodingOr(optionsOf('get', options, READ_OPTIONS).encoding);
-    const keyBytes = toBytes('key', key);
+    const results = this.#resultEncodings('get', options);
+    const keyBytes = this.#encodings.encodeKey(key);
     const value = await this.#backend.get(keyBytes, this.#snapshot);
-    return value && this.#encode(keyBytes, value, encoding);
+    return value && (this.#decode(results, keyBytes, value) as Encoded<E>);
   }
 
-  async getMany<E extends Encoding = D>(
-    keys: Iterable<BytesLike>,
+  /**
+   * Like `get`, but returns the value directly, and blocks the thread if it must read a file.
+   * @throws FERRIS_UNSUPPORTED unless the store runs in this thread; the errors of `get`
+   */
+  getSync<E extends ValueEncoding = V>(
+    key: Encodable<K>,
+    options?: ReadOptions<E>,
+  ): Encoded<E> | undefined {
+    const backend = this.#backend;
+    if (!isInThisThread(backend)) throw noSyncReads();
+    const results = this.#resultEncodings('getSync', options);
+    const keyBytes = this.#encodings.encodeKey(key);
+    const view = backend.getNow(keyBytes, this.#snapshot);
+    if (view === undefined) return undefined;
+    const value = results.values.keepsBytes ? view.slice() : view;
+    return this.#decode(results, keyBytes, value) as Encoded<E>;
+  }
+
+  async getMany<E extends ValueEncoding = V>(
+    keys: Iterable<Encodable<K>>,
     options?: ReadOptions<E>,
   ): Promise<(Encoded<E> | undefined)[]> {
-    const encoding = this.#encodingOr(optionsOf('getMany', options, READ_OPTIONS).encoding);
-    const keyBytes = Array.from(checkIterable(keys), (key) => toBytes('key', key));
+    const results = this.#resultEncodings('getMany', options);
+    const keyBytes = Array.from(checkIterable(keys), (key) => this.#encodings.encodeKey(key));
     const values = await this.#backend.getMany(keyBytes, this.#snapshot);
     return values.map(
-      (value, i) => value && this.#encode(keyBytes[i] as Uint8Array, value, encoding),
+      (value, i) =>
+        value && (this.#decode(results, keyBytes[i] as Uint8Array, value) as Encoded<E>),
     );
   }
 
-  async getNumber(key: BytesLike): Promise<bigint | undefined> {
-    const value = await this.#backend.get(toBytes('key', key), this.#snapshot);
-    return value === undefined ? undefined : numberOf(value);
+  async getNumber(key: Encodable<K>): Promise<bigint | undefined> {
+    const keyBytes = this.#encodings.encodeKey(key);
+    const value = await this.#backend.get(keyBytes, this.#snapshot);
+    return value && numberOf(this.#encodings.checkCounter(value, keyBytes));
   }
 
-  async has(key: BytesLike): Promise<boolean> {
-    return this.#backend.has(toBytes('key', key), this.#snapshot);
+  async has(key: Encodable<K>): Promise<boolean> {
+    return this.#backend.has(this.#encodings.encodeKey(key), this.#snapshot);
   }
 
-  scan<E extends Encoding = D>(options?: ScanOptions<E>): EntryScan<E> {
-    const given: ScanOptions<E> = optionsOf('scan', options, SCAN_OPTIONS);
-    const encoding = this.#encodingOr(given.encoding);
-    return new EntryScan(this.#backend, this.#snapshot, given, encoding);
+  scan<SK extends KeyEncoding = K, SV extends ValueEncoding = V>(
+    options?: ScanOptions<never, Encodable<SK>> & ScanEncodings<SK, SV>,
+  ): EntryScan<NoInfer<SK>, NoInfer<SV>>;
+  scan<E extends Encoding = K & Encoding, SV extends ValueEncoding = E>(
+    options?: ScanOptions<E, Encodable<K>> & ValueOptions<SV>,
+  ): EntryScan<E, SV>;
+  scan(options?: AnyScanOptions): unknown {
+    const given: AnyScanOptions = optionsOf('scan', options, SCAN_OPTIONS);
+    const results = this.#encodings.with(given);
+    const range = rangeOf(given, this.#encodings);
+    const openPages = () => new BackendPages(this.#backend, range, this.#snapshot);
+    return new EntryScan(openPages, results, given.signal);
   }
 
-  #encode<E extends Encoding>(key: Uint8Array, value: Uint8Array, encoding: E): Encoded<E> {
-    const encoded = encode(value, encoding);
-    if (mayBeLossy(encoded)) recordLossyRead(this.#backend, key, value);
-    return encoded;
+  #decode(results: EncodingPair, key: Uint8Array, value: Uint8Array): unknown {
+    const decoded = results.decodeValue(value, key);
+    if (results.values.name === 'utf8' && mayBeLossy(decoded))
+      recordLossyRead(this.#backend, key, value);
+    return decoded;
   }
 
-  #encodingOr<E extends Encoding>(given: E | undefined): E {
-    return checkEncoding(given ?? (this.#encoding as Encoding as E));
+  #resultEncodings(call: string, options: ReadOptions<ValueEncoding> | undefined): EncodingPair {
+    if (options === undefined) return this.#encodings;
+    const { encoding, valueEncoding } = optionsOf(call, options, READ_OPTIONS);
+    return this.#encodings.with({ encoding, valueEncoding });
   }
 }
 
 /** A point-in-time view of a database, which is readable until it is released. */
-export class DatabaseSnapshot<D extends Encoding>
-  extends BackendReader<D>
+export class DatabaseSnapshot<K extends KeyEncoding, V extends ValueEncoding = K>
+  extends BackendReader<K, V>
   implements AsyncDisposable
 {
   readonly #release: () => Promise<void>;
 
-  constructor(backend: Backend, encoding: D, id: SnapshotId) {
-    super(backend, encoding, id);
+  constructor(backend: Backend, encodings: EncodingPair, id: SnapshotId) {
+    super(backend, encodings, id);
     this.#release = () => backend.releaseSnapshot(id);
   }
 
@@ -142,8 +195,19 @@ export class DatabaseSnapshot<D extends Encoding>
 }
 
 /** Rejects non-iterables and also strings, whose characters are rarely the intended keys. */
-export function checkIterable(keys: Iterable<BytesLike>): Iterable<BytesLike> {
+export function checkIterable<Key>(keys: Iterable<Key>): Iterable<Key> {
   if (typeof keys === 'object' && keys !== null && Symbol.iterator in keys) return keys;
   const message = `getMany requires an array of keys, not ${keys === null ? 'null' : typeof keys}`;
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+}
+
+/** Uses `in` because a cluster's backend is a proxy that returns a function for every name. */
+function isInThisThread(backend: Backend): backend is Backend & Required<Pick<Backend, 'getNow'>> {
+  return 'getNow' in backend;
+}
+
+function noSyncReads(): FerrisError {
+  const message =
+    'getSync needs a store in this thread, not in a worker, a shared database or a cluster; use await get()';
+  return new FerrisError('FERRIS_UNSUPPORTED', message);
 }

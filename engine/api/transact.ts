@@ -18,7 +18,8 @@ import { DEFAULT_RETRY_LIMITS, Retries, type RetryLimits } from '../txn/retries.
 import { ISOLATIONS, type Isolation } from '../txn/transaction-state.ts';
 import type { Backend } from './backend.ts';
 import type { Clock } from './clock.ts';
-import { type Encoding, isThenable } from './encoding.ts';
+import { isThenable, type KeyEncoding, type ValueEncoding } from './encoding.ts';
+import type { EncodingPair } from './encoding-pair.ts';
 import { checkSignal } from './entry-scan.ts';
 import { sleep } from './scheduling.ts';
 import { type Committed, Transaction } from './transaction.ts';
@@ -47,9 +48,9 @@ export interface TransactOptions extends Partial<AttemptLimits>, Partial<RetryLi
 }
 
 /** The database that a transaction runs on. */
-export interface TransactionHome<D extends Encoding> {
+export interface TransactionHome {
   readonly backend: Backend;
-  readonly encoding: D;
+  readonly encodings: EncodingPair;
   readonly clock: Clock;
   readonly merge: UserMerge | undefined;
 }
@@ -63,10 +64,12 @@ const LIMITS: AttemptLimits & RetryLimits = {
   ...DEFAULT_RETRY_LIMITS,
 };
 
+const LIMIT_NAMES = /* @__PURE__ */ Object.keys(LIMITS) as (keyof typeof LIMITS)[];
+
 /** See `Database.transact`. */
-export async function transact<T, D extends Encoding>(
-  home: TransactionHome<D>,
-  run: (tx: Transaction<D>) => T | PromiseLike<T>,
+export async function transact<T, K extends KeyEncoding, V extends ValueEncoding>(
+  home: TransactionHome,
+  run: (tx: Transaction<K, V>) => T | PromiseLike<T>,
   options: TransactOptions,
 ): Promise<T> {
   if (typeof run !== 'function')
@@ -88,7 +91,7 @@ export async function transact<T, D extends Encoding>(
   for (;;) {
     const attempt = new Attempt(home.backend, isolation, limits, home.merge);
     const callbacks: ((committed: Committed) => void)[] = [];
-    const tx = new Transaction(attempt, home.encoding, home.clock, callbacks);
+    const tx = new Transaction<K, V>(attempt, home.encodings, home.clock, callbacks);
     let result: T;
     try {
       result = await runWithinLimits(attempt, signal, () =>
@@ -121,12 +124,12 @@ function syncOf({ sync }: TransactOptions): SyncMode | undefined {
 }
 
 function limitsOf(options: TransactOptions): AttemptLimits & RetryLimits {
-  const limits = { ...LIMITS };
-  for (const name of Object.keys(LIMITS) as (keyof typeof LIMITS)[]) {
+  let limits = LIMITS;
+  for (const name of LIMIT_NAMES) {
     const given = options[name];
     if (given === undefined) continue;
     if (!(given > 0)) throw invalid(`${name} must be a number above 0, not ${String(given)}`);
-    limits[name] = given;
+    limits = { ...limits, [name]: given };
   }
   return limits;
 }

@@ -9,13 +9,13 @@
 //    returns, or the transaction is used between that return and the commit.
 
 import { FerrisError } from '../base/errors.ts';
-import { walkBatch } from '../lsm/batch.ts';
 import type { KeySpan } from '../lsm/key-span.ts';
 import type { UserMerge } from '../lsm/operators.ts';
 import type { SyncMode } from '../lsm/options.ts';
-import type { KeyAndValue } from '../txn/own-scan.ts';
 import { type Isolation, overLimit, TransactionState } from '../txn/transaction-state.ts';
-import type { Backend, CommitResult, ScanPage, SnapshotId } from './backend.ts';
+import type { Backend, CommitResult, SnapshotId } from './backend.ts';
+import type { PageSource } from './entry-cursor.ts';
+import { BackendPages } from './entry-scan.ts';
 import { later } from './scheduling.ts';
 import { Nesting } from './transaction-nesting.ts';
 import { warnOnce } from './warnings.ts';
@@ -38,12 +38,13 @@ export interface AttemptLimits {
   readonly valueBytesMax: number;
 }
 
-/** The options of a scan other than its range and encoding. */
-export interface ScanSettings {
-  readonly reverse: boolean;
-  readonly limit: number;
-  readonly signal: AbortSignal | undefined;
+/** A scan that has started and is not yet closed. */
+export interface OpenScan {
+  /** Adds the entries that the caller has consumed so far to the read set. */
+  recordProgress(): void;
 }
+
+type Values = readonly (Uint8Array | undefined)[];
 
 export class Attempt {
   readonly state: TransactionState;
@@ -58,7 +59,7 @@ export class Attempt {
   #reading = 0;
   /** Unsettled point reads, including those served from the transaction's own writes. */
   #pendingGets = 0;
-  #openScans = 0;
+  #openScans: Set<OpenScan> | undefined;
   /** The kind of read that was unfinished when the function returned, if any. */
   #strayRead: 'get' | 'scan' | undefined;
   #isOpen = true;
@@ -76,64 +77,52 @@ export class Attempt {
     this.state = new TransactionState(isolation, merge, limits.bytesMax);
   }
 
-  /** Reads several keys. @param isTracked whether a concurrent write to them is a conflict */
-  async getMany(
-    keys: readonly Uint8Array[],
-    isTracked: boolean,
-  ): Promise<(Uint8Array | undefined)[]> {
-    this.assertOpen();
-    for (const key of keys) this.checkKey(key);
-    const read = this.state.get(keys, isTracked);
-    const { storedKeys } = read;
-    const stored = storedKeys.length === 0 ? [] : await this.#track(this.#readStored(storedKeys));
-    return read.values(stored);
-  }
-
   /**
-   * Yields the entries of a range one page at a time. An entry counts as read when the caller
-   * takes it from its page. The caller must copy the bytes before passing them on.
+   * Reads several keys. A transaction that is started by the code that awaits the result counts as
+   * nested.
+   * @param encodeKeys returns the keys; if it throws, the read rejects
+   * @param isTracked whether a concurrent write to the keys is a conflict
    */
-  async *scan(
-    span: KeySpan,
-    { reverse, limit, signal }: ScanSettings,
+  read<T>(
+    encodeKeys: () => readonly Uint8Array[],
     isTracked: boolean,
-  ): AsyncGenerator<Iterable<KeyAndValue>, void, void> {
-    this.assertOpen();
-    const scan = this.state.scan(span, reverse, limit, isTracked);
-    let page: ScanPage | undefined;
-    this.#openScans++;
+    decode: (values: Values, keys: readonly Uint8Array[]) => T,
+  ): Promise<T> {
+    this.#pendingGets++;
+    const read = this.#read(encodeKeys, isTracked, decode);
+    return Nesting.resume(this.#backend, read, () => this.#pendingGets--);
+  }
+
+  /** Returns the snapshot's entries in `span`, without the transaction's own writes. */
+  storedPages(span: KeySpan, reverse: boolean, limit: number): PageSource {
+    const range = {
+      gte: span.start,
+      lt: span.end,
+      reverse,
+      limit: Number.isFinite(limit) ? limit : undefined,
+    };
+    const snapshot = this.#begin();
+    const needsLatest = this.state.isolation === 'read committed';
+    return new BackendPages(this.#backend, range, needsLatest ? undefined : snapshot);
+  }
+
+  /** Waits for a page of a scan. The function must not return while one is in flight. */
+  async track<T>(page: Promise<T>): Promise<T> {
+    this.#reading++;
     try {
-      if (scan.isAtLimit) {
-        yield []; // keeps the scan open long enough to detect a missing await
-        return;
-      }
-      signal?.throwIfAborted();
-      page = await this.#track(this.#openScan(span, reverse, scan.storedLimit));
-      // An empty page has no entry on which `#whileOpen` could detect this.
-      if (!this.#isOpen) this.#isAwaitMissing = true;
-      for (;;) {
-        yield this.#whileOpen(scan.merge(entriesOf(page), !page.more), signal);
-        if (scan.isAtLimit) return;
-        signal?.throwIfAborted();
-        if (page.scan === undefined) return;
-        page = await this.#track(this.#backend.nextPage(page.scan));
-      }
+      return await page;
     } finally {
-      if (page?.scan !== undefined) await this.#backend.closeScan(page.scan);
-      this.#openScans--;
+      this.#reading--;
     }
   }
 
-  /** Yields the entries, but throws once the transaction has ended or the signal is aborted. */
-  *#whileOpen(
-    entries: Iterable<KeyAndValue>,
-    signal: AbortSignal | undefined,
-  ): Generator<KeyAndValue, void, void> {
-    for (const entry of entries) {
-      this.assertOpen();
-      signal?.throwIfAborted();
-      yield entry;
-    }
+  addScan(scan: OpenScan): void {
+    this.#openScans ??= new Set();
+    this.#openScans.add(scan);
+  }
+
+  removeScan(scan: OpenScan): void {
+    this.#openScans?.delete(scan);
   }
 
   /** Makes any write to the span since the transaction's first read a conflict. */
@@ -147,22 +136,17 @@ export class Attempt {
   end(): void {
     this.#isOpen = false;
     this.#isAwaitMissing = this.#reading > 0;
+    for (const scan of this.#openScans ?? []) {
+      scan.recordProgress();
+      this.#strayRead = 'scan';
+    }
     if (this.#pendingGets > 0) this.#strayRead = 'get';
-    else if (this.#openScans > 0) this.#strayRead = 'scan';
   }
 
-  /** Requests the commit. Call `end` first. */
-  async commit(sync: SyncMode | undefined): Promise<CommitResult> {
-    if (this.#strayRead !== undefined && !this.#isAwaitMissing) await this.#settleStrayReads();
-    this.#assertAwaited();
-    const { writes, commit, isolation } = this.state;
-    if (isolation === 'read committed' && commit.reads.length === 0) this.#release();
-    const snapshot = this.#snapshot;
-    this.#snapshot = undefined; // the commit releases it
-    const openEnded = writes.openEnded.length > 0 ? writes.openEnded : undefined;
-    return this.#backend.commit({ ...commit, snapshot, openEnded }, sync, () =>
-      this.#assertAwaited(),
-    );
+  /** Requests the commit. Call `end` first. @throws FERRIS_INVALID_ARGUMENT for a missing await */
+  commit(sync: SyncMode | undefined): Promise<CommitResult> {
+    if (this.#strayRead === undefined || this.#isAwaitMissing) return this.#commit(sync);
+    return this.#settleStrayReads().then(() => this.#commit(sync));
   }
 
   /** Ends the attempt without writing anything. */
@@ -194,6 +178,18 @@ export class Attempt {
     throw overLimit(`a value of ${value.length} bytes`, valueBytesMax, 'valueBytesMax');
   }
 
+  #commit(sync: SyncMode | undefined): Promise<CommitResult> {
+    this.#assertAwaited();
+    const { writes, reads, touched, stamps } = this.state.commit;
+    if (this.state.isolation === 'read committed' && reads.length === 0) this.#release();
+    const snapshot = this.#snapshot;
+    this.#snapshot = undefined; // the commit releases it
+    const unbounded = this.state.writes.openEnded;
+    const openEnded = unbounded.length > 0 ? unbounded : undefined;
+    const request = { writes, reads, touched, stamps, snapshot, openEnded };
+    return this.#backend.commit(request, sync, () => this.#assertAwaited());
+  }
+
   /** Lets the code that awaits a stray read run, to find out whether it uses the transaction. */
   async #settleStrayReads(): Promise<void> {
     do await new Promise<void>(later);
@@ -219,24 +215,32 @@ export class Attempt {
     if (snapshot !== undefined) void this.#backend.releaseSnapshot(snapshot).catch(() => {});
   }
 
-  #readStored(keys: readonly Uint8Array[]): Promise<(Uint8Array | undefined)[]> {
+  async #read<T>(
+    encodeKeys: () => readonly Uint8Array[],
+    isTracked: boolean,
+    decode: (values: Values, keys: readonly Uint8Array[]) => T,
+  ): Promise<T> {
+    const keys = encodeKeys();
+    this.assertOpen();
+    for (const key of keys) this.checkKey(key);
+    const read = this.state.get(keys, isTracked);
+    const isStored = read.storedKeys.length > 0;
+    if (isStored) this.#reading++;
+    try {
+      // The read is always asynchronous, so that it is still pending if its `await` is missing.
+      const stored = await (isStored ? this.#readStored(read.storedKeys) : []);
+      return decode(read.values(stored), keys);
+    } finally {
+      if (isStored) this.#reading--;
+    }
+  }
+
+  #readStored(keys: readonly Uint8Array[]): Promise<Values> {
     // A snapshot that the first read takes is current, so read committed can use it for that read.
     const needsLatest = this.state.isolation === 'read committed' && this.#snapshot !== undefined;
     const snapshot = needsLatest ? undefined : this.#begin();
     if (keys.length > 1) return this.#backend.getMany(keys, snapshot);
     return this.#backend.get(keys[0] as Uint8Array, snapshot).then((value) => [value]);
-  }
-
-  #openScan(span: KeySpan, reverse: boolean, storedLimit: number): Promise<ScanPage> {
-    const { isolation } = this.state;
-    const range = {
-      gte: span.start,
-      lt: span.end,
-      reverse,
-      limit: Number.isFinite(storedLimit) ? storedLimit : undefined,
-    };
-    const snapshot = this.#begin();
-    return this.#backend.openScan(range, isolation === 'read committed' ? undefined : snapshot);
   }
 
   /** Takes the snapshot on first use. Read committed needs one only to check `addReadConflict`. */
@@ -247,34 +251,5 @@ export class Attempt {
       if (begun !== undefined) this.onBeginning?.(begun);
     }
     return this.#snapshot;
-  }
-
-  /**
-   * Wraps a point read so that a transaction started by the code that awaits it counts as nested.
-   */
-  resumed<T>(read: Promise<T>): Promise<T> {
-    this.#pendingGets++;
-    return Nesting.resume(this.#backend, read, () => this.#pendingGets--);
-  }
-
-  async #track<T>(read: Promise<T>): Promise<T> {
-    this.#reading++;
-    try {
-      return await read;
-    } finally {
-      this.#reading--;
-    }
-  }
-}
-
-/** Yields views of a page's entries. They are created on demand, because many scans stop early. */
-function* entriesOf({ entries }: ScanPage): Generator<KeyAndValue, void, void> {
-  const offsets: number[] = [];
-  walkBatch(entries, (_kind, keyAt, keyEnd, valueAt, valueEnd) => {
-    offsets.push(keyAt, keyEnd, valueAt, valueEnd);
-  });
-  for (let i = 0; i < offsets.length; i += 4) {
-    const key = entries.subarray(offsets[i], offsets[i + 1]);
-    yield [key, entries.subarray(offsets[i + 2], offsets[i + 3])];
   }
 }

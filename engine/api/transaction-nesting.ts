@@ -12,6 +12,13 @@ import { FerrisError } from '../base/errors.ts';
 /** The database whose transaction function is running now. */
 let running: object | undefined;
 
+/** In Node, `then` on this promise queues a microtask much faster than `queueMicrotask` does. */
+const RESOLVED = /* @__PURE__ */ Promise.resolve();
+
+function leave(): void {
+  running = undefined;
+}
+
 export const Nesting = {
   /** @throws FERRIS_INVALID_ARGUMENT inside a transaction function of the same database */
   check(database: object): void {
@@ -35,14 +42,12 @@ export const Nesting = {
   resume<T>(database: object, read: Promise<T>, onSettled: () => void): Promise<T> {
     return new Promise((resolve, reject) => {
       const between = (settle: () => void): void => {
-        queueMicrotask(() => {
+        void RESOLVED.then(() => {
           running = database;
         });
         onSettled();
         settle();
-        queueMicrotask(() => {
-          running = undefined;
-        });
+        void RESOLVED.then(leave);
       };
       read.then(
         (value) => between(() => resolve(value)),

@@ -1,139 +1,119 @@
 // The read methods of a transaction, which see its snapshot and its own writes.
 
 import { copyOf } from '../base/bytes.ts';
-import type { KeySpan } from '../lsm/key-span.ts';
 import { boundsOf, limitOf } from '../lsm/scan.ts';
-import type { KeyAndValue } from '../txn/own-scan.ts';
-import {
-  type BytesLike,
-  checkEncoding,
-  type Encoded,
-  type Encoding,
-  encode,
-  encodeCopy,
-  toBytes,
+import type {
+  Encodable,
+  Encoded,
+  Encoding,
+  KeyEncoding,
+  ValueEncoding,
+  ValueOptions,
 } from './encoding.ts';
+import type { EncodingPair } from './encoding-pair.ts';
 import {
-  checkSignal,
-  type Entries,
+  type AnyScanOptions,
+  EntryScan,
   rangeOf,
   SCAN_OPTIONS,
-  type ScanEntry,
+  type ScanEncodings,
   type ScanOptions,
 } from './entry-scan.ts';
 import { optionsOf } from './known-options.ts';
 import { numberOf } from './operations.ts';
 import { checkIterable, READ_OPTIONS, type Reader, type ReadOptions } from './reader.ts';
-import type { Attempt, ScanSettings } from './transaction-attempt.ts';
+import type { Attempt } from './transaction-attempt.ts';
+import { TransactionPages } from './transaction-scan.ts';
 
 /** Reads from a transaction's snapshot, including the transaction's own writes. */
-export class TransactionReader<D extends Encoding> implements Reader<D> {
+export class TransactionReader<K extends KeyEncoding, V extends ValueEncoding = K>
+  implements Reader<K, V>
+{
   protected readonly attempt: Attempt;
-  readonly #encoding: D;
+  protected readonly encodings: EncodingPair;
   /** Whether a concurrent write to the data that was read is a conflict. */
   readonly #isTracked: boolean;
 
-  constructor(attempt: Attempt, encoding: D, isTracked: boolean) {
+  constructor(attempt: Attempt, encodings: EncodingPair, isTracked: boolean) {
     this.attempt = attempt;
-    this.#encoding = encoding;
+    this.encodings = encodings;
     this.#isTracked = isTracked;
   }
 
-  get<E extends Encoding = D>(
-    key: BytesLike,
-    options: ReadOptions<E> = {},
+  get<E extends ValueEncoding = V>(
+    key: Encodable<K>,
+    options?: ReadOptions<E>,
   ): Promise<Encoded<E> | undefined> {
-    const { encoding } = optionsOf('get', options, READ_OPTIONS);
-    return this.#get(key, (value) => this.#encoded(value, encoding as E | undefined));
+    const decode = this.#decoder('get', options);
+    return this.#get(key, (value, keyBytes) => value && decode(value, keyBytes));
   }
 
-  getMany<E extends Encoding = D>(
-    keys: Iterable<BytesLike>,
-    options: ReadOptions<E> = {},
+  getMany<E extends ValueEncoding = V>(
+    keys: Iterable<Encodable<K>>,
+    options?: ReadOptions<E>,
   ): Promise<(Encoded<E> | undefined)[]> {
-    const { encoding } = optionsOf('getMany', options, READ_OPTIONS);
-    return this.#getMany(
-      () => Array.from(checkIterable(keys), (key) => copyOf(toBytes('key', key))),
-      (values) => values.map((value) => this.#encoded(value, encoding as E | undefined)),
+    const decode = this.#decoder('getMany', options);
+    return this.attempt.read(
+      () => Array.from(checkIterable(keys), (key) => this.#copyKey(key)),
+      this.#isTracked,
+      (values, keyBytes) =>
+        values.map((value, i) => value && decode(value, keyBytes[i] as Uint8Array)),
     );
   }
 
-  getNumber(key: BytesLike): Promise<bigint | undefined> {
-    return this.#get(key, (value) => value && numberOf(value));
+  getNumber(key: Encodable<K>): Promise<bigint | undefined> {
+    return this.#get(
+      key,
+      (value, keyBytes) => value && numberOf(this.encodings.checkCounter(value, keyBytes)),
+    );
   }
 
-  has(key: BytesLike): Promise<boolean> {
+  has(key: Encodable<K>): Promise<boolean> {
     return this.#get(key, (value) => value !== undefined);
   }
 
-  scan<E extends Encoding = D>(options: ScanOptions<E> = {}): TransactionScan<E> {
-    const given: ScanOptions<E> = optionsOf('scan', options, SCAN_OPTIONS);
-    return new TransactionScan(
-      this.attempt,
-      this.#isTracked,
-      given,
-      this.#encodingOr(given.encoding),
-    );
+  scan<SK extends KeyEncoding = K, SV extends ValueEncoding = V>(
+    options?: ScanOptions<never, Encodable<SK>> & ScanEncodings<SK, SV>,
+  ): EntryScan<NoInfer<SK>, NoInfer<SV>>;
+  scan<E extends Encoding = K & Encoding, SV extends ValueEncoding = E>(
+    options?: ScanOptions<E, Encodable<K>> & ValueOptions<SV>,
+  ): EntryScan<E, SV>;
+  scan(options?: AnyScanOptions): unknown {
+    const given: AnyScanOptions = optionsOf('scan', options, SCAN_OPTIONS);
+    const results = this.encodings.with(given);
+    const range = rangeOf(given, this.encodings);
+    const request = {
+      span: boundsOf(range),
+      reverse: range.reverse ?? false,
+      limit: limitOf(range),
+      isTracked: this.#isTracked,
+    };
+    return new EntryScan(() => new TransactionPages(this.attempt, request), results, given.signal);
   }
 
-  #get<T>(key: BytesLike, as: (value: Uint8Array | undefined) => T): Promise<T> {
-    return this.#getMany(
-      () => [copyOf(toBytes('key', key))],
-      ([value]) => as(value),
-    );
-  }
-
-  #getMany<T>(
-    keys: () => readonly Uint8Array[],
-    as: (values: readonly (Uint8Array | undefined)[]) => T,
+  #get<T>(
+    key: Encodable<K>,
+    convert: (value: Uint8Array | undefined, key: Uint8Array) => T,
   ): Promise<T> {
-    const read = async (): Promise<T> => as(await this.attempt.getMany(keys(), this.#isTracked));
-    return this.attempt.resumed(read());
+    return this.attempt.read(
+      () => [this.#copyKey(key)],
+      this.#isTracked,
+      (values, keys) => convert(values[0], keys[0] as Uint8Array),
+    );
   }
 
-  #encoded<E extends Encoding>(
-    value: Uint8Array | undefined,
-    encoding: E | undefined,
-  ): Encoded<E> | undefined {
-    return value && encode(value, this.#encodingOr(encoding));
+  /** The key is copied because it is used after the read, when the caller may have reused it. */
+  #copyKey(key: Encodable<K>): Uint8Array {
+    return copyOf(this.encodings.encodeKey(key));
   }
 
-  #encodingOr<E extends Encoding>(given: E | undefined): E {
-    return checkEncoding(given ?? (this.#encoding as Encoding as E));
-  }
-}
-
-/** The entries of a range in a transaction. Only the part that the loop reaches counts as read. */
-export class TransactionScan<E extends Encoding> implements Entries<E> {
-  readonly #attempt: Attempt;
-  readonly #isTracked: boolean;
-  readonly #span: KeySpan;
-  readonly #settings: ScanSettings;
-  readonly #encoding: E;
-
-  constructor(attempt: Attempt, isTracked: boolean, options: ScanOptions<E>, encoding: E) {
-    this.#attempt = attempt;
-    this.#isTracked = isTracked;
-    const range = rangeOf(options);
-    const { reverse = false, signal } = options;
-    this.#span = boundsOf(range);
-    this.#settings = { reverse, limit: limitOf(range), signal: checkSignal(signal) };
-    this.#encoding = encoding;
-  }
-
-  async all(): Promise<ScanEntry<E>[]> {
-    const entries: ScanEntry<E>[] = [];
-    for await (const page of this.#attempt.scan(this.#span, this.#settings, this.#isTracked))
-      for (const entry of page) entries.push(this.#encode(entry));
-    return entries;
-  }
-
-  async *[Symbol.asyncIterator](): AsyncGenerator<ScanEntry<E>, void, void> {
-    for await (const page of this.#attempt.scan(this.#span, this.#settings, this.#isTracked))
-      for (const entry of page) yield this.#encode(entry);
-  }
-
-  #encode([key, value]: KeyAndValue): ScanEntry<E> {
-    return [encodeCopy(key, this.#encoding), encodeCopy(value, this.#encoding)];
+  /** An invalid encoding is reported by the returned function, so that the read rejects. */
+  #decoder<E extends ValueEncoding>(
+    call: string,
+    options: ReadOptions<E> | undefined,
+  ): (value: Uint8Array, key: Uint8Array) => Encoded<E> {
+    const { encoding, valueEncoding } = optionsOf(call, options, READ_OPTIONS);
+    return (value, key) =>
+      this.encodings.with({ encoding, valueEncoding }).decodeValue(value, key) as Encoded<E>;
   }
 }

@@ -22,7 +22,17 @@ import type { OperatorName } from '../lsm/operators.ts';
 import type { Isolation } from '../txn/transaction-state.ts';
 import { Stamped } from '../txn/versionstamp.ts';
 import type { Clock } from './clock.ts';
-import { type BytesLike, describeType, type Encoding, toBytes } from './encoding.ts';
+import {
+  type BytesLike,
+  describeType,
+  type Encodable,
+  type KeyEncoding,
+  toBytes,
+  type ValueEncoding,
+  type ValueOptions,
+} from './encoding.ts';
+import { type Coder, stampedOf } from './encoding-coders.ts';
+import type { EncodingPair } from './encoding-pair.ts';
 import { optionsOf } from './known-options.ts';
 import {
   addRange,
@@ -33,12 +43,13 @@ import {
   type KeyRange,
   type Operand,
   operandBytes,
-  TTL_OPTIONS,
 } from './operations.ts';
 import type { Reader } from './reader.ts';
 import type { Attempt } from './transaction-attempt.ts';
 import { TransactionReader } from './transaction-reader.ts';
 import { warnOnce } from './warnings.ts';
+
+const PUT_OPTIONS = { ttlMs: true, valueEncoding: true } as const;
 
 /**
  * Builds a key or value for `tx.put` that contains the commit's versionstamp: ten bytes that are
@@ -60,23 +71,26 @@ export interface Committed {
 }
 
 /** The `tx` argument of `Database.transact`. Reads return promises, and writes are buffered. */
-export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader<D> {
+export class Transaction<
+  K extends KeyEncoding = 'bytes',
+  V extends ValueEncoding = K,
+> extends TransactionReader<K, V> {
   /**
    * Reads the same data without adding it to the read set, so concurrent writes to it do not
    * conflict.
    */
-  readonly snapshot: Reader<D>;
+  readonly snapshot: Reader<K, V>;
   readonly #clock: Clock;
   readonly #onCommit: ((committed: Committed) => void)[];
 
   constructor(
     attempt: Attempt,
-    encoding: D,
+    encodings: EncodingPair,
     clock: Clock,
     onCommit: ((committed: Committed) => void)[],
   ) {
-    super(attempt, encoding, true);
-    this.snapshot = new TransactionReader(attempt, encoding, false);
+    super(attempt, encodings, true);
+    this.snapshot = new TransactionReader<K, V>(attempt, encodings, false);
     this.#clock = clock;
     this.#onCommit = onCommit;
   }
@@ -87,28 +101,33 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
   }
 
   /**
-   * Sets `key` to `value`, permanently or for `ttlMs`. Either may contain a versionstamp.
+   * Sets `key` to `value`, permanently or for `ttlMs`. Either may contain a versionstamp: use
+   * `withVersionstamp`, or put a `new tuple.Versionstamp()` in a tuple.
    * @throws FERRIS_TOO_LARGE, FERRIS_INVALID_ARGUMENT, FERRIS_CLOSED once the function has returned
    */
-  put(
-    key: BytesLike | Stamped,
-    value: BytesLike | Stamped,
-    options?: { readonly ttlMs?: number | undefined },
+  put<E extends ValueEncoding = V>(
+    key: Encodable<K> | Stamped,
+    value: Encodable<NoInfer<E>> | Stamped,
+    options?: { readonly ttlMs?: number | undefined } & ValueOptions<E>,
   ): void {
-    const { ttlMs } = optionsOf('tx.put', options, TTL_OPTIONS);
-    const keyBytes = this.#key(key instanceof Stamped ? key.bytes : key);
-    const valueBytes = value instanceof Stamped ? value.bytes : toBytes('value', value);
-    this.attempt.checkValue(valueBytes);
+    const { ttlMs, valueEncoding } = optionsOf('tx.put', options, PUT_OPTIONS);
+    this.attempt.assertOpen();
+    const { keys, values } = this.encodings.with({ valueEncoding });
+    const encodedKey = encodeStamped(keys, 'key', key);
+    const keyBytes = this.attempt.checkKey(bytesOf(encodedKey));
+    const encodedValue = encodeStamped(values, 'value', value);
+    const valueBytes = this.attempt.checkValue(bytesOf(encodedValue));
     this.attempt.state.write((batch) => {
       if (ttlMs === undefined) batch.put(keyBytes, valueBytes);
       else batch.putExpiring(keyBytes, valueBytes, this.#clock.nowMs() + checkTtl(ttlMs));
     });
-    if (key instanceof Stamped || value instanceof Stamped) this.#addStamps(key, value, ttlMs);
+    if (encodedKey instanceof Stamped || encodedValue instanceof Stamped)
+      this.#addStamps(encodedKey, encodedValue, ttlMs);
   }
 
   /** Deletes `key`, which need not exist. Throws the same errors as `put`. */
-  delete(key: BytesLike): void;
-  delete(key: BytesLike, options?: unknown): void {
+  delete(key: Encodable<K>): void;
+  delete(key: Encodable<K>, options?: unknown): void {
     warnOfOptions('delete', options);
     this.attempt.state.write((batch) => batch.delete(this.#key(key)));
   }
@@ -117,56 +136,58 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
    * Deletes every key in the range `{ gte, gt, lte, lt, prefix }`, including keys that other
    * transactions add before this one commits. Throws the same errors as `put`.
    */
-  deleteRange(range: KeyRange): void;
-  deleteRange(range: KeyRange, options?: unknown): void {
+  deleteRange(range: KeyRange<Encodable<K>>): void;
+  deleteRange(range: KeyRange<Encodable<K>>, options?: unknown): void {
     this.attempt.assertOpen();
     warnOfOptions('deleteRange', options);
     const bounds = optionsOf('tx.deleteRange', range, KEY_RANGE);
-    this.attempt.state.write((batch, openEnded) => addRange(batch, bounds, openEnded));
+    this.attempt.state.write((batch, openEnded) =>
+      addRange(batch, bounds, this.encodings, openEnded),
+    );
   }
 
   /**
    * Applies an operator to `key` without reading it, so concurrent merges do not conflict. Throws
    * the same errors as `put`.
    */
-  merge(key: BytesLike, operator: OperatorName, operand: Operand): void;
-  merge(key: BytesLike, operator: OperatorName, operand: Operand, options?: unknown): void {
+  merge(key: Encodable<K>, operator: OperatorName, operand: Operand): void;
+  merge(key: Encodable<K>, operator: OperatorName, operand: Operand, options?: unknown): void {
     this.#merge(key, operator, operand, options);
   }
 
   /** See `Database.add`. */
-  add(key: BytesLike, amount?: Operand): void;
-  add(key: BytesLike, amount: Operand = 1, options?: unknown): void {
+  add(key: Encodable<K>, amount?: Operand): void;
+  add(key: Encodable<K>, amount: Operand = 1, options?: unknown): void {
     this.#merge(key, 'add', amount, options);
   }
 
   /** See `Database.and`. */
-  and(key: BytesLike, bits: Operand): void;
-  and(key: BytesLike, bits: Operand, options?: unknown): void {
+  and(key: Encodable<K>, bits: Operand): void;
+  and(key: Encodable<K>, bits: Operand, options?: unknown): void {
     this.#merge(key, 'and', bits, options);
   }
 
   /** See `Database.or`. */
-  or(key: BytesLike, bits: Operand): void;
-  or(key: BytesLike, bits: Operand, options?: unknown): void {
+  or(key: Encodable<K>, bits: Operand): void;
+  or(key: Encodable<K>, bits: Operand, options?: unknown): void {
     this.#merge(key, 'or', bits, options);
   }
 
   /** See `Database.xor`. */
-  xor(key: BytesLike, bits: Operand): void;
-  xor(key: BytesLike, bits: Operand, options?: unknown): void {
+  xor(key: Encodable<K>, bits: Operand): void;
+  xor(key: Encodable<K>, bits: Operand, options?: unknown): void {
     this.#merge(key, 'xor', bits, options);
   }
 
   /** See `Database.min`. */
-  min(key: BytesLike, number: Operand): void;
-  min(key: BytesLike, number: Operand, options?: unknown): void {
+  min(key: Encodable<K>, number: Operand): void;
+  min(key: Encodable<K>, number: Operand, options?: unknown): void {
     this.#merge(key, 'min', number, options);
   }
 
   /** See `Database.max`. */
-  max(key: BytesLike, number: Operand): void;
-  max(key: BytesLike, number: Operand, options?: unknown): void {
+  max(key: Encodable<K>, number: Operand): void;
+  max(key: Encodable<K>, number: Operand, options?: unknown): void {
     this.#merge(key, 'max', number, options);
   }
 
@@ -174,17 +195,17 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
    * Retries the transaction, at any isolation level, if the range is written between its first read
    * and its commit. A transaction that writes nothing is never retried.
    */
-  addReadConflict(range: KeyRange): void {
-    this.attempt.addReadConflict(conflictSpan('addReadConflict', range));
+  addReadConflict(range: KeyRange<Encodable<K>>): void {
+    this.attempt.addReadConflict(conflictSpan('addReadConflict', range, this.encodings));
   }
 
   /**
    * Makes transactions that have read any part of the range conflict with this one, as if it had
    * written there. Has no effect if this transaction writes nothing.
    */
-  addWriteConflict(range: KeyRange): void {
+  addWriteConflict(range: KeyRange<Encodable<K>>): void {
     this.attempt.assertOpen();
-    this.attempt.state.addTouched(conflictSpan('addWriteConflict', range));
+    this.attempt.state.addTouched(conflictSpan('addWriteConflict', range, this.encodings));
   }
 
   /**
@@ -200,16 +221,16 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
     this.#onCommit.push(then);
   }
 
-  #merge(key: BytesLike, operator: OperatorName, operand: Operand, options: unknown): void {
+  #merge(key: Encodable<K>, operator: OperatorName, operand: Operand, options: unknown): void {
     checkOperator(operator, this.attempt.merge);
     const bytes = this.attempt.checkValue(operandBytes(operator, operand));
     this.attempt.state.write((batch) => batch.merge(this.#key(key), operator, bytes));
     warnOfOptions(operator === 'own' ? 'merge' : operator, options);
   }
 
-  #key(key: BytesLike): Uint8Array {
+  #key(key: Encodable<K>): Uint8Array {
     this.attempt.assertOpen();
-    return this.attempt.checkKey(toBytes('key', key));
+    return this.attempt.checkKey(this.encodings.encodeKey(key));
   }
 
   /**
@@ -217,14 +238,14 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
    * (lsm/batch.ts).
    */
   #addStamps(
-    key: BytesLike | Stamped,
-    value: BytesLike | Stamped,
+    key: Uint8Array | Stamped,
+    value: Uint8Array | Stamped,
     ttlMs: number | undefined,
   ): void {
     const { state } = this.attempt;
     const { size } = state.writes.batch;
-    const keyBytes = key instanceof Stamped ? key.bytes : toBytes('key', key);
-    const valueBytes = value instanceof Stamped ? value.bytes : toBytes('value', value);
+    const keyBytes = bytesOf(key);
+    const valueBytes = bytesOf(value);
     const storedBytes = valueBytes.length + (ttlMs === undefined ? 0 : EXPIRY_BYTES);
     const keyAt = size - storedBytes - varintSize(storedBytes) - keyBytes.length;
     const isKeyKnown = !(key instanceof Stamped);
@@ -237,6 +258,16 @@ export class Transaction<D extends Encoding = 'bytes'> extends TransactionReader
   }
 }
 
+/** Encodes an argument of `put`, which may contain a placeholder for the versionstamp. */
+function encodeStamped(coder: Coder, role: 'key' | 'value', given: unknown): Uint8Array | Stamped {
+  if (given instanceof Stamped) return given;
+  return stampedOf(coder, role, given) ?? coder.encode(role, given);
+}
+
+function bytesOf(encoded: Uint8Array | Stamped): Uint8Array {
+  return encoded instanceof Stamped ? encoded.bytes : encoded;
+}
+
 function warnOfOptions(method: string, options: unknown): void {
   if (typeof options !== 'object' || options === null) return;
   warnOnce(
@@ -244,12 +275,12 @@ function warnOfOptions(method: string, options: unknown): void {
   );
 }
 
-function conflictSpan(method: string, range: KeyRange): KeySpan {
+function conflictSpan(method: string, range: KeyRange<unknown>, encodings: EncodingPair): KeySpan {
   const usage = `${method} needs a range, such as { gte: key, lte: key }`;
   if (range === undefined || range === null)
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', usage);
-  if (typeof range === 'object' && !isBytes(range))
-    return boundsOf(optionsOf(method, range, KEY_RANGE));
+  if (typeof range === 'object' && !isBytes(range) && !Array.isArray(range))
+    return boundsOf(optionsOf(method, range, KEY_RANGE), encodings);
   warnOnce(`${usage}; any other argument covers every key`);
-  return boundsOf({});
+  return boundsOf({}, encodings);
 }

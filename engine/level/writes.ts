@@ -2,6 +2,7 @@
 
 import { AbstractChainedBatch } from 'abstract-level';
 import type { Backend } from '../api/backend.ts';
+import { EncodingPair } from '../api/encoding-pair.ts';
 import { encodeOperations } from '../api/operations.ts';
 import { FerrisError } from '../base/errors.ts';
 import { Batch } from '../lsm/batch.ts';
@@ -54,7 +55,11 @@ export function deleteRange(backend: Backend, options: RangeOptions & SyncOption
     const lt = lte === undefined ? options.lt : undefined;
     const isBounded = (gte ?? gt ?? lte ?? lt) !== undefined;
     const range = isBounded ? { gte, gt, lte, lt } : { gte: '' };
-    const { payload, openEnded } = encodeOperations([{ type: 'deleteRange', ...range }], nowMs);
+    const { payload, openEnded } = encodeOperations(
+      [{ type: 'deleteRange', ...range }],
+      EncodingPair.of({}),
+      nowMs,
+    );
     return backend.write(payload, syncOf(options), openEnded);
   });
 }

@@ -6,7 +6,7 @@ import type { DatabaseStatus } from '../../distributed/client/status.ts';
 import type { NodeId } from '../../env/program.ts';
 import type { Backend } from '../backend.ts';
 import { Database } from '../database.ts';
-import type { Encoding } from '../encoding.ts';
+import type { Encoding, EncodingChoice, KeyEncoding, ValueEncoding } from '../encoding.ts';
 import type { ByteStream } from '../streams.ts';
 import { ClusterBackend } from './cluster-backend.ts';
 import { type ClusterClient, type JsonTransport, jsonClient } from './cluster-client.ts';
@@ -32,7 +32,10 @@ export type AddressLookup = (node: NodeId) => string | undefined;
 /** `connect` passes this function in, which keeps its code out of browser bundles. */
 export type Restorer = typeof restoreCluster;
 
-export class ClusterDatabase<D extends Encoding = 'bytes'> extends Database<D> {
+export class ClusterDatabase<
+  K extends KeyEncoding = 'bytes',
+  V extends ValueEncoding = K,
+> extends Database<K, V> {
   readonly #client: ClusterClient;
   readonly #backend: Backend;
   readonly #addressOf: AddressLookup | undefined;
@@ -44,7 +47,7 @@ export class ClusterDatabase<D extends Encoding = 'bytes'> extends Database<D> {
    * @param end stops the client when the database is closed
    */
   constructor(
-    encoding: D,
+    encoding: (K & Encoding) | EncodingChoice<K, V>,
     client: ClusterClient | JsonTransport,
     end: () => Promise<void>,
     addressOf?: AddressLookup,

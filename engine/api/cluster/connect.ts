@@ -4,22 +4,31 @@ import { addressOf, formatAddress } from '../../drivers/tcp/address.ts';
 import { requestNodeId } from '../../drivers/tcp/discovery.ts';
 import { Endpoint } from '../../drivers/tcp/endpoint.ts';
 import { keyOf } from '../../drivers/tcp/sockets.ts';
-import type { Encoding } from '../encoding.ts';
+import type { Encoding, KeyEncoding, ValueEncoding } from '../encoding.ts';
+import { chooseEncodings, type DatabaseEncodings } from '../encoding-pair.ts';
 import { optionsOf } from '../known-options.ts';
 import type { ClusterDatabase } from './cluster-database.ts';
 import { restoreCluster } from './cluster-restore.ts';
 import { joinCluster } from './join-cluster.ts';
 
-export interface ConnectOptions<D extends Encoding = 'bytes'> {
-  /** The encoding of keys and values, as for `open`. Default 'bytes'. */
-  readonly encoding?: D | undefined;
+export interface ConnectOptions<
+  D extends Encoding = 'bytes',
+  K extends KeyEncoding = D,
+  V extends ValueEncoding = D,
+> extends DatabaseEncodings<D, K, V> {
   /** The servers' shared secret, if they have one. */
   readonly secret?: string | undefined;
   /** A call that gets no response for this long fails with FERRIS_NO_QUORUM. Default 10 s. */
   readonly patienceMs?: number | undefined;
 }
 
-const CONNECT_OPTIONS = { encoding: true, secret: true, patienceMs: true } as const;
+const CONNECT_OPTIONS = {
+  encoding: true,
+  keyEncoding: true,
+  valueEncoding: true,
+  secret: true,
+  patienceMs: true,
+} as const;
 
 /**
  * Connects to a cluster. The address of any one server is enough; list several in case one is down.
@@ -28,15 +37,16 @@ const CONNECT_OPTIONS = { encoding: true, secret: true, patienceMs: true } as co
  * const db = await connect('127.0.0.1:4501', { encoding: 'utf8' });
  * await db.transact(async (tx) => tx.put('stock', `${Number(await tx.get('stock')) - 1}`));
  */
-export async function connect<D extends Encoding = 'bytes'>(
+export async function connect<
+  D extends Encoding = 'bytes',
+  K extends KeyEncoding = D,
+  V extends ValueEncoding = D,
+>(
   cluster: string | readonly string[],
-  options: ConnectOptions<D> = {},
-): Promise<ClusterDatabase<D>> {
-  const {
-    encoding = 'bytes' as D,
-    secret,
-    patienceMs,
-  } = optionsOf('connect', options, CONNECT_OPTIONS);
+  options: ConnectOptions<D, K, V> = {},
+): Promise<ClusterDatabase<NoInfer<K>, NoInfer<V>>> {
+  const { secret, patienceMs, ...given } = optionsOf('connect', options, CONNECT_OPTIONS);
+  const encodings = chooseEncodings(given);
   const addresses = [cluster].flat().flatMap((text) => text.split(','));
   const key = secret === undefined ? undefined : keyOf(secret);
   const canonical = addresses.map((address) => formatAddress(addressOf(address)));
@@ -45,13 +55,15 @@ export async function connect<D extends Encoding = 'bytes'>(
   const own = endpoint.network(id);
   const network = { ...own, close: () => void endpoint.close() };
   const { coordinators } = endpoint;
-  return joinCluster({
+  const database = await joinCluster({
     id,
     coordinators,
     network,
-    encoding,
+    // `joinCluster` passes this on to the database, but its type has only one encoding.
+    encoding: encodings as never,
     restore: restoreCluster,
     addressOf: (node) => endpoint.addressOf(node),
     ...(patienceMs && { patienceMs }),
   });
+  return database as unknown as ClusterDatabase<K, V>;
 }

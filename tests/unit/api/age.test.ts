@@ -4,6 +4,7 @@ import { expect, test } from 'vitest';
 import { SYSTEM_CLOCK } from '../../../engine/api/clock.ts';
 import { ClusterBackend } from '../../../engine/api/cluster/cluster-backend.ts';
 import { jsonClient } from '../../../engine/api/cluster/cluster-client.ts';
+import { EncodingPair } from '../../../engine/api/encoding-pair.ts';
 import { transact } from '../../../engine/api/transact.ts';
 import type { Transaction } from '../../../engine/api/transaction.ts';
 import type { Moment } from '../../../engine/distributed/messages.ts';
@@ -23,7 +24,8 @@ function outcomeOf(
     ask === 'begin' ? later(beginMs, moment) : Promise.resolve(page),
   );
   const backend = new ClusterBackend('a slow one', client).asBackend();
-  const home = { backend, encoding: 'utf8', clock: SYSTEM_CLOCK, merge: undefined } as const;
+  const encodings = EncodingPair.of({ encoding: 'utf8' });
+  const home = { backend, encodings, clock: SYSTEM_CLOCK, merge: undefined };
   return transact(home, run, { ageMsMax: 40 }).catch(({ code }) => code);
 }
 
