@@ -1,7 +1,10 @@
 // A connection between a client and the owner, on a `BroadcastChannel` that only they use.
 //
-// A channel does not report that its other end is gone. Each end therefore holds a Web Lock, which
-// the browser releases when the tab closes or crashes, and waits for the lock of the other end.
+// 1. A channel does not report that its other end is gone. Each end therefore holds a Web Lock,
+//    which the browser releases when the tab closes or crashes, and waits for the other end's lock.
+// 2. Chromium discards the messages that arrive while a tab is stopped at a breakpoint. Messages
+//    are therefore numbered, and a gap breaks the link. A probe, which the owner's end echoes,
+//    reveals a gap at the end of the sequence.
 
 import type { BackendFacts } from '../backend.ts';
 import type { Request, WorkerResponse } from '../worker/protocol.ts';
@@ -20,26 +23,41 @@ interface Goodbye {
 }
 
 /** The messages that each end receives. */
-interface Incoming {
+export interface Incoming {
   readonly client: Welcome | Goodbye | readonly WorkerResponse[];
   readonly owner: readonly Request[];
 }
 
 type End = keyof Incoming;
 
+/** A message without a body is a probe. Every release must keep this format. */
+interface Envelope<E extends End> {
+  readonly sequence: number;
+  readonly body: Incoming[E] | undefined;
+}
+
 export class Link<E extends End> {
-  readonly id: string;
   /** Resolves when this end holds its lock, after which the other end may be told about it. */
   readonly ready: Promise<void>;
+  readonly #id: string;
   readonly #peer: End;
   readonly #channel: BroadcastChannel;
   readonly #closing = new AbortController();
+  readonly #onBroken: () => void;
+  #sentCount = 0;
+  #receivedCount = 0;
 
-  constructor(id: string, end: E, receive: (message: Incoming[E]) => void) {
-    this.id = id;
+  /** @param onBroken called if a message was lost or the other end is gone; must close the link */
+  constructor(id: string, end: E, receive: (message: Incoming[E]) => void, onBroken: () => void) {
+    this.#id = id;
+    this.#onBroken = onBroken;
     this.#peer = end === 'client' ? 'owner' : 'client';
     this.#channel = new BroadcastChannel(id);
-    this.#channel.onmessage = ({ data }) => receive(data);
+    this.#channel.onmessage = ({ data }: MessageEvent<Envelope<E>>) => {
+      if (data.sequence !== this.#receivedCount++) onBroken();
+      else if (data.body !== undefined) receive(data.body);
+      else if (end === 'owner') this.post(undefined);
+    };
     const { signal } = this.#closing;
     const closed = new Promise((resolve) => signal.addEventListener('abort', resolve));
     this.ready = new Promise((resolve) => {
@@ -52,18 +70,20 @@ export class Link<E extends End> {
     });
   }
 
-  /** Sends a message unless the link is closed. */
-  post(message: Incoming[Exclude<End, E>]): void {
-    if (!this.#closing.signal.aborted) this.#channel.postMessage(message);
+  /** Sends a message, or a probe if `body` is undefined, unless the link is closed. */
+  post(body: Incoming[Exclude<End, E>] | undefined): void {
+    if (this.#closing.signal.aborted) return;
+    this.#channel.postMessage({ sequence: this.#sentCount, body });
+    this.#sentCount++; // not reached if the body cannot be cloned
   }
 
-  /** Calls `listener` when the other end, which must be ready, has closed or died. */
-  whenPeerIsGone(listener: () => void): void {
+  /** Starts waiting for the lock of the other end, which must be ready. */
+  watchPeer(): void {
     const { signal } = this.#closing;
     const notify = (): void => {
-      if (!signal.aborted) listener();
+      if (!signal.aborted) this.#onBroken();
     };
-    navigator.locks.request(`${this.id}:${this.#peer}`, { signal }, notify).catch(() => {});
+    navigator.locks.request(`${this.#id}:${this.#peer}`, { signal }, notify).catch(() => {});
   }
 
   close(): void {

@@ -20,7 +20,7 @@ import type { BackendOptions, OpenedBackend } from '../open.ts';
 import { sleep } from '../scheduling.ts';
 import { RemoteBackend } from '../worker/remote-backend.ts';
 import { WorkerClient } from '../worker/worker-client.ts';
-import { Link, type Welcome } from './link.ts';
+import { type Incoming, Link, type Welcome } from './link.ts';
 import { Owner } from './owner.ts';
 import { acceptTerms, termsOf } from './terms.ts';
 
@@ -81,8 +81,9 @@ export class Membership {
     return this.#opening !== undefined;
   }
 
-  /** Asks the elected member for a sign of life. */
+  /** Asks the elected member for a sign of life, and checks the link for lost messages. */
   ping(): void {
+    if (this.#ownerGone !== undefined) this.#link?.post(undefined);
     this.#post({ type: 'ping' });
   }
 
@@ -92,7 +93,7 @@ export class Membership {
     if (this.#leaving.signal.aborted || this.#tenure !== undefined) return;
     let client: WorkerClient | undefined;
     const id = `${this.#name}:${crypto.randomUUID()}`;
-    const link: Link<'client'> = new Link(id, 'client', (message) => {
+    const receive = (message: Incoming['client']): void => {
       this.#member.heard();
       if (!('type' in message)) client?.receive(message);
       else if (message.type === 'welcome') client = this.#connect(link, message);
@@ -100,7 +101,8 @@ export class Membership {
         this.#hangUp(true);
         this.redial();
       }
-    });
+    };
+    const link: Link<'client'> = new Link(id, 'client', receive, () => this.redial());
     this.#link = link;
     void link.ready.then(() => this.#post({ type: 'hello', link: id }));
   }
@@ -151,10 +153,14 @@ export class Membership {
 
   #receive(message: LobbyMessage): void {
     if (message.type === 'hello') void this.#owner?.serve(message.link);
-    else if (message.type === 'alive') this.#member.heard();
-    else if (message.type === 'ping' && this.isElected) this.#post({ type: 'alive' });
-    // A link to the previous owner is left to end by itself, because a goodbye may still arrive.
-    else if (message.type === 'ready' && this.#ownerGone === undefined) this.redial();
+    else if (message.type === 'ping') {
+      if (this.isElected) this.#post({ type: 'alive' });
+    } else {
+      this.#member.heard();
+      // Without a link, a hello was lost or came too early. An existing link is left to end by
+      // itself, because a goodbye may still arrive on it.
+      if (this.#ownerGone === undefined) this.redial();
+    }
   }
 
   #post(message: LobbyMessage): void {
@@ -164,7 +170,7 @@ export class Membership {
   #connect(link: Link<'client'>, { terms, facts }: Welcome): WorkerClient | undefined {
     this.#hasMetOwner = true;
     this.#ownerGone = deferred();
-    link.whenPeerIsGone(() => this.redial());
+    link.watchPeer();
     try {
       acceptTerms(terms, this.#member.options);
     } catch (error) {

@@ -4,6 +4,7 @@ import { surrenderWebLock } from '../../env/web-lock.ts';
 import type { Backend } from '../backend.ts';
 import { later } from '../scheduling.ts';
 import { BackendServer } from '../worker/backend-server.ts';
+import type { Request } from '../worker/protocol.ts';
 import { Link } from './link.ts';
 import { Session, type SharedStore } from './session.ts';
 import type { Terms } from './terms.ts';
@@ -31,14 +32,15 @@ export class Owner {
       { postMessage: (responses) => this.#responds && link.post(responses) },
       () => session,
     );
-    const link: Link<'owner'> = new Link(id, 'owner', (requests) => {
+    const receive = (requests: readonly Request[]): void => {
       if (this.#accepts) for (const request of requests) void server.handle(request);
-    });
-    this.#clients.set(link, session);
-    link.whenPeerIsGone(() => {
+    };
+    const link: Link<'owner'> = new Link(id, 'owner', receive, () => {
       link.close();
       void session.end().then(() => this.#clients.delete(link));
     });
+    this.#clients.set(link, session);
+    link.watchPeer();
     await link.ready;
     link.post({ type: 'welcome', terms: this.#terms, facts: this.#store.backend.facts });
   }

@@ -28,13 +28,17 @@ export class PendingCalls {
   #refusal: { readonly error: unknown } | undefined;
   #isClosed = false;
 
-  /** @param onRequest called for each new read or write */
+  /** @param onRequest called for each new call */
   constructor(onRequest: () => void) {
     this.#onRequest = onRequest;
   }
 
   get backend(): Backend | undefined {
     return this.#backend;
+  }
+
+  get isEmpty(): boolean {
+    return this.#calls.size === 0;
   }
 
   /** True if a read or write is pending. Watches are expected to wait. */
@@ -96,7 +100,7 @@ export class PendingCalls {
       const call: Call = { kind, send, resolve, reject };
       this.#calls.set(id ?? call, call);
       if (this.#backend !== undefined) void this.#send(this.#backend, id ?? call, call);
-      if (kind !== 'watch') this.#onRequest();
+      this.#onRequest();
     });
   }
 

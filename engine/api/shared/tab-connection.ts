@@ -2,8 +2,8 @@
 //
 // 1. A page leaves the group when it is frozen or enters the back/forward cache, because it could
 //    neither serve others nor take over. It joins again when it resumes.
-// 2. An owner can also stop without notice, at a breakpoint for example. A client that is waiting
-//    pings it, and fails its calls if the owner stays silent.
+// 2. An owner can also stop without notice, at a breakpoint for example. A client with pending
+//    calls pings it, and fails its reads and writes if the owner stays silent.
 // 3. A new owner uses the previous owner's storage backend, because a different fallback would
 //    make the data appear lost.
 
@@ -115,14 +115,15 @@ export class TabConnection implements Member {
   }
 
   #ping(): void {
-    if (!this.calls.isWaiting) this.#stopPinging();
+    if (this.calls.isEmpty) this.#stopPinging();
     else if (this.#membership?.isElected) this.heard();
-    else if (this.#unansweredPings++ < UNANSWERED_PINGS_MAX) this.#membership?.ping();
+    else if (!this.calls.isWaiting || this.#unansweredPings++ < UNANSWERED_PINGS_MAX)
+      this.#membership?.ping();
     else {
       // Later calls wait for a new link, so they are not left with an unknown outcome too.
       this.#membership?.redial();
       this.calls.fail(unresponsive(this.options.files.name));
-      this.#stopPinging();
+      this.#unansweredPings = 0;
     }
   }
 }
