@@ -146,22 +146,18 @@ test('data survives a reload, and the output says where it is stored', async ({ 
   expect(found.map(([key]) => key)).toEqual(['key 49', 'key 48']);
 });
 
-test('a second tab gets FERRIS_LOCKED with a remedy', async ({ page, context }) => {
+test('a second tab shares the database, and takes it over', async ({ page, context }) => {
   await page.goto('start/architecture/');
   await use(page, (ferrisdb) => ferrisdb.put('crab', 'orange'));
   const second = await context.newPage();
   await second.goto('contribute/look/');
-  const refusal = await use(second, (ferrisdb) =>
-    ferrisdb.get('crab').then(
-      () => 'opened',
-      (error: Error & { code?: string }) => `${error.code} | ${error.message}`,
-    ),
+  const said = await consoleOf(second, () =>
+    use(second, (ferrisdb) => ferrisdb.put('sea', 'blue')),
   );
-  expect(refusal).toMatch(/^FERRIS_LOCKED \| .*"console" is open in another tab.*close it there/);
+  expect(said.join('\n')).toContain('"console" is open on OPFS, in another tab');
+  expect(await use(page, (ferrisdb) => ferrisdb.get('sea'))).toBe('blue');
   await page.close();
-  await expect
-    .poll(() => use(second, (ferrisdb) => ferrisdb.get('crab').catch(() => 'locked')))
-    .toBe('orange');
+  expect(await use(second, (ferrisdb) => ferrisdb.get('crab'))).toBe('orange');
 });
 
 test('on a simulated disk an unsynced write is lost, and the crash says so', async ({ page }) => {
