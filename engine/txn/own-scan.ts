@@ -21,6 +21,7 @@ export class OwnScan {
   readonly #span: KeySpan;
   readonly #reverse: boolean;
   readonly #cursor: Cursor;
+  readonly #hasRangeDeletes: boolean;
   /** The next key that the transaction has written. */
   #key: Uint8Array | undefined;
 
@@ -30,7 +31,9 @@ export class OwnScan {
     this.#upTo = writes.count;
     this.#span = span;
     this.#reverse = reverse;
-    this.#cursor = writes.sorted().cursor();
+    const run = writes.sorted();
+    this.#cursor = run.cursor();
+    this.#hasRangeDeletes = run.rangeDeletes.pieceCount > 0;
     if (!reverse) this.#cursor.seek(span.start, SEQUENCE_MAX);
     else if (span.end === undefined) this.#cursor.seekToLast();
     else this.#cursor.seekBefore(span.end, SEQUENCE_MAX);
@@ -39,7 +42,12 @@ export class OwnScan {
 
   /** Yields the merged entries of one page. Pass the pages in scan order. */
   *merge(page: Iterable<KeyAndValue>, isLast: boolean): Generator<KeyAndValue, void, void> {
-    for (const [key, stored] of page) {
+    for (const entry of page) {
+      if (this.#isUntouched(entry[0])) {
+        yield entry;
+        continue;
+      }
+      const [key, stored] = entry;
       yield* this.#ownUntil(key);
       const value = this.#writes.apply(key, this.#writes.find(key, this.#upTo), stored);
       if (this.#key !== undefined && compareBytes(this.#key, key) === 0) this.#next();
@@ -59,6 +67,12 @@ export class OwnScan {
       this.#next();
       if (value !== undefined) yield [key, value];
     }
+  }
+
+  /** Reports, without a lookup, that no write affects the stored `key` or is due before it. */
+  #isUntouched(key: Uint8Array): boolean {
+    if (this.#hasRangeDeletes) return false;
+    return this.#key === undefined || this.#comesBefore(key, this.#key);
   }
 
   #comesBefore(key: Uint8Array, limit: Uint8Array): boolean {
