@@ -95,6 +95,17 @@ describe('a run', () => {
     expect(balances()).toEqual(before);
     expect(Object.values(run.state.accounts)).not.toEqual(before);
   });
+
+  test('shows a balance whose last write is older than the recent log', () => {
+    const run = started();
+    run.advance(800 * MS);
+    const last = run.state.log.findLast(({ writes }) => writes.length > 0)!;
+    const { key } = last.writes[0]!;
+    const shortened = { ...run.state, log: [last] };
+    expect(balanceAt(shortened, key, last.version - 1)).toBe(
+      balanceAt(run.state, key, last.version - 1),
+    );
+  });
 });
 
 describe('a link', () => {

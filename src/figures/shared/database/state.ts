@@ -45,6 +45,8 @@ export interface WriteView {
   readonly key: string;
   /** Undefined for a delete. `…` for an atomic operation or an expiring value. */
   readonly value: string | undefined;
+  /** The balance that the write replaced, if the key is an existing account. */
+  readonly replaced?: number | undefined;
 }
 
 export interface TransactionName {
@@ -284,7 +286,11 @@ function withVersion(
   for (let empty = state.version + 1; empty < version; empty++)
     log.push({ version: empty, record: 'no-op', outcome: 'done', ...nothing });
   const written = writes === undefined ? [] : writesIn(writes.batch);
-  const shown = written.map(({ key, value }) => ({ key, value: value?.replace(/ #[\d.]+$/, '') }));
+  const shown = written.map(({ key, value }) => ({
+    key,
+    value: value?.replace(/ #[\d.]+$/, ''),
+    replaced: state.accounts[key],
+  }));
   const transaction = transactionOf(written);
   log.push({ version, record, outcome, writes: shown, transaction, node, atTicks });
   const accounts = { ...state.accounts };

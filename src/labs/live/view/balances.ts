@@ -35,15 +35,15 @@ export function balanceAt(
   key: string,
   applied: number,
 ): number | undefined {
-  let isOverwritten = false;
+  let balance = accounts[key];
   for (let i = log.length - 1; i >= 0; i--) {
     const { version, writes } = log[i] as VersionView;
     const write = writes.find((one) => one.key === key);
     if (write === undefined) continue;
     if (version <= applied) return Number(write.value);
-    isOverwritten = true;
+    balance = write.replaced;
   }
-  return isOverwritten || applied + 1 < (log[0]?.version ?? 0) ? undefined : accounts[key];
+  return applied + 1 < (log[0]?.version ?? 0) ? undefined : balance;
 }
 
 /** Returns the keys of the newest write up to `applied`. */
