@@ -1,89 +1,92 @@
-// Measures FerrisDB's bundle size, minified and gzipped.
+// Measures the JavaScript that a page loads from the package, minified and gzipped.
 //
-// Bundlers drop unused exports, so each entry point is measured separately. The target applies to
-// the engine itself: the synchronous store over OPFS with its codec, as used in your own worker.
-// `open` adds the promise API and the in-page engine for pages that cannot start a worker. Its
-// worker is a second file that also contains the engine. All of index.ts adds the tools that this
-// site uses: file inspection, simulated disks and the console.
+// The example app is built with Vite and opened in Chromium. Only the scripts that the page and its
+// worker request are counted, so a chunk that is never imported costs nothing. The app's own code
+// and Svelte are measured in a second build, in which the package is external, and are subtracted.
 
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
-import { build, type Plugin } from 'vite';
+import { svelte } from '@sveltejs/vite-plugin-svelte';
+import { build, type InlineConfig } from 'vite';
+import { openPage } from './browser/host.ts';
 
-export interface BundleResult {
-  readonly name: string;
-  /** The names that are imported from engine/index.ts. */
-  readonly imports: string;
+interface Size {
   readonly bytes: number;
   readonly gzippedBytes: number;
 }
 
-/** The size target applies to the first entry. */
-const ENTRIES = [
-  {
-    name: 'the engine: the store over OPFS, with its codec',
-    imports: '{ Store, Batch, opfsFiles, useDeflate }',
-  },
-  { name: 'the same without the codec', imports: '{ Store, Batch, opfsFiles }' },
-  { name: 'the promised interface', imports: '{ open, opfsFiles }' },
-  { name: 'all that there is', imports: '*' },
-];
+export interface BundleResult extends Size {
+  readonly name: string;
+}
 
 const ROOT = fileURLToPath(new URL('../', import.meta.url));
-const INDEX = `${ROOT}engine/index.ts`;
-const ENTRY = 'virtual:entry';
+/** The published package declares the same: bundlers may drop its unused modules. */
+const treeshake = { moduleSideEffects: [{ test: /[\\/]engine[\\/]/, sideEffects: false }] };
+/** The time without a request after which the app counts as loaded. */
+const IDLE_MS = 1500;
 
-export async function measureBundles(): Promise<BundleResult[]> {
-  const results: BundleResult[] = [];
-  let worker: BundleResult | undefined;
-  for (const { name, imports } of ENTRIES) {
-    for (const { isWorker, code } of await bundle(imports)) {
-      const bytes = Buffer.from(code);
-      const gzippedBytes = gzipSync(bytes, { level: 9 }).length;
-      const sizes = { bytes: bytes.length, gzippedBytes };
-      if (isWorker) worker = { name: 'the worker that `open` starts', imports: '', ...sizes };
-      else results.push({ name, imports, ...sizes });
-    }
-  }
-  return worker ? [...results, worker] : results;
-}
-
-async function bundle(imports: string): Promise<{ isWorker: boolean; code: string }[]> {
-  const built = await build({
-    configFile: false,
-    root: ROOT,
-    publicDir: false,
-    logLevel: 'error',
-    worker: { format: 'es' },
-    plugins: [entryOf(imports)],
-    build: {
-      write: false,
-      minify: true,
-      target: 'es2022',
-      rolldownOptions: {
-        input: ENTRY,
-        preserveEntrySignatures: 'strict',
-        output: { format: 'es' },
-        // Engine modules have no side effects, so bundlers may drop unused ones.
-        treeshake: { moduleSideEffects: [{ test: /[\\/]engine[\\/]/, sideEffects: false }] },
-      },
-    },
+/** Returns the example app's size first. @param folder a scratch directory */
+export async function measureBundles(folder: string): Promise<BundleResult[]> {
+  const site = join(folder, 'site');
+  const appOnly = join(folder, 'app');
+  await buildApp(site, []);
+  await buildApp(appOnly, ['ferrisdb']);
+  const app = sizeOf(appOnly, filesIn(appOnly));
+  const withoutApp = ({ bytes, gzippedBytes }: Size): Size => ({
+    bytes: bytes - app.bytes,
+    gzippedBytes: gzippedBytes - app.gzippedBytes,
   });
-  const { output } = (Array.isArray(built) ? built[0] : built) as unknown as {
-    output: { fileName: string; type: string; code?: string; source?: string }[];
-  };
-  return output
-    .filter(({ fileName }) => fileName.endsWith('.js'))
-    .map(({ type, code, source }) => ({
-      isWorker: type === 'asset',
-      code: String(code ?? source),
-    }));
+  const loaded = sizeOf(site, await requestedPaths(folder));
+  return [
+    { name: 'FerrisDB, as the to-do app loads it', ...withoutApp(loaded) },
+    {
+      name: 'FerrisDB, with the chunks that the app does not load',
+      ...withoutApp(sizeOf(site, filesIn(site))),
+    },
+    { name: 'the app itself, with Svelte', ...app },
+  ];
 }
 
-function entryOf(imports: string): Plugin {
+async function buildApp(outDir: string, external: string[]): Promise<void> {
+  const alias: Record<string, string> =
+    external.length > 0 ? {} : { ferrisdb: join(ROOT, 'package/browser.ts') };
+  const config: InlineConfig = {
+    configFile: false,
+    root: join(ROOT, 'examples/todo'),
+    logLevel: 'error',
+    plugins: [svelte()],
+    resolve: { alias },
+    worker: { rolldownOptions: { treeshake } },
+    build: { outDir, emptyOutDir: true, rolldownOptions: { external, treeshake } },
+  };
+  await build(config);
+}
+
+/** Opens the app, waits until its database worker is running, and returns what it requested. */
+async function requestedPaths(folder: string): Promise<string[]> {
+  const { page, requested, close } = await openPage(folder);
+  try {
+    if (page.workers().length === 0) await page.waitForEvent('worker');
+    for (let count = -1; count !== requested.size; await page.waitForTimeout(IDLE_MS))
+      count = requested.size;
+    return [...requested];
+  } finally {
+    await close();
+  }
+}
+
+const filesIn = (directory: string): string[] =>
+  readdirSync(directory, { recursive: true, encoding: 'utf8' });
+
+/** Totals the scripts among `paths`. Each is compressed separately, as a server would send it. */
+function sizeOf(directory: string, paths: string[]): Size {
+  const scripts = paths
+    .filter((path) => path.endsWith('.js'))
+    .map((path) => readFileSync(join(directory, path)));
   return {
-    name: 'entry',
-    resolveId: (id) => (id === ENTRY ? id : null),
-    load: (id) => (id === ENTRY ? `export ${imports} from ${JSON.stringify(INDEX)};` : null),
+    bytes: scripts.reduce((sum, script) => sum + script.length, 0),
+    gzippedBytes: scripts.reduce((sum, script) => sum + gzipSync(script, { level: 9 }).length, 0),
   };
 }

@@ -36,7 +36,7 @@ export async function verify(peer: Peer, contents: Contents, present: Uint32Arra
   peer.beginReads();
   await peer.scan(undefined, contents.data.records + 1, (key, value) => {
     const index = sorted[at++];
-    check(index !== undefined, 'the store holds records that nobody wrote');
+    check(index !== undefined, 'the store holds records that were never written');
     check(same(key, contents.data.keys[index] as Uint8Array), `a key is wrong, at record ${index}`);
     check(same(value, contents.value(index)), `a value is wrong, at record ${index}`);
   });

@@ -50,7 +50,7 @@ export class Data {
 }
 
 /** A cheap checksum of a few bytes, which forces the store to materialize the value. */
-export function taste(value: Uint8Array): number {
+export function checksum(value: Uint8Array): number {
   return (
     value.length +
     ((value[0] as number) << 8) +

@@ -3,8 +3,9 @@
 
 import { readFileSync } from 'node:fs';
 import { cpus, loadavg, totalmem } from 'node:os';
+import type { Run } from './results.ts';
 
-export function machineFacts() {
+export function machineFacts(): Pick<Run, 'date' | 'machine'> {
   return {
     date: new Date().toISOString().slice(0, 10),
     machine: {
@@ -12,10 +13,7 @@ export function machineFacts() {
       processor: cpus()[0]?.model.trim() ?? '',
       cores: cpus().length,
       memoryGiB: Math.round(totalmem() / 2 ** 30),
-      /**
-       * The 15-minute load average, including the benchmark. Above `cores`, there was other load.
-       */
-      loadAverage: Math.round((loadavg()[2] as number) * 10) / 10,
+      loadAverage: Math.round((loadavg()[0] as number) * 10) / 10,
     },
   };
 }

@@ -19,9 +19,9 @@ export class Stopwatch {
   #count = 0;
   readonly #endMs: number;
 
-  constructor(cellMsMax: number) {
+  constructor(timeLimitMs: number) {
     this.#lastMs = performance.now();
-    this.#endMs = this.#lastMs + cellMsMax;
+    this.#endMs = this.#lastMs + timeLimitMs;
   }
 
   /** Records one completed transaction. Returns true if the time limit has been reached. */

@@ -5,9 +5,9 @@
 // as memory growth. A full scan verifies the store at the end.
 
 import { Random } from '../engine/base/random.ts';
-import type { Probe } from './answer.ts';
 import { Contents, verify } from './contents.ts';
 import { Data, KEY_BYTES, VALUE_BYTES } from './data.ts';
+import type { Probe } from './handler.ts';
 import { Stopwatch } from './latency.ts';
 import type { Peer, Stalls } from './peer.ts';
 import { write } from './writes.ts';

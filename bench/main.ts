@@ -1,140 +1,146 @@
-// The benchmark's main program: parses options, runs the suites and prints the report.
+// The benchmark's main program: runs the selected parts, and prints and saves each as it finishes.
 
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  renameSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { measureBundles } from './bundle.ts';
 import { CPU_CLOCK } from './clock.ts';
 import { machineFacts, peerVersions } from './facts.ts';
 import type { LongOptions, LongResult } from './long.ts';
-import { judge } from './marks.ts';
 import { type Host, measure, type Step } from './measure.ts';
-import { type MicroResult, runMicro } from './micro/run.ts';
-import { type Asked, LONG, options } from './options.ts';
-import { printBundles, printLong, printMarks, printMicro, printSim, printSuite } from './report.ts';
-import type { Results } from './results.ts';
-import { judgeSim } from './sim/marks.ts';
+import { runMicro } from './micro/run.ts';
+import { LONG, type Options, parseOptions } from './options.ts';
+import {
+  printBundles,
+  printLong,
+  printMicro,
+  printSim,
+  printSuite,
+  printSummary,
+} from './report.ts';
+import { emptyResults, type Results, suiteKey, withSuite } from './results.ts';
 import { runSim } from './sim/run.ts';
-import type { Plan, Workload } from './workloads.ts';
+import type { Suite } from './workloads.ts';
 
-type Suite = 'browser' | 'node';
+/** The peer of the long run, which reports write stalls. */
+const STORE = 'ferrisdb (Store)';
 
-/** Runs the benchmark and returns the exit code, which is 1 if a target was missed. */
+interface Session {
+  readonly options: Options;
+  readonly results: Results;
+  /** A scratch directory. */
+  readonly folder: string;
+  /** Records when and how `part` was measured, and writes the results file. */
+  save(part: string): void;
+}
+
+/** Runs the benchmark and returns the exit code. @throws if a store fails or returns wrong data */
 export async function main(args: string[]): Promise<number> {
-  const asked = options(args);
-  if (asked.cpu) process.env[CPU_CLOCK] = 'yes'; // the peers' processes inherit it
-  const folder = mkdtempSync(join(tmpdir(), 'ferrisdb-bench-'));
-  const results: Results = {
-    command: ['npm run bench', ...(args.length > 0 ? ['--', ...args] : [])].join(' '),
-    ...machineFacts(),
-    versions: peerVersions(),
-    rounds: asked.rounds,
-    suites: [],
-    micro: [],
-    bundles: [],
-    long: [],
-    marks: [],
+  const options = parseOptions(args);
+  const { parts, rounds, out } = options;
+  if (options.cpu) process.env[CPU_CLOCK] = 'yes'; // the peers' processes inherit it
+  const command = ['npm run bench', ...(args.length > 0 ? ['--', ...args] : [])].join(' ');
+  const results: Results =
+    options.record && existsSync(out) ? JSON.parse(readFileSync(out, 'utf8')) : emptyResults();
+  const save = (part: string) => {
+    results.runs[part] = { command, rounds, ...machineFacts() };
+    writeResults(out, results);
+    console.log(`\nSaved ${part} to ${out} after ${Math.round(process.uptime())} s`);
   };
+  const folder = mkdtempSync(join(tmpdir(), 'ferrisdb-bench-'));
+  const session: Session = { options, results, folder, save };
   try {
-    if (asked.parts.includes('bundle')) results.bundles = await measureBundles();
-    printBundles(results.bundles);
-    for (const suite of ['browser', 'node'] as const) await runSuite(suite, asked, folder, results);
-    if (asked.parts.includes('micro')) results.micro = runMicro(asked.rounds);
-    results.micro.push(...(await openingOf(asked)));
-    printMicro(results.micro);
-    if (asked.parts.includes('sim')) results.sim = judgeSim(runSim(asked.rounds, folder));
-    printSim(results.sim);
-    results.marks = judge(results.suites, results.micro, results.bundles);
-    printMarks(results.marks);
-    results.machine.loadAverage = machineFacts().machine.loadAverage;
-    save(asked.out, results);
-    const marks = [...results.marks, ...(results.sim?.marks ?? [])];
-    return marks.every(({ passed }) => passed) ? 0 : 1;
+    if (parts.includes('bundle')) {
+      results.bundles = await measureBundles(join(folder, 'bundle'));
+      printBundles(results.bundles);
+      save('bundle');
+    }
+    if (parts.includes('micro')) {
+      results.micro = runMicro(rounds);
+      printMicro(results.micro);
+      save('micro');
+    }
+    for (const suite of ['node', 'page', 'worker'] as const) await runSuites(suite, session);
+    if (options.long && parts.includes('worker')) await runLong('browser', session);
+    if (options.long && parts.includes('node')) await runLong('node', session);
+    if (parts.includes('sim')) {
+      results.sim = runSim(rounds);
+      printSim(results.sim);
+      save('sim');
+    }
+    printSummary(results);
+    return 0;
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-async function runSuite(suite: Suite, asked: Asked, folder: string, results: Results) {
-  const plans = asked.plans.filter((plan) => plan.suite === suite);
-  const long = asked.long && asked.parts.includes(suite);
-  if (plans.length === 0 && !long) return;
-  const { openHost } = await import(`./${suite}/host.ts`);
-  const host: Host = await openHost(join(folder, suite), asked.peers);
-  Object.assign(results.versions, host.versions);
+async function openHost(suite: Suite, folder: string, peers: string[] | undefined): Promise<Host> {
+  const host = await (suite === 'node' ? import('./node/host.ts') : import('./browser/host.ts'));
+  return host.openHost(suite, folder, peers);
+}
+
+/** Runs the suites of one environment. */
+async function runSuites(suite: Suite, { options, results, folder, save }: Session): Promise<void> {
+  const plans = options.plans.filter((plan) => plan.suite === suite);
+  if (plans.length === 0) return;
+  const host = await openHost(suite, join(folder, suite), options.peers);
+  Object.assign(results.versions, peerVersions(), host.versions);
   try {
-    for (const plan of plans) {
-      const result = await measure(host, plan, roundsOf(plan, asked), showStep());
-      results.suites.push(result);
+    for (const plan of host.peers.length > 0 ? plans : []) {
+      const result = await measure(host, plan, options.rounds, showStep());
+      results.suites = withSuite(results.suites, result);
       printSuite(result);
+      save(suiteKey(result));
     }
   } finally {
     await host.close();
   }
-  if (!long) return;
-  const overwrites = asked.overwrites ?? LONG[suite].overwrites;
-  const result = await runLong(openHost, join(folder, `${suite}-long`), {
-    ...LONG[suite],
-    overwrites,
-  });
-  results.long.push({ suite, result });
-  printLong(suite, result);
-}
-
-/** Measures the phases of opening a database, if `reopen` ran in the browser. */
-async function openingOf({ plans }: Asked): Promise<MicroResult[]> {
-  const plan = plans.find(
-    ({ suite, workloads }) =>
-      suite === 'browser' && workloads.some(({ kind }) => kind === 'reopen'),
-  );
-  if (plan === undefined) return [];
-  return [await (await import('./opening.ts')).measureOpening(plan.sizes.records)];
-}
-
-/** Workloads with rounds so short that one pause or a cold cache can decide a round. */
-const SHORT = ['readrandom', 'reopen'];
-const SHORT_ROUNDS = 9;
-
-/**
- * `--rounds` and `--quick` take priority. Otherwise large suites get fewer rounds, short ones more.
- */
-function roundsOf(plan: Plan, { rounds, roundsAsked }: Asked) {
-  if (roundsAsked || rounds === 1) return rounds;
-  return ({ name }: Workload) =>
-    SHORT.includes(name) ? SHORT_ROUNDS : Math.min(rounds, plan.roundsMax ?? rounds);
 }
 
 /** Prints progress: a line for each workload, with a dot for each round. */
 function showStep(): (step: Step) => void {
-  let shown = '';
-  let round = -1;
-  return ({ suite, sizes, workload, round: begun }) => {
-    if (workload !== shown) process.stderr.write(`\n${suite} ${sizes.records} ${workload} `);
-    if (workload !== shown || begun !== round) process.stderr.write('.');
-    shown = workload;
-    round = begun;
+  let shownWorkload = '';
+  let shownRound = -1;
+  return ({ suite, sizes, workload, round }) => {
+    const isNew = workload !== shownWorkload;
+    if (isNew) process.stderr.write(`\n${suite} ${sizes.records} ${workload} `);
+    if (isNew || round !== shownRound) process.stderr.write('.');
+    shownWorkload = workload;
+    shownRound = round;
   };
 }
 
 /** Runs the long run in a fresh host, so that earlier workloads do not affect its memory use. */
-async function runLong(
-  openHost: (folder: string, peers: string[]) => Promise<Host>,
-  folder: string,
-  long: LongOptions,
-): Promise<LongResult> {
-  const host = await openHost(folder, ['ferrisdb']);
-  try {
-    const sizes = { records: long.records, syncs: 0, gets: 0, seeks: 0, cellMsMax: 0 };
-    const { error, long: result } = await host.call('ferrisdb', { name: 'long', sizes, long });
-    if (!result) throw new Error(`the long run failed: ${error}`);
-    return result;
-  } finally {
-    await host.close();
-  }
+async function runLong(suite: 'browser' | 'node', session: Session): Promise<void> {
+  const { options, results, folder, save } = session;
+  const long = { ...LONG[suite], overwrites: options.overwrites ?? LONG[suite].overwrites };
+  const environment = suite === 'browser' ? 'worker' : suite;
+  const host = await openHost(environment, join(folder, `${suite}-long`), [STORE]);
+  const result = await requestLong(host, long).finally(() => host.close());
+  results.long = [...results.long.filter((each) => each.suite !== suite), { suite, result }];
+  printLong(suite, result);
+  save('long');
 }
 
-function save(file: string, results: object): void {
+async function requestLong(host: Host, long: LongOptions): Promise<LongResult> {
+  const sizes = { records: long.records, syncs: 0, gets: 0, seeks: 0, timeLimitMs: 0 };
+  const { error, long: result } = await host.call(STORE, { name: 'long', sizes, long });
+  if (!result) throw new Error(`the long run failed: ${error}`);
+  return result;
+}
+
+/** Replaces the file atomically, so that an interrupted run keeps the parts that it finished. */
+function writeResults(file: string, results: Results): void {
   mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, `${JSON.stringify(results, null, 1)}\n`);
-  console.log(`\nWritten: ${file}`);
+  writeFileSync(`${file}.tmp`, `${JSON.stringify(results, null, 1)}\n`);
+  renameSync(`${file}.tmp`, file);
 }

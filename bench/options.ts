@@ -2,6 +2,7 @@
 
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
+import { OURS } from './compare.ts';
 import type { LongOptions } from './long.ts';
 import { PLANS, type Plan, type Sizes, WORKLOADS } from './workloads.ts';
 
@@ -9,21 +10,25 @@ const LATEST = fileURLToPath(new URL('./results/latest.json', import.meta.url));
 /** The run that the site shows. */
 const RECORDED = fileURLToPath(new URL('./results/recorded.json', import.meta.url));
 
-const PARTS = ['browser', 'node', 'micro', 'bundle', 'sim'] as const;
+const PARTS = ['node', 'page', 'worker', 'micro', 'bundle', 'sim'] as const;
 type Part = (typeof PARTS)[number];
+const SUITES: readonly Part[] = ['node', 'page', 'worker'];
+
+/** Names that `--peers` also accepts for the public API. */
+const PUBLIC_API_ALIASES = ['ferrisdb (page)', 'ferrisdb (promises)'];
 
 export const LONG: Record<'browser' | 'node', LongOptions> = {
   browser: { records: 200_000, overwrites: 1_000_000, samples: 50 },
   node: { records: 200_000, overwrites: 5_000_000, samples: 100 },
 };
 
-export interface Asked {
+export interface Options {
   readonly parts: readonly Part[];
   readonly plans: readonly Plan[];
   readonly peers: string[] | undefined;
   readonly rounds: number;
-  /** Whether the number of rounds was given explicitly. */
-  readonly roundsAsked: boolean;
+  /** Whether to merge the results into the output file instead of replacing it. */
+  readonly record: boolean;
   readonly long: boolean;
   /** Number of overwrites in the long run, or undefined for the default. */
   readonly overwrites: number | undefined;
@@ -33,7 +38,7 @@ export interface Asked {
 }
 
 /** @throws if an option is unknown or invalid */
-export function options(args: string[]): Asked {
+export function parseOptions(args: string[]): Options {
   const { values } = parseArgs({
     args,
     options: {
@@ -53,18 +58,17 @@ export function options(args: string[]): Asked {
   const { quick, record } = values;
   const wanted = list(values.workloads);
   for (const name of wanted ?? [])
-    if (!WORKLOADS.some((each) => each.name === name))
-      throw new Error(`there is no workload ${name}`);
-  const only = list(values.only) as Part[] | undefined;
-  const long = values.long || record;
+    if (!WORKLOADS.some((each) => each.name === name)) throw new Error(`unknown workload ${name}`);
+  const only = list(values.only)?.flatMap(partsNamed);
+  const long = values.long || (record && only === undefined);
   const longAlone = values.long && !record && !wanted;
-  const parts = only ?? (longAlone ? ['browser', 'node'] : wanted ? ['browser', 'node'] : PARTS);
-  const plans = longAlone ? [] : chosen(parts, wanted, countOf('records', values.records), quick);
+  const parts = only ?? (longAlone || wanted ? SUITES : PARTS);
+  const plans = longAlone ? [] : plansFor(parts, wanted, countOf('records', values.records), quick);
   return {
-    parts: longAlone ? parts.filter((part) => part === 'browser' || part === 'node') : parts,
+    parts: longAlone ? parts.filter((part) => SUITES.includes(part)) : parts,
     plans,
-    peers: list(values.peers),
-    roundsAsked: values.rounds !== undefined,
+    peers: list(values.peers)?.map((peer) => (PUBLIC_API_ALIASES.includes(peer) ? OURS : peer)),
+    record,
     rounds: countOf('rounds', values.rounds) ?? (quick ? 1 : 3),
     long,
     overwrites: countOf('overwrites', values.overwrites) ?? (quick ? 200_000 : undefined),
@@ -73,23 +77,31 @@ export function options(args: string[]): Asked {
   };
 }
 
-function chosen(
+function partsNamed(name: string): Part[] {
+  if (name === 'browser') return ['page', 'worker'];
+  const part = PARTS.find((each) => each === name);
+  if (!part) throw new Error(`unknown part ${name}; choose from browser, ${PARTS.join(', ')}`);
+  return [part];
+}
+
+function plansFor(
   parts: readonly Part[],
   wanted: string[] | undefined,
   records: number | undefined,
   quick: boolean,
 ): Plan[] {
+  const isSmallest = (plan: Plan) => plan === PLANS.find(({ suite }) => suite === plan.suite);
+  // With `--workloads` or `--records`, the smaller suites can run every workload.
+  const isCustom = wanted !== undefined || records !== undefined;
   const workloadsOf = (plan: Plan) =>
-    plan.workloads.filter(({ name }) => wanted?.includes(name) ?? true);
-  const smallest = (plan: Plan) => plan === PLANS.find(({ suite }) => suite === plan.suite);
+    (isCustom && isSmallest(plan) ? WORKLOADS : plan.workloads).filter(
+      ({ name }) => wanted?.includes(name) ?? true,
+    );
   return PLANS.filter((plan) => parts.includes(plan.suite))
-    .filter((plan) => (records === undefined ? !quick || smallest(plan) : smallest(plan)))
+    .filter((plan) => isSmallest(plan) || (records === undefined && !quick))
     .map((plan) => ({
       ...plan,
-      workloads:
-        records === undefined
-          ? workloadsOf(plan)
-          : WORKLOADS.filter(({ name }) => wanted?.includes(name) ?? true),
+      workloads: workloadsOf(plan),
       sizes: scaled(plan.sizes, records, quick),
     }))
     .filter(({ workloads }) => workloads.length > 0);
@@ -106,7 +118,7 @@ function scaled(sizes: Sizes, records: number | undefined, quick: boolean): Size
     syncs: quick ? 50 : sizes.syncs,
     gets: some(sizes.gets),
     seeks: some(sizes.seeks),
-    cellMsMax: quick ? 300 : sizes.cellMsMax,
+    timeLimitMs: quick ? 300 : sizes.timeLimitMs,
   };
 }
 
@@ -116,6 +128,6 @@ function countOf(name: string, text: string | undefined): number | undefined {
   if (text === undefined) return undefined;
   const count = Number(text);
   if (!Number.isInteger(count) || count < 1)
-    throw new Error(`--${name} takes a whole number from 1`);
+    throw new Error(`--${name} must be a positive integer`);
   return count;
 }

@@ -11,6 +11,11 @@ export type Mode = 'unsynced' | 'synced';
 
 export type Maybe<T> = T | Promise<T>;
 
+/** Reports whether a get returned a promise. Dexie's promises are not instances of `Promise`. */
+export const isPending = (
+  got: Maybe<Uint8Array | undefined>,
+): got is Promise<Uint8Array | undefined> => got !== undefined && !(got instanceof Uint8Array);
+
 /** Called for each entry of a scan. The views are valid only during the call. */
 export type Visit = (key: Uint8Array, value: Uint8Array) => void;
 
@@ -35,6 +40,8 @@ export interface Peer {
   transact?(key: Uint8Array, change: (value: Uint8Array) => Uint8Array): Maybe<void>;
   /** Whether transactions may run concurrently. Otherwise they are issued one at a time. */
   readonly overlaps?: boolean;
+  /** Runs a read loop in one transaction, for a store whose transactions are callbacks. */
+  inReadTransaction?<T>(loop: () => Promise<T>): Promise<T>;
   /** Starts a read-only phase that lasts until `endReads`. May begin a read transaction. */
   beginReads(): void;
   get(key: Uint8Array): Maybe<Uint8Array | undefined>;
@@ -47,6 +54,10 @@ export interface Peer {
   iterate?(visit: Visit): Promise<void>;
   /** Whether gets and puts return promises, so that many can be in flight. */
   readonly hasPromises?: boolean;
+  /** The asynchronous get, if `get` is synchronous. */
+  getAsync?(key: Uint8Array): Promise<Uint8Array | undefined>;
+  /** The asynchronous put, if `put` is synchronous. */
+  putAsync?(key: Uint8Array, value: Uint8Array): Promise<void>;
   /** Flushes buffered data, from memory to files and from the log to tables. */
   settle(): Maybe<void>;
   close(): Promise<void>;

@@ -1,8 +1,8 @@
 // node bench/profile.ts SUITE WORKLOAD [PEER] [RECORDS]
 //
 // Profiles one workload. After a warm-up run, it runs the workload under V8's sampling profiler and
-// prints functions by self time, excluding opening, closing and verification. SUITE is `browser` or
-// `node`. The full profile is saved to results/SUITE-WORKLOAD.cpuprofile, which a browser's
+// prints functions by self time, excluding opening, closing and verification. SUITE is `browser` (a
+// worker) or `node`. The full profile is saved to results/SUITE-WORKLOAD.cpuprofile, which a browser's
 // developer tools can open.
 
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
@@ -42,10 +42,10 @@ async function main(): Promise<void> {
     syncs: 500,
     gets: Math.min(count, 200_000),
     seeks: Math.min(count, 200_000) / 5,
-    cellMsMax: 30_000,
+    timeLimitMs: 30_000,
   };
   const { openHost } = await import(`./${suite}/host.ts`);
-  const host: Host = await openHost(folder, [peer], PORT);
+  const host: Host = await openHost(suite === 'node' ? 'node' : 'worker', folder, [peer], PORT);
   try {
     const request = { name: workload, sizes };
     await host.call(peer, request);

@@ -1,34 +1,34 @@
-// The timed read loops. Each sums a checksum of every value (`taste` in data.ts). The expected sum
+// The timed read loops. Each sums a checksum of every value (`checksum` in data.ts). The expected sum
 // is computed after the clock stops.
 
 import { clockMs } from './clock.ts';
 import type { Contents } from './contents.ts';
-import { taste } from './data.ts';
-import type { Peer } from './peer.ts';
+import { checksum } from './data.ts';
+import { isPending, type Peer } from './peer.ts';
 import { SEEK_ENTRIES, type Sizes } from './workloads.ts';
 
-export interface Tasted {
+export interface ReadResult {
   readonly ops: number;
   readonly ms: number;
   readonly sum: number;
   readonly expected: () => number;
 }
 
-export type ReadLoop = (peer: Peer, contents: Contents, sizes: Sizes) => Promise<Tasted>;
+export type ReadLoop = (peer: Peer, contents: Contents, sizes: Sizes) => Promise<ReadResult>;
 
 /** Operations per clock read. In fast stores, a clock read costs a tenth of an operation. */
-const OPS_PER_LOOK = 64;
+const OPS_PER_CLOCK_READ = 64;
 
 class Deadline {
   readonly #startMs = clockMs();
   readonly #endMs: number;
 
   constructor(sizes: Sizes) {
-    this.#endMs = performance.now() + sizes.cellMsMax;
+    this.#endMs = performance.now() + sizes.timeLimitMs;
   }
 
   passed(ops: number): boolean {
-    return ops % OPS_PER_LOOK === 0 && performance.now() > this.#endMs;
+    return ops % OPS_PER_CLOCK_READ === 0 && performance.now() > this.#endMs;
   }
 
   get ms(): number {
@@ -38,7 +38,7 @@ class Deadline {
 
 export const READS: Record<string, ReadLoop> = { readrandom, readmissing, readseq, seek, iterate };
 
-async function readrandom(peer: Peer, contents: Contents, sizes: Sizes): Promise<Tasted> {
+async function readrandom(peer: Peer, contents: Contents, sizes: Sizes): Promise<ReadResult> {
   const { data } = contents;
   const order = data.shuffled.subarray(0, sizes.gets).toReversed();
   let ops = 0;
@@ -46,22 +46,22 @@ async function readrandom(peer: Peer, contents: Contents, sizes: Sizes): Promise
   const deadline = new Deadline(sizes);
   for (const index of order) {
     const got = peer.get(data.keys[index] as Uint8Array);
-    const value = got instanceof Promise ? await got : got;
-    sum += value ? taste(value) : -1;
+    const value = isPending(got) ? await got : got;
+    sum += value ? checksum(value) : -1;
     if (deadline.passed(++ops)) break;
   }
   const { ms } = deadline;
-  return { ops, ms, sum, expected: () => tastes(contents, order.subarray(0, ops)) };
+  return { ops, ms, sum, expected: () => checksumOfAll(contents, order.subarray(0, ops)) };
 }
 
-async function readmissing(peer: Peer, { data }: Contents, sizes: Sizes): Promise<Tasted> {
+async function readmissing(peer: Peer, { data }: Contents, sizes: Sizes): Promise<ReadResult> {
   const keys = Array.from(data.shuffled.subarray(0, sizes.gets), (index) => data.missing(index));
   let ops = 0;
   let sum = 0;
   const deadline = new Deadline(sizes);
   for (const key of keys) {
     const got = peer.get(key);
-    const value = got instanceof Promise ? await got : got;
+    const value = isPending(got) ? await got : got;
     if (value !== undefined) sum++;
     if (deadline.passed(++ops)) break;
   }
@@ -72,28 +72,28 @@ async function readseq(
   peer: Pick<Peer, 'scan'>,
   contents: Contents,
   sizes: Sizes,
-): Promise<Tasted> {
+): Promise<ReadResult> {
   const { data } = contents;
   let sum = 0;
   const deadline = new Deadline(sizes);
   const done = peer.scan(undefined, data.records, (key, value) => {
-    sum += (key[15] as number) + taste(value);
+    sum += (key[15] as number) + checksum(value);
   });
   if (done) await done;
   const { ms } = deadline;
   const expected = () =>
-    tastes(contents, data.ascending) +
+    checksumOfAll(contents, data.ascending) +
     data.keys.reduce((total, key) => total + (key[15] as number), 0);
   return { ops: data.records, ms, sum, expected };
 }
 
-async function iterate(peer: Peer, contents: Contents, sizes: Sizes): Promise<Tasted> {
+async function iterate(peer: Peer, contents: Contents, sizes: Sizes): Promise<ReadResult> {
   const loop = peer.iterate?.bind(peer) as NonNullable<Peer['iterate']>;
   const scan: Peer['scan'] = (_start, _limit, visit) => loop(visit);
   return readseq({ scan }, contents, sizes);
 }
 
-async function seek(peer: Peer, contents: Contents, sizes: Sizes): Promise<Tasted> {
+async function seek(peer: Peer, contents: Contents, sizes: Sizes): Promise<ReadResult> {
   const { data } = contents;
   const order = data.shuffled.subarray(0, sizes.seeks);
   let ops = 0;
@@ -101,7 +101,7 @@ async function seek(peer: Peer, contents: Contents, sizes: Sizes): Promise<Taste
   const deadline = new Deadline(sizes);
   for (const index of order) {
     const done = peer.scan(data.keys[index], SEEK_ENTRIES, (_key, value) => {
-      sum += taste(value);
+      sum += checksum(value);
     });
     if (done) await done;
     if (deadline.passed(++ops)) break;
@@ -112,12 +112,12 @@ async function seek(peer: Peer, contents: Contents, sizes: Sizes): Promise<Taste
       .subarray(0, ops)
       .reduce(
         (total, from) =>
-          total + tastes(contents, data.ascending.subarray(from, from + SEEK_ENTRIES)),
+          total + checksumOfAll(contents, data.ascending.subarray(from, from + SEEK_ENTRIES)),
         0,
       );
   return { ops, ms, sum, expected };
 }
 
-function tastes(contents: Contents, order: Uint32Array): number {
-  return order.reduce((total, index) => total + taste(contents.value(index)), 0);
+function checksumOfAll(contents: Contents, order: Uint32Array): number {
+  return order.reduce((total, index) => total + checksum(contents.value(index)), 0);
 }

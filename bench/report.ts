@@ -1,31 +1,31 @@
 // Prints the result tables: throughput in thousands of operations per second, and ratios.
 
 import type { BundleResult } from './bundle.ts';
-import { ASIDE, best, OURS } from './compare.ts';
+import { best } from './compare.ts';
 import type { LongResult } from './long.ts';
-import type { Mark } from './marks.ts';
 import type { PeerResult, SuiteResult, WorkloadResult } from './measure.ts';
 import type { MicroResult } from './micro/run.ts';
-import type { SimResult } from './sim/marks.ts';
-import { floorTable, listenerTable, markTable, speedTable } from './sim/tables.ts';
+import type { Results } from './results.ts';
+import type { SimSpeeds } from './sim/run.ts';
+import { floorTable, listenerTable, speedTable } from './sim/tables.ts';
+import { readmeRows, summaryRows } from './summary.ts';
 
 export function printSuite({ suite, sizes, settings, workloads }: SuiteResult): void {
   const peers = Object.keys(settings);
   console.log(
-    `\n${suite}, ${sizes.records} records: thousands of operations a second, or what the name says (median)\n`,
+    `\n${suite}, ${sizes.records} records: thousands of operations per second, unless a unit is given (median)\n`,
   );
-  const compared =
-    peers.includes(OURS) && peers.some((peer) => peer !== OURS && !ASIDE.includes(peer));
+  const compared = workloads.some((workload) => best(workload) !== undefined);
   table([
-    ['workload', ...peers, ...(compared ? ['us/best', 'best'] : [])],
+    ['workload', ...peers, ...(compared ? ['ratio', 'best peer'] : [])],
     ...workloads.map((workload) => [
       titled(workload),
       ...peers.map((peer) => figure(workload, workload.peers[peer])),
       ...(compared ? compare(workload) : []),
     ]),
   ]);
-  if (workloads.some(({ peers: each }) => Object.values(each).some(({ cut }) => cut)))
-    console.log('\n  ~ cut off by time: judged by the operations that were done');
+  if (workloads.some(({ peers: each }) => Object.values(each).some(({ timedOut }) => timedOut)))
+    console.log('\n  ~ reached the time limit; scored on the operations completed');
   console.log();
   table(
     [
@@ -49,37 +49,29 @@ function compare(workload: WorkloadResult): string[] {
 export function printMicro(results: readonly MicroResult[]): void {
   for (const { name, unit, rows } of results) {
     console.log(`\n${name} (${unit}, median)\n`);
-    table(rows.map(({ name: row, value }) => [row, value.toPrecision(3)]));
+    table(rows.map(({ name: row, value }) => [row, String(Number(value.toPrecision(3)))]));
   }
 }
 
 export function printBundles(bundles: readonly BundleResult[]): void {
-  if (bundles.length === 0) return;
   const kB = (count: number) => (count / 1000).toFixed(1);
   console.log('\nbundles, kB gzipped and minified\n');
   table(bundles.map(({ name, bytes, gzippedBytes }) => [name, kB(gzippedBytes), kB(bytes)]));
 }
 
-export function printMarks(marks: readonly Mark[]): void {
-  if (marks.length === 0) return;
-  console.log('\nMarks\n');
-  table(
-    marks.map(({ suite, records, workload, unit, wanted, reached, peer, passed }) => [
-      passed ? 'reached' : 'NOT REACHED',
-      [suite, records, workload].filter(Boolean).join(' '),
-      unit === 'times the best' ? times(reached) : `${reached} ${unit}`,
-      unit === 'times the best'
-        ? `of ${peer}, ${times(wanted)} wanted`
-        : `at most ${wanted} wanted`,
-    ]),
-    'left',
-  );
+/** Prints the main ratios, and the rows of the README's table that these results determine. */
+export function printSummary(results: Results): void {
+  const rows = summaryRows(results);
+  if (rows.length === 0) return;
+  console.log('\nSummary: the public API relative to the best other store\n');
+  table(rows, 'left');
+  const readme = readmeRows(results);
+  if (readme.length > 0) console.log(`\nRows for README.md\n\n${readme.join('\n')}`);
 }
 
-export function printSim(sim: SimResult | undefined): void {
-  if (sim === undefined) return;
+export function printSim(sim: SimSpeeds): void {
   console.log('\nThe simulator');
-  for (const tableOf of [speedTable, floorTable, listenerTable, markTable]) {
+  for (const tableOf of [speedTable, floorTable, listenerTable]) {
     const { head, rows } = tableOf(sim);
     console.log();
     table([head, ...rows], 'left');
@@ -115,7 +107,7 @@ function figure({ unit }: WorkloadResult, result: PeerResult | undefined): strin
   if (!result) return '-';
   const value = unit === 'ops/s' ? result.value / 1000 : result.value;
   const digits = value < 10 ? 2 : value < 100 ? 1 : 0;
-  return `${result.cut ? '~' : ''}${value.toFixed(digits)}`;
+  return `${result.timedOut ? '~' : ''}${value.toFixed(digits)}`;
 }
 
 /** Prints a table. The first column is left-aligned, and the others follow `align`. */

@@ -1,6 +1,7 @@
 // node bench/run.mjs [options]     `npm run bench`; README.md explains the figures.
 //
-//   --only node,sim,...                parts to run              (browser,node,micro,bundle,sim)
+//   --only node,sim,...                parts to run              (node,browser,micro,bundle,sim)
+//                                      `browser` is short for `page,worker`
 //   --peers ferrisdb,idb,...           stores to run             (all)
 //   --workloads fillseq,...            workloads to run          (all)
 //   --rounds N                         rounds of each workload   (3)
@@ -12,7 +13,8 @@
 //   --long                             only the long run: millions of overwrites
 //   --overwrites N                     overwrites in the long run (5 million in Node, else 1 million)
 //   --cluster                          only the comparison with etcd (cluster/main.ts)
-//   --record                           run everything, with the long run, and save it for the site
+//   --record                           save each part for the site as it finishes. Without --only,
+//                                      runs everything, including the long run
 //   --out FILE                         path of the JSON output   (bench/results/latest.json)
 //
 // The other stores are installed in this directory if they are missing.
@@ -43,6 +45,6 @@ if (Object.keys(dependencies).some(isMissing)) {
   if (status !== 0) process.exit(status ?? 1);
 }
 
-const words = process.argv.slice(2);
-const { main } = await import(words.includes('--cluster') ? './cluster/main.ts' : './main.ts');
-process.exitCode = await main(words);
+const args = process.argv.slice(2);
+const { main } = await import(args.includes('--cluster') ? './cluster/main.ts' : './main.ts');
+process.exitCode = await main(args);

@@ -2,7 +2,7 @@
 //
 // A fill is timed from an empty store. The store is then reopened and scanned, and every record
 // must match byte for byte. Reads and updates are timed on a store that was filled in random order,
-// flushed and reopened, and the sum of the value checksums (data.ts) must match. An updated store
+// compacted and reopened, and the sum of the value checksums (data.ts) must match. An updated store
 // is also scanned and verified before it is deleted.
 
 import { Random } from '../engine/base/random.ts';
@@ -11,9 +11,10 @@ import { Contents, check, same, verify } from './contents.ts';
 import { Data, KEY_BYTES, VALUE_BYTES } from './data.ts';
 import { type Latencies, Stopwatch } from './latency.ts';
 import type { Mode, Peer } from './peer.ts';
-import { READS, type ReadLoop } from './reads.ts';
+import { READS, type ReadLoop, type ReadResult } from './reads.ts';
 import {
   type Calls,
+  COLD_SHARE,
   type Fill,
   fillRecords,
   type Read,
@@ -24,7 +25,14 @@ import {
   WORKLOADS,
   type Workload,
 } from './workloads.ts';
-import { drawUpdates, tastesOf, transact, update, updateAtOnce, write } from './writes.ts';
+import {
+  expectedChecksum,
+  generateUpdates,
+  transact,
+  update,
+  updateConcurrently,
+  write,
+} from './writes.ts';
 
 export interface Outcome {
   /** Records written or read (for `seek`, seeks). */
@@ -33,7 +41,7 @@ export interface Outcome {
   /** The result, in the workload's unit. */
   value: number;
   /** Set if the time limit expired before all operations were done. */
-  cut?: boolean;
+  timedOut?: boolean;
   latencies?: Latencies;
   /** CPU time of all threads divided by the fill's duration, or 0 if unknown. */
   cores?: number;
@@ -69,7 +77,7 @@ export class Runner {
 
   async run(name: string): Promise<Outcome> {
     const workload = WORKLOADS.find((each) => each.name === name);
-    if (!workload) throw new Error(`there is no workload ${name}`);
+    if (!workload) throw new Error(`unknown workload ${name}`);
     const { skips } = this.#peer;
     const skipped =
       skips?.[name] ?? (workload.kind === 'fill' ? skips?.[workload.mode] : undefined);
@@ -77,14 +85,15 @@ export class Runner {
     if (workload.kind === 'fill') return this.#fill(workload);
     if (workload.kind === 'space') return this.#space(workload);
     if (workload.kind === 'transact' && !this.#peer.transact)
-      return { ops: 0, ms: 0, value: 0, skipped: 'it has no transactions that read and write' };
+      return { ops: 0, ms: 0, value: 0, skipped: 'no read-write transactions' };
     if (workload.kind === 'calls' && !this.#peer.hasPromises)
-      return { ops: 0, ms: 0, value: 0, skipped: 'its calls return when they are done' };
+      return { ops: 0, ms: 0, value: 0, skipped: 'no asynchronous API' };
     if (workload.name === 'iterate' && !this.#peer.iterate)
-      return { ops: 0, ms: 0, value: 0, skipped: 'its own loop is measured as readseq' };
+      return { ops: 0, ms: 0, value: 0, skipped: 'same as readseq' };
     const contents = await this.#filled();
     if (workload.kind === 'transact') return this.#transact(workload, contents);
     if (workload.kind === 'calls') return this.#calls(workload, contents);
+    if (workload.kind === 'cold') return this.#readCold(workload, contents);
     if (workload.kind === 'read') return this.#read(workload, contents);
     if (workload.kind === 'update') return this.#update(workload, contents);
     return this.#reopenTimed(contents);
@@ -115,7 +124,7 @@ export class Runner {
       (_, i) => around[i % around.length] as number,
     );
     await this.#peer.open(workload.mode);
-    const watch = new Stopwatch(this.#sizes.cellMsMax);
+    const watch = new Stopwatch(this.#sizes.timeLimitMs);
     const beforeMs = allThreadsMs();
     const ops = await write(this.#peer, data, order, workload.batch, watch);
     const cores = (allThreadsMs() - beforeMs) / watch.ms;
@@ -124,7 +133,7 @@ export class Runner {
     await verify(this.#peer, new Contents(data), around.subarray(0, Math.min(ops, around.length)));
     await this.#peer.close();
     await this.#peer.destroy();
-    return { ...rate(ops, ms), cut: ops < order.length, latencies, cores };
+    return { ...rate(ops, ms), timedOut: ops < order.length, latencies, cores };
   }
 
   async #space({ compress }: Space): Promise<Outcome> {
@@ -140,17 +149,26 @@ export class Runner {
     await verify(this.#peer, new Contents(data), data.ascending);
     await this.#peer.close();
     await this.#peer.destroy();
-    if (!footprint)
-      return { ops: 0, ms: 0, value: 0, skipped: 'the size of its files is not known' };
+    if (!footprint) return { ops: 0, ms: 0, value: 0, skipped: 'file sizes are unavailable' };
     const value = footprint.bytes / (data.records * (KEY_BYTES + VALUE_BYTES));
     return { ops: data.records, ms: watch.ms, value };
   }
 
+  /** Warm reads: an untimed pass of the same loop fills the caches before the first round. */
   async #read(workload: Read, contents: Contents): Promise<Outcome> {
-    const warmSizes = { ...this.#sizes, cellMsMax: WARM_MS };
-    await this.#warm(workload, () => this.#repeat(workload, contents, warmSizes, WARM_MS));
-    const { ops, ms } = await this.#repeat(workload, contents, this.#sizes, READ_MS_MIN);
-    return { ...rate(ops, ms), cut: ms > this.#sizes.cellMsMax };
+    await this.#warm(workload, () => this.#repeat(workload.name, contents, WARM_MS));
+    const { ops, ms } = await this.#repeat(workload.name, contents, READ_MS_MIN);
+    const timedOut = ms > this.#sizes.timeLimitMs && ops < contents.data.records;
+    return { ...rate(ops, ms), timedOut };
+  }
+
+  /** Cold reads: the code is already compiled, but every round starts with a newly opened store. */
+  async #readCold(workload: Workload, contents: Contents): Promise<Outcome> {
+    const sizes = { ...this.#sizes, gets: Math.ceil(this.#sizes.gets * COLD_SHARE) };
+    await this.#warm(workload, () => this.#readOnce('readrandom', contents, sizes));
+    await this.#reopen('unsynced');
+    const { ops, ms } = await this.#readOnce('readrandom', contents, sizes);
+    return { ...rate(ops, ms), timedOut: ops < sizes.gets };
   }
 
   /** Runs `work` as a warm-up, the first time that this workload runs. */
@@ -161,62 +179,78 @@ export class Runner {
   }
 
   /** Runs the read loop once, and repeats it until it has taken `msMin`. */
-  async #repeat({ name }: Read, contents: Contents, sizes: Sizes, msMin: number) {
-    const loop = READS[name] as ReadLoop;
+  async #repeat(name: string, contents: Contents, msMin: number) {
     let [ops, ms] = [0, 0];
     for (let times = 0; times < READ_TIMES_MAX && ms < msMin; times++) {
-      this.#peer.beginReads();
-      const tasted = await loop(this.#peer, contents, sizes);
-      await this.#peer.endReads();
-      check(tasted.sum === tasted.expected(), `${name} read other bytes than were written`);
-      ops += tasted.ops;
-      ms += tasted.ms;
+      const result = await this.#readOnce(name, contents, this.#sizes);
+      ops += result.ops;
+      ms += result.ms;
     }
     return { ops, ms };
   }
 
+  async #readOnce(name: string, contents: Contents, sizes: Sizes): Promise<ReadResult> {
+    const loop = () => (READS[name] as ReadLoop)(this.#peer, contents, sizes);
+    this.#peer.beginReads();
+    const result = await (this.#peer.inReadTransaction?.(loop) ?? loop());
+    await this.#peer.endReads();
+    check(result.sum === result.expected(), `${name} read other bytes than were written`);
+    return result;
+  }
+
   async #update(workload: Update, contents: Contents): Promise<Outcome> {
     const { name, choice, writes } = workload;
-    const { records, gets, cellMsMax } = this.#sizes;
-    const drawn = drawUpdates(gets, records, choice, writes, ++this.#updates);
-    await this.#warm(workload, (watch) => update(this.#peer, contents, drawn, watch));
+    const { records, gets, timeLimitMs } = this.#sizes;
+    const operations = generateUpdates(gets, records, choice, writes, ++this.#updates);
+    await this.#warm(workload, (watch) => update(this.#peer, contents, operations, watch));
     const before = contents.copy();
-    const watch = new Stopwatch(cellMsMax);
-    const { ops, sum } = await update(this.#peer, contents, drawn, watch);
+    const watch = new Stopwatch(timeLimitMs);
+    const { ops, sum } = await update(this.#peer, contents, operations, watch);
     const { ms, latencies } = watch;
-    const expected = tastesOf(before, drawn.subarray(0, ops));
+    const expected = expectedChecksum(before, operations.subarray(0, ops));
     check(sum === expected, `${name} read other bytes than were written`);
-    return { ...rate(ops, ms), cut: ops < drawn.length, latencies };
+    return { ...rate(ops, ms), timedOut: ops < operations.length, latencies };
   }
 
   async #transact(workload: Transact, contents: Contents): Promise<Outcome> {
     const { mode, callers } = workload;
-    const { records, gets, syncs, cellMsMax } = this.#sizes;
+    const { records, gets, syncs, timeLimitMs } = this.#sizes;
     const random = new Random(++this.#updates);
     const length = mode === 'synced' ? syncs * callers : gets;
-    const drawn = Uint32Array.from({ length }, () => random.below(records));
+    const operations = Uint32Array.from({ length }, () => random.below(records));
     if (mode === 'synced') await this.#reopen(mode);
-    await this.#warm(workload, (watch) => transact(this.#peer, contents, drawn, callers, watch));
-    const watch = new Stopwatch(cellMsMax);
-    const ops = await transact(this.#peer, contents, drawn, callers, watch);
+    await this.#warm(workload, (watch) =>
+      transact(this.#peer, contents, operations, callers, watch),
+    );
+    const watch = new Stopwatch(timeLimitMs);
+    const ops = await transact(this.#peer, contents, operations, callers, watch);
     const { ms, latencies } = watch;
     if (mode === 'synced') await this.#reopen('unsynced');
-    return { ...rate(ops, ms), cut: ops < length, latencies };
+    return { ...rate(ops, ms), timedOut: ops < length, latencies };
   }
 
   async #calls(workload: Calls, contents: Contents): Promise<Outcome> {
     const { call, callers } = workload;
-    const { records, gets, cellMsMax } = this.#sizes;
-    const drawn = drawUpdates(gets, records, 'uniform', call === 'put' ? 1 : 0, ++this.#updates);
+    const { records, gets, timeLimitMs } = this.#sizes;
+    const operations = generateUpdates(
+      gets,
+      records,
+      'uniform',
+      call === 'put' ? 1 : 0,
+      ++this.#updates,
+    );
     await this.#warm(workload, (watch) =>
-      updateAtOnce(this.#peer, contents, drawn, callers, watch),
+      updateConcurrently(this.#peer, contents, operations, callers, watch),
     );
     const before = contents.copy();
-    const watch = new Stopwatch(cellMsMax);
-    const { ops, sum } = await updateAtOnce(this.#peer, contents, drawn, callers, watch);
+    const watch = new Stopwatch(timeLimitMs);
+    const { ops, sum } = await updateConcurrently(this.#peer, contents, operations, callers, watch);
     const { ms } = watch;
-    check(sum === tastesOf(before, drawn.subarray(0, ops)), `${call} answered with other bytes`);
-    return { ...rate(ops, ms), cut: ops < drawn.length };
+    check(
+      sum === expectedChecksum(before, operations.subarray(0, ops)),
+      `${call} returned the wrong bytes`,
+    );
+    return { ...rate(ops, ms), timedOut: ops < operations.length };
   }
 
   async #reopenTimed(contents: Contents): Promise<Outcome> {

@@ -21,9 +21,9 @@ export interface Fill extends Common {
   readonly batch: number;
 }
 
-/** Reads from a store that holds all records. */
+/** Reads from a store that holds all records, with warm caches or immediately after opening it. */
 export interface Read extends Common {
-  readonly kind: 'read';
+  readonly kind: 'read' | 'cold';
 }
 
 /** Overwrites records in a full store, optionally mixed with reads. */
@@ -73,10 +73,13 @@ export interface Sizes {
   gets: number;
   seeks: number;
   /** Time limit for a timed loop. A loop that reaches it is scored on the operations completed. */
-  cellMsMax: number;
+  timeLimitMs: number;
 }
 
 export const SEEK_ENTRIES = 10;
+
+/** The share of `Sizes.gets` that `readcold` times. Later gets would find the cache warm. */
+export const COLD_SHARE = 0.1;
 
 function fill(name: string, mode: Mode, batch: number, doc: string): Fill {
   const order = name === 'fillseq' ? 'ascending' : 'shuffled';
@@ -94,35 +97,36 @@ function calls(call: Calls['call'], callers: number, doc: string): Calls {
 const read = (name: string, doc: string): Read => ({ kind: 'read', unit: 'ops/s', name, doc });
 
 export const WORKLOADS: readonly Workload[] = [
-  fill('fillseq', 'unsynced', 1, 'puts in key order, one to a transaction'),
-  fill('fillrandom', 'unsynced', 1, 'puts in random order, one to a transaction'),
-  fill('fillrandom-100', 'unsynced', 100, 'puts in random order, 100 to a transaction'),
-  fill('fillsync', 'synced', 1, 'one put to a transaction, durable before the next'),
-  fill('fillsync-100', 'synced', 100, '100 puts to a transaction, durable before the next'),
-  fill('fillsync-1000', 'synced', 1000, '1000 puts to a transaction, durable before the next'),
+  fill('fillseq', 'unsynced', 1, 'puts in key order, one per transaction'),
+  fill('fillrandom', 'unsynced', 1, 'puts in random order, one per transaction'),
+  fill('fillrandom-100', 'unsynced', 100, 'puts in random order, 100 per transaction'),
+  fill('fillsync', 'synced', 1, 'durable puts, one per transaction'),
+  fill('fillsync-100', 'synced', 100, 'durable puts, 100 per transaction'),
+  fill('fillsync-1000', 'synced', 1000, 'durable puts, 1,000 per transaction'),
   {
     kind: 'space',
     unit: 'bytes/byte',
     name: 'space',
     compress: false,
-    doc: 'size of all files after a settled close, for each byte of keys and values',
+    doc: 'file size per byte of keys and values',
   },
   {
     kind: 'space',
     unit: 'bytes/byte',
     name: 'space-half',
     compress: true,
-    doc: 'size of all files, where half of each value is zeros, and blocks are compressed by stores that can',
+    doc: 'file size with compressible values, compressed where supported',
   },
-  read('readrandom', 'gets of keys that exist, in random order'),
-  read('readmissing', 'gets of keys that do not exist, in random order'),
-  read('readseq', 'one scan of everything, in key order'),
-  read('seek', `seeks to a random key, each reading ${SEEK_ENTRIES} entries from there`),
+  { kind: 'cold', unit: 'ops/s', name: 'readcold', doc: 'random gets right after opening (cold)' },
+  read('readrandom', 'random gets (warm)'),
+  read('readmissing', 'random gets of missing keys'),
+  read('readseq', 'a full scan'),
+  read('seek', `random seeks that each read ${SEEK_ENTRIES} entries`),
   {
     kind: 'reopen',
     unit: 'ms',
     name: 'reopen',
-    doc: 'opening a closed store that holds all records, and one get',
+    doc: 'time to open a full store and get one key',
   },
   {
     kind: 'update',
@@ -130,7 +134,7 @@ export const WORKLOADS: readonly Workload[] = [
     name: 'overwrite',
     choice: 'uniform',
     writes: 1,
-    doc: 'puts over keys that exist, in random order, one to a transaction',
+    doc: 'random overwrites, one per transaction',
   },
   {
     kind: 'update',
@@ -138,66 +142,85 @@ export const WORKLOADS: readonly Workload[] = [
     name: 'ycsb-a',
     choice: 'zipfian',
     writes: 0.5,
-    doc: 'half gets and half puts of keys that exist, some keys far more often than others',
+    doc: 'half gets and half puts, with Zipfian keys',
   },
-  transact('rmw', 'unsynced', 1, 'transactions that read a record and change it'),
-  transact('rmw-20', 'unsynced', 20, 'the same from 20 callers at once'),
-  transact('rmwsync', 'synced', 1, 'transactions that read a record and change it, durable'),
-  transact('rmwsync-20', 'synced', 20, 'the same from 20 callers at once'),
-  calls('get', 100, 'gets that answer with promises, 100 under way at once'),
-  calls('put', 100, 'puts that answer with promises, 100 under way at once'),
-  read('iterate', "the store's own loop over all entries, one at a time, as programs write it"),
+  transact('rmw', 'unsynced', 1, 'read-modify-write transactions'),
+  transact('rmw-20', 'unsynced', 20, 'read-modify-write transactions, 20 in flight'),
+  transact('rmwsync', 'synced', 1, 'durable read-modify-write transactions'),
+  transact('rmwsync-20', 'synced', 20, 'durable read-modify-write transactions, 20 in flight'),
+  calls('get', 100, 'gets through the asynchronous API, 100 in flight'),
+  calls('put', 100, 'puts through the asynchronous API, 100 in flight'),
+  read('iterate', 'a full scan with an iterator, one entry at a time'),
 ];
+
+/** Where the calling code runs: on a page's main thread, in a web worker or in Node. */
+export type Suite = 'page' | 'worker' | 'node';
 
 /** One suite: its environment, sizes and workloads. */
 export interface Plan {
-  readonly suite: 'browser' | 'node';
+  readonly suite: Suite;
   readonly sizes: Sizes;
   readonly workloads: readonly Workload[];
-  /** Default limit on rounds, because large suites are slow. */
-  readonly roundsMax?: number;
+  /** Peers that this suite omits, because loading the records into each one takes a long time. */
+  readonly omittedPeers?: readonly string[];
 }
 
-const SMALL = { syncs: 500, cellMsMax: 1500 };
-const LARGE = { syncs: 500, cellMsMax: 2000 };
-const LARGE_ROUNDS_MAX = 2;
-
-/** Workloads that the large suites omit, because their speed does not depend on the data size. */
-const SMALL_ONLY = [
-  ...['fillseq', 'fillsync', 'fillsync-100', 'fillsync-1000'],
-  ...['rmw', 'rmw-20', 'rmwsync', 'rmwsync-20', 'get-100', 'put-100', 'iterate'],
-];
-const SPACE_AND_REOPEN = ['space', 'space-half', 'reopen'];
-const without = (...names: string[]) => WORKLOADS.filter(({ name }) => !names.includes(name));
+const only = (...names: string[]) => WORKLOADS.filter(({ name }) => names.includes(name));
 
 /** Builds `Peer.skips` for a peer that runs only these workloads. */
-export const skipsAllBut = (names: string[], why: string): Record<string, string> =>
-  Object.fromEntries(without(...names).map(({ name }) => [name, why]));
+export const skipsAllBut = (names: string[], reason: string): Record<string, string> =>
+  Object.fromEntries(
+    WORKLOADS.filter(({ name }) => !names.includes(name)).map(({ name }) => [name, reason]),
+  );
 
+const READS = ['readcold', 'readrandom', 'seek'];
+const BROWSER = [
+  ...['fillrandom', 'fillrandom-100', 'fillsync', 'fillsync-100'],
+  ...[...READS, 'readmissing', 'readseq', 'ycsb-a', 'rmw', 'rmwsync'],
+];
+const BROWSER_SMALL = { records: 20_000, syncs: 500, gets: 20_000, seeks: 5_000, timeLimitMs: 300 };
+const BROWSER_LARGE = {
+  records: 200_000,
+  syncs: 500,
+  gets: 100_000,
+  seeks: 20_000,
+  timeLimitMs: 500,
+};
+
+/** The suites, in the order in which they run. The first of each environment is the smaller one. */
 export const PLANS: readonly Plan[] = [
   {
-    suite: 'browser',
-    sizes: { ...SMALL, records: 20_000, gets: 20_000, seeks: 5_000 },
-    workloads: without(...SPACE_AND_REOPEN),
-  },
-  {
-    suite: 'browser',
-    sizes: { ...LARGE, records: 200_000, gets: 100_000, seeks: 20_000 },
-    workloads: without(...SMALL_ONLY),
-    roundsMax: LARGE_ROUNDS_MAX,
-  },
-  {
     suite: 'node',
-    sizes: { ...SMALL, records: 100_000, gets: 100_000, seeks: 20_000 },
+    sizes: { records: 100_000, syncs: 500, gets: 100_000, seeks: 20_000, timeLimitMs: 1000 },
     workloads: WORKLOADS,
   },
   {
     suite: 'node',
-    sizes: { ...LARGE, records: 1_000_000, gets: 200_000, seeks: 50_000 },
-    workloads: without(...SMALL_ONLY, ...SPACE_AND_REOPEN, 'fillrandom'),
-    roundsMax: LARGE_ROUNDS_MAX,
+    sizes: { records: 1_000_000, syncs: 500, gets: 200_000, seeks: 20_000, timeLimitMs: 2000 },
+    workloads: only('fillrandom-100', ...READS),
+    omittedPeers: ['ferrisdb (async get)', 'ferrisdb (Store)', 'ferrisdb (level)', 'memory-level'],
+  },
+  { suite: 'page', sizes: BROWSER_SMALL, workloads: only(...BROWSER, 'get-100', 'put-100') },
+  {
+    suite: 'page',
+    sizes: BROWSER_LARGE,
+    workloads: only('fillrandom-100', ...READS, 'reopen'),
+    omittedPeers: ['idb', 'dexie', 'browser-level'],
+  },
+  { suite: 'worker', sizes: BROWSER_SMALL, workloads: only(...BROWSER) },
+  {
+    suite: 'worker',
+    sizes: BROWSER_LARGE,
+    workloads: only('fillrandom-100', ...READS, 'reopen'),
+    omittedPeers: ['ferrisdb (Store)', 'wa-sqlite'],
   },
 ];
+
+/** Builds `Peer.skips` for the rows that are shown for reference, which run a few workloads. */
+export const REFERENCE_SKIPS = skipsAllBut(
+  ['fillrandom', 'fillrandom-100', 'fillsync', 'readrandom', 'readseq', 'seek', 'rmw'],
+  'reference row',
+);
 
 /** Scales the number of transactions in a synced fill, by batch size. */
 const SYNC_SHARE: Record<number, number> = { 1: 1, 100: 0.4, 1000: 0.2 };

@@ -2,9 +2,9 @@
 
 import { Random } from '../engine/base/random.ts';
 import { type Contents, check } from './contents.ts';
-import { type Data, taste } from './data.ts';
+import { checksum, type Data } from './data.ts';
 import type { Stopwatch } from './latency.ts';
-import type { Peer } from './peer.ts';
+import { isPending, type Peer } from './peer.ts';
 import { zipfian } from './zipf.ts';
 
 /**
@@ -37,7 +37,7 @@ function putOne(peer: Peer, data: Data, index: number) {
 /**
  * Pregenerates an update workload. Each item is the record number times two, plus one for a put.
  */
-export function drawUpdates(
+export function generateUpdates(
   count: number,
   records: number,
   choice: 'uniform' | 'zipfian',
@@ -59,16 +59,16 @@ export interface Updated {
 
 /** Runs the pregenerated puts and gets, and records the puts in `contents`. */
 export async function update(
-  peer: Peer,
+  peer: Pick<Peer, 'get' | 'getAlone' | 'put'>,
   contents: Contents,
-  drawn: Uint32Array,
+  operations: Uint32Array,
   watch: Pick<Stopwatch, 'lap'>,
 ): Promise<Updated> {
   const { keys } = contents.data;
   const get = (peer.getAlone ?? peer.get).bind(peer);
   let ops = 0;
   let sum = 0;
-  for (const operation of drawn) {
+  for (const operation of operations) {
     const index = operation >>> 1;
     const key = keys[index] as Uint8Array;
     if (operation & 1) {
@@ -76,8 +76,8 @@ export async function update(
       if (done) await done;
     } else {
       const got = get(key);
-      const value = got instanceof Promise ? await got : got;
-      sum += value ? taste(value) : -1;
+      const value = isPending(got) ? await got : got;
+      sum += value ? checksum(value) : -1;
     }
     ops++;
     if (watch.lap()) break;
@@ -86,21 +86,25 @@ export async function update(
 }
 
 /** Like `update`, but with `callers` concurrent callers that each have one call in flight. */
-export async function updateAtOnce(
+export async function updateConcurrently(
   peer: Peer,
   contents: Contents,
-  drawn: Uint32Array,
+  operations: Uint32Array,
   callers: number,
   watch: Stopwatch,
 ): Promise<Updated> {
+  const asynchronous = {
+    get: (peer.getAsync ?? peer.getAlone ?? peer.get).bind(peer),
+    put: (peer.putAsync ?? peer.put).bind(peer),
+  };
   let next = 0;
   let isOver = false;
-  const take = (): Uint32Array => drawn.subarray(next, ++next);
+  const take = (): Uint32Array => operations.subarray(next, ++next);
   const unwatched = { lap: () => false };
   let sum = 0;
   const call = async (): Promise<void> => {
-    while (!isOver && next < drawn.length) {
-      const one = await update(peer, contents, take(), unwatched);
+    while (!isOver && next < operations.length) {
+      const one = await update(asynchronous, contents, take(), unwatched);
       sum += one.sum;
       isOver ||= watch.lap();
     }
@@ -110,24 +114,24 @@ export async function updateAtOnce(
 }
 
 /**
- * Updates each record in `drawn` with a read-modify-write transaction, and records it in
+ * Updates each record in `operations` with a read-modify-write transaction, and records it in
  * `contents`.
  * @returns the number committed before the time limit
  */
 export async function transact(
   peer: Peer,
   contents: Contents,
-  drawn: Uint32Array,
+  operations: Uint32Array,
   callers: number,
   watch: Stopwatch,
 ): Promise<number> {
   const change = peer.transact?.bind(peer) as NonNullable<Peer['transact']>;
-  let begun = 0;
+  let started = 0;
   let committed = 0;
   let isOver = false;
   const call = async (): Promise<void> => {
-    while (!isOver && begun < drawn.length) {
-      const index = drawn[begun++] as number;
+    while (!isOver && started < operations.length) {
+      const index = operations[started++] as number;
       const done = change(contents.data.keys[index] as Uint8Array, (value) => {
         check(value.length > 0, 'a record is missing');
         return contents.overwrite(index);
@@ -142,12 +146,12 @@ export async function transact(
 }
 
 /** Returns the expected checksum of an update workload's reads, given the initial contents. */
-export function tastesOf(before: Contents, drawn: Uint32Array): number {
+export function expectedChecksum(before: Contents, operations: Uint32Array): number {
   let sum = 0;
-  for (const operation of drawn) {
+  for (const operation of operations) {
     const index = operation >>> 1;
     if (operation & 1) before.overwrite(index);
-    else sum += taste(before.value(index));
+    else sum += checksum(before.value(index));
   }
   return sum;
 }

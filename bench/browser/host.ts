@@ -1,9 +1,10 @@
-// Hosts the browser suite in Chromium, with one page and a dedicated worker for each peer.
+// Hosts the browser suites in Chromium. Page peers run on the page's main thread, and each worker
+// peer has a dedicated worker.
 //
 // The profile is a new on-disk directory, opened as a persistent context. Playwright's ordinary
 // contexts use different storage, whose files are about 20 times slower.
 
-import { createReadStream, mkdirSync } from 'node:fs';
+import { createReadStream } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join, normalize } from 'node:path';
@@ -11,12 +12,14 @@ import { fileURLToPath } from 'node:url';
 import { chromium, type Page } from 'playwright';
 import { build } from 'vite';
 import { launchOptions } from '../../scripts/browsers.mjs';
-import type { Answer, Request } from '../answer.ts';
+import type { PeerRequest, PeerResponse } from '../handler.ts';
 import type { Host } from '../measure.ts';
-import { BROWSER_PEERS, PAGE_PEERS } from '../peers/browser.ts';
+import { PAGE_PEERS, WORKER_PEERS } from '../peers/browser.ts';
+import type { Suite } from '../workloads.ts';
 
 const TYPES: Record<string, string> = {
   '.html': 'text/html',
+  '.css': 'text/css',
   '.js': 'text/javascript',
   '.mjs': 'text/javascript',
   '.wasm': 'application/wasm',
@@ -31,18 +34,20 @@ const ISOLATED = [
 
 /** @param debugPort an optional port for attaching a profiler */
 export async function openHost(
+  suite: Suite,
   folder: string,
   wanted?: string[],
   debugPort?: number,
 ): Promise<Host> {
-  const { page, version, close } = await openPage(folder, 'index.html', debugPort);
+  await buildSite(join(folder, 'site'));
+  const { page, version, close } = await openPage(folder, debugPort);
   await page.waitForFunction(() => 'call' in globalThis);
   return {
-    peers: Object.keys({ ...BROWSER_PEERS, ...PAGE_PEERS }).filter(
+    peers: Object.keys(suite === 'page' ? PAGE_PEERS : WORKER_PEERS).filter(
       (peer) => wanted?.includes(peer) ?? true,
     ),
     versions: { chromium: version },
-    call: (peer, request) => page.evaluate(callInPage, { peer, request }),
+    call: (peer, request) => page.evaluate(callInPage, { suite, peer, request }),
     close,
   };
 }
@@ -51,29 +56,26 @@ export interface OpenPage {
   readonly page: Page;
   /** The Chromium version. */
   readonly version: string;
+  /** The paths that the page and its workers have requested. */
+  readonly requested: ReadonlySet<string>;
   close(): Promise<void>;
 }
 
-/** Builds and opens one of the pages in this directory. */
-export async function openPage(
-  folder: string,
-  name: string,
-  debugPort?: number,
-): Promise<OpenPage> {
-  const site = join(folder, 'site');
-  mkdirSync(site, { recursive: true });
-  await buildSite(site, name);
-  const server = await serve(site);
+/** Serves the built site in `folder`/site and opens its index.html. */
+export async function openPage(folder: string, debugPort?: number): Promise<OpenPage> {
+  const requested = new Set<string>();
+  const server = await serve(join(folder, 'site'), requested);
   const { args, ...launch } = await launchOptions();
   if (debugPort !== undefined) args.push(`--remote-debugging-port=${debugPort}`);
   const profile = join(folder, 'profile');
   const context = await chromium.launchPersistentContext(profile, { ...launch, args });
   const page = await context.newPage();
   page.on('pageerror', (error) => console.error(error));
-  await page.goto(`http://localhost:${(server.address() as AddressInfo).port}/${name}`);
+  await page.goto(`http://localhost:${(server.address() as AddressInfo).port}/index.html`);
   return {
     page,
     version: context.browser()?.version() ?? '',
+    requested,
     async close() {
       await context.close();
       server.close();
@@ -81,13 +83,17 @@ export async function openPage(
   };
 }
 
-type Call = (peer: string, request: Request) => Promise<Answer>;
+type Call = (suite: Suite, peer: string, request: PeerRequest) => Promise<PeerResponse>;
 
-function callInPage(args: { peer: string; request: Request }): Promise<Answer> {
-  return (globalThis as unknown as { call: Call }).call(args.peer, args.request);
+function callInPage(args: {
+  suite: Suite;
+  peer: string;
+  request: PeerRequest;
+}): Promise<PeerResponse> {
+  return (globalThis as unknown as { call: Call }).call(args.suite, args.peer, args.request);
 }
 
-async function buildSite(outDir: string, name: string): Promise<void> {
+async function buildSite(outDir: string): Promise<void> {
   const root = fileURLToPath(new URL('.', import.meta.url));
   await build({
     configFile: false,
@@ -102,14 +108,14 @@ async function buildSite(outDir: string, name: string): Promise<void> {
       minify: false,
       target: 'esnext',
       chunkSizeWarningLimit: 4096,
-      rolldownOptions: { input: join(root, name) },
     },
   });
 }
 
-function serve(site: string): Promise<Server> {
+function serve(site: string, requested: Set<string>): Promise<Server> {
   const server = createServer((request, response) => {
     const path = normalize(new URL(request.url ?? '/', 'http://localhost').pathname);
+    requested.add(path);
     const file = createReadStream(join(site, path));
     file.on('error', () => response.writeHead(404).end());
     response.setHeader('content-type', TYPES[extname(path)] ?? 'application/octet-stream');

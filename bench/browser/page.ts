@@ -1,21 +1,23 @@
-// The page that the benchmark drives: `call(peer, request)` runs one workload.
+// The page that the benchmark drives: `call(suite, peer, request)` runs one workload.
 
-import { type Answer, type Answerer, answerer, type Request } from '../answer.ts';
+import { type Handler, handlerFor, type PeerRequest, type PeerResponse } from '../handler.ts';
 import { PAGE_PEERS } from '../peers/browser.ts';
+import type { Suite } from '../workloads.ts';
 
-const answerers = new Map<string, Answerer>();
+const handlers = new Map<string, Handler>();
 
-async function call(peer: string, request: Request): Promise<Answer> {
-  let answer = answerers.get(peer);
-  if (!answer) {
-    const onPage = PAGE_PEERS[peer];
-    answer = onPage ? answerer(await onPage(), () => ({})) : inWorker(peer);
-    answerers.set(peer, answer);
+async function call(suite: Suite, peer: string, request: PeerRequest): Promise<PeerResponse> {
+  const id = `${suite} ${peer}`;
+  let handle = handlers.get(id);
+  if (!handle) {
+    const onPage = suite === 'page' ? PAGE_PEERS[peer] : undefined;
+    handle = onPage ? handlerFor(await onPage(), () => ({})) : inWorker(peer);
+    handlers.set(id, handle);
   }
-  return answer(request);
+  return handle(request);
 }
 
-function inWorker(peer: string): Answerer {
+function inWorker(peer: string): Handler {
   const worker = new Worker(new URL('./worker.ts', import.meta.url), {
     type: 'module',
     name: peer,

@@ -1,14 +1,14 @@
 // A dedicated worker that runs one peer, selected by the worker's name.
 
-import { type Answerer, answerer, type Request } from '../answer.ts';
-import { BROWSER_PEERS } from '../peers/browser.ts';
+import { type Handler, handlerFor, type PeerRequest } from '../handler.ts';
+import { WORKER_PEERS } from '../peers/browser.ts';
 
-let answer: Answerer | undefined;
+let handle: Handler | undefined;
 
-async function start(name: string): Promise<Answerer> {
-  const make = BROWSER_PEERS[name];
-  if (!make) throw new Error(`there is no peer ${name} in the browser`);
-  return answerer(await make(), memory);
+async function start(name: string): Promise<Handler> {
+  const make = WORKER_PEERS[name];
+  if (!make) throw new Error(`unknown worker peer ${name}`);
+  return handlerFor(await make(), memory);
 }
 
 /** Returns the worker's heap size, if Chromium exposes it. */
@@ -17,10 +17,10 @@ function memory() {
   return known ? { heapBytes: known.usedJSHeapSize } : {};
 }
 
-self.onmessage = async ({ data }: MessageEvent<Request>) => {
+self.onmessage = async ({ data }: MessageEvent<PeerRequest>) => {
   try {
-    answer ??= await start(self.name);
-    self.postMessage(await answer(data));
+    handle ??= await start(self.name);
+    self.postMessage(await handle(data));
   } catch (error) {
     self.postMessage({ error: String(error) });
   }

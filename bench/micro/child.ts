@@ -3,22 +3,21 @@
 import { crc32 as zlibCrc32 } from 'node:zlib';
 import sdsl from 'js-sdsl';
 import btree from 'sorted-btree';
-import { compareBytes } from '../../engine/base/bytes.ts';
 import { crc32 } from '../../engine/base/crc32.ts';
 import { Random } from '../../engine/base/random.ts';
 import { readVarint, VARINT_BYTES_MAX, writeVarint } from '../../engine/base/varint.ts';
 import { KIND_PUT } from '../../engine/lsm/entry.ts';
 import { Memtable } from '../../engine/lsm/memtable/memtable.ts';
 import { Data, KEY_BYTES, VALUE_BYTES } from '../data.ts';
-import { memoryWaitNs } from './memory.ts';
-import { AFTER_DELETED, MEMORY_WAIT, OURS } from './parts.ts';
+import { AFTER_DELETED, MEMTABLE, SCANS, TUPLES } from './parts.ts';
 
 const BTree = (btree as unknown as { default: typeof btree }).default;
 
 async function main(part: string, row: string): Promise<number> {
-  if (part === MEMORY_WAIT) return memoryWaitNs(Number(/\d+/.exec(row)?.[0]));
   // Imported lazily, because the other parts need no stores.
   if (part === AFTER_DELETED) return (await import('./deleted.ts')).scanAfterDeletedUs(row);
+  if (part === SCANS) return (await import('./api.ts')).scanSpeed(row);
+  if (part === TUPLES) return (await import('./api.ts')).tupleSpeed(row);
   if (part.startsWith('crc32')) return crcSpeed(row);
   if (part.startsWith('varints')) return varintSpeed(row);
   const count = Number(/\d+/.exec(part)?.[0]);
@@ -91,8 +90,8 @@ interface Sorted {
 }
 
 function insertSpeed(row: string, count: number): number {
-  const arrival = new Arrival(count);
-  const sorted = (STRUCTURES[row] as (arrival: Arrival) => Sorted)(arrival);
+  const input = new Input(count);
+  const sorted = (STRUCTURES[row] as (input: Input) => Sorted)(input);
   globalThis.gc?.();
   const startMs = performance.now();
   for (let i = 0; i < count; i++) sorted.insert(i);
@@ -108,7 +107,7 @@ const RECORD_BYTES = KEY_BYTES + VALUE_BYTES;
  * have random keys but are contiguous in arrival order, so that the benchmark measures the
  * structure rather than cache misses on a million small arrays.
  */
-class Arrival {
+class Input {
   readonly bytes: Buffer<ArrayBuffer>;
   readonly count: number;
 
@@ -120,15 +119,6 @@ class Arrival {
       this.bytes.set(data.keys[index] as Uint8Array, nth * RECORD_BYTES);
       this.bytes.set(data.value(index), nth * RECORD_BYTES + KEY_BYTES);
     }
-  }
-
-  /** Returns each key and value as a separate array, for structures that keep references. */
-  views(): { key: Uint8Array; value: Uint8Array }[] {
-    return Array.from({ length: this.count }, (_, nth) => {
-      const at = nth * RECORD_BYTES;
-      const key = new Uint8Array(this.bytes.subarray(at, at + KEY_BYTES));
-      return { key, value: this.bytes.subarray(at + KEY_BYTES, at + RECORD_BYTES) };
-    });
   }
 
   /** Returns the key as a Latin-1 string, using the fastest method that works for any length. */
@@ -150,7 +140,7 @@ class ValueLog {
   #used = 0;
 
   /** Copies the value of a record; returns its address. */
-  add({ bytes }: Arrival, nth: number): number {
+  add({ bytes }: Input, nth: number): number {
     const at = nth * RECORD_BYTES + KEY_BYTES;
     if (this.#used + VALUE_BYTES > this.#chunk.length) this.#begin();
     this.#chunk.set(bytes.subarray(at, at + VALUE_BYTES), this.#used);
@@ -168,56 +158,31 @@ class ValueLog {
 const compareStrings = (a: string, b: string) => (a < b ? -1 : a > b ? 1 : 0);
 
 /** Keyed by the row names in parts.ts. */
-const STRUCTURES: Record<string, (arrival: Arrival) => Sorted> = {
-  [OURS]: memtable,
-  'sorted-btree (copies key and value)': (arrival) => {
+const STRUCTURES: Record<string, (input: Input) => Sorted> = {
+  [MEMTABLE]: memtable,
+  'sorted-btree (copies key and value)': (input) => {
     const values = new ValueLog();
     const tree = new BTree<string, number>(undefined, compareStrings);
     return {
-      insert: (nth) => void tree.set(arrival.keyText(nth), values.add(arrival, nth)),
+      insert: (nth) => void tree.set(input.keyText(nth), values.add(input, nth)),
       get size() {
         return tree.size;
       },
     };
   },
-  'js-sdsl OrderedMap (copies key and value)': (arrival) => {
+  'js-sdsl OrderedMap (copies key and value)': (input) => {
     const values = new ValueLog();
     const map = new sdsl.OrderedMap<string, number>([], compareStrings);
     return {
-      insert: (nth) => void map.setElement(arrival.keyText(nth), values.add(arrival, nth)),
+      insert: (nth) => void map.setElement(input.keyText(nth), values.add(input, nth)),
       get size() {
         return map.size();
       },
     };
   },
-  'the copies alone, unsorted': copiesAlone,
-  'sorted-btree, byte keys by reference': (arrival) => {
-    const views = arrival.views();
-    return sortedBTree(
-      views.map(({ key }) => key),
-      compareBytes,
-      views,
-    );
-  },
-  'sorted-btree, strings made before': (arrival) => {
-    const keys = Array.from({ length: arrival.count }, (_, nth) => arrival.keyText(nth));
-    return sortedBTree(keys, compareStrings, arrival.views());
-  },
-  'js-sdsl OrderedMap, byte keys by reference': (arrival) => {
-    const views = arrival.views();
-    return orderedMap(
-      views.map(({ key }) => key),
-      compareBytes,
-      views,
-    );
-  },
-  'js-sdsl OrderedMap, strings made before': (arrival) => {
-    const keys = Array.from({ length: arrival.count }, (_, nth) => arrival.keyText(nth));
-    return orderedMap(keys, compareStrings, arrival.views());
-  },
 };
 
-function memtable({ bytes }: Arrival): Sorted {
+function memtable({ bytes }: Input): Sorted {
   const table = new Memtable({ number: 1 });
   return {
     insert: (nth) => {
@@ -227,53 +192,6 @@ function memtable({ bytes }: Arrival): Sorted {
     },
     get size() {
       return table.count;
-    },
-  };
-}
-
-/** Only copies the records, which gives an upper bound for any structure that copies. */
-function copiesAlone(arrival: Arrival): Sorted {
-  const values = new ValueLog();
-  const keys = new Uint8Array(arrival.count * KEY_BYTES);
-  let size = 0;
-  return {
-    insert: (nth) => {
-      const at = nth * RECORD_BYTES;
-      for (let i = 0; i < KEY_BYTES; i++)
-        keys[nth * KEY_BYTES + i] = arrival.bytes[at + i] as number;
-      values.add(arrival, nth);
-      size++;
-    },
-    get size() {
-      return size;
-    },
-  };
-}
-
-function sortedBTree<Key>(
-  keys: readonly Key[],
-  compare: (a: Key, b: Key) => number,
-  views: readonly { readonly value: Uint8Array }[],
-): Sorted {
-  const tree = new BTree<Key, Uint8Array>(undefined, compare);
-  return {
-    insert: (nth) => void tree.set(keys[nth] as Key, views[nth]?.value as Uint8Array),
-    get size() {
-      return tree.size;
-    },
-  };
-}
-
-function orderedMap<Key>(
-  keys: readonly Key[],
-  compare: (a: Key, b: Key) => number,
-  views: readonly { readonly value: Uint8Array }[],
-): Sorted {
-  const map = new sdsl.OrderedMap<Key, Uint8Array>([], compare);
-  return {
-    insert: (nth) => void map.setElement(keys[nth] as Key, views[nth]?.value as Uint8Array),
-    get size() {
-      return map.size();
     },
   };
 }

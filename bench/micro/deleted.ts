@@ -35,7 +35,7 @@ export async function scanAfterDeletedUs(row: string): Promise<number> {
       const startMs = performance.now();
       const entries = await db.iterator({ limit: 10 }).all();
       tookMs.push(performance.now() - startMs);
-      check(entries[9]?.[0] === keyOf(deleted + 9), 'a scan shows other entries than are left');
+      check(entries[9]?.[0] === keyOf(deleted + 9), 'the scan returned the wrong entries');
     }
     return median(tookMs) * 1000;
   } finally {

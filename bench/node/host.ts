@@ -3,14 +3,16 @@
 import { type ChildProcess, fork } from 'node:child_process';
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Answer, Request } from '../answer.ts';
+import type { PeerRequest, PeerResponse } from '../handler.ts';
 import type { Host } from '../measure.ts';
 import { NODE_PEERS } from '../peers/node.ts';
+import type { Suite } from '../workloads.ts';
 
 const CHILD = new URL('./child.ts', import.meta.url);
 
 /** @param debugPort an optional port for attaching a profiler to the first peer */
 export async function openHost(
+  _suite: Suite,
   folder: string,
   wanted?: string[],
   debugPort?: number,
@@ -34,14 +36,14 @@ export async function openHost(
   };
 }
 
-function call(child: ChildProcess, request: Request): Promise<Answer> {
+function call(child: ChildProcess, request: PeerRequest): Promise<PeerResponse> {
   return new Promise((resolve, reject) => {
     const onExit = (code: number | null) =>
       reject(new Error(`a peer's process ended with ${code}`));
     child.once('exit', onExit);
-    child.once('message', (answer) => {
+    child.once('message', (response) => {
       child.off('exit', onExit);
-      resolve(answer as Answer);
+      resolve(response as PeerResponse);
     });
     child.send(request);
   });

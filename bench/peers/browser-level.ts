@@ -10,8 +10,8 @@ const NAME = 'bench-level';
 const PREFIX = 'level-js-'; // browser-level's default prefix
 
 export class Browser extends AbstractLevelPeer {
-  readonly settings = { unsynced: "the browser's default durability", synced: 'it has none' };
-  readonly skips = { synced: 'it can not ask for a durable transaction' };
+  readonly settings = { unsynced: "the browser's default durability", synced: 'not supported' };
+  readonly skips = { synced: 'no durable transactions' };
 
   async open(): Promise<void> {
     const encoding = { keyEncoding: 'view', valueEncoding: 'view' } as const;

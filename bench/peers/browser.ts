@@ -1,45 +1,35 @@
-// The peers in the browser, each loaded only in the worker that measures it.
+// The peers in the browser, by the thread that calls them. Each is loaded only when it is measured.
 
 import { opfsFootprint } from '../footprint.ts';
 import type { Peer } from '../peer.ts';
+import type { FerrisOptions } from './ferris.ts';
 
-export const BROWSER_PEERS: Record<string, () => Promise<Peer>> = {
-  ferrisdb: async () => {
-    const { opfsFiles } = await import('../../engine/index.ts');
-    const footprint = () => opfsFootprint(['ferrisdb', 'bench']);
-    return new (await import('./ferris.ts')).Ferris(opfsFiles('bench'), footprint);
-  },
+async function ferris(name: string, get: FerrisOptions['get']): Promise<Peer> {
+  const { opfsFiles } = await import('../../engine/index.ts');
+  const { Ferris } = await import('./ferris.ts');
+  const footprint = () => opfsFootprint(['ferrisdb', name]);
+  return new Ferris({ files: opfsFiles(name), get, footprint });
+}
+
+/** Stores that are called from a page's main thread. */
+export const PAGE_PEERS: Record<string, () => Promise<Peer>> = {
+  ferrisdb: () => ferris('bench-page', 'get'),
+  indexeddb: async () => new (await import('./indexeddb.ts')).IndexedDb(),
   idb: async () => new (await import('./idb.ts')).Idb(),
-  'sqlite-wasm': async () => new (await import('./sqlite-wasm.ts')).SqliteWasm(),
-  'wa-sqlite': async () => new (await import('./wa-sqlite.ts')).WaSqlite(),
+  dexie: async () => new (await import('./dexie.ts')).DexiePeer(),
   'browser-level': async () => new (await import('./browser-level.ts')).Browser(),
-  'ferrisdb (level)': async () => {
-    const { opfsFiles } = await import('../../engine/index.ts');
-    const files = opfsFiles('bench-level');
-    const footprint = () => opfsFootprint(['ferrisdb', 'bench-level']);
-    const { Level } = await import('./ferris-level.ts');
-    return new Level(files, footprint, () => files.destroy());
-  },
-  'ferrisdb (each write)': async () => {
-    const { opfsFiles } = await import('../../engine/index.ts');
-    const { EachWrite } = await import('./each-write.ts');
-    const footprint = () => opfsFootprint(['ferrisdb', 'bench-each']);
-    return new EachWrite(opfsFiles('bench-each'), footprint);
-  },
-  'no store': async () => {
-    const { opfsFiles } = await import('../../engine/index.ts');
-    return new (await import('./no-store.ts')).NoStore(opfsFiles('bench-none'));
-  },
-  pglite: async () => new (await import('./pglite.ts')).Pglite(),
 };
 
-/** These run on the page, and start a worker themselves. */
-export const PAGE_PEERS: Record<string, () => Promise<Peer>> = {
-  'ferrisdb (page)': async () => {
+/** Stores that run in the worker that calls them. */
+export const WORKER_PEERS: Record<string, () => Promise<Peer>> = {
+  ferrisdb: () => ferris('bench', 'getSync'),
+  'sqlite-wasm': async () => new (await import('./sqlite-wasm.ts')).SqliteWasm(),
+  'wa-sqlite': async () => new (await import('./wa-sqlite.ts')).WaSqlite(),
+  pglite: async () => new (await import('./pglite.ts')).Pglite(),
+  'ferrisdb (Store)': async () => {
     const { opfsFiles } = await import('../../engine/index.ts');
-    const { FerrisPromises } = await import('./ferris-promises.ts');
-    const files = opfsFiles('bench-page');
-    const footprint = () => opfsFootprint(['ferrisdb', 'bench-page']);
-    return new FerrisPromises(files, footprint, () => files.destroy());
+    const { FerrisStore } = await import('./ferris-store.ts');
+    const footprint = () => opfsFootprint(['ferrisdb', 'bench-store']);
+    return new FerrisStore(opfsFiles('bench-store'), footprint);
   },
 };

@@ -13,12 +13,15 @@ import { directoryFootprint } from '../node/directory.ts';
 import type { Footprint, Mode, Peer, Visit } from '../peer.ts';
 
 const PAGE_RECORDS = 1000;
+/** The default of 16 KiB would end each page after 140 entries. */
+const highWaterMarkBytes = 1 << 20;
 
 export class Level implements Peer {
   readonly settings = {
     unsynced: `sync: false, ${CACHE_BYTES >> 10} KiB cache, Snappy only in space-half`,
     synced: `sync: true, ${CACHE_BYTES >> 10} KiB cache`,
   };
+  readonly hasPromises = true;
   readonly #directory: string;
   #db!: ClassicLevel<Uint8Array, Uint8Array>;
   #options = { sync: false };
@@ -57,9 +60,13 @@ export class Level implements Peer {
     return this.#db.getSync(key);
   }
 
+  getAsync(key: Uint8Array): Promise<Uint8Array | undefined> {
+    return this.#db.get(key);
+  }
+
   async scan(start: Uint8Array | undefined, limit: number, visit: Visit): Promise<void> {
     const range = start ? { gte: start, limit } : { limit };
-    const iterator = this.#db.iterator(range);
+    const iterator = this.#db.iterator({ ...range, highWaterMarkBytes });
     for (let left = limit; left > 0; ) {
       const entries = await iterator.nextv(Math.min(left, PAGE_RECORDS));
       if (entries.length === 0) break;
@@ -72,7 +79,7 @@ export class Level implements Peer {
   endReads(): void {}
 
   async iterate(visit: Visit): Promise<void> {
-    for await (const [key, value] of this.#db.iterator()) visit(key, value);
+    for await (const [key, value] of this.#db.iterator({ highWaterMarkBytes })) visit(key, value);
   }
 
   settle(): Promise<void> {

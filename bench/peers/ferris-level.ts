@@ -4,6 +4,7 @@
 import { FerrisLevel, type LevelLocation } from '../../engine/level.ts';
 import { CACHE_BYTES } from '../cache.ts';
 import type { Footprint, Mode } from '../peer.ts';
+import { REFERENCE_SKIPS } from '../workloads.ts';
 import { AbstractLevelPeer, type Database } from './abstract-level.ts';
 
 export class Level extends AbstractLevelPeer {
@@ -11,6 +12,7 @@ export class Level extends AbstractLevelPeer {
     unsynced: `sync: 'none', ${CACHE_BYTES >> 10} KiB cache, behind abstract-level`,
     synced: `sync: 'full', ${CACHE_BYTES >> 10} KiB cache, behind abstract-level`,
   };
+  readonly skips = REFERENCE_SKIPS;
   readonly footprint: () => Promise<Footprint>;
   readonly destroy: () => Promise<void>;
   readonly #location: LevelLocation;
@@ -26,12 +28,11 @@ export class Level extends AbstractLevelPeer {
     this.destroy = destroy;
   }
 
-  async open(mode: Mode, compress = false): Promise<void> {
+  async open(mode: Mode): Promise<void> {
     this.db = new FerrisLevel(this.#location, {
       keyEncoding: 'view',
       valueEncoding: 'view',
       sync: mode === 'synced' ? 'full' : 'none',
-      codec: compress ? 'deflate' : 'none',
       blockCacheBytes: CACHE_BYTES,
     }) as unknown as Database;
     await this.db.open();

@@ -1,139 +1,101 @@
-// FerrisDB's synchronous core, in the measuring thread, with default options except for sync.
+// FerrisDB through its public API, `open()`. Every ratio in the results uses this peer.
 //
-// Background work (flushes, compactions and refilling the file pool) runs in slices between writes,
-// as a driver would run it, and is included in the time. Scans and gets return views.
+// Where the store runs in the calling thread (Node and workers), sequential gets use `getSync`, as
+// they do for the synchronous peers. From a page, the store runs in a worker and every call is a
+// message.
 
-import {
-  Batch,
-  Committer,
-  type FilesSource,
-  Store,
-  StoreTransaction,
-  useDeflate,
-  type Volume,
-} from '../../engine/index.ts';
+import { type Database, type FilesSource, open } from '../../engine/index.ts';
 import { CACHE_BYTES } from '../cache.ts';
 import type { Data } from '../data.ts';
-import type { Footprint, Maybe, Mode, Peer, Stalls, Visit } from '../peer.ts';
+import type { Footprint, Maybe, Mode, Peer, Visit } from '../peer.ts';
 
-// Tables may be compressed.
-useDeflate();
+export interface FerrisOptions {
+  readonly files: FilesSource;
+  /** The method that sequential gets call. */
+  readonly get: 'get' | 'getSync';
+  readonly footprint: () => Promise<Footprint>;
+  readonly skips?: Record<string, string>;
+}
 
 export class Ferris implements Peer {
   readonly settings: Peer['settings'];
+  readonly skips: Record<string, string>;
   readonly overlaps = true;
+  readonly hasPromises = true;
   readonly footprint: () => Promise<Footprint>;
-  readonly #source: FilesSource;
-  readonly #cacheBytes: number;
-  readonly #batch = new Batch(1 << 16);
-  #volume!: Volume;
-  #store!: Store;
-  #committer!: Committer;
-  #mode: Mode = 'unsynced';
-  #syncing: Promise<void> | undefined;
+  readonly #files: FilesSource;
+  readonly #usesGetSync: boolean;
+  #db!: Database;
 
-  constructor(
-    source: FilesSource,
-    footprint: () => Promise<Footprint>,
-    cacheBytes: number = CACHE_BYTES,
-  ) {
-    this.#source = source;
-    this.#cacheBytes = cacheBytes;
+  constructor({ files, get, footprint, skips = {} }: FerrisOptions) {
+    this.#files = files;
+    this.#usesGetSync = get === 'getSync';
     this.footprint = footprint;
-    const cache = `${cacheBytes >> 10} KiB cache`;
+    this.skips = skips;
+    const cache = `${CACHE_BYTES >> 10} KiB cache`;
     this.settings = {
-      unsynced: `sync: 'none', ${cache}, DEFLATE only in space-half`,
+      unsynced: `sync: 'none', ${cache}, ${get}, DEFLATE only in space-half`,
       synced: `sync: 'full', ${cache}`,
     };
   }
 
   async open(mode: Mode, compress = false): Promise<void> {
-    this.#volume = await this.#source.mount();
-    this.#store = Store.open({
-      files: this.#volume.files,
+    this.#db = await open({
+      files: this.#files,
       sync: mode === 'synced' ? 'full' : 'none',
       codec: compress ? 'deflate' : 'none',
-      blockCacheBytes: this.#cacheBytes,
+      blockCacheBytes: CACHE_BYTES,
+      fallback: false,
     });
-    this.#committer = new Committer(this.#store);
-    this.#mode = mode;
   }
 
-  put(key: Uint8Array, value: Uint8Array): Maybe<void> {
-    this.#batch.clear();
-    this.#batch.put(key, value);
-    return this.#write();
+  put(key: Uint8Array, value: Uint8Array): Promise<void> {
+    return this.#db.put(key, value);
   }
 
-  batch(data: Data, order: Uint32Array, from: number, to: number): Maybe<void> {
-    this.#batch.clear();
-    for (let i = from; i < to; i++) {
-      const index = order[i] as number;
-      this.#batch.put(data.keys[index] as Uint8Array, data.value(index));
-    }
-    return this.#write();
-  }
-
-  /**
-   * Commits in the same event-loop tick share one sync, as they do in `db.transact`. Unsynced
-   * commits have nothing to wait for.
-   */
-  transact(key: Uint8Array, change: (value: Uint8Array) => Uint8Array): Maybe<void> {
-    const transaction = new StoreTransaction(this.#store, this.#committer);
-    transaction.writes.put(key, change(transaction.get(key) as Uint8Array));
-    const conflict = transaction.commit('none');
-    if (conflict !== undefined) throw new Error('nobody else writes');
-    if (this.#mode === 'unsynced') return this.#upkeep();
-    this.#syncing ??= Promise.resolve().then(() => {
-      this.#syncing = undefined;
-      this.#store.sync();
-      return this.#upkeep();
+  batch(data: Data, order: Uint32Array, from: number, to: number): Promise<void> {
+    const operations = Array.from(order.subarray(from, to), (index) => {
+      const key = data.keys[index] as Uint8Array;
+      return { type: 'put' as const, key, value: data.value(index) };
     });
-    return this.#syncing;
+    return this.#db.batch(operations);
+  }
+
+  transact(key: Uint8Array, change: (value: Uint8Array) => Uint8Array): Promise<void> {
+    return this.#db.transact(async (tx) => {
+      tx.put(key, change((await tx.get(key)) as Uint8Array));
+    });
   }
 
   beginReads(): void {}
 
-  get(key: Uint8Array): Uint8Array | undefined {
-    return this.#store.get(key);
+  get(key: Uint8Array): Maybe<Uint8Array | undefined> {
+    return this.#usesGetSync ? this.#db.getSync(key) : this.#db.get(key);
   }
 
-  scan(start: Uint8Array | undefined, limit: number, visit: Visit): void {
-    const scan = this.#store.scan({ gte: start, limit });
-    while (scan.next()) visit(scan.key, scan.value);
+  getAsync(key: Uint8Array): Promise<Uint8Array | undefined> {
+    return this.#db.get(key);
+  }
+
+  async scan(start: Uint8Array | undefined, limit: number, visit: Visit): Promise<void> {
+    for await (const [key, value] of this.#db.scan({ gte: start, limit })) visit(key, value);
   }
 
   endReads(): void {}
 
-  async settle(): Promise<void> {
-    this.#store.compactRange();
-    while (this.#store.workDue) {
-      this.#store.work();
-      if (this.#volume.upkeepDue) await this.#volume.upkeep();
-    }
+  async iterate(visit: Visit): Promise<void> {
+    for await (const [key, value] of this.#db.scan()) visit(key, value);
   }
 
-  stalls(): Stalls {
-    const { slowdowns, stops } = this.#store.stats();
-    return { slowdowns, stops };
+  settle(): Promise<void> {
+    return this.#db.compact();
   }
 
-  async close(): Promise<void> {
-    this.#store.close();
-    await this.#volume.close();
+  close(): Promise<void> {
+    return this.#db.close();
   }
 
   destroy(): Promise<void> {
-    return this.#source.destroy();
-  }
-
-  #write(): Maybe<void> {
-    this.#store.write(this.#batch);
-    return this.#upkeep();
-  }
-
-  #upkeep(): Maybe<void> {
-    if (this.#store.workDue) this.#store.work();
-    if (this.#volume.upkeepDue) return this.#volume.upkeep();
+    return this.#files.destroy();
   }
 }

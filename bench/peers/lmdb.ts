@@ -17,6 +17,8 @@ export class Lmdb implements Peer {
   };
   readonly #directory: string;
   readonly overlaps = true;
+  readonly hasPromises = true;
+  readonly skips = { 'get-100': 'gets are always synchronous' };
   #db!: RootDatabase<Uint8Array, Uint8Array>;
   #isSynced = false;
 
@@ -33,6 +35,11 @@ export class Lmdb implements Peer {
 
   put(key: Uint8Array, value: Uint8Array): void {
     this.#db.putSync(key, value as Buffer);
+  }
+
+  /** Concurrent puts share a commit, which runs on another thread. */
+  async putAsync(key: Uint8Array, value: Uint8Array): Promise<void> {
+    await this.#db.put(key, value as Buffer);
   }
 
   batch(data: Data, order: Uint32Array, from: number, to: number): void {

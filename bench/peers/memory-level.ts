@@ -1,22 +1,20 @@
 // memory-level: the Level API over an in-memory red-black tree. It writes no files, so it shows
-// what persistence costs the other stores. Closing it keeps the tree for verification. The reopen
-// and space workloads do not apply.
+// what persistence costs the other stores. Closing it keeps the tree for verification.
 
 import { MemoryLevel } from 'memory-level';
 import type { Maybe } from '../peer.ts';
+import { REFERENCE_SKIPS } from '../workloads.ts';
 import { AbstractLevelPeer, type Bytes, type Database } from './abstract-level.ts';
 
-const NO_FILES = 'it keeps no files';
-
 export class Memory extends AbstractLevelPeer {
-  readonly settings = { unsynced: 'in memory alone', synced: 'it has none' };
-  readonly skips = { synced: NO_FILES, space: NO_FILES, 'space-half': NO_FILES, reopen: NO_FILES };
-  #kept: Database | undefined;
+  readonly settings = { unsynced: 'in memory', synced: 'not supported' };
+  readonly skips = { ...REFERENCE_SKIPS, synced: 'no files' };
+  #tree: Database | undefined;
 
   async open(): Promise<void> {
     const encoding = { keyEncoding: 'view', valueEncoding: 'view', storeEncoding: 'view' } as const;
-    this.#kept ??= new MemoryLevel(encoding) as unknown as Database;
-    this.db = this.#kept;
+    this.#tree ??= new MemoryLevel(encoding) as unknown as Database;
+    this.db = this.#tree;
     await this.db.open();
   }
 
@@ -27,6 +25,6 @@ export class Memory extends AbstractLevelPeer {
   async footprint(): Promise<undefined> {}
 
   async destroy(): Promise<void> {
-    this.#kept = undefined;
+    this.#tree = undefined;
   }
 }

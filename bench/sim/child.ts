@@ -12,11 +12,7 @@ const DATABASE_SECONDS = 20;
 const MEASUREMENTS = {
   cluster: (load: keyof typeof LOADS, listener: Listener) =>
     1 / leastOf(CLUSTER_ROUNDS, () => costOf(LOADS[load], listener).seconds),
-  /** @param engine the URL of the engine directory to measure, current or historical */
-  async database(engine: string) {
-    const { databaseWorld } = await import(`${engine}/sim/database-world.ts`);
-    return timesRealTime(DATABASE_ROUNDS, DATABASE_SECONDS, databaseWorld);
-  },
+  database: () => timesRealTime(DATABASE_ROUNDS, DATABASE_SECONDS),
   clusterFloor: () => floorOf(clusterTraffic()),
   databaseFloor: () => floorOf(databaseTraffic()),
 };

@@ -29,8 +29,8 @@ const SETUP = { seed: 7, storage: 5, clients: 5 };
  * `rounds`, because the first rounds include JIT compilation.
  * @param makeWorld the factory of an earlier engine, for comparison
  */
-export function timesRealTime(rounds: number, seconds: number, makeWorld = databaseWorld): number {
-  const world = withAccounts(makeWorld(SETUP));
+export function timesRealTime(rounds: number, seconds: number): number {
+  const world = withAccounts(databaseWorld(SETUP));
   return seconds / leastOf(rounds, () => secondsOf(() => transfer(world, seconds)));
 }
 

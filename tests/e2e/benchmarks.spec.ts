@@ -7,7 +7,7 @@ import { overflowPx, watchForTrouble } from './pages.ts';
 
 const PATH = 'lab/benchmarks/';
 const RECORDED = new URL('../../bench/results/recorded.json', import.meta.url);
-const kept = JSON.parse(readFileSync(RECORDED, 'utf8')) as Results;
+const recorded = JSON.parse(readFileSync(RECORDED, 'utf8')) as Results;
 
 async function open(page: Page): Promise<Locator> {
   await page.goto(PATH);
@@ -34,16 +34,14 @@ test('the page shows the numbers of the recorded run', async ({ page }) => {
   const trouble = watchForTrouble(page);
   await page.goto(PATH);
   const text = (await page.locator('main').textContent()) ?? '';
-  expect(text).toContain(kept.date);
-  const reached = kept.marks.filter(({ passed }) => passed).length;
-  expect(text).toContain(`reached ${reached} of ${kept.marks.length} targets`);
-  for (const [name, version] of Object.entries(kept.versions)) {
+  for (const { date } of Object.values(recorded.runs)) expect(text).toContain(date);
+  for (const [name, version] of Object.entries(recorded.versions)) {
     expect(text).toContain(name);
     expect(text).toContain(version);
   }
-  await expect(page.locator('[data-ratios]')).toHaveCount(kept.suites.length);
-  await expect(page.locator('[data-long-run]')).toHaveCount(kept.long.length);
-  for (const { workloads } of kept.suites)
+  await expect(page.locator('[data-ratios]')).toHaveCount(recorded.suites.length);
+  await expect(page.locator('[data-long-run]')).toHaveCount(recorded.long.length);
+  for (const { workloads } of recorded.suites)
     for (const { name } of workloads) expect(text).toContain(name);
   expect(trouble).toEqual([]);
 });

@@ -12,7 +12,7 @@ interface Props {
 
 const { title, rows }: Props = $props();
 
-const values = $derived(rows.flatMap(({ ratio, wanted }) => [ratio, wanted ?? 1]));
+const values = $derived(rows.map(({ ratio }) => ratio));
 const low = $derived(Math.min(0.5, ...values));
 const high = $derived(Math.max(2, ...values));
 const x = $derived(scaleLog([low / 1.2, high * 1.2], [0, 100]));
@@ -35,30 +35,25 @@ const rules = $derived(
           {#each rules as at (at)}<span class="at" style:left="{x(at)}%">{at}×</span>{/each}
         </th>
         <th role="columnheader" scope="col">FerrisDB</th>
-        <th role="columnheader" scope="col">target</th>
       </tr>
     </thead>
     <tbody>
-      {#each rows as { name, doc, ratio, peer, wanted, passed } (name)}
+      {#each rows as { name, doc, ratio, peer } (name)}
         <!-- svelte-ignore a11y_no_redundant_roles -->
         <tr role="row">
           <th role="rowheader" scope="row"><code>{name}</code><small>{doc}</small></th>
           <td role="cell" class="track" aria-hidden="true">
             {#each rules as at (at)}<span class="rule" data-one={at === 1} style:left="{x(at)}%"></span>{/each}
             <span class="reach" style:left="{Math.min(x(1), x(ratio))}%" style:width="{Math.abs(x(ratio) - x(1))}%"></span>
-            {#if wanted !== undefined}<span class="wanted" style:left="{x(wanted)}%"></span>{/if}
             <span class="dot" data-behind={ratio < 1} style:left="{x(ratio)}%"></span>
           </td>
           <td role="cell"><b>{times(ratio)}</b> {peer}</td>
-          <td role="cell" class="mark" data-passed={passed}>
-            {#if wanted !== undefined}{times(wanted)}: {passed ? 'reached' : 'not reached'}{/if}
-          </td>
         </tr>
       {/each}
     </tbody>
   </table>
   <figcaption>
-    Filled dot: faster than the best other store. Hollow dot: slower. Vertical bar: the target.
+    Filled dot: faster than the best other store. Hollow dot: slower.
   </figcaption>
 </figure>
 
@@ -153,15 +148,6 @@ const rules = $derived(
     background: var(--line-strong);
   }
 
-  .wanted {
-    position: absolute;
-    top: calc(50% - 0.7em);
-    width: 3px;
-    height: 1.4em;
-    background: var(--ink-soft);
-    translate: -50%;
-  }
-
   .dot {
     position: absolute;
     top: calc(50% - 7px);
@@ -183,19 +169,6 @@ const rules = $derived(
 
   b {
     font-weight: 700;
-  }
-
-  .mark {
-    white-space: nowrap;
-  }
-
-  .mark[data-passed='true'] {
-    color: var(--right);
-  }
-
-  .mark[data-passed='false'] {
-    color: var(--wrong);
-    font-weight: 600;
   }
 
   figcaption {

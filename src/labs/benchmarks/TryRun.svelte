@@ -6,18 +6,18 @@ import type { Row } from './run.ts';
 
 interface Props {
   /** FerrisDB's speedup over IndexedDB in the recorded run, by workload. */
-  kept: Readonly<Record<string, number>>;
+  recorded: Readonly<Record<string, number>>;
 }
 
-const { kept }: Props = $props();
+const { recorded }: Props = $props();
 
 let ready = $state(false);
 let stop: AbortController | undefined = $state.raw();
 let done = $state(0);
 let steps = $state(1);
-let doing = $state('');
+let currentStep = $state('');
 let rows: readonly Row[] = $state.raw([]);
-let said = $state('');
+let status = $state('');
 
 onMount(() => {
   ready = true;
@@ -29,17 +29,17 @@ async function start(): Promise<void> {
   stop = running;
   rows = [];
   done = 0;
-  said = '';
+  status = '';
   try {
     const { RECORDS, ROUNDS, run, STEPS } = await import('./run.ts');
     steps = STEPS;
     rows = await run(({ workload, peer, round }) => {
-      doing = `${workload}, ${peer}, round ${round + 1} of ${ROUNDS}`;
+      currentStep = `${workload}, ${peer}, round ${round + 1} of ${ROUNDS}`;
       done++;
     }, running.signal);
-    said = `Done: ${RECORDS.toLocaleString('en')} records, the median of up to ${ROUNDS} rounds. Every result was verified.`;
+    status = `Done: ${RECORDS.toLocaleString('en')} records, the median of ${ROUNDS} rounds. Every result was verified.`;
   } catch (error) {
-    said = running.signal.aborted ? 'Stopped. The test data has been deleted.' : String(error);
+    status = running.signal.aborted ? 'Stopped. The test data has been deleted.' : String(error);
   } finally {
     stop = undefined;
   }
@@ -58,14 +58,14 @@ const times = (ratio: number | undefined) =>
       <button class="action" onclick={cancel}>Stop</button>
       <label class="progress">
         <progress max={steps} value={done}></progress>
-        <span>{doing || 'loading'}</span>
+        <span>{currentStep || 'loading'}</span>
       </label>
     {:else}
       <button class="action" onclick={start}>Run it here</button>
       <p class="quiet">Runs in this tab for up to 30 seconds, and then deletes its data.</p>
     {/if}
   </div>
-  <p class="said" role="status">{said}</p>
+  <p class="status" role="status">{status}</p>
   {#if rows.length > 0}
     <table>
       <caption>Operations per second in this browser</caption>
@@ -85,7 +85,7 @@ const times = (ratio: number | undefined) =>
             <td>{perSecond(ours)}</td>
             <td>{perSecond(theirs)}</td>
             <td><b>{times(ratio)}</b></td>
-            <td>{times(kept[name])}</td>
+            <td>{times(recorded[name])}</td>
           </tr>
         {/each}
       </tbody>
@@ -148,7 +148,7 @@ const times = (ratio: number | undefined) =>
     background: var(--ink);
   }
 
-  .said {
+  .status {
     min-height: 1.35em;
     margin-top: var(--space-2);
     overflow-wrap: anywhere;

@@ -1,10 +1,14 @@
 // A short benchmark for the reader's browser, with the same loops, rounds and checks as the full
-// benchmark. It compares FerrisDB on OPFS with IndexedDB, each in its own worker.
+// benchmark. It compares FerrisDB's public API with IndexedDB, both called from the page.
 
-import type { Answer, Request } from '../../../bench/answer.ts';
 import { comparisons } from '../../../bench/compare.ts';
+import { opfsFootprint } from '../../../bench/footprint.ts';
+import { type Handler, handlerFor } from '../../../bench/handler.ts';
 import { type Host, measure, type Step } from '../../../bench/measure.ts';
+import { Ferris } from '../../../bench/peers/ferris.ts';
+import { Idb } from '../../../bench/peers/idb.ts';
 import { type Plan, WORKLOADS } from '../../../bench/workloads.ts';
+import { opfsFiles } from '../../../engine/index.ts';
 
 export const ROUNDS = 3;
 
@@ -12,23 +16,24 @@ const NAMES = [
   'fillrandom',
   'fillrandom-100',
   'fillsync',
+  'readcold',
   'readrandom',
   'readmissing',
   'readseq',
   'seek',
-  'overwrite',
   'ycsb-a',
 ];
 
 const PLAN: Plan = {
-  suite: 'browser',
-  sizes: { records: 5000, syncs: 50, gets: 5000, seeks: 1000, cellMsMax: 400 },
+  suite: 'page',
+  sizes: { records: 5000, syncs: 50, gets: 5000, seeks: 1000, timeLimitMs: 250 },
   workloads: WORKLOADS.filter(({ name }) => NAMES.includes(name)),
 };
 
 export const RECORDS = PLAN.sizes.records;
 
 const STORES = ['ferrisdb', 'idb'];
+const DATABASE = 'benchmarks-page';
 
 /** The number of progress steps: one per store, workload and round. */
 export const STEPS = PLAN.workloads.length * ROUNDS * STORES.length;
@@ -46,7 +51,7 @@ export interface Row {
  * @throws the reason of `signal` if it is aborted, and any error from a store
  */
 export async function run(onStep: (step: Step) => void, signal: AbortSignal): Promise<Row[]> {
-  const host = workers(signal);
+  const host = pageHost(signal);
   try {
     const { workloads } = await measure(host, PLAN, ROUNDS, onStep);
     return workloads.map((workload) => ({
@@ -57,50 +62,28 @@ export async function run(onStep: (step: Step) => void, signal: AbortSignal): Pr
     }));
   } finally {
     await host.close();
-    if (signal.aborted) await cleanUp();
   }
 }
 
-/** Cleanup is retried because a terminated worker takes a moment to release its files. */
-const TRIES_MAX = 50;
-const TRY_AGAIN_MS = 100;
-
-/** Removes the data left by an interrupted run. */
-async function cleanUp(): Promise<void> {
-  const host = workers(new AbortController().signal);
-  for (const store of STORES) {
-    for (let tries = 0; tries < TRIES_MAX; tries++) {
-      const { error } = await host.call(store, { name: 'finish', sizes: PLAN.sizes });
-      if (error === undefined) break;
-      await new Promise((resolve) => setTimeout(resolve, TRY_AGAIN_MS));
-    }
-  }
-  await host.close();
-}
-
-function workers(signal: AbortSignal): Host {
-  const running = new Map<string, Worker>();
-  const call = (store: string, request: Request): Promise<Answer> => {
-    signal.throwIfAborted();
-    const worker = running.get(store) ?? newWorker(store);
-    running.set(store, worker);
-    return new Promise((resolve, reject) => {
-      worker.onmessage = ({ data }) => resolve(data);
-      worker.onerror = ({ message }) =>
-        reject(new Error(`the worker of ${store} failed: ${message}`));
-      signal.addEventListener('abort', () => reject(signal.reason), { once: true });
-      worker.postMessage(request);
-    });
+/** Runs both stores on the page. An abort takes effect when the current step has finished. */
+function pageHost(signal: AbortSignal): Host {
+  const footprint = () => opfsFootprint(['ferrisdb', DATABASE]);
+  const ferris = new Ferris({ files: opfsFiles(DATABASE), get: 'get', footprint });
+  const handlers: Record<string, Handler> = {
+    ferrisdb: handlerFor(ferris, () => ({})),
+    idb: handlerFor(new Idb(`ferrisdb-${DATABASE}`), () => ({})),
   };
   return {
     peers: STORES,
     versions: {},
-    call,
+    call(store, request) {
+      signal.throwIfAborted();
+      return (handlers[store] as Handler)(request);
+    },
+    /** Deletes the data that an interrupted run has left. */
     async close() {
-      for (const worker of running.values()) worker.terminate();
+      for (const handle of Object.values(handlers))
+        await handle({ name: 'finish', sizes: PLAN.sizes });
     },
   };
 }
-
-const newWorker = (name: string) =>
-  new Worker(new URL('./run-worker.ts', import.meta.url), { type: 'module', name });

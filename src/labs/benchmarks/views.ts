@@ -1,10 +1,9 @@
 // The tables and sentences of the benchmark page. All are derived from the run's JSON, so the page
 // has no hard-coded numbers.
 
-import { comparisons, FORGETFUL, OURS } from '../../../bench/compare.ts';
-import type { Mark } from '../../../bench/marks.ts';
+import { comparisons, OURS, ratio } from '../../../bench/compare.ts';
 import type { PeerResult, SuiteResult, WorkloadResult } from '../../../bench/measure.ts';
-import type { Results } from '../../../bench/results.ts';
+import type { Results, Run } from '../../../bench/results.ts';
 
 /** FerrisDB compared with the best other store on one workload. */
 export interface RatioRow {
@@ -13,9 +12,6 @@ export interface RatioRow {
   /** FerrisDB's result relative to the best other store. Above 1 is better. */
   readonly ratio: number;
   readonly peer: string;
-  /** The target ratio, if the workload has one. */
-  readonly wanted: number | undefined;
-  readonly passed: boolean | undefined;
 }
 
 /** One store's result on one workload. */
@@ -32,25 +28,15 @@ export interface Bar {
   readonly note: string;
 }
 
-export const titleOf = ({ suite, sizes }: SuiteResult): string =>
-  `${suite === 'browser' ? 'In the browser' : 'In Node'}, ${sizes.records.toLocaleString('en')} records`;
+const ENVIRONMENTS = { page: 'From a page', worker: 'In a worker', node: 'In Node' };
 
-export function ratioRows(
-  { suite, sizes, workloads }: SuiteResult,
-  marks: readonly Mark[],
-): RatioRow[] {
+export const titleOf = ({ suite, sizes }: SuiteResult): string =>
+  `${ENVIRONMENTS[suite]}, ${sizes.records.toLocaleString('en')} records`;
+
+export function ratioRows({ workloads }: SuiteResult): RatioRow[] {
   return workloads.flatMap((workload) => {
-    const [worst] = comparisons(workload);
-    if (!worst) return [];
-    const mark = marks.find(
-      (each) =>
-        each.suite === suite &&
-        each.records === sizes.records &&
-        each.workload === workload.name &&
-        each.unit === 'times the best',
-    );
-    const { name, doc } = workload;
-    return [{ name, doc, ...worst, wanted: mark?.wanted, passed: mark?.passed }];
+    const [best] = comparisons(workload);
+    return best ? [{ name: workload.name, doc: workload.doc, ...best }] : [];
   });
 }
 
@@ -71,7 +57,7 @@ export function bars(workload: WorkloadResult): Bar[] {
       share: result.value / most,
       note: noteOf(result),
     }));
-  const left = Object.entries(skipped).map(([store, note]) => ({
+  const notRun = Object.entries(skipped).map(([store, note]) => ({
     store,
     isOurs: false,
     isBest: false,
@@ -80,47 +66,34 @@ export function bars(workload: WorkloadResult): Bar[] {
     share: 0,
     note,
   }));
-  return [...measured, ...left];
+  return [...measured, ...notRun];
 }
 
 const rank = (store: string) => (store === OURS ? 0 : 1);
 
-function noteOf({ cut, ops, latencies }: PeerResult): string {
+function noteOf({ timedOut, ops, latencies }: PeerResult): string {
   const notes = [
-    cut ? `timed out after ${ops.toLocaleString('en')} operations` : '',
+    timedOut ? `timed out after ${ops.toLocaleString('en')} operations` : '',
     latencies ? `p99 latency ${micros(latencies.p99Us)}, maximum ${micros(latencies.maxUs)}` : '',
   ];
   return notes.filter(Boolean).join('; ');
 }
 
-/** A workload on which another store beats FerrisDB. */
-export interface Behind {
-  readonly where: string;
-  readonly name: string;
-  readonly doc: string;
-  readonly peer: string;
-  readonly ratio: number;
-}
-
 /** Lists the workloads on which a persistent store beats FerrisDB, largest gap first. */
-export function behind({ suites, marks }: Results): Behind[] {
+export function losses({ suites }: Results): (RatioRow & { environment: string })[] {
   return suites
-    .flatMap((suite) =>
-      ratioRows(suite, marks)
-        .filter(({ ratio }) => ratio < 1)
-        .map(({ name, doc, peer, ratio }) => ({ where: titleOf(suite), name, doc, peer, ratio })),
-    )
+    .flatMap((suite) => ratioRows(suite).map((row) => ({ ...row, environment: titleOf(suite) })))
+    .filter((row) => row.ratio < 1)
     .sort((a, b) => a.ratio - b.ratio);
 }
 
-/** Compares FerrisDB with an in-memory store on each workload that both ran. */
-export function ratiosToMemory({ workloads }: SuiteResult): { name: string; ratio: number }[] {
-  return workloads.flatMap(({ name, unit, peers }) => {
-    const ours = peers[OURS];
-    const theirs = peers[FORGETFUL];
-    if (!ours || !theirs || unit !== 'ops/s') return [];
-    return [{ name, ratio: ours.value / theirs.value }];
-  });
+/** Returns the speed of `peer` relative to FerrisDB's public API, on each workload that both ran. */
+export function relativeSpeeds({ workloads }: SuiteResult, peer: string): string {
+  return workloads
+    .flatMap(({ name, unit, peers: { [OURS]: ours, [peer]: theirs } }) =>
+      ours && theirs ? [`${times(ratio(theirs, ours, unit))} on ${name}`] : [],
+    )
+    .join(', ');
 }
 
 /** Returns FerrisDB's speedup over IndexedDB, by workload. */
@@ -142,16 +115,25 @@ export function settingsRows({ settings }: SuiteResult): string[][] {
   ]);
 }
 
-export function markRow(mark: Mark): [string, string, string, string] {
-  const { suite, records, workload, unit, wanted, reached, peer, passed } = mark;
-  const where = suite === 'bundle' ? '' : `${suite}, ${records?.toLocaleString('en')} records: `;
-  const isTimes = unit === 'times the best';
-  return [
-    `${where}${workload}`,
-    isTimes ? `at least ${times(wanted)}` : `at most ${wanted} ${unit}`,
-    isTimes ? `${times(reached)} ${peer}` : `${plain(reached)} ${unit}`,
-    passed ? 'reached' : 'not reached',
-  ];
+/** Describes the runs that produced the results, with one row for the parts of each run. */
+export function runRows({ runs }: Results): string[][] {
+  const groups = new Map<string, { parts: string[]; run: Run; load: number }>();
+  for (const [part, run] of Object.entries(runs)) {
+    const key = `${run.date} ${run.command}`;
+    const { parts = [], load = 0 } = groups.get(key) ?? {};
+    groups.set(key, {
+      parts: [...parts, part],
+      run,
+      load: Math.max(load, run.machine.loadAverage),
+    });
+  }
+  return [...groups.values()].map(({ parts, run: { date, command, rounds, machine }, load }) => [
+    parts.join(', '),
+    date,
+    `\`${command}\``,
+    String(rounds),
+    `${machine.processor}, ${machine.cores} cores, load average up to ${load}`,
+  ]);
 }
 
 /** Formats a ratio, such as `12.3×`. Small ratios get more decimals. */

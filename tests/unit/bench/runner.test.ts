@@ -6,7 +6,7 @@ import type { Mode, Peer, Visit } from '../../../bench/peer.ts';
 import { Runner } from '../../../bench/runner.ts';
 import { type Sizes, WORKLOADS } from '../../../bench/workloads.ts';
 
-const SIZES: Sizes = { records: 200, syncs: 5, gets: 100, seeks: 20, cellMsMax: 10_000 };
+const SIZES: Sizes = { records: 200, syncs: 5, gets: 100, seeks: 20, timeLimitMs: 10_000 };
 
 /** A sorted map that keeps its promises. */
 class Honest implements Peer {
@@ -83,6 +83,27 @@ test('space is measured as bytes on disk per byte of keys and values', async () 
   expect(value).toBe(2);
 });
 
+test('cold reads start from a newly opened store in every round, and warm reads do not', async () => {
+  class Counting extends Honest {
+    getsSinceOpen = 0;
+
+    override async open(): Promise<void> {
+      this.getsSinceOpen = 0;
+    }
+
+    override get(key: Uint8Array): Uint8Array | undefined {
+      this.getsSinceOpen++;
+      return super.get(key);
+    }
+  }
+  const peer = new Counting();
+  const runner = new Runner(peer, SIZES);
+  for (let round = 0; round < 2; round++)
+    expect((await runner.run('readcold')).ops).toBe(peer.getsSinceOpen);
+  const { ops } = await runner.run('readrandom');
+  expect(peer.getsSinceOpen).toBeGreaterThanOrEqual(ops + SIZES.gets);
+});
+
 test('a store that drops a write fails', async () => {
   class Forgetful extends Honest {
     override put(key: Uint8Array, value: Uint8Array): void {
@@ -133,9 +154,9 @@ test('a loop that times out is scored on the operations that it completed', asyn
       super.put(key, value);
     }
   }
-  const runner = new Runner(new Slow(), { ...SIZES, cellMsMax: 20 });
-  const { ops, cut } = await runner.run('fillrandom');
-  expect(cut).toBe(true);
+  const runner = new Runner(new Slow(), { ...SIZES, timeLimitMs: 20 });
+  const { ops, timedOut } = await runner.run('fillrandom');
+  expect(timedOut).toBe(true);
   expect(ops).toBeLessThan(SIZES.records);
 });
 

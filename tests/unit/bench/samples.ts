@@ -1,7 +1,7 @@
 // A handwritten benchmark run, small enough to check by hand.
 
 import type { SuiteResult, WorkloadResult } from '../../../bench/measure.ts';
-import type { Results } from '../../../bench/results.ts';
+import { emptyResults, type Results } from '../../../bench/results.ts';
 
 /** A workload with the rounds of each store. */
 export function workload(
@@ -19,25 +19,14 @@ export function workload(
 }
 
 export function suite(
-  where: 'browser' | 'node',
+  where: SuiteResult['suite'],
   records: number,
   ...workloads: WorkloadResult[]
 ): SuiteResult {
-  const sizes = { records, syncs: 1, gets: 1, seeks: 1, cellMsMax: 1 };
+  const sizes = { records, syncs: 1, gets: 1, seeks: 1, timeLimitMs: 1 };
   return { suite: where, sizes, settings: {}, workloads };
 }
 
 export function results(...suites: SuiteResult[]): Results {
-  return {
-    command: 'npm run bench',
-    date: '2026-01-01',
-    machine: { system: '', processor: '', cores: 1, memoryGiB: 1, loadAverage: 0 },
-    versions: {},
-    rounds: 3,
-    suites,
-    micro: [],
-    bundles: [],
-    long: [],
-    marks: [],
-  };
+  return { ...emptyResults(), suites };
 }

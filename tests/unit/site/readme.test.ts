@@ -4,8 +4,7 @@
 import { existsSync, globSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
-import { comparisons } from '../../../bench/compare.ts';
-import type { Results } from '../../../bench/results.ts';
+import { readmeRows } from '../../../bench/summary.ts';
 import { codeBlocks } from '../../code-blocks.ts';
 
 const read = (path: string) => readFileSync(path, 'utf8');
@@ -13,21 +12,9 @@ const readme = read('README.md');
 const GUIDES = globSync(['*.md', 'docs/*.md', '{bench,examples}/README.md']).sort();
 const { version, scripts } = JSON.parse(read('package.json'));
 
-/** Formats FerrisDB's recorded throughput relative to another store. */
-function recordedRatio(suite: string, records: number, workload: string, peer: string): string {
-  const { suites }: Results = JSON.parse(read('bench/results/recorded.json'));
-  const run = suites.find((each) => each.suite === suite && each.sizes.records === records);
-  const result = run!.workloads.find(({ name }) => name === workload);
-  const { ratio } = comparisons(result!).find((each) => each.peer === peer)!;
-  return `${ratio.toFixed(1)}×`;
-}
-
 test('the embedded figures match the recorded benchmark', () => {
-  const sqlite = recordedRatio('browser', 20_000, 'fillsync', 'sqlite-wasm');
-  const levelDb = recordedRatio('node', 1_000_000, 'readrandom', 'classic-level');
-  const lmdb = recordedRatio('node', 1_000_000, 'readrandom', 'lmdb');
-  expect(readme).toContain(`in a Chromium worker | ${sqlite} SQLite`);
-  expect(readme).toContain(`1,000,000 records in Node | ${levelDb} LevelDB, ${lmdb} LMDB |`);
+  const rows = readme.split('\n').filter((line) => /^\|.*\d× /.test(line));
+  expect(rows).toEqual(readmeRows(JSON.parse(read('bench/results/recorded.json'))));
 });
 
 test('the cluster figures match the recorded benchmark', () => {

@@ -1,30 +1,26 @@
 // Tests how the Benchmarks page presents a run.
 
 import { expect, test } from 'vitest';
-import { judge } from '../../../bench/marks.ts';
-import { results as kept } from '../../../src/labs/benchmarks/data.ts';
 import { longRows, panels, steadiness, xTicks } from '../../../src/labs/benchmarks/long-views.ts';
-import { reasons } from '../../../src/labs/benchmarks/reasons.ts';
 import {
   bars,
-  behind,
   figure,
-  markRow,
+  losses,
   plain,
   ratioRows,
   ratiosToIndexedDb,
-  ratiosToMemory,
+  relativeSpeeds,
+  runRows,
 } from '../../../src/labs/benchmarks/views.ts';
 import { results, suite, workload } from '../bench/samples.ts';
 
 const fill = workload('fillrandom', { ferrisdb: [600], idb: [100], 'sqlite-wasm': [200] });
 const read = workload('readrandom', { ferrisdb: [50], idb: [100], 'sqlite-wasm': [200] });
 
-test('a row names the best competitor and the target', () => {
-  const browser = suite('browser', 20_000, fill, read);
-  const [first, second] = ratioRows(browser, judge([browser], [], []));
-  expect(first).toMatchObject({ peer: 'sqlite-wasm', ratio: 3, wanted: 5, passed: false });
-  expect(second).toMatchObject({ peer: 'sqlite-wasm', ratio: 0.25, passed: false });
+test('a row names the best competitor', () => {
+  const [first, second] = ratioRows(suite('worker', 20_000, fill, read));
+  expect(first).toMatchObject({ peer: 'sqlite-wasm', ratio: 3 });
+  expect(second).toMatchObject({ peer: 'sqlite-wasm', ratio: 0.25 });
 });
 
 test('bars are ordered FerrisDB first, then best to worst, then skipped stores', () => {
@@ -36,20 +32,20 @@ test('bars are ordered FerrisDB first, then best to worst, then skipped stores',
 });
 
 test('bars report timeouts and tail latency', () => {
-  const cut = workload('fillsync', { ferrisdb: [10] });
-  cut.peers.ferrisdb = {
-    ...cut.peers.ferrisdb!,
-    cut: true,
+  const slow = workload('fillsync', { ferrisdb: [10] });
+  slow.peers.ferrisdb = {
+    ...slow.peers.ferrisdb!,
+    timedOut: true,
     latencies: { p50Us: 1, p99Us: 250, maxUs: 12_000 },
   };
-  expect(bars(cut)[0]?.note).toBe(
+  expect(bars(slow)[0]?.note).toBe(
     'timed out after 100 operations; p99 latency 250 µs, maximum 12.0 ms',
   );
 });
 
 test('workloads where FerrisDB is behind are listed, widest gap first', () => {
   const close = workload('seek', { ferrisdb: [90], idb: [100] });
-  const gaps = behind(results(suite('browser', 20_000, fill, close, read)));
+  const gaps = losses(results(suite('page', 20_000, fill, close, read)));
   expect(gaps.map(({ name, ratio }) => [name, ratio])).toEqual([
     ['readrandom', 0.25],
     ['seek', 0.9],
@@ -57,42 +53,28 @@ test('workloads where FerrisDB is behind are listed, widest gap first', () => {
 });
 
 test('comparisons with IndexedDB and with memory', () => {
-  expect(ratiosToIndexedDb(suite('browser', 20_000, fill, read))).toEqual({
+  expect(ratiosToIndexedDb(suite('page', 20_000, fill, read))).toEqual({
     fillrandom: 6,
     readrandom: 0.5,
   });
   const node = suite('node', 100_000, workload('seek', { ferrisdb: [5], 'memory-level': [10] }));
-  expect(ratiosToMemory(node)).toEqual([{ name: 'seek', ratio: 0.5 }]);
+  expect(relativeSpeeds(node, 'memory-level')).toBe('2.00× on seek');
 });
 
-test('targets are described in words', () => {
-  const browser = suite('browser', 20_000, fill);
-  const [mark] = judge([browser], [], []);
-  expect(markRow(mark!)).toEqual([
-    'browser, 20,000 records: fillrandom',
-    'at least 5.00×',
-    '3.00× sqlite-wasm',
-    'not reached',
-  ]);
-});
-
-test('the recorded run has an explanation for each missed target and for no other', () => {
-  const missed = kept.marks.filter(({ passed }) => !passed);
-  expect(reasons(kept).map(({ mark }) => mark)).toEqual(missed);
-  const browser = suite('browser', 20_000, fill);
-  const [unexplained] = reasons({ ...results(browser), marks: judge([browser], [], []) });
-  expect(unexplained?.why).toBe('Missed by 40%. The cause was not measured.');
-});
-
-test('an explanation uses the measurements of its run, or is omitted', () => {
-  const why = (rounds: Record<string, number[]>) => {
-    const node = suite('node', 100_000, workload('fillrandom-100', rounds));
-    return reasons({ ...results(node), marks: judge([node], [], []) })[0]?.why;
+test('parts that were recorded separately are listed with their own dates', () => {
+  const run = (date: string, loadAverage: number) => {
+    const machine = { system: '', processor: 'Xeon', cores: 2, memoryGiB: 1, loadAverage };
+    return { command: 'npm run bench', date, rounds: 3, machine };
   };
-  expect(why({ ferrisdb: [5e5], lmdb: [1e6], 'no store': [4e6] })).toContain(
-    'A record takes 2,000 ns, and the target allows 909 ns. With no store, it takes 250 ns.',
-  );
-  expect(() => why({ ferrisdb: [5e5], lmdb: [1e6] })).toThrow('the recorded run lacks "no store"');
+  const runs = {
+    sim: run('2026-01-01', 1),
+    micro: run('2026-02-02', 4),
+    bundle: run('2026-02-02', 2),
+  };
+  expect(runRows({ ...results(), runs })).toEqual([
+    ['sim', '2026-01-01', '`npm run bench`', '3', 'Xeon, 2 cores, load average up to 1'],
+    ['micro, bundle', '2026-02-02', '`npm run bench`', '3', 'Xeon, 2 cores, load average up to 4'],
+  ]);
 });
 
 test('numbers have three digits and a unit', () => {

@@ -5,7 +5,7 @@ import type { Mode, Peer } from './peer.ts';
 import { type Outcome, Runner } from './runner.ts';
 import type { Sizes } from './workloads.ts';
 
-export interface Request {
+export interface PeerRequest {
   /** A workload, or `finish`. */
   readonly name: string;
   readonly sizes: Sizes;
@@ -13,31 +13,31 @@ export interface Request {
   readonly long?: LongOptions;
 }
 
-export interface Answer extends Partial<Outcome> {
+export interface PeerResponse extends Partial<Outcome> {
   error?: string;
   settings?: Record<Mode, string>;
   facts?: string | undefined;
   long?: LongResult;
 }
 
-export type Answerer = (request: Request) => Promise<Answer>;
+export type Handler = (request: PeerRequest) => Promise<PeerResponse>;
 
 /** Returns the memory use of this process or worker, to the extent that the runtime reports it. */
 export type Probe = () => { rssBytes?: number; heapBytes?: number; buffersBytes?: number };
 
-export function answerer(peer: Peer, probe: Probe): Answerer {
+export function handlerFor(peer: Peer, probe: Probe): Handler {
   let runner: Runner | undefined;
-  let sizesNow = '';
-  const run = async ({ name, sizes, long }: Request): Promise<Answer> => {
+  let currentSizes = '';
+  const run = async ({ name, sizes, long }: PeerRequest): Promise<PeerResponse> => {
     if (long) return { long: await longRun(peer, long, probe) };
     if (name === 'finish') {
       await (runner ?? new Runner(peer, sizes)).finish();
       runner = undefined;
       return {};
     }
-    const asked = JSON.stringify(sizes);
-    if (!runner || asked !== sizesNow) runner = new Runner(peer, sizes);
-    sizesNow = asked;
+    const requested = JSON.stringify(sizes);
+    if (!runner || requested !== currentSizes) runner = new Runner(peer, sizes);
+    currentSizes = requested;
     const outcome = await runner.run(name);
     return { ...outcome, settings: peer.settings, facts: peer.facts?.() };
   };
