@@ -12,8 +12,13 @@ import { fileURLToPath } from 'node:url';
 const root = fileURLToPath(new URL('..', import.meta.url));
 const lib = join(root, 'lib');
 
-/** Modules with side effects. Bundlers may drop any other module that is unused. */
-const PROGRAMS = ['./engine/api/worker.js', './cli/main.js'];
+/**
+ * Modules with side effects. Bundlers may drop any other module that is unused. Vite reads this list
+ * from the package's root and webpack from the nearest package.json, so lib/ gets a copy.
+ */
+const PROGRAMS = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'))
+  .sideEffects.filter((path) => path.startsWith('./lib/'))
+  .map((path) => path.replace('./lib/', './'));
 
 function compile() {
   // Resolved by path, because the site's TypeScript also provides a `tsc`.
