@@ -22,13 +22,24 @@ export type {
 export { type ClusterMembership, joinCluster } from '../engine/api/cluster/join-cluster.ts';
 // Argument and result types.
 export type { Database, PutOptions, WriteOptions } from '../engine/api/database.ts';
-export type { BytesLike, Encoding } from '../engine/api/encoding.ts';
-export type { EntryScan, ScanOptions } from '../engine/api/entry-scan.ts';
+export type {
+  BytesLike,
+  Codec,
+  Encodable,
+  Encoded,
+  Encoding,
+  JsonValue,
+  KeyEncoding,
+  ValueEncoding,
+} from '../engine/api/encoding.ts';
+export { json } from '../engine/api/encoding-coders.ts';
+export type { EntryScan, OrderedRange, ScanOptions } from '../engine/api/entry-scan.ts';
 // Opening a database.
 export { type OpenOptions, open } from '../engine/api/open.ts';
 export type { BatchOperation, KeyRange, Operand } from '../engine/api/operations.ts';
 export type { DatabaseSnapshot, Reader, ReadOptions } from '../engine/api/reader.ts';
 export { type RepairSourceOptions, repair } from '../engine/api/repair.ts';
+export type { SubscribeOptions } from '../engine/api/subscribe.ts';
 // Transactions, for `db.transact`.
 export type { TransactOptions } from '../engine/api/transact.ts';
 export { type Committed, type Transaction, withVersionstamp } from '../engine/api/transaction.ts';

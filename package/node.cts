@@ -15,6 +15,7 @@ export const {
   idbFiles,
   isFerrisError,
   joinCluster,
+  json,
   memoryFiles,
   nodeFiles,
   open,

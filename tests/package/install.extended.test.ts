@@ -105,7 +105,7 @@ function expectOtherEntryPoints(folder: string): void {
 
 /** A program that fails to compile where the types are missing, wrong, or `any`. */
 const TYPED = `
-import { type Database, FerrisError, isFerrisError, nodeFiles, open, type SyncMode } from 'ferrisdb';
+import { type Database, FerrisError, isFerrisError, json, nodeFiles, open, type SyncMode } from 'ferrisdb';
 export async function use(sync: SyncMode): Promise<void> {
   const db: Database<'utf8'> = await open({ files: nodeFiles('data'), encoding: 'utf8', sync });
   const words: string | undefined = await db.get('crab');
@@ -113,6 +113,13 @@ export async function use(sync: SyncMode): Promise<void> {
   const wrong: number = await db.get('crab');
   const error: unknown = new FerrisError('FERRIS_IO', String(words) + wrong);
   if (isFerrisError(error, 'FERRIS_IO')) throw error;
+}
+export async function useJson(): Promise<() => void> {
+  const valueEncoding = json<{ cups: number }>();
+  const db = await open({ files: nodeFiles('data'), keyEncoding: 'tuple', valueEncoding });
+  // @ts-expect-error: the value has the wrong type.
+  await db.put(['order', 1], { cups: 'two' });
+  return db.subscribe({ prefix: ['order'] }, (orders) => orders.map(([, { cups }]) => cups + 1));
 }`;
 
 /** Compiles the program under each module resolution mode, with the ES2022 libraries. */
