@@ -1,0 +1,68 @@
+// A copy of the to-do example with the built package installed, and the Vite commands that run it.
+
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { cpSync, symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify, stripVTControlCharacters } from 'node:util';
+import { onTestFinished } from 'vitest';
+
+const ROOT = join(import.meta.dirname, '../..');
+const VITE = join(ROOT, 'node_modules/vite/bin/vite.js');
+const PACKAGE_SOURCES = [
+  'cli',
+  'engine',
+  'package',
+  'package.json',
+  'scripts/package.mjs',
+  'tsconfig.package.json',
+];
+
+/** Vite and its plugins behave differently under Vitest's variables. */
+const env = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) => !/^(VITEST|NODE_ENV$|MODE$)/.test(name)),
+);
+
+const runNode = (cwd: string, ...args: string[]) =>
+  promisify(execFile)(process.execPath, args, { cwd, env });
+
+/**
+ * Creates the project in `scratch` and returns its path. The package is built from a copy, because
+ * other tests rebuild lib/. The other dependencies are the repository's.
+ */
+export async function createProject(scratch: string): Promise<string> {
+  const [source, project] = [join(scratch, 'source'), join(scratch, 'todo')];
+  symlinkSync(join(ROOT, 'node_modules'), join(scratch, 'node_modules'), 'junction');
+  for (const path of PACKAGE_SOURCES)
+    cpSync(join(ROOT, path), join(source, path), { recursive: true });
+  await runNode(source, 'scripts/package.mjs');
+  cpSync(join(ROOT, 'examples/todo'), project, { recursive: true });
+  for (const path of ['lib', 'package.json'])
+    cpSync(join(source, path), join(project, 'node_modules/ferrisdb', path), { recursive: true });
+  return project;
+}
+
+/** Runs the production build. */
+export async function build(project: string): Promise<void> {
+  await runNode(project, VITE, 'build');
+}
+
+/** Runs a Vite server until the test ends, and returns its URL. */
+export function serve(project: string, command: 'dev' | 'preview'): Promise<string> {
+  const server = spawn(process.execPath, [VITE, command, '--port=0'], { cwd: project, env });
+  const exited = once(server, 'exit');
+  onTestFinished(async () => {
+    server.kill();
+    await exited;
+  });
+  return new Promise((resolve, reject) => {
+    let output = '';
+    for (const stream of [server.stdout, server.stderr])
+      stream.on('data', (data) => {
+        output += data;
+        const url = /http:\/\/localhost:\d+\//.exec(stripVTControlCharacters(output));
+        if (url) resolve(url[0]);
+      });
+    void exited.then(() => reject(new Error(`vite ${command} exited:\n${output}`)));
+  });
+}
