@@ -39,8 +39,10 @@ export const sidebar: NonNullable<StarlightUserConfig['sidebar']> = [
         items: [
           'start/getting-started',
           'start/installation',
+          'start/build-an-app',
           'start/keys-and-values',
           'start/transactions',
+          'start/live-queries',
           'start/storage',
           'start/level',
           'start/command-line',
