@@ -37,6 +37,8 @@ export interface PageRange extends ScanRange {
   readonly keysOnly?: boolean | undefined;
   /** Returns an entry that has a TTL as an expiring put, with its expiry time. */
   readonly expiries?: boolean | undefined;
+  /** The target size of the first page. Later pages grow to `PAGE_BYTES`, which is the default. */
+  readonly firstPageBytes?: number | undefined;
 }
 
 /** A transaction submitted for commit. */
@@ -170,3 +172,10 @@ export interface Backend {
 
 /** The target size of a scan page: large enough to amortize a request, small enough to be quick. */
 export const PAGE_BYTES = 64 << 10;
+
+/** Uses `in` because a cluster's backend is a proxy that returns a function for every name. */
+export function isInThisThread(
+  backend: Backend,
+): backend is Backend & Required<Pick<Backend, 'getNow'>> {
+  return 'getNow' in backend;
+}

@@ -5,7 +5,13 @@
 
 import { FerrisError } from '../base/errors.ts';
 import type { ScanRange } from '../lsm/scan.ts';
-import type { Backend, PageRange, ScanId, SnapshotId } from './backend.ts';
+import {
+  type Backend,
+  isInThisThread,
+  type PageRange,
+  type ScanId,
+  type SnapshotId,
+} from './backend.ts';
 import type {
   BytesLike,
   Encoded,
@@ -166,6 +172,9 @@ class EntryPage<T> implements IterableIterator<T> {
   }
 }
 
+/** A loop without a limit often exits early, and another page is cheap without a round trip. */
+const FIRST_PAGE_BYTES = 2 << 10;
+
 /** The pages of a backend's scan. */
 export class BackendPages implements PageSource {
   hasMore = true;
@@ -176,7 +185,8 @@ export class BackendPages implements PageSource {
 
   constructor(backend: Backend, range: PageRange, snapshot: SnapshotId | undefined) {
     this.#backend = backend;
-    this.#range = range;
+    const startsSmall = range.limit === undefined && isInThisThread(backend);
+    this.#range = startsSmall ? { ...range, firstPageBytes: FIRST_PAGE_BYTES } : range;
     this.#snapshot = snapshot;
   }
 

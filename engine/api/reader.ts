@@ -1,7 +1,7 @@
 // The read methods that a database and its snapshots share.
 
 import { FerrisError } from '../base/errors.ts';
-import type { Backend, SnapshotId } from './backend.ts';
+import { type Backend, isInThisThread, type SnapshotId } from './backend.ts';
 import type {
   Encodable,
   Encoded,
@@ -199,11 +199,6 @@ export function checkIterable<Key>(keys: Iterable<Key>): Iterable<Key> {
   if (typeof keys === 'object' && keys !== null && Symbol.iterator in keys) return keys;
   const message = `getMany requires an array of keys, not ${keys === null ? 'null' : typeof keys}`;
   throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
-}
-
-/** Uses `in` because a cluster's backend is a proxy that returns a function for every name. */
-function isInThisThread(backend: Backend): backend is Backend & Required<Pick<Backend, 'getNow'>> {
-  return 'getNow' in backend;
 }
 
 function noSyncReads(): FerrisError {

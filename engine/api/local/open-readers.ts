@@ -22,6 +22,9 @@ import { closed } from './store-driver.ts';
 /** The page buffer is replaced if large values have grown it beyond this size. */
 const PAGE_KEPT_BYTES_MAX = 4 * PAGE_BYTES;
 
+/** The factor by which each page of a scan exceeds the previous one, up to `PAGE_BYTES`. */
+const PAGE_GROWTH = 4;
+
 function newPage(): Batch {
   return new Batch(undefined, BATCH_BYTES_MAX);
 }
@@ -30,6 +33,8 @@ function newPage(): Batch {
 interface OpenScan {
   readonly scan: Scan;
   readonly range: PageRange;
+  /** The target size of the next page. */
+  pageBytes: number;
 }
 
 /** The open snapshots and scans of one store, by ID. */
@@ -73,7 +78,7 @@ export class OpenReaders {
   /** Returns the first page of a range. With `keep`, an unfinished scan stays open under an ID. */
   firstPage(range: PageRange, snapshot: SnapshotId | undefined, keep: boolean): ScanPage {
     const scan = this.#store.scan(range, this.snapshot(snapshot));
-    const open = { scan, range };
+    const open = { scan, range, pageBytes: range.firstPageBytes ?? PAGE_BYTES };
     const more = this.#fill(open, scan.next());
     const entries = this.#page.bytes.slice();
     if (!more || !keep) {
@@ -114,7 +119,9 @@ export class OpenReaders {
   }
 
   /** Fills the page from the scan's position, if it has one. Returns true if entries remain. */
-  #fill({ scan, range }: OpenScan, hasEntry: boolean): boolean {
+  #fill(open: OpenScan, hasEntry: boolean): boolean {
+    const { scan, range, pageBytes } = open;
+    open.pageBytes = Math.min(pageBytes * PAGE_GROWTH, PAGE_BYTES);
     if (this.#page.size > PAGE_KEPT_BYTES_MAX) this.#page = newPage();
     const page = this.#page;
     page.clear();
@@ -125,7 +132,7 @@ export class OpenReaders {
         page.putExpiring(scan.key, scan.value, expiresMs);
       else page.put(scan.key, range.keysOnly ? EMPTY_BYTES : scan.value);
       more = scan.next();
-      if (page.size >= PAGE_BYTES) break;
+      if (page.size >= pageBytes) break;
     }
     return more;
   }

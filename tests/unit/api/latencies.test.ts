@@ -46,7 +46,7 @@ test('each kind of database operation is counted', async () => {
   await Promise.all(['a', 'b', 'c'].map((key) => db.put(key, '')));
   for (let i = 0; i < 33; i++) await db.get('a');
   await db.getMany(['a', 'b']);
-  await db.scan().all();
+  await db.scan({ limit: 100 }).all();
   await db.scan({ limit: 1 }).all();
   for (let i = 0; i < 2000 && (await db.stats()).compactions === 0; i++) await pause(1);
   const { latencies, flushes } = await db.properties();

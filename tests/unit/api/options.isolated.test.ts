@@ -50,7 +50,7 @@ const MISSPELT: [name: string, call: (db: Loose) => unknown, sentence: string][]
   [
     'bound names from another database API',
     (db) => db['scan']!({ start: 'a', end: 'b' }),
-    'scan has no option "start", so it has no effect; valid options include gte, gt, lte, lt, prefix, reverse, limit, encoding, signal',
+    'scan has no option "start", so it has no effect; valid options include gte, gt, lte, lt, prefix, reverse, limit, encoding, keyEncoding, valueEncoding, signal',
   ],
   [
     'a limit on deleteRange',
