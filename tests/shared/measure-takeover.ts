@@ -1,13 +1,15 @@
 // Measures the longest gap between a client's acknowledged writes while the owner stops.
 //
-//     npx node tests/shared/measure-takeover.ts [ROUNDS]
+//     npx node tests/shared/measure-takeover.ts [ROUNDS] [PATTERN]     for example: 9 'opfs (close|crash)'
 
 import { FAULTS, openTabs, startBrowser } from './tabs.ts';
 
 const rounds = Number(process.argv[2] ?? 5);
+const pattern = new RegExp(process.argv[3] ?? '');
 const browser = await startBrowser();
 for (const storage of ['opfs', 'idb'] as const) {
   for (const [name, fault] of Object.entries(FAULTS)) {
+    if (!pattern.test(`${storage} ${name}`)) continue;
     const gapsMs: number[] = [];
     for (let round = 0; round < rounds; round++) {
       const site = await browser.newSite();

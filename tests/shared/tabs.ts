@@ -43,6 +43,7 @@ export async function startBrowser(): Promise<TestBrowser> {
   const flags = ['--headless', '--no-sandbox', '--disable-gpu', '--disable-dev-shm-usage'];
   flags.push('--disable-background-networking', '--remote-debugging-port=0');
   const child = spawn(executablePath, [...flags, `--user-data-dir=${profile}`, 'about:blank']);
+  process.once('exit', () => child.kill());
   const exited = once(child, 'exit');
   const endpoint = await new Promise<string>((resolve, reject) => {
     createInterface(child.stderr).on('line', (line) => {

@@ -1,7 +1,8 @@
 // A tab's connection to whichever tab owns the store, through changes of owner and frozen pages.
 //
 // 1. A page leaves the group when it is frozen or enters the back/forward cache, because it could
-//    neither serve others nor take over. It joins again when it resumes.
+//    neither serve others nor take over. It joins again when it resumes. An owner that is unloading
+//    leaves too, because the browser can be slow to stop its worker.
 // 2. An owner can also stop without notice, at a breakpoint for example. A client with pending
 //    calls pings it, and fails its reads and writes if the owner stays silent.
 // 3. A new owner uses the previous owner's storage backend, because a different fallback would
@@ -91,9 +92,12 @@ export class TabConnection implements Member {
     const resume = (): void => {
       this.#membership ??= new Membership(this);
     };
+    const hide = ({ persisted }: PageTransitionEvent): void => {
+      if (persisted || this.#membership?.isElected) this.#suspend();
+    };
     document.addEventListener('freeze', () => this.#suspend(), { signal });
     document.addEventListener('resume', resume, { signal });
-    addEventListener('pagehide', ({ persisted }) => persisted && this.#suspend(), { signal });
+    addEventListener('pagehide', hide, { signal });
     addEventListener('pageshow', resume, { signal });
   }
 
