@@ -10,6 +10,7 @@
 
 import { copyOf } from '../../base/bytes.ts';
 import type { SnapshotId } from '../backend.ts';
+import { soon } from '../scheduling.ts';
 import { joinGroup, splitValues } from './protocol.ts';
 import type { WorkerClient } from './worker-client.ts';
 
@@ -48,7 +49,7 @@ export class GetBatcher {
 
   #startBatch(snapshot: SnapshotId | undefined): PendingGets {
     const pending: PendingGets = { snapshot, keys: [], resolvers: [] };
-    queueMicrotask(() => {
+    soon(() => {
       if (this.#pending === pending) this.send();
     });
     return pending;

@@ -1,6 +1,11 @@
 // Batches the messages of one event-loop tick into a single `postMessage` call, because most of
 // that call's cost is fixed.
 
+import { soon } from '../scheduling.ts';
+
+/** A smaller buffer is copied, which is cheaper than transferring it. */
+const TRANSFER_BYTES_MIN = 1024;
+
 type Post<M> = (messages: readonly M[], transfer: Transferable[]) => void;
 
 /** Collects messages and posts them together in a microtask. */
@@ -18,9 +23,12 @@ export class MessageBatcher<M> {
 
   /** Queues a message. The caller must not modify its contents afterward. */
   add(message: M, transfer: readonly Transferable[]): void {
-    if (this.#messages.length === 0) queueMicrotask(() => this.#send());
+    if (this.#messages.length === 0) soon(() => this.#send());
     this.#messages.push(message);
-    this.#transfer.push(...transfer);
+    for (const item of transfer) {
+      const isSmall = item instanceof ArrayBuffer && item.byteLength < TRANSFER_BYTES_MIN;
+      if (!isSmall) this.#transfer.push(item);
+    }
   }
 
   #send(): void {
