@@ -154,7 +154,7 @@ test('the app downloads the store only once', async () => {
 
 test('without OPFS, the app loads the store into the page and uses IndexedDB', async () => {
   const profile = await newProfile(await serve(project, 'preview'));
-  await profile.addInitScript('delete StorageManager.prototype.getDirectory');
+  await profile.addInitScript('delete globalThis.StorageManager?.prototype.getDirectory');
   const tabs = [await openTab(profile), await openTab(profile)];
   await add(tabs[1]!, 'Buy milk');
   await tabs[0]!.getByText('Buy milk').waitFor();
