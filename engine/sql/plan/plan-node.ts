@@ -1,0 +1,50 @@
+// A query plan as plain data: what EXPLAIN returns and what figures draw.
+
+/** The name of an operator. Most have the same meaning in PostgreSQL. */
+export type OperatorName =
+  | 'Seq Scan' // every row of a table, in primary key order
+  | 'Key Lookup' // rows by their complete primary keys
+  | 'Key Range Scan' // ranges of the primary key
+  | 'Index Scan' // ranges of an index, and then the row of each entry
+  | 'Index Only Scan' // ranges of an index that holds every column that the query needs
+  | 'Subquery Scan'
+  | 'SubPlan' // a subquery in an expression
+  | 'Result' // the single row of a SELECT without FROM
+  | 'Filter'
+  | 'Lookup Join'
+  | 'Lookup Left Join'
+  | 'Hash Join'
+  | 'Hash Left Join'
+  | 'Nested Loop'
+  | 'Nested Loop Left Join'
+  | 'Aggregate'
+  | 'HashAggregate'
+  | 'Distinct'
+  | 'Sort'
+  | 'Top-N Sort'
+  | 'Limit'
+  | 'Insert'
+  | 'Update'
+  | 'Delete';
+
+/** What EXPLAIN ANALYZE measured at one node. The counts exclude the node's children. */
+export interface PlanActual {
+  /** The rows that the node passed to its parent. */
+  rows: number;
+  /** The keys that the node looked up, plus the entries that its scans returned. */
+  keys: number;
+  /** The read requests that the node waited for. */
+  roundTrips: number;
+  /** The keys and key ranges that the node read. A concurrent write to one causes a conflict. */
+  conflictRanges: number;
+}
+
+/** One operator of a query plan. Rows flow from the children to the parent. */
+export interface PlanNode {
+  operator: OperatorName;
+  /** For example, `using by_customer on orders (customer_id = 7)`. It may be empty. */
+  detail: string;
+  children: PlanNode[];
+  /** Set only by EXPLAIN ANALYZE. */
+  actual?: PlanActual;
+}
