@@ -82,7 +82,8 @@ test('import rule: the engine depends only on the platform, fflate and idb', () 
 });
 
 test('import rule: pages and figures use the engine through its public entry', () => {
-  const isEntry = (target: string) => /^engine\/[^/]+\.ts$/.test(target);
+  // The SQL layer is imported file by file, so that a figure loads only the parts that it runs.
+  const isEntry = (target: string) => /^engine\/([^/]+|sql\/.+)\.ts$/.test(target);
   const problems = sources('src/**/*.{ts,svelte,astro}').flatMap((source) =>
     importsOf(source).flatMap(({ line, specifier, target }) => {
       const isText = /\?.*\braw\b/.test(specifier); // a source shown on a page, not code that runs
@@ -106,7 +107,7 @@ test('import rule: the site imports nothing from tests/', () => {
 
 /** The adapters to the world, and the asynchronous API: here alone are time, chance and promises. */
 const WORLD =
-  /^engine\/(env\/(node|opfs|idb)\/.*|env\/web-lock\.ts|(api|console|drivers|level)\/.*|(index|level|node)\.ts)$/;
+  /^engine\/(env\/(node|opfs|idb)\/.*|env\/web-lock\.ts|(api|console|drivers|level)\/.*|(index|level|node)\.ts|sql\/(database\.ts|(api|transfer)\/.*|drivers\/transact\.ts))$/;
 
 /** Opening a file system is asynchronous by contract, so every backend may do that, and only that. */
 const OPENS_FILES = /^engine\/env\/(simulated\/)?(files[^/]*|[^/]*-source)\.ts$/;
