@@ -22,11 +22,14 @@ export const ERROR_CODES = {
   FERRIS_NO_SPACE: 'The disk or the storage quota is full.',
   FERRIS_POWER_CUT: 'The simulated machine lost power. Restart it and reopen its files.',
   FERRIS_READ_ONLY: 'The call would write to a database that was opened read-only.',
+  FERRIS_SQL_CONSTRAINT: 'A SQL statement would violate a constraint or a column’s type.',
+  FERRIS_SQL_INVALID: 'A SQL statement is well formed but cannot run, such as on an unknown table.',
+  FERRIS_SQL_SYNTAX: 'A SQL statement has a syntax error.',
   FERRIS_TOO_LARGE: 'A key, value, batch or name exceeds its size limit.',
   FERRIS_TOO_OLD:
     'A transaction exceeded its time limit, or the cluster no longer has the version being read.',
   FERRIS_UNKNOWN_OUTCOME: 'The transaction may or may not have committed.',
-  FERRIS_UNSUPPORTED: 'The platform, format version or codec is not supported.',
+  FERRIS_UNSUPPORTED: 'The platform, format version, codec or SQL feature is not supported.',
 } as const;
 
 /** A stable identifier for one kind of failure. `ERROR_CODES` describes each one. */

@@ -1,0 +1,43 @@
+// The interface between an expression and the statement that contains it. The compiler knows the
+// operators and functions, and it asks a `Scope` for everything else.
+
+import type { Steps } from '../requests.ts';
+import type { AggregateCall, ColumnReference, Parameter, Select } from '../syntax/ast.ts';
+import type { Affinity } from '../values/affinity.ts';
+import type { Row, SqlValue } from '../values/value.ts';
+
+/** Computes a value from a row. The scope decides the layout of the row. */
+export type Evaluator = (row: Row) => SqlValue;
+
+/** A value that an operator can use. */
+export interface Operand {
+  readonly evaluate: Evaluator;
+  /** A column's type, or the type of a CAST. Other expressions have no affinity. */
+  readonly affinity?: Affinity | undefined;
+}
+
+/** A planned subquery. */
+export interface Subquery {
+  readonly columnCount: number;
+  /** The affinity of the first result column. */
+  readonly affinity?: Affinity | undefined;
+  /** True if it refers to a column of any enclosing query. Otherwise, it runs at most once. */
+  readonly correlated: boolean;
+  /** Runs the subquery for one outer row, and returns its first `limit` rows (1 or Infinity). */
+  run(outer: Row, limit: number): Steps<Row[]>;
+}
+
+/** Resolves the names in an expression. The compiler calls each method once per node. */
+export interface Scope {
+  /**
+   * Resolves a column or throws a `SqlError`. To resolve an alias, compile its expression with
+   * `compileExpression` and return the result, which may contain subqueries.
+   */
+  column(reference: ColumnReference): Operand;
+  /** Returns the value that is bound to a parameter. */
+  parameter(parameter: Parameter): SqlValue;
+  /** Returns a reader of the aggregate's result. Omit it where aggregates are not allowed. */
+  aggregate?(call: AggregateCall): Operand;
+  /** Plans a subquery. Omit it where subqueries are not allowed. */
+  subquery?(select: Select): Subquery;
+}
