@@ -1,0 +1,76 @@
+// Infers column types from cells of text, and converts the cells to values.
+//
+// A column is numeric only if every nonempty cell in it converts without losing a digit:
+//
+//     42   -7   9007199254740993       INTEGER
+//     1.50   -0.25   6.02e+23          REAL
+//     007   +1   1,234   2E10          TEXT: probably a code, or ambiguous
+//     99999999999999999999             TEXT: does not fit in 64 bits
+
+import type { SqlValue } from '../values/value.ts';
+
+export type CellType = 'INTEGER' | 'REAL' | 'TEXT';
+
+const INTEGER = /^(0|-?[1-9]\d{0,18})$/;
+/** An exponent needs a sign, because identifiers such as 2E10 are common. */
+const DECIMAL = /^-?(0|[1-9]\d*)(\.\d+)?(e[+-]\d+)?$/i;
+/** A double preserves any decimal number with this many significant digits. */
+const EXACT_DIGITS = 15;
+/** The smallest double with full precision. */
+const NORMAL_MIN = 2.2250738585072014e-308;
+
+/** Narrows down the type of one column as its cells arrive. */
+export class TypeSurvey {
+  #isEmpty = true;
+  #fitsInteger = true;
+  #fitsReal = true;
+
+  add(cell: string): void {
+    if (cell === '') return;
+    this.#isEmpty = false;
+    this.#fitsInteger &&= isInteger(cell);
+    this.#fitsReal &&= isReal(cell);
+  }
+
+  get type(): CellType {
+    if (this.#isEmpty) return 'TEXT';
+    if (this.#fitsInteger) return 'INTEGER';
+    return this.#fitsReal ? 'REAL' : 'TEXT';
+  }
+}
+
+/**
+ * Converts a cell for a column of this type. An empty cell is NULL in a numeric column. A cell that
+ * does not fit is returned as text, which the column then converts or rejects.
+ */
+export function cellValue(cell: string, type: CellType): SqlValue {
+  if (type === 'TEXT') return cell;
+  if (cell === '') return null;
+  if (type === 'INTEGER') return isInteger(cell) ? BigInt(cell) : cell;
+  return isReal(cell) ? Number(cell) : cell;
+}
+
+function isInteger(cell: string): boolean {
+  if (!INTEGER.test(cell)) return false;
+  return cell.length < 19 || BigInt.asIntN(64, BigInt(cell)) === BigInt(cell);
+}
+
+function isReal(cell: string): boolean {
+  if (!DECIMAL.test(cell)) return false;
+  const value = Number(cell);
+  if (!/[.e]/i.test(cell)) return Number.isSafeInteger(value);
+  const digits = significantDigits(cell);
+  if (digits === '') return true;
+  if (!Number.isFinite(value) || Math.abs(value) < NORMAL_MIN) return false;
+  if (digits.length <= EXACT_DIGITS) return true;
+  // Programs print a double either in its shortest form or with a fixed number of digits.
+  if (digits === significantDigits(String(value))) return true;
+  return digits.length <= 17 && digits === significantDigits(value.toPrecision(digits.length));
+}
+
+function significantDigits(decimal: string): string {
+  const digits = decimal.replace(/e.*/i, '').replace(/\D/g, '');
+  let end = digits.length;
+  while (digits[end - 1] === '0') end--;
+  return digits.slice(0, end).replace(/^0+/, '');
+}
