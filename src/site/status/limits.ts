@@ -22,7 +22,7 @@ export const limits: readonly Limit[] = [
   {
     topic: 'Binary data read as text',
     area: 'general',
-    says: 'One `encoding` applies to both keys and values. With `utf8`, invalid bytes are returned as U+FFFD and a warning is printed once. A watch that is given such a string can miss an earlier change to a value that decodes to the same string; pass the bytes instead.',
+    says: 'With `utf8`, invalid bytes are returned as U+FFFD and a warning is printed once. A watch that is given such a string can miss an earlier change to a value that decodes to the same string; pass the bytes instead.',
   },
   {
     topic: 'Scaling',
@@ -102,7 +102,7 @@ export const limits: readonly Limit[] = [
   {
     topic: 'Exclusive access',
     area: 'general',
-    says: 'Only one tab, worker or process can open a database at a time; the others get `FERRIS_LOCKED`. The lock doesn’t work across machines, so never open a directory on a network file system from two of them. On systems other than Linux, a lock can occasionally outlive a crashed process whose ID has been reused; the error then names the lock file to delete.',
+    says: 'Only one tab, worker or process can open a database at a time; the others get `FERRIS_LOCKED`. With `shared: true`, browser tabs can share a database, but processes cannot. The lock doesn’t work across machines, so never open a directory on a network file system from two of them. On systems other than Linux, a lock can occasionally outlive a crashed process whose ID has been reused; the error then names the lock file to delete.',
   },
   {
     topic: 'Checksums',
