@@ -135,6 +135,8 @@ export interface Backend {
   snapshotNow(): SnapshotId;
   /** Settles when a `snapshotNow` snapshot has its read version. Absent if that is immediate. */
   begun?(id: SnapshotId): Promise<unknown> | undefined;
+  /** Reports whether a read of a snapshot failed in a takeover. Absent if there are no takeovers. */
+  isLost?(id: SnapshotId): boolean;
   snapshot(): Promise<SnapshotId>;
   releaseSnapshot(id: SnapshotId): Promise<void>;
   flush(): Promise<void>;

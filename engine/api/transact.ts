@@ -98,8 +98,11 @@ export async function transact<T, K extends KeyEncoding, V extends ValueEncoding
         Nesting.run(home.backend, () => run(tx)),
       );
     } catch (error) {
+      const { isSnapshotLost } = attempt;
       attempt.abandon();
-      throw error;
+      if (!isSnapshotLost) throw error;
+      signal?.throwIfAborted();
+      continue;
     }
     const { conflict, versionstamp } = await attempt.commit(sync);
     if (conflict === undefined) {

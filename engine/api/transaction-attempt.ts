@@ -149,6 +149,11 @@ export class Attempt {
     return this.#settleStrayReads().then(() => this.#commit(sync));
   }
 
+  /** Whether a read failed because the snapshot was lost, which another attempt can fix. */
+  get isSnapshotLost(): boolean {
+    return this.#snapshot !== undefined && this.#backend.isLost?.(this.#snapshot) === true;
+  }
+
   /** Ends the attempt without writing anything. */
   abandon(): void {
     this.#isOpen = false;

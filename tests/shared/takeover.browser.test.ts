@@ -67,6 +67,20 @@ test('a transaction whose snapshot was lost runs again', async () => {
   expect((await client.stats()).snapshots).toBe(0);
 });
 
+test('a transaction never sees data from both sides of a takeover', async () => {
+  const { owner, client } = await openTabs();
+  const setBoth = (value: string) =>
+    owner.batch(['a', 'b'].map((key) => ({ type: 'put', key, value })));
+  await setBoth('1');
+  const seen: unknown[] = [];
+  await client.transact(async (tx) => {
+    const a = await tx.get('a');
+    if (a === '1') await setBoth('2').then(() => owner.crash());
+    seen.push([a, await tx.get('b')]);
+  });
+  expect(seen).toEqual([['2', '2']]);
+});
+
 test('a scan continues if the entries that it has returned are unchanged', async () => {
   const { owner, client } = await openTabs();
   const rest = await startScan(client);

@@ -81,7 +81,7 @@ export class TabBackend implements Backend {
   ): Promise<CommitResult> {
     const id = request.snapshot;
     const send = async (owner: Backend): Promise<CommitResult> => {
-      if (id !== undefined && !this.#readers.isIntact(owner, id)) return SNAPSHOT_LOST;
+      if (id !== undefined && !this.#readers.isHeldBy(owner, id)) return SNAPSHOT_LOST;
       const snapshot = this.#readers.snapshotOn(owner, id);
       return owner.commit({ ...request, snapshot }, safeSync(owner, sync), validate);
     };
@@ -152,6 +152,10 @@ export class TabBackend implements Backend {
 
   snapshotNow(): SnapshotId {
     return this.#readers.beginTransaction(this.#calls.backend);
+  }
+
+  isLost(id: SnapshotId): boolean {
+    return this.#readers.isLost(id);
   }
 
   snapshot(): Promise<SnapshotId> {

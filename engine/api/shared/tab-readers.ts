@@ -1,14 +1,12 @@
 // A tab's snapshots and scans, whose state is in the owner and is lost when the owner changes.
 //
-// 1. A snapshot from `db.snapshot()` cannot be recreated, so reading it fails.
-// 2. A transaction's snapshot is replaced so that its function can finish. The commit then reports
-//    a conflict, which discards the result and runs the function again.
+// 1. A snapshot cannot be recreated, so reading it fails.
+// 2. A transaction whose snapshot is lost runs again, whether its function throws or returns.
 // 3. A scan is repeated on the new owner. If the pages that it has already returned are unchanged,
 //    it continues, and its entries still come from one consistent view. Otherwise it fails.
 
 import { crc32 } from '../../base/crc32.ts';
 import { FerrisError } from '../../base/errors.ts';
-import { Batch } from '../../lsm/batch.ts';
 import type { Backend, PageRange, ScanId, ScanPage, SnapshotId } from '../backend.ts';
 import { lostInTakeover } from './errors.ts';
 
@@ -19,10 +17,10 @@ export interface OwnerId {
 }
 
 interface Snapshot {
-  readonly isForTransaction: boolean;
   /** Undefined until a transaction's first read reaches an owner. */
   held: OwnerId | undefined;
-  wasReplaced: boolean;
+  /** Whether a read has failed because the owner that held the snapshot is gone. */
+  isLost: boolean;
 }
 
 interface Scan {
@@ -40,14 +38,14 @@ export class TabReaders {
 
   async takeSnapshot(backend: Backend): Promise<SnapshotId> {
     const held = { backend, id: await backend.snapshot() };
-    this.#snapshots.set(++this.#lastId, { isForTransaction: false, held, wasReplaced: false });
+    this.#snapshots.set(++this.#lastId, { held, isLost: false });
     return this.#lastId;
   }
 
   /** @param backend the current owner, if there is one */
   beginTransaction(backend: Backend | undefined): SnapshotId {
     const held = backend && { backend, id: backend.snapshotNow() };
-    this.#snapshots.set(++this.#lastId, { isForTransaction: true, held, wasReplaced: false });
+    this.#snapshots.set(++this.#lastId, { held, isLost: false });
     return this.#lastId;
   }
 
@@ -57,18 +55,19 @@ export class TabReaders {
     const snapshot = this.#snapshots.get(id);
     if (snapshot === undefined)
       throw new FerrisError('FERRIS_CLOSED', 'this snapshot was released; take a new one');
-    if (snapshot.held?.backend !== backend) {
-      if (!snapshot.isForTransaction) throw lostInTakeover('snapshot');
-      snapshot.wasReplaced = snapshot.held !== undefined;
-      snapshot.held = { backend, id: backend.snapshotNow() };
-    }
-    return snapshot.held.id;
+    snapshot.held ??= { backend, id: backend.snapshotNow() };
+    if (snapshot.held.backend === backend) return snapshot.held.id;
+    snapshot.isLost = true;
+    throw lostInTakeover('snapshot');
   }
 
-  /** Reports whether all of a transaction's reads came from one snapshot that `backend` holds. */
-  isIntact(backend: Backend, id: SnapshotId): boolean {
-    const snapshot = this.#snapshots.get(id);
-    return snapshot?.held?.backend === backend && !snapshot.wasReplaced;
+  isLost(id: SnapshotId): boolean {
+    return this.#snapshots.get(id)?.isLost ?? false;
+  }
+
+  /** Reports whether `backend` holds a snapshot. */
+  isHeldBy(backend: Backend, id: SnapshotId): boolean {
+    return this.#snapshots.get(id)?.held?.backend === backend;
   }
 
   /** Forgets a snapshot, and returns where it is held. */
@@ -97,9 +96,7 @@ export class TabReaders {
       throw new FerrisError('FERRIS_CLOSED', 'this scan has ended; start a new one');
     if (scan.held.backend === backend || (await this.#repeat(backend, scan)))
       return backend.nextPage(scan.held.id);
-    if (scan.snapshot === undefined) throw lostInTakeover('scan');
-    // The scan belongs to a transaction that will run again (rule 2), so it can end early.
-    return { entries: new Batch().bytes.slice(), more: false, scan: undefined };
+    throw lostInTakeover('scan');
   }
 
   /** Records a page from `nextPage`, and returns it with this tab's scan ID. */
