@@ -31,9 +31,15 @@ export type {
   JsonValue,
   KeyEncoding,
   ValueEncoding,
+  ValueOptions,
 } from '../engine/api/encoding.ts';
 export { json } from '../engine/api/encoding-coders.ts';
-export type { EntryScan, OrderedRange, ScanOptions } from '../engine/api/entry-scan.ts';
+export type {
+  EntryScan,
+  OrderedRange,
+  ScanEncodings,
+  ScanOptions,
+} from '../engine/api/entry-scan.ts';
 // Opening a database.
 export { type OpenOptions, open } from '../engine/api/open.ts';
 export type { BatchOperation, KeyRange, Operand } from '../engine/api/operations.ts';

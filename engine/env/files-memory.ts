@@ -104,7 +104,7 @@ export function memoryFiles(name = 'memory', options: MemoryOptions = {}): Files
   let mounted: MemoryFiles | undefined;
   const throwIfMounted = () => {
     if (mounted === undefined) return;
-    const message = `the memory database "${name}" is already open; close it first or use another memoryFiles()`;
+    const message = `the memory database "${name}" is already open; close it first, use another memoryFiles(), or pass { shared: true } to every open`;
     throw new FerrisError('FERRIS_LOCKED', message);
   };
   return {

@@ -55,15 +55,13 @@ export async function connect<
   const own = endpoint.network(id);
   const network = { ...own, close: () => void endpoint.close() };
   const { coordinators } = endpoint;
-  const database = await joinCluster({
+  return joinCluster<K, V>({
     id,
     coordinators,
     network,
-    // `joinCluster` passes this on to the database, but its type has only one encoding.
-    encoding: encodings as never,
+    encoding: encodings,
     restore: restoreCluster,
     addressOf: (node) => endpoint.addressOf(node),
     ...(patienceMs && { patienceMs }),
   });
-  return database as unknown as ClusterDatabase<K, V>;
 }

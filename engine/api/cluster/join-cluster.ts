@@ -10,18 +10,27 @@ import { type ClientCommand, ClientProgram } from '../../distributed/client/clie
 import { type Connected, type Driven, drive } from '../../drivers/driver.ts';
 import { memoryFiles } from '../../env/files-memory.ts';
 import { type NodeId, TICKS_PER_MS } from '../../env/program.ts';
-import { checkEncoding, type Encoding } from '../encoding.ts';
+import {
+  checkEncoding,
+  type Encoding,
+  type EncodingChoice,
+  type KeyEncoding,
+  type ValueEncoding,
+} from '../encoding.ts';
 import type { ClusterClient } from './cluster-client.ts';
 import { type AddressLookup, ClusterDatabase, type Restorer } from './cluster-database.ts';
 import { closed, unknownOutcome } from './cluster-errors.ts';
 import { PendingRequests } from './pending-requests.ts';
 
-export type ClusterMembership<D extends Encoding> = Connected & {
+export type ClusterMembership<
+  K extends KeyEncoding,
+  V extends ValueEncoding = K & Encoding,
+> = Connected & {
   /** The client's node ID, which no other client or server may have. */
   readonly id: NodeId;
   readonly coordinators: readonly NodeId[];
-  /** The encoding of keys and values, as for `open`. */
-  readonly encoding: D;
+  /** The encoding of keys and values, as for `open`, or `{ keyEncoding, valueEncoding }`. */
+  readonly encoding: (K & Encoding) | EncodingChoice<K, V>;
   /** A call that gets no response for this long fails with FERRIS_NO_QUORUM. Default 10 s. */
   readonly patienceMs?: number;
   /** Supplies the addresses that `status` reports. */
@@ -33,9 +42,9 @@ export type ClusterMembership<D extends Encoding> = Connected & {
 const DEFAULT_TIMEOUT_MS = 10_000;
 
 /** Returns the database that the servers store. Closing it closes the network. */
-export async function joinCluster<D extends Encoding>(
-  membership: ClusterMembership<D>,
-): Promise<ClusterDatabase<D>> {
+export async function joinCluster<K extends KeyEncoding, V extends ValueEncoding = K & Encoding>(
+  membership: ClusterMembership<K, V>,
+): Promise<ClusterDatabase<K, V>> {
   const { coordinators, network, addressOf, patienceMs = DEFAULT_TIMEOUT_MS } = membership;
   const encoding = checkEncoding(membership.encoding);
   const options = {

@@ -117,6 +117,8 @@ function* locksIn(directory: string): Generator<[name: string, owner: LockOwner]
 
 function locked(directory: string, name: string, owner: LockOwner, self: LockOwner): FerrisError {
   let message = `the database in ${directory} is open in ${nameOf(owner, self)}; close it there first (the lock is ${name})`;
+  if (nameOf(owner, self) === 'this process')
+    message += '; to open it repeatedly in one thread, pass { shared: true } to every open';
   if (owner.startTicks === 0 && owner.pid !== self.pid)
     message += '; if that process is an unrelated program that reused the ID, delete the lock file';
   return new FerrisError('FERRIS_LOCKED', message, { file: name });
