@@ -1,0 +1,247 @@
+// Runs the statements about PostgreSQL in the chapters on joins, conflicts and migrations on a real
+// server. Each group of tests is named after the page that makes the statement.
+
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { POSTGRES_BIN, Postgres, type Session } from './postgres.ts';
+
+const SERIALIZATION_FAILURE = '40001';
+const LOCK_NOT_AVAILABLE = '55P03';
+const ACTIVE_TRANSACTION = '25001';
+const UNIQUE_VIOLATION = '23505';
+const QUERY_CANCELED = '57014';
+
+let server: Postgres;
+let ann: Session;
+let bob: Session;
+let admin: Session;
+
+/** Returns 'ok', or the SQLSTATE with which the statement failed. */
+function outcome(statement: Promise<unknown>): Promise<string> {
+  return statement.then(
+    () => 'ok',
+    (error) => error.code,
+  );
+}
+
+function untilWaiting(count: number): Promise<void> {
+  const waiting = () => admin.number('SELECT count(*) FROM pg_locks WHERE NOT granted');
+  return expect.poll(waiting, { timeout: 20_000 }).toBe(count);
+}
+
+/** Creates a shop in which every customer has five orders. */
+async function createShop(customers: number): Promise<void> {
+  await admin.run(`
+    DROP SCHEMA public CASCADE; CREATE SCHEMA public;
+    CREATE TABLE customers (id int PRIMARY KEY, name text);
+    CREATE TABLE orders (id int PRIMARY KEY, customer_id int REFERENCES customers, total int);
+    INSERT INTO customers SELECT n, 'customer ' || n FROM generate_series(1, ${customers}) n;
+    INSERT INTO orders SELECT n, (n + 4) / 5, n FROM generate_series(1, ${5 * customers}) n;
+    ANALYZE customers, orders`);
+}
+
+const INDEX = 'by_customer ON orders (customer_id)';
+
+describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', () => {
+  beforeAll(() => {
+    const settings = ['autovacuum=off', 'fsync=off', 'shared_preload_libraries=pg_stat_statements'];
+    server = new Postgres().create().start(...settings);
+  });
+  afterAll(() => server[Symbol.asyncDispose]());
+  beforeEach(async () => {
+    [ann, bob, admin] = [await server.session(), await server.session(), await server.session()];
+    await createShop(2000);
+  });
+  afterEach(() => server.closeSessions());
+
+  describe('sql/joins', joins);
+  describe('sql/conflicts', conflicts);
+  describe('sql/migrations: indexes', indexBuilds);
+  describe('sql/migrations: columns', newColumns);
+});
+
+function joins(): void {
+  test('the planner chooses the method and the order of a join', async () => {
+    const join = 'EXPLAIN SELECT * FROM customers c JOIN orders o ON c.id = o.customer_id';
+    expect(await ann.text(join)).toContain('Hash Join');
+    expect(await ann.text(`${join} WHERE o.id = 7`)).toMatch(
+      /Nested Loop.*on orders.*on customers/s,
+    );
+  });
+
+  test('= ANY looks up an array of keys in one statement', async () => {
+    const select = 'SELECT * FROM customers WHERE id = ANY($1)';
+    expect((await ann.client.query(select, [[3, 30, 300]])).rows).toHaveLength(3);
+    const plan = await ann.client.query(`EXPLAIN ${select}`, [[3, 30, 300]]);
+    expect(JSON.stringify(plan.rows)).toContain('customers_pkey');
+  });
+
+  test('pg_stat_statements counts the queries of a loop as calls of one statement', async () => {
+    await admin.run('CREATE EXTENSION pg_stat_statements; SELECT pg_stat_statements_reset()');
+    for (let id = 1; id <= 100; id++) await ann.run(`SELECT name FROM customers WHERE id = ${id}`);
+    const top = 'SELECT query, calls::int FROM pg_stat_statements ORDER BY calls DESC LIMIT 1';
+    expect(await admin.run(top)).toEqual([['SELECT name FROM customers WHERE id = $1', 100]]);
+  });
+
+  test.each([
+    ['without an index', 'SELECT', 3],
+    ['with an index', `CREATE INDEX ${INDEX}`, 0],
+  ])('deleting three customers %s', async (_, prepare, scans) => {
+    await admin.run(`${prepare}; INSERT INTO customers VALUES (-1), (-2), (-3)`);
+    await ann.run('BEGIN; DELETE FROM customers WHERE id < 0');
+    const count = "SELECT seq_scan FROM pg_stat_xact_user_tables WHERE relname = 'orders'";
+    expect(await ann.number(count)).toBe(scans);
+  });
+}
+
+function conflicts(): void {
+  const discount = (customer: number) =>
+    `UPDATE orders SET total = total - 1 WHERE customer_id = ${customer}`;
+
+  /** Runs both statements, commits Bob's transaction and then Ann's, and returns her outcome. */
+  async function race(level: string, anns: string, bobs: string): Promise<string> {
+    for (const session of [ann, bob]) await session.run(`BEGIN ISOLATION LEVEL ${level}`);
+    await ann.run(anns);
+    await bob.run(`${bobs}; COMMIT`);
+    return outcome(ann.run('COMMIT'));
+  }
+
+  test.each([
+    ['READ COMMITTED', 'ok'],
+    ['REPEATABLE READ', 'ok'],
+    ['SERIALIZABLE', SERIALIZATION_FAILURE],
+  ])('%s: unindexed updates of different rows end as %s', async (level, expected) => {
+    expect(await race(level, discount(1), discount(1500))).toBe(expected);
+  });
+
+  test('a sequential scan takes a predicate lock on the whole table', async () => {
+    await ann.run(`BEGIN ISOLATION LEVEL SERIALIZABLE; ${discount(1)}`);
+    const locks = "SELECT locktype, relation::regclass FROM pg_locks WHERE mode = 'SIReadLock'";
+    expect(await admin.run(locks)).toEqual([['relation', 'orders']]);
+  });
+
+  test('an index lets both commit', async () => {
+    await admin.run(`CREATE INDEX ${INDEX}`);
+    expect(await race('SERIALIZABLE', discount(1), discount(1500))).toBe('ok');
+  });
+
+  test.each([
+    ['the same index page', 2, SERIALIZATION_FAILURE],
+    ['different index pages', 1500, 'ok'],
+  ])('reading and inserting orders of two customers on %s', async (_, other, expected) => {
+    await admin.run(`CREATE INDEX ${INDEX}`);
+    const read = (customer: number) =>
+      `BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT * FROM orders WHERE customer_id = ${customer}`;
+    const insert = (customer: number) => `INSERT INTO orders VALUES (-${customer}, ${customer}, 0)`;
+    await ann.run(read(1));
+    await bob.run(`${read(other)}; ${insert(other)}; COMMIT`);
+    expect(await outcome(ann.run(`${insert(1)}; COMMIT`))).toBe(expected);
+  });
+
+  test('the planner ignores the index of a small table, so the conflict remains', async () => {
+    await createShop(4);
+    await admin.run(`CREATE INDEX ${INDEX}`);
+    expect(await ann.text(`EXPLAIN ${discount(1)}`)).toContain('Seq Scan');
+    expect(await race('SERIALIZABLE', discount(1), discount(4))).toBe(SERIALIZATION_FAILURE);
+  });
+
+  test('a dependency in only one direction aborts neither transaction', async () => {
+    const byKey = 'UPDATE orders SET total = 0 WHERE id = 9000';
+    expect(await race('SERIALIZABLE', discount(1), byKey)).toBe('ok');
+  });
+}
+
+function indexBuilds(): void {
+  const insert = (id: number) => `INSERT INTO orders VALUES (${id}, 1, 0)`;
+  const flags = () =>
+    admin.run(
+      "SELECT indisready, indisvalid FROM pg_index WHERE indexrelid = 'by_customer'::regclass",
+    );
+  const PLAN = 'EXPLAIN SELECT * FROM orders WHERE customer_id = 1';
+
+  test('CREATE INDEX blocks writes but not reads', async () => {
+    await ann.run(`BEGIN; CREATE INDEX ${INDEX}`);
+    await bob.run("SET lock_timeout = '50ms'");
+    expect(await bob.number('SELECT count(*) FROM orders')).toBe(10_000);
+    expect(await outcome(bob.run(insert(-1)))).toBe(LOCK_NOT_AVAILABLE);
+  });
+
+  test('CONCURRENTLY waits for an older writer, and allows new writes', async () => {
+    await bob.run(`BEGIN; ${insert(-1)}`);
+    const build = ann.run(`CREATE INDEX CONCURRENTLY ${INDEX}`);
+    await untilWaiting(1);
+    expect(await flags()).toEqual([[false, false]]);
+    await admin.run(insert(-2));
+    await bob.run('COMMIT');
+    await build;
+    expect(await flags()).toEqual([[true, true]]);
+    expect(await admin.text(PLAN)).toContain('by_customer');
+    expect(await admin.run('SELECT * FROM orders WHERE customer_id = 1')).toHaveLength(7);
+  });
+
+  test('an interrupted build leaves an invalid index, which REINDEX rebuilds', async () => {
+    const pid = await ann.number('SELECT pg_backend_pid()');
+    await bob.run('BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1');
+    const build = outcome(ann.run(`CREATE INDEX CONCURRENTLY ${INDEX}`));
+    await untilWaiting(1);
+    await admin.run(`SELECT pg_cancel_backend(${pid})`);
+    expect(await build).toBe(QUERY_CANCELED);
+    await bob.run('COMMIT');
+    expect(await flags()).toEqual([[true, false]]);
+    expect(await admin.text(PLAN)).not.toContain('by_customer');
+
+    const size = () => admin.number("SELECT pg_relation_size('by_customer')");
+    const before = await size();
+    await admin.run('INSERT INTO orders SELECT -n, n, 0 FROM generate_series(1, 2000) n');
+    expect(await size()).toBeGreaterThan(before);
+
+    await admin.run(`CREATE INDEX CONCURRENTLY IF NOT EXISTS ${INDEX}`);
+    expect(await flags()).toEqual([[true, false]]);
+    await admin.run('REINDEX INDEX CONCURRENTLY by_customer');
+    expect(await flags()).toEqual([[true, true]]);
+  });
+
+  test('a duplicate leaves an invalid unique index', async () => {
+    expect(await outcome(ann.run(`CREATE UNIQUE INDEX CONCURRENTLY ${INDEX}`))).toBe(
+      UNIQUE_VIOLATION,
+    );
+    expect((await flags())[0]?.[1]).toBe(false);
+  });
+
+  test('CONCURRENTLY cannot run in a transaction block', async () => {
+    await ann.run('BEGIN');
+    expect(await outcome(ann.run(`CREATE INDEX CONCURRENTLY ${INDEX}`))).toBe(ACTIVE_TRANSACTION);
+  });
+}
+
+function newColumns(): void {
+  const ALTER = 'ALTER TABLE orders ADD COLUMN note text';
+  const COUNT = 'SELECT count(*) FROM orders';
+
+  test('ALTER TABLE waits for an open reader, and later readers wait behind it', async () => {
+    await bob.run(`BEGIN; ${COUNT}`);
+    const alter = ann.run(ALTER);
+    await untilWaiting(1);
+    const read = (await server.session()).number(COUNT);
+    await untilWaiting(2);
+    await bob.run('COMMIT');
+    await alter;
+    expect(await read).toBe(10_000);
+  });
+
+  test('lock_timeout makes the migration fail instead', async () => {
+    await bob.run(`BEGIN; ${COUNT}`);
+    await ann.run("SET lock_timeout = '50ms'");
+    expect(await outcome(ann.run(ALTER))).toBe(LOCK_NOT_AVAILABLE);
+    expect(await admin.number(COUNT)).toBe(10_000);
+  });
+
+  test.each([
+    ["'none'", false],
+    ['random()::text', true],
+  ])('ADD COLUMN with the default %s rewrites the table: %s', async (value, rewrites) => {
+    const file = () => admin.number("SELECT pg_relation_filenode('orders')");
+    const before = await file();
+    await admin.run(`${ALTER} DEFAULT ${value}`);
+    expect((await file()) !== before).toBe(rewrites);
+  });
+}
