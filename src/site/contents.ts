@@ -73,4 +73,13 @@ export const parts: readonly Part[] = [
     ['32', 'operation/one-put'],
     ['33', 'operation/where-next'],
   ]),
+  part('G', 'SQL', [
+    ['34', 'sql/rows'],
+    ['35', 'sql/indexes'],
+    ['36', 'sql/pagination'],
+    ['37', 'sql/joins'],
+    ['38', 'sql/conflicts'],
+    ['39', 'sql/locks'],
+    ['40', 'sql/migrations'],
+  ]),
 ];

@@ -29,7 +29,7 @@ export const sidebar: NonNullable<StarlightUserConfig['sidebar']> = [
   },
   {
     label: 'Labs',
-    items: ['lab/database', 'lab/world', 'lab/tabs', 'lab/workbench', 'lab/inspector'],
+    items: ['lab/database', 'lab/sql', 'lab/world', 'lab/tabs', 'lab/workbench', 'lab/inspector'],
   },
   {
     label: 'Manual',
@@ -43,6 +43,7 @@ export const sidebar: NonNullable<StarlightUserConfig['sidebar']> = [
           'start/keys-and-values',
           'start/transactions',
           'start/live-queries',
+          'start/sql',
           'start/storage',
           'start/level',
           'start/command-line',
