@@ -1,0 +1,46 @@
+// What a statement needs besides its text: where the tables are stored, the limits, and the state
+// that a connection keeps between statements.
+
+import { pack } from '../txn/tuple.ts';
+import { resolveLimits, type SqlLimits } from './limits.ts';
+import type { Table } from './storage/schema.ts';
+
+/** The IDs that a connection has reserved for one table and not yet used (change/ids.ts). */
+export interface IdBlock {
+  next: bigint;
+  /** The first ID after the block. The block is empty if `next` is not below it. */
+  end: bigint;
+  /** The size of the next reservation. */
+  size: number;
+}
+
+export interface SqlContext {
+  /** The prefix of every key of the SQL layer. */
+  readonly prefix: Uint8Array;
+  readonly limits: SqlLimits;
+  /**
+   * True inside BEGIN or `transact`, where CREATE INDEX builds the index in that transaction. Pass
+   * `{ ...context, inTransaction: true }`, which shares the caches.
+   */
+  readonly inTransaction: boolean;
+  /** The last descriptor read for each table. It saves decoding, but never the read itself. */
+  readonly tables: Map<string, { key: Uint8Array; value: Uint8Array; table: Table }>;
+  /** Reserved IDs, by table ID. */
+  readonly idBlocks: Map<number, IdBlock>;
+}
+
+/**
+ * Creates the context of a connection. The default prefix is the tuple `('sql')`.
+ * @throws FERRIS_INVALID_ARGUMENT for an invalid limit
+ */
+export function createContext(
+  options: { prefix?: Uint8Array | undefined; limits?: Partial<SqlLimits> | undefined } = {},
+): SqlContext {
+  return {
+    prefix: options.prefix ?? pack(['sql']),
+    limits: resolveLimits(options.limits),
+    inTransaction: false,
+    tables: new Map(),
+    idBlocks: new Map(),
+  };
+}

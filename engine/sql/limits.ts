@@ -1,0 +1,46 @@
+// The limits on a statement's size and memory. A statement that exceeds one fails with
+// FERRIS_TOO_LARGE and writes nothing.
+
+import { FerrisError } from '../base/errors.ts';
+
+/** Limits on one SQL statement. */
+export interface SqlLimits {
+  /** The approximate memory for sorts, groups, joins and subqueries, in bytes. Default 256 MiB. */
+  readonly memoryBytesMax: number;
+  /**
+   * The total size of the keys and values that a statement writes, including index entries, in
+   * bytes. Default 8 MiB, which leaves room for the keys read in a cluster's 16 MiB commit.
+   */
+  readonly writeBytesMax: number;
+  /** The number of rows in one transaction of an online index build. Default 1,000. */
+  readonly backfillRowsMax: number;
+}
+
+export const DEFAULT_LIMITS: SqlLimits = {
+  memoryBytesMax: 256 << 20,
+  writeBytesMax: 8 << 20,
+  backfillRowsMax: 1000,
+};
+
+/** The size of an encoded primary key or index key. Keys are copied into every conflict check. */
+export const SQL_KEY_BYTES_MAX = 10_000;
+/** The number of columns in a table, as in SQLite. */
+export const COLUMNS_MAX = 2000;
+
+/** Fills in the defaults. @throws FERRIS_INVALID_ARGUMENT for an unknown or invalid limit */
+export function resolveLimits(given: Partial<SqlLimits> = {}): SqlLimits {
+  const limits = { ...DEFAULT_LIMITS };
+  for (const [name, value] of Object.entries(given)) {
+    if (!Object.hasOwn(DEFAULT_LIMITS, name)) {
+      const known = Object.keys(DEFAULT_LIMITS).join(', ');
+      throw new FerrisError('FERRIS_INVALID_ARGUMENT', `unknown SQL limit ${name}; use ${known}`);
+    }
+    if (value === undefined) continue;
+    if (!Number.isSafeInteger(value) || value < 1) {
+      const message = `limits.${name} must be a positive integer, not ${String(value)}`;
+      throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+    }
+    limits[name as keyof SqlLimits] = value;
+  }
+  return limits;
+}

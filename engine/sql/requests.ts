@@ -1,0 +1,128 @@
+// The interface between the executor and its drivers. The executor is a generator that does no
+// I/O: it yields plain requests, and a driver answers each one from a transaction. The same
+// executor therefore runs on an embedded store, on a cluster and in the simulator.
+//
+//     request      response
+//     get          a value or undefined for each key, in one round trip
+//     scan         up to `limit` entries; fewer means that the range is exhausted
+//     write        none
+//     rows         none
+//     separately   the `Outcome` of one attempt to run the steps in a transaction of their own
+
+import type { Row } from './values/value.ts';
+
+/** What a request reads or writes, for EXPLAIN ANALYZE and figures. */
+export interface Source {
+  readonly kind: 'schema' | 'table' | 'index' | 'ids';
+  /** The table's name. It is empty for a schema key that belongs to no single table. */
+  readonly table: string;
+  readonly index?: string;
+}
+
+/** A stored key and its value. The executor does not modify either. */
+export type Entry = readonly [key: Uint8Array, value: Uint8Array];
+
+/** The keys from `start` up to, but not including, `end`. */
+export interface KeyRange {
+  readonly start: Uint8Array;
+  readonly end: Uint8Array;
+}
+
+/** One write. A driver applies the writes of a request in order. */
+export type SqlWrite =
+  | { kind: 'put'; source: Source; key: Uint8Array; value: Uint8Array }
+  | { kind: 'delete'; source: Source; key: Uint8Array }
+  | { kind: 'deleteRange'; source: Source; start: Uint8Array; end: Uint8Array };
+
+export type SqlRequest =
+  | { kind: 'get'; source: Source; keys: Uint8Array[] }
+  | {
+      kind: 'scan';
+      source: Source;
+      start: Uint8Array;
+      end: Uint8Array;
+      reverse: boolean;
+      limit: number;
+    }
+  /** Yielded at most once in each transaction of a statement, after every check has passed. */
+  | { kind: 'write'; writes: SqlWrite[] }
+  | { kind: 'rows'; columns: string[]; rows: Row[] }
+  | SeparateRequest;
+
+/**
+ * Asks the driver to run `steps` in a new serializable transaction and commit it, independently of
+ * the statement's transaction. The driver makes one attempt and reports any error in the `Outcome`.
+ * The executor decides whether to retry, because an index build retries with a smaller batch.
+ */
+export interface SeparateRequest {
+  kind: 'separately';
+  purpose: 'reserve ids' | 'add index' | 'backfill index' | 'publish index' | 'cancel index';
+  /** The number of consecutive attempts that have failed. A driver with a clock backs off by it. */
+  failures: number;
+  /** These steps yield only `get`, `scan` and `write` requests. */
+  steps: Steps<unknown>;
+}
+
+/** The response to a `SeparateRequest`: what the steps returned, or why they did not commit. */
+export type Outcome<T = unknown> = { ok: true; value: T } | { ok: false; error: unknown };
+
+/** A computation that yields requests, receives their responses and returns a `T`. */
+export type Steps<T> = Generator<SqlRequest, T, unknown>;
+
+/** The number of entries in the first and in the largest page of `scanAll`. */
+const PAGE_ENTRIES_MIN = 64;
+const PAGE_ENTRIES_MAX = 1024;
+
+/** Reads `keys` in one round trip, or in none if there are no keys. */
+export function* getKeys(source: Source, keys: Uint8Array[]): Steps<(Uint8Array | undefined)[]> {
+  if (keys.length === 0) return [];
+  return (yield { kind: 'get', source, keys }) as (Uint8Array | undefined)[];
+}
+
+/** Reads the first `limit` entries of a range, or the last ones in descending order. */
+export function* scanPage(
+  source: Source,
+  { start, end }: KeyRange,
+  limit: number,
+  reverse = false,
+): Steps<Entry[]> {
+  return (yield { kind: 'scan', source, start, end, reverse, limit }) as Entry[];
+}
+
+/** Returns the part of `range` that remains after a page that ended with `lastKey`. */
+export function rangeAfter(range: KeyRange, lastKey: Uint8Array, reverse = false): KeyRange {
+  if (reverse) return { start: range.start, end: lastKey };
+  const start = new Uint8Array(lastKey.length + 1);
+  start.set(lastKey);
+  return { start, end: range.end };
+}
+
+/** Reads a whole range in growing pages, and runs `visit` on each page. */
+export function* scanAll(
+  source: Source,
+  range: KeyRange,
+  visit: (page: Entry[]) => Steps<void> | undefined,
+): Steps<void> {
+  let rest = range;
+  for (let limit = PAGE_ENTRIES_MIN; ; limit = Math.min(2 * limit, PAGE_ENTRIES_MAX)) {
+    const page = yield* scanPage(source, rest, limit);
+    const steps = visit(page);
+    if (steps !== undefined) yield* steps;
+    if (page.length < limit) return;
+    rest = rangeAfter(rest, (page[page.length - 1] as Entry)[0]);
+  }
+}
+
+/** Adds `writes` to the transaction. */
+export function* write(writes: SqlWrite[]): Steps<void> {
+  if (writes.length > 0) yield { kind: 'write', writes };
+}
+
+/** Makes one attempt to run and commit `steps` in a transaction of their own. */
+export function* separately<T>(
+  purpose: SeparateRequest['purpose'],
+  steps: Steps<T>,
+  failures = 0,
+): Steps<Outcome<T>> {
+  return (yield { kind: 'separately', purpose, failures, steps }) as Outcome<T>;
+}

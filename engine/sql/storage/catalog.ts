@@ -1,0 +1,67 @@
+// The catalog: the descriptors of the tables, stored as keys next to the data.
+//
+// Every statement reads the descriptors of its tables in its own transaction. A schema change
+// therefore conflicts with every concurrent writer that used the old schema, and no writer can
+// commit a row without the entries of an index that was added in the meantime.
+
+import { equalBytes } from '../../base/bytes.ts';
+import type { SqlContext } from '../context.ts';
+import { getKeys, type Source, type SqlWrite, type Steps, scanAll } from '../requests.ts';
+import {
+  checkFormat,
+  decodeDescriptor,
+  encodeDescriptor,
+  type TableDefinition,
+} from './descriptor.ts';
+import { prefixRange, schemaKey } from './keys.ts';
+import { foldName, type Table } from './schema.ts';
+
+/** The source of the schema keys that belong to no single table. */
+export const CATALOG: Source = { kind: 'schema', table: '' };
+
+/**
+ * Reads a table's descriptor, or returns undefined if there is no such table. It returns the same
+ * object for as long as the descriptor is unchanged, so callers can cache by identity.
+ * @throws FERRIS_UNSUPPORTED if the tables are stored in another format version
+ */
+export function* readTable(context: SqlContext, name: string): Steps<Table | undefined> {
+  const folded = foldName(name);
+  const cached = context.tables.get(folded);
+  const key = cached?.key ?? schemaKey(context.prefix, 'table', folded);
+  const [value] = yield* getKeys({ kind: 'schema', table: name }, [key]);
+  if (value === undefined) {
+    context.tables.delete(folded);
+    yield* readFormat(context);
+    return undefined;
+  }
+  if (cached !== undefined && equalBytes(cached.value, value)) return cached.table;
+  const table = decodeDescriptor(context.prefix, value);
+  context.tables.set(folded, { key, value, table });
+  return table;
+}
+
+/** Reads all tables in the order of their creation, in which a table follows those it references. */
+export function* listTables(context: SqlContext): Steps<Table[]> {
+  yield* readFormat(context);
+  const tables: Table[] = [];
+  yield* scanAll(CATALOG, prefixRange(schemaKey(context.prefix, 'table')), (page) => {
+    for (const [, value] of page) tables.push(decodeDescriptor(context.prefix, value));
+  });
+  return tables.sort((a, b) => a.id - b.id);
+}
+
+/** Returns the write that stores a table's descriptor. */
+export function putTable(context: SqlContext, table: TableDefinition): SqlWrite {
+  return {
+    kind: 'put',
+    source: { kind: 'schema', table: table.name },
+    key: schemaKey(context.prefix, 'table', foldName(table.name)),
+    value: encodeDescriptor(table),
+  };
+}
+
+/** Checks the format key, so that tables in another layout are not mistaken for an empty catalog. */
+function* readFormat(context: SqlContext): Steps<void> {
+  const [format] = yield* getKeys(CATALOG, [schemaKey(context.prefix, 'format')]);
+  if (format !== undefined) checkFormat(format);
+}

@@ -1,0 +1,129 @@
+// Converts rows to keys and values, and back. For orders (id PRIMARY KEY, customer, total), with
+// table ID 2 and an index on customer:
+//
+//     row (7, 3, 9.5)      (2, 0, 7)     ->  (3, 9.5)       the row
+//                          (2, 1, 3, 7)  ->  ()             its index entry
+//
+// A row's value holds the columns that are not in the primary key, in order. It ends early if the
+// row was written before ADD COLUMN, which therefore does not have to rewrite the table.
+
+import { EMPTY_BYTES } from '../../base/bytes.ts';
+import type { Entry } from '../requests.ts';
+import type { Row, SqlValue } from '../values/value.ts';
+import { ValueReader, ValueWriter } from './codec.ts';
+import type { Column, Index, KeyPart, Table } from './schema.ts';
+
+/** Decodes an entry into a new row, which has a position for every column of the table. */
+export type RowDecoder = (key: Uint8Array, value: Uint8Array) => Row;
+
+const writer = new ValueWriter();
+const reader = new ValueReader();
+
+/** Returns the key under which a row is stored. */
+export function rowKey({ primaryKey }: Table, row: Row): Uint8Array {
+  writer.raw(primaryKey.prefix);
+  writeParts(primaryKey, row);
+  return writer.finish();
+}
+
+/** Returns the value under which a row is stored. */
+export function rowValue(table: Table, row: Row): Uint8Array {
+  for (const column of valueColumns(table)) writer.value(row[column] as SqlValue);
+  return writer.finish();
+}
+
+/** Returns a row's entry in a secondary index. The value is empty unless the key must be unique. */
+export function indexEntry(table: Table, index: Index, row: Row): Entry {
+  writer.raw(index.prefix);
+  writeParts(index, row);
+  const isUnique = index.unique && index.parts.every(({ column }) => row[column] !== null);
+  const uniqueKey = isUnique ? writer.finish() : undefined;
+  writeParts(table.primaryKey, row);
+  return uniqueKey === undefined ? [writer.finish(), EMPTY_BYTES] : [uniqueKey, writer.finish()];
+}
+
+/** Returns the key of the row to which an entry of a secondary index refers. */
+export function rowKeyOfEntry(
+  table: Table,
+  index: Index,
+  key: Uint8Array,
+  value: Uint8Array,
+): Uint8Array {
+  reader.reset(key, index.prefix.length);
+  for (const part of index.parts) reader.skip(part.descending);
+  writer.raw(table.primaryKey.prefix);
+  if (value.length > 0) writer.raw(value);
+  else writer.raw(key, reader.at);
+  return writer.finish();
+}
+
+/**
+ * Returns a decoder for a table's rows. If `needed` lists column positions, the decoder may skip
+ * the other columns and leave them NULL.
+ */
+export function rowDecoder(table: Table, needed?: Iterable<number>): RowDecoder {
+  const { columns, primaryKey } = table;
+  const isNeeded = columns.map(() => needed === undefined);
+  for (const column of needed ?? []) isNeeded[column] = true;
+  const needsKey = primaryKey.parts.some(({ column }) => isNeeded[column]);
+  const stored = valueColumns(table);
+  let count = stored.length;
+  while (count > 0 && !isNeeded[stored[count - 1] as number]) count--;
+  const nulls: Row = columns.map(() => null);
+
+  return (key, value) => {
+    const row = nulls.slice();
+    if (needsKey) {
+      reader.reset(key, primaryKey.prefix.length);
+      readParts(primaryKey, row);
+    }
+    reader.reset(value);
+    for (let i = 0; i < count; i++) {
+      const column = stored[i] as number;
+      if (reader.isAtEnd) row[column] = (columns[column] as Column).missing;
+      else if (isNeeded[column]) row[column] = reader.value();
+      else reader.skip();
+    }
+    return row;
+  };
+}
+
+/**
+ * Returns a decoder for the entries of a secondary index. It fills in the columns of the index and
+ * of the primary key, and leaves the others NULL.
+ */
+export function indexDecoder(table: Table, index: Index): RowDecoder {
+  const nulls: Row = table.columns.map(() => null);
+  return (key, value) => {
+    const row = nulls.slice();
+    reader.reset(key, index.prefix.length);
+    readParts(index, row);
+    if (value.length > 0) reader.reset(value);
+    readParts(table.primaryKey, row);
+    return row;
+  };
+}
+
+function writeParts({ parts }: Index, row: Row): void {
+  for (const { column, descending } of parts) writer.value(row[column] as SqlValue, descending);
+}
+
+function readParts({ parts }: Index, row: Row): void {
+  for (let i = 0; i < parts.length; i++) {
+    const part = parts[i] as KeyPart;
+    row[part.column] = reader.value(part.descending);
+  }
+}
+
+const valueColumnsByTable = new WeakMap<Table, number[]>();
+
+/** Returns the positions of the columns that are not in the primary key. */
+function valueColumns(table: Table): number[] {
+  let positions = valueColumnsByTable.get(table);
+  if (positions === undefined) {
+    const inKey = new Set(table.primaryKey.parts.map(({ column }) => column));
+    positions = [...table.columns.keys()].filter((column) => !inKey.has(column));
+    valueColumnsByTable.set(table, positions);
+  }
+  return positions;
+}
