@@ -1,9 +1,11 @@
 // What a statement needs besides its text: where the tables are stored, the limits, and the state
 // that a connection keeps between statements.
 
-import { pack } from '../txn/tuple.ts';
 import { resolveLimits, type SqlLimits } from './limits.ts';
 import type { Table } from './storage/schema.ts';
+
+/** The tuple `('sql')`. */
+export const DEFAULT_PREFIX: Uint8Array = Uint8Array.of(0x02, 0x73, 0x71, 0x6c, 0x00);
 
 /** The IDs that a connection has reserved for one table and not yet used (change/ids.ts). */
 export interface IdBlock {
@@ -30,14 +32,14 @@ export interface SqlContext {
 }
 
 /**
- * Creates the context of a connection. The default prefix is the tuple `('sql')`.
+ * Creates the context of a connection.
  * @throws FERRIS_INVALID_ARGUMENT for an invalid limit
  */
 export function createContext(
   options: { prefix?: Uint8Array | undefined; limits?: Partial<SqlLimits> | undefined } = {},
 ): SqlContext {
   return {
-    prefix: options.prefix ?? pack(['sql']),
+    prefix: options.prefix ?? DEFAULT_PREFIX,
     limits: resolveLimits(options.limits),
     inTransaction: false,
     tables: new Map(),

@@ -18,9 +18,9 @@
 
 import { compareBytes, prefixEnd } from '../../base/bytes.ts';
 import type { KeyRange } from '../requests.ts';
-import type { SqlValue } from '../values/value.ts';
+import type { ColumnType, SqlValue } from '../values/value.ts';
 import { encodeValues, ValueWriter } from './codec.ts';
-import type { ColumnType, Index, KeyPart } from './schema.ts';
+import type { Index, KeyPart } from './schema.ts';
 
 /** One end of a range of values. */
 export interface Bound {

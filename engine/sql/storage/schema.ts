@@ -5,9 +5,7 @@
 // too. A table that declares no primary key gets a hidden INTEGER column as its key.
 
 import type { Source } from '../requests.ts';
-import type { SqlValue } from '../values/value.ts';
-
-export type ColumnType = 'INTEGER' | 'REAL' | 'TEXT' | 'BLOB';
+import type { ColumnType, SqlValue } from '../values/value.ts';
 
 export interface Column {
   readonly name: string;
@@ -54,9 +52,6 @@ export interface ForeignKey {
   readonly parent: string;
   /** The names of the referenced columns, in the order of `columns`. */
   readonly parentColumns: readonly string[];
-  /** RESTRICT is checked as each row changes, and NO ACTION at the end of the statement. */
-  readonly onDelete: 'NO ACTION' | 'RESTRICT';
-  readonly onUpdate: 'NO ACTION' | 'RESTRICT';
 }
 
 export interface Check {
