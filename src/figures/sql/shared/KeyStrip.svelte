@@ -24,8 +24,19 @@ interface Props {
   cellLabel?: ((key: ShownKey) => string) | undefined;
   /** Adjacent keys with the same label share a bracket below the strip. */
   groupLabel?: ((key: ShownKey) => string) | undefined;
+  /** Draws the last key on the left, as a list that is sorted newest first. */
+  isReversed?: boolean;
 }
-let { label, note, keys, reads = [], stateOf, cellLabel, groupLabel }: Props = $props();
+let {
+  label,
+  note,
+  keys,
+  reads = [],
+  stateOf,
+  cellLabel,
+  groupLabel,
+  isReversed = false,
+}: Props = $props();
 
 const stretches = $derived(stretchesOf(keys, reads));
 const groups = $derived(groupLabel ? groupsOf(keys, groupLabel) : []);
@@ -41,7 +52,11 @@ const width = ({ first, end }: Stretch) => percent(end - first);
     <span class="label">{label}</span>
     {#if note}<span class="note" class:active={reads.length > 0}>{note}</span>{/if}
   </div>
-  <div role="img" aria-label="{keys.length} keys, of which {coveredCount} are in a range that was read">
+  <div
+    class:reversed={isReversed}
+    role="img"
+    aria-label="{keys.length} keys, of which {coveredCount} are in a range that was read"
+  >
     <div class="cells" class:bar={keys.length > CELLS_MAX} class:dense={keys.length > CELLS_MAX / 3}>
       {#if keys.length <= CELLS_MAX}
         {#each keys as key, index (key.hex)}
@@ -51,7 +66,11 @@ const width = ({ first, end }: Stretch) => percent(end - first);
         {/each}
       {/if}
       {#each stretches as stretch (stretch.first)}
-        <span class="range" style:left={percent(stretch.first)} style:width={width(stretch)}></span>
+        <span
+          class="range"
+          style:inset-inline-start={percent(stretch.first)}
+          style:width={width(stretch)}
+        ></span>
       {/each}
     </div>
     {#if groupLabel}
@@ -87,6 +106,10 @@ const width = ({ first, end }: Stretch) => percent(end - first);
   .note.active {
     color: var(--accent);
     font-weight: 600;
+  }
+
+  .reversed {
+    direction: rtl;
   }
 
   .cells {

@@ -1,6 +1,6 @@
 <script lang="ts">
 // Mark: a query plan as an indented tree, like the output of EXPLAIN. Rows flow upward.
-import type { PlanNode } from '../../../../engine/sql/index.ts';
+import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
 import { plural } from '../../shared/plural.ts';
 
 interface Props {

@@ -1,6 +1,6 @@
 // General captions for SQL events. A figure replaces those that it can explain more specifically.
 
-import type { Source } from '../../../../engine/sql/index.ts';
+import type { Source } from '../../../../engine/sql/requests.ts';
 import type { Caption } from '../../../player/caption.ts';
 import { plural } from '../../shared/plural.ts';
 import type { SqlEvent } from './events.ts';

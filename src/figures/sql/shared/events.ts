@@ -3,7 +3,8 @@
 // Events are plain JSON. Values are SQL literals, because JSON has no 64-bit integers, and keys are
 // hexadecimal strings, which sort in the same order as their bytes.
 
-import type { PlanNode, Source } from '../../../../engine/sql/index.ts';
+import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { Source, SqlWrite } from '../../../../engine/sql/requests.ts';
 
 /** A stored key, and the values that it encodes. */
 export interface ShownKey {
@@ -19,10 +20,12 @@ export interface KeyRange {
 }
 
 export interface ShownWrite {
-  readonly kind: 'put' | 'delete' | 'delete range';
+  readonly kind: SqlWrite['kind'];
   readonly source: Source;
   /** For a range, its first key. */
   readonly key: ShownKey;
+  /** The values in a put's value. For a row, these are the columns outside its primary key. */
+  readonly stored: readonly string[];
   /** The size of the key and the value together. */
   readonly sizeBytes: number;
 }

@@ -1,0 +1,118 @@
+// A SQL connection that reports what each statement does as figure events.
+//
+//     const store = openDatabase(shopStatements({ customers: 4, orders: 18 }));
+//     const ann = new RecordedConnection(store, trace, 'Ann');
+//     ann.run('SELECT * FROM orders');    // sql.statement, sql.read, ..., sql.result
+//     storedKeys(store, 'orders');        // the keys for a KeyStrip
+
+import { Committer, FerrisError, MemoryFiles, Store } from '../../../../engine/index.ts';
+import { createContext } from '../../../../engine/sql/context.ts';
+import { SqlConnection } from '../../../../engine/sql/drivers/store.ts';
+import type { PlanNode } from '../../../../engine/sql/plan/plan-node.ts';
+import type { Entry } from '../../../../engine/sql/requests.ts';
+import { decodeDescriptor } from '../../../../engine/sql/storage/descriptor.ts';
+import { prefixRange, schemaKey } from '../../../../engine/sql/storage/keys.ts';
+import { findIndex, foldName, type Table } from '../../../../engine/sql/storage/schema.ts';
+import { formatLiteral } from '../../../../engine/sql/values/format.ts';
+import type { ErrorEvent, ResultEvent, ShownKey, SqlEvent } from './events.ts';
+import { LISTED_MAX, requestEvent, showKey } from './request-events.ts';
+
+type SqlParameters = Parameters<SqlConnection['run']>[1];
+type SqlResult = ReturnType<SqlConnection['run']>;
+
+/** The last event of a statement. */
+export type Outcome = ResultEvent | ErrorEvent;
+
+export class RecordedConnection {
+  readonly #connection: SqlConnection;
+  readonly #trace: (event: SqlEvent) => void;
+  readonly #who: string;
+
+  /** @param committer pass one with a trace to also record the conflict checks */
+  constructor(
+    store: Store,
+    trace: (event: SqlEvent) => void,
+    who = 'The client',
+    committer = new Committer(store),
+  ) {
+    this.#trace = trace;
+    this.#who = who;
+    this.#connection = new SqlConnection(store, committer, {
+      onRequest: (request, response) => {
+        const event = requestEvent(who, request, response);
+        if (event !== undefined) trace(event);
+      },
+    });
+  }
+
+  /** Runs one statement. A database error, including a conflict, is returned as an event. */
+  run(text: string, parameters?: SqlParameters): Outcome {
+    const steps = this.start(text, parameters);
+    for (;;) {
+      const step = steps.next();
+      if (step.done) return step.value;
+    }
+  }
+
+  /** Like `run`, but pauses after each request, so that connections can be interleaved. */
+  *start(text: string, parameters?: SqlParameters): Generator<void, Outcome> {
+    const who = this.#who;
+    this.#trace({ type: 'sql.statement', who, text });
+    let outcome: Outcome;
+    try {
+      outcome = resultEvent(who, yield* this.#connection.start(text, parameters));
+    } catch (error) {
+      if (!(error instanceof FerrisError) || error.code === 'FERRIS_POWER_CUT') throw error;
+      outcome = { type: 'sql.error', who, code: error.code, message: error.message };
+    }
+    this.#trace(outcome);
+    return outcome;
+  }
+}
+
+/** Runs the statements, without events, on a new in-memory store or on the one that is given. */
+export function openDatabase(
+  statements: readonly string[],
+  store = Store.open({ files: new MemoryFiles() }),
+): Store {
+  const connection = new SqlConnection(store, new Committer(store));
+  for (const statement of statements) connection.run(statement);
+  return store;
+}
+
+/** Returns the plan of a statement without running it. */
+export function planOf(store: Store, text: string, parameters?: SqlParameters): PlanNode {
+  const connection = new SqlConnection(store, new Committer(store));
+  return connection.run(`EXPLAIN ${text}`, parameters).plan as PlanNode;
+}
+
+/** Returns a table's committed definition, or undefined if there is no such table. */
+export function storedTable(store: Store, name: string): Table | undefined {
+  const { prefix } = createContext();
+  const descriptor = store.get(schemaKey(prefix, 'table', foldName(name)));
+  return descriptor && decodeDescriptor(prefix, descriptor);
+}
+
+/** Returns the committed entries of a table's rows or of one of its indexes, in key order. */
+export function storedEntries(store: Store, tableName: string, indexName?: string): Entry[] {
+  const table = storedTable(store, tableName);
+  const index = table && (indexName === undefined ? table.primaryKey : findIndex(table, indexName));
+  if (index === undefined) return [];
+  const { start, end } = prefixRange(index.prefix);
+  const scan = store.scan({ gte: start, lt: end });
+  const entries: Entry[] = [];
+  while (scan.next()) entries.push([scan.key.slice(), scan.value.slice()]);
+  scan.close();
+  return entries;
+}
+
+/** Like `storedEntries`, but returns the decoded keys. */
+export function storedKeys(store: Store, tableName: string, indexName?: string): ShownKey[] {
+  return storedEntries(store, tableName, indexName).map(([key]) => showKey(key));
+}
+
+function resultEvent(who: string, { columns, rows, changes, plan }: SqlResult): ResultEvent {
+  const listed = rows.slice(0, LISTED_MAX).map((row) => row.map(formatLiteral));
+  const result = { who, columns, rowCount: rows.length, rows: listed, changes };
+  return { type: 'sql.result', ...result, ...(plan && { plan }) };
+}
