@@ -295,6 +295,15 @@ export {
   type TreeOperation,
 } from './teaching/btree/tree.ts';
 export { type HashEntry, HashTable, type HashTableOptions } from './teaching/hash/hash-table.ts';
+export type { Deadlock } from './teaching/locks/deadlock.ts';
+export type { Lock, LockMode } from './teaching/locks/lock-manager.ts';
+export {
+  type DeadlockSearch,
+  type LockProgress,
+  LockSchedule,
+  type LockStep,
+  searchDeadlocks,
+} from './teaching/locks/schedule.ts';
 export { client } from './teaching/raft-kv/client.ts';
 export { describeMessage, peekMessage } from './teaching/raft-kv/codec.ts';
 export { CommandHead, decodeCommand } from './teaching/raft-kv/commands.ts';
