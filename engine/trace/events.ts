@@ -17,6 +17,7 @@ import type { DatabaseEvent } from './events-database.ts';
 import type { HashEvent } from './events-hash.ts';
 import type { RaftEvent, ReplicaEvent } from './events-raft.ts';
 import type { SimEvent } from './events-sim.ts';
+import type { SqlEvent } from './events-sql.ts';
 import type { TransactionEvent } from './events-transaction.ts';
 import type { TwoPhaseEvent } from './events-two-phase.ts';
 
@@ -360,6 +361,7 @@ export type WorldEvent =
   | RaftEvent
   | ReplicaEvent
   | DatabaseEvent
+  | SqlEvent
   | TwoPhaseEvent
   | SimEvent;
 /** A listener for all events of a simulation. It can be used wherever a `Trace` is expected. */

@@ -2,9 +2,11 @@
 
 import { show } from '../base/bytes.ts';
 import type { DatabaseEvent } from './events-database.ts';
+import type { SqlEvent } from './events-sql.ts';
 
+type Event = DatabaseEvent | SqlEvent;
 type Printers = {
-  readonly [T in DatabaseEvent['type']]: (event: Extract<DatabaseEvent, { type: T }>) => string;
+  readonly [T in Event['type']]: (event: Extract<Event, { type: T }>) => string;
 };
 
 export const DATABASE_PRINTERS: Printers = {
@@ -24,6 +26,10 @@ export const DATABASE_PRINTERS: Printers = {
   'watch.begin': (e) => `${e.id} ${show(e.key)} since version ${e.version}`,
   'watch.end': (e) => `${e.id}`,
   'backup.end': (e) => `${e.id} as of ${e.version} ${e.outcome}: ${e.sum}`,
+  'sql.begin': (e) => `${e.id} ${e.text}`,
+  'sql.request': (e) => `${e.id} ${e.request.kind}`,
+  'sql.response': (e) => `${e.id} ${e.found.length} keys`,
+  'sql.result': (e) => `${e.id} ${e.error?.message ?? `${e.rows.length} rows`}`,
   'transaction.begin': (e) => `${e.id} ${e.call}`,
   'transaction.version': (e) => `${e.id} reads as of ${e.version}`,
   'transaction.end': (e) =>

@@ -50,5 +50,8 @@ export class Recorder<E extends { readonly type: string } = EngineEvent> {
 
 /** Serializes an event deterministically: properties in emitted order, bytes in hexadecimal. */
 export function canonical(value: unknown): string {
-  return JSON.stringify(value, (_key, inner) => (isBytes(inner) ? `0x${hex(inner)}` : inner));
+  return JSON.stringify(value, (_key, inner) => {
+    if (typeof inner === 'bigint') return `${inner}n`;
+    return isBytes(inner) ? `0x${hex(inner)}` : inner;
+  });
 }

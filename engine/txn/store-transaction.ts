@@ -37,9 +37,13 @@ export class StoreTransaction {
 
   /** Returns a copy of the value. Throws the errors of `Store.get`. */
   get(key: Uint8Array): Uint8Array | undefined {
-    const read = this.#state.get([key]);
-    const stored = read.storedKeys.map((key) => this.#store.get(key, this.#snapshot));
-    return read.values(stored.map((value) => value?.slice()))[0];
+    return this.getMany([key])[0];
+  }
+
+  /** Returns copies of the values of several keys. Throws the errors of `Store.get`. */
+  getMany(keys: readonly Uint8Array[]): (Uint8Array | undefined)[] {
+    const read = this.#state.get(keys);
+    return read.values(read.storedKeys.map((key) => this.#store.get(key, this.#snapshot)?.slice()));
   }
 
   /** Yields the entries of a range. Only the part up to the last entry taken counts as read. */

@@ -18,6 +18,22 @@ export function* waitFor<T>(begin: (resume: (value: T) => void) => void): Steps<
   return (yield begin as Wait) as T;
 }
 
+/** Starts all operations at once, and returns their results in order when the last one has ended. */
+export function* waitForAll<T>(
+  begins: readonly ((resume: (value: T) => void) => void)[],
+): Steps<T[]> {
+  if (begins.length === 0) return [];
+  return yield* waitFor<T[]>((resume) => {
+    const results: T[] = [];
+    let pending = begins.length;
+    for (const [i, begin] of begins.entries())
+      begin((result) => {
+        results[i] = result;
+        if (--pending === 0) resume(results);
+      });
+  });
+}
+
 /** A `fail` handler for `runSteps` that treats an exception as a bug, which stops the node. */
 export function rethrow(error: unknown): never {
   throw error;

@@ -16,7 +16,7 @@ import type { Decision } from '../coordinator/state.ts';
 import type { Moment } from '../messages.ts';
 import type { DatabaseClient } from './database-client.ts';
 import { type Page, type PageRange, type PageResult, unreadPart } from './range-read.ts';
-import { type Steps, waitFor } from './steps.ts';
+import { type Steps, waitFor, waitForAll } from './steps.ts';
 
 /** The reason for which a read failed. */
 export type Failure = 'too old' | 'no answer';
@@ -57,24 +57,34 @@ export class SteppedTransaction {
   }
 
   *get(key: Uint8Array): Steps<Uint8Array | undefined> {
-    const read = this.state.get([key]);
-    if (read.storedKeys.length === 0) return read.values([])[0];
-    const page = yield* this.#read({ start: key, end: successor(key), reverse: false, limit: 1 });
-    return read.values(entriesOf(page.entries).map(([, value]) => value))[0];
+    return (yield* this.getMany([key]))[0];
+  }
+
+  /**
+   * Returns the values of several keys. The reads are concurrent, so they take one round trip.
+   * @param isTracked whether a concurrent write to one of the keys is a conflict
+   */
+  *getMany(keys: readonly Uint8Array[], isTracked = true): Steps<(Uint8Array | undefined)[]> {
+    const read = this.state.get(keys, isTracked);
+    if (read.storedKeys.length === 0) return read.values([]);
+    const pages = yield* this.#read(
+      read.storedKeys.map((key) => ({ start: key, end: successor(key), reverse: false, limit: 1 })),
+    );
+    return read.values(pages.map((page) => entriesOf(page.entries)[0]?.[1]));
   }
 
   /** Returns the entries of a range. */
   *scan(
     span: KeySpan,
-    { limit = Number.POSITIVE_INFINITY, reverse = false } = {},
+    { limit = Number.POSITIVE_INFINITY, reverse = false, isTracked = true } = {},
   ): Steps<readonly KeyAndValue[]> {
-    const scan = this.state.scan(span, reverse, limit);
+    const scan = this.state.scan(span, reverse, limit, isTracked);
     const found: KeyAndValue[] = [];
     let needed = scan.storedLimit;
     let rest: KeySpan | undefined = span;
     while (rest !== undefined && !scan.isAtLimit) {
       const range: PageRange = { ...rest, reverse, limit: Math.min(needed, PAGE_ENTRIES) };
-      const page = yield* this.#read(range);
+      const [page] = (yield* this.#read([range])) as [Page];
       const unread = unreadPart(range, page);
       needed -= unread.count;
       rest = unread.span;
@@ -101,11 +111,16 @@ export class SteppedTransaction {
     return yield* waitFor<Decision | undefined>((resume) => this.#client.commit(body, resume));
   }
 
-  *#read(range: PageRange): Steps<Page> {
+  /** Reads the first page of each range. */
+  *#read(ranges: readonly PageRange[]): Steps<Page[]> {
     const moment = this.#moment ?? (yield* this.#begin());
-    const result = yield* waitFor<PageResult>((resume) => this.#client.read(range, moment, resume));
-    if (result.outcome !== 'ok') throw new TransactionFailed(result.outcome);
-    return result;
+    const results = yield* waitForAll<PageResult>(
+      ranges.map((range) => (resume) => this.#client.read(range, moment, resume)),
+    );
+    return results.map((result) => {
+      if (result.outcome !== 'ok') throw new TransactionFailed(result.outcome);
+      return result;
+    });
   }
 
   *#begin(): Steps<Moment> {

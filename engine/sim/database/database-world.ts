@@ -26,7 +26,7 @@ import type { StorageOptions, StorageView } from '../../distributed/storage/view
 import { type NodeId, type Program, TICKS_PER_MS } from '../../env/program.ts';
 import { FIRST_CLIENT } from '../cluster-world.ts';
 import type { NetworkOptions } from '../link.ts';
-import { type ClientView, databaseClient } from '../workload/client-program.ts';
+import { type ClientView, databaseClient, type SqlLayer } from '../workload/client-program.ts';
 import { World, type WorldOptions } from '../world.ts';
 
 export interface DatabaseSetup {
@@ -41,6 +41,8 @@ export interface DatabaseSetup {
   };
   readonly server?: Partial<StorageOptions>;
   readonly client?: Partial<DatabaseClientOptions>;
+  /** Lets the clients run SQL. `sqlWorld` sets it. */
+  readonly sql?: SqlLayer;
   readonly network?: NetworkOptions;
   readonly disk?: WorldOptions['disk'] | undefined;
   /**
@@ -109,7 +111,7 @@ export function databaseWorld(
     raft: { ...RAFT, configuration, ...options?.raft },
   });
   const storageProgram = storageServer({ coordinators: ids.coordinators, ...server });
-  const clientProgram = databaseClient({ coordinators: ids.coordinators, ...client });
+  const clientProgram = databaseClient({ coordinators: ids.coordinators, ...client }, setup.sql);
   return new World({
     describe: nameDatabaseMessage,
     ...setup,

@@ -17,9 +17,10 @@ import { type TransactResult, transact } from '../../distributed/client/transact
 import type { SteppedTransaction } from '../../distributed/client/transaction.ts';
 import type { NodeMetrics } from '../../distributed/metrics.ts';
 import type { NodeEffects, NodeEnvironment, NodeInput, RunningProgram } from '../../env/program.ts';
+import type { WorldTrace } from '../../trace/events.ts';
 import { type BackupCall, backUp } from './backup-client.ts';
 import { type ExternalCall, toClientCommand } from './external-calls.ts';
-import { type ProgramCall, runProgram } from './programs.ts';
+import { type ProgramCall, runProgram, type SqlCall } from './programs.ts';
 import { RecordedTransaction } from './recorded-transaction.ts';
 import { type WatchCall, watchKey } from './watch-client.ts';
 
@@ -32,25 +33,55 @@ export interface ClientView extends RunningProgram {
   readonly metrics: NodeMetrics;
 }
 
+/** An attempt of a transaction, which is traced from its start to its end. */
+export interface TracedAttempt {
+  readonly id: number;
+  end(
+    outcome: 'committed' | 'conflict' | 'unknown' | 'failed',
+    version: number,
+    value: string,
+    steps?: readonly object[],
+  ): void;
+}
+
+/** The parts of a simulated client on which a layer runs. */
+export interface LayerHost {
+  readonly client: DatabaseClient;
+  readonly trace: WorldTrace | undefined;
+  nextId(): number;
+  traceAttempt(tx: SteppedTransaction, call: string): TracedAttempt;
+}
+
+/** Starts the SQL layer on a client. It is injected, so that other simulations do not load it. */
+export type SqlLayer = (host: LayerHost) => (call: SqlCall) => void;
+
 /** Returns the program of a simulated client. */
 export function databaseClient(
   options: DatabaseClientOptions,
+  sql?: SqlLayer,
 ): (environment: NodeEnvironment) => ClientView {
-  return (environment) => new SimulatedClient(options, environment);
+  return (environment) => new SimulatedClient(options, environment, sql);
 }
 
 class SimulatedClient implements ClientView {
   readonly #environment: NodeEnvironment;
   readonly #program: ClientProgram;
   readonly #client: DatabaseClient;
+  readonly #runSql: ((call: SqlCall) => void) | undefined;
   /** The ID of the latest attempt, watch or backup. Each boot starts at a random value. */
   #lastId: number;
 
-  constructor(options: DatabaseClientOptions, environment: NodeEnvironment) {
+  constructor(options: DatabaseClientOptions, environment: NodeEnvironment, sql?: SqlLayer) {
     this.#environment = environment;
     this.#lastId = environment.random.below(1 << 30) * 1000;
     this.#program = new ClientProgram(options, environment);
     this.#client = this.#program.client;
+    this.#runSql = sql?.({
+      client: this.#client,
+      trace: environment.trace,
+      nextId: () => ++this.#lastId,
+      traceAttempt: (tx, call) => this.#traceAttempt(tx, call),
+    });
   }
 
   get locations(): readonly Location[] {
@@ -78,7 +109,8 @@ class SimulatedClient implements ClientView {
   #startWorkload(call: WorkloadCall): void {
     const { trace } = this.#environment;
     if ('run' in call) {
-      this.#run(call);
+      if (call.run === 'sql' && this.#runSql !== undefined) this.#runSql(call);
+      else this.#run(call);
       return;
     }
     if ('watch' in call) {
@@ -100,38 +132,32 @@ class SimulatedClient implements ClientView {
   }
 
   #run(call: ProgramCall): void {
-    const { trace, id: node } = this.#environment;
-    let current: { readonly id: number; readonly recorded: RecordedTransaction } | undefined;
-    const end = (
-      outcome: 'committed' | 'conflict' | 'unknown' | 'failed',
-      version: number,
-      value: string,
-    ) => {
-      if (current === undefined) return;
-      const { id, recorded } = current;
-      trace?.({
-        type: 'transaction.end',
-        id,
-        call: call.run,
-        outcome,
-        version,
-        value,
-        steps: recorded.steps,
-      });
-    };
+    let attempt: TracedAttempt | undefined;
+    let steps: readonly object[] = [];
     const body = (tx: SteppedTransaction) => {
-      end('conflict', 0, '');
-      const id = ++this.#lastId;
-      const recorded = new RecordedTransaction(tx, `${node}.${id}`);
-      current = { id, recorded };
-      trace?.({ type: 'transaction.begin', id, call: call.run });
-      tx.onBegun = (version) => trace?.({ type: 'transaction.version', id, version });
+      attempt?.end('conflict', 0, '', steps);
+      attempt = this.#traceAttempt(tx, call.run);
+      const recorded = new RecordedTransaction(tx, `${this.#environment.id}.${attempt.id}`);
+      steps = recorded.steps;
       return runProgram(recorded, call);
     };
     const done = (result: TransactResult<string>) => {
-      if (result.outcome === 'committed') end('committed', result.version, result.value);
-      else end(result.outcome, 0, result.outcome === 'failed' ? result.reason : '');
+      if (result.outcome === 'committed')
+        attempt?.end('committed', result.version, result.value, steps);
+      else attempt?.end(result.outcome, 0, result.outcome === 'failed' ? result.reason : '', steps);
     };
     runSteps(transact(this.#client, body), done, rethrow);
+  }
+
+  #traceAttempt(tx: SteppedTransaction, call: string): TracedAttempt {
+    const { trace } = this.#environment;
+    const id = ++this.#lastId;
+    trace?.({ type: 'transaction.begin', id, call });
+    tx.onBegun = (version) => trace?.({ type: 'transaction.version', id, version });
+    return {
+      id,
+      end: (outcome, version, value, steps = []) =>
+        trace?.({ type: 'transaction.end', id, call, outcome, version, value, steps }),
+    };
   }
 }

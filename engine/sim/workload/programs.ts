@@ -11,7 +11,19 @@ import type { Steps } from '../../distributed/client/steps.ts';
 import type { RecordedTransaction } from './recorded-transaction.ts';
 import { scratch } from './scratch.ts';
 
+/** SQL statements. They need a world that was created by `sqlWorld` (engine/sql/sim/client.ts). */
+export interface SqlCall {
+  readonly run: 'sql';
+  /** One statement, or several that run in order until one fails. */
+  readonly text: string;
+  /** The values of the parameters of a single statement. An integral number is an INTEGER. */
+  readonly parameters?: readonly (null | number | string)[];
+  /** The name of one of the client's connections, each of which runs its calls in order. */
+  readonly connection?: string;
+}
+
 export type ProgramCall =
+  | SqlCall
   /** Creates accounts with an initial balance, unless they already exist. */
   | { readonly run: 'open'; readonly accounts: number; readonly amount: number }
   | {

@@ -1,0 +1,70 @@
+// The types of the public SQL API, which `sqlDatabase` (../database.ts) implements.
+
+import type { KeyEncoding, ValueEncoding } from '../../api/encoding.ts';
+import type { Transaction } from '../../api/transaction.ts';
+import type { PlanNode } from '../plan/plan-node.ts';
+
+/**
+ * A value that can be bound to a parameter. A safe integer or a bigint is an INTEGER, any other
+ * number is a REAL, and a boolean is 1 or 0.
+ */
+export type SqlParameter = null | boolean | number | bigint | string | Uint8Array;
+
+/** An array for `?` and `?1` parameters, or an object for `:name` parameters. */
+export type SqlParameters = readonly SqlParameter[] | { readonly [name: string]: SqlParameter };
+
+/** A value in a result. An INTEGER is a number if it is a safe integer, and otherwise a bigint. */
+export type ResultValue = null | number | bigint | string | Uint8Array;
+
+/** A row as an object. If two columns have the same name, it holds the value of the last one. */
+export type ResultRow = Record<string, ResultValue>;
+
+/** The result of one statement. `R` is the type of a row, which is not checked at run time. */
+export interface QueryResult<R = ResultValue[]> {
+  /** The names of the result columns. */
+  readonly columns: string[];
+  /** The rows, each of which is an array in the order of `columns`. */
+  readonly rows: R[];
+  /** The number of rows that were inserted, updated or deleted. */
+  readonly changes: number;
+  /** The ID of the last row that the statement inserted, if it has one. */
+  readonly lastInsertId: number | bigint | undefined;
+  /** The query plan, if the statement is an EXPLAIN. */
+  readonly plan: PlanNode | undefined;
+}
+
+/** Runs SQL statements. A statement that fails writes nothing. */
+export interface SqlStatements {
+  /**
+   * Runs one statement and resolves with its rows as objects. Each `${value}` is bound as a
+   * parameter and never becomes SQL text. `R` is the type of a row, which is not checked at run time.
+   * @throws FERRIS_SQL_SYNTAX, FERRIS_SQL_INVALID, FERRIS_SQL_CONSTRAINT, FERRIS_UNSUPPORTED,
+   *   FERRIS_INVALID_ARGUMENT; the errors of `Database.transact`
+   */
+  <R = ResultRow>(strings: TemplateStringsArray, ...values: SqlParameter[]): Promise<R[]>;
+  /**
+   * Runs one statement that is given as a string, and resolves with its columns, its rows as arrays
+   * and the number of changes. Throws the same errors as the tagged template.
+   */
+  query<R = ResultValue[]>(text: string, parameters?: SqlParameters): Promise<QueryResult<R>>;
+  /**
+   * Runs statements that are separated by semicolons, in order, and discards their rows. It stops at
+   * the first error, and does not undo the statements before it. After a syntax error, none runs.
+   */
+  exec(script: string): Promise<void>;
+}
+
+/** The tables of a database. Each statement runs in its own serializable transaction. */
+export interface SqlDatabase extends SqlStatements {
+  /**
+   * Runs a SELECT on a snapshot and yields its rows as objects. It reads only as fast as the loop
+   * consumes them, has no time limit, and releases the snapshot when the loop ends.
+   */
+  stream<R = ResultRow>(text: string, parameters?: SqlParameters): AsyncGenerator<R, void, void>;
+  /**
+   * Returns an object whose statements run in `tx`, so that they commit together with each other
+   * and with the transaction's key-value operations. They run in the order of the calls.
+   * @throws FERRIS_INVALID_ARGUMENT unless `tx` is a serializable transaction of the same database
+   */
+  in<K extends KeyEncoding, V extends ValueEncoding>(tx: Transaction<K, V>): SqlStatements;
+}

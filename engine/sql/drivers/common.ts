@@ -1,0 +1,66 @@
+// The parts that every driver needs: applying a write request, and the errors for misusing a
+// connection.
+
+import { show } from '../../base/bytes.ts';
+import { FerrisError } from '../../base/errors.ts';
+import type { Batch } from '../../lsm/batch.ts';
+import { invalid } from '../errors.ts';
+import type { SqlWrite } from '../requests.ts';
+import type { TransactionControl } from '../syntax/ast.ts';
+
+/** The error of a commit that conflicted with another transaction. */
+export class SqlConflict extends FerrisError {
+  /** A key that the transaction read, and that another transaction wrote after its snapshot. */
+  readonly key: Uint8Array;
+
+  constructor(key: Uint8Array) {
+    const message = `another transaction wrote key ${show(key)} after this one read it; retry the transaction`;
+    super('FERRIS_CONFLICT', message);
+    this.key = key;
+  }
+}
+
+/** Appends all of `writes` to a transaction's batch, or none of them. @throws FERRIS_TOO_LARGE */
+export function appendWrites(batch: Batch, writes: readonly SqlWrite[]): void {
+  const { size, count } = batch;
+  try {
+    for (const write of writes) {
+      if (write.kind === 'put') batch.put(write.key, write.value);
+      else if (write.kind === 'delete') batch.delete(write.key);
+      else batch.deleteRange(write.start, write.end);
+    }
+  } catch (error) {
+    batch.truncate(size, count);
+    throw error;
+  }
+}
+
+/** @throws FERRIS_SQL_INVALID for BEGIN inside a transaction, or COMMIT or ROLLBACK outside one */
+export function checkControl({ kind, span }: TransactionControl, inTransaction: boolean): void {
+  if (kind === 'begin' && inTransaction)
+    throw invalid('a transaction is already in progress; end it with COMMIT or ROLLBACK', span);
+  if (kind !== 'begin' && !inTransaction)
+    throw invalid('no transaction is in progress; start one with BEGIN', span);
+}
+
+/** @throws FERRIS_INVALID_ARGUMENT unless there is one value for each parameter */
+export function checkParameterCount(parameters: number, values: number): void {
+  if (parameters === values) return;
+  const expected = `${parameters} ${parameters === 1 ? 'parameter' : 'parameters'}`;
+  const given = `${values} ${values === 1 ? 'value was' : 'values were'} given`;
+  const hint = values > parameters ? '; a parameter inside quotes or a comment is only text' : '';
+  const message = `the statement has ${expected}, but ${given}${hint}`;
+  throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+}
+
+const BACKOFF_MS_MAX = 256;
+
+/**
+ * Returns the pause before another attempt of a separate transaction: exponential backoff with full
+ * jitter, as in txn/retries.ts.
+ * @param random a random 32-bit unsigned integer
+ */
+export function backoffMs(failures: number, random: number): number {
+  if (failures <= 1) return 0;
+  return random % (Math.min(BACKOFF_MS_MAX, 2 ** (failures - 1)) + 1);
+}

@@ -1,0 +1,181 @@
+// The synchronous driver: a SQL connection to a store in the same thread, for figures and tests.
+//
+//     const connection = new SqlConnection(store, new Committer(store));
+//     connection.run('INSERT INTO users VALUES (?, ?)', [7n, 'Ada']);
+//     connection.run('SELECT name FROM users').rows;            // [['Ada']]
+//
+// 1. A statement outside BEGIN and COMMIT runs in its own transaction.
+// 2. A transaction takes its snapshot at its first read, and has no time limit.
+// 3. Nothing is retried. A commit that conflicts throws `SqlConflict` and ends the transaction.
+// 4. Any other statement that fails writes nothing, and leaves an open transaction open.
+
+import type { SyncMode } from '../../lsm/options.ts';
+import type { Store } from '../../lsm/store.ts';
+import type { Committer } from '../../txn/committer.ts';
+import { StoreTransaction } from '../../txn/store-transaction.ts';
+import type { Isolation } from '../../txn/transaction-state.ts';
+import { createContext, type SqlContext } from '../context.ts';
+import type { SqlLimits } from '../limits.ts';
+import type { Outcome, SqlRequest, Steps } from '../requests.ts';
+import { executeStatement, type StatementResult } from '../statement.ts';
+import type { Statement, TransactionControl } from '../syntax/ast.ts';
+import { parse, parseScript } from '../syntax/parse.ts';
+import type { Row, SqlValue } from '../values/value.ts';
+import { appendWrites, checkControl, checkParameterCount, SqlConflict } from './common.ts';
+
+/** The options of a `SqlConnection`. */
+export interface ConnectionOptions {
+  /**
+   * Called after each request has been answered (../requests.ts). The requests of a separate
+   * transaction are reported first, and then the `separately` request with its `Outcome`.
+   */
+  readonly onRequest?: ((request: SqlRequest, response: unknown) => void) | undefined;
+  /** The prefix of every key. Default: the tuple `('sql')`. */
+  readonly prefix?: Uint8Array | undefined;
+  readonly limits?: Partial<SqlLimits> | undefined;
+  /** The sync mode of commits. Default: the store's. */
+  readonly sync?: SyncMode | undefined;
+  /** Default 'serializable'. Weaker levels can corrupt indexes, and are only for showing that. */
+  readonly isolation?: Isolation | undefined;
+}
+
+/** The result of a statement, with its rows. */
+export type ConnectionResult = StatementResult & { rows: Row[] };
+
+/** Work that pauses after each request, so that the caller can interleave connections. */
+type Pausing<T> = Generator<void, T, void>;
+
+/** A transaction, which does not exist until its first request. */
+interface Pending {
+  readonly isolation: Isolation;
+  tx?: StoreTransaction;
+}
+
+export class SqlConnection {
+  readonly context: SqlContext;
+  readonly #store: Store;
+  readonly #committer: Committer;
+  readonly #options: ConnectionOptions;
+  /** The transaction that BEGIN started. */
+  #open: Pending | undefined;
+
+  /** @param committer must be shared by all connections to the store */
+  constructor(store: Store, committer: Committer, options: ConnectionOptions = {}) {
+    this.context = createContext(options);
+    this.#store = store;
+    this.#committer = committer;
+    this.#options = options;
+  }
+
+  /** Whether the connection is between BEGIN and COMMIT or ROLLBACK. */
+  get inTransaction(): boolean {
+    return this.#open !== undefined;
+  }
+
+  /** Runs one statement. @throws SqlError, SqlConflict, and the errors of the store */
+  run(statement: string | Statement, parameters: readonly SqlValue[] = []): ConnectionResult {
+    const running = this.start(statement, parameters);
+    for (;;) {
+      const step = running.next();
+      if (step.done) return step.value;
+    }
+  }
+
+  /** Runs statements that are separated by semicolons, until one fails. */
+  exec(script: string): void {
+    for (const statement of parseScript(script)) this.run(statement);
+  }
+
+  /**
+   * Like `run`, but pauses after each request, including each request of a separate transaction and
+   * its commit. Calling `return` on the generator abandons the statement, as a client's crash would.
+   */
+  *start(
+    given: string | Statement,
+    parameters: readonly SqlValue[] = [],
+  ): Pausing<ConnectionResult> {
+    const statement = typeof given === 'string' ? parse(given) : given;
+    checkParameterCount(statement.parameters.length, parameters.length);
+    const rows: Row[] = [];
+    if (
+      statement.kind === 'begin' ||
+      statement.kind === 'commit' ||
+      statement.kind === 'rollback'
+    ) {
+      this.#control(statement);
+      return { columns: [], changes: 0, rows };
+    }
+    const open = this.#open;
+    const context = open ? { ...this.context, inTransaction: true } : this.context;
+    const steps = executeStatement(statement, parameters, context);
+    const result = open
+      ? yield* this.#drive(steps, open, rows)
+      : yield* this.#transact(steps, this.#newTransaction(), rows);
+    return { ...result, rows };
+  }
+
+  #newTransaction(): Pending {
+    return { isolation: this.#options.isolation ?? 'serializable' };
+  }
+
+  #control(statement: TransactionControl): void {
+    checkControl(statement, this.inTransaction);
+    const ended = this.#open;
+    this.#open = statement.kind === 'begin' ? this.#newTransaction() : undefined;
+    if (statement.kind === 'commit') this.#commit(ended?.tx);
+    else ended?.tx?.abandon();
+  }
+
+  /** Runs `steps` in `pending`, and commits it. */
+  *#transact<T>(steps: Steps<T>, pending: Pending, rows: Row[]): Pausing<T> {
+    try {
+      const result = yield* this.#drive(steps, pending, rows);
+      this.#commit(pending.tx);
+      return result;
+    } finally {
+      pending.tx?.abandon();
+    }
+  }
+
+  #commit(tx: StoreTransaction | undefined): void {
+    const conflict = tx?.commit(this.#options.sync);
+    if (conflict !== undefined) throw new SqlConflict(conflict);
+  }
+
+  /** Answers each request of `steps` from `pending`, and appends the output to `rows`. */
+  *#drive<T>(steps: Steps<T>, pending: Pending, rows: Row[]): Pausing<T> {
+    let step = steps.next();
+    while (!step.done) {
+      const request = step.value;
+      let response: unknown;
+      if (request.kind === 'rows') for (const row of request.rows) rows.push(row);
+      else if (request.kind === 'separately') response = yield* this.#separately(request.steps);
+      else {
+        pending.tx ??= new StoreTransaction(this.#store, this.#committer, pending.isolation);
+        response = respond(pending.tx, request);
+      }
+      this.#options.onRequest?.(request, response);
+      yield;
+      step = steps.next(response);
+    }
+    return step.value;
+  }
+
+  *#separately(steps: Steps<unknown>): Pausing<Outcome> {
+    try {
+      return { ok: true, value: yield* this.#transact(steps, { isolation: 'serializable' }, []) };
+    } catch (error) {
+      return { ok: false, error };
+    }
+  }
+}
+
+function respond(
+  tx: StoreTransaction,
+  request: Extract<SqlRequest, { kind: 'get' | 'scan' | 'write' }>,
+): unknown {
+  if (request.kind === 'get') return tx.getMany(request.keys);
+  if (request.kind === 'write') return appendWrites(tx.writes, request.writes);
+  const { start, end, reverse, limit } = request;
+  return [...tx.scan({ gte: start, lt: end, reverse, limit })];
+}

@@ -1,0 +1,236 @@
+// The simulator's driver: SQL connections on a client of a simulated cluster.
+//
+//     const world = sqlWorld({ seed: 7, trace });
+//     world.act({ do: 'command', node: FIRST_CLIENT, command: { run: 'sql', text: 'SELECT 1' } });
+//     world.run(100 * TICKS_PER_MS);           // emits the events of trace/events-sql.ts
+//
+// 1. A connection runs its calls in order. Different connections run concurrently.
+// 2. A statement outside BEGIN and COMMIT is retried after a conflict, as `db.transact` would do.
+// 3. A transaction that BEGIN started spans calls and is not retried: COMMIT reports the conflict.
+//    Like any transaction on a cluster, it expires five simulated seconds after its first read.
+// 4. A client that crashes loses its connections and their transactions.
+
+import { FerrisError } from '../../base/errors.ts';
+import { Xoshiro } from '../../base/xoshiro.ts';
+import { rethrow, runSteps, type Steps, waitFor } from '../../distributed/client/steps.ts';
+import { TICKS_PER_MS } from '../../env/program.ts';
+import { databaseWorld } from '../../sim/database/database-world.ts';
+import type { LayerHost, SqlLayer } from '../../sim/workload/client-program.ts';
+import type { SqlCall } from '../../sim/workload/programs.ts';
+import type { World } from '../../sim/world.ts';
+import type { SqlEvent } from '../../trace/events-sql.ts';
+import { DEFAULT_RETRY_LIMITS, Retries } from '../../txn/retries.ts';
+import { bindParameters } from '../api/values.ts';
+import { createContext, type SqlContext } from '../context.ts';
+import { backoffMs, checkControl, SqlConflict } from '../drivers/common.ts';
+import { SqlError } from '../errors.ts';
+import type { SqlLimits } from '../limits.ts';
+import type { PlanNode } from '../plan/plan-node.ts';
+import type { Steps as ExecutorSteps, Outcome, SeparateRequest } from '../requests.ts';
+import { executeStatement, type StatementResult } from '../statement.ts';
+import type { Statement, TransactionControl } from '../syntax/ast.ts';
+import { parse, parseScript } from '../syntax/parse.ts';
+import type { Row, SqlValue } from '../values/value.ts';
+import { type Shortcut, SimulatedTransaction } from './transaction.ts';
+
+/** The options of the SQL layer on every client of a simulation. */
+export interface SimulatedSqlOptions {
+  /** The prefix of every key. Default: the tuple `('sql')`. */
+  readonly prefix?: Uint8Array | undefined;
+  readonly limits?: Partial<SqlLimits> | undefined;
+  /** A deliberate bug, for showing that it corrupts indexes. */
+  readonly shortcut?: Shortcut | undefined;
+}
+
+/** The `sql.result` event, with the type of its plan. */
+export type SqlResultEvent = Extract<SqlEvent, { type: 'sql.result' }> & {
+  readonly plan: PlanNode | undefined;
+};
+
+type Result = StatementResult & { readonly rows: Row[] };
+
+/** Like `databaseWorld`, but the clients also accept `{ run: 'sql' }`. */
+export function sqlWorld(
+  setup: Parameters<typeof databaseWorld>[0],
+  options: SimulatedSqlOptions = {},
+): World {
+  return databaseWorld({ ...setup, sql: sqlLayer(options) });
+}
+
+/** Returns the `sql` option of `databaseWorld` and `Deployment`. */
+export function sqlLayer(options: SimulatedSqlOptions = {}): SqlLayer {
+  return (host) => {
+    const connections = new Map<string, SimulatedConnection>();
+    return (call) => {
+      const { connection: name = '' } = call;
+      const connection = connections.get(name) ?? new SimulatedConnection(host, name, options);
+      connections.set(name, connection);
+      connection.enqueue(call);
+    };
+  };
+}
+
+class SimulatedConnection {
+  readonly #host: LayerHost;
+  readonly #name: string;
+  readonly #context: SqlContext;
+  readonly #shortcut: Shortcut | undefined;
+  /** The call that is running, and those that wait for it. */
+  readonly #calls: SqlCall[] = [];
+  /** The transaction that BEGIN started. */
+  #open: SimulatedTransaction | undefined;
+  /** The ID of the statement that is running. */
+  #id = 0;
+
+  constructor(host: LayerHost, name: string, options: SimulatedSqlOptions) {
+    this.#host = host;
+    this.#name = name;
+    this.#context = createContext(options);
+    this.#shortcut = options.shortcut;
+  }
+
+  enqueue(call: SqlCall): void {
+    if (this.#calls.push(call) === 1) runSteps(this.#runCalls(), () => {}, rethrow);
+  }
+
+  *#runCalls(): Steps<void> {
+    for (const calls = this.#calls; calls.length > 0; calls.shift())
+      yield* this.#runCall(calls[0] as SqlCall);
+  }
+
+  /** Runs the statements of one call, and traces the result of each. */
+  *#runCall({ text, parameters }: SqlCall): Steps<void> {
+    let hasBegun = false;
+    try {
+      for (const statement of parameters === undefined ? parseScript(text) : [parse(text)]) {
+        this.#traceBegin(statement.text);
+        hasBegun = true;
+        this.#traceResult(yield* this.#run(statement, bindParameters(statement, parameters)));
+      }
+    } catch (error) {
+      if (!(error instanceof FerrisError)) throw error;
+      if (!hasBegun) this.#traceBegin(text);
+      this.#traceResult(noResult(), error);
+    }
+  }
+
+  *#run(statement: Statement, parameters: readonly SqlValue[]): Steps<Result> {
+    if (
+      statement.kind === 'begin' ||
+      statement.kind === 'commit' ||
+      statement.kind === 'rollback'
+    ) {
+      yield* this.#control(statement);
+      return noResult();
+    }
+    if (this.#open === undefined) return yield* this.#autocommit(statement, parameters);
+    const rows: Row[] = [];
+    const steps = executeStatement(statement, parameters, {
+      ...this.#context,
+      inTransaction: true,
+    });
+    return { ...(yield* this.#drive(steps, this.#open, rows)), rows };
+  }
+
+  *#control(statement: TransactionControl): Steps<void> {
+    checkControl(statement, this.#open !== undefined);
+    const ended = this.#open;
+    this.#open = statement.kind === 'begin' ? this.#newTransaction('sql') : undefined;
+    if (statement.kind === 'commit' && ended !== undefined) yield* ended.commit();
+    else ended?.abandon('rolled back');
+  }
+
+  *#autocommit(statement: Statement, parameters: readonly SqlValue[]): Steps<Result> {
+    const { client } = this.#host;
+    const nowMs = () => client.nowTicks / TICKS_PER_MS;
+    const retries = new Retries(DEFAULT_RETRY_LIMITS, new Xoshiro(client.random.u32()), nowMs());
+    for (;;) {
+      const rows: Row[] = [];
+      const steps = executeStatement(statement, parameters, this.#context);
+      try {
+        return { ...(yield* this.#transact(steps, this.#newTransaction('sql'), rows)), rows };
+      } catch (error) {
+        const pauseMs = error instanceof SqlConflict ? retries.pauseMs(nowMs()) : undefined;
+        if (pauseMs === undefined) throw error;
+        yield* this.#sleep(pauseMs);
+      }
+    }
+  }
+
+  *#separately({ purpose, failures, steps }: SeparateRequest): Steps<Outcome> {
+    if (failures > 0) yield* this.#sleep(backoffMs(failures, this.#host.client.random.u32()));
+    try {
+      return { ok: true, value: yield* this.#transact(steps, this.#newTransaction(purpose), []) };
+    } catch (error) {
+      if (!(error instanceof FerrisError)) throw error;
+      return { ok: false, error };
+    }
+  }
+
+  /** Runs `steps` in `tx`, and commits it. */
+  *#transact<T>(steps: ExecutorSteps<T>, tx: SimulatedTransaction, rows: Row[]): Steps<T> {
+    let result: T;
+    try {
+      result = yield* this.#drive(steps, tx, rows);
+    } catch (error) {
+      tx.abandon(error instanceof FerrisError ? error.code : 'error');
+      throw error;
+    }
+    yield* tx.commit();
+    return result;
+  }
+
+  /** Answers each request of `steps` from `tx`, and appends the output to `rows`. */
+  *#drive<T>(steps: ExecutorSteps<T>, tx: SimulatedTransaction, rows: Row[]): Steps<T> {
+    let step = steps.next();
+    while (!step.done) {
+      const request = step.value;
+      let response: unknown;
+      if (request.kind === 'rows') for (const row of request.rows) rows.push(row);
+      else if (request.kind === 'separately') response = yield* this.#separately(request);
+      else response = yield* tx.respond(this.#id, request);
+      step = steps.next(response);
+    }
+    return step.value;
+  }
+
+  #newTransaction(purpose: 'sql' | SeparateRequest['purpose']): SimulatedTransaction {
+    return new SimulatedTransaction(this.#host, purpose, this.#shortcut);
+  }
+
+  *#sleep(ms: number): Steps<void> {
+    const { client } = this.#host;
+    if (ms > 0)
+      yield* waitFor<void>((resume) =>
+        client.calls.later(client.nowTicks, resume, ms * TICKS_PER_MS),
+      );
+  }
+
+  #traceBegin(text: string): void {
+    this.#id = this.#host.nextId();
+    this.#host.trace?.({ type: 'sql.begin', id: this.#id, connection: this.#name, text });
+  }
+
+  #traceResult({ columns, rows, changes, plan }: Result, error?: FerrisError): void {
+    this.#host.trace?.({
+      type: 'sql.result',
+      id: this.#id,
+      connection: this.#name,
+      columns,
+      rows,
+      changes,
+      plan,
+      error: error && {
+        code: error.code,
+        message: error.message,
+        position: error instanceof SqlError ? error.position : undefined,
+        key: error instanceof SqlConflict ? error.key : undefined,
+      },
+      inTransaction: this.#open !== undefined,
+    });
+  }
+}
+
+function noResult(): Result {
+  return { columns: [], changes: 0, rows: [] };
+}
