@@ -66,7 +66,7 @@ export interface Parameter extends Node {
 
 export interface ColumnReference extends Node {
   readonly kind: 'column';
-  readonly table?: Name;
+  readonly table?: Name | undefined;
   readonly column: Name;
 }
 
@@ -114,14 +114,14 @@ export interface Like extends Node {
   readonly negated: boolean;
   readonly operand: Expression;
   readonly pattern: Expression;
-  readonly escape?: Expression;
+  readonly escape?: Expression | undefined;
 }
 
 export interface Case extends Node {
   readonly kind: 'case';
-  readonly operand?: Expression;
+  readonly operand?: Expression | undefined;
   readonly branches: readonly { readonly when: Expression; readonly result: Expression }[];
-  readonly otherwise?: Expression;
+  readonly otherwise?: Expression | undefined;
 }
 
 export interface Cast extends Node {
@@ -171,25 +171,25 @@ export interface Select extends Node {
   readonly columns: readonly ResultColumn[];
   /** The tables in join order. The list is empty if there is no FROM clause. */
   readonly from: readonly FromItem[];
-  readonly where?: Expression;
+  readonly where?: Expression | undefined;
   readonly groupBy: readonly Expression[];
-  readonly having?: Expression;
+  readonly having?: Expression | undefined;
   readonly orderBy: readonly OrderTerm[];
-  readonly limit?: Expression;
-  readonly offset?: Expression;
+  readonly limit?: Expression | undefined;
+  readonly offset?: Expression | undefined;
 }
 
 export type ResultColumn =
-  | (Node & { readonly kind: 'star'; readonly table?: Name })
-  | (SourceExpression & { readonly kind: 'expression'; readonly alias?: Name });
+  | (Node & { readonly kind: 'star'; readonly table?: Name | undefined })
+  | (SourceExpression & { readonly kind: 'expression'; readonly alias?: Name | undefined });
 
 /** A table or subquery in FROM, and how it is joined to the items before it. */
 export interface FromItem extends Node {
   readonly source: { readonly kind: 'table'; readonly name: Name } | Select;
-  readonly alias?: Name;
+  readonly alias?: Name | undefined;
   /** The first item and a comma are `inner`. `cross` is an inner join in the written order. */
   readonly join: 'inner' | 'cross' | 'left';
-  readonly on?: Expression;
+  readonly on?: Expression | undefined;
 }
 
 export interface OrderTerm extends Node {
@@ -204,12 +204,12 @@ export interface OrderTerm extends Node {
 export interface Insert extends Node {
   readonly kind: 'insert';
   readonly table: Name;
-  readonly alias?: Name;
+  readonly alias?: Name | undefined;
   /** Absent if the statement lists no columns. DEFAULT VALUES is no columns and one empty row. */
-  readonly columns?: readonly Name[];
+  readonly columns?: readonly Name[] | undefined;
   readonly source: Values | Select;
   /** INSERT OR IGNORE and INSERT OR REPLACE are rejected in favor of this clause. */
-  readonly onConflict?: OnConflict;
+  readonly onConflict?: OnConflict | undefined;
   /** Empty if there is no RETURNING clause. */
   readonly returning: readonly ResultColumn[];
 }
@@ -222,9 +222,12 @@ export interface Values extends Node {
 
 export interface OnConflict extends Node {
   /** The columns of a unique constraint. If absent, the clause applies to every such constraint. */
-  readonly target?: readonly Name[];
+  readonly target?: readonly Name[] | undefined;
   /** Absent for DO NOTHING. */
-  readonly update?: { readonly assignments: readonly Assignment[]; readonly where?: Expression };
+  readonly update?: {
+    readonly assignments: readonly Assignment[];
+    readonly where?: Expression | undefined;
+  };
 }
 
 export interface Assignment extends Node {
@@ -235,17 +238,17 @@ export interface Assignment extends Node {
 export interface Update extends Node {
   readonly kind: 'update';
   readonly table: Name;
-  readonly alias?: Name;
+  readonly alias?: Name | undefined;
   readonly assignments: readonly Assignment[];
-  readonly where?: Expression;
+  readonly where?: Expression | undefined;
   readonly returning: readonly ResultColumn[];
 }
 
 export interface Delete extends Node {
   readonly kind: 'delete';
   readonly table: Name;
-  readonly alias?: Name;
-  readonly where?: Expression;
+  readonly alias?: Name | undefined;
+  readonly where?: Expression | undefined;
   readonly returning: readonly ResultColumn[];
 }
 
@@ -256,7 +259,7 @@ export interface ColumnDefinition extends Node {
   readonly type: ColumnType;
   readonly notNull: boolean;
   /** A constant expression. `parseExpression(text)` parses it again. */
-  readonly default?: SourceExpression;
+  readonly default?: SourceExpression | undefined;
 }
 
 export interface IndexedColumn extends Node {
@@ -265,7 +268,7 @@ export interface IndexedColumn extends Node {
 }
 
 /** A constraint, whether it was written on a column or on the table. */
-export type Constraint = Node & { readonly name?: Name } & (
+export type Constraint = Node & { readonly name?: Name | undefined } & (
     | { readonly kind: 'primary-key'; readonly columns: readonly IndexedColumn[] }
     | { readonly kind: 'unique'; readonly columns: readonly IndexedColumn[] }
     | { readonly kind: 'check'; readonly condition: SourceExpression }
@@ -274,7 +277,7 @@ export type Constraint = Node & { readonly name?: Name } & (
         readonly columns: readonly Name[];
         readonly parent: Name;
         /** Absent if the constraint refers to the parent's primary key. */
-        readonly parentColumns?: readonly Name[];
+        readonly parentColumns?: readonly Name[] | undefined;
       }
   );
 

@@ -1,19 +1,118 @@
-// The parser's entry points.
+// The parser's entry points, and the grammar of a statement. parser.ts describes the design.
 
-import { unsupported } from '../errors.ts';
-import type { Expression, Statement } from './ast.ts';
+import { FerrisError } from '../../base/errors.ts';
+import { invalid, unsupported } from '../errors.ts';
+import type { Explain, Expression, Statement, StatementBody, TransactionControl } from './ast.ts';
+import { parseDelete, parseInsert, parseUpdate } from './changes.ts';
+import { parseAlter, parseCreate, parseDrop } from './definitions.ts';
+import { parseSourceExpression } from './expressions.ts';
+import { Lexer, syntaxError } from './lexer.ts';
+import { type Features, Parser } from './parser.ts';
+import { parseSelect } from './queries.ts';
+
+const UNSUPPORTED_STATEMENTS: Features = {
+  ANALYZE: ['ANALYZE', 'the planner uses rules instead of statistics'],
+  ATTACH: ['ATTACH'],
+  DETACH: ['DETACH'],
+  PRAGMA: ['PRAGMA'],
+  REINDEX: ['REINDEX'],
+  RELEASE: ['savepoints'],
+  REPLACE: ['REPLACE', 'use INSERT ... ON CONFLICT DO UPDATE'],
+  SAVEPOINT: ['savepoints'],
+  TRUNCATE: ['TRUNCATE', 'use DELETE'],
+  VACUUM: ['VACUUM', 'compaction reclaims space automatically'],
+};
 
 /** Parses exactly one statement, which may end with a semicolon. */
-export function parse(_text: string): Statement {
-  throw unsupported('parsing');
+export function parse(text: string): Statement {
+  const [first, second] = parseStatements(text);
+  if (!first)
+    throw syntaxError('the text contains no statement', { offset: 0, line: 1, column: 1 });
+  if (second) throw invalid('expected one statement; use exec() to run a script', second.span);
+  return first;
 }
 
 /** Parses any number of statements that are separated by semicolons. */
-export function parseScript(_text: string): Statement[] {
-  throw unsupported('parsing');
+export function parseScript(text: string): Statement[] {
+  return [...parseStatements(text)];
 }
 
 /** Parses one expression, such as the stored text of a default value or a CHECK constraint. */
-export function parseExpression(_text: string): Expression {
-  throw unsupported('parsing');
+export function parseExpression(text: string): Expression {
+  const parser = new Parser(text, new Lexer(text), parseSelect);
+  const { expression } = parseSourceExpression(parser);
+  if (parser.token.kind !== 'end') throw parser.expected('the end of the expression');
+  return expression;
+}
+
+function* parseStatements(text: string): Generator<Statement> {
+  if (typeof text !== 'string') {
+    throw new FerrisError('FERRIS_INVALID_ARGUMENT', 'the SQL text must be a string');
+  }
+  const lexer = new Lexer(text);
+  for (;;) {
+    // Each parser stops at its semicolon, so the next one starts with the token after it.
+    const parser = new Parser(text, lexer, parseSelect);
+    if (parser.token.kind === 'end') return;
+    if (parser.at(';')) continue;
+    const body = parseStatement(parser);
+    if (!parser.atStatementEnd()) throw parser.expected('the end of the statement');
+    yield { ...body, text: parser.textOf(body.span), parameters: parser.parameters };
+  }
+}
+
+function parseStatement(parser: Parser): StatementBody {
+  switch (parser.token.keyword) {
+    case 'CREATE':
+      return parseCreate(parser);
+    case 'DROP':
+      return parseDrop(parser);
+    case 'ALTER':
+      return parseAlter(parser);
+    case 'EXPLAIN':
+      return parseExplain(parser);
+    case 'BEGIN':
+      return parseTransactionControl(parser, 'begin');
+    case 'COMMIT':
+    case 'END':
+      return parseTransactionControl(parser, 'commit');
+    case 'ROLLBACK':
+      return parseTransactionControl(parser, 'rollback');
+    default:
+      return parseDataStatement(parser, 'a statement');
+  }
+}
+
+function parseDataStatement(parser: Parser, expected: string): Explain['statement'] {
+  if (parser.atQuery()) return parseSelect(parser);
+  if (parser.at('INSERT')) return parseInsert(parser);
+  if (parser.at('UPDATE')) return parseUpdate(parser);
+  if (parser.at('DELETE')) return parseDelete(parser);
+  parser.reject(UNSUPPORTED_STATEMENTS);
+  throw parser.expected(expected);
+}
+
+function parseExplain(parser: Parser): Explain {
+  const start = parser.advance().span;
+  const analyze = !parser.accept('QUERY', 'PLAN') && parser.accept('ANALYZE');
+  const statement = parseDataStatement(parser, 'SELECT, INSERT, UPDATE or DELETE');
+  return { kind: 'explain', analyze, statement, span: parser.spanFrom(start) };
+}
+
+function parseTransactionControl(
+  parser: Parser,
+  kind: TransactionControl['kind'],
+): TransactionControl {
+  const start = parser.advance().span;
+  if (kind === 'begin' && (parser.at('IMMEDIATE') || parser.at('EXCLUSIVE'))) {
+    const feature = `BEGIN ${parser.token.keyword}`;
+    throw unsupported(feature, start, 'transactions take no locks, so use BEGIN');
+  }
+  if (kind === 'begin') parser.accept('DEFERRED');
+  parser.accept('TRANSACTION');
+  parser.reject({
+    TO: ['savepoints'],
+    ISOLATION: ['ISOLATION LEVEL', 'SQL transactions are always serializable'],
+  });
+  return { kind, span: parser.spanFrom(start) };
 }

@@ -2,13 +2,13 @@
 //
 //   NULL  <  INTEGER and REAL, by value  <  TEXT, by UTF-8 bytes  <  BLOB, by bytes
 
-import { compareBytes } from '../../base/bytes.ts';
+import { compareBytes, hex } from '../../base/bytes.ts';
 import type { SqlValue } from './value.ts';
 
 /** Returns a negative number if `a` sorts first, a positive number if `b` does, and otherwise 0. */
 export function compareValues(a: SqlValue, b: SqlValue): number {
-  const rank = rankOf(a);
-  const difference = rank - rankOf(b);
+  if (typeof a === 'bigint' && typeof b === 'bigint') return a < b ? -1 : a > b ? 1 : 0;
+  const difference = rankOf(a) - rankOf(b);
   if (difference !== 0 || a === null || b === null) return difference;
   if (typeof a === 'string') return compareText(a, b as string);
   if (typeof a === 'object') return compareBytes(a, b as Uint8Array);
@@ -53,7 +53,7 @@ export function hashKey(value: SqlValue): string {
       // The length keeps a comma in the text from being mistaken for a separator in `rowHashKey`.
       return `t${value.length}:${value}`;
     default:
-      return value === null ? 'null' : `b${value.join('.')}`;
+      return value === null ? 'null' : `b${hex(value)}`;
   }
 }
 

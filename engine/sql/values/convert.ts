@@ -1,6 +1,8 @@
-// Conversions between storage classes, with SQLite's rules. They never fail: text that is used as
-// a number contributes its longest numeric prefix, so '12 apples' is 12 and 'apples' is 0.
+// Conversions between storage classes, with SQLite's rules. Text that is used as a number
+// contributes its longest numeric prefix, so '12 apples' is 12 and 'apples' is 0.
 
+import { text as decodeLossy, utf8 } from '../../base/bytes.ts';
+import { unsupported } from '../errors.ts';
 import { formatReal } from './format.ts';
 import { type ColumnType, fitsInteger, INTEGER_MAX, INTEGER_MIN, type SqlValue } from './value.ts';
 
@@ -10,8 +12,7 @@ export type Present = Exclude<SqlValue, null>;
 const NUMBER_PREFIX = /^[ \t-\r]*([+-]?(?:\d+(?:\.\d*)?|\.\d+)(?:e[+-]?\d+)?)[ \t-\r]*/i;
 const INTEGER_PREFIX = /^[ \t-\r]*([+-]?\d+)/;
 
-const encoder = new TextEncoder();
-const decoder = new TextDecoder('utf-8', { ignoreBOM: true });
+const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /** Reports whether a condition holds. NULL, which means unknown, does not. */
 export function isTrue(value: SqlValue): boolean {
@@ -22,23 +23,28 @@ export function isTrue(value: SqlValue): boolean {
 export function toText(value: Present): string {
   if (typeof value === 'string') return value;
   if (typeof value === 'bigint') return `${value}`;
-  return typeof value === 'number' ? formatReal(value) : decoder.decode(value);
+  if (typeof value === 'number') return formatReal(value);
+  try {
+    return decoder.decode(value);
+  } catch {
+    // SQLite's TEXT can hold any bytes, but a JavaScript string cannot.
+    throw unsupported('using a BLOB that is not valid UTF-8 as text', undefined, 'use hex()');
+  }
 }
 
 export function toBlob(value: Present): Uint8Array {
-  return typeof value === 'object' ? value : encoder.encode(toText(value));
+  return typeof value === 'object' ? value : utf8(toText(value));
 }
 
 export function toReal(value: Present): number {
   if (typeof value === 'number' || typeof value === 'bigint') return Number(value);
-  return Number(NUMBER_PREFIX.exec(toText(value))?.[1] ?? 0);
+  return Number(prefixOf(value, NUMBER_PREFIX));
 }
 
 /** Converts to an INTEGER, rounding toward zero and clamping to 64 bits. */
 export function toInteger(value: Present): bigint {
   if (typeof value === 'bigint') return value;
-  const number =
-    typeof value === 'number' ? value : readNumber(INTEGER_PREFIX.exec(toText(value))?.[1] ?? '0');
+  const number = typeof value === 'number' ? value : readNumber(prefixOf(value, INTEGER_PREFIX));
   if (number >= INTEGER_MAX) return INTEGER_MAX;
   if (number <= INTEGER_MIN) return INTEGER_MIN;
   return typeof number === 'bigint' ? number : BigInt(Math.trunc(number));
@@ -47,7 +53,11 @@ export function toInteger(value: Present): bigint {
 /** Converts an operand of arithmetic. Text becomes an INTEGER or a REAL, as it is written. */
 export function toNumeric(value: Present): bigint | number {
   if (typeof value === 'bigint' || typeof value === 'number') return value;
-  return readNumber(NUMBER_PREFIX.exec(toText(value))?.[1] ?? '0');
+  return readNumber(prefixOf(value, NUMBER_PREFIX));
+}
+
+function prefixOf(value: string | Uint8Array, pattern: RegExp): string {
+  return pattern.exec(typeof value === 'string' ? value : decodeLossy(value))?.[1] ?? '0';
 }
 
 /** Returns the number that `text` spells, or `undefined` if it contains anything else. */

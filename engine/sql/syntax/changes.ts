@@ -1,0 +1,129 @@
+// The grammar of INSERT, UPDATE and DELETE.
+
+import { invalid, unsupported } from '../errors.ts';
+import type {
+  Assignment,
+  Delete,
+  Expression,
+  Insert,
+  Name,
+  OnConflict,
+  ResultColumn,
+  Update,
+  Values,
+} from './ast.ts';
+import { parseExpression } from './expressions.ts';
+import type { Features, Parser } from './parser.ts';
+import { parseResultColumn, parseSelect, parseWhere, rejectIndexHint } from './queries.ts';
+
+const UNSUPPORTED_CLAUSES: Features = {
+  ORDER: ['ORDER BY in UPDATE or DELETE', 'select the keys in a subquery'],
+  LIMIT: ['LIMIT in UPDATE or DELETE', 'select the keys in a subquery'],
+};
+
+export function parseInsert(parser: Parser): Insert {
+  const start = parser.advance().span;
+  parser.reject({ OR: ['INSERT OR ...', 'use ON CONFLICT DO NOTHING or ON CONFLICT DO UPDATE'] });
+  parser.expect('INTO');
+  const { table, alias } = parseTarget(parser);
+  let columns = parser.at('(') ? parseColumnNames(parser) : undefined;
+  let source: Insert['source'];
+  const { span: sourceStart } = parser.token;
+  if (!columns && parser.accept('DEFAULT', 'VALUES')) {
+    columns = [];
+    source = { kind: 'values', rows: [[]], span: parser.spanFrom(sourceStart) };
+  } else if (parser.at('VALUES')) {
+    source = parseValues(parser);
+  } else if (parser.atQuery()) {
+    source = parseSelect(parser);
+  } else {
+    throw parser.expected('VALUES or SELECT');
+  }
+  const onConflict = parser.at('ON') ? parseOnConflict(parser) : undefined;
+  parser.reject({ ON: ['more than one ON CONFLICT clause'] });
+  const returning = parseReturning(parser);
+  const span = parser.spanFrom(start);
+  return { kind: 'insert', table, alias, columns, source, onConflict, returning, span };
+}
+
+export function parseUpdate(parser: Parser): Update {
+  const start = parser.advance().span;
+  parser.reject({ OR: ['UPDATE OR ...'] });
+  const { table, alias } = parseTarget(parser);
+  parser.expect('SET');
+  const assignments = parser.list(parseAssignment);
+  parser.reject({ FROM: ['UPDATE ... FROM', 'use a correlated subquery'] });
+  const where = parseWhere(parser);
+  const returning = parseReturning(parser);
+  parser.reject(UNSUPPORTED_CLAUSES);
+  const span = parser.spanFrom(start);
+  return { kind: 'update', table, alias, assignments, where, returning, span };
+}
+
+export function parseDelete(parser: Parser): Delete {
+  const start = parser.advance().span;
+  parser.expect('FROM');
+  const { table, alias } = parseTarget(parser);
+  const where = parseWhere(parser);
+  const returning = parseReturning(parser);
+  parser.reject(UNSUPPORTED_CLAUSES);
+  return { kind: 'delete', table, alias, where, returning, span: parser.spanFrom(start) };
+}
+
+/** Parses a list of column names in parentheses. */
+export function parseColumnNames(parser: Parser): Name[] {
+  return parser.parenthesizedList(() => parser.name('a column name'));
+}
+
+function parseTarget(parser: Parser): { table: Name; alias: Name | undefined } {
+  const table = parser.objectName('a table name');
+  const alias = parser.accept('AS') ? parser.name('an alias') : undefined;
+  rejectIndexHint(parser);
+  return { table, alias };
+}
+
+function parseValues(parser: Parser): Values {
+  const start = parser.advance().span;
+  let width: number | undefined;
+  const rows = parser.list(() => {
+    const rowStart = parser.token.span;
+    const row = parser.parenthesizedList(parseValue);
+    width ??= row.length;
+    if (row.length !== width) {
+      throw invalid('all rows of VALUES must have the same number of values', rowStart);
+    }
+    return row;
+  }, Infinity);
+  return { kind: 'values', rows, span: parser.spanFrom(start) };
+}
+
+function parseValue(parser: Parser): Expression {
+  parser.reject({ DEFAULT: ['DEFAULT in VALUES', 'omit the column from the column list'] });
+  return parseExpression(parser);
+}
+
+function parseOnConflict(parser: Parser): OnConflict {
+  const start = parser.token.span;
+  parser.expect('ON', 'CONFLICT');
+  const target = parser.at('(') ? parseColumnNames(parser) : undefined;
+  parser.reject({ WHERE: ['partial indexes'] });
+  parser.expect('DO');
+  if (parser.accept('NOTHING')) return { target, span: parser.spanFrom(start) };
+  if (!parser.accept('UPDATE', 'SET')) throw parser.expected('NOTHING or UPDATE');
+  const update = { assignments: parser.list(parseAssignment), where: parseWhere(parser) };
+  return { target, update, span: parser.spanFrom(start) };
+}
+
+function parseAssignment(parser: Parser): Assignment {
+  if (parser.at('(')) {
+    throw unsupported('row values', parser.token.span, 'assign each column separately');
+  }
+  const column = parser.name('a column name');
+  parser.expect('=');
+  const value = parseExpression(parser);
+  return { column, value, span: parser.spanFrom(column.span) };
+}
+
+function parseReturning(parser: Parser): ResultColumn[] {
+  return parser.accept('RETURNING') ? parser.list(parseResultColumn) : [];
+}

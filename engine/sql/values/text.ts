@@ -1,0 +1,37 @@
+// Operations on text. As in SQLite, positions count Unicode code points, and only ASCII letters
+// have case.
+
+import { SqlError } from '../errors.ts';
+
+/** Nested calls of `replace` can grow text exponentially, so computed text has a limit. */
+const TEXT_LENGTH_MAX = 2 ** 24;
+
+/** Throws if an operation would produce text of `length` UTF-16 code units, and that is too long. */
+export function checkTextLength(length: number): void {
+  if (length <= TEXT_LENGTH_MAX) return;
+  const message = `an expression produced text longer than ${TEXT_LENGTH_MAX} characters`;
+  throw new SqlError('FERRIS_TOO_LARGE', message);
+}
+
+export function lowerAscii(text: string): string {
+  return isAscii(text) ? text.toLowerCase() : text.replace(/[A-Z]+/g, (run) => run.toLowerCase());
+}
+
+export function upperAscii(text: string): string {
+  return isAscii(text) ? text.toUpperCase() : text.replace(/[a-z]+/g, (run) => run.toUpperCase());
+}
+
+function isAscii(text: string): boolean {
+  return !/[\u0080-\uffff]/.test(text);
+}
+
+/** Returns the text before the first NUL character, where some of SQLite's functions stop. */
+export function beforeNul(text: string): string {
+  const end = text.indexOf('\0');
+  return end < 0 ? text : text.slice(0, end);
+}
+
+/** Returns a sequence with one element for each code point. Most strings are already one. */
+export function charactersOf(text: string): string | string[] {
+  return /[\ud800-\udfff]/.test(text) ? [...text] : text;
+}
