@@ -150,6 +150,11 @@ export class Database<K extends KeyEncoding = 'bytes', V extends ValueEncoding =
     this.notice = notice;
   }
 
+  /** Returns the backend of `db`, for a layer that bypasses its encodings. @internal */
+  static backendOf(db: Database<KeyEncoding, ValueEncoding>): Backend {
+    return db.#backend;
+  }
+
   /** The storage backend in use, such as 'opfs', 'idb', 'memory' or 'node'. */
   get kind(): FilesKind {
     return this.#backend.facts.kind;

@@ -13,7 +13,7 @@ import type { KeySpan } from '../lsm/key-span.ts';
 import type { UserMerge } from '../lsm/operators.ts';
 import type { SyncMode } from '../lsm/options.ts';
 import { type Isolation, overLimit, TransactionState } from '../txn/transaction-state.ts';
-import type { Backend, CommitResult, SnapshotId } from './backend.ts';
+import { type Backend, type CommitResult, isInThisThread, type SnapshotId } from './backend.ts';
 import type { PageSource } from './entry-cursor.ts';
 import { BackendPages } from './entry-scan.ts';
 import { later } from './scheduling.ts';
@@ -47,13 +47,13 @@ export interface OpenScan {
 type Values = readonly (Uint8Array | undefined)[];
 
 export class Attempt {
+  readonly backend: Backend;
   readonly state: TransactionState;
   /** The merge function that the database was opened with. */
   readonly merge: UserMerge | undefined;
   readonly limits: AttemptLimits;
   /** Called when the transaction starts to wait for a read version from a cluster. */
   onBeginning: ((begun: Promise<unknown>) => void) | undefined;
-  readonly #backend: Backend;
   #snapshot: SnapshotId | undefined;
   /** Backend reads in flight. */
   #reading = 0;
@@ -71,7 +71,7 @@ export class Attempt {
     limits: AttemptLimits,
     merge: UserMerge | undefined,
   ) {
-    this.#backend = backend;
+    this.backend = backend;
     this.limits = limits;
     this.merge = merge;
     this.state = new TransactionState(isolation, merge, limits.bytesMax);
@@ -90,7 +90,23 @@ export class Attempt {
   ): Promise<T> {
     this.#pendingGets++;
     const read = this.#read(encodeKeys, isTracked, decode);
-    return Nesting.resume(this.#backend, read, () => this.#pendingGets--);
+    return Nesting.resume(this.backend, read, () => this.#pendingGets--);
+  }
+
+  /**
+   * A tracked read for a layer, which must `track` its own calls. It returns the values directly if
+   * the store runs in this thread. Not for read committed, which needs the latest values.
+   */
+  readBytes(keys: readonly Uint8Array[]): Values | Promise<Values> {
+    const { backend } = this;
+    this.assertOpen();
+    const read = this.state.get(keys);
+    const { storedKeys } = read;
+    if (storedKeys.length === 0) return read.values([]);
+    if (!isInThisThread(backend))
+      return this.#readStored(storedKeys).then((stored) => read.values(stored));
+    const snapshot = this.#begin();
+    return read.values(storedKeys.map((key) => backend.getNow(key, snapshot)?.slice()));
   }
 
   /** Returns the snapshot's entries in `span`, without the transaction's own writes. */
@@ -103,10 +119,10 @@ export class Attempt {
     };
     const snapshot = this.#begin();
     const needsLatest = this.state.isolation === 'read committed';
-    return new BackendPages(this.#backend, range, needsLatest ? undefined : snapshot);
+    return new BackendPages(this.backend, range, needsLatest ? undefined : snapshot);
   }
 
-  /** Waits for a page of a scan. The function must not return while one is in flight. */
+  /** Waits for a page of a scan or a layer's call. The function must not return before it ends. */
   async track<T>(page: Promise<T>): Promise<T> {
     this.#reading++;
     try {
@@ -151,7 +167,7 @@ export class Attempt {
 
   /** Whether a read failed because the snapshot was lost, which another attempt can fix. */
   get isSnapshotLost(): boolean {
-    return this.#snapshot !== undefined && this.#backend.isLost?.(this.#snapshot) === true;
+    return this.#snapshot !== undefined && this.backend.isLost?.(this.#snapshot) === true;
   }
 
   /** Ends the attempt without writing anything. */
@@ -192,7 +208,7 @@ export class Attempt {
     const unbounded = this.state.writes.openEnded;
     const openEnded = unbounded.length > 0 ? unbounded : undefined;
     const request = { writes, reads, touched, stamps, snapshot, openEnded };
-    return this.#backend.commit(request, sync, () => this.#assertAwaited());
+    return this.backend.commit(request, sync, () => this.#assertAwaited());
   }
 
   /** Lets the code that awaits a stray read run, to find out whether it uses the transaction. */
@@ -217,7 +233,7 @@ export class Attempt {
     const snapshot = this.#snapshot;
     this.#snapshot = undefined;
     // A database that was closed has already released it.
-    if (snapshot !== undefined) void this.#backend.releaseSnapshot(snapshot).catch(() => {});
+    if (snapshot !== undefined) void this.backend.releaseSnapshot(snapshot).catch(() => {});
   }
 
   async #read<T>(
@@ -244,15 +260,15 @@ export class Attempt {
     // A snapshot that the first read takes is current, so read committed can use it for that read.
     const needsLatest = this.state.isolation === 'read committed' && this.#snapshot !== undefined;
     const snapshot = needsLatest ? undefined : this.#begin();
-    if (keys.length > 1) return this.#backend.getMany(keys, snapshot);
-    return this.#backend.get(keys[0] as Uint8Array, snapshot).then((value) => [value]);
+    if (keys.length > 1) return this.backend.getMany(keys, snapshot);
+    return this.backend.get(keys[0] as Uint8Array, snapshot).then((value) => [value]);
   }
 
   /** Takes the snapshot on first use. Read committed needs one only to check `addReadConflict`. */
   #begin(): SnapshotId {
     if (this.#snapshot === undefined) {
-      this.#snapshot = this.#backend.snapshotNow();
-      const begun = this.#backend.begun?.(this.#snapshot);
+      this.#snapshot = this.backend.snapshotNow();
+      const begun = this.backend.begun?.(this.#snapshot);
       if (begun !== undefined) this.onBeginning?.(begun);
     }
     return this.#snapshot;

@@ -21,10 +21,9 @@ function leave(): void {
 
 export const Nesting = {
   /** @throws FERRIS_INVALID_ARGUMENT inside a transaction function of the same database */
-  check(database: object): void {
+  check(database: object, remedy = 'use the outer tx, or start this one after it ends'): void {
     if (running !== database) return;
-    const message =
-      'cannot start a transaction inside another one; use the outer tx, or start this one after it ends';
+    const message = `cannot start a transaction inside another one; ${remedy}`;
     throw new FerrisError('FERRIS_INVALID_ARGUMENT', message);
   },
 

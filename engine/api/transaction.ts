@@ -95,6 +95,11 @@ export class Transaction<
     this.#onCommit = onCommit;
   }
 
+  /** Returns the state of `tx`, for a layer that bypasses its encodings. @internal */
+  static attemptOf(tx: Transaction<KeyEncoding, ValueEncoding>): Attempt {
+    return tx.attempt;
+  }
+
   /** The transaction's isolation level. */
   get isolation(): Isolation {
     return this.attempt.state.isolation;

@@ -33,7 +33,7 @@ export const DATABASE_MUTANTS: readonly Mutant[] = [
     'phantoms',
     [
       'client/transaction.ts',
-      'const scan = this.state.scan(span, reverse, limit);',
+      'const scan = this.state.scan(span, reverse, limit, isTracked);',
       'const scan = this.state.scan(span, reverse, limit, false);',
     ],
     [

@@ -71,8 +71,8 @@ const MUTANTS = [
     name: 'a key that was not there counts as not read',
     edits: one(
       'txn/store-transaction.ts',
-      'this.#state.get([key])',
-      'this.#state.get([key], this.#store.get(key, this.#snapshot) !== undefined)',
+      'this.#state.get(keys)',
+      'this.#state.get(keys, keys.some((key) => this.#store.get(key, this.#snapshot)))',
     ),
   },
   {

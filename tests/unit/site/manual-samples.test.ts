@@ -24,7 +24,11 @@ const PAGES = globSync([
   'content/docs/start/*.mdx',
   'content/docs/reference/{console,errors}.mdx',
 ]).sort();
-const ENTRY_POINTS = { ferrisdb: 'package/node.ts', 'ferrisdb/level': 'engine/level.ts' };
+const ENTRY_POINTS = {
+  ferrisdb: 'package/node.ts',
+  'ferrisdb/level': 'engine/level.ts',
+  'ferrisdb/sql': 'engine/sql/index.ts',
+};
 
 const samples = PAGES.flatMap((page) =>
   codeBlocks(readFileSync(page, 'utf8'))

@@ -1,0 +1,126 @@
+// The two sources from which the asynchronous driver answers requests: a transaction and a snapshot.
+// If the store runs in this thread, a point read returns its values directly instead of a promise.
+
+import { type Backend, isInThisThread, type SnapshotId } from '../../api/backend.ts';
+import type { PageSource } from '../../api/entry-cursor.ts';
+import { BackendPages } from '../../api/entry-scan.ts';
+import type { Attempt } from '../../api/transaction-attempt.ts';
+import { TransactionPages } from '../../api/transaction-scan.ts';
+import { assert } from '../../base/assert.ts';
+import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
+import { BatchHeader, walkBatch } from '../../lsm/batch.ts';
+import type { SyncMode } from '../../lsm/options.ts';
+import { appendWrites } from '../drivers/common.ts';
+import type { Entry, SqlRequest, SqlWrite } from '../requests.ts';
+
+type Values = readonly (Uint8Array | undefined)[];
+type ScanRequest = Extract<SqlRequest, { kind: 'scan' }>;
+
+/** Answers the read and write requests of ../requests.ts. */
+export interface Access {
+  get(keys: readonly Uint8Array[]): Values | Promise<Values>;
+  scan(request: ScanRequest): Promise<Entry[]>;
+  write(writes: readonly SqlWrite[]): void;
+}
+
+/** For a statement that makes only `separately` requests. */
+export const NO_ACCESS: Access = { get: unexpected, scan: unexpected, write: unexpected };
+
+/** Reads and writes in a transaction. Every read joins its read set. */
+export class AttemptAccess implements Access {
+  readonly #attempt: Attempt;
+
+  constructor(attempt: Attempt) {
+    this.#attempt = attempt;
+  }
+
+  get(keys: readonly Uint8Array[]): Values | Promise<Values> {
+    return this.#attempt.readBytes(keys);
+  }
+
+  scan({ start, end, reverse, limit }: ScanRequest): Promise<Entry[]> {
+    const request = { span: { start, end }, reverse, limit, isTracked: true };
+    // A page that was merged with the transaction's writes is overwritten by the next one.
+    return readEntries(new TransactionPages(this.#attempt, request), copyOf);
+  }
+
+  /** Adds all of the writes, or none if one of them exceeds a limit of the transaction. */
+  write(writes: readonly SqlWrite[]): void {
+    const attempt = this.#attempt;
+    attempt.assertOpen();
+    for (const write of writes) {
+      if (write.kind !== 'put') continue;
+      attempt.checkKey(write.key);
+      attempt.checkValue(write.value);
+    }
+    attempt.state.write((batch) => appendWrites(batch, writes));
+  }
+}
+
+const NO_WRITES = /* @__PURE__ */ new Uint8Array(BatchHeader.size);
+
+/** Reads from a snapshot. The owner must end it with `commit` or `release`. */
+export class SnapshotAccess implements Access {
+  readonly #backend: Backend;
+  readonly #snapshot: SnapshotId;
+
+  constructor(backend: Backend, snapshot: SnapshotId) {
+    this.#backend = backend;
+    this.#snapshot = snapshot;
+  }
+
+  get(keys: readonly Uint8Array[]): Values | Promise<Values> {
+    const backend = this.#backend;
+    if (!isInThisThread(backend)) return backend.getMany(keys, this.#snapshot);
+    return keys.map((key) => backend.getNow(key, this.#snapshot)?.slice());
+  }
+
+  scan({ start, end, reverse, limit }: ScanRequest): Promise<Entry[]> {
+    const range = { gte: start, lt: end, reverse, limit };
+    return readEntries(new BackendPages(this.#backend, range, this.#snapshot), (page) => page);
+  }
+
+  write(): never {
+    return unexpected();
+  }
+
+  /** Commits as a read-only transaction, which with sync 'full' waits until its data is durable. */
+  commit(sync: SyncMode | undefined): Promise<unknown> {
+    const snapshot = this.#snapshot;
+    const request = { writes: NO_WRITES, reads: EMPTY_BYTES, snapshot, openEnded: undefined };
+    return this.#backend.commit(request, sync);
+  }
+
+  release(): void {
+    // A database that was closed has already released it.
+    this.#backend.releaseSnapshot(this.#snapshot).catch(() => {});
+  }
+}
+
+/**
+ * Reads all pages of a scan, and returns the entries as views of the pages.
+ * @param keep returns a page that stays valid after the next one is read
+ */
+async function readEntries(
+  source: PageSource,
+  keep: (page: Uint8Array) => Uint8Array,
+): Promise<Entry[]> {
+  const entries: Entry[] = [];
+  try {
+    while (source.hasMore) {
+      const page = keep(await source.next());
+      walkBatch(page, (_kind, keyAt, keyEnd, valueAt, valueEnd) => {
+        source.onEntry?.(page, keyAt, keyEnd);
+        entries.push([page.subarray(keyAt, keyEnd), page.subarray(valueAt, valueEnd)]);
+      });
+    }
+  } finally {
+    const closing = source.close(!source.hasMore);
+    if (closing !== undefined) await closing;
+  }
+  return entries;
+}
+
+function unexpected(): never {
+  assert(false, 'a statement made a request that its kind does not allow');
+}

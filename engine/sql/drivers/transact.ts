@@ -1,0 +1,235 @@
+// The asynchronous driver: runs the executor on a `Database`, whether embedded, shared or a cluster.
+// It reads and writes bytes below the database's encodings, so it works with any of them.
+//
+//     statement            runs in
+//     SELECT               a snapshot, without a read set or a time limit
+//     CREATE INDEX         one `transact` for each batch of rows
+//     any other            one `transact`, which retries after a conflict
+//     in `sql.in(tx)`      the caller's transaction, after the statements that were called before it
+
+import type { Backend } from '../../api/backend.ts';
+import { Database } from '../../api/database.ts';
+import type { KeyEncoding, ValueEncoding } from '../../api/encoding.ts';
+import { sleep, yieldIfDue } from '../../api/scheduling.ts';
+import type { TransactOptions } from '../../api/transact.ts';
+import { Transaction } from '../../api/transaction.ts';
+import type { Attempt } from '../../api/transaction-attempt.ts';
+import { Nesting } from '../../api/transaction-nesting.ts';
+import { FerrisError, isFerrisError } from '../../base/errors.ts';
+import { type Access, AttemptAccess, NO_ACCESS, SnapshotAccess } from '../api/access.ts';
+import type { SqlContext } from '../context.ts';
+import type { Outcome, SeparateRequest, SqlRequest, Steps } from '../requests.ts';
+import { executeStatement, type StatementResult } from '../statement.ts';
+import type { Statement } from '../syntax/ast.ts';
+import type { Row, SqlValue } from '../values/value.ts';
+import { backoffMs } from './common.ts';
+
+/** A statement and the values of its parameters. */
+export interface Bound {
+  readonly statement: Statement;
+  readonly parameters: readonly SqlValue[];
+}
+
+/** Receives the rows of a statement. */
+export interface RowSink {
+  add(rows: readonly Row[], columns: readonly string[]): void;
+  /** Discards the rows so far, because the statement is starting again. */
+  clear(): void;
+}
+
+type AnyDatabase = Database<KeyEncoding, ValueEncoding>;
+
+const NESTING_REMEDY = 'use sql.in(tx), or run this statement after the transaction ends';
+
+/** The latest statement of each transaction. The promises never reject. */
+const latestStatements = new WeakMap<Attempt, Promise<unknown>>();
+
+export class TransactDriver {
+  readonly #db: AnyDatabase;
+  readonly #backend: Backend;
+  readonly #context: SqlContext;
+  readonly #transactionContext: SqlContext;
+  readonly #options: TransactOptions;
+
+  /** @param options the options of the transactions that the driver starts */
+  constructor(db: AnyDatabase, context: SqlContext, options: TransactOptions) {
+    this.#db = db;
+    this.#backend = Database.backendOf(db);
+    this.#context = context;
+    this.#transactionContext = { ...context, inTransaction: true };
+    this.#options = options;
+  }
+
+  /** Runs a statement in its own transaction. */
+  run(bound: Bound, sink: RowSink): Promise<StatementResult> {
+    Nesting.check(this.#backend, NESTING_REMEDY);
+    if (isReadOnly(bound.statement)) return this.#select(bound, sink);
+    if (bound.statement.kind === 'create-index') return this.#execute(bound, NO_ACCESS, sink);
+    return this.#db.transact(
+      (tx) => this.#execute(bound, new AttemptAccess(Transaction.attemptOf(tx)), sink),
+      this.#options,
+    );
+  }
+
+  /** Runs several statements in one transaction. */
+  async runTogether(statements: readonly Bound[], sink: RowSink): Promise<void> {
+    Nesting.check(this.#backend, NESTING_REMEDY);
+    await this.#db.transact(async (tx) => {
+      for (const bound of statements) await this.runIn(Transaction.attemptOf(tx), bound, sink);
+    }, this.#options);
+  }
+
+  /** Runs a statement in an existing transaction. Call it only within `enqueue`, or one at a time. */
+  runIn(
+    attempt: Attempt,
+    { statement, parameters }: Bound,
+    sink: RowSink,
+  ): Promise<StatementResult> {
+    attempt.assertOpen();
+    const steps = executeStatement(statement, parameters, this.#transactionContext);
+    return this.#drive(steps, new AttemptAccess(attempt), sink);
+  }
+
+  /** Returns the state of `tx`. @throws FERRIS_INVALID_ARGUMENT if SQL cannot run in it */
+  attemptOf(tx: unknown): Attempt {
+    if (!(tx instanceof Transaction)) throw invalid('sql.in needs the tx argument of db.transact');
+    const attempt = Transaction.attemptOf(tx);
+    if (attempt.backend !== this.#backend)
+      throw invalid('sql.in was given a transaction of another database');
+    checkIsolation(tx.isolation);
+    return attempt;
+  }
+
+  /**
+   * Runs `job` after the earlier jobs of the same transaction. A statement buffers its writes until
+   * it ends, so two that overlapped could each insert the same unique value.
+   */
+  enqueue<T>(attempt: Attempt, job: () => Promise<T>): Promise<T> {
+    attempt.assertOpen();
+    const running = (latestStatements.get(attempt) ?? Promise.resolve()).then(job);
+    // If the transaction's function returns before the job has ended, the transaction aborts.
+    const result = Nesting.resume(this.#backend, attempt.track(running), ignore);
+    const settled = running.then(ignore, (error: unknown) => {
+      // `transact` reports the missing `await`, so the rejection need not end the process too.
+      if (isFerrisError(error, 'FERRIS_CLOSED')) result.catch(ignore);
+    });
+    latestStatements.set(attempt, settled);
+    return result;
+  }
+
+  /** Runs a SELECT on a held snapshot. The executor is suspended until the next batch is requested. */
+  async *stream({ statement, parameters }: Bound): AsyncGenerator<RowsRequest, void, void> {
+    Nesting.check(this.#backend, NESTING_REMEDY);
+    const access = new SnapshotAccess(this.#backend, await this.#backend.snapshot());
+    try {
+      const steps = executeStatement(statement, parameters, this.#context);
+      for (let step = steps.next(); !step.done; ) {
+        const request = step.value;
+        if (request.kind === 'rows') yield request;
+        await yieldIfDue();
+        step = steps.next(
+          request.kind === 'rows' ? undefined : await this.#respond(request, access),
+        );
+      }
+    } finally {
+      access.release();
+    }
+  }
+
+  /**
+   * A cluster keeps a read version for five seconds. Holding it for longer takes a request to every
+   * storage server, so a SELECT does that only after it has run out of time once.
+   */
+  async #select(bound: Bound, sink: RowSink): Promise<StatementResult> {
+    const backend = this.#backend;
+    let access = new SnapshotAccess(backend, backend.snapshotNow());
+    try {
+      const result = await this.#execute(bound, access, sink);
+      await access.commit(this.#options.sync);
+      return result;
+    } catch (error) {
+      access.release();
+      if (!isFerrisError(error, 'FERRIS_TOO_OLD')) throw error;
+    }
+    access = new SnapshotAccess(backend, await backend.snapshot());
+    return this.#execute(bound, access, sink).finally(() => access.release());
+  }
+
+  #execute(bound: Bound, access: Access, sink: RowSink): Promise<StatementResult> {
+    sink.clear();
+    const steps = executeStatement(bound.statement, bound.parameters, this.#context);
+    return this.#drive(steps, access, sink);
+  }
+
+  /** Answers each request of `steps`. It awaits only responses that are not available at once. */
+  async #drive<T>(steps: Steps<T>, access: Access, sink?: RowSink): Promise<T> {
+    let step = steps.next();
+    while (!step.done) {
+      const request = step.value;
+      let response: unknown;
+      if (request.kind === 'rows') sink?.add(request.rows, request.columns);
+      else response = this.#respond(request, access);
+      if (response instanceof Promise) response = await response;
+      else {
+        const pause = yieldIfDue();
+        if (pause !== undefined) await pause;
+      }
+      step = steps.next(response);
+    }
+    return step.value;
+  }
+
+  #respond(request: Exclude<SqlRequest, RowsRequest>, access: Access): unknown {
+    switch (request.kind) {
+      case 'get':
+        return access.get(request.keys);
+      case 'scan':
+        return access.scan(request);
+      case 'write':
+        return access.write(request.writes);
+      case 'separately':
+        return this.#separately(request);
+    }
+  }
+
+  async #separately({ steps, failures }: SeparateRequest): Promise<Outcome> {
+    const pauseMs = backoffMs(failures, Math.floor(Math.random() * 2 ** 32));
+    // Even without a pause, the `await` keeps this transaction from counting as a nested one.
+    await (pauseMs > 0 ? sleep(pauseMs) : undefined);
+    try {
+      const value = await this.#db.transact(
+        (tx) => this.#drive(steps, new AttemptAccess(Transaction.attemptOf(tx))),
+        { ...this.#options, triesMax: 1 },
+      );
+      return { ok: true, value };
+    } catch (error) {
+      return { ok: false, error };
+    }
+  }
+}
+
+type RowsRequest = Extract<SqlRequest, { kind: 'rows' }>;
+
+/** Reports whether a statement can never write. */
+export function isReadOnly(statement: Statement): boolean {
+  if (statement.kind !== 'explain') return statement.kind === 'select';
+  return !statement.analyze || statement.statement.kind === 'select';
+}
+
+/**
+ * At a weaker level, a statement's reads do not conflict. Two transactions could then insert the
+ * same unique value, and a writer could miss an index that is being built.
+ * @throws FERRIS_INVALID_ARGUMENT
+ */
+export function checkIsolation(isolation: unknown = 'serializable'): void {
+  if (isolation === 'serializable') return;
+  throw invalid(
+    `SQL needs serializable isolation to keep indexes and constraints correct, not ${String(isolation)}; remove the isolation option`,
+  );
+}
+
+function ignore(): void {}
+
+function invalid(message: string): FerrisError {
+  return new FerrisError('FERRIS_INVALID_ARGUMENT', message);
+}

@@ -1,0 +1,20 @@
+// The entry point of `ferrisdb/sql`.
+//
+//     import { memoryFiles, open } from 'ferrisdb';
+//     import { sqlDatabase } from 'ferrisdb/sql';
+//     const sql = sqlDatabase(await open({ files: memoryFiles() }));
+//     await sql`SELECT ${1} + 1 AS sum`;          // [{ sum: 2 }]
+
+export type {
+  QueryResult,
+  ResultRow,
+  ResultValue,
+  SqlDatabase,
+  SqlParameter,
+  SqlParameters,
+  SqlStatements,
+} from './api/types.ts';
+export { type SqlOptions, sqlDatabase } from './database.ts';
+export { type Position, SqlError } from './errors.ts';
+export type { SqlLimits } from './limits.ts';
+export type { OperatorName, PlanActual, PlanNode } from './plan/plan-node.ts';
