@@ -1,5 +1,7 @@
 // A query plan as plain data: what EXPLAIN returns and what figures draw.
 
+import type { Row } from '../values/value.ts';
+
 /** The name of an operator. Most have the same meaning in PostgreSQL. */
 export type OperatorName =
   | 'Seq Scan' // every row of a table, in primary key order
@@ -48,3 +50,27 @@ export interface PlanNode {
   /** Set only by EXPLAIN ANALYZE. */
   actual?: PlanActual;
 }
+
+/**
+ * Returns the result of EXPLAIN: one row for each node, with the counts if the plan has them.
+ *
+ *     plan                                                     rows  keys  round_trips  conflict_ranges
+ *     Top-N Sort by total DESC                                 3     0     0            0
+ *     -> Index Scan using by_customer on orders (customer = 7) 6     12    2            7
+ */
+export function planRows(plan: PlanNode): { columns: string[]; rows: Row[] } {
+  const hasCounts = plan.actual !== undefined;
+  const rows: Row[] = [];
+  const visit = ({ operator, detail, children, actual }: PlanNode, depth: number): void => {
+    const indent = depth === 0 ? '' : `${'   '.repeat(depth - 1)}-> `;
+    const row: Row = [`${indent}${operator} ${detail}`.trimEnd()];
+    if (hasCounts) for (const count of COUNTS) row.push(actual ? BigInt(actual[count]) : null);
+    rows.push(row);
+    for (const child of children) visit(child, depth + 1);
+  };
+  visit(plan, 0);
+  const counts = hasCounts ? ['rows', 'keys', 'round_trips', 'conflict_ranges'] : [];
+  return { columns: ['plan', ...counts], rows };
+}
+
+const COUNTS = ['rows', 'keys', 'roundTrips', 'conflictRanges'] as const;

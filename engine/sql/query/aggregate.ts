@@ -1,0 +1,133 @@
+// GROUP BY and aggregate functions. Each group becomes one of its input rows, followed by the
+// results of the aggregates:
+//
+//     SELECT customer_id, count(*), sum(total) FROM orders GROUP BY customer_id
+//
+//     id  customer_id  total  |  count(*)  sum(total)
+//     7   3            9.5    |  2         21.5
+//
+// HAVING, the select list and ORDER BY can therefore read a column at its usual position. As in
+// SQLite, that includes a bare column, which is neither grouped nor aggregated. Its value comes from
+// the row that `min` or `max` chose if the query has one, and otherwise from the group's first row.
+
+import { type Accumulator, createAccumulator } from '../expression/aggregates.ts';
+import type { PlanNode } from '../plan/plan-node.ts';
+import type { Steps } from '../requests.ts';
+import type { AggregateCall } from '../syntax/ast.ts';
+import { compareValues, rowHashKey } from '../values/compare.ts';
+import type { Row } from '../values/value.ts';
+import { type Execution, hashEntryBytes, MemoryAccount, rowBytes } from './execution.ts';
+import { nullRow, Operator, type PlannedExpression, project, type Sink } from './operator.ts';
+
+export interface PlannedAggregate {
+  readonly call: AggregateCall;
+  readonly args: readonly PlannedExpression[];
+  /** The call as SQL text. */
+  readonly text: string;
+}
+
+export interface Grouping {
+  readonly keys: readonly PlannedExpression[];
+  readonly aggregates: readonly PlannedAggregate[];
+  /** The number of values in an input row. */
+  readonly width: number;
+  /** True if the only aggregate is `min` or `max`, and the input arrives in that order. */
+  readonly stopsAtFirstValue: boolean;
+}
+
+interface Group {
+  readonly key: Row;
+  readonly accumulators: Accumulator[];
+  row: Row;
+}
+
+const ACCUMULATOR_BYTES = 150;
+
+export class Aggregate extends Operator {
+  private readonly input: Operator;
+  private readonly grouping: Grouping;
+  private readonly memory: MemoryAccount;
+  /** The position of the last `min` or `max`, which chooses each group's row, or -1. */
+  private readonly chooser: number;
+
+  constructor(input: Operator, grouping: Grouping, execution: Execution) {
+    super();
+    this.input = input;
+    this.grouping = grouping;
+    this.memory = new MemoryAccount(execution, 'the aggregation', 'aggregate fewer rows at a time');
+    this.chooser = grouping.aggregates.findLastIndex(({ call }) => isMinOrMax(call));
+  }
+
+  *run(sink: Sink): Steps<void> {
+    const { keys, width, stopsAtFirstValue } = this.grouping;
+    const groups = new Map<string, Group>();
+    yield* this.input.run((rows) => this.add(groups, rows), stopsAtFirstValue ? 1 : Infinity);
+    // Without GROUP BY, there is one group even if there are no rows.
+    if (keys.length === 0 && groups.size === 0) this.findGroup(groups, [], nullRow(width));
+
+    // SQL promises no order here, but SQLite returns groups in key order and queries rely on it.
+    const sorted = [...groups.values()].sort((a, b) => compareKeys(a.key, b.key));
+    const results = sorted.map(({ row, accumulators }) =>
+      row.concat(accumulators.map((accumulator) => accumulator.result())),
+    );
+    yield* this.emitAll(results, sink);
+    this.memory.release();
+  }
+
+  private *add(groups: Map<string, Group>, rows: Row[]): Steps<boolean> {
+    const { keys, aggregates, stopsAtFirstValue } = this.grouping;
+    const keyValues = yield* project(keys, rows);
+    const targets = rows.map((row, index) => this.findGroup(groups, keyValues[index]!, row));
+
+    for (const [position, { call, args }] of aggregates.entries()) {
+      const argValues = yield* project(args, rows);
+      const retainsValues = call.distinct || call.name === 'group_concat';
+      for (let index = 0; index < rows.length; index++) {
+        const group = targets[index]!;
+        const values = argValues[index]!;
+        const isChosen = group.accumulators[position]!.add(values);
+        if (isChosen && position === this.chooser) group.row = rows[index]!;
+        if (retainsValues) this.memory.add(rowBytes(values));
+        if (stopsAtFirstValue && values[0] !== null) return false;
+      }
+    }
+    return true;
+  }
+
+  /** Returns the group with this key, creating it for `row` if there is none. */
+  private findGroup(groups: Map<string, Group>, key: Row, row: Row): Group {
+    const hash = key.length === 0 ? '' : rowHashKey(key);
+    let group = groups.get(hash);
+    if (group === undefined) {
+      const accumulators = this.grouping.aggregates.map(({ call }) => createAccumulator(call));
+      group = { key, accumulators, row };
+      groups.set(hash, group);
+      const stateBytes = ACCUMULATOR_BYTES * accumulators.length;
+      this.memory.add(hashEntryBytes(hash) + rowBytes(key) + rowBytes(row) + stateBytes);
+    }
+    return group;
+  }
+
+  explain(execution: Execution): PlanNode {
+    const { keys, aggregates } = this.grouping;
+    const calls = aggregates.map(({ text }) => text).join(', ');
+    const by = keys.length === 0 ? '' : ` by ${keys.map((key) => key.format()).join(', ')}`;
+    return this.planNode(execution, {
+      operator: keys.length === 0 ? 'Aggregate' : 'HashAggregate',
+      detail: `${calls}${by}`.trimStart(),
+      inputs: [this.input],
+      expressions: [...keys, ...aggregates.flatMap(({ args }) => args)],
+    });
+  }
+}
+
+export function isMinOrMax({ name }: AggregateCall): boolean {
+  return name === 'min' || name === 'max';
+}
+
+function compareKeys(a: Row, b: Row): number {
+  let order = 0;
+  for (let index = 0; order === 0 && index < a.length; index++)
+    order = compareValues(a[index]!, b[index]!);
+  return order;
+}

@@ -1,0 +1,78 @@
+// The state that the operators of one statement share: parameters, tables and the memory budget.
+
+import type { SqlContext } from '../context.ts';
+import { SqlError } from '../errors.ts';
+import type { Table } from '../storage/schema.ts';
+import type { Row, SqlValue } from '../values/value.ts';
+
+/** One run of one statement. A plan contains the parameter values, so it serves only this run. */
+export class Execution {
+  readonly context: SqlContext;
+  /** The values of the parameters, by `Parameter.index`. */
+  readonly parameters: readonly SqlValue[];
+  /** True for EXPLAIN ANALYZE, whose plan includes what each operator counted. */
+  readonly analyze: boolean;
+  /** The tables whose descriptors the planner has read, by folded name. */
+  readonly tables = new Map<string, Table>();
+  /** The estimated size of the rows that all operators are holding. */
+  memoryBytes = 0;
+  /** The number of subqueries planned so far. EXPLAIN labels them in this order. */
+  subplanCount = 0;
+
+  constructor(context: SqlContext, parameters: readonly SqlValue[], analyze = false) {
+    this.context = context;
+    this.parameters = parameters;
+    this.analyze = analyze;
+  }
+}
+
+/**
+ * One operator's share of the statement's memory. PostgreSQL spills to disk when an operator
+ * exceeds `work_mem`. This layer has no temporary files, so the statement fails instead.
+ */
+export class MemoryAccount {
+  private readonly execution: Execution;
+  private readonly purpose: string;
+  private readonly remedy: string;
+  private bytes = 0;
+
+  constructor(execution: Execution, purpose: string, remedy: string) {
+    this.execution = execution;
+    this.purpose = purpose;
+    this.remedy = remedy;
+  }
+
+  /** @throws FERRIS_TOO_LARGE if the statement now holds more than `memoryBytesMax` */
+  add(bytes: number): void {
+    this.bytes += bytes;
+    this.execution.memoryBytes += bytes;
+    const { memoryBytesMax } = this.execution.context.limits;
+    if (this.execution.memoryBytes <= memoryBytesMax) return;
+    throw new SqlError(
+      'FERRIS_TOO_LARGE',
+      `${this.purpose} exceeds the statement's memory limit of ${memoryBytesMax} bytes; ` +
+        `${this.remedy}, or raise limits.memoryBytesMax`,
+    );
+  }
+
+  release(): void {
+    this.execution.memoryBytes -= this.bytes;
+    this.bytes = 0;
+  }
+}
+
+/** Estimates the heap size of a row, using V8's object sizes. */
+export function rowBytes(row: Row): number {
+  let bytes = 56 + 8 * row.length;
+  for (const value of row) {
+    if (typeof value === 'string') bytes += 24 + value.length;
+    else if (typeof value !== 'object') bytes += 24;
+    else if (value !== null) bytes += 200 + value.length;
+  }
+  return bytes;
+}
+
+/** Estimates the heap size of an entry in a `Map` or `Set`, excluding its value. */
+export function hashEntryBytes(key: string): number {
+  return 64 + key.length;
+}

@@ -1,0 +1,188 @@
+// Joins. Each one extends the rows of its outer input with the columns of one inner table, and
+// keeps the order of the outer rows.
+//
+//     Lookup Join     reads only the inner rows that match, through a key or an index
+//     Hash Join       reads the inner table once into a hash table, keyed by the join columns
+//     Nested Loop     the same with no join columns, so every pair of rows is a candidate
+
+import { formatConjunction } from '../plan/format-expression.ts';
+import type { PlanNode } from '../plan/plan-node.ts';
+import type { Relation } from '../plan/scope.ts';
+import type { Steps } from '../requests.ts';
+import { applyAffinity, type ComparisonAffinity } from '../values/affinity.ts';
+import { rowHashKey } from '../values/compare.ts';
+import type { Row } from '../values/value.ts';
+import { type Execution, hashEntryBytes, MemoryAccount, rowBytes } from './execution.ts';
+import {
+  BATCH_ROWS_MAX,
+  findMatches,
+  Operator,
+  type PlannedExpression,
+  project,
+  type Sink,
+  withValues,
+} from './operator.ts';
+import type { JoinSink, Scan } from './scan.ts';
+
+export interface JoinInputs<Inner extends Operator> {
+  readonly outer: Operator;
+  readonly inner: Inner;
+  /** The inner table. */
+  readonly relation: Relation;
+  /** The conditions that a candidate must also satisfy to be a match. */
+  readonly conditions: readonly PlannedExpression[];
+}
+
+/** An equality between an expression of the outer rows and one of the inner rows. */
+export interface HashKey {
+  readonly outer: PlannedExpression;
+  readonly inner: PlannedExpression;
+  readonly affinity: ComparisonAffinity;
+  readonly condition: PlannedExpression;
+}
+
+abstract class Join<Inner extends Operator> extends Operator {
+  protected readonly inputs: JoinInputs<Inner>;
+  protected readonly isLeft: boolean;
+
+  constructor(inputs: JoinInputs<Inner>) {
+    super();
+    this.inputs = inputs;
+    this.isLeft = inputs.relation.join === 'left';
+  }
+
+  /** Sends the joined rows that may match, in the order of `outerRows`. */
+  protected abstract findCandidates(
+    outerRows: Row[],
+    sink: JoinSink,
+    wanted: number,
+  ): Steps<boolean>;
+
+  run(sink: Sink, wanted: number): Steps<void> {
+    return this.inputs.outer.run((rows) => this.joinBatch(rows, sink, wanted), wanted);
+  }
+
+  private *joinBatch(outerRows: Row[], sink: Sink, wanted: number): Steps<boolean> {
+    // A left join also returns each outer row that has no match. Its inner columns are still NULL.
+    let firstUnmatched = 0;
+    const unmatchedBefore = (owner: number): Row[] => {
+      const unmatched = this.isLeft ? outerRows.slice(firstUnmatched, owner) : [];
+      firstUnmatched = owner + 1;
+      return unmatched;
+    };
+    const check: JoinSink = (rows, owners) => this.emitMatches(rows, owners, unmatchedBefore, sink);
+    if (!(yield* this.findCandidates(outerRows, check, wanted))) return false;
+    return yield* this.emit(unmatchedBefore(outerRows.length), sink);
+  }
+
+  private *emitMatches(
+    candidates: Row[],
+    owners: number[],
+    unmatchedBefore: (owner: number) => Row[],
+    sink: Sink,
+  ): Steps<boolean> {
+    const rows: Row[] = [];
+    for (const match of yield* findMatches(this.inputs.conditions, candidates))
+      rows.push(...unmatchedBefore(owners[match]!), candidates[match]!);
+    return yield* this.emit(rows, sink);
+  }
+}
+
+/**
+ * Looks up the inner rows for a batch of outer rows. Complete keys take one round trip for the
+ * whole batch. A range of an index takes one round trip for each outer row.
+ */
+export class LookupJoin extends Join<Scan> {
+  protected findCandidates(outerRows: Row[], sink: JoinSink, wanted: number): Steps<boolean> {
+    return this.inputs.inner.lookUp(outerRows, sink, wanted);
+  }
+
+  explain(execution: Execution): PlanNode {
+    const { outer, inner, conditions } = this.inputs;
+    return this.planNode(execution, {
+      operator: this.isLeft ? 'Lookup Left Join' : 'Lookup Join',
+      detail: formatConjunction(conditions),
+      inputs: [outer, inner],
+      expressions: conditions,
+    });
+  }
+}
+
+/** A hash join, or a nested loop if there are no keys. */
+export class HashJoin extends Join<Operator> {
+  private readonly keys: readonly HashKey[];
+  private readonly memory: MemoryAccount;
+  /** The inner rows by key. They are read when the first outer row arrives. */
+  private buckets: Map<string, Row[]> | undefined;
+
+  constructor(inputs: JoinInputs<Operator>, keys: readonly HashKey[], execution: Execution) {
+    super(inputs);
+    this.keys = keys;
+    const purpose = `the join with ${inputs.relation.name || 'a subquery'}`;
+    this.memory = new MemoryAccount(execution, purpose, 'add an index on the join columns');
+  }
+
+  override *run(sink: Sink, wanted: number): Steps<void> {
+    yield* super.run(sink, wanted);
+    this.buckets = undefined;
+    this.memory.release();
+  }
+
+  protected *findCandidates(outerRows: Row[], sink: JoinSink): Steps<boolean> {
+    if (this.buckets === undefined) {
+      const buckets = new Map<string, Row[]>();
+      yield* this.inputs.inner.run((rows) => this.addToBuckets(buckets, rows), Infinity);
+      this.buckets = buckets;
+    }
+    const { offset } = this.inputs.relation;
+    let rows: Row[] = [];
+    let owners: number[] = [];
+    for (const [owner, key] of (yield* this.hashKeys('outer', outerRows)).entries()) {
+      if (key === undefined) continue;
+      for (const values of this.buckets.get(key) ?? []) {
+        rows.push(withValues(outerRows[owner]!, offset, values));
+        if (owners.push(owner) < BATCH_ROWS_MAX) continue;
+        if (!(yield* sink(rows, owners))) return false;
+        rows = [];
+        owners = [];
+      }
+    }
+    return yield* sink(rows, owners);
+  }
+
+  private *addToBuckets(buckets: Map<string, Row[]>, rows: Row[]): Steps<boolean> {
+    const { offset, columns } = this.inputs.relation;
+    for (const [position, key] of (yield* this.hashKeys('inner', rows)).entries()) {
+      if (key === undefined) continue;
+      const values = rows[position]!.slice(offset, offset + columns.length);
+      const bucket = buckets.get(key);
+      if (bucket === undefined) buckets.set(key, [values]);
+      else bucket.push(values);
+      this.memory.add(rowBytes(values) + (bucket === undefined ? hashEntryBytes(key) : 0));
+    }
+    return true;
+  }
+
+  /** Returns each row's key, or undefined if the key contains a NULL, which equals nothing. */
+  private *hashKeys(side: 'outer' | 'inner', rows: Row[]): Steps<(string | undefined)[]> {
+    const expressions = this.keys.map((key) => key[side]);
+    return (yield* project(expressions, rows)).map((values) =>
+      values.includes(null)
+        ? undefined
+        : rowHashKey(values.map((value, at) => applyAffinity(value, this.keys[at]!.affinity))),
+    );
+  }
+
+  explain(execution: Execution): PlanNode {
+    const { outer, inner, conditions } = this.inputs;
+    const expressions = [...this.keys.map((key) => key.condition), ...conditions];
+    const hash = this.isLeft ? 'Hash Left Join' : 'Hash Join';
+    const loop = this.isLeft ? 'Nested Loop Left Join' : 'Nested Loop';
+    return this.planNode(execution, {
+      operator: this.keys.length > 0 ? hash : loop,
+      detail: formatConjunction(expressions),
+      inputs: [outer, inner],
+      expressions,
+    });
+  }
+}

@@ -1,0 +1,141 @@
+// The base class of the operators, which are the nodes of a query plan.
+//
+// An operator pushes batches of rows to a sink that its parent supplies:
+//
+//     Limit 20            calls input.run(sink, 20); its sink returns false after 20 rows
+//       Filter            calls input.run(sink, 20); its sink passes on the rows that match
+//         Seq Scan        reads 20 rows, then 40, then 80, until the sink returns false
+//
+// Rows therefore stream, and a query stops reading as soon as it has enough. Only sorts, groups,
+// DISTINCT and the inner side of a hash join hold rows in memory.
+
+import { type CompiledExpression, evaluateSteps } from '../expression/compile.ts';
+import type { OperatorName, PlanActual, PlanNode } from '../plan/plan-node.ts';
+import type { Steps } from '../requests.ts';
+import { isTrue } from '../values/convert.ts';
+import type { Row } from '../values/value.ts';
+import type { Execution } from './execution.ts';
+
+/** The largest batch. It bounds both the size of a response and the memory of a streaming query. */
+export const BATCH_ROWS_MAX = 1000;
+
+/** Receives a batch that is not empty, and returns false if it needs no more rows. */
+export type Sink = (rows: Row[]) => boolean | Steps<boolean>;
+
+/** An expression whose names have been resolved. */
+export interface PlannedExpression {
+  readonly compiled: CompiledExpression;
+  /** The FROM items that it refers to, as the union of their `Relation.bit`. */
+  readonly relations: number;
+  /** If the expression is only a column of this query, the column's position in a row. */
+  readonly slot: number | undefined;
+  readonly subplans: readonly Operator[];
+  /** Returns SQL text for EXPLAIN. */
+  format(): string;
+}
+
+/** An operator's part of a plan. */
+export interface Description {
+  operator: OperatorName;
+  detail?: string;
+  inputs?: readonly Operator[];
+  /** The expressions that the operator evaluates. Their subqueries are listed after the inputs. */
+  expressions?: readonly PlannedExpression[];
+}
+
+export abstract class Operator {
+  protected readonly actual: PlanActual = { rows: 0, keys: 0, roundTrips: 0, conflictRanges: 0 };
+
+  /**
+   * Sends rows to `sink` until there are no more or it returns false. `wanted` is the number of
+   * rows after which the sink expects to stop, or Infinity. It affects only the size of reads. An
+   * operator in a correlated subquery runs once for each outer row.
+   */
+  abstract run(sink: Sink, wanted: number): Steps<void>;
+
+  /** Returns the plan below this operator, with its counts so far if `execution.analyze` is set. */
+  abstract explain(execution: Execution): PlanNode;
+
+  /** Counts `rows` and sends them to `sink`. Returns false if the operator should stop. */
+  protected *emit(rows: Row[], sink: Sink): Steps<boolean> {
+    if (rows.length === 0) return true;
+    this.actual.rows += rows.length;
+    const result = sink(rows);
+    return typeof result === 'boolean' ? result : yield* result;
+  }
+
+  /** Sends rows that are already in memory, in batches. */
+  protected *emitAll(rows: Row[], sink: Sink): Steps<void> {
+    for (let start = 0; start < rows.length; start += BATCH_ROWS_MAX)
+      if (!(yield* this.emit(rows.slice(start, start + BATCH_ROWS_MAX), sink))) return;
+  }
+
+  protected planNode(execution: Execution, description: Description): PlanNode {
+    const { operator, detail = '', inputs = [], expressions = [] } = description;
+    const children = inputs.map((input) => input.explain(execution));
+    children.push(...explainSubplans(expressions, execution));
+    const node: PlanNode = { operator, detail, children };
+    if (execution.analyze) node.actual = { ...this.actual };
+    return node;
+  }
+}
+
+/** Returns the plans of the subqueries in `expressions`. */
+export function explainSubplans(
+  expressions: readonly PlannedExpression[],
+  execution: Execution,
+): PlanNode[] {
+  const subplans = new Set(expressions.flatMap((expression) => expression.subplans));
+  return [...subplans].map((subplan) => subplan.explain(execution));
+}
+
+/** Evaluates `expressions` for each row, and returns one row of results for each. */
+export function* project(expressions: readonly PlannedExpression[], rows: Row[]): Steps<Row[]> {
+  const results: Row[] = [];
+  for (let index = 0; index < rows.length; index++) {
+    const row = rows[index]!;
+    const result: Row = new Array(expressions.length);
+    for (let column = 0; column < result.length; column++) {
+      const { compiled } = expressions[column]!;
+      result[column] = compiled.hasSubquery
+        ? yield* evaluateSteps(compiled, row)
+        : compiled.evaluate(row);
+    }
+    results.push(result);
+  }
+  return results;
+}
+
+/** Returns the positions of the rows for which every condition is true. */
+export function* findMatches(
+  conditions: readonly PlannedExpression[],
+  rows: Row[],
+): Steps<number[]> {
+  const matches: number[] = [];
+  for (let index = 0; index < rows.length; index++) {
+    const row = rows[index]!;
+    let holds = true;
+    for (let next = 0; holds && next < conditions.length; next++) {
+      const { compiled } = conditions[next]!;
+      holds = isTrue(
+        compiled.hasSubquery ? yield* evaluateSteps(compiled, row) : compiled.evaluate(row),
+      );
+    }
+    if (holds) matches.push(index);
+  }
+  return matches;
+}
+
+export function nullRow(width: number): Row {
+  const row: Row = [];
+  while (row.length < width) row.push(null);
+  return row;
+}
+
+/** Returns a copy of `row` with `values` at the positions that start at `offset`. */
+export function withValues(row: Row, offset: number, values: Row): Row {
+  if (values.length === row.length) return values;
+  const result = row.slice();
+  for (let index = 0; index < values.length; index++) result[offset + index] = values[index]!;
+  return result;
+}

@@ -1,0 +1,83 @@
+// ORDER BY, when no index returns the rows in order. A sort must read all of its input before it
+// can return the first row, even under a LIMIT.
+
+import type { PlanNode } from '../plan/plan-node.ts';
+import type { Steps } from '../requests.ts';
+import { compareValues } from '../values/compare.ts';
+import type { Row } from '../values/value.ts';
+import { type Execution, MemoryAccount, rowBytes } from './execution.ts';
+import { Operator, type PlannedExpression, type Sink } from './operator.ts';
+
+/** One term of ORDER BY. */
+export interface SortKey {
+  readonly expression: PlannedExpression;
+  /** The position of the expression's value in the rows that are sorted. */
+  readonly column: number;
+  readonly descending: boolean;
+  readonly nullsFirst: boolean;
+}
+
+/** A stable sort. Directly below a Limit, it is a top-N sort, which holds at most 2N rows. */
+export class Sort extends Operator {
+  private readonly input: Operator;
+  private readonly keys: readonly SortKey[];
+  private readonly isTopN: boolean;
+  private readonly memory: MemoryAccount;
+
+  constructor(input: Operator, keys: readonly SortKey[], isTopN: boolean, execution: Execution) {
+    super();
+    this.input = input;
+    this.keys = keys;
+    this.isTopN = isTopN;
+    const remedy = 'add a smaller LIMIT or an index that matches ORDER BY';
+    this.memory = new MemoryAccount(execution, 'the sort', remedy);
+  }
+
+  *run(sink: Sink, wanted: number): Steps<void> {
+    // A Limit never takes more rows than it asks for. Any other parent might.
+    const count = this.isTopN ? wanted : Infinity;
+    const compare = (a: Row, b: Row): number => compareRows(this.keys, a, b);
+    let kept: Row[] = [];
+    /** The last of the best `count` rows so far. A row that does not precede it is not needed. */
+    let cutoff: Row | undefined;
+
+    const add = (rows: Row[]): boolean => {
+      for (const row of rows) {
+        if (cutoff !== undefined && compare(row, cutoff) >= 0) continue;
+        this.memory.add(rowBytes(row));
+        if (kept.push(row) < 2 * count) continue;
+        kept = kept.sort(compare).slice(0, count);
+        cutoff = kept[count - 1];
+        this.memory.release();
+        for (const best of kept) this.memory.add(rowBytes(best));
+      }
+      return true;
+    };
+    yield* this.input.run(add, Infinity);
+    yield* this.emitAll(kept.sort(compare).slice(0, count), sink);
+    this.memory.release();
+  }
+
+  explain(execution: Execution): PlanNode {
+    return this.planNode(execution, {
+      operator: this.isTopN ? 'Top-N Sort' : 'Sort',
+      detail: `by ${this.keys.map(formatKey).join(', ')}`,
+      inputs: [this.input],
+    });
+  }
+}
+
+function compareRows(keys: readonly SortKey[], a: Row, b: Row): number {
+  for (const { column, descending, nullsFirst } of keys) {
+    const order = compareValues(a[column]!, b[column]!);
+    if (order === 0) continue;
+    const reversed = a[column] === null || b[column] === null ? !nullsFirst : descending;
+    return reversed ? -order : order;
+  }
+  return 0;
+}
+
+function formatKey({ expression, descending, nullsFirst }: SortKey): string {
+  const text = descending ? `${expression.format()} DESC` : expression.format();
+  return nullsFirst === descending ? `${text} NULLS ${nullsFirst ? 'FIRST' : 'LAST'}` : text;
+}

@@ -1,0 +1,201 @@
+// The operators that handle each batch as it arrives: Result, Subquery Scan, Filter, Project,
+// Distinct and Limit.
+
+import { invalid, type Position } from '../errors.ts';
+import { formatConjunction } from '../plan/format-expression.ts';
+import type { PlanNode } from '../plan/plan-node.ts';
+import type { Steps } from '../requests.ts';
+import { applyAffinity } from '../values/affinity.ts';
+import { rowHashKey } from '../values/compare.ts';
+import { formatLiteral } from '../values/format.ts';
+import type { Row } from '../values/value.ts';
+import { type Execution, hashEntryBytes, MemoryAccount } from './execution.ts';
+import {
+  explainSubplans,
+  findMatches,
+  nullRow,
+  Operator,
+  type PlannedExpression,
+  project,
+  type Sink,
+  withValues,
+} from './operator.ts';
+
+/** Produces the single, empty row of a SELECT without FROM. */
+export class Result extends Operator {
+  *run(sink: Sink): Steps<void> {
+    yield* this.emit([[]], sink);
+  }
+
+  explain(execution: Execution): PlanNode {
+    return this.planNode(execution, { operator: 'Result' });
+  }
+}
+
+/** Places the rows of a subquery in FROM at `offset` in rows of the enclosing query. */
+export class SubqueryScan extends Operator {
+  private readonly input: Operator;
+  private readonly name: string;
+  private readonly offset: number;
+  private readonly blank: Row;
+
+  constructor(input: Operator, name: string, offset: number, width: number) {
+    super();
+    this.input = input;
+    this.name = name;
+    this.offset = offset;
+    this.blank = nullRow(width);
+  }
+
+  run(sink: Sink, wanted: number): Steps<void> {
+    const widen = (row: Row): Row => withValues(this.blank, this.offset, row);
+    return this.input.run((rows) => this.emit(rows.map(widen), sink), wanted);
+  }
+
+  explain(execution: Execution): PlanNode {
+    const detail = this.name && `on ${this.name}`;
+    return this.planNode(execution, { operator: 'Subquery Scan', detail, inputs: [this.input] });
+  }
+}
+
+/** Discards rows that have already been read. Unlike an index condition, it saves no reads. */
+export class Filter extends Operator {
+  private readonly input: Operator;
+  private readonly conditions: readonly PlannedExpression[];
+
+  constructor(input: Operator, conditions: readonly PlannedExpression[]) {
+    super();
+    this.input = input;
+    this.conditions = conditions;
+  }
+
+  run(sink: Sink, wanted: number): Steps<void> {
+    return this.input.run((rows) => this.filter(rows, sink), wanted);
+  }
+
+  private *filter(rows: Row[], sink: Sink): Steps<boolean> {
+    const positions = yield* findMatches(this.conditions, rows);
+    const matches = positions.map((position) => rows[position]!);
+    return yield* this.emit(matches, sink);
+  }
+
+  explain(execution: Execution): PlanNode {
+    return this.planNode(execution, {
+      operator: 'Filter',
+      detail: formatConjunction(this.conditions),
+      inputs: [this.input],
+      expressions: this.conditions,
+    });
+  }
+}
+
+/** Computes the select list. As in PostgreSQL, it has no node of its own in a plan. */
+export class Project extends Operator {
+  private readonly input: Operator;
+  private readonly expressions: readonly PlannedExpression[];
+
+  constructor(input: Operator, expressions: readonly PlannedExpression[]) {
+    super();
+    this.input = input;
+    this.expressions = expressions;
+  }
+
+  run(sink: Sink, wanted: number): Steps<void> {
+    return this.input.run((rows) => this.compute(rows, sink), wanted);
+  }
+
+  private *compute(rows: Row[], sink: Sink): Steps<boolean> {
+    return yield* this.emit(yield* project(this.expressions, rows), sink);
+  }
+
+  explain(execution: Execution): PlanNode {
+    const node = this.input.explain(execution);
+    node.children.push(...explainSubplans(this.expressions, execution));
+    return node;
+  }
+}
+
+/** Keeps the first of the rows that agree in their first `columnCount` columns. */
+export class Distinct extends Operator {
+  private readonly input: Operator;
+  private readonly columnCount: number;
+  private readonly memory: MemoryAccount;
+
+  constructor(input: Operator, columnCount: number, execution: Execution) {
+    super();
+    this.input = input;
+    this.columnCount = columnCount;
+    this.memory = new MemoryAccount(execution, 'DISTINCT', 'select fewer rows or columns');
+  }
+
+  *run(sink: Sink, wanted: number): Steps<void> {
+    const seen = new Set<string>();
+    const isNew = (row: Row): boolean => {
+      const key = rowHashKey(row.slice(0, this.columnCount));
+      if (seen.has(key)) return false;
+      this.memory.add(hashEntryBytes(key));
+      seen.add(key);
+      return true;
+    };
+    yield* this.input.run((rows) => this.emit(rows.filter(isNew), sink), wanted);
+    this.memory.release();
+  }
+
+  explain(execution: Execution): PlanNode {
+    return this.planNode(execution, { operator: 'Distinct', inputs: [this.input] });
+  }
+}
+
+/** The expression of a LIMIT or OFFSET clause. */
+export interface RowCount {
+  readonly expression: PlannedExpression;
+  readonly position: Position;
+}
+
+/** Applies LIMIT and OFFSET. The rows that OFFSET skips are still read. */
+export class Limit extends Operator {
+  private readonly input: Operator;
+  private readonly limit: RowCount;
+  private readonly offset: RowCount | undefined;
+
+  constructor(input: Operator, limit: RowCount, offset: RowCount | undefined) {
+    super();
+    this.input = input;
+    this.limit = limit;
+    this.offset = offset;
+  }
+
+  *run(sink: Sink): Steps<void> {
+    const limit = yield* evaluateCount('LIMIT', this.limit);
+    if (limit === 0) return;
+    // As in SQLite, a negative LIMIT means no limit, and a negative OFFSET means zero.
+    const start = this.offset ? Math.max(0, yield* evaluateCount('OFFSET', this.offset)) : 0;
+    const end = limit < 0 ? Infinity : start + limit;
+    let seen = 0;
+    const take = (rows: Row[]): Steps<boolean> => {
+      const taken = rows.slice(Math.max(0, start - seen), end - seen);
+      seen += rows.length;
+      return this.emitPart(taken, sink, seen < end);
+    };
+    yield* this.input.run(take, end);
+  }
+
+  private *emitPart(rows: Row[], sink: Sink, needsMore: boolean): Steps<boolean> {
+    return (yield* this.emit(rows, sink)) && needsMore;
+  }
+
+  explain(execution: Execution): PlanNode {
+    const expressions = [this.limit.expression];
+    if (this.offset) expressions.push(this.offset.expression);
+    const detail = expressions.map((expression) => expression.format()).join(' offset ');
+    const inputs = [this.input];
+    return this.planNode(execution, { operator: 'Limit', detail, inputs, expressions });
+  }
+}
+
+function* evaluateCount(clause: string, { expression, position }: RowCount): Steps<number> {
+  const [result] = yield* project([expression], [[]]);
+  const value = applyAffinity(result![0]!, 'INTEGER');
+  if (typeof value === 'bigint') return Number(value);
+  throw invalid(`${clause} must be an integer, not ${formatLiteral(value)}`, position);
+}
