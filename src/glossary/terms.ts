@@ -8,6 +8,7 @@ import { distribution } from './terms/distribution.ts';
 import { durability } from './terms/durability.ts';
 import { memory } from './terms/memory.ts';
 import { operation } from './terms/operation.ts';
+import { sql } from './terms/sql.ts';
 import { transactions } from './terms/transactions.ts';
 import { tree } from './terms/tree.ts';
 
@@ -18,4 +19,5 @@ export const terms: readonly Term[] = [
   ...transactions,
   ...distribution,
   ...operation,
+  ...sql,
 ].sort((a, b) => (a.word.toLowerCase() < b.word.toLowerCase() ? -1 : 1));

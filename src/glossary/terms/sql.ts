@@ -1,0 +1,50 @@
+// Glossary terms for the SQL layer.
+
+import type { Term } from '../term.ts';
+
+const ROWS = 'sql/rows';
+const INDEXES = 'sql/indexes';
+const PAGINATION = 'sql/pagination';
+
+export const sql: readonly Term[] = [
+  {
+    word: 'primary key',
+    text: 'The columns that identify a row of a table. FerrisDB stores each row under its primary key, so a table is sorted by those columns.',
+    page: ROWS,
+    markedIn: ['sql'],
+  },
+  {
+    word: 'query plan',
+    also: ['query planner'],
+    text: 'The sequence of scans, filters, joins and sorts with which a database runs a query. The query planner chooses it, and EXPLAIN shows it.',
+    page: INDEXES,
+    markedIn: ['sql'],
+  },
+  {
+    word: 'sequential scan',
+    also: ['full table scan'],
+    text: 'A read of every row in a table. A query needs one when no index narrows its search.',
+    page: INDEXES,
+    markedIn: ['sql'],
+  },
+  {
+    word: 'composite index',
+    also: ['multicolumn index'],
+    text: 'An index on several columns. It is sorted by the first column, and by each later column only where the earlier ones are equal.',
+    page: INDEXES,
+    markedIn: ['sql'],
+  },
+  {
+    word: 'covering index',
+    text: 'An index whose entries contain every column that a query uses. The query can then be answered without reading the table’s rows.',
+    page: INDEXES,
+    markedIn: ['sql'],
+  },
+  {
+    word: 'keyset pagination',
+    also: ['cursor pagination'],
+    text: 'A way to fetch the next page of results by asking for the rows that sort after the previous page’s last row. Unlike OFFSET, it does not read the earlier pages again.',
+    page: PAGINATION,
+    markedIn: ['sql'],
+  },
+];
