@@ -12,8 +12,8 @@ export interface IdBlock {
   next: bigint;
   /** The first ID after the block. The block is empty if `next` is not below it. */
   end: bigint;
-  /** The size of the next reservation. */
-  size: number;
+  /** The number of reservations so far, which determines the size of the next one. */
+  reservations: number;
 }
 
 export interface SqlContext {

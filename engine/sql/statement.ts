@@ -1,10 +1,17 @@
 // The executor's entry point: runs one parsed statement as a sequence of requests (requests.ts).
 
+import type { Change } from './change/change.ts';
+import { createIndex } from './change/index-build.ts';
+import { dropIndex } from './change/indexes.ts';
+import { planInsert } from './change/insert.ts';
+import { addColumn, createTable, dropTable } from './change/tables.ts';
+import { planUpdateOrDelete } from './change/update-delete.ts';
 import type { SqlContext } from './context.ts';
-import { unsupported } from './errors.ts';
-import type { PlanNode } from './plan/plan-node.ts';
-import type { Steps } from './requests.ts';
-import type { Statement } from './syntax/ast.ts';
+import { invalid } from './errors.ts';
+import type { PlanActual, PlanNode } from './plan/plan-node.ts';
+import { Execution, forEachBatch, planRows, planSelect, sendRows } from './query/index.ts';
+import type { Entry, Steps } from './requests.ts';
+import type { Delete, Explain, Insert, Statement, Update } from './syntax/ast.ts';
 import type { SqlValue } from './values/value.ts';
 
 export type { SqlContext };
@@ -26,11 +33,103 @@ export interface StatementResult {
  * handles BEGIN, COMMIT and ROLLBACK itself. Outside an explicit transaction, CREATE INDEX yields
  * only `separately` requests, for as long as the build takes, so it needs no transaction around it.
  */
-// biome-ignore lint/correctness/useYield: signature
 export function* executeStatement(
   statement: Statement,
-  _parameters: readonly SqlValue[],
-  _context: SqlContext,
+  parameters: readonly SqlValue[],
+  context: SqlContext,
 ): Steps<StatementResult> {
-  throw unsupported(statement.kind, statement.span);
+  switch (statement.kind) {
+    case 'select': {
+      const execution = new Execution(context, parameters);
+      const query = yield* planSelect(statement, execution);
+      yield* sendRows(query, execution);
+      return { columns: query.columns, changes: 0 };
+    }
+    case 'insert':
+    case 'update':
+    case 'delete': {
+      const change = yield* planChange(statement, new Execution(context, parameters));
+      const { columns } = change;
+      const { rows, changes, lastInsertId } = yield* change.run();
+      if (rows.length > 0) yield { kind: 'rows', columns, rows };
+      return lastInsertId === undefined ? { columns, changes } : { columns, changes, lastInsertId };
+    }
+    case 'explain':
+      return yield* explain(statement, parameters, context);
+    case 'create-table':
+      yield* createTable(context, statement);
+      break;
+    case 'drop-table':
+      yield* dropTable(context, statement);
+      break;
+    case 'add-column':
+      yield* addColumn(context, statement);
+      break;
+    case 'create-index':
+      yield* createIndex(context, statement);
+      break;
+    case 'drop-index':
+      yield* dropIndex(context, statement);
+      break;
+    default:
+      throw invalid(`${statement.kind.toUpperCase()} is not allowed here`, statement.span);
+  }
+  return { columns: [], changes: 0 };
+}
+
+function planChange(statement: Insert | Update | Delete, execution: Execution): Steps<Change> {
+  return statement.kind === 'insert'
+    ? planInsert(statement, execution)
+    : planUpdateOrDelete(statement, execution);
+}
+
+/** As in PostgreSQL, EXPLAIN ANALYZE runs the statement, including its writes. */
+function* explain(
+  { statement, analyze }: Explain,
+  parameters: readonly SqlValue[],
+  context: SqlContext,
+): Steps<StatementResult> {
+  const execution = new Execution(context, parameters, analyze);
+  let plan: PlanNode;
+  let changes = 0;
+  if (statement.kind === 'select') {
+    const query = yield* planSelect(statement, execution);
+    if (analyze) yield* forEachBatch(query, execution, function* () {});
+    plan = query.explain(execution);
+  } else {
+    const change = yield* planChange(statement, execution);
+    const total: PlanActual = { rows: 0, keys: 0, roundTrips: 0, conflictRanges: 0 };
+    if (analyze) ({ changes } = yield* countReads(change.run(), total));
+    plan = change.explain();
+    if (analyze) plan.actual = { ...withoutChildren(total, plan), rows: changes };
+  }
+  const { columns, rows } = planRows(plan);
+  yield { kind: 'rows', columns, rows };
+  return { columns, changes, plan };
+}
+
+/** Runs `steps`, and adds the reads of its own transaction to `total`. */
+function* countReads<T>(steps: Steps<T>, total: PlanActual): Steps<T> {
+  let step = steps.next();
+  while (!step.done) {
+    const request = step.value;
+    const response = yield request;
+    if (request.kind === 'get' || request.kind === 'scan') {
+      total.roundTrips++;
+      total.keys += request.kind === 'get' ? request.keys.length : (response as Entry[]).length;
+      total.conflictRanges += request.kind === 'get' ? request.keys.length : 1;
+    }
+    step = steps.next(response);
+  }
+  return step.value;
+}
+
+/** Subtracts the reads of the nodes below `node`, which leaves those of the constraint checks. */
+function withoutChildren(total: PlanActual, node: PlanNode): PlanActual {
+  for (const child of node.children) {
+    for (const count of ['keys', 'roundTrips', 'conflictRanges'] as const)
+      total[count] -= child.actual?.[count] ?? 0;
+    withoutChildren(total, child);
+  }
+  return total;
 }

@@ -6,6 +6,7 @@
 
 import { equalBytes } from '../../base/bytes.ts';
 import type { SqlContext } from '../context.ts';
+import { invalid, type Position } from '../errors.ts';
 import { getKeys, type Source, type SqlWrite, type Steps, scanAll } from '../requests.ts';
 import {
   checkFormat,
@@ -40,14 +41,31 @@ export function* readTable(context: SqlContext, name: string): Steps<Table | und
   return table;
 }
 
-/** Reads all tables in the order of their creation, in which a table follows those it references. */
+/** Like `readTable`. @throws FERRIS_SQL_INVALID if there is no such table */
+export function* requireTable(context: SqlContext, name: string, at?: Position): Steps<Table> {
+  const table = yield* readTable(context, name);
+  if (table === undefined) throw invalid(`no such table: ${name}`, at);
+  return table;
+}
+
+/** Reads all tables in the order of their creation, except that a table follows its parents. */
 export function* listTables(context: SqlContext): Steps<Table[]> {
   yield* readFormat(context);
   const tables: Table[] = [];
   yield* scanAll(CATALOG, prefixRange(schemaKey(context.prefix, 'table')), (page) => {
     for (const [, value] of page) tables.push(decodeDescriptor(context.prefix, value));
   });
-  return tables.sort((a, b) => a.id - b.id);
+  const byName = new Map(tables.map((table) => [table.name, table]));
+  const ordered: Table[] = [];
+  const visit = (name: string): void => {
+    const table = byName.get(name);
+    if (table === undefined) return;
+    byName.delete(name);
+    for (const { parent } of table.foreignKeys) visit(parent);
+    ordered.push(table);
+  };
+  for (const { name } of tables.sort((a, b) => a.id - b.id)) visit(name);
+  return ordered;
 }
 
 /** Returns the write that stores a table's descriptor. */
@@ -61,7 +79,7 @@ export function putTable(context: SqlContext, table: TableDefinition): SqlWrite 
 }
 
 /** Checks the format key, so that tables in another layout are not mistaken for an empty catalog. */
-function* readFormat(context: SqlContext): Steps<void> {
+export function* readFormat(context: SqlContext): Steps<void> {
   const [format] = yield* getKeys(CATALOG, [schemaKey(context.prefix, 'format')]);
   if (format !== undefined) checkFormat(format);
 }

@@ -6,7 +6,7 @@
 //     (0, 'tables')                              the last table ID assigned
 //     (0, 'table', name)                         the table's descriptor (descriptor.ts)
 //     (0, 'index', name)                         the name of the index's table
-//     (0, 'ids', table ID)                       the first generated ID that is not yet reserved
+//     (0, 'ids', table ID)                       the last generated ID that has been reserved
 //     (0, 'build', table ID, index ID)           the key at which an index build continues
 //     (table ID, 0, primary key...)              the row's other columns
 //     (table ID, index ID, columns..., primary key...)    empty

@@ -69,6 +69,8 @@ export interface Table {
   readonly primaryKey: Index;
   /** Secondary indexes, oldest first. A query must skip those that are not readable. */
   readonly indexes: readonly Index[];
+  /** The highest index ID ever assigned. IDs are not reused, so a build can detect DROP INDEX. */
+  readonly lastIndexId: number;
   /** True if the primary key is one INTEGER column that gets a generated ID in place of NULL. */
   readonly generatesIds: boolean;
   readonly checks: readonly Check[];
@@ -90,8 +92,27 @@ export function findColumn(table: Pick<Table, 'columns'>, name: string): number 
   return table.columns.findIndex((column) => !column.hidden && foldName(column.name) === folded);
 }
 
-/** Returns the secondary index with this name. */
+/** Returns the index that CREATE INDEX created with this name. */
 export function findIndex(table: Table, name: string): Index | undefined {
   const folded = foldName(name);
-  return table.indexes.find((index) => foldName(index.name) === folded);
+  return table.indexes.find(
+    (index) => index.origin === 'statement' && foldName(index.name) === folded,
+  );
+}
+
+/** Returns the names of the columns of a key. */
+export function columnNames(table: Pick<Table, 'columns'>, parts: readonly KeyPart[]): string[] {
+  return parts.map(({ column }) => (table.columns[column] as Column).name);
+}
+
+/** Returns the primary key or readable unique index that has exactly these columns, in any order. */
+export function findUniqueKey(table: Table, columns: readonly number[]): Index | undefined {
+  return [table.primaryKey, ...table.indexes].find(
+    ({ unique, state, parts }) =>
+      unique &&
+      state === 'readable' &&
+      parts.length === columns.length &&
+      parts.every(({ column }) => columns.includes(column)) &&
+      columns.every((column) => parts.some((part) => part.column === column)),
+  );
 }

@@ -1,0 +1,115 @@
+// What INSERT, UPDATE and DELETE have in common: the planned form, SET lists and RETURNING.
+
+import { invalid } from '../errors.ts';
+import type { PlanNode } from '../plan/plan-node.ts';
+import { MemoryAccount, rowBytes } from '../query/execution.ts';
+import { type Execution, type NamedTable, planExpressions } from '../query/index.ts';
+import type { Steps } from '../requests.ts';
+import { type Column, findColumn, foldName, type Table } from '../storage/schema.ts';
+import type {
+  Assignment,
+  ColumnReference,
+  Delete,
+  Expression,
+  Insert,
+  Span,
+  Update,
+} from '../syntax/ast.ts';
+import type { Row, SqlValue } from '../values/value.ts';
+import { rejectOwnReads } from './own-reads.ts';
+import { checkRow, convertRow, requireColumn } from './row-rules.ts';
+
+/** A planned INSERT, UPDATE or DELETE. */
+export interface Change {
+  /** The names of the RETURNING columns. */
+  readonly columns: string[];
+  run(): Steps<ChangeResult>;
+  explain(): PlanNode;
+}
+
+export interface ChangeResult {
+  changes: number;
+  lastInsertId?: bigint;
+  /** The RETURNING rows, which are held back until the statement has succeeded. */
+  rows: Row[];
+}
+
+export interface Returning {
+  readonly columns: string[];
+  readonly rows: Row[];
+  /** Evaluates the clause for a changed row, and appends the result to `rows`. */
+  add(row: Row): Steps<void>;
+  explain(): PlanNode[];
+}
+
+export interface Assignments {
+  /** Returns the checked new version of `row`. The expressions are evaluated on `input`. */
+  apply(row: Row, input: Row): Steps<Row>;
+  explain(): PlanNode[];
+}
+
+export function* planAssignments(
+  assignments: readonly Assignment[],
+  tables: readonly [NamedTable, ...NamedTable[]],
+  execution: Execution,
+): Steps<Assignments> {
+  const [{ table }] = tables;
+  const columns = assignments.map(({ column }) => requireColumn(table, column));
+  const values = assignments.map(({ value }) => value);
+  const expressions = yield* planExpressions(values, tables, execution);
+  return {
+    *apply(row, input) {
+      const results = yield* expressions.evaluate(input, execution);
+      const updated = row.slice();
+      for (const [i, column] of columns.entries()) updated[column] = results[i] as SqlValue;
+      convertRow(table, updated);
+      checkRow(table, updated);
+      return updated;
+    },
+    explain: () => expressions.explain(execution),
+  };
+}
+
+export function* planReturning(
+  { returning }: Insert | Update | Delete,
+  table: Table,
+  execution: Execution,
+): Steps<Returning | undefined> {
+  if (returning.length === 0) return undefined;
+  const columns: string[] = [];
+  const list: Expression[] = [];
+  for (const result of returning) {
+    if (result.kind === 'expression') {
+      const { expression, alias, text } = result;
+      const position =
+        expression.kind === 'column' ? findColumn(table, expression.column.text) : -1;
+      columns.push(alias?.text ?? table.columns[position]?.name ?? text);
+      list.push(expression);
+      continue;
+    }
+    if (result.table) throw invalid('RETURNING does not allow table.*; use *', result.span);
+    for (const column of table.columns.filter(({ hidden }) => !hidden)) {
+      columns.push(column.name);
+      list.push(referenceTo(column, result.span));
+    }
+  }
+  rejectOwnReads(list, table, 'RETURNING');
+  // As in SQLite, the table's alias does not apply here.
+  const expressions = yield* planExpressions(list, [{ name: table.name, table }], execution);
+  const memory = new MemoryAccount(execution, 'the result of RETURNING', 'change fewer rows');
+  const rows: Row[] = [];
+  return {
+    columns,
+    rows,
+    *add(row) {
+      const result = yield* expressions.evaluate(row, execution);
+      memory.add(rowBytes(result));
+      rows.push(result);
+    },
+    explain: () => expressions.explain(execution),
+  };
+}
+
+function referenceTo({ name }: Column, span: Span): ColumnReference {
+  return { kind: 'column', column: { text: name, key: foldName(name), span }, span };
+}

@@ -1,0 +1,153 @@
+// Generated IDs, for an INTEGER PRIMARY KEY and for the hidden key of a table without one.
+//
+// SQLite uses the largest ID plus one. Here, every insert would then read the end of the table,
+// which every other insert writes, so all concurrent inserts would conflict. Instead, a connection
+// reserves a block of IDs from a counter, in a separate transaction, and assigns them from memory.
+//
+// A single connection gets the same IDs as in SQLite, including after explicit IDs, failed
+// statements and skipped rows. The differences are those of a PostgreSQL sequence:
+//
+// - An ID is not used again after its row is deleted or its transaction is rolled back or retried.
+// - Connections draw from different blocks, so IDs are not in commit order.
+// - The rest of a block is lost when its connection closes, which leaves a gap.
+//
+// Uniqueness does not depend on the counter: an ID is used only if its key is absent.
+
+import type { IdBlock, SqlContext } from '../context.ts';
+import { invalid } from '../errors.ts';
+import { getKeys, type Source, type Steps, scanPage, write } from '../requests.ts';
+import { decodeValues, encodeValues } from '../storage/codec.ts';
+import { encodeKey, prefixRange, schemaKey } from '../storage/keys.ts';
+import type { Table } from '../storage/schema.ts';
+import { INTEGER_MAX, INTEGER_MIN } from '../values/value.ts';
+import type { PendingWrites } from './pending-writes.ts';
+import { commitSeparately } from './retry.ts';
+
+/** The first reservations take only the IDs that they need, so a short script leaves no gap. */
+const EXACT_RESERVATIONS = 16;
+/** Later blocks double up to this size, at which reserving is a negligible part of inserting. */
+const BLOCK_IDS_MAX = 1024;
+/** The `end` of a block whose connection has to look up the table's largest ID. */
+const UNKNOWN_END = INTEGER_MIN;
+
+/** The IDs of one statement. It claims them from the block, which concurrent statements share. */
+export class StatementIds {
+  readonly #context: SqlContext;
+  readonly #table: Table;
+  readonly #pending: PendingWrites;
+  readonly #block: IdBlock;
+  /** The lowest ID that is above all those that the statement has written. */
+  #floor = INTEGER_MIN;
+  /** The latest claim, without the IDs that were found to be taken. */
+  #claim = { next: INTEGER_MIN, end: INTEGER_MIN };
+  /** Every ID from here to the end of the claim is the statement's, and can be given back. */
+  #ownedFrom = INTEGER_MIN;
+
+  constructor(context: SqlContext, table: Table, pending: PendingWrites) {
+    this.#context = context;
+    this.#table = table;
+    this.#pending = pending;
+    const block = context.idBlocks.get(table.id);
+    this.#block = block ?? { next: INTEGER_MIN, end: UNKNOWN_END, reservations: 0 };
+    if (block === undefined) context.idBlocks.set(table.id, this.#block);
+  }
+
+  /**
+   * Returns an unused ID, and the same one again until `written` is called. `wanted` is the number
+   * of IDs that the statement expects to need, so that they are claimed and checked together.
+   */
+  *next(wanted: number): Steps<bigint> {
+    const { primaryKey } = this.#table;
+    for (;;) {
+      const id = max(this.#claim.next, this.#floor);
+      if (id >= this.#claim.end) yield* this.#claimMore(wanted);
+      else if (yield* this.#pending.get(primaryKey.source, encodeKey(primaryKey, [id]))) {
+        // Another connection has inserted explicit IDs, so continue after the largest of them.
+        this.#floor = id + 1n;
+        this.#claim = { next: id, end: id };
+        this.#block.end = UNKNOWN_END;
+      } else return id;
+    }
+  }
+
+  /** Records that the statement has written a row with this ID, whether generated or explicit. */
+  written(id: bigint): void {
+    if (id >= this.#floor) this.#floor = id + 1n;
+  }
+
+  /** Gives back the IDs that were not used, unless another statement has claimed later ones. */
+  release(succeeded: boolean): void {
+    const block = this.#block;
+    if (block.next === this.#claim.end) block.next = this.#ownedFrom;
+    if (succeeded) block.next = max(block.next, this.#floor);
+  }
+
+  *#claimMore(wanted: number): Steps<void> {
+    const block = this.#block;
+    while (max(block.next, this.#floor) >= block.end)
+      yield* reserve(this.#context, this.#table, block, this.#floor, wanted);
+    if (block.next !== this.#claim.end) this.#ownedFrom = block.next;
+    const next = max(block.next, this.#floor);
+    const end = min(next + BigInt(wanted), block.end);
+    this.#claim = { next, end };
+    block.next = end;
+
+    const { primaryKey } = this.#table;
+    const keys: Uint8Array[] = [];
+    for (let id = next; id < end; id++) keys.push(encodeKey(primaryKey, [id]));
+    yield* this.#pending.prefetch(primaryKey.source, keys);
+  }
+}
+
+/** Extends or replaces `block`, so that it has at least `wanted` IDs that are not below `floor`. */
+function* reserve(
+  context: SqlContext,
+  table: Table,
+  block: IdBlock,
+  floor: bigint,
+  wanted: number,
+): Steps<void> {
+  // Reading the end of the table in a read-only transaction avoids conflicts with inserts.
+  const lowest =
+    block.end === UNKNOWN_END
+      ? yield* commitSeparately('reserve ids', () => idAfterLastRow(table))
+      : block.end;
+  const source: Source = { kind: 'ids', table: table.name };
+  const key = schemaKey(context.prefix, 'ids', table.id);
+
+  const reserved = yield* commitSeparately('reserve ids', function* (failures) {
+    if (max(block.next, floor) < block.end) return undefined; // a concurrent statement refilled it
+    if (failures > 0) block.reservations = Math.max(block.reservations + 1, EXACT_RESERVATIONS);
+    const doublings = block.reservations - EXACT_RESERVATIONS;
+    const size = doublings < 0 ? 0 : Math.min(16 * 2 ** doublings, BLOCK_IDS_MAX);
+
+    const [counter] = yield* getKeys(source, [key]);
+    const start = counter ? max((decodeValues(counter)[0] as bigint) + 1n, lowest) : lowest;
+    const first = max(start, max(block.next, floor));
+    if (first > INTEGER_MAX)
+      throw invalid(
+        `table ${table.name} has used the largest integer as an ID; give IDs explicitly`,
+      );
+    const last = min(first + BigInt(Math.max(wanted, size) - 1), INTEGER_MAX);
+    yield* write([{ kind: 'put', source, key, value: encodeValues([last]) }]);
+    return { start, end: last + 1n };
+  });
+  if (reserved === undefined) return;
+  if (reserved.start !== block.end) block.next = max(block.next, reserved.start);
+  block.end = reserved.end;
+  block.reservations++;
+}
+
+function* idAfterLastRow({ primaryKey }: Table): Steps<bigint> {
+  const { source, prefix } = primaryKey;
+  const [last] = yield* scanPage(source, prefixRange(prefix), 1, true);
+  return last === undefined ? 1n : (decodeValues(last[0], prefix.length)[0] as bigint) + 1n;
+}
+
+function max(a: bigint, b: bigint): bigint {
+  return a > b ? a : b;
+}
+
+function min(a: bigint, b: bigint): bigint {
+  return a < b ? a : b;
+}

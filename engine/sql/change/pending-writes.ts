@@ -1,0 +1,90 @@
+// The writes of one statement. A transaction has no savepoints, so a statement buffers its writes
+// here and hands them over only after every check has passed. That makes the statement atomic, and
+// it keeps a scan from finding the rows that the statement itself has written.
+//
+// Constraint checks do have to see those rows, so point reads go through the buffer. `prefetch`
+// loads the keys of many checks in one round trip, and the checks then run one row at a time.
+
+import { SqlError } from '../errors.ts';
+import type { SqlLimits } from '../limits.ts';
+import { getKeys, type Source, type SqlWrite, type Steps, write } from '../requests.ts';
+
+/** Added to the size of each write, so that the limit also bounds the number of small writes. */
+export const WRITE_OVERHEAD_BYTES = 16;
+
+/** Returns a string that identifies `key` in a `Map`. Such strings sort as their keys do. */
+export function keyId(key: Uint8Array): string {
+  return String.fromCharCode.apply(null, key as unknown as number[]);
+}
+
+export class PendingWrites {
+  readonly #limits: SqlLimits;
+  readonly #remedy: string;
+  /** The current value of each key that was read or written, or null if the key is absent. */
+  readonly #known = new Map<string, Uint8Array | null>();
+  readonly #writes: SqlWrite[] = [];
+  #sizeBytes = 0;
+
+  /** @param remedy what the user can do if the statement is too large */
+  constructor(limits: SqlLimits, remedy: string) {
+    this.#limits = limits;
+    this.#remedy = remedy;
+  }
+
+  /** Reads those of `keys` that are not known yet, in one round trip. */
+  *prefetch(source: Source, keys: readonly Uint8Array[]): Steps<void> {
+    const ids: string[] = [];
+    const unknown: Uint8Array[] = [];
+    for (const key of keys) {
+      const id = keyId(key);
+      if (this.#known.has(id)) continue;
+      this.#known.set(id, null);
+      ids.push(id);
+      unknown.push(key);
+    }
+    const values = yield* getKeys(source, unknown);
+    for (let i = 0; i < values.length; i++) this.#known.set(ids[i] as string, values[i] ?? null);
+  }
+
+  /** Returns the value that `key` has after the writes so far. */
+  *get(source: Source, key: Uint8Array): Steps<Uint8Array | undefined> {
+    const id = keyId(key);
+    if (!this.#known.has(id)) yield* this.prefetch(source, [key]);
+    return this.#known.get(id) ?? undefined;
+  }
+
+  put(source: Source, key: Uint8Array, value: Uint8Array): void {
+    this.add({ kind: 'put', source, key, value });
+    this.#known.set(keyId(key), value);
+  }
+
+  delete(source: Source, key: Uint8Array): void {
+    this.add({ kind: 'delete', source, key });
+    this.#known.set(keyId(key), null);
+  }
+
+  /** Adds a write that `get` does not have to see. */
+  add(write: SqlWrite): void {
+    this.#writes.push(write);
+    const key = write.kind === 'deleteRange' ? write.start : write.key;
+    const valueBytes = write.kind === 'put' ? write.value.length : 0;
+    this.#sizeBytes += WRITE_OVERHEAD_BYTES + key.length + valueBytes;
+    this.checkRoom(0);
+  }
+
+  /** @throws FERRIS_TOO_LARGE if `bytes` more would exceed the limit */
+  checkRoom(bytes: number): void {
+    const { writeBytesMax } = this.#limits;
+    if (this.#sizeBytes + bytes <= writeBytesMax) return;
+    throw new SqlError(
+      'FERRIS_TOO_LARGE',
+      `the statement would write more than ${writeBytesMax} bytes, so it changed nothing; ` +
+        `${this.#remedy}, or raise limits.writeBytesMax`,
+    );
+  }
+
+  /** Hands the writes to the transaction. */
+  flush(): Steps<void> {
+    return write(this.#writes);
+  }
+}

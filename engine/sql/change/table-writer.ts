@@ -1,0 +1,213 @@
+// Turns changes to rows into writes of keys, and enforces the constraints that involve other rows.
+//
+// Invariants:
+// 1. A row and its entries in all indexes, readable or write-only, change in one transaction.
+// 2. A unique key is read before it is written. If two transactions insert the same value, each
+//    reads a key that the other writes, so only one commits.
+// 3. As in SQLite, uniqueness is checked as each row changes, and foreign keys at the end.
+
+import { equalBytes } from '../../base/bytes.ts';
+import type { SqlContext } from '../context.ts';
+import { SqlError } from '../errors.ts';
+import { SQL_KEY_BYTES_MAX } from '../limits.ts';
+import type { Entry, Steps } from '../requests.ts';
+import { indexEntry, rowDecoder, rowKey, rowKeyOfEntry, rowValue } from '../storage/rows.ts';
+import { columnNames, type Index, type Table } from '../storage/schema.ts';
+import { formatLiteral } from '../values/format.ts';
+import type { Row, SqlValue } from '../values/value.ts';
+import { checkForeignKeys, type RowChange } from './foreign-keys.ts';
+import { keyId, PendingWrites, WRITE_OVERHEAD_BYTES } from './pending-writes.ts';
+import { constraintError } from './row-rules.ts';
+
+/** Error messages shorten each value to this many characters. */
+const SHOWN_LENGTH_MAX = 60;
+
+/** A row with its encoded keys. */
+export interface KeyedRow {
+  readonly row: Row;
+  readonly key: Uint8Array;
+  /** The row's entry in each of `table.indexes`. */
+  readonly entries: readonly Entry[];
+}
+
+export class TableWriter {
+  readonly table: Table;
+  readonly pending: PendingWrites;
+  readonly #context: SqlContext;
+  /** The net change to each row key. It is recorded only if a foreign key involves the table. */
+  readonly #changes: Map<string, RowChange> | undefined;
+  #expectedBytes = 0;
+
+  constructor(context: SqlContext, table: Table, remedy: string) {
+    this.table = table;
+    this.pending = new PendingWrites(context.limits, remedy);
+    this.#context = context;
+    if (table.foreignKeys.length + table.referencedBy.length > 0) this.#changes = new Map();
+  }
+
+  /** Encodes a row's keys. @throws FERRIS_TOO_LARGE if one of them is too long */
+  keyed(row: Row): KeyedRow {
+    const { table } = this;
+    const key = rowKey(table, row);
+    checkKeySize(table, table.primaryKey, key);
+    return { row, key, entries: table.indexes.map((index) => indexEntry(table, index, row)) };
+  }
+
+  /**
+   * Counts a change that is held in memory for a later call of `change`.
+   * @throws FERRIS_TOO_LARGE if the changes so far are certain to exceed the limit
+   */
+  expect(before: KeyedRow, after: KeyedRow | undefined): void {
+    const { key, row } = after ?? before;
+    this.#expectedBytes += WRITE_OVERHEAD_BYTES + key.length;
+    if (after) this.#expectedBytes += rowValue(this.table, row).length;
+    else for (const [entryKey] of before.entries) this.#expectedBytes += entryKey.length;
+    this.pending.checkRoom(this.#expectedBytes);
+  }
+
+  /** Reads the keys that `change` will check, in one round trip for each unique index. */
+  *prefetch(changes: readonly { before?: KeyedRow; after: KeyedRow | undefined }[]): Steps<void> {
+    const { primaryKey, indexes } = this.table;
+    const rowKeys: Uint8Array[] = [];
+    for (const { before, after } of changes) {
+      const keepsKey = before && after && equalBytes(before.key, after.key);
+      if (after && !keepsKey && this.#hasKey(after.row)) rowKeys.push(after.key);
+    }
+    yield* this.pending.prefetch(primaryKey.source, rowKeys);
+
+    for (const [i, index] of indexes.entries()) {
+      if (!index.unique) continue;
+      const keys: Uint8Array[] = [];
+      for (const { before, after } of changes) {
+        const removed = before?.entries[i];
+        const added = after?.entries[i];
+        if (isSameEntry(removed, added)) continue;
+        if (removed && isUnique(removed) && index.state === 'write-only') keys.push(removed[0]);
+        if (added && isUnique(added)) keys.push(checkKeySize(this.table, index, added[0]));
+      }
+      yield* this.pending.prefetch(index.source, keys);
+    }
+  }
+
+  /** Returns the key of the row that has the same values as `keyed` in a unique index, if any. */
+  *findDuplicate(index: Index, keyed: KeyedRow): Steps<Uint8Array | undefined> {
+    if (index.id === 0) {
+      const isTaken = this.#hasKey(keyed.row) && (yield* this.pending.get(index.source, keyed.key));
+      return isTaken ? keyed.key : undefined;
+    }
+    const entry = keyed.entries[this.table.indexes.indexOf(index)] as Entry;
+    if (!isUnique(entry)) return undefined;
+    const owner = yield* this.pending.get(index.source, entry[0]);
+    return owner && rowKeyOfEntry(this.table, index, entry[0], owner);
+  }
+
+  /** Reads a row that is known to exist, as the statement has left it so far. */
+  *read(key: Uint8Array): Steps<KeyedRow> {
+    const value = yield* this.pending.get(this.table.primaryKey.source, key);
+    if (value !== undefined) return this.keyed(rowDecoder(this.table)(key, value));
+    const message = `an index of ${this.table.name} refers to a missing row; drop and recreate it`;
+    throw new SqlError('FERRIS_CORRUPTION', message);
+  }
+
+  /**
+   * Inserts a row (no `before`), deletes one (no `after`) or updates one. Index entries that stay
+   * the same are not written. @throws FERRIS_SQL_CONSTRAINT for a duplicate
+   */
+  *change(before: KeyedRow | undefined, after: KeyedRow | undefined): Steps<void> {
+    const { table, pending } = this;
+    const { source } = table.primaryKey;
+    const keepsKey = before && after && equalBytes(before.key, after.key);
+    if (before && !keepsKey) pending.delete(source, before.key);
+    if (after) {
+      if (!keepsKey && (yield* pending.get(source, after.key)))
+        throw duplicateError(table, table.primaryKey, after.row);
+      pending.put(source, after.key, rowValue(table, after.row));
+    }
+    // SQLite checks the newest index first, which decides the error if there are two duplicates.
+    for (let i = table.indexes.length - 1; i >= 0; i--) {
+      const index = table.indexes[i] as Index;
+      const removed = before?.entries[i];
+      const added = after?.entries[i];
+      if (isSameEntry(removed, added)) continue;
+      if (removed) yield* this.#removeEntry(index, removed);
+      if (after && added) yield* addEntry(pending, table, index, added, after.row);
+    }
+    if (before) this.#record(before.key, before.row, undefined);
+    if (after) this.#record(after.key, undefined, after.row);
+  }
+
+  /** Checks the foreign keys, and hands the writes to the transaction. */
+  *finish(): Steps<void> {
+    if (this.#changes !== undefined)
+      yield* checkForeignKeys(this.#context, this.table, this.#changes, this.pending);
+    yield* this.pending.flush();
+  }
+
+  /** A new row has no key until its ID has been generated. */
+  #hasKey(row: Row): boolean {
+    return this.table.primaryKey.parts.every(({ column }) => row[column] !== null);
+  }
+
+  *#removeEntry({ source, state }: Index, entry: Entry): Steps<void> {
+    const [key, value] = entry;
+    if (key.length > SQL_KEY_BYTES_MAX) return; // such an entry is never written
+    if (!isUnique(entry)) return this.pending.add({ kind: 'delete', source, key });
+    // Until a build has finished, the table may have duplicates, and the key may belong to one.
+    const owner = state === 'write-only' ? yield* this.pending.get(source, key) : value;
+    if (owner !== undefined && equalBytes(owner, value)) this.pending.delete(source, key);
+  }
+
+  #record(key: Uint8Array, before: Row | undefined, after: Row | undefined): void {
+    if (this.#changes === undefined) return;
+    const id = keyId(key);
+    const earlier = this.#changes.get(id);
+    this.#changes.set(id, { before: earlier ? earlier.before : before, after });
+  }
+}
+
+/** Writes an index entry. @throws FERRIS_SQL_CONSTRAINT if another row has its unique key */
+export function* addEntry(
+  pending: PendingWrites,
+  table: Table,
+  index: Index,
+  entry: Entry,
+  row: Row,
+): Steps<void> {
+  const [key, value] = entry;
+  const { source } = index;
+  checkKeySize(table, index, key);
+  if (!isUnique(entry)) return pending.add({ kind: 'put', source, key, value });
+  const owner = yield* pending.get(source, key);
+  if (owner === undefined) pending.put(source, key, value);
+  else if (!equalBytes(owner, value)) throw duplicateError(table, index, row);
+}
+
+/** Returns `key`. @throws FERRIS_TOO_LARGE if it is too long */
+export function checkKeySize(table: Table, index: Index, key: Uint8Array): Uint8Array {
+  if (key.length <= SQL_KEY_BYTES_MAX) return key;
+  throw new SqlError(
+    'FERRIS_TOO_LARGE',
+    `a key on ${table.name} (${columnNames(table, index.parts).join(', ')}) has ${key.length} ` +
+      `bytes, and the limit is ${SQL_KEY_BYTES_MAX}; index a shorter column, such as a hash`,
+  );
+}
+
+/** Reports whether an entry has the unique form, in which the value holds the primary key. */
+export function isUnique(entry: Entry): boolean {
+  return entry[1].length > 0;
+}
+
+function isSameEntry(a: Entry | undefined, b: Entry | undefined): boolean {
+  return a !== undefined && b !== undefined && equalBytes(a[0], b[0]) && equalBytes(a[1], b[1]);
+}
+
+function duplicateError(table: Table, { parts }: Index, row: Row): SqlError {
+  const names = columnNames(table, parts).map((name) => `${table.name}.${name}`);
+  const values = parts.map(({ column }) => {
+    const literal = formatLiteral(row[column] as SqlValue);
+    return literal.length > SHOWN_LENGTH_MAX ? `${literal.slice(0, SHOWN_LENGTH_MAX)}...` : literal;
+  });
+  return constraintError(
+    `UNIQUE constraint failed: ${names.join(', ')} (another row has ${values.join(', ')})`,
+  );
+}
