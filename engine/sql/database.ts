@@ -49,6 +49,8 @@ export interface SqlOptions {
 
 const SQL_OPTIONS: KnownOptions<SqlOptions> = { subspace: true, limits: true, transaction: true };
 
+const drivers = new WeakMap<SqlDatabase, TransactDriver>();
+
 /** Where statements run: each in its own transaction, or all in the caller's. */
 interface Scope {
   /** Runs a statement, and then converts its result with `finish`. */
@@ -88,11 +90,20 @@ export function sqlDatabase<K extends KeyEncoding, V extends ValueEncoding>(
   );
   const cache = new StatementCache();
   const statementsIn = (scope: Scope) => createStatements(scope, cache, context.limits);
-  return Object.assign(statementsIn(autocommitScope(driver)), {
+  const sql = Object.assign(statementsIn(autocommitScope(driver)), {
     stream: <R>(text: string, parameters?: unknown) =>
       streamRows<R>(driver, () => bind(cache.parse(text), parameters)),
     in: (tx: unknown) => statementsIn(transactionScope(driver, driver.attemptOf(tx))),
   });
+  drivers.set(sql, driver);
+  return sql;
+}
+
+/** Returns the driver behind `sql`, for imports and dumps. @throws FERRIS_INVALID_ARGUMENT */
+export function driverOf(sql: SqlDatabase): TransactDriver {
+  const driver = drivers.get(sql);
+  if (driver === undefined) throw invalidArgument('pass the object that sqlDatabase(db) returned');
+  return driver;
 }
 
 function autocommitScope(driver: TransactDriver): Scope {

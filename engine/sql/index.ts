@@ -18,3 +18,12 @@ export { type SqlOptions, sqlDatabase } from './database.ts';
 export { type Position, SqlError } from './errors.ts';
 export type { SqlLimits } from './limits.ts';
 export type { OperatorName, PlanActual, PlanNode } from './plan/plan-node.ts';
+export type { CellType } from './transfer/cells.ts';
+export { type DumpSqlOptions, dumpSql } from './transfer/dump.ts';
+export {
+  type CsvSource,
+  type ImportCsvOptions,
+  type ImportCsvResult,
+  importCsv,
+} from './transfer/import-csv.ts';
+export type { ImportColumn, TextRow } from './transfer/import-plan.ts';

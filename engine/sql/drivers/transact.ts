@@ -118,11 +118,18 @@ export class TransactDriver {
   }
 
   /** Runs a SELECT on a held snapshot. The executor is suspended until the next batch is requested. */
-  async *stream({ statement, parameters }: Bound): AsyncGenerator<RowsRequest, void, void> {
+  stream({ statement, parameters }: Bound): AsyncGenerator<RowsRequest, void, void> {
+    return this.streamSteps((context) => executeStatement(statement, parameters, context));
+  }
+
+  /** Like `stream`, for any steps that only read. */
+  async *streamSteps(
+    start: (context: SqlContext) => Steps<unknown>,
+  ): AsyncGenerator<RowsRequest, void, void> {
     Nesting.check(this.#backend, NESTING_REMEDY);
     const access = new SnapshotAccess(this.#backend, await this.#backend.snapshot());
     try {
-      const steps = executeStatement(statement, parameters, this.#context);
+      const steps = start(this.#context);
       for (let step = steps.next(); !step.done; ) {
         const request = step.value;
         if (request.kind === 'rows') yield request;

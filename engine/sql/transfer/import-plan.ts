@@ -72,6 +72,10 @@ export class TableSurvey {
     for (const [index, type] of this.#types.entries()) type.add(row[index] ?? '');
   }
 
+  get rows(): number {
+    return this.#rows;
+  }
+
   get columns(): ImportColumn[] {
     return this.#names.map((name, index) => ({ name, type: this.#types[index]!.type }));
   }

@@ -1,0 +1,43 @@
+// Reads a database's schema and rows below the public API, for imports, dumps and the command line.
+
+import type { SqlDatabase } from '../api/types.ts';
+import type { SqlContext } from '../context.ts';
+import { driverOf } from '../database.ts';
+import { invalid } from '../errors.ts';
+import type { Steps } from '../requests.ts';
+import { listTables } from '../storage/catalog.ts';
+import { foldName, type Table } from '../storage/schema.ts';
+import type { Row } from '../values/value.ts';
+import { quoteName } from './quote.ts';
+
+export interface RowPage {
+  readonly columns: readonly string[];
+  readonly rows: readonly Row[];
+}
+
+/** Runs read-only steps on a held snapshot, and yields the rows that they output. */
+export function streamSteps(
+  sql: SqlDatabase,
+  start: (context: SqlContext) => Steps<unknown>,
+): AsyncGenerator<RowPage, void, void> {
+  return driverOf(sql).streamSteps(start);
+}
+
+/** Returns all tables, oldest first. */
+export async function readSchema(sql: SqlDatabase): Promise<Table[]> {
+  let tables: Table[] = [];
+  // The steps output no rows, so they run to their end in one call.
+  await streamSteps(sql, function* (context) {
+    tables = yield* listTables(context);
+  }).next();
+  return tables;
+}
+
+/** Returns the tables with these names. @throws FERRIS_SQL_INVALID if one does not exist */
+export function selectTables(tables: readonly Table[], names: readonly string[]): Table[] {
+  return names.map((name) => {
+    const table = tables.find((candidate) => foldName(candidate.name) === foldName(String(name)));
+    if (table === undefined) throw invalid(`there is no table ${quoteName(String(name))}`);
+    return table;
+  });
+}
