@@ -5,6 +5,7 @@ import type { Term } from '../term.ts';
 const ROWS = 'sql/rows';
 const INDEXES = 'sql/indexes';
 const PAGINATION = 'sql/pagination';
+const LOCKS = 'sql/locks';
 
 export const sql: readonly Term[] = [
   {
@@ -45,6 +46,42 @@ export const sql: readonly Term[] = [
     also: ['cursor pagination'],
     text: 'A way to fetch the next page of results by asking for the rows that sort after the previous page’s last row. Unlike OFFSET, it does not read the earlier pages again.',
     page: PAGINATION,
+    markedIn: ['sql'],
+  },
+  {
+    word: 'row lock',
+    text: 'A claim that a transaction holds on a row until it commits or aborts. Other transactions that need a conflicting lock on that row wait.',
+    page: LOCKS,
+    markedIn: ['sql'],
+  },
+  {
+    word: 'shared lock',
+    text: 'A lock that several transactions can hold on a row at once. It prevents any other transaction from changing the row.',
+    page: LOCKS,
+    markedIn: ['sql'],
+  },
+  {
+    word: 'exclusive lock',
+    text: 'A lock that conflicts with every other lock on the same row. A transaction takes one to update or delete the row.',
+    page: LOCKS,
+    markedIn: ['sql'],
+  },
+  {
+    word: 'deadlock',
+    text: 'A state in which each of several transactions waits for a lock that another of them holds. None can continue until the database aborts one.',
+    page: LOCKS,
+    markedIn: ['sql'],
+  },
+  {
+    word: 'wait-for graph',
+    text: 'A graph with an edge from each waiting transaction to the transactions that block it. A cycle in the graph is a deadlock.',
+    page: LOCKS,
+    markedIn: ['sql'],
+  },
+  {
+    word: 'lock upgrade',
+    text: 'A request for an exclusive lock on a row that the transaction already holds with a shared lock. Two concurrent upgrades of the same row deadlock.',
+    page: LOCKS,
     markedIn: ['sql'],
   },
 ];
