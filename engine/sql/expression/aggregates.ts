@@ -16,6 +16,8 @@ export interface Accumulator {
    */
   add(args: readonly SqlValue[]): boolean;
   result(): SqlValue;
+  /** With DISTINCT, the number of values that are held in memory. */
+  readonly distinctCount?: number;
 }
 
 /** Returns an empty accumulator for `call`. */
@@ -41,6 +43,10 @@ class Distinct implements Accumulator {
 
   constructor(inner: Accumulator) {
     this.#inner = inner;
+  }
+
+  get distinctCount(): number {
+    return this.#seen.size;
   }
 
   add(args: readonly SqlValue[]): boolean {

@@ -111,10 +111,11 @@ function pathThrough(
   let rank = rankOf(index, alternatives[0]!);
   for (const disjunction of disjunctions) {
     if (rank === LOOKUP_RANK) break;
-    const matches = disjunction.map((branch) => matchIndex(index, [...branch, ...terms]));
-    const narrowsAll = matches.every((match, at) => disjunction[at]!.some((t) => uses(match, t)));
+    const branches = disjunction.map((branch) => matchBranch(index, branch, terms));
+    if (branches.some((branch) => branch.length === 0)) continue;
+    const matches = branches.flat();
     const lowest = Math.min(...matches.map((match) => rankOf(index, match)));
-    if (!narrowsAll || lowest < rank) continue;
+    if (lowest < rank) continue;
     alternatives = matches;
     rank = lowest;
   }
@@ -170,6 +171,20 @@ function matchIndex(index: Index, terms: readonly Term[]): KeyCondition {
     combinations *= valueCount(equality);
   }
   return { equalities, bounds: [] };
+}
+
+/** Matches one branch of an OR together with `terms`. Returns [] if the branch does not help. */
+function matchBranch(index: Index, branch: Term[], terms: readonly Term[]): KeyCondition[] {
+  const usesBranch = (match: KeyCondition): boolean => branch.some((term) => uses(match, term));
+  const match = matchIndex(index, [...branch, ...terms]);
+  if (usesBranch(match)) return [match];
+  // In `a >= 5 AND (a > 5 OR b > 70)`, the bound on b narrows only the keys where a is 5.
+  const inclusive = match.bounds.find(({ operator }) => operator === '>=' || operator === '<=');
+  if (inclusive === undefined) return [];
+  const tied = matchIndex(index, [{ ...inclusive, operator: '=' }, ...branch, ...terms]);
+  const strict: Term = { ...inclusive, operator: inclusive.operator === '>=' ? '>' : '<' };
+  const bounds = match.bounds.map((bound) => (bound === inclusive ? strict : bound));
+  return usesBranch(tied) ? [{ equalities: match.equalities, bounds }, tied] : [];
 }
 
 function rankOf(index: Index, { equalities, bounds }: KeyCondition): number {
@@ -233,7 +248,7 @@ export function formatKeyConditions(table: Table, { alternatives }: AccessPath):
       ? `(${terms.join(' AND ')})`
       : terms.join(' AND ');
   });
-  return texts.join(' OR ');
+  return [...new Set(texts)].join(' OR ');
 }
 
 function uses({ equalities, bounds }: KeyCondition, term: Term): boolean {

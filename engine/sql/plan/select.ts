@@ -133,7 +133,7 @@ function planOutputs(column: ResultColumn, scope: QueryScope): Output[] {
     const value = scope.plan(expression, SELECT_LIST);
     if (alias && !scope.aliases.has(alias.key)) scope.aliases.set(alias.key, expression);
     const found = expression.kind === 'column' ? scope.findColumn(expression) : undefined;
-    const name = alias?.text ?? found?.relation.columns[found.position]!.name ?? text;
+    const name = alias?.text ?? found?.relation.columns[found.position]?.name ?? text;
     return [{ name, alias: alias?.key, value, source: expression }];
   }
 

@@ -81,13 +81,16 @@ export class Aggregate extends Operator {
 
     for (const [position, { call, args }] of aggregates.entries()) {
       const argValues = yield* project(args, rows);
-      const retainsValues = call.distinct || call.name === 'group_concat';
       for (let index = 0; index < rows.length; index++) {
         const group = targets[index]!;
         const values = argValues[index]!;
-        const isChosen = group.accumulators[position]!.add(values);
-        if (isChosen && position === this.chooser) group.row = rows[index]!;
-        if (retainsValues) this.memory.add(rowBytes(values));
+        const accumulator = group.accumulators[position]!;
+        const { distinctCount } = accumulator;
+        if (accumulator.add(values) && position === this.chooser) group.row = rows[index]!;
+        const isRetained = call.distinct
+          ? accumulator.distinctCount !== distinctCount
+          : call.name === 'group_concat';
+        if (isRetained) this.memory.add(rowBytes(values));
         if (stopsAtFirstValue && values[0] !== null) return false;
       }
     }
