@@ -13,6 +13,7 @@
 //   --long                             only the long run: millions of overwrites
 //   --overwrites N                     overwrites in the long run (5 million in Node, else 1 million)
 //   --cluster                          only the comparison with etcd (cluster/main.ts)
+//   --sql                              only the SQL benchmarks (sql/main.ts)
 //   --record                           save each part for the site as it finishes. Without --only,
 //                                      runs everything, including the long run
 //   --out FILE                         path of the JSON output   (bench/results/latest.json)
@@ -32,10 +33,14 @@ if (!process.features.typescript) {
   process.exit(1);
 }
 
+const args = process.argv.slice(2);
+const suite = ['cluster', 'sql'].find((name) => args.includes(`--${name}`));
+
 // Check every dependency, because package.json may have changed since the last install.
 const { dependencies } = JSON.parse(readFileSync(`${here}package.json`, 'utf8'));
 const isMissing = (name) => !existsSync(`${here}node_modules/${name}`);
-if (Object.keys(dependencies).some(isMissing)) {
+const needed = suite === 'sql' ? ['sql.js', '@electric-sql/pglite'] : Object.keys(dependencies);
+if (needed.some(isMissing)) {
   console.log('Installing the stores to compare with (once) ...');
   const { status } = spawnSync('npm', ['install', '--no-save'], {
     cwd: here,
@@ -45,6 +50,5 @@ if (Object.keys(dependencies).some(isMissing)) {
   if (status !== 0) process.exit(status ?? 1);
 }
 
-const args = process.argv.slice(2);
-const { main } = await import(args.includes('--cluster') ? './cluster/main.ts' : './main.ts');
+const { main } = await import(suite === undefined ? './main.ts' : `./${suite}/main.ts`);
 process.exitCode = await main(args);

@@ -2,11 +2,8 @@
 
 import { FerrisError } from '../../base/errors.ts';
 import type { RowSink } from '../drivers/transact.ts';
+import { rowBytes } from '../query/execution.ts';
 import type { Row } from '../values/value.ts';
-
-/** The approximate size of an object or array, and of each value in it, in V8. */
-const ROW_BYTES = 32;
-const VALUE_BYTES = 16;
 
 /** Discards the rows of a script. */
 export const DISCARD: RowSink = { add() {}, clear() {} };
@@ -25,7 +22,7 @@ export class RowCollector<R> implements RowSink {
   /** @throws FERRIS_TOO_LARGE */
   add(rows: readonly Row[], columns: readonly string[]): void {
     for (const row of rows) {
-      this.#bytes += sizeOf(row);
+      this.#bytes += rowBytes(row);
       this.rows.push(this.#convert(row, columns));
     }
     if (this.#bytes <= this.#bytesMax) return;
@@ -37,11 +34,4 @@ export class RowCollector<R> implements RowSink {
     this.rows = [];
     this.#bytes = 0;
   }
-}
-
-function sizeOf(row: Row): number {
-  let bytes = ROW_BYTES + row.length * VALUE_BYTES;
-  for (const value of row)
-    if (typeof value === 'string' || value instanceof Uint8Array) bytes += value.length;
-  return bytes;
 }
