@@ -312,6 +312,11 @@ export class ClusterBackend {
     return this.#moments.get(id);
   }
 
+  /** A cluster has no takeovers. `asBackend` would replace a missing method by one that rejects. */
+  isLost(): boolean {
+    return false;
+  }
+
   /** Unlike a transaction's snapshot, this one stays readable until it is released. */
   async snapshot(): Promise<SnapshotId> {
     const moment = await this.#track(() => this.#holds.take(ALL_KEYS));
