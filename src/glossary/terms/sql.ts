@@ -5,7 +5,9 @@ import type { Term } from '../term.ts';
 const ROWS = 'sql/rows';
 const INDEXES = 'sql/indexes';
 const PAGINATION = 'sql/pagination';
+const JOINS = 'sql/joins';
 const LOCKS = 'sql/locks';
+const MIGRATIONS = 'sql/migrations';
 
 export const sql: readonly Term[] = [
   {
@@ -49,6 +51,31 @@ export const sql: readonly Term[] = [
     markedIn: ['sql'],
   },
   {
+    word: 'round trip',
+    text: 'A request and the wait for its response. Requests that are sent together cost one round trip, whereas requests that are sent in sequence cost one each.',
+    page: JOINS,
+    markedIn: ['sql'],
+  },
+  {
+    word: 'N+1 queries',
+    text: 'One query for a list, followed by another query for each of its N rows. A join or a batched lookup returns the same data in far fewer round trips.',
+    page: JOINS,
+    markedIn: ['sql'],
+  },
+  {
+    word: 'lookup join',
+    also: ['index nested loop join'],
+    text: 'A join that finds the matches of each row through a key or an index of the other table. It is efficient when the query needs only a small part of that table.',
+    page: JOINS,
+    markedIn: ['sql'],
+  },
+  {
+    word: 'hash join',
+    text: 'A join that loads one input into a hash table and matches the rows of the other input against it. It needs no index, but reads both inputs in full.',
+    page: JOINS,
+    markedIn: ['sql'],
+  },
+  {
     word: 'row lock',
     text: 'A claim that a transaction holds on a row until it commits or aborts. Other transactions that need a conflicting lock on that row wait.',
     page: LOCKS,
@@ -82,6 +109,25 @@ export const sql: readonly Term[] = [
     word: 'lock upgrade',
     text: 'A request for an exclusive lock on a row that the transaction already holds with a shared lock. Two concurrent upgrades of the same row deadlock.',
     page: LOCKS,
+    markedIn: ['sql'],
+  },
+  {
+    word: 'online schema change',
+    also: ['online migration'],
+    text: 'A change to a table’s definition that runs while clients keep reading and writing. It proceeds in steps, each of which leaves the table usable.',
+    page: MIGRATIONS,
+    markedIn: ['sql'],
+  },
+  {
+    word: 'backfill',
+    text: 'The step of a migration that fills a new index or column for the rows that already exist. It usually runs in batches, each in its own transaction.',
+    page: MIGRATIONS,
+    markedIn: ['sql'],
+  },
+  {
+    word: 'expand and contract',
+    text: 'A way to replace a column or table without downtime. The application writes both the old and the new one, switches its reads after a backfill, and then stops using the old one.',
+    page: MIGRATIONS,
     markedIn: ['sql'],
   },
 ];
