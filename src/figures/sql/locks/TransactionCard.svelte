@@ -1,0 +1,99 @@
+<script lang="ts">
+// One transaction's statements, with those that have completed and the one that is waiting.
+import type { Snippet } from 'svelte';
+import { type LockView, nameOf, type RowStatement } from './run.ts';
+
+interface Props {
+  view: LockView;
+  transaction: number;
+  title: string;
+  /** Controls for a statement. */
+  tools?: Snippet<[statement: RowStatement, position: number]>;
+  children?: Snippet;
+}
+let { view, transaction, title, tools, children }: Props = $props();
+
+const SIGNS = { done: '✓', waiting: '…', next: '▸', later: '' } as const;
+
+const statements = $derived(view.programs[transaction] ?? []);
+
+function stateOf(position: number): keyof typeof SIGNS {
+  const { status, done } = view.progress[transaction]!;
+  if (position !== done) return position < done ? 'done' : 'later';
+  return status === 'waiting' ? 'waiting' : 'next';
+}
+</script>
+
+{#snippet line(text: string, position: number)}
+  <span class="sign" aria-hidden="true">{SIGNS[stateOf(position)]}</span>
+  <span class="text">{text}<span class="sr-only">: {stateOf(position)}</span></span>
+{/snippet}
+
+<div class="card" role="group" aria-label={nameOf(transaction)}>
+  <div class="title"><b>{nameOf(transaction)}</b> {title}</div>
+  <ol>
+    {#each statements as statement, position (statement.verb + statement.row)}
+      <li data-state={stateOf(position)}>
+        {@render line(`${statement.verb} ${statement.row}`, position)}
+        {@render tools?.(statement, position)}
+      </li>
+    {/each}
+    <li data-state={stateOf(statements.length)}>{@render line('COMMIT', statements.length)}</li>
+  </ol>
+  {@render children?.()}
+</div>
+
+<style>
+  .card {
+    display: grid;
+    gap: var(--space-1);
+    align-content: start;
+    padding: var(--space-2);
+    border: 1px solid var(--line-strong);
+    border-radius: var(--radius);
+  }
+
+  .title {
+    line-height: var(--leading-tight);
+  }
+
+  ol {
+    margin: 0;
+    padding: 0;
+    list-style: none;
+  }
+
+  li {
+    display: flex;
+    gap: var(--space-1);
+    align-items: center;
+    padding-inline-start: var(--space-1);
+    font: var(--text-label) / 1.55 var(--font-mono);
+    white-space: nowrap;
+  }
+
+  .sign {
+    flex: none;
+    width: 1em;
+  }
+
+  .text {
+    flex: 1;
+  }
+
+  [data-state='done'] {
+    color: var(--ink-soft);
+  }
+
+  [data-state='next'] {
+    background: var(--band);
+    font-weight: 700;
+  }
+
+  [data-state='waiting'] {
+    outline: var(--stroke) dashed;
+    outline-offset: -1px;
+    font-weight: 700;
+    color: var(--x-intent);
+  }
+</style>

@@ -1,0 +1,121 @@
+// Lays out the wait-for graph. Transactions and rows alternate around a ring, and each transaction
+// sits between the two rows that it uses, so a deadlock is drawn as a loop.
+
+import type { Lock } from '../../../../engine/index.ts';
+import { type LockView, nameOf } from './run.ts';
+
+type Point = readonly [x: number, y: number];
+
+export interface Ring {
+  readonly height: number;
+  readonly transactions: readonly Point[];
+  readonly rows: Readonly<Record<string, Point>>;
+}
+
+export interface Arrow {
+  readonly id: string;
+  readonly kind: 'held' | 'waiting';
+  readonly from: Point;
+  readonly to: Point;
+  readonly degrees: number;
+  readonly label: string;
+  readonly labelAt: Point;
+  readonly anchor: 'start' | 'end';
+  readonly isOnCycle: boolean;
+}
+
+export const WIDTH = 320;
+
+export const RING_OF_TWO: Ring = {
+  height: 170,
+  transactions: [
+    [42, 85],
+    [278, 85],
+  ],
+  rows: { Ann: [160, 20], Bob: [160, 150] },
+};
+
+export const RING_OF_THREE: Ring = {
+  height: 290,
+  transactions: [
+    [74, 92],
+    [246, 92],
+    [160, 262],
+  ],
+  rows: { Bob: [160, 20], Cy: [246, 192], Ann: [74, 192] },
+};
+
+/** The space that an arrow leaves around a transaction's circle and a row's box. */
+const CIRCLE_CLEARANCE = 27;
+const BOX_CLEARANCE: Point = [46, 21];
+/** Separates the two arrows of a transaction that holds a shared lock and waits to upgrade it. */
+const PAIR_OFFSET = 6;
+const LABEL_OFFSET = 9;
+
+export function arrowsOf(view: LockView, ring: Ring): Arrow[] {
+  return [
+    ...view.held.map((lock) => arrowOf(lock, 'held', view, ring)),
+    ...view.waiting.map((lock) => arrowOf(lock, 'waiting', view, ring)),
+  ];
+}
+
+/** The text alternative of the drawing. */
+export function describeLocks({ held, waiting }: LockView): string {
+  const sentences = [
+    ...held.map(({ transaction, row }) => `${nameOf(transaction)} has locked ${row}’s row.`),
+    ...waiting.map(({ transaction, row }) => `${nameOf(transaction)} waits for ${row}’s row.`),
+  ];
+  return sentences.join(' ') || 'No row is locked.';
+}
+
+function arrowOf(lock: Lock, kind: Arrow['kind'], view: LockView, ring: Ring): Arrow {
+  const circle = ring.transactions[lock.transaction]!;
+  const box = ring.rows[lock.row]!;
+  const length = Math.hypot(box[0] - circle[0], box[1] - circle[1]);
+  const along: Point = [(box[0] - circle[0]) / length, (box[1] - circle[1]) / length];
+  const isSame = (other: Lock) => other.transaction === lock.transaction && other.row === lock.row;
+  const isPair = view.held.some(isSame) && view.waiting.some(isSame);
+  const outward = outwardNormal(circle, along, ring);
+  const side = isPair && kind === 'waiting' ? move([0, 0], outward, -1) : outward;
+
+  const shift = isPair ? PAIR_OFFSET : 0;
+  const boxClearance = Math.min(
+    BOX_CLEARANCE[0] / Math.abs(along[0]),
+    BOX_CLEARANCE[1] / Math.abs(along[1]),
+  );
+  const atCircle = move(move(circle, along, CIRCLE_CLEARANCE), side, shift);
+  const atBox = move(move(box, along, -boxClearance), side, shift);
+  const [from, to] = kind === 'waiting' ? [atCircle, atBox] : [atBox, atCircle];
+  const middle: Point = [(from[0] + to[0]) / 2, (from[1] + to[1]) / 2];
+  const heldLabel = lock.mode === 'shared' ? 'shared by' : 'locked by';
+  return {
+    id: `${kind} ${lock.transaction} ${lock.row}`,
+    kind,
+    from,
+    to,
+    degrees: Math.round((Math.atan2(to[1] - from[1], to[0] - from[0]) * 180) / Math.PI),
+    label: kind === 'waiting' ? 'waits for' : heldLabel,
+    labelAt: move(middle, side, LABEL_OFFSET),
+    anchor: side[0] < 0 ? 'end' : 'start',
+    isOnCycle: isOnCycle(lock, kind, view),
+  };
+}
+
+/** A held lock is on the cycle if the transaction before its holder is waiting for that row. */
+function isOnCycle(lock: Lock, kind: Arrow['kind'], { deadlock, waiting }: LockView): boolean {
+  const position = deadlock?.cycle.indexOf(lock.transaction) ?? -1;
+  if (position < 0) return false;
+  if (kind === 'waiting') return true;
+  const previous = deadlock?.cycle.at(position - 1);
+  return waiting.some(({ transaction, row }) => transaction === previous && row === lock.row);
+}
+
+/** Returns the unit vector that is perpendicular to a line and points away from the center. */
+function outwardNormal([x, y]: Point, [dx, dy]: Point, { height }: Ring): Point {
+  const isOutward = -dy * (x - WIDTH / 2) + dx * (y - height / 2) > 0;
+  return isOutward ? [-dy, dx] : [dy, -dx];
+}
+
+function move([x, y]: Point, [dx, dy]: Point, distance: number): Point {
+  return [x + dx * distance, y + dy * distance];
+}

@@ -1,0 +1,139 @@
+// Runs the statements of sql/locks about PostgreSQL on a real server.
+
+import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, test } from 'vitest';
+import { POSTGRES_BIN, Postgres, type Session } from './postgres.ts';
+
+const DEADLOCK_DETECTED = '40P01';
+const LOCK_NOT_AVAILABLE = '55P03';
+
+let server: Postgres;
+let first: Session;
+let second: Session;
+let admin: Session;
+
+const update = (id: number) => `UPDATE customers SET credit = credit + 1 WHERE id = ${id}`;
+const select = (clause: string) => `SELECT credit FROM customers WHERE id = 1 ${clause}`;
+
+/** Returns 'ok', or the SQLSTATE with which the statement failed. */
+function outcome(statement: Promise<unknown>): Promise<string> {
+  return statement.then(
+    () => 'ok',
+    (error) => error.code,
+  );
+}
+
+function untilWaiting(sessions: number): Promise<void> {
+  const waiting = () => admin.number('SELECT count(*) FROM pg_locks WHERE NOT granted');
+  return expect.poll(waiting, { timeout: 10_000 }).toBe(sessions);
+}
+
+describe.skipIf(!POSTGRES_BIN)('PostgreSQL (skipped unless it is installed)', () => {
+  beforeAll(() => {
+    server = new Postgres().create().start('autovacuum=off');
+  });
+  afterAll(() => server[Symbol.asyncDispose]());
+  beforeEach(async () => {
+    first = await server.session();
+    second = await server.session();
+    admin = await server.session();
+    await admin.run(`
+      DROP SCHEMA public CASCADE; CREATE SCHEMA public;
+      CREATE TABLE customers (id int PRIMARY KEY, credit int);
+      CREATE TABLE orders (customer_id int REFERENCES customers);
+      INSERT INTO customers VALUES (2, 100), (1, 100)`);
+    for (const session of [first, second]) await session.run('BEGIN');
+  });
+  afterEach(() => server.closeSessions());
+
+  test('deadlock_timeout is one second, and lock_timeout is off', async () => {
+    expect(await admin.value('SHOW deadlock_timeout')).toBe('1s');
+    expect(await admin.value('SHOW lock_timeout')).toBe('0');
+  });
+
+  test.each([
+    [update(1), select(''), 'ok'],
+    [update(1), select('FOR SHARE'), LOCK_NOT_AVAILABLE],
+    [update(1), select('FOR UPDATE'), LOCK_NOT_AVAILABLE],
+    [update(1), update(2), 'ok'],
+    [select('FOR SHARE'), select('FOR SHARE'), 'ok'],
+    [select('FOR SHARE'), select('FOR UPDATE'), LOCK_NOT_AVAILABLE],
+    [select('FOR SHARE'), update(1), LOCK_NOT_AVAILABLE],
+    [select('FOR SHARE'), 'DELETE FROM customers', LOCK_NOT_AVAILABLE],
+    [select('FOR UPDATE'), update(1), LOCK_NOT_AVAILABLE],
+    ['INSERT INTO orders VALUES (1)', update(1), 'ok'],
+  ])('with a lock_timeout, after %s, %s ends as %s', async (held, requested, expected) => {
+    await first.run(held);
+    expect(await outcome(second.run(`SET lock_timeout = '20ms'; ${requested}`))).toBe(expected);
+  });
+
+  test('a wait without a cycle outlasts deadlock_timeout, and pg_blocking_pids shows it', async () => {
+    const holder = await first.number('SELECT pg_backend_pid()');
+    const waiter = await second.number(`SET deadlock_timeout = '1ms'; SELECT pg_backend_pid()`);
+    await first.run(update(1));
+    const waiting = outcome(second.run(update(1)));
+    await untilWaiting(1);
+    await admin.run('SELECT pg_sleep(0.1)');
+    expect(await admin.value(`SELECT pg_blocking_pids(${waiter})`)).toEqual([holder]);
+    await first.run('COMMIT');
+    expect(await waiting).toBe('ok');
+  });
+
+  test.each(['older', 'younger'])(
+    'the %s transaction aborts if it finds the cycle',
+    async (age) => {
+      await first.run(update(1));
+      await second.run(update(2));
+      const [victim, survivor] = age === 'older' ? [first, second] : [second, first];
+      await survivor.run(`SET deadlock_timeout = '1h'`);
+      const survived = outcome(survivor.run(update(age === 'older' ? 1 : 2)));
+      await untilWaiting(1);
+      await expect(victim.run(update(age === 'older' ? 2 : 1))).rejects.toMatchObject({
+        code: DEADLOCK_DETECTED,
+        message: 'deadlock detected',
+      });
+      expect(await survived).toBe('ok');
+      await survivor.run('COMMIT');
+      expect(await admin.run('SELECT credit FROM customers')).toEqual([[101], [101]]);
+    },
+  );
+
+  test('a cycle is not detected before deadlock_timeout', async () => {
+    const pid = await second.number('SELECT pg_backend_pid()');
+    await first.run(`SET deadlock_timeout = '1h'; ${update(1)}`);
+    await second.run(`SET deadlock_timeout = '1h'; ${update(2)}`);
+    const both = Promise.all([outcome(first.run(update(2))), outcome(second.run(update(1)))]);
+    await untilWaiting(2);
+    await admin.run(`SELECT pg_cancel_backend(${pid})`);
+    expect(await both).toEqual(['ok', '57014']);
+  });
+
+  test('two upgrades of a shared lock deadlock', async () => {
+    for (const session of [first, second]) await session.run(select('FOR SHARE'));
+    const outcomes = await Promise.all([first, second].map((one) => outcome(one.run(update(1)))));
+    expect(outcomes.toSorted()).toEqual([DEADLOCK_DETECTED, 'ok']);
+  });
+
+  test('ORDER BY id FOR UPDATE locks in key order, although row 2 is stored first', async () => {
+    await first.run(update(1));
+    const lockBoth = 'SELECT id FROM customers WHERE id IN (1, 2) ORDER BY id FOR UPDATE';
+    const waiting = second.run(lockBoth);
+    await untilWaiting(1);
+    await first.run(`SELECT FROM customers WHERE id = 2 FOR UPDATE NOWAIT; COMMIT`);
+    expect(await waiting).toEqual([[1], [2]]);
+  });
+
+  test('NOWAIT fails on a locked row, and SKIP LOCKED omits it', async () => {
+    const next = 'SELECT id FROM customers ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED';
+    expect([await first.value(next), await second.value(next)]).toEqual([1, 2]);
+    expect(await outcome(second.run(select('FOR UPDATE NOWAIT')))).toBe(LOCK_NOT_AVAILABLE);
+  });
+
+  test('FOR SHARE overtakes a waiting UPDATE', async () => {
+    await first.run(select('FOR SHARE'));
+    const waiting = outcome(second.run(update(1)));
+    await untilWaiting(1);
+    expect(await admin.value(select('FOR SHARE'))).toBe(100);
+    await first.run('COMMIT');
+    expect(await waiting).toBe('ok');
+  });
+});
