@@ -1,0 +1,66 @@
+// Tests the main interaction and the exercise of the pages on joins, conflicts and migrations.
+
+import { expect, test } from '@playwright/test';
+import { SOLUTION } from '../../src/figures/sql/joins/budget.ts';
+import { press, startExercise, startFigure, toTheEnd, verdictOf } from './figure.ts';
+import { watchForTrouble } from './pages.ts';
+
+test('a longer list multiplies the queries of the loop, but not of the join', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto('sql/joins/');
+  const root = await startFigure(page, 'round-trips');
+  await root.getByRole('radio', { name: '100' }).check();
+  await toTheEnd(root);
+  await expect(root.locator('[data-method="loop"]')).toContainText('101 queries');
+  await expect(root.locator('[data-method="join"]')).toContainText('1 query');
+
+  const exercise = await startExercise(page, 'joins/round-trip-budget');
+  await exercise.getByRole('textbox').fill(SOLUTION);
+  await exercise.getByRole('button', { name: 'Run' }).click();
+  await expect(verdictOf(page, 'joins/round-trip-budget')).toContainText('within the budget');
+  expect(trouble).toEqual([]);
+});
+
+test('an index lets both transactions commit', async ({ page }) => {
+  const trouble = watchForTrouble(page);
+  await page.goto('sql/conflicts/');
+  const root = await startFigure(page, 'own-orders');
+  const ann = root.locator('[data-who="Ann"]');
+  await expect(ann).toContainText('aborted');
+  await root.getByRole('radio', { name: 'on customer_id' }).check();
+  await expect(ann).toContainText('committed');
+
+  const exercise = await startExercise(page, 'conflicts/both-commit');
+  const choose = (group: string, name: string) =>
+    exercise.getByRole('radiogroup', { name: group }).getByRole('radio', { name }).check();
+  await choose('First column', 'status');
+  await expect(verdictOf(page, 'conflicts/both-commit')).toContainText('order 9');
+  await choose('Second column', 'day');
+  await expect(verdictOf(page, 'conflicts/both-commit')).toContainText('Both commit');
+  expect(trouble).toEqual([]);
+});
+
+test('a backfill survives an update and a power cut', { tag: '@phone' }, async ({
+  page,
+  hasTouch,
+}) => {
+  const trouble = watchForTrouble(page);
+  await page.goto('sql/migrations/');
+  const root = await startFigure(page, 'index-build');
+  for (const [name, caption] of [
+    ['Update order #5', 'still holds the old total'],
+    ['Next step', 'The batch aborts'],
+    ['Cut the power', 'the position survive'],
+    ['Resume', 'continues at the saved position'],
+  ] as const) {
+    await press(root.getByRole('button', { name }), hasTouch);
+    await expect(root.locator('figcaption')).toContainText(caption);
+  }
+
+  const exercise = await startExercise(page, 'migrations/rename-column');
+  for (const name of ['Add the column', 'Server 1', 'Backfill', 'Server 2', 'Read amount'])
+    await press(exercise.getByRole('button', { name }).first(), hasTouch);
+  await toTheEnd(exercise.locator('[data-figure]'));
+  await expect(verdictOf(page, 'migrations/rename-column')).toContainText('the old code');
+  expect(trouble).toEqual([]);
+});
