@@ -59,14 +59,14 @@ export function* planAssignments(
   const expressions = yield* planExpressions(values, tables, execution);
   return {
     *apply(row, input) {
-      const results = yield* expressions.evaluate(input, execution);
+      const results = yield* expressions.evaluate(input);
       const updated = row.slice();
       for (const [i, column] of columns.entries()) updated[column] = results[i] as SqlValue;
       convertRow(table, updated);
       checkRow(table, updated);
       return updated;
     },
-    explain: () => expressions.explain(execution),
+    explain: () => expressions.explain(),
   };
 }
 
@@ -102,11 +102,11 @@ export function* planReturning(
     columns,
     rows,
     *add(row) {
-      const result = yield* expressions.evaluate(row, execution);
+      const result = yield* expressions.evaluate(row);
       memory.add(rowBytes(result));
       rows.push(result);
     },
-    explain: () => expressions.explain(execution),
+    explain: () => expressions.explain(),
   };
 }
 

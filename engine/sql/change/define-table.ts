@@ -73,11 +73,17 @@ export function defineTable(statement: CreateTable, id: number): TableDefinition
     primaryKey: { ...key, id: 0, name: `${name}_pkey`, parts, origin: 'primary key' },
     indexes,
     lastIndexId: indexes.length,
-    generatesIds: parts.length === 1 && parts[0]?.type === 'INTEGER' && !parts[0].descending,
+    generatesIds: declared === undefined || isIdKey(statement, parts),
     checks: [],
     foreignKeys: [],
     referencedBy: [],
   };
+}
+
+/** As in SQLite, a key gets generated IDs only if its type is spelled INTEGER, and not INT. */
+function isIdKey({ columns }: CreateTable, [first, second]: KeyPart[]): boolean {
+  if (first === undefined || second !== undefined) return false;
+  return columns[first.column]?.typeName === 'INTEGER' && !first.descending;
 }
 
 /** Returns a column that can be appended to `table`. */
@@ -141,6 +147,7 @@ function* readParent(context: SqlContext, child: Table, name: Name): Steps<Table
   const descendants = new Set(child.referencedBy);
   for (const descendant of descendants) {
     if (descendant === parent.name) throw unsupported('a cycle of foreign keys', name.span);
+    if (descendant === child.name) continue; // it refers to itself, and may not be stored yet
     const { referencedBy } = yield* requireTable(context, descendant);
     for (const next of referencedBy) descendants.add(next);
   }
@@ -148,7 +155,7 @@ function* readParent(context: SqlContext, child: Table, name: Name): Steps<Table
 }
 
 function defineForeignKey(child: Table, parent: Table, reference: Reference): ForeignKey {
-  const { span } = reference;
+  const { span, restricts } = reference;
   const columns = reference.columns.map((name) => requireColumn(child, name));
   const positions =
     reference.parentColumns?.map((name) => requireColumn(parent, name)) ??
@@ -164,5 +171,6 @@ function defineForeignKey(child: Table, parent: Table, reference: Reference): Fo
     const remedy = `declare ${column.name} as ${type}, like ${parent.name}.${name}`;
     throw unsupported('a foreign key between columns of different types', span, remedy);
   }
-  return { columns, parent: parent.name, parentColumns: referenced.map(({ name }) => name) };
+  const parentColumns = referenced.map(({ name }) => name);
+  return { columns, parent: parent.name, parentColumns, restricts };
 }

@@ -10,10 +10,11 @@
 import { assert } from '../../base/assert.ts';
 import { compareBytes } from '../../base/bytes.ts';
 import type { SqlContext } from '../context.ts';
+import { SQL_KEY_BYTES_MAX } from '../limits.ts';
 import { type KeyRange, rangeAfter, type Steps, scanPage } from '../requests.ts';
 import { requireTable } from '../storage/catalog.ts';
 import { encodeKey, prefixRange } from '../storage/keys.ts';
-import { indexDecoder, rowDecoder, rowKey } from '../storage/rows.ts';
+import { indexDecoder, rowDecoder } from '../storage/rows.ts';
 import {
   type Column,
   type ForeignKey,
@@ -24,31 +25,31 @@ import {
 } from '../storage/schema.ts';
 import { rowHashKey } from '../values/compare.ts';
 import type { Row, SqlValue } from '../values/value.ts';
-import { keyId, type PendingWrites } from './pending-writes.ts';
+import type { PendingWrites } from './pending-writes.ts';
 import { constraintError } from './row-rules.ts';
 
-/** What one row key held before the statement, and what it holds after it. */
+/** An insert (no `before`), a delete (no `after`) or an update. */
 export interface RowChange {
   readonly before: Row | undefined;
   readonly after: Row | undefined;
 }
 
-/** Changes by the `keyId` of the row key. */
-type Changes = ReadonlyMap<string, RowChange>;
+/** Values of a foreign key or of the key that it references, by their hash keys. */
+type Values = Map<string, Row>;
 
 /** For more removed keys than this, scans read across the gaps between them to save round trips. */
 const EXACT_SCANS_MAX = 16;
 const PAGE_ENTRIES = 256;
 
-/** @throws FERRIS_SQL_CONSTRAINT if the changes to `table` leave a row without its parent */
+/** @throws FERRIS_SQL_CONSTRAINT if `changes`, in this order, leave a row without its parent */
 export function* checkForeignKeys(
   context: SqlContext,
   table: Table,
-  changes: Changes,
+  changes: readonly RowChange[],
   pending: PendingWrites,
 ): Steps<void> {
   for (const foreignKey of table.foreignKeys) {
-    const added = valuesOnlyOn(changes, foreignKey.columns, 'after');
+    const added = netValues(changes, foreignKey.columns, 1);
     if (added.size === 0) continue;
     const parent =
       foreignKey.parent === table.name ? table : yield* requireTable(context, foreignKey.parent);
@@ -57,12 +58,8 @@ export function* checkForeignKeys(
   if (table.referencedBy.length === 0 || !mayRemoveKeys(table, changes)) return;
   for (const name of table.referencedBy) {
     const child = name === table.name ? table : yield* requireTable(context, name);
-    for (const foreignKey of child.foreignKeys) {
-      if (foreignKey.parent !== table.name) continue;
-      const removed = valuesOnlyOn(changes, parentPositions(table, foreignKey), 'before');
-      if (removed.size > 0)
-        yield* checkChildren(child, foreignKey, removed, child === table ? changes : new Map());
-    }
+    for (const foreignKey of child.foreignKeys)
+      if (foreignKey.parent === table.name) yield* checkChildren(table, child, foreignKey, changes);
   }
 }
 
@@ -71,31 +68,58 @@ export function parentPositions(parent: Table, foreignKey: ForeignKey): number[]
   return foreignKey.parentColumns.map((name) => findColumn(parent, name));
 }
 
-/**
- * Returns the values of `columns` that the changed rows have on one `side` of the statement but not
- * on the other, by their hash keys. Values that include a NULL reference nothing, and are omitted.
- */
-function valuesOnlyOn(
-  changes: Changes,
+/** Returns the values of `columns` that more (`sign` 1) or fewer (-1) rows have after `changes`. */
+function netValues(
+  changes: readonly RowChange[],
   columns: readonly number[],
-  side: keyof RowChange,
-): Map<string, Row> {
-  const found = new Map<string, Row>();
-  for (const { [side]: row } of changes.values()) {
-    const values = row && pick(row, columns);
-    if (values && !values.includes(null)) found.set(rowHashKey(values), values);
-  }
-  for (const { [side === 'before' ? 'after' : 'before']: row } of changes.values())
-    if (row) found.delete(rowHashKey(pick(row, columns)));
+  sign: 1 | -1,
+): Values {
+  const counts = new Counts(columns);
+  for (const change of changes) counts.apply(change);
+  const found: Values = new Map();
+  for (const [id, { values, net }] of counts.byId) if (net * sign > 0) found.set(id, values);
   return found;
 }
 
+/** Counts how many rows have gained each value of some columns, minus those that have lost it. */
+class Counts {
+  readonly byId = new Map<string, { values: Row; net: number }>();
+  readonly #columns: readonly number[];
+
+  constructor(columns: readonly number[]) {
+    this.#columns = columns;
+  }
+
+  apply({ before, after }: RowChange): void {
+    if (before) this.#add(before, -1);
+    if (after) this.#add(after, 1);
+  }
+
+  net(id: string): number {
+    return this.byId.get(id)?.net ?? 0;
+  }
+
+  #add(row: Row, count: number): void {
+    const values = pick(row, this.#columns);
+    if (values.includes(null)) return; // a value with a NULL references nothing
+    const id = rowHashKey(values);
+    this.byId.set(id, { values, net: this.net(id) + count });
+  }
+}
+
 /** Most statements keep every unique key, and then the child tables need not be read at all. */
-function mayRemoveKeys(table: Table, changes: Changes): boolean {
+function mayRemoveKeys(table: Table, changes: readonly RowChange[]): boolean {
   return [table.primaryKey, ...table.indexes].some(({ unique, parts }) => {
     const columns = parts.map(({ column }) => column);
-    return unique && valuesOnlyOn(changes, columns, 'before').size > 0;
+    return unique && changes.some((change) => removedBy(change, columns) !== undefined);
   });
+}
+
+/** Returns the values of `columns` that a change takes from its row, if any. */
+function removedBy({ before, after }: RowChange, columns: readonly number[]): Row | undefined {
+  const values = before && pick(before, columns);
+  if (values === undefined || values.includes(null)) return undefined;
+  return after && rowHashKey(pick(after, columns)) === rowHashKey(values) ? undefined : values;
 }
 
 function* checkParents(
@@ -109,35 +133,53 @@ function* checkParents(
   const index = findUniqueKey(parent, positions);
   assert(index !== undefined, 'a referenced key cannot be dropped');
   const keys = references.map((values) => keyOf(index, positions, values));
-  yield* pending.prefetch(index.source, keys);
+  const isStorable = keys.every((key) => key.length <= SQL_KEY_BYTES_MAX);
+  if (isStorable) yield* pending.prefetch(index.source, keys);
   for (const key of keys)
-    if ((yield* pending.get(index.source, key)) === undefined)
+    if (!isStorable || (yield* pending.get(index.source, key)) === undefined)
       throw violation(child, foreignKey, 'would refer to a missing row of');
 }
 
-/** `changes` are the statement's changes to `child`, which its scans do not see. */
+/**
+ * A removed key must have no children at the end of the statement, and under RESTRICT, also at the
+ * moment of its removal. A scan sees the children from before the statement, so if a table
+ * references itself, those that the statement has removed by that time are allowed.
+ */
 function* checkChildren(
+  parent: Table,
   child: Table,
   foreignKey: ForeignKey,
-  removed: Map<string, Row>,
-  changes: Changes,
+  changes: readonly RowChange[],
 ): Steps<void> {
-  const { columns } = foreignKey;
-  const check = (row: Row | undefined): void => {
-    if (row && removed.has(rowHashKey(pick(row, columns))))
-      throw violation(child, foreignKey, 'still refers to a row of');
+  const positions = parentPositions(parent, foreignKey);
+  const references = new Counts(foreignKey.columns);
+  const allowed = new Map<string, { values: Row; children: number }>();
+  const requireNoChildren = (values: Row): void => {
+    const id = rowHashKey(values);
+    const children = Math.min(-references.net(id), allowed.get(id)?.children ?? Infinity);
+    if (children < 0) throw violation(child, foreignKey, 'still refers to a row of');
+    allowed.set(id, { values, children });
   };
-  for (const { after } of changes.values()) check(after);
+  for (const change of changes) {
+    if (child === parent) references.apply(change);
+    if (!foreignKey.restricts.includes(change.after ? 'UPDATE' : 'DELETE')) continue;
+    const values = removedBy(change, positions);
+    if (values !== undefined) requireNoChildren(values);
+  }
+  for (const values of netValues(changes, positions, -1).values()) requireNoChildren(values);
+  if (allowed.size === 0) return;
 
+  const { columns } = foreignKey;
   const usable = [child.primaryKey, ...child.indexes].find((index) => startsWith(index, columns));
   const index = usable ?? child.primaryKey;
-  const decode = index.id === 0 ? rowDecoder(child) : indexDecoder(child, index);
+  const decode = index.id === 0 ? rowDecoder(child, columns) : indexDecoder(child, index);
   const prefixes = usable
-    ? [...removed.values()].map((values) => keyOf(usable, columns, values)).sort(compareBytes)
+    ? [...allowed.values()].map(({ values }) => keyOf(usable, columns, values)).sort(compareBytes)
     : [index.prefix];
   yield* scanRanges(index, prefixes.map(prefixRange), (key, value) => {
-    const row = decode(key, value);
-    if (changes.size === 0 || !changes.has(keyId(rowKey(child, row)))) check(row);
+    const removed = allowed.get(rowHashKey(pick(decode(key, value), columns)));
+    if (removed !== undefined && --removed.children < 0)
+      throw violation(child, foreignKey, 'still refers to a row of');
   });
 }
 

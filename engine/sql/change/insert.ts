@@ -137,8 +137,8 @@ function* planQuery(select: Select, execution: Execution): Steps<RowSource> {
   const query = yield* planSelect(select, execution);
   return {
     width: query.columns.length,
-    forEachBatch: (consume) => forEachBatch(query, execution, consume),
-    explain: () => [query.explain(execution)],
+    forEachBatch: (consume) => forEachBatch(query, consume),
+    explain: () => [query.explain()],
   };
 }
 
@@ -153,7 +153,7 @@ function* planValues({ rows }: Values, execution: Execution): Steps<RowSource> {
   return {
     width: rows[0]?.length ?? 0,
     *forEachBatch(consume) {
-      const computed = compiled ? yield* compiled.evaluate([], execution) : [];
+      const computed = compiled ? yield* compiled.evaluate([]) : [];
       let next = 0;
       const evaluate = (value: Expression): SqlValue => {
         if (value.kind === 'literal') return value.value;
@@ -161,6 +161,6 @@ function* planValues({ rows }: Values, execution: Execution): Steps<RowSource> {
       };
       yield* consume(rows.map((row) => row.map(evaluate)));
     },
-    explain: () => compiled?.explain(execution) ?? [],
+    explain: () => compiled?.explain() ?? [],
   };
 }

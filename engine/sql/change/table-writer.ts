@@ -16,7 +16,7 @@ import { columnNames, type Index, type Table } from '../storage/schema.ts';
 import { formatLiteral } from '../values/format.ts';
 import type { Row, SqlValue } from '../values/value.ts';
 import { checkForeignKeys, type RowChange } from './foreign-keys.ts';
-import { keyId, PendingWrites, WRITE_OVERHEAD_BYTES } from './pending-writes.ts';
+import { PendingWrites, WRITE_OVERHEAD_BYTES } from './pending-writes.ts';
 import { constraintError } from './row-rules.ts';
 
 /** Error messages shorten each value to this many characters. */
@@ -34,15 +34,15 @@ export class TableWriter {
   readonly table: Table;
   readonly pending: PendingWrites;
   readonly #context: SqlContext;
-  /** The net change to each row key. It is recorded only if a foreign key involves the table. */
-  readonly #changes: Map<string, RowChange> | undefined;
+  /** The changes so far, in order. They are recorded only if a foreign key involves the table. */
+  readonly #changes: RowChange[] | undefined;
   #expectedBytes = 0;
 
   constructor(context: SqlContext, table: Table, remedy: string) {
     this.table = table;
     this.pending = new PendingWrites(context.limits, remedy);
     this.#context = context;
-    if (table.foreignKeys.length + table.referencedBy.length > 0) this.#changes = new Map();
+    if (table.foreignKeys.length + table.referencedBy.length > 0) this.#changes = [];
   }
 
   /** Encodes a row's keys. @throws FERRIS_TOO_LARGE if one of them is too long */
@@ -82,7 +82,8 @@ export class TableWriter {
         const removed = before?.entries[i];
         const added = after?.entries[i];
         if (isSameEntry(removed, added)) continue;
-        if (removed && isUnique(removed) && index.state === 'write-only') keys.push(removed[0]);
+        const mayBeShared = removed && isUnique(removed) && index.state === 'write-only';
+        if (mayBeShared && removed[0].length <= SQL_KEY_BYTES_MAX) keys.push(removed[0]);
         if (added && isUnique(added)) keys.push(checkKeySize(this.table, index, added[0]));
       }
       yield* this.pending.prefetch(index.source, keys);
@@ -97,7 +98,7 @@ export class TableWriter {
     }
     const entry = keyed.entries[this.table.indexes.indexOf(index)] as Entry;
     if (!isUnique(entry)) return undefined;
-    const owner = yield* this.pending.get(index.source, entry[0]);
+    const owner = yield* this.pending.get(index.source, checkKeySize(this.table, index, entry[0]));
     return owner && rowKeyOfEntry(this.table, index, entry[0], owner);
   }
 
@@ -132,8 +133,7 @@ export class TableWriter {
       if (removed) yield* this.#removeEntry(index, removed);
       if (after && added) yield* addEntry(pending, table, index, added, after.row);
     }
-    if (before) this.#record(before.key, before.row, undefined);
-    if (after) this.#record(after.key, undefined, after.row);
+    this.#changes?.push({ before: before?.row, after: after?.row });
   }
 
   /** Checks the foreign keys, and hands the writes to the transaction. */
@@ -155,13 +155,6 @@ export class TableWriter {
     // Until a build has finished, the table may have duplicates, and the key may belong to one.
     const owner = state === 'write-only' ? yield* this.pending.get(source, key) : value;
     if (owner !== undefined && equalBytes(owner, value)) this.pending.delete(source, key);
-  }
-
-  #record(key: Uint8Array, before: Row | undefined, after: Row | undefined): void {
-    if (this.#changes === undefined) return;
-    const id = keyId(key);
-    const earlier = this.#changes.get(id);
-    this.#changes.set(id, { before: earlier ? earlier.before : before, after });
   }
 }
 

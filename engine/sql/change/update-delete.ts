@@ -70,11 +70,7 @@ export function* planUpdateOrDelete(
     explain: () => ({
       operator: set ? 'Update' : 'Delete',
       detail: `on ${table.name}`,
-      children: [
-        query.explain(execution),
-        ...(set?.explain() ?? []),
-        ...(returning?.explain() ?? []),
-      ],
+      children: [query.explain(), ...(set?.explain() ?? []), ...(returning?.explain() ?? [])],
     }),
   };
 }
@@ -88,7 +84,7 @@ function* findMatches(
 ): Steps<Match[]> {
   const memory = new MemoryAccount(execution, 'the set of rows to change', 'change fewer rows');
   const matches: Match[] = [];
-  yield* forEachBatch(query, execution, function* (rows) {
+  yield* forEachBatch(query, function* (rows) {
     for (const row of rows) {
       const before = writer.keyed(row);
       const after = set && writer.keyed(yield* set.apply(row, row));
@@ -104,7 +100,7 @@ function* findMatches(
 function* deleteAll(table: Table, query: Query, execution: Execution): Steps<ChangeResult> {
   let changes = 0;
   // biome-ignore lint/correctness/useYield: counting needs no requests
-  yield* forEachBatch(query, execution, function* (rows) {
+  yield* forEachBatch(query, function* (rows) {
     changes += rows.length;
   });
   const range = prefixRange(dataPrefix(execution.context.prefix, table.id));

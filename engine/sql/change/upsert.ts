@@ -60,13 +60,12 @@ export function* planUpsert(statement: Insert, table: Table, execution: Executio
       if (set === undefined) return undefined;
       const before = yield* writer.read(key);
       const input = [...before.row, ...excluded];
-      if (filter && !isTrue((yield* filter.evaluate(input, execution))[0] as SqlValue))
-        return undefined;
+      if (filter && !isTrue((yield* filter.evaluate(input))[0] as SqlValue)) return undefined;
       const row = yield* set.apply(before.row, input);
       yield* writer.change(before, writer.keyed(row));
       return row;
     },
-    explain: () => [...(set?.explain() ?? []), ...(filter?.explain(execution) ?? [])],
+    explain: () => [...(set?.explain() ?? []), ...(filter?.explain() ?? [])],
   };
 }
 

@@ -52,6 +52,8 @@ export interface ForeignKey {
   readonly parent: string;
   /** The names of the referenced columns, in the order of `columns`. */
   readonly parentColumns: readonly string[];
+  /** The events whose action is RESTRICT, which applies as each row changes. */
+  readonly restricts: readonly ('DELETE' | 'UPDATE')[];
 }
 
 export interface Check {

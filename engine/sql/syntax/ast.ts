@@ -257,6 +257,8 @@ export interface Delete extends Node {
 export interface ColumnDefinition extends Node {
   readonly name: Name;
   readonly type: ColumnType;
+  /** The type as written, in uppercase. Only a key that is spelled INTEGER gets generated IDs. */
+  readonly typeName: string;
   readonly notNull: boolean;
   /** A constant expression. `parseExpression(text)` parses it again. */
   readonly default?: SourceExpression | undefined;
@@ -278,6 +280,8 @@ export type Constraint = Node & { readonly name?: Name | undefined } & (
         readonly parent: Name;
         /** Absent if the constraint refers to the parent's primary key. */
         readonly parentColumns?: readonly Name[] | undefined;
+        /** The events whose action is RESTRICT instead of NO ACTION. */
+        readonly restricts: readonly ('DELETE' | 'UPDATE')[];
       }
   );
 

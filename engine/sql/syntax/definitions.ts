@@ -152,6 +152,7 @@ function parseIndexedColumn(parser: Parser): IndexedColumn {
 /** Parses a column definition, and appends its constraints to `constraints`. */
 function parseColumn(parser: Parser, constraints: Constraint[]): ColumnDefinition {
   const column = parser.name('a column name');
+  const typeName = parser.token.keyword;
   const type = parseType(parser);
   let notNull = false;
   let defaultValue: SourceExpression | undefined;
@@ -176,7 +177,8 @@ function parseColumn(parser: Parser, constraints: Constraint[]): ColumnDefinitio
     }
   }
   parser.reject(UNSUPPORTED_OPTIONS);
-  return { name: column, type, notNull, default: defaultValue, span: parser.spanFrom(column.span) };
+  const span = parser.spanFrom(column.span);
+  return { name: column, type, typeName, notNull, default: defaultValue, span };
 }
 
 function parseType(parser: Parser): ColumnType {
@@ -249,7 +251,9 @@ function parseReferences(
   parser.expect('REFERENCES');
   const parent = parser.objectName('a table name');
   const parentColumns = parser.at('(') ? parseColumnNames(parser) : undefined;
+  const restricts: ('DELETE' | 'UPDATE')[] = [];
   while (parser.accept('ON')) {
+    const event = parser.at('DELETE') ? 'DELETE' : 'UPDATE';
     if (!parser.accept('DELETE') && !parser.accept('UPDATE')) {
       throw parser.expected('DELETE or UPDATE');
     }
@@ -260,10 +264,9 @@ function parseReferences(
         'change the referencing rows first',
       ],
     });
-    if (!parser.accept('RESTRICT') && !parser.accept('NO', 'ACTION')) {
-      throw parser.expected('RESTRICT or NO ACTION');
-    }
+    if (parser.accept('RESTRICT')) restricts.push(event);
+    else if (!parser.accept('NO', 'ACTION')) throw parser.expected('RESTRICT or NO ACTION');
   }
   const span = parser.spanFrom(start);
-  return { kind: 'foreign-key', name, columns, parent, parentColumns, span };
+  return { kind: 'foreign-key', name, columns, parent, parentColumns, restricts, span };
 }

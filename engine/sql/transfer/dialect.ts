@@ -37,9 +37,10 @@ export function keyClauses(table: Table, withDirections: boolean): string[] {
 }
 
 export function foreignKeyClauses(table: Table): string[] {
-  return table.foreignKeys.map(({ columns, parent, parentColumns }) => {
+  return table.foreignKeys.map(({ columns, parent, parentColumns, restricts }) => {
     const names = columns.map((column) => table.columns[column]!.name);
-    return `FOREIGN KEY (${quoteNames(names)}) REFERENCES ${quoteName(parent)} (${quoteNames(parentColumns)})`;
+    const actions = restricts.map((event) => ` ON ${event} RESTRICT`).join('');
+    return `FOREIGN KEY (${quoteNames(names)}) REFERENCES ${quoteName(parent)} (${quoteNames(parentColumns)})${actions}`;
   });
 }
 

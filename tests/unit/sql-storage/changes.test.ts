@@ -1,0 +1,215 @@
+// What SQLite cannot be the oracle for: concurrent connections, round trips, limits and rejections.
+
+import { describe, expect, test } from 'vitest';
+import { createContext } from '../../../engine/sql/context.ts';
+import type { SqlRequest } from '../../../engine/sql/requests.ts';
+import { listTables } from '../../../engine/sql/storage/catalog.ts';
+import { errorCode, TestDatabase } from './harness.ts';
+
+const SHOP = `CREATE TABLE users (id INTEGER PRIMARY KEY, email TEXT UNIQUE);
+  CREATE TABLE orders (id INTEGER PRIMARY KEY, user INTEGER REFERENCES users);
+  CREATE INDEX by_user ON orders (user);
+  INSERT INTO users VALUES (1, 'a'), (2, 'b')`;
+
+function values(count: number, row: (i: number) => string): string {
+  return Array.from({ length: count }, (_, i) => `(${row(i)})`).join(', ');
+}
+
+/** Runs `text`, and returns the requests that it made. */
+function requestsOf(db: TestDatabase, text: string): SqlRequest[] {
+  const requests: SqlRequest[] = [];
+  db.connect({ onRequest: (request) => requests.push(request) }).run(text);
+  return requests;
+}
+
+describe('concurrent transactions', () => {
+  function secondCommit(first: string, second: string): string | undefined {
+    const db = new TestDatabase(SHOP);
+    const other = db.connect();
+    db.sql.exec(`BEGIN; ${first}`);
+    other.exec(`BEGIN; ${second}`);
+    db.sql.run('COMMIT');
+    return errorCode(() => other.run('COMMIT'));
+  }
+
+  test.each([
+    ["INSERT INTO users VALUES (3, 'x')", "INSERT INTO users VALUES (4, 'x')"],
+    ["INSERT INTO users VALUES (3, 'x')", "UPDATE users SET email = 'x' WHERE id = 1"],
+    ['INSERT INTO orders VALUES (1, 1)', 'DELETE FROM users WHERE id = 1'],
+    ['INSERT INTO orders VALUES (1, 1)', 'UPDATE users SET id = 9 WHERE id = 1'],
+    ['CREATE TABLE a (x TEXT)', 'CREATE TABLE b (x TEXT)'],
+  ])('%s conflicts with %s, in either order', (a, b) => {
+    expect([secondCommit(a, b), secondCommit(b, a)]).toEqual([
+      'FERRIS_CONFLICT',
+      'FERRIS_CONFLICT',
+    ]);
+  });
+
+  test.each([
+    ["INSERT INTO users (email) VALUES ('x')", "INSERT INTO users (email) VALUES ('y')"],
+    ['INSERT INTO orders (user) VALUES (1)', 'INSERT INTO orders (user) VALUES (1)'],
+    ['INSERT INTO orders VALUES (1, 1)', 'DELETE FROM users WHERE id = 2'],
+  ])('%s commits together with %s', (a, b) => {
+    expect([secondCommit(a, b), secondCommit(b, a)]).toEqual([undefined, undefined]);
+  });
+});
+
+describe('generated IDs', () => {
+  const INSERT = 'INSERT INTO users DEFAULT VALUES';
+
+  test('short-lived connections leave no gaps', () => {
+    const db = new TestDatabase(SHOP);
+    for (let i = 0; i < 3; i++) db.connect().exec(`${INSERT}; ${INSERT}; ${INSERT}; ${INSERT}`);
+    expect(db.sql.run('SELECT count(*), max(id) FROM users').rows).toEqual([[14n, 14n]]);
+  });
+
+  test('an ID is not used again after a delete or a rollback', () => {
+    const db = new TestDatabase(`${SHOP}; ${INSERT}; DELETE FROM users WHERE id = 3`);
+    db.sql.exec(`BEGIN; ${INSERT}; ROLLBACK`);
+    expect(db.sql.run(INSERT).lastInsertId).toBe(5n);
+  });
+
+  test('IDs that another connection has inserted explicitly are skipped', () => {
+    const db = new TestDatabase(`${SHOP}; ${INSERT}`);
+    db.connect().run('INSERT INTO users (id) VALUES (4), (5), (50)');
+    expect(db.sql.run(INSERT).lastInsertId).toBe(51n);
+  });
+
+  test('interleaved statements of one connection get different IDs', () => {
+    const db = new TestDatabase(SHOP);
+    let running = Array.from({ length: 60 }, () => db.sql.start(INSERT));
+    while (running.length > 0) running = running.filter((steps) => !steps.next().done);
+    expect(db.column('SELECT count(*) FROM users')).toEqual([62n]);
+  });
+
+  test('most inserts need no reservation', () => {
+    let reservations = 0;
+    const sql = new TestDatabase(SHOP).connect({
+      onRequest: ({ kind }) => (reservations += Number(kind === 'separately')),
+    });
+    for (let i = 0; i < 1000; i++) sql.run(INSERT);
+    expect(reservations).toBeLessThan(30);
+  });
+
+  test('running out of IDs is an error', () => {
+    const db = new TestDatabase(`${SHOP}, (9223372036854775806, 'c'); ${INSERT}`);
+    expect(() => db.sql.run(INSERT)).toThrow('has used the largest integer');
+  });
+});
+
+test('constraint checks take a constant number of round trips', () => {
+  const db = new TestDatabase(SHOP);
+  const users = values(200, (i) => `${i + 10}, 'u${i}'`);
+  for (const text of [
+    `INSERT INTO users VALUES ${users}`,
+    `INSERT INTO users VALUES ${users} ON CONFLICT (email) DO UPDATE SET id = excluded.id`,
+    `INSERT INTO orders (user) VALUES ${values(200, (i) => `${10 + 2 * (i % 100)}`)}`,
+    "UPDATE users SET email = email || '!'",
+    'DELETE FROM users WHERE id % 2 = 1',
+  ])
+    expect(requestsOf(db, text).length, text).toBeLessThan(14);
+  expect(() => db.sql.run('DELETE FROM users WHERE id > 100')).toThrow('FOREIGN KEY');
+});
+
+test('a foreign key check finds a child behind many rows of other parents', () => {
+  const db = new TestDatabase(`${SHOP}, ${values(40, (i) => `${i + 3}, NULL`)};
+    INSERT INTO orders (user) VALUES ${values(600, () => '20')}, (42)`);
+  expect(() => db.sql.run('DELETE FROM users WHERE id <> 20')).toThrow(
+    'orders (user) still refers',
+  );
+  expect(db.sql.run('DELETE FROM users WHERE id NOT IN (20, 42)').changes).toBe(40);
+});
+
+test('a failed statement writes nothing, and its transaction continues', () => {
+  const db = new TestDatabase(`${SHOP}; BEGIN; INSERT INTO users VALUES (3, 'c')`);
+  expect(() => db.sql.run("INSERT INTO users VALUES (4, 'd'), (5, 'c')")).toThrow(
+    "UNIQUE constraint failed: users.email (another row has 'c')",
+  );
+  db.sql.run('COMMIT');
+  expect(db.column('SELECT id FROM users ORDER BY id')).toEqual([1n, 2n, 3n]);
+});
+
+test('an oversized statement fails whole, before it has read the table', () => {
+  const db = new TestDatabase(
+    `${SHOP}; INSERT INTO orders (user) VALUES ${values(5000, () => '1')}`,
+  );
+  let entries = 0;
+  const sql = db.connect({
+    limits: { writeBytesMax: 2000 },
+    onRequest(request, response) {
+      if (request.kind === 'scan') entries += (response as unknown[]).length;
+    },
+  });
+  for (const text of [
+    'UPDATE orders SET user = 2',
+    'DELETE FROM orders WHERE id > 0',
+    'INSERT INTO orders (user) SELECT user FROM orders',
+  ]) {
+    entries = 0;
+    expect(() => sql.run(text)).toThrow(/FERRIS_TOO_LARGE.*fewer rows/);
+    expect(entries).toBeLessThan(1500);
+  }
+  sql.run('BEGIN');
+  expect(() => sql.run('CREATE INDEX i ON orders (user)')).toThrow('outside a transaction');
+  sql.exec('COMMIT; CREATE INDEX i ON orders (user)');
+  expect(sql.run('DELETE FROM orders').changes).toBe(5000);
+  expect(db.indexProblems()).toEqual([]);
+});
+
+test('a key has a size limit, and other columns do not', () => {
+  const db = new TestDatabase(`${SHOP}; CREATE TABLE notes (body TEXT)`);
+  const long = 'x'.repeat(500_000);
+  for (const conflict of ['', 'ON CONFLICT DO NOTHING']) {
+    const insert = `INSERT INTO users VALUES (3, ?) ${conflict}`;
+    expect(errorCode(() => db.sql.run(insert, [long]))).toBe('FERRIS_TOO_LARGE');
+  }
+  db.sql.exec('CREATE TABLE mail (address TEXT REFERENCES users (email))');
+  expect(() => db.sql.run('INSERT INTO mail VALUES (?)', [long])).toThrow('FOREIGN KEY');
+  db.sql.run('INSERT INTO notes VALUES (?)', [long]);
+  expect(errorCode(() => db.sql.run('CREATE INDEX i ON notes (body)'))).toBe('FERRIS_TOO_LARGE');
+  db.sql.run('INSERT INTO notes VALUES (?)', [long]);
+  expect(db.column('SELECT body FROM notes')).toEqual([long, long]);
+});
+
+test.each([
+  ['CREATE TABLE t (a INTEGER REFERENCES later)', 'a table that does not exist'],
+  ['CREATE TABLE t (a TEXT REFERENCES users)', 'different types'],
+  ['DROP TABLE users', 'drop orders first'],
+  ['ALTER TABLE users ADD last INTEGER REFERENCES orders', 'a cycle of foreign keys'],
+  ['DELETE FROM users RETURNING (SELECT count(*) FROM users)', 'changed table in RETURNING'],
+  [
+    'UPDATE orders SET user = (SELECT max(user) FROM orders AS o WHERE o.id < orders.id)',
+    'a correlated subquery of a column being updated',
+  ],
+  [
+    'CREATE UNIQUE INDEX u ON orders (user); CREATE TABLE t (a INTEGER REFERENCES orders (user)); DROP INDEX u',
+    'an index that a foreign key references',
+  ],
+])('%s is rejected by name', (script, feature) => {
+  const { sql } = new TestDatabase(SHOP);
+  expect(() => sql.exec(script)).toThrow(new RegExp(`FERRIS_UNSUPPORTED.*${feature}.*line 1`));
+});
+
+test('tables are listed after the tables that they reference', () => {
+  const db = new TestDatabase(`${SHOP}; CREATE TABLE teams (id INTEGER PRIMARY KEY);
+    ALTER TABLE users ADD team INTEGER REFERENCES teams`);
+  const names = db.transact(listTables(createContext())).map(({ name }) => name);
+  expect(names).toEqual(['teams', 'users', 'orders']);
+});
+
+test('DROP TABLE removes every key of the table', () => {
+  const db = new TestDatabase(`${SHOP}; INSERT INTO orders (user) VALUES (1)`);
+  db.sql.exec('DROP TABLE orders; DROP TABLE users');
+  expect(db.entries()).toHaveLength(2); // the format version and the last table ID
+});
+
+test('EXPLAIN changes nothing, and EXPLAIN ANALYZE counts the constraint reads', () => {
+  const db = new TestDatabase(SHOP);
+  const update = "UPDATE users SET email = 'c' WHERE id = 1";
+  expect(db.sql.run(`EXPLAIN ${update}`).plan?.operator).toBe('Update');
+  expect(db.column('SELECT email FROM users WHERE id = 1')).toEqual(['a']);
+  const { plan } = db.sql.run(`EXPLAIN ANALYZE ${update}`);
+  // The new email, and the descriptor of orders, whose foreign key might reference the old one.
+  expect(plan?.actual).toEqual({ rows: 1, keys: 2, roundTrips: 2, conflictRanges: 2 });
+  expect(db.column('SELECT email FROM users WHERE id = 1')).toEqual(['c']);
+});
