@@ -42,7 +42,7 @@ export function* executeStatement(
     case 'select': {
       const execution = new Execution(context, parameters);
       const query = yield* planSelect(statement, execution);
-      yield* sendRows(query, execution);
+      yield* sendRows(query);
       return { columns: query.columns, changes: 0 };
     }
     case 'insert':
@@ -94,8 +94,8 @@ function* explain(
   let changes = 0;
   if (statement.kind === 'select') {
     const query = yield* planSelect(statement, execution);
-    if (analyze) yield* forEachBatch(query, execution, function* () {});
-    plan = query.explain(execution);
+    if (analyze) yield* forEachBatch(query, function* () {});
+    plan = query.explain();
   } else {
     const change = yield* planChange(statement, execution);
     const total: PlanActual = { rows: 0, keys: 0, roundTrips: 0, conflictRanges: 0 };

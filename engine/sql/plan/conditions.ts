@@ -53,21 +53,21 @@ export class Condition {
   readonly test: PlannedExpression;
   /** The inner table of the left join whose ON clause contains the condition, if any. */
   readonly leftJoin: Relation | undefined;
-  private readonly scope: QueryScope;
-  private readonly alternativesByOffset: (readonly Alternative[])[] = [];
+  readonly #scope: QueryScope;
+  readonly #alternativesByOffset: (readonly Alternative[])[] = [];
 
   constructor(expression: Expression, scope: QueryScope, leftJoin: Relation | undefined) {
     this.expression = expression;
     this.test = scope.plan(expression, WHERE);
     this.leftJoin = leftJoin;
-    this.scope = scope;
+    this.#scope = scope;
   }
 
   /** Returns alternatives, at least one of which holds for each row that passes the condition. */
   alternatives(relation: Relation): readonly Alternative[] {
     if ((this.test.relations & relation.bit) === 0) return NO_TERMS;
-    this.alternativesByOffset[relation.offset] ??= expand(this.expression, relation, this.scope);
-    return this.alternativesByOffset[relation.offset]!;
+    this.#alternativesByOffset[relation.offset] ??= expand(this.expression, relation, this.#scope);
+    return this.#alternativesByOffset[relation.offset]!;
   }
 }
 

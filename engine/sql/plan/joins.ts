@@ -47,96 +47,97 @@ export function planFrom(
 }
 
 class JoinPlanner {
-  private readonly scope: QueryScope;
-  private readonly order: readonly OrderRequest[];
+  readonly #scope: QueryScope;
+  readonly #order: readonly OrderRequest[];
   /** The conditions that no operator checks yet. */
-  private pending: readonly Condition[];
+  #pending: readonly Condition[];
   /** The relations that have been added to the plan. */
-  private joined = 0;
+  #joined = 0;
 
   constructor(scope: QueryScope, conditions: readonly Condition[], order: readonly OrderRequest[]) {
-    this.scope = scope;
-    this.pending = conditions;
-    this.order = order;
+    this.#scope = scope;
+    this.#pending = conditions;
+    this.#order = order;
   }
 
   plan(): PlannedFrom {
-    const first = this.chooseNext();
-    const path = this.pathFor(first, 0);
-    let root = this.read(first, path, this.takeConditions(first, undefined));
-    this.joined = first.bit;
+    const first = this.#chooseNext();
+    const path = this.#pathFor(first, 0);
+    let root = this.#read(first, path, this.#takeConditions(first, undefined));
+    this.#joined = first.bit;
 
-    for (let count = 1; count < this.scope.relations.length; count++) {
-      const relation = this.chooseNext();
-      root = this.join(root, relation);
+    for (let count = 1; count < this.#scope.relations.length; count++) {
+      const relation = this.#chooseNext();
+      root = this.#join(root, relation);
       // WHERE applies after a left join has added its rows of NULLs, so it cannot be part of it.
-      if (relation.join === 'left') root = filtered(root, this.takeConditions(relation, undefined));
-      this.joined |= relation.bit;
+      if (relation.join === 'left')
+        root = filtered(root, this.#takeConditions(relation, undefined));
+      this.#joined |= relation.bit;
     }
     // Every join keeps the order of its outer rows.
-    return { root, isOrdered: path?.isOrdered ?? this.order.length === 0 };
+    return { root, isOrdered: path?.isOrdered ?? this.#order.length === 0 };
   }
 
-  private chooseNext(): Relation {
-    const candidates = this.scope.relations.filter(({ bit, join }) => {
+  #chooseNext(): Relation {
+    const candidates = this.#scope.relations.filter(({ bit, join }) => {
       const predecessors = join === 'inner' ? 0 : bit - 1;
-      return (this.joined & bit) === 0 && (predecessors & ~this.joined) === 0;
+      return (this.#joined & bit) === 0 && (predecessors & ~this.#joined) === 0;
     });
     if (candidates.length === 1) return candidates[0]!;
-    const scored = candidates.map((relation) => ({ relation, scores: this.scoreOf(relation) }));
+    const scored = candidates.map((relation) => ({ relation, scores: this.#scoreOf(relation) }));
     return scored.reduce((best, next) => (isBetter(next.scores, best.scores) ? next : best))
       .relation;
   }
 
-  private scoreOf(relation: Relation): number[] {
+  #scoreOf(relation: Relation): number[] {
     const { bit } = relation;
-    const references = this.conditionsFor(relation)
+    const references = this.#conditionsFor(relation)
       .map(({ test }) => test.relations)
-      .filter((relations) => relations & bit && (relations & ~(this.joined | bit)) === 0);
-    const path = this.pathFor(relation, this.joined);
+      .filter((relations) => relations & bit && (relations & ~(this.#joined | bit)) === 0);
+    const path = this.#pathFor(relation, this.#joined);
     return [
       Number(references.some((relations) => relations !== bit)),
       path?.rank ?? 0,
-      Number(this.joined === 0 && this.order.length > 0 && path?.isOrdered === true),
+      Number(this.#joined === 0 && this.#order.length > 0 && path?.isOrdered === true),
       Number(references.includes(bit)),
-      -(this.pathFor(relation, ~bit)?.rank ?? 0),
+      -(this.#pathFor(relation, ~bit)?.rank ?? 0),
     ];
   }
 
   /** Returns the pending conditions that may decide which rows of `relation` are read. */
-  private conditionsFor(relation: Relation): Condition[] {
-    return this.pending.filter(({ leftJoin }) => leftJoin === asLeftJoin(relation));
+  #conditionsFor(relation: Relation): Condition[] {
+    return this.#pending.filter(({ leftJoin }) => leftJoin === asLeftJoin(relation));
   }
 
   /** Returns the best path when the `available` relations are read first. A subquery has none. */
-  private pathFor(relation: Relation, available: number): AccessPath | undefined {
+  #pathFor(relation: Relation, available: number): AccessPath | undefined {
     if (relation.table === undefined) return undefined;
     return chooseAccessPath({
       relation,
-      conditions: this.conditionsFor(relation),
+      conditions: this.#conditionsFor(relation),
       available,
-      order: this.joined === 0 ? this.order : [],
-      isAlone: this.scope.relations.length === 1,
+      order: this.#joined === 0 ? this.#order : [],
+      isAlone: this.#scope.relations.length === 1,
     });
   }
 
   /** Removes and returns the conditions that can be checked once `relation` has been read. */
-  private takeConditions(relation: Relation, leftJoin: Relation | undefined): Condition[] {
-    const missing = ~(this.joined | relation.bit);
+  #takeConditions(relation: Relation, leftJoin: Relation | undefined): Condition[] {
+    const missing = ~(this.#joined | relation.bit);
     const isReady = (condition: Condition): boolean =>
       condition.leftJoin === leftJoin && (condition.test.relations & missing) === 0;
-    const ready = this.pending.filter(isReady);
-    this.pending = this.pending.filter((condition) => !isReady(condition));
+    const ready = this.#pending.filter(isReady);
+    this.#pending = this.#pending.filter((condition) => !isReady(condition));
     return ready;
   }
 
   /** Plans the rows of one relation that pass `conditions`. */
-  private read(
+  #read(
     relation: Relation,
     path: AccessPath | undefined,
     conditions: readonly Condition[],
   ): Operator {
-    const { width } = this.scope;
+    const { width } = this.#scope;
     if (path === undefined) {
       const scan = new SubqueryScan(relation.query!.root, relation.name, relation.offset, width);
       return filtered(scan, conditions);
@@ -146,13 +147,15 @@ class JoinPlanner {
   }
 
   /** Uses a lookup join if an index answers a join condition, and otherwise a hash join. */
-  private join(outer: Operator, relation: Relation): Operator {
-    const lookupPath = this.pathFor(relation, this.joined);
-    const independentPath = this.pathFor(relation, 0);
-    const conditions = this.takeConditions(relation, asLeftJoin(relation));
+  #join(outer: Operator, relation: Relation): Operator {
+    const lookupPath = this.#pathFor(relation, this.#joined);
+    const independentPath = this.#pathFor(relation, 0);
+    const conditions = this.#takeConditions(relation, asLeftJoin(relation));
+    const keys = conditions.flatMap((condition) => this.#hashKey(condition, relation) ?? []);
 
-    if (lookupPath?.usesOuterRow) {
-      const inner = new Scan(relation, lookupPath, this.scope.width);
+    // For `a.email = b.email AND a.id < b.id`, looking up a range of IDs for each row is quadratic.
+    if (lookupPath?.usesOuterRow && (keys.length === 0 || hasJoinEquality(lookupPath))) {
+      const inner = new Scan(relation, lookupPath, this.#scope.width);
       const remaining = conditions.filter((each) => !enforces(lookupPath, relation, each));
       const tests = remaining.map(({ test }) => test);
       return new LookupJoin({ outer, inner, relation, conditions: tests });
@@ -160,24 +163,27 @@ class JoinPlanner {
 
     const own = conditions.filter(({ test }) => (test.relations & ~relation.bit) === 0);
     const shared = conditions.filter((condition) => !own.includes(condition));
-    const keys = shared.flatMap((condition) => this.hashKey(condition, relation) ?? []);
     const tests = shared
       .map(({ test }) => test)
       .filter((test) => !keys.some((key) => key.condition === test));
-    const inner = this.read(relation, independentPath, own);
-    return new HashJoin({ outer, inner, relation, conditions: tests }, keys, this.scope.execution);
+    const inner = this.#read(relation, independentPath, own);
+    return new HashJoin({ outer, inner, relation, conditions: tests }, keys, this.#scope.execution);
   }
 
   /** Recognizes an equality with `relation` on one side and the earlier tables on the other. */
-  private hashKey({ expression, test }: Condition, { bit }: Relation): HashKey | undefined {
+  #hashKey({ expression, test }: Condition, { bit }: Relation): HashKey | undefined {
     if (expression.kind !== 'binary' || expression.operator !== '=') return undefined;
-    const left = this.scope.plan(expression.left, WHERE);
-    const right = this.scope.plan(expression.right, WHERE);
+    const left = this.#scope.plan(expression.left, WHERE);
+    const right = this.#scope.plan(expression.right, WHERE);
     const [inner, outer] = left.relations === bit ? [left, right] : [right, left];
-    if (inner.relations !== bit || outer.relations & bit) return undefined;
+    if (inner.relations !== bit || outer.relations === 0 || outer.relations & bit) return undefined;
     const affinity = comparisonAffinity(left.compiled.affinity, right.compiled.affinity);
     return { outer, inner, affinity, condition: test };
   }
+}
+
+function hasJoinEquality({ alternatives }: AccessPath): boolean {
+  return alternatives.every(({ equalities }) => equalities.some(({ needs }) => needs !== 0));
 }
 
 function asLeftJoin(relation: Relation): Relation | undefined {

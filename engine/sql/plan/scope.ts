@@ -116,14 +116,14 @@ export class QueryScope implements FormatContext {
   /** The number of slots. */
   width = 0;
   correlated = false;
-  private readonly planSelect: SelectPlanner;
+  readonly #planSelect: SelectPlanner;
   /** An expression can be compiled more than once, but its subqueries are planned only once. */
-  private subqueries: Map<Select, PlannedSubquery> | undefined;
+  #subqueries: Map<Select, PlannedSubquery> | undefined;
 
   constructor(execution: Execution, outer: ExpressionScope | undefined, planSelect: SelectPlanner) {
     this.execution = execution;
     this.outer = outer;
-    this.planSelect = planSelect;
+    this.#planSelect = planSelect;
   }
 
   get parameters(): readonly SqlValue[] {
@@ -173,11 +173,11 @@ export class QueryScope implements FormatContext {
   }
 
   planSubquery(select: Select, clause: Clause): PlannedSubquery {
-    this.subqueries ??= new Map();
-    const known = this.subqueries.get(select);
+    this.#subqueries ??= new Map();
+    const known = this.#subqueries.get(select);
     if (known !== undefined) return known;
     const references = new ExpressionScope(this, clause);
-    const { root, columns, correlated } = this.planSelect(select, this.execution, references);
+    const { root, columns, correlated } = this.#planSelect(select, this.execution, references);
     const subplan = new SubPlan(root, correlated, this.execution);
     const subquery: Subquery = {
       columnCount: columns.length,
@@ -189,12 +189,12 @@ export class QueryScope implements FormatContext {
       },
     };
     const planned = { subquery, subplan, references };
-    this.subqueries.set(select, planned);
+    this.#subqueries.set(select, planned);
     return planned;
   }
 
   subqueryLabel(select: Select): string {
-    return `SubPlan ${this.subqueries!.get(select)!.subplan.id}`;
+    return `SubPlan ${this.#subqueries!.get(select)!.subplan.id}`;
   }
 }
 
@@ -202,60 +202,60 @@ export class QueryScope implements FormatContext {
 export class ExpressionScope implements Scope {
   /** While a subquery runs, the row of this query that its outer references read. */
   currentRow: Row = [];
-  private readonly query: QueryScope;
-  private clause: Clause;
-  private relations = 0;
-  private usesOuterQuery = false;
-  private lastSlot: number | undefined;
-  private readonly subplans: Operator[] = [];
+  readonly #query: QueryScope;
+  #clause: Clause;
+  #relations = 0;
+  #usesOuterQuery = false;
+  #lastSlot: number | undefined;
+  readonly #subplans: Operator[] = [];
 
   constructor(query: QueryScope, clause: Clause) {
-    this.query = query;
-    this.clause = clause;
+    this.#query = query;
+    this.#clause = clause;
   }
 
   plan(expression: Expression): PlannedExpression {
     const compiled = compileExpression(expression, this);
     return {
       compiled,
-      relations: this.relations,
-      slot: expression.kind === 'column' ? this.lastSlot : undefined,
-      subplans: this.subplans,
-      format: () => formatExpression(expression, this.query),
+      relations: this.#relations,
+      slot: expression.kind === 'column' ? this.#lastSlot : undefined,
+      subplans: this.#subplans,
+      format: () => formatExpression(expression, this.#query),
     };
   }
 
   column(reference: ColumnReference): Operand {
-    const { query } = this;
+    const query = this.#query;
     const found = query.findColumn(reference);
     if (found !== undefined) {
       const column = query.planColumn(found.relation, found.position);
-      this.relations |= column.relations;
-      this.lastSlot = column.slot;
+      this.#relations |= column.relations;
+      this.#lastSlot = column.slot;
       return column.compiled;
     }
-    const mayBeAlias = this.clause.allowsAliases && reference.table === undefined;
+    const mayBeAlias = this.#clause.allowsAliases && reference.table === undefined;
     const aliased = mayBeAlias ? query.aliases.get(reference.column.key) : undefined;
-    if (aliased !== undefined) return this.alias(aliased);
+    if (aliased !== undefined) return this.#alias(aliased);
     if (query.outer === undefined) throw unknownColumn(reference, query);
     query.correlated = true;
-    this.usesOuterQuery = true;
-    return query.outer.columnForSubquery(reference);
+    this.#usesOuterQuery = true;
+    return query.outer.#columnForSubquery(reference);
   }
 
-  private alias(expression: Expression): Operand {
-    const { clause } = this;
-    this.clause = { ...clause, allowsAliases: false };
+  #alias(expression: Expression): Operand {
+    const clause = this.#clause;
+    this.#clause = { ...clause, allowsAliases: false };
     const compiled = compileExpression(expression, this);
-    this.clause = clause;
-    if (expression.kind !== 'column') this.lastSlot = undefined;
+    this.#clause = clause;
+    if (expression.kind !== 'column') this.#lastSlot = undefined;
     return compiled;
   }
 
   /** Resolves a subquery's reference to this query. To the subquery, the value is a constant. */
-  private columnForSubquery(reference: ColumnReference): Operand {
+  #columnForSubquery(reference: ColumnReference): Operand {
     const { evaluate, affinity } = this.column(reference);
-    if (this.subplans.length > 0) {
+    if (this.#subplans.length > 0) {
       const feature = 'a reference from a subquery to an alias of another subquery';
       throw unsupported(feature, reference.span, 'repeat the aliased expression');
     }
@@ -263,16 +263,17 @@ export class ExpressionScope implements Scope {
   }
 
   parameter({ index }: Parameter): SqlValue {
-    return this.query.parameters[index] ?? null;
+    return this.#query.parameters[index] ?? null;
   }
 
   aggregate(call: AggregateCall): Operand {
-    const { query, clause } = this;
+    const query = this.#query;
+    const clause = this.#clause;
     const argumentClause = { ...clause, name: 'another aggregate', allowsAggregates: false };
     const scopes = call.args.map(() => new ExpressionScope(query, argumentClause));
     const args = call.args.map((argument, at) => scopes[at]!.plan(argument));
     // SQL assigns such a call to the enclosing query, which then becomes an aggregate query.
-    if (scopes.some((scope) => scope.usesOuterQuery) && args.every((arg) => arg.relations === 0))
+    if (scopes.some((scope) => scope.#usesOuterQuery) && args.every((arg) => arg.relations === 0))
       throw unsupported('an aggregate of only the columns of an enclosing query', call.span);
     if (!clause.allowsAggregates)
       throw invalid(`aggregate ${call.name}() is not allowed in ${clause.name}`, call.span);
@@ -285,10 +286,10 @@ export class ExpressionScope implements Scope {
   }
 
   subquery(select: Select): Subquery {
-    const { subquery, subplan, references } = this.query.planSubquery(select, this.clause);
-    this.relations |= references.relations;
-    this.usesOuterQuery ||= references.usesOuterQuery;
-    this.subplans.push(subplan);
+    const { subquery, subplan, references } = this.#query.planSubquery(select, this.#clause);
+    this.#relations |= references.#relations;
+    this.#usesOuterQuery ||= references.#usesOuterQuery;
+    this.#subplans.push(subplan);
     return subquery;
   }
 }

@@ -56,7 +56,8 @@ export function planQuery(
 ): PlannedQuery {
   const scope = new QueryScope(execution, outer, planQuery);
   addRelations(select, scope);
-  const outputs = select.columns.flatMap((column) => planOutputs(column, scope));
+  const outputs: Output[] = [];
+  for (const column of select.columns) outputs.push(...planOutputs(column, scope));
   const isGrouped = select.groupBy.length > 0 || scope.aggregates.length > 0;
   if (select.having && !isGrouped)
     throw invalid(
@@ -78,7 +79,7 @@ export function planQuery(
     : planFrom(scope, conditions, order);
 
   const needsSort = sortKeys.length > 0 && !input.isOrdered;
-  if (!needsSort) values.length = outputs.length;
+  if (!needsSort) values.splice(outputs.length);
   let root: Operator = new Project(input.root, values);
   if (select.distinct) root = new Distinct(root, outputs.length, execution);
   if (needsSort) root = new Sort(root, sortKeys, select.limit !== undefined, execution);

@@ -44,26 +44,30 @@ interface Group {
 const ACCUMULATOR_BYTES = 150;
 
 export class Aggregate extends Operator {
-  private readonly input: Operator;
-  private readonly grouping: Grouping;
-  private readonly memory: MemoryAccount;
+  readonly #input: Operator;
+  readonly #grouping: Grouping;
+  readonly #memory: MemoryAccount;
   /** The position of the last `min` or `max`, which chooses each group's row, or -1. */
-  private readonly chooser: number;
+  readonly #chooser: number;
 
   constructor(input: Operator, grouping: Grouping, execution: Execution) {
     super();
-    this.input = input;
-    this.grouping = grouping;
-    this.memory = new MemoryAccount(execution, 'the aggregation', 'aggregate fewer rows at a time');
-    this.chooser = grouping.aggregates.findLastIndex(({ call }) => isMinOrMax(call));
+    this.#input = input;
+    this.#grouping = grouping;
+    this.#memory = new MemoryAccount(
+      execution,
+      'the aggregation',
+      'aggregate fewer rows at a time',
+    );
+    this.#chooser = grouping.aggregates.findLastIndex(({ call }) => isMinOrMax(call));
   }
 
   *run(sink: Sink): Steps<void> {
-    const { keys, width, stopsAtFirstValue } = this.grouping;
+    const { keys, width, stopsAtFirstValue } = this.#grouping;
     const groups = new Map<string, Group>();
-    yield* this.input.run((rows) => this.add(groups, rows), stopsAtFirstValue ? 1 : Infinity);
+    yield* this.#input.run((rows) => this.#add(groups, rows), stopsAtFirstValue ? 1 : Infinity);
     // Without GROUP BY, there is one group even if there are no rows.
-    if (keys.length === 0 && groups.size === 0) this.findGroup(groups, [], nullRow(width));
+    if (keys.length === 0 && groups.size === 0) this.#findGroup(groups, [], nullRow(width));
 
     // SQL promises no order here, but SQLite returns groups in key order and queries rely on it.
     const sorted = [...groups.values()].sort((a, b) => compareKeys(a.key, b.key));
@@ -71,13 +75,13 @@ export class Aggregate extends Operator {
       row.concat(accumulators.map((accumulator) => accumulator.result())),
     );
     yield* this.emitAll(results, sink);
-    this.memory.release();
+    this.#memory.release();
   }
 
-  private *add(groups: Map<string, Group>, rows: Row[]): Steps<boolean> {
-    const { keys, aggregates, stopsAtFirstValue } = this.grouping;
+  *#add(groups: Map<string, Group>, rows: Row[]): Steps<boolean> {
+    const { keys, aggregates, stopsAtFirstValue } = this.#grouping;
     const keyValues = yield* project(keys, rows);
-    const targets = rows.map((row, index) => this.findGroup(groups, keyValues[index]!, row));
+    const targets = rows.map((row, index) => this.#findGroup(groups, keyValues[index]!, row));
 
     for (const [position, { call, args }] of aggregates.entries()) {
       const argValues = yield* project(args, rows);
@@ -86,11 +90,11 @@ export class Aggregate extends Operator {
         const values = argValues[index]!;
         const accumulator = group.accumulators[position]!;
         const { distinctCount } = accumulator;
-        if (accumulator.add(values) && position === this.chooser) group.row = rows[index]!;
+        if (accumulator.add(values) && position === this.#chooser) group.row = rows[index]!;
         const isRetained = call.distinct
           ? accumulator.distinctCount !== distinctCount
           : call.name === 'group_concat';
-        if (isRetained) this.memory.add(rowBytes(values));
+        if (isRetained) this.#memory.add(rowBytes(values));
         if (stopsAtFirstValue && values[0] !== null) return false;
       }
     }
@@ -98,27 +102,27 @@ export class Aggregate extends Operator {
   }
 
   /** Returns the group with this key, creating it for `row` if there is none. */
-  private findGroup(groups: Map<string, Group>, key: Row, row: Row): Group {
+  #findGroup(groups: Map<string, Group>, key: Row, row: Row): Group {
     const hash = key.length === 0 ? '' : rowHashKey(key);
     let group = groups.get(hash);
     if (group === undefined) {
-      const accumulators = this.grouping.aggregates.map(({ call }) => createAccumulator(call));
+      const accumulators = this.#grouping.aggregates.map(({ call }) => createAccumulator(call));
       group = { key, accumulators, row };
       groups.set(hash, group);
       const stateBytes = ACCUMULATOR_BYTES * accumulators.length;
-      this.memory.add(hashEntryBytes(hash) + rowBytes(key) + rowBytes(row) + stateBytes);
+      this.#memory.add(hashEntryBytes(hash) + rowBytes(key) + rowBytes(row) + stateBytes);
     }
     return group;
   }
 
   explain(execution: Execution): PlanNode {
-    const { keys, aggregates } = this.grouping;
+    const { keys, aggregates } = this.#grouping;
     const calls = aggregates.map(({ text }) => text).join(', ');
     const by = keys.length === 0 ? '' : ` by ${keys.map((key) => key.format()).join(', ')}`;
     return this.planNode(execution, {
       operator: keys.length === 0 ? 'Aggregate' : 'HashAggregate',
       detail: `${calls}${by}`.trimStart(),
-      inputs: [this.input],
+      inputs: [this.#input],
       expressions: [...keys, ...aggregates.flatMap(({ args }) => args)],
     });
   }

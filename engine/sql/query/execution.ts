@@ -31,33 +31,33 @@ export class Execution {
  * exceeds `work_mem`. This layer has no temporary files, so the statement fails instead.
  */
 export class MemoryAccount {
-  private readonly execution: Execution;
-  private readonly purpose: string;
-  private readonly remedy: string;
-  private bytes = 0;
+  readonly #execution: Execution;
+  readonly #purpose: string;
+  readonly #remedy: string;
+  #bytes = 0;
 
   constructor(execution: Execution, purpose: string, remedy: string) {
-    this.execution = execution;
-    this.purpose = purpose;
-    this.remedy = remedy;
+    this.#execution = execution;
+    this.#purpose = purpose;
+    this.#remedy = remedy;
   }
 
   /** @throws FERRIS_TOO_LARGE if the statement now holds more than `memoryBytesMax` */
   add(bytes: number): void {
-    this.bytes += bytes;
-    this.execution.memoryBytes += bytes;
-    const { memoryBytesMax } = this.execution.context.limits;
-    if (this.execution.memoryBytes <= memoryBytesMax) return;
+    this.#bytes += bytes;
+    this.#execution.memoryBytes += bytes;
+    const { memoryBytesMax } = this.#execution.context.limits;
+    if (this.#execution.memoryBytes <= memoryBytesMax) return;
     throw new SqlError(
       'FERRIS_TOO_LARGE',
-      `${this.purpose} exceeds the statement's memory limit of ${memoryBytesMax} bytes; ` +
-        `${this.remedy}, or raise limits.memoryBytesMax`,
+      `${this.#purpose} exceeds the statement's memory limit of ${memoryBytesMax} bytes; ` +
+        `${this.#remedy}, or raise limits.memoryBytesMax`,
     );
   }
 
   release(): void {
-    this.execution.memoryBytes -= this.bytes;
-    this.bytes = 0;
+    this.#execution.memoryBytes -= this.#bytes;
+    this.#bytes = 0;
   }
 }
 

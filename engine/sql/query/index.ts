@@ -2,8 +2,8 @@
 //
 //   const execution = new Execution(context, parameters, analyze);   // once per statement
 //   const query = yield* planSelect(select, execution);              // reads only table descriptors
-//   yield* sendRows(query, execution);                               // or collectRows
-//   const plan = query.explain(execution);                           // has `actual` if `analyze`
+//   yield* sendRows(query);                                          // or forEachBatch
+//   const plan = query.explain();                                    // has `actual` if `analyze`
 
 import { splitConditions } from '../plan/conditions.ts';
 import { planFrom } from '../plan/joins.ts';
@@ -15,8 +15,8 @@ import type { Steps } from '../requests.ts';
 import { foldName, type Table } from '../storage/schema.ts';
 import type { Expression, Select } from '../syntax/ast.ts';
 import type { Row } from '../values/value.ts';
-import { type Execution, MemoryAccount, rowBytes } from './execution.ts';
-import { explainSubplans, type Operator, project } from './operator.ts';
+import type { Execution } from './execution.ts';
+import { explainSubplans, type Operator, type PlannedExpression, project } from './operator.ts';
 
 export { planRows } from '../plan/plan-node.ts';
 export { Execution } from './execution.ts';
@@ -24,7 +24,7 @@ export { Execution } from './execution.ts';
 export interface Query {
   readonly columns: string[];
   readonly root: Operator;
-  explain(execution: Execution): PlanNode;
+  explain(): PlanNode;
 }
 
 /** A table whose columns an expression may use, under its own name, an alias or `excluded`. */
@@ -38,9 +38,9 @@ export interface NamedTable {
 /** Expressions that may contain subqueries, for VALUES, SET and RETURNING. */
 export interface RowExpressions {
   /** `row` is the columns of each table, concatenated. Returns one value per expression. */
-  evaluate(row: Row, execution: Execution): Steps<Row>;
+  evaluate(row: Row): Steps<Row>;
   /** The plans of the subqueries, if any. */
-  explain(execution: Execution): PlanNode[];
+  explain(): PlanNode[];
 }
 
 const CHANGE: Clause = {
@@ -52,7 +52,7 @@ const CHANGE: Clause = {
 export function* planSelect(select: Select, execution: Execution): Steps<Query> {
   yield* readTables([select], execution);
   const { root, columns } = planQuery(select, execution, undefined);
-  return createQuery(root, columns);
+  return createQuery(root, columns, execution);
 }
 
 /** Plans the search of an UPDATE or DELETE. Its rows have `table.columns`, all decoded, in order. */
@@ -65,7 +65,7 @@ export function* planMatches(
   yield* readTables([where], execution);
   const { columns } = target.table;
   for (const position of columns.keys()) scope.relations[0]!.usedColumns.add(position);
-  return createQuery(planFrom(scope, splitConditions(where, scope), []).root, columns);
+  return createQuery(planFrom(scope, splitConditions(where, scope), []).root, columns, execution);
 }
 
 export function* planExpressions(
@@ -77,44 +77,34 @@ export function* planExpressions(
   yield* readTables(expressions, execution);
   const planned = expressions.map((expression) => scope.plan(expression, CHANGE));
   return {
-    *evaluate(row) {
-      return (yield* project(planned, [row]))[0]!;
-    },
+    evaluate: (row) => evaluateRow(planned, row),
     explain: () => explainSubplans(planned, execution),
   };
 }
 
 /** Runs a query and passes each batch of rows to `consume`, which may make its own requests. */
-export function forEachBatch(
-  query: Query,
-  _execution: Execution,
-  consume: (rows: Row[]) => Steps<void>,
-): Steps<void> {
-  return query.root.run(function* (rows) {
-    yield* consume(rows);
-    return true;
-  }, Infinity);
+export function forEachBatch(query: Query, consume: (rows: Row[]) => Steps<void>): Steps<void> {
+  return query.root.run((rows) => thenContinue(consume(rows)), Infinity);
 }
 
 /** Runs a query and yields its rows to the driver as 'rows' requests. */
-export function sendRows({ root, columns }: Query, _execution: Execution): Steps<void> {
-  return root.run(function* (rows) {
-    yield { kind: 'rows', columns, rows };
-    return true;
-  }, Infinity);
+export function sendRows({ root, columns }: Query): Steps<void> {
+  return root.run((rows) => sendBatch(columns, rows), Infinity);
 }
 
-/** Runs a query and returns all of its rows, subject to the memory limit. */
-export function* collectRows(query: Query, execution: Execution): Steps<Row[]> {
-  const memory = new MemoryAccount(execution, 'the set of rows to change', 'change fewer rows');
-  const result: Row[] = [];
-  const add = (rows: Row[]): boolean => {
-    for (const row of rows) memory.add(rowBytes(row));
-    result.push(...rows);
-    return true;
-  };
-  yield* query.root.run(add, Infinity);
-  return result;
+// These are not written inline because V8 takes microseconds to create a generator function.
+function* thenContinue(steps: Steps<void>): Steps<boolean> {
+  yield* steps;
+  return true;
+}
+
+function* sendBatch(columns: string[], rows: Row[]): Steps<boolean> {
+  yield { kind: 'rows', columns, rows };
+  return true;
+}
+
+function* evaluateRow(expressions: readonly PlannedExpression[], row: Row): Steps<Row> {
+  return (yield* project(expressions, [row]))[0]!;
 }
 
 function createScope(tables: readonly NamedTable[], execution: Execution): QueryScope {
@@ -126,10 +116,14 @@ function createScope(tables: readonly NamedTable[], execution: Execution): Query
   return scope;
 }
 
-function createQuery(root: Operator, columns: readonly { name: string }[]): Query {
+function createQuery(
+  root: Operator,
+  columns: readonly { name: string }[],
+  execution: Execution,
+): Query {
   return {
     columns: columns.map(({ name }) => name),
     root,
-    explain: (execution) => root.explain(execution),
+    explain: () => root.explain(execution),
   };
 }

@@ -59,10 +59,10 @@ abstract class Join<Inner extends Operator> extends Operator {
   ): Steps<boolean>;
 
   run(sink: Sink, wanted: number): Steps<void> {
-    return this.inputs.outer.run((rows) => this.joinBatch(rows, sink, wanted), wanted);
+    return this.inputs.outer.run((rows) => this.#joinBatch(rows, sink, wanted), wanted);
   }
 
-  private *joinBatch(outerRows: Row[], sink: Sink, wanted: number): Steps<boolean> {
+  *#joinBatch(outerRows: Row[], sink: Sink, wanted: number): Steps<boolean> {
     // A left join also returns each outer row that has no match. Its inner columns are still NULL.
     let firstUnmatched = 0;
     const unmatchedBefore = (owner: number): Row[] => {
@@ -70,12 +70,13 @@ abstract class Join<Inner extends Operator> extends Operator {
       firstUnmatched = owner + 1;
       return unmatched;
     };
-    const check: JoinSink = (rows, owners) => this.emitMatches(rows, owners, unmatchedBefore, sink);
+    const check: JoinSink = (rows, owners) =>
+      this.#emitMatches(rows, owners, unmatchedBefore, sink);
     if (!(yield* this.findCandidates(outerRows, check, wanted))) return false;
     return yield* this.emit(unmatchedBefore(outerRows.length), sink);
   }
 
-  private *emitMatches(
+  *#emitMatches(
     candidates: Row[],
     owners: number[],
     unmatchedBefore: (owner: number) => Row[],
@@ -110,36 +111,36 @@ export class LookupJoin extends Join<Scan> {
 
 /** A hash join, or a nested loop if there are no keys. */
 export class HashJoin extends Join<Operator> {
-  private readonly keys: readonly HashKey[];
-  private readonly memory: MemoryAccount;
+  readonly #keys: readonly HashKey[];
+  readonly #memory: MemoryAccount;
   /** The inner rows by key. They are read when the first outer row arrives. */
-  private buckets: Map<string, Row[]> | undefined;
+  #buckets: Map<string, Row[]> | undefined;
 
   constructor(inputs: JoinInputs<Operator>, keys: readonly HashKey[], execution: Execution) {
     super(inputs);
-    this.keys = keys;
+    this.#keys = keys;
     const purpose = `the join with ${inputs.relation.name || 'a subquery'}`;
-    this.memory = new MemoryAccount(execution, purpose, 'add an index on the join columns');
+    this.#memory = new MemoryAccount(execution, purpose, 'add an index on the join columns');
   }
 
   override *run(sink: Sink, wanted: number): Steps<void> {
     yield* super.run(sink, wanted);
-    this.buckets = undefined;
-    this.memory.release();
+    this.#buckets = undefined;
+    this.#memory.release();
   }
 
   protected *findCandidates(outerRows: Row[], sink: JoinSink): Steps<boolean> {
-    if (this.buckets === undefined) {
+    if (this.#buckets === undefined) {
       const buckets = new Map<string, Row[]>();
-      yield* this.inputs.inner.run((rows) => this.addToBuckets(buckets, rows), Infinity);
-      this.buckets = buckets;
+      yield* this.inputs.inner.run((rows) => this.#addToBuckets(buckets, rows), Infinity);
+      this.#buckets = buckets;
     }
     const { offset } = this.inputs.relation;
     let rows: Row[] = [];
     let owners: number[] = [];
-    for (const [owner, key] of (yield* this.hashKeys('outer', outerRows)).entries()) {
+    for (const [owner, key] of (yield* this.#hashKeys('outer', outerRows)).entries()) {
       if (key === undefined) continue;
-      for (const values of this.buckets.get(key) ?? []) {
+      for (const values of this.#buckets.get(key) ?? []) {
         rows.push(withValues(outerRows[owner]!, offset, values));
         if (owners.push(owner) < BATCH_ROWS_MAX) continue;
         if (!(yield* sink(rows, owners))) return false;
@@ -150,36 +151,36 @@ export class HashJoin extends Join<Operator> {
     return yield* sink(rows, owners);
   }
 
-  private *addToBuckets(buckets: Map<string, Row[]>, rows: Row[]): Steps<boolean> {
+  *#addToBuckets(buckets: Map<string, Row[]>, rows: Row[]): Steps<boolean> {
     const { offset, columns } = this.inputs.relation;
-    for (const [position, key] of (yield* this.hashKeys('inner', rows)).entries()) {
+    for (const [position, key] of (yield* this.#hashKeys('inner', rows)).entries()) {
       if (key === undefined) continue;
       const values = rows[position]!.slice(offset, offset + columns.length);
       const bucket = buckets.get(key);
       if (bucket === undefined) buckets.set(key, [values]);
       else bucket.push(values);
-      this.memory.add(rowBytes(values) + (bucket === undefined ? hashEntryBytes(key) : 0));
+      this.#memory.add(rowBytes(values) + (bucket === undefined ? hashEntryBytes(key) : 0));
     }
     return true;
   }
 
   /** Returns each row's key, or undefined if the key contains a NULL, which equals nothing. */
-  private *hashKeys(side: 'outer' | 'inner', rows: Row[]): Steps<(string | undefined)[]> {
-    const expressions = this.keys.map((key) => key[side]);
+  *#hashKeys(side: 'outer' | 'inner', rows: Row[]): Steps<(string | undefined)[]> {
+    const expressions = this.#keys.map((key) => key[side]);
     return (yield* project(expressions, rows)).map((values) =>
       values.includes(null)
         ? undefined
-        : rowHashKey(values.map((value, at) => applyAffinity(value, this.keys[at]!.affinity))),
+        : rowHashKey(values.map((value, at) => applyAffinity(value, this.#keys[at]!.affinity))),
     );
   }
 
   explain(execution: Execution): PlanNode {
     const { outer, inner, conditions } = this.inputs;
-    const expressions = [...this.keys.map((key) => key.condition), ...conditions];
+    const expressions = [...this.#keys.map((key) => key.condition), ...conditions];
     const hash = this.isLeft ? 'Hash Left Join' : 'Hash Join';
     const loop = this.isLeft ? 'Nested Loop Left Join' : 'Nested Loop';
     return this.planNode(execution, {
-      operator: this.keys.length > 0 ? hash : loop,
+      operator: this.#keys.length > 0 ? hash : loop,
       detail: formatConjunction(expressions),
       inputs: [outer, inner],
       expressions,

@@ -35,27 +35,27 @@ interface Found {
 }
 
 export class Scan extends Operator {
-  private readonly relation: Relation;
-  private readonly table: Table;
-  private readonly path: AccessPath;
-  private readonly width: number;
-  private readonly decode: RowDecoder;
+  readonly #relation: Relation;
+  readonly #table: Table;
+  readonly #path: AccessPath;
+  readonly #width: number;
+  readonly #decode: RowDecoder;
 
   /** `width` is the number of values in a row of the query. */
   constructor(relation: Relation, path: AccessPath, width: number) {
     super();
-    this.relation = relation;
-    this.table = relation.table!;
-    this.path = path;
-    this.width = width;
-    this.decode =
+    this.#relation = relation;
+    this.#table = relation.table!;
+    this.#path = path;
+    this.#width = width;
+    this.#decode =
       path.kind === 'covering index'
-        ? indexDecoder(this.table, path.storedIndex)
-        : rowDecoder(this.table, relation.usedColumns);
+        ? indexDecoder(this.#table, path.storedIndex)
+        : rowDecoder(this.#table, relation.usedColumns);
   }
 
   *run(sink: Sink, wanted: number): Steps<void> {
-    yield* this.read([nullRow(this.width)], (rows) => this.emit(rows, sink), wanted);
+    yield* this.#read([nullRow(this.#width)], (rows) => this.emit(rows, sink), wanted);
   }
 
   /** Finds the rows for each outer row of a join, in order. Returns false if `sink` did. */
@@ -64,18 +64,18 @@ export class Scan extends Operator {
       this.actual.rows += rows.length;
       return sink(rows, owners);
     };
-    return this.read(outerRows, count, Math.max(wanted, outerRows.length));
+    return this.#read(outerRows, count, Math.max(wanted, outerRows.length));
   }
 
-  private *read(outerRows: Row[], sink: JoinSink, wanted: number): Steps<boolean> {
-    const { path, actual } = this;
+  *#read(outerRows: Row[], sink: JoinSink, wanted: number): Steps<boolean> {
+    const path = this.#path;
     let batch: Found[] = [];
     let batchSize = Math.min(wanted, BATCH_ROWS_MAX);
     const flush = (): Steps<boolean> => {
       const full = batch;
       batch = [];
       batchSize = Math.min(2 * batchSize, BATCH_ROWS_MAX);
-      return this.sendBatch(full, outerRows, sink);
+      return this.#sendBatch(full, outerRows, sink);
     };
 
     for (let owner = 0; owner < outerRows.length; owner++) {
@@ -86,13 +86,13 @@ export class Scan extends Operator {
         }
         continue;
       }
-      for (let range of yield* scanRanges(this.table, path, outerRows[owner]!)) {
-        actual.conflictRanges++;
+      for (let range of yield* scanRanges(this.#table, path, outerRows[owner]!)) {
+        this.actual.conflictRanges++;
         for (;;) {
           const limit = batchSize - batch.length;
           const page = yield* scanPage(path.index.source, range, limit, path.reverse);
-          actual.roundTrips++;
-          actual.keys += page.length;
+          this.actual.roundTrips++;
+          this.actual.keys += page.length;
           for (const entry of page) batch.push({ owner, key: entry[0], value: entry[1] });
           if (page.length < limit) break;
           range = rangeAfter(range, page[limit - 1]![0], path.reverse);
@@ -104,18 +104,19 @@ export class Scan extends Operator {
   }
 
   /** Completes the reads for a batch, decodes its rows and sends them to `sink`. */
-  private *sendBatch(batch: Found[], outerRows: Row[], sink: JoinSink): Steps<boolean> {
-    const { path, table } = this;
+  *#sendBatch(batch: Found[], outerRows: Row[], sink: JoinSink): Steps<boolean> {
+    const path = this.#path;
+    const table = this.#table;
     const mayRepeat = outerRows.length > 1;
     let entries = batch;
-    if (path.isLookup) entries = yield* this.fetch(path.index.source, entries, mayRepeat);
+    if (path.isLookup) entries = yield* this.#fetch(path.index.source, entries, mayRepeat);
     if (path.kind === 'index') {
       const references = entries.map(({ owner, key, value }) => ({
         owner,
         key: rowKeyOfEntry(table, path.storedIndex, key, value!),
         value: undefined,
       }));
-      entries = yield* this.fetch(table.primaryKey.source, references, mayRepeat);
+      entries = yield* this.#fetch(table.primaryKey.source, references, mayRepeat);
       if (entries.length < references.length) {
         const message = `index ${path.index.name} refers to a row that is not in ${table.name}`;
         throw new FerrisError(
@@ -124,16 +125,16 @@ export class Scan extends Operator {
         );
       }
     }
-    const { offset } = this.relation;
+    const { offset } = this.#relation;
     const rows = entries.map(({ owner, key, value }) =>
-      withValues(outerRows[owner]!, offset, this.decode(key, value!)),
+      withValues(outerRows[owner]!, offset, this.#decode(key, value!)),
     );
     const owners = entries.map(({ owner }) => owner);
     return yield* sink(rows, owners);
   }
 
   /** Reads the values of `entries` in one round trip, and returns the entries that exist. */
-  private *fetch(source: Source, entries: Found[], mayRepeat: boolean): Steps<Found[]> {
+  *#fetch(source: Source, entries: Found[], mayRepeat: boolean): Steps<Found[]> {
     if (entries.length === 0) return entries;
     // Many outer rows of a join can refer to one key, which is then requested only once.
     const keys: Uint8Array[] = [];
@@ -154,13 +155,14 @@ export class Scan extends Operator {
   }
 
   explain(execution: Execution): PlanNode {
-    const { path, table, relation } = this;
+    const path = this.#path;
+    const table = this.#table;
     const condition = formatKeyConditions(table, path);
     const words = [
       path.reverse && 'backward',
       path.kind !== 'primary key' && `using ${path.index.name}`,
       `on ${table.name}`,
-      relation.hasAlias && relation.name,
+      this.#relation.hasAlias && this.#relation.name,
       condition && `(${condition})`,
     ];
     return this.planNode(execution, {

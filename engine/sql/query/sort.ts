@@ -19,24 +19,24 @@ export interface SortKey {
 
 /** A stable sort. Directly below a Limit, it is a top-N sort, which holds at most 2N rows. */
 export class Sort extends Operator {
-  private readonly input: Operator;
-  private readonly keys: readonly SortKey[];
-  private readonly isTopN: boolean;
-  private readonly memory: MemoryAccount;
+  readonly #input: Operator;
+  readonly #keys: readonly SortKey[];
+  readonly #isTopN: boolean;
+  readonly #memory: MemoryAccount;
 
   constructor(input: Operator, keys: readonly SortKey[], isTopN: boolean, execution: Execution) {
     super();
-    this.input = input;
-    this.keys = keys;
-    this.isTopN = isTopN;
+    this.#input = input;
+    this.#keys = keys;
+    this.#isTopN = isTopN;
     const remedy = 'add a smaller LIMIT or an index that matches ORDER BY';
-    this.memory = new MemoryAccount(execution, 'the sort', remedy);
+    this.#memory = new MemoryAccount(execution, 'the sort', remedy);
   }
 
   *run(sink: Sink, wanted: number): Steps<void> {
     // A Limit never takes more rows than it asks for. Any other parent might.
-    const count = this.isTopN ? wanted : Infinity;
-    const compare = (a: Row, b: Row): number => compareRows(this.keys, a, b);
+    const count = this.#isTopN ? wanted : Infinity;
+    const compare = (a: Row, b: Row): number => compareRows(this.#keys, a, b);
     let kept: Row[] = [];
     /** The last of the best `count` rows so far. A row that does not precede it is not needed. */
     let cutoff: Row | undefined;
@@ -44,25 +44,25 @@ export class Sort extends Operator {
     const add = (rows: Row[]): boolean => {
       for (const row of rows) {
         if (cutoff !== undefined && compare(row, cutoff) >= 0) continue;
-        this.memory.add(rowBytes(row));
+        this.#memory.add(rowBytes(row));
         if (kept.push(row) < 2 * count) continue;
         kept = kept.sort(compare).slice(0, count);
         cutoff = kept[count - 1];
-        this.memory.release();
-        for (const best of kept) this.memory.add(rowBytes(best));
+        this.#memory.release();
+        for (const best of kept) this.#memory.add(rowBytes(best));
       }
       return true;
     };
-    yield* this.input.run(add, Infinity);
+    yield* this.#input.run(add, Infinity);
     yield* this.emitAll(kept.sort(compare).slice(0, count), sink);
-    this.memory.release();
+    this.#memory.release();
   }
 
   explain(execution: Execution): PlanNode {
     return this.planNode(execution, {
-      operator: this.isTopN ? 'Top-N Sort' : 'Sort',
-      detail: `by ${this.keys.map(formatKey).join(', ')}`,
-      inputs: [this.input],
+      operator: this.#isTopN ? 'Top-N Sort' : 'Sort',
+      detail: `by ${this.#keys.map(formatKey).join(', ')}`,
+      inputs: [this.#input],
     });
   }
 }

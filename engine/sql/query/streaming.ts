@@ -34,47 +34,47 @@ export class Result extends Operator {
 
 /** Places the rows of a subquery in FROM at `offset` in rows of the enclosing query. */
 export class SubqueryScan extends Operator {
-  private readonly input: Operator;
-  private readonly name: string;
-  private readonly offset: number;
-  private readonly blank: Row;
+  readonly #input: Operator;
+  readonly #name: string;
+  readonly #offset: number;
+  readonly #blank: Row;
 
   constructor(input: Operator, name: string, offset: number, width: number) {
     super();
-    this.input = input;
-    this.name = name;
-    this.offset = offset;
-    this.blank = nullRow(width);
+    this.#input = input;
+    this.#name = name;
+    this.#offset = offset;
+    this.#blank = nullRow(width);
   }
 
   run(sink: Sink, wanted: number): Steps<void> {
-    const widen = (row: Row): Row => withValues(this.blank, this.offset, row);
-    return this.input.run((rows) => this.emit(rows.map(widen), sink), wanted);
+    const widen = (row: Row): Row => withValues(this.#blank, this.#offset, row);
+    return this.#input.run((rows) => this.emit(rows.map(widen), sink), wanted);
   }
 
   explain(execution: Execution): PlanNode {
-    const detail = this.name && `on ${this.name}`;
-    return this.planNode(execution, { operator: 'Subquery Scan', detail, inputs: [this.input] });
+    const detail = this.#name && `on ${this.#name}`;
+    return this.planNode(execution, { operator: 'Subquery Scan', detail, inputs: [this.#input] });
   }
 }
 
 /** Discards rows that have already been read. Unlike an index condition, it saves no reads. */
 export class Filter extends Operator {
-  private readonly input: Operator;
-  private readonly conditions: readonly PlannedExpression[];
+  readonly #input: Operator;
+  readonly #conditions: readonly PlannedExpression[];
 
   constructor(input: Operator, conditions: readonly PlannedExpression[]) {
     super();
-    this.input = input;
-    this.conditions = conditions;
+    this.#input = input;
+    this.#conditions = conditions;
   }
 
   run(sink: Sink, wanted: number): Steps<void> {
-    return this.input.run((rows) => this.filter(rows, sink), wanted);
+    return this.#input.run((rows) => this.#filter(rows, sink), wanted);
   }
 
-  private *filter(rows: Row[], sink: Sink): Steps<boolean> {
-    const positions = yield* findMatches(this.conditions, rows);
+  *#filter(rows: Row[], sink: Sink): Steps<boolean> {
+    const positions = yield* findMatches(this.#conditions, rows);
     const matches = positions.map((position) => rows[position]!);
     return yield* this.emit(matches, sink);
   }
@@ -82,67 +82,67 @@ export class Filter extends Operator {
   explain(execution: Execution): PlanNode {
     return this.planNode(execution, {
       operator: 'Filter',
-      detail: formatConjunction(this.conditions),
-      inputs: [this.input],
-      expressions: this.conditions,
+      detail: formatConjunction(this.#conditions),
+      inputs: [this.#input],
+      expressions: this.#conditions,
     });
   }
 }
 
 /** Computes the select list. As in PostgreSQL, it has no node of its own in a plan. */
 export class Project extends Operator {
-  private readonly input: Operator;
-  private readonly expressions: readonly PlannedExpression[];
+  readonly #input: Operator;
+  readonly #expressions: readonly PlannedExpression[];
 
   constructor(input: Operator, expressions: readonly PlannedExpression[]) {
     super();
-    this.input = input;
-    this.expressions = expressions;
+    this.#input = input;
+    this.#expressions = expressions;
   }
 
   run(sink: Sink, wanted: number): Steps<void> {
-    return this.input.run((rows) => this.compute(rows, sink), wanted);
+    return this.#input.run((rows) => this.#compute(rows, sink), wanted);
   }
 
-  private *compute(rows: Row[], sink: Sink): Steps<boolean> {
-    return yield* this.emit(yield* project(this.expressions, rows), sink);
+  *#compute(rows: Row[], sink: Sink): Steps<boolean> {
+    return yield* this.emit(yield* project(this.#expressions, rows), sink);
   }
 
   explain(execution: Execution): PlanNode {
-    const node = this.input.explain(execution);
-    node.children.push(...explainSubplans(this.expressions, execution));
+    const node = this.#input.explain(execution);
+    node.children.push(...explainSubplans(this.#expressions, execution));
     return node;
   }
 }
 
 /** Keeps the first of the rows that agree in their first `columnCount` columns. */
 export class Distinct extends Operator {
-  private readonly input: Operator;
-  private readonly columnCount: number;
-  private readonly memory: MemoryAccount;
+  readonly #input: Operator;
+  readonly #columnCount: number;
+  readonly #memory: MemoryAccount;
 
   constructor(input: Operator, columnCount: number, execution: Execution) {
     super();
-    this.input = input;
-    this.columnCount = columnCount;
-    this.memory = new MemoryAccount(execution, 'DISTINCT', 'select fewer rows or columns');
+    this.#input = input;
+    this.#columnCount = columnCount;
+    this.#memory = new MemoryAccount(execution, 'DISTINCT', 'select fewer rows or columns');
   }
 
   *run(sink: Sink, wanted: number): Steps<void> {
     const seen = new Set<string>();
     const isNew = (row: Row): boolean => {
-      const key = rowHashKey(row.slice(0, this.columnCount));
+      const key = rowHashKey(row.slice(0, this.#columnCount));
       if (seen.has(key)) return false;
-      this.memory.add(hashEntryBytes(key));
+      this.#memory.add(hashEntryBytes(key));
       seen.add(key);
       return true;
     };
-    yield* this.input.run((rows) => this.emit(rows.filter(isNew), sink), wanted);
-    this.memory.release();
+    yield* this.#input.run((rows) => this.emit(rows.filter(isNew), sink), wanted);
+    this.#memory.release();
   }
 
   explain(execution: Execution): PlanNode {
-    return this.planNode(execution, { operator: 'Distinct', inputs: [this.input] });
+    return this.planNode(execution, { operator: 'Distinct', inputs: [this.#input] });
   }
 }
 
@@ -154,41 +154,41 @@ export interface RowCount {
 
 /** Applies LIMIT and OFFSET. The rows that OFFSET skips are still read. */
 export class Limit extends Operator {
-  private readonly input: Operator;
-  private readonly limit: RowCount;
-  private readonly offset: RowCount | undefined;
+  readonly #input: Operator;
+  readonly #limit: RowCount;
+  readonly #offset: RowCount | undefined;
 
   constructor(input: Operator, limit: RowCount, offset: RowCount | undefined) {
     super();
-    this.input = input;
-    this.limit = limit;
-    this.offset = offset;
+    this.#input = input;
+    this.#limit = limit;
+    this.#offset = offset;
   }
 
   *run(sink: Sink): Steps<void> {
-    const limit = yield* evaluateCount('LIMIT', this.limit);
+    const limit = yield* evaluateCount('LIMIT', this.#limit);
     if (limit === 0) return;
     // As in SQLite, a negative LIMIT means no limit, and a negative OFFSET means zero.
-    const start = this.offset ? Math.max(0, yield* evaluateCount('OFFSET', this.offset)) : 0;
+    const start = this.#offset ? Math.max(0, yield* evaluateCount('OFFSET', this.#offset)) : 0;
     const end = limit < 0 ? Infinity : start + limit;
     let seen = 0;
     const take = (rows: Row[]): Steps<boolean> => {
       const taken = rows.slice(Math.max(0, start - seen), end - seen);
       seen += rows.length;
-      return this.emitPart(taken, sink, seen < end);
+      return this.#emitPart(taken, sink, seen < end);
     };
-    yield* this.input.run(take, end);
+    yield* this.#input.run(take, end);
   }
 
-  private *emitPart(rows: Row[], sink: Sink, needsMore: boolean): Steps<boolean> {
+  *#emitPart(rows: Row[], sink: Sink, needsMore: boolean): Steps<boolean> {
     return (yield* this.emit(rows, sink)) && needsMore;
   }
 
   explain(execution: Execution): PlanNode {
-    const expressions = [this.limit.expression];
-    if (this.offset) expressions.push(this.offset.expression);
+    const expressions = [this.#limit.expression];
+    if (this.#offset) expressions.push(this.#offset.expression);
     const detail = expressions.map((expression) => expression.format()).join(' offset ');
-    const inputs = [this.input];
+    const inputs = [this.#input];
     return this.planNode(execution, { operator: 'Limit', detail, inputs, expressions });
   }
 }

@@ -9,42 +9,42 @@ import { Operator, type Sink } from './operator.ts';
 export class SubPlan extends Operator {
   /** The number by which EXPLAIN refers to the subquery. */
   readonly id: number;
-  private readonly input: Operator;
-  private readonly correlated: boolean;
-  private readonly memory: MemoryAccount;
-  private result: Row[] | undefined;
+  readonly #input: Operator;
+  readonly #correlated: boolean;
+  readonly #memory: MemoryAccount;
+  #result: Row[] | undefined;
 
   constructor(input: Operator, correlated: boolean, execution: Execution) {
     super();
     this.id = ++execution.subplanCount;
-    this.input = input;
-    this.correlated = correlated;
-    this.memory = new MemoryAccount(execution, 'the result of a subquery', 'use EXISTS or a join');
+    this.#input = input;
+    this.#correlated = correlated;
+    this.#memory = new MemoryAccount(execution, 'the result of a subquery', 'use EXISTS or a join');
   }
 
   /** Returns the first `limit` rows. Only a correlated subquery runs more than once. */
   *firstRows(limit: number): Steps<Row[]> {
-    if (this.result !== undefined && !this.correlated) return this.result;
+    if (this.#result !== undefined && !this.#correlated) return this.#result;
     const result: Row[] = [];
-    this.memory.release();
+    this.#memory.release();
     const add = (rows: Row[]): boolean => {
       for (const row of rows) {
-        this.memory.add(rowBytes(row));
+        this.#memory.add(rowBytes(row));
         if (result.push(row) === limit) return false;
       }
       return true;
     };
     yield* this.run(add, limit);
-    this.result = result;
+    this.#result = result;
     return result;
   }
 
   run(sink: Sink, wanted: number): Steps<void> {
-    return this.input.run((rows) => this.emit(rows, sink), wanted);
+    return this.#input.run((rows) => this.emit(rows, sink), wanted);
   }
 
   explain(execution: Execution): PlanNode {
-    const detail = `${this.id} (runs ${this.correlated ? 'for each row' : 'once'})`;
-    return this.planNode(execution, { operator: 'SubPlan', detail, inputs: [this.input] });
+    const detail = `${this.id} (runs ${this.#correlated ? 'for each row' : 'once'})`;
+    return this.planNode(execution, { operator: 'SubPlan', detail, inputs: [this.#input] });
   }
 }

@@ -120,6 +120,12 @@ describe('joins', () => {
     [`${join} WHERE c.id = 7`, 'Hash Join, Key Lookup, Seq Scan', 2501, 4],
     [`${join} WHERE c.id = 99`, 'Hash Join, Key Lookup, Seq Scan', 1, 1],
     [leftJoin, 'Hash Left Join, Seq Scan, Seq Scan', 2550, 4],
+    [
+      'SELECT * FROM customers a JOIN customers b ON a.city = b.city AND a.id < b.id',
+      'Hash Join, Seq Scan, Seq Scan',
+      100,
+      2,
+    ],
     ['SELECT * FROM customers a, customers b', 'Nested Loop, Seq Scan, Seq Scan', 100, 2],
   ])('without indexes: %s', ([text, ...expected]) => {
     expect(analyze(plain, text)).toEqual(expected);
