@@ -1,5 +1,6 @@
-// The registry of all swarm scenarios, for Raft and for the database, as tools and tests use it.
+// The registry of all swarm scenarios, for Raft, the database and SQL, as tools and tests use it.
 
+import { sqlRun } from '../sql/sim/swarm.ts';
 import { drawDatabase } from './database/database-plan.ts';
 import { runDatabase } from './database/database-swarm.ts';
 import { OPERATIONS_NAMES, operationsRun } from './database/operations-scenarios.ts';
@@ -16,11 +17,13 @@ export interface SwarmRun {
 }
 
 const DATABASE = 'database';
+const SQL = 'sql';
 
 export const SWARM_NAMES: readonly string[] = [
   ...SWARM_SCENARIOS.keys(),
   DATABASE,
   ...OPERATIONS_NAMES,
+  SQL,
 ];
 
 /** @param name one of `SWARM_NAMES` */
@@ -29,8 +32,8 @@ export function swarmRun(name: string, seed: number): SwarmRun {
     const plan = drawDatabase(seed);
     return { whole: wholeOf(plan), run: (options) => runDatabase(plan, options) };
   }
-  if (OPERATIONS_NAMES.includes(name)) {
-    const { plan, harness } = operationsRun(name, seed);
+  if (name === SQL || OPERATIONS_NAMES.includes(name)) {
+    const { plan, harness } = name === SQL ? sqlRun(seed) : operationsRun(name, seed);
     return { whole: wholeOf(plan), run: (options) => runDatabase(plan, options, harness) };
   }
   const scenario = SWARM_SCENARIOS.get(name)!;

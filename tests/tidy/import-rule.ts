@@ -32,6 +32,7 @@ const IMPORT_RULE: Record<string, readonly string[]> = {
     ...BELOW_LSM,
     ...folders('lsm txn raft check wire replication distributed teaching'),
   ],
+  'engine/sim/swarms.ts': folders('sim sql/sim'),
   'engine/drivers/': [...BELOW_LSM, ...folders('raft wire replication distributed')],
   'engine/api/': [...BELOW_LSM, ...folders('lsm txn raft wire distributed drivers')],
   'engine/console/': [

@@ -97,8 +97,8 @@ export class DatabaseHistory {
       if (kind !== KIND_PUT) return;
       const key = text(bytes);
       const value = text(stored);
-      const tag = /[\d.]+$/.exec(value)?.[0];
-      if (!tag?.includes('.')) return;
+      const tag = /\d+\.\d+$/.exec(value)?.[0];
+      if (tag === undefined) return;
       const logged = this.#logged.get(tag) ?? { version, writes: new Map() };
       this.#logged.set(tag, logged);
       if (logged.version !== version)

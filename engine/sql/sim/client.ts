@@ -7,7 +7,7 @@
 // 1. A connection runs its calls in order. Different connections run concurrently.
 // 2. A statement outside BEGIN and COMMIT is retried after a conflict, as `db.transact` would do.
 // 3. A transaction that BEGIN started spans calls and is not retried: COMMIT reports the conflict.
-//    Like any transaction on a cluster, it expires five simulated seconds after its first read.
+//    Like any transaction on a cluster, it may expire five simulated seconds after its first read.
 // 4. A client that crashes loses its connections and their transactions.
 
 import { FerrisError } from '../../base/errors.ts';
@@ -20,6 +20,7 @@ import type { SqlCall } from '../../sim/workload/programs.ts';
 import type { World } from '../../sim/world.ts';
 import type { SqlEvent } from '../../trace/events-sql.ts';
 import { DEFAULT_RETRY_LIMITS, Retries } from '../../txn/retries.ts';
+import { checkText } from '../api/statement-cache.ts';
 import { bindParameters } from '../api/values.ts';
 import { createContext, type SqlContext } from '../context.ts';
 import { backoffMs, checkControl, SqlConflict } from '../drivers/common.ts';
@@ -102,6 +103,7 @@ class SimulatedConnection {
   *#runCall({ text, parameters }: SqlCall): Steps<void> {
     let hasBegun = false;
     try {
+      checkText(text);
       for (const statement of parameters === undefined ? parseScript(text) : [parse(text)]) {
         this.#traceBegin(statement.text);
         hasBegun = true;
