@@ -1,4 +1,4 @@
-// Generates the two API reference pages from the package's types and doc comments, using TypeDoc.
+// Generates the API reference pages from the package's types and doc comments, using TypeDoc.
 // site.mjs runs this before it builds or serves the site. The pages are not in git.
 
 import { globSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -22,6 +22,15 @@ const PAGES = [
     description: 'The class and options that ferrisdb/level exports.',
     introduction:
       'This page lists what `ferrisdb/level` adds to [abstract-level](https://github.com/Level/abstract-level), which documents the inherited methods. For an introduction, see [the Level API](/start/level/).',
+  },
+  {
+    slug: 'sql-api',
+    module: 'engine/sql',
+    entryPoint: 'engine/sql/index.ts',
+    title: 'SQL API reference',
+    description: 'The functions, types and options that ferrisdb/sql exports.',
+    introduction:
+      'This page lists everything that `ferrisdb/sql` exports. Start with [`sqlDatabase`](#sqldatabase), or see [the SQL guide](/start/sql/).',
   },
 ];
 
@@ -47,7 +56,7 @@ function removeNoise({ project }) {
 async function generate(out) {
   const options = {
     plugin: ['typedoc-plugin-markdown'],
-    entryPoints: PAGES.map(({ module }) => `${module}.ts`),
+    entryPoints: PAGES.map(({ module, entryPoint }) => entryPoint ?? `${module}.ts`),
     tsconfig: 'tsconfig.package.json',
     out,
     logLevel: 'Warn',

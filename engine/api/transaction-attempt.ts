@@ -13,7 +13,7 @@ import type { KeySpan } from '../lsm/key-span.ts';
 import type { UserMerge } from '../lsm/operators.ts';
 import type { SyncMode } from '../lsm/options.ts';
 import { type Isolation, overLimit, TransactionState } from '../txn/transaction-state.ts';
-import { type Backend, type CommitResult, isInThisThread, type SnapshotId } from './backend.ts';
+import type { Backend, CommitResult, SnapshotId } from './backend.ts';
 import type { PageSource } from './entry-cursor.ts';
 import { BackendPages } from './entry-scan.ts';
 import { later } from './scheduling.ts';
@@ -93,20 +93,10 @@ export class Attempt {
     return Nesting.resume(this.backend, read, () => this.#pendingGets--);
   }
 
-  /**
-   * A tracked read for a layer, which must `track` its own calls. It returns the values directly if
-   * the store runs in this thread. Not for read committed, which needs the latest values.
-   */
-  readBytes(keys: readonly Uint8Array[]): Values | Promise<Values> {
-    const { backend } = this;
+  /** Returns the snapshot to a layer that reads the backend itself and `track`s its calls. */
+  openSnapshot(): SnapshotId {
     this.assertOpen();
-    const read = this.state.get(keys);
-    const { storedKeys } = read;
-    if (storedKeys.length === 0) return read.values([]);
-    if (!isInThisThread(backend))
-      return this.#readStored(storedKeys).then((stored) => read.values(stored));
-    const snapshot = this.#begin();
-    return read.values(storedKeys.map((key) => backend.getNow(key, snapshot)?.slice()));
+    return this.#begin();
   }
 
   /** Returns the snapshot's entries in `span`, without the transaction's own writes. */

@@ -28,6 +28,13 @@ test('open does not import the store statically', () => {
   expect(paths).not.toContain('engine/lsm/store.ts');
 });
 
+test.each(['package/node.ts', 'engine/index.ts', 'engine/sim/database/database-world.ts'])(
+  '%s does not load the SQL layer',
+  (entry) => {
+    expect(loadedWith(entry).filter(({ path }) => path.startsWith('engine/sql/'))).toEqual([]);
+  },
+);
+
 // Bundlers build a worker as one script by default, and some reject a dynamic import in it.
 test('the worker has no dynamic imports', () => {
   const found: string[] = [];

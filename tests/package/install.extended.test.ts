@@ -103,9 +103,30 @@ function expectOtherEntryPoints(folder: string): void {
       expect(run(node, [file], folder)).toBe('orange\n');
 }
 
+/** Checks `ferrisdb/sql`, which must accept a database from either kind of module. */
+function expectSql(folder: string): void {
+  const job = `(async () => {
+    const sql = sqlDatabase(await open({ files: memoryFiles() }));
+    console.log((await sql.query('SELECT ? + 1', [1])).rows[0][0]);
+  })();`;
+  const imported = `import { memoryFiles, open } from 'ferrisdb'; import { sqlDatabase } from 'ferrisdb/sql';`;
+  const required = `const { memoryFiles, open } = require('ferrisdb'); const { sqlDatabase } = require('ferrisdb/sql');`;
+  writeFileSync(join(folder, 'sql.mjs'), imported + job);
+  writeFileSync(join(folder, 'sql.cjs'), required + job);
+  for (const node of nodes())
+    for (const file of ['sql.mjs', 'sql.cjs']) expect(run(node, [file], folder)).toBe('2\n');
+}
+
 /** A program that fails to compile where the types are missing, wrong, or `any`. */
 const TYPED = `
 import { type Database, FerrisError, isFerrisError, json, nodeFiles, open, type SyncMode } from 'ferrisdb';
+import { sqlDatabase } from 'ferrisdb/sql';
+export async function useSql(db: Database<'tuple', 'json'>): Promise<string[]> {
+  const sql = sqlDatabase(db);
+  // @ts-expect-error: undefined is not a parameter.
+  await db.transact((tx) => sql.in(tx).query('SELECT ?', [undefined]));
+  return (await sql<{ name: string }>\`SELECT name FROM users\`).map(({ name }) => name);
+}
 export async function use(sync: SyncMode): Promise<void> {
   const db: Database<'utf8'> = await open({ files: nodeFiles('data'), encoding: 'utf8', sync });
   const words: string | undefined = await db.get('crab');
@@ -156,6 +177,7 @@ test('installs from a tarball', { timeout: TIMEOUT_MS }, () => {
   expect(packages).toEqual(['commander', 'ferrisdb', 'fflate', 'idb', 'papaparse']);
   expect(existsSync(join(folder, 'node_modules/.bin/node'))).toBe(false);
   expectOtherEntryPoints(folder);
+  expectSql(folder);
 
   // Tools that shrink node_modules delete license files.
   const installed = join(folder, 'node_modules/ferrisdb');

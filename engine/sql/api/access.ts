@@ -8,6 +8,7 @@ import type { Attempt } from '../../api/transaction-attempt.ts';
 import { TransactionPages } from '../../api/transaction-scan.ts';
 import { assert } from '../../base/assert.ts';
 import { copyOf, EMPTY_BYTES } from '../../base/bytes.ts';
+import { SlabAllocator } from '../../base/slab-allocator.ts';
 import { BatchHeader, walkBatch } from '../../lsm/batch.ts';
 import type { SyncMode } from '../../lsm/options.ts';
 import { appendWrites } from '../drivers/common.ts';
@@ -35,7 +36,14 @@ export class AttemptAccess implements Access {
   }
 
   get(keys: readonly Uint8Array[]): Values | Promise<Values> {
-    return this.#attempt.readBytes(keys);
+    const attempt = this.#attempt;
+    const snapshot = attempt.openSnapshot();
+    const read = attempt.state.get(keys);
+    if (read.storedKeys.length === 0) return read.values([]);
+    const stored = readKeys(attempt.backend, read.storedKeys, snapshot);
+    return stored instanceof Promise
+      ? stored.then((found) => read.values(found))
+      : read.values(stored);
   }
 
   scan({ start, end, reverse, limit }: ScanRequest): Promise<Entry[]> {
@@ -70,9 +78,7 @@ export class SnapshotAccess implements Access {
   }
 
   get(keys: readonly Uint8Array[]): Values | Promise<Values> {
-    const backend = this.#backend;
-    if (!isInThisThread(backend)) return backend.getMany(keys, this.#snapshot);
-    return keys.map((key) => backend.getNow(key, this.#snapshot)?.slice());
+    return readKeys(this.#backend, keys, this.#snapshot);
   }
 
   scan({ start, end, reverse, limit }: ScanRequest): Promise<Entry[]> {
@@ -97,6 +103,21 @@ export class SnapshotAccess implements Access {
   }
 }
 
+/** Values are short-lived, and a buffer for each would cost more than finding it. */
+const slabs = /* @__PURE__ */ new SlabAllocator(1 << 15);
+
+function readKeys(
+  backend: Backend,
+  keys: readonly Uint8Array[],
+  snapshot: SnapshotId,
+): Values | Promise<Values> {
+  if (!isInThisThread(backend)) return backend.getMany(keys, snapshot);
+  return keys.map((key) => {
+    const view = backend.getNow(key, snapshot);
+    return view && slabs.copy(view);
+  });
+}
+
 /**
  * Reads all pages of a scan, and returns the entries as views of the pages.
  * @param keep returns a page that stays valid after the next one is read
@@ -109,9 +130,12 @@ async function readEntries(
   try {
     while (source.hasMore) {
       const page = keep(await source.next());
+      const { buffer, byteOffset } = page;
+      // The constructor is faster than `subarray`, which looks up the class and the buffer each time.
+      const view = (at: number, end: number) => new Uint8Array(buffer, byteOffset + at, end - at);
       walkBatch(page, (_kind, keyAt, keyEnd, valueAt, valueEnd) => {
         source.onEntry?.(page, keyAt, keyEnd);
-        entries.push([page.subarray(keyAt, keyEnd), page.subarray(valueAt, valueEnd)]);
+        entries.push([view(keyAt, keyEnd), view(valueAt, valueEnd)]);
       });
     }
   } finally {
