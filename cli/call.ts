@@ -8,9 +8,8 @@
 
 import { type Command, CommanderError } from 'commander';
 import { programOf } from './commands.ts';
-import { failureOf } from './failure.ts';
+import { printFailure } from './failure.ts';
 import type { Session } from './session.ts';
-import { printable, tell } from './terminal.ts';
 
 export const DONE = 0;
 const NO = 1;
@@ -46,8 +45,6 @@ export async function execute(
 export function explain(error: unknown, isJson = false): number {
   // Commander also throws after it has printed the help or the version.
   if (error instanceof CommanderError && error.exitCode === 0) return DONE;
-  const { code, message, details } = failureOf(error);
-  if (isJson) tell(JSON.stringify({ error: { code, message, ...details } }));
-  else tell(`ferrisdb: ${printable(message)}`);
+  printFailure(error, isJson);
   return FAILED;
 }

@@ -19,6 +19,8 @@ Examples:
   ferrisdb data scan --prefix order/ --json
   ferrisdb data import customers.csv
   ferrisdb data export customers.csv
+  ferrisdb data import orders.csv --table orders
+  ferrisdb data sql "SELECT count(*) FROM orders"
   ferrisdb data                          start an interactive prompt
   ferrisdb cluster demo                  start a local three-server cluster
   ferrisdb --cluster 4501 get order/1    use a cluster instead of a directory
@@ -38,6 +40,7 @@ export function programOf(session: Session, answer: Answer): Command {
     .configureOutput({ outputError: () => {} }) // call.ts prints errors, as JSON if requested
     .exitOverride();
   addEntryCommands(program, session, answer);
+  addSqlCommand(program, session);
   addImportCommand(program, session);
   addCopyCommands(program, session);
   addUpkeepCommands(program, session, answer);
@@ -70,7 +73,20 @@ function addEntryCommands(program: Command, session: Session, answer: Answer): v
   );
 }
 
+function addSqlCommand(program: Command, session: Session): void {
+  program
+    .command('sql [statements]')
+    .description('run SQL; without an argument, start a SQL prompt or read a piped script')
+    .option('--encoding <name>', 'text encoding of a piped script; default: UTF-8 or UTF-16')
+    .option('--json', 'print each row as JSON')
+    .action(async (statements, options) => {
+      const { runSql } = await import('./sql/command.ts');
+      await runSql(session, statements, options);
+    });
+}
+
 function addImportCommand(program: Command, session: Session): void {
+  const tableOption = new Option('--table <name>', 'import CSV or TSV as a SQL table');
   program
     .command('import <file>')
     .description('import JSON Lines, JSON, CSV or TSV, optionally gzipped; - is standard input')
@@ -91,8 +107,20 @@ function addImportCommand(program: Command, session: Session): void {
     .option('--map', 'import each field of a JSON object as a key and a value')
     .option('--verbatim', 'do not trim, normalize, unescape formulas or reformat JSON')
     .option('--encoding <name>', 'text encoding, such as windows-1252; default: UTF-8 or UTF-16')
+    .addOption(tableOption.conflicts(['key', 'value', 'path', 'map']))
+    .option(
+      '--primary-key <column>',
+      'with --table: a primary key column; can be repeated',
+      collect,
+    )
+    .option('--text <column>', 'with --table: keep a column as TEXT; can be repeated', collect)
+    .option('--append', 'with --table: add the rows to an existing table')
     .option('--json', 'report as JSON')
     .action(async (file, options) => {
+      if (options.table !== undefined)
+        return (await import('./sql/import.ts')).importTable(session, file, options);
+      if (options.primaryKey || options.text || options.append)
+        throw new InvalidArgumentError('--primary-key, --text and --append need --table');
       const { importFile } = await import('./import/import.ts');
       await importFile(session, file, options);
     });
@@ -103,13 +131,19 @@ function addCopyCommands(program: Command, session: Session): void {
     '--layout <name>',
     'entries: exact keys and values; rows: the fields of JSON values; default: rows if they contain the keys',
   );
-  ranged(program.command('export [file]').description('write keys and values to a file'))
-    .addOption(formatOption())
+  const dialect = new Option('--dialect <name>', 'for SQL: the target database; default: sqlite');
+  ranged(program.command('export [file]').description('write keys and values, or SQL, to a file'))
+    .addOption(formatOption('sql'))
     .addOption(layout.choices(['entries', 'rows']))
     .option('--delimiter <character>', 'cell delimiter for CSV; default: a comma', delimiter)
+    .addOption(dialect.choices(['sqlite', 'postgresql']))
+    .option('--table <name>', 'for SQL: dump only this table; can be repeated', collect)
     .option('--force', 'replace the file')
     .option('--json', 'report as JSON')
     .action(async (file, options) => {
+      const isSql = options.format ? options.format === 'sql' : /\.sql$/i.test(file ?? '');
+      if (isSql || options.dialect || options.table)
+        return (await import('./sql/export.ts')).exportTables(session, file, options);
       const { exportEntries } = await import('./export/export.ts');
       await exportEntries(session, file, options);
     });
@@ -155,8 +189,15 @@ function addUpkeepCommands(program: Command, session: Session, answer: Answer): 
     });
 }
 
-function formatOption(): Option {
-  return new Option('--format <name>', 'default: from the file name').choices(FORMATS);
+function formatOption(...others: string[]): Option {
+  return new Option('--format <name>', 'default: from the file name').choices([
+    ...FORMATS,
+    ...others,
+  ]);
+}
+
+function collect(value: string, earlier: readonly string[] = []): string[] {
+  return [...earlier, value];
 }
 
 /** Adds the options of commands that accept or print data. */

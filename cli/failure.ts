@@ -3,6 +3,7 @@
 import { CommanderError } from 'commander';
 import { type ErrorCode, isFerrisError } from '../package/node.ts';
 import { Interrupted } from './interrupt.ts';
+import { printable, tell } from './terminal.ts';
 
 type FailureCode = ErrorCode | 'INTERRUPTED' | 'UNKNOWN';
 
@@ -11,11 +12,14 @@ export class Failure extends Error {
   readonly code: FailureCode;
   /** Additional fields of the error object printed with `--json`. */
   readonly details: object;
+  /** Lines that show where the input is wrong. They must already be safe to print. */
+  readonly excerpt: string | undefined;
 
-  constructor(code: FailureCode, message: string, details: object = {}) {
+  constructor(code: FailureCode, message: string, details: object = {}, excerpt?: string) {
     super(message);
     this.code = code;
     this.details = details;
+    this.excerpt = excerpt;
   }
 }
 
@@ -35,6 +39,13 @@ export function failureOf(error: unknown): Failure {
     return new Failure('FERRIS_NO_SPACE', `${message}; free some space and retry`);
   if (code === 'ENOENT') return new Failure('FERRIS_NOT_FOUND', `${message}; check the path`);
   return new Failure('FERRIS_IO', `${message}; check the path and its permissions`);
+}
+
+/** Prints an error on standard error. */
+export function printFailure(error: unknown, isJson: boolean): void {
+  const { code, message, details, excerpt } = failureOf(error);
+  if (isJson) tell(JSON.stringify({ error: { code, message, ...details } }));
+  else tell(`ferrisdb: ${printable(message)}${excerpt === undefined ? '' : `\n${excerpt}`}`);
 }
 
 /** Appends the state that a failed command left behind to its error. */

@@ -7,19 +7,17 @@
 // The lines between `transact` and `commit` form a transaction (typed-transaction.ts). History is
 // saved between runs, and Tab completes commands and keys. Piped input is run without prompts.
 
-import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
-import { homedir } from 'node:os';
-import { basename, join, resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { createInterface } from 'node:readline/promises';
 import { FerrisError } from '../package/node.ts';
 import { call, DONE, explain } from './call.ts';
 import { COMMANDS } from './commands.ts';
+import { HISTORY_LINES, readHistory, remember } from './history.ts';
 import { interrupt, isTerminating } from './interrupt.ts';
 import type { Session } from './session.ts';
 import { printable, tell, warn } from './terminal.ts';
 import { TypedTransaction } from './typed-transaction.ts';
 
-const HISTORY_LINES = 1000;
 const COMPLETIONS_MAX = 50;
 
 /** Runs lines until the input ends. Resolves with the exit code of the last command that failed. */
@@ -134,28 +132,4 @@ async function complete(session: Session, line: string): Promise<[string[], stri
   const entries = await database.scan({ prefix: word, limit: COMPLETIONS_MAX }).all();
   // Keys with special characters are skipped, because the typed prefix would have to be quoted.
   return [entries.map(([key]) => printable(key)).filter((key) => /^[\w./:-]+$/.test(key)), word];
-}
-
-function historyFile(): string {
-  return process.env.FERRISDB_HISTORY ?? join(homedir(), '.ferrisdb_history');
-}
-
-function readHistory(): string[] {
-  try {
-    const lines = readFileSync(historyFile(), 'utf8').split('\n').filter(Boolean);
-    if (lines.length > 2 * HISTORY_LINES)
-      writeFileSync(historyFile(), `${lines.slice(-HISTORY_LINES).join('\n')}\n`);
-    return lines.slice(-HISTORY_LINES);
-  } catch {
-    return [];
-  }
-}
-
-/** Appends to the history file, which contains values and is readable only by its owner. */
-function remember(line: string): void {
-  try {
-    appendFileSync(historyFile(), `${line}\n`, { mode: 0o600 });
-  } catch {
-    // History is optional, and the home directory may be read-only.
-  }
 }

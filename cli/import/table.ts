@@ -6,13 +6,17 @@ import { CsvParser, type CsvRecord, isBlank } from './csv-parser.ts';
 import { type Dialect, detectDialect, SAMPLE_CHARACTERS } from './dialect.ts';
 import { type ImportOptions, InputError, type Interpretation, type Row } from './row.ts';
 
+/** Receives the cells of the header, and returns the names of the columns. */
+type NameColumns = (header: readonly string[]) => readonly string[];
+
 /** Yields the rows of a table, in groups. @throws InputError */
 export async function* tableRows(
   text: AsyncGenerator<string>,
   isPipe: boolean,
   options: ImportOptions,
   interpretation: Interpretation,
-): AsyncGenerator<Row[]> {
+  nameColumns: NameColumns = (header) => header,
+): AsyncGenerator<TableRow[]> {
   let sample = '';
   while (sample.length < SAMPLE_CHARACTERS) {
     const { done, value } = await text.next();
@@ -25,7 +29,7 @@ export async function* tableRows(
 
   const { warnings } = interpretation;
   const parser = new CsvParser(dialect.delimiter, options.quotes);
-  const table = new Table(dialect, options, warnings);
+  const table = new Table(dialect, options, warnings, nameColumns);
   let lastCharacter = sample.at(-1);
   yield table.rowsOf(parser.push(sample));
   for await (const chunk of text) {
@@ -43,20 +47,27 @@ class Table {
   readonly #dialect: Dialect;
   readonly #options: ImportOptions;
   readonly #warnings: string[];
+  readonly #nameColumns: NameColumns;
   #header: Header | undefined;
   #shortRows = 0;
   #firstShortLine = 0;
   #lastLabel = '';
 
-  constructor(dialect: Dialect, options: ImportOptions, warnings: string[]) {
+  constructor(
+    dialect: Dialect,
+    options: ImportOptions,
+    warnings: string[],
+    nameColumns: NameColumns,
+  ) {
     this.#dialect = dialect;
     this.#options = options;
     this.#warnings = warnings;
+    this.#nameColumns = nameColumns;
     if (dialect.header === 0) this.#header = new Header([], 0);
   }
 
-  rowsOf(records: readonly CsvRecord[]): Row[] {
-    const rows: Row[] = [];
+  rowsOf(records: readonly CsvRecord[]): TableRow[] {
+    const rows: TableRow[] = [];
     for (const record of records) {
       if (record.problem !== undefined) throw new InputError(record.line, record.problem);
       if (record.line < this.#dialect.header || this.#isPadding(record)) continue;
@@ -92,7 +103,8 @@ class Table {
   }
 
   #readHeader({ cells, line }: CsvRecord): Header {
-    const header = new Header(this.#options.verbatim ? cells : cells.map(cleanCell), line);
+    const names = this.#nameColumns(this.#options.verbatim ? cells : cells.map(cleanCell));
+    const header = new Header(names, line);
     const unnamed = header.names.indexOf('');
     if (unnamed !== -1 && this.#options.header === undefined) {
       this.#warnings.push(
@@ -102,7 +114,7 @@ class Table {
     return header;
   }
 
-  #readRow(record: CsvRecord, header: Header): Row {
+  #readRow(record: CsvRecord, header: Header): TableRow {
     const { cells, line } = record;
     const width = header.names.length;
     if (width > 0 && cells.length > width && !cells.slice(width).every(isBlank)) {
@@ -168,6 +180,11 @@ class TableRow implements Row {
   text(column: string): string | undefined {
     const index = this.columns.indexOf(column);
     return index === -1 ? undefined : this.#textAt(index);
+  }
+
+  /** Returns the text of every cell, in file order. */
+  texts(): string[] {
+    return this.#cells.map((_, index) => this.#textAt(index));
   }
 
   keyText(column: string): string | undefined {

@@ -29,6 +29,7 @@ import type { SyncMode } from '../lsm/options.ts';
 import type { StoreStats } from '../lsm/store-stats.ts';
 import type { VerifyReport } from '../lsm/verify.ts';
 import type { LogReport } from '../lsm/wal/recovery-report.ts';
+import type { ResultRow } from '../sql/api/types.ts';
 import type { EngineEvent } from '../trace/events.ts';
 import { printEvent } from '../trace/print.ts';
 import { CLUSTER_OPTIONS, ClusterConsole, type ClusterConsoleOptions } from './cluster-console.ts';
@@ -199,6 +200,19 @@ export class FerrisConsole {
     const entries = await (await this.#database()).scan(given).all();
     console.table(entries.map(([key, value]) => ({ key, value })));
     return entries;
+  }
+
+  /**
+   * Runs SQL, and prints and returns the rows of the last statement:
+   * `await ferrisdb.sql('SELECT * FROM users WHERE id = ?', [7])`. It also works as a template tag.
+   * The first call loads the SQL layer.
+   */
+  async sql(text: string | TemplateStringsArray, ...values: unknown[]): Promise<ResultRow[]> {
+    const [database, { runSql }] = await Promise.all([
+      this.#database(),
+      import('./sql-console.ts'),
+    ]);
+    return runSql(database, text, values);
   }
 
   async flush(): Promise<void> {

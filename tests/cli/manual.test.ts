@@ -28,7 +28,7 @@ test('the samples run in order', async () => {
     'id,name,city,email\n1001,Ada Lovelace,London,ada@example.org\n',
   );
   const lines = [...page.matchAll(/^npx ferrisdb (.*)$/gm)].map(([, line = '']) => line);
-  expect(lines).toHaveLength(8);
+  expect(lines).toHaveLength(11);
   for (const line of lines) {
     const words = [...line.matchAll(/"([^"]*)"|'([^']*)'|(\S+)/g)];
     const call = words.map(([, double, single, plain]) => double ?? single ?? plain ?? '');
@@ -44,7 +44,10 @@ test.each(['restore', 'recover'])('the backup page mentions every flag of %s', a
     expect(readFileSync(path, 'utf8')).toContain(flag);
 });
 
-test.each(['import', 'export', 'delete'])('the page mentions every flag of %s', async (command) => {
-  const { stdout } = await cli(['help', command]);
-  for (const [flag] of stdout.matchAll(/--[a-z-]+/g)) expect(page).toContain(flag);
-});
+test.each(['import', 'export', 'delete', 'sql'])(
+  'the page mentions every flag of %s',
+  async (command) => {
+    const { stdout } = await cli(['help', command]);
+    for (const [flag] of stdout.matchAll(/--[a-z-]+/g)) expect(page).toContain(flag);
+  },
+);

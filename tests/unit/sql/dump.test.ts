@@ -1,0 +1,61 @@
+// Loads dumps into SQLite and into FerrisDB. tests/advice loads them into PostgreSQL.
+
+import { DatabaseSync } from 'node:sqlite';
+import { expect, test } from 'vitest';
+import { dumpSql } from '../../../engine/sql/index.ts';
+import { comparable, dumpText, emptySql, QUERIES, sampleSql } from './transfer-sample.ts';
+
+test('SQLite loads a dump with the same rows and constraints', async () => {
+  const sql = await sampleSql();
+  await sql`INSERT INTO notes (note) VALUES (${'a\0b'})`;
+  using sqlite = new DatabaseSync(':memory:', { readBigInts: true, returnArrays: true });
+  sqlite.exec(await dumpText(sql));
+  for (const query of [...QUERIES, 'SELECT hex(note) FROM notes']) {
+    const loaded = sqlite.prepare(query).all() as unknown as unknown[][];
+    expect(comparable(loaded), query).toEqual(comparable((await sql.query(query)).rows));
+  }
+  expect(sqlite.prepare('INSERT INTO items DEFAULT VALUES RETURNING *').all()).toEqual([
+    [42n, 2, "it's"],
+  ]);
+  expect(() => sqlite.exec("INSERT INTO items (label) VALUES ('tea')")).toThrow('UNIQUE');
+  expect(() => sqlite.exec("INSERT INTO items (label) VALUES ('Zoo')")).toThrow('CHECK');
+  expect(() => sqlite.exec("INSERT INTO staff (team) VALUES ('none')")).toThrow('FOREIGN KEY');
+});
+
+test('FerrisDB loads a dump, and then dumps the same data', async () => {
+  const sql = await sampleSql();
+  await sql`INSERT INTO notes (note) VALUES (${'\ufeffa\0b'})`;
+  const copy = await emptySql();
+  await copy.exec(await dumpText(sql));
+  for (const query of QUERIES) expect(await copy.query(query)).toEqual(await sql.query(query));
+  expect(await dumpText(copy)).toBe(await dumpText(sql));
+});
+
+test('a dump reads one snapshot', async () => {
+  const sql = await sampleSql();
+  const before = await dumpText(sql);
+  let during = '';
+  for await (const piece of dumpSql(sql)) {
+    if (during === '') await sql.exec('DELETE FROM staff; DROP TABLE notes');
+    during += piece;
+  }
+  expect(during).toBe(before);
+});
+
+test('a dump of some tables must include the tables that they refer to', async () => {
+  const sql = await sampleSql();
+  expect(await dumpText(sql, { tables: ['NOTES'] })).not.toContain('staff');
+  await expect(dumpText(sql, { tables: ['staff'] })).rejects.toThrow('dump both tables');
+  await expect(dumpText(sql, { tables: ['none'] })).rejects.toThrow('no table "none"');
+  await expect(dumpText(sql, { dialect: 'mysql' as never })).rejects.toThrow('dialect must be');
+});
+
+test.each([
+  ["CREATE TABLE t (a TEXT); INSERT INTO t VALUES (CAST(X'00' AS TEXT))", 'NUL character'],
+  ['CREATE TABLE t (xmin REAL)', 'does not allow it'],
+  [`CREATE TABLE t (${'é'.repeat(32)}a TEXT, ${'é'.repeat(32)}b TEXT)`, 'only 63 bytes'],
+])('a dump for PostgreSQL rejects %s', async (script, message) => {
+  const sql = await emptySql();
+  await sql.exec(script);
+  await expect(dumpText(sql, { dialect: 'postgresql' })).rejects.toThrow(message);
+});
