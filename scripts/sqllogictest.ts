@@ -1,0 +1,53 @@
+// Runs sqllogictest files against the SQL layer, each on a new database in memory.
+//
+//   npm run sqllogictest -- PATH...
+//
+// A path is a file, or a directory that is searched for *.test and *.test.gz files. The suite is
+// not part of this repository; see https://sqlite.org/sqllogictest. The exit code is 1 if a result
+// is wrong. Statements that are rejected as unsupported are counted separately.
+
+import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { gunzipSync } from 'node:zlib';
+import { connect } from '../tests/sql/query/connect.ts';
+import { type Report, runScript } from '../tests/sql/sqllogictest/runner.ts';
+
+const FAILURES_SHOWN_PER_FILE = 5;
+
+function findFiles(path: string): string[] {
+  if (!existsSync(path)) fail(`${path} does not exist`);
+  if (!statSync(path).isDirectory()) return [path];
+  const names = readdirSync(path, { recursive: true, encoding: 'utf8' });
+  return names.filter((name) => /\.test(\.gz)?$/.test(name)).map((name) => join(path, name));
+}
+
+function fail(message: string): never {
+  console.error(`${message}\nusage: npm run sqllogictest -- PATH...`);
+  process.exit(2);
+}
+
+function summarize({ queries, passed, failures }: Report): string {
+  const wrong = failures.filter(({ kind }) => kind === 'wrong').length;
+  const unsupported = failures.length - wrong;
+  return `${passed} of ${queries} queries passed, ${wrong} wrong, ${unsupported} unsupported`;
+}
+
+const files = process.argv.slice(2).flatMap(findFiles).sort();
+if (files.length === 0) fail('no test files were found');
+
+const total: Report = { queries: 0, passed: 0, failures: [] };
+for (const file of files) {
+  const bytes = readFileSync(file);
+  const script = (file.endsWith('.gz') ? gunzipSync(bytes) : bytes).toString();
+  const connection = connect('');
+  const report = runScript(script, (sql) => connection.run(sql).rows);
+  console.log(`${file}: ${summarize(report)}`);
+  for (const { line, sql, message } of report.failures.slice(0, FAILURES_SHOWN_PER_FILE)) {
+    console.log(`  line ${line}: ${sql}\n    ${message}`);
+  }
+  total.queries += report.queries;
+  total.passed += report.passed;
+  for (const failure of report.failures) total.failures.push(failure);
+}
+console.log(`total: ${summarize(total)}`);
+if (total.failures.some(({ kind }) => kind === 'wrong')) process.exitCode = 1;
