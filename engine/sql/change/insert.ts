@@ -4,13 +4,19 @@
 import type { SqlContext } from '../context.ts';
 import { invalid } from '../errors.ts';
 import type { PlanNode } from '../plan/plan-node.ts';
-import { type Execution, forEachBatch, planExpressions, planSelect } from '../query/index.ts';
+import {
+  type Execution,
+  forEachBatch,
+  planExpressions,
+  planSelect,
+  type RowExpressions,
+} from '../query/index.ts';
 import type { Steps } from '../requests.ts';
 import { requireTable } from '../storage/catalog.ts';
 import type { KeyPart, Table } from '../storage/schema.ts';
 import type { Expression, Insert, Select, Values } from '../syntax/ast.ts';
 import type { Row, SqlValue } from '../values/value.ts';
-import { type Change, type ChangeResult, planReturning } from './change.ts';
+import { type Change, type ChangeResult, planReturning, type Returning } from './change.ts';
 import { StatementIds } from './ids.ts';
 import { checkRow, convertRow, newRow, requireColumn } from './row-rules.ts';
 import { type KeyedRow, TableWriter } from './table-writer.ts';
@@ -38,21 +44,7 @@ export function* planInsert(statement: Insert, execution: Execution): Steps<Chan
 
   return {
     columns: returning?.columns ?? [],
-    *run() {
-      const inserter = new Inserter(context, table, upsert);
-      let succeeded = false;
-      try {
-        yield* source.forEachBatch(function* (batch) {
-          const written = yield* inserter.insert(batch.map((row) => newRow(table, columns, row)));
-          if (returning) for (const row of written) yield* returning.add(row);
-        });
-        yield* inserter.writer.finish();
-        succeeded = true;
-      } finally {
-        inserter.ids?.release(succeeded);
-      }
-      return { ...inserter.result, rows: returning?.rows ?? [] };
-    },
+    run: () => insertAll(new Inserter(context, table, upsert), source, columns, returning),
     explain: () => ({
       operator: 'Insert',
       detail: `on ${table.name}`,
@@ -63,6 +55,32 @@ export function* planInsert(statement: Insert, execution: Execution): Steps<Chan
       ],
     }),
   };
+}
+
+function* insertAll(
+  inserter: Inserter,
+  source: RowSource,
+  columns: readonly number[],
+  returning: Returning | undefined,
+): Steps<ChangeResult> {
+  const { writer, ids, result } = inserter;
+  let succeeded = false;
+  try {
+    yield* source.forEachBatch((batch) => {
+      const rows = batch.map((row) => newRow(writer.table, columns, row));
+      return insertBatch(inserter, rows, returning);
+    });
+    yield* writer.finish();
+    succeeded = true;
+  } finally {
+    ids?.release(succeeded);
+  }
+  return { rows: returning?.rows ?? [], ...result };
+}
+
+function* insertBatch(inserter: Inserter, rows: Row[], returning?: Returning): Steps<void> {
+  const written = yield* inserter.insert(rows);
+  if (returning) for (const row of written) yield* returning.add(row);
 }
 
 class Inserter {
@@ -144,7 +162,6 @@ function* planQuery(select: Select, execution: Execution): Steps<RowSource> {
 
 /** Nearly all values are literals or parameters, which need no compiling. */
 function* planValues({ rows }: Values, execution: Execution): Steps<RowSource> {
-  const { parameters } = execution;
   const others: Expression[] = [];
   for (const row of rows)
     for (const value of row)
@@ -152,15 +169,23 @@ function* planValues({ rows }: Values, execution: Execution): Steps<RowSource> {
   const compiled = others.length > 0 ? yield* planExpressions(others, [], execution) : undefined;
   return {
     width: rows[0]?.length ?? 0,
-    *forEachBatch(consume) {
-      const computed = compiled ? yield* compiled.evaluate([]) : [];
-      let next = 0;
-      const evaluate = (value: Expression): SqlValue => {
-        if (value.kind === 'literal') return value.value;
-        return (value.kind === 'parameter' ? parameters[value.index] : computed[next++]) ?? null;
-      };
-      yield* consume(rows.map((row) => row.map(evaluate)));
-    },
+    forEachBatch: (consume) => consumeValues(rows, compiled, execution, consume),
     explain: () => compiled?.explain() ?? [],
   };
+}
+
+/** @param compiled the values that are neither literals nor parameters, in order */
+function* consumeValues(
+  rows: Values['rows'],
+  compiled: RowExpressions | undefined,
+  { parameters }: Execution,
+  consume: (rows: Row[]) => Steps<void>,
+): Steps<void> {
+  const computed = compiled ? yield* compiled.evaluate([]) : [];
+  let next = 0;
+  const evaluate = (value: Expression): SqlValue => {
+    if (value.kind === 'literal') return value.value;
+    return (value.kind === 'parameter' ? parameters[value.index] : computed[next++]) ?? null;
+  };
+  yield* consume(rows.map((row) => row.map(evaluate)));
 }

@@ -143,7 +143,9 @@ class JoinPlanner {
       return filtered(scan, conditions);
     }
     const remaining = conditions.filter((condition) => !enforces(path, relation, condition));
-    return filtered(new Scan(relation, path, width), remaining);
+    const scan = new Scan(relation, path, width);
+    scan.screenWith(remaining.map(({ test }) => test));
+    return filtered(scan, remaining);
   }
 
   /** Uses a lookup join if an index answers a join condition, and otherwise a hash join. */

@@ -207,6 +207,7 @@ export class ExpressionScope implements Scope {
   #relations = 0;
   #usesOuterQuery = false;
   #lastSlot: number | undefined;
+  readonly #slots: number[] = [];
   readonly #subplans: Operator[] = [];
 
   constructor(query: QueryScope, clause: Clause) {
@@ -220,6 +221,7 @@ export class ExpressionScope implements Scope {
       compiled,
       relations: this.#relations,
       slot: expression.kind === 'column' ? this.#lastSlot : undefined,
+      slots: this.#slots,
       subplans: this.#subplans,
       format: () => formatExpression(expression, this.#query),
     };
@@ -232,6 +234,7 @@ export class ExpressionScope implements Scope {
       const column = query.planColumn(found.relation, found.position);
       this.#relations |= column.relations;
       this.#lastSlot = column.slot;
+      this.#slots.push(column.slot!);
       return column.compiled;
     }
     const mayBeAlias = this.#clause.allowsAliases && reference.table === undefined;

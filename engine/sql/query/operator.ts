@@ -29,6 +29,8 @@ export interface PlannedExpression {
   readonly relations: number;
   /** If the expression is only a column of this query, the column's position in a row. */
   readonly slot: number | undefined;
+  /** The positions of the columns that it reads outside its subqueries, if they are known. */
+  readonly slots?: readonly number[];
   readonly subplans: readonly Operator[];
   /** Returns SQL text for EXPLAIN. */
   format(): string;

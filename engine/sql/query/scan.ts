@@ -19,10 +19,18 @@ import type { Relation } from '../plan/scope.ts';
 import { getKeys, rangeAfter, type Source, type Steps, scanPage } from '../requests.ts';
 import { indexDecoder, type RowDecoder, rowDecoder, rowKeyOfEntry } from '../storage/rows.ts';
 import type { Table } from '../storage/schema.ts';
+import { isTrue } from '../values/convert.ts';
 import type { Row } from '../values/value.ts';
 import type { Execution } from './execution.ts';
 import { lookupKeys, scanRanges } from './key-ranges.ts';
-import { BATCH_ROWS_MAX, nullRow, Operator, type Sink, withValues } from './operator.ts';
+import {
+  BATCH_ROWS_MAX,
+  nullRow,
+  Operator,
+  type PlannedExpression,
+  type Sink,
+  withValues,
+} from './operator.ts';
 
 /** Receives joined rows. `owners[i]` is the position of the outer row that `rows[i]` extends. */
 export type JoinSink = (rows: Row[], owners: number[]) => Steps<boolean>;
@@ -40,6 +48,8 @@ export class Scan extends Operator {
   readonly #path: AccessPath;
   readonly #width: number;
   readonly #decode: RowDecoder;
+  /** Reports whether an entry can pass the Filter above this scan. */
+  #screen: ((entry: Found) => boolean) | undefined;
 
   /** `width` is the number of values in a row of the query. */
   constructor(relation: Relation, path: AccessPath, width: number) {
@@ -52,6 +62,25 @@ export class Scan extends Operator {
       path.kind === 'covering index'
         ? indexDecoder(this.#table, path.storedIndex)
         : rowDecoder(this.#table, relation.usedColumns);
+  }
+
+  /**
+   * Most of the cost of a row is in decoding it, so the scan first decodes only the columns of the
+   * filter's `conditions`, and skips a row that the filter would discard. EXPLAIN still counts it.
+   */
+  screenWith(conditions: readonly PlannedExpression[]): void {
+    const { offset, usedColumns } = this.#relation;
+    const tests = conditions.filter(({ compiled, slots }) => slots && !compiled.hasSubquery);
+    if (tests.length === 0 || this.#path.kind === 'covering index') return;
+    const columns = new Set(tests.flatMap(({ slots }) => slots!.map((slot) => slot - offset)));
+    if (columns.size === usedColumns.size) return;
+    const decode = rowDecoder(this.#table, columns);
+    const blank = nullRow(this.#width);
+    this.#screen = ({ key, value }) => {
+      const row = withValues(blank, offset, decode(key, value!));
+      for (const { compiled } of tests) if (!isTrue(compiled.evaluate(row))) return false;
+      return true;
+    };
   }
 
   *run(sink: Sink, wanted: number): Steps<void> {
@@ -124,6 +153,11 @@ export class Scan extends Operator {
           `${message}; drop the index and create it again`,
         );
       }
+    }
+    if (this.#screen !== undefined) {
+      const { length } = entries;
+      entries = entries.filter(this.#screen);
+      this.actual.rows += length - entries.length;
     }
     const { offset } = this.#relation;
     const rows = entries.map(({ owner, key, value }) =>
