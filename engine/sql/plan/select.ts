@@ -7,6 +7,7 @@
 // query uses and on the order that it needs.
 
 import { invalid, SqlError } from '../errors.ts';
+import { COLUMNS_MAX } from '../limits.ts';
 import { Aggregate, isMinOrMax } from '../query/aggregate.ts';
 import type { Execution } from '../query/execution.ts';
 import type { Operator, PlannedExpression } from '../query/operator.ts';
@@ -56,8 +57,7 @@ export function planQuery(
 ): PlannedQuery {
   const scope = new QueryScope(execution, outer, planQuery);
   addRelations(select, scope);
-  const outputs: Output[] = [];
-  for (const column of select.columns) outputs.push(...planOutputs(column, scope));
+  const outputs = planSelectList(select, scope);
   const isGrouped = select.groupBy.length > 0 || scope.aggregates.length > 0;
   if (select.having && !isGrouped)
     throw invalid(
@@ -126,6 +126,17 @@ function withUniqueNames(columns: readonly RelationColumn[]): RelationColumn[] {
     taken.add(foldName(name));
     return { name, key: foldName(name), affinity: column.affinity };
   });
+}
+
+function planSelectList({ columns }: Select, scope: QueryScope): Output[] {
+  const outputs: Output[] = [];
+  for (const column of columns) {
+    for (const output of planOutputs(column, scope)) outputs.push(output);
+    if (outputs.length <= COLUMNS_MAX) continue;
+    const message = `a query can return at most ${COLUMNS_MAX} columns`;
+    throw new SqlError('FERRIS_TOO_LARGE', message, column.span);
+  }
+  return outputs;
 }
 
 function planOutputs(column: ResultColumn, scope: QueryScope): Output[] {

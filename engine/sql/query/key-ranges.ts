@@ -49,7 +49,7 @@ export function* scanRanges(table: Table, path: AccessPath, outer: Row): Steps<K
 /** Returns the values that a term compares its column with, converted as the comparison would. */
 function* termValues(term: Term, outer: Row): Steps<SqlValue[]> {
   const values = term.subquery
-    ? (yield* term.subquery.run(outer, Infinity)).map((row) => row[0]!)
+    ? [...new Set((yield* term.subquery.run(outer, Infinity)).map((row) => row[0]!))]
     : (yield* project(term.values, [outer]))[0]!;
   // Only IS can be true for NULL.
   const comparable = term.operator === 'IS' ? values : values.filter((value) => value !== null);

@@ -174,6 +174,13 @@ describe('EXPLAIN', () => {
   });
 });
 
+test('the numbers of tables and result columns are limited', () => {
+  const tables = Array.from({ length: 31 }, (_, number) => `orders o${number}`);
+  expect(() => plain.run(`SELECT 1 FROM ${tables.join()}`)).toThrow('at most 30 tables');
+  const doubling = `${'SELECT *, * FROM ('.repeat(18)}SELECT 1${')'.repeat(18)}`;
+  expect(() => plain.run(doubling)).toThrow('at most 2000 columns');
+});
+
 describe('memory', () => {
   const small = connect(SHOP, { limits: { memoryBytesMax: 50_000 } });
 
